@@ -37,8 +37,8 @@ const providers: [string, () => BlockProvider][] = [
   ["a mobilecoind", () => mobilecoindBlocks(server.uri)],
 ];
 
-describe.each(providers)("blocks of %s", (_name, open) => {
-  test("come as the ledger has them, with a gap where it has none", async () => {
+describe.each(providers)("blocks from %s", (_name, open) => {
+  test("match the ledger, with undefined for missing blocks", async () => {
     await using provider = open();
     expect(await provider.blockCount()).toBe(4n);
     expect(await provider.latestBlock()).toEqual(ledger.latestBlock());
@@ -60,7 +60,7 @@ describe.each(providers)("blocks of %s", (_name, open) => {
     ]);
   });
 
-  test("give outputs with proofs of one root", async () => {
+  test("include outputs with proofs that share one root", async () => {
     await using provider = open();
     const proven = await provider.provenTxOuts([7n, 24n, 3n]);
     expect(proven.map((one) => one?.txOut)).toEqual([ledger.txOut(7n), undefined, ledger.txOut(3n)]);
@@ -71,7 +71,7 @@ describe.each(providers)("blocks of %s", (_name, open) => {
     expect(await provider.provenTxOuts([24n])).toEqual([undefined]);
   });
 
-  test("tell where an output stands", async () => {
+  test("can be searched for an output's location", async () => {
     await using provider = open();
     const { locations, latestBlock } = await provider.txOutLocations([
       ledger.txOut(13n).publicKey,
@@ -90,7 +90,7 @@ describe.each(providers)("blocks of %s", (_name, open) => {
   });
 });
 
-test("a ledger folder is read while it grows; without a watcher its node says when blocks were made", async () => {
+test("reads a growing ledger directory, and uses signature timestamps if there is no watcher", async () => {
   await using provider = openLedgerBlocks({ ledgerFolder: join(folder, "ledger") });
   expect(await provider.blockCount()).toBe(4n);
   expect(await provider.timestamp(2n)).toEqual({
@@ -99,7 +99,7 @@ test("a ledger folder is read while it grows; without a watcher its node says wh
   });
 });
 
-test("an empty ledger and a mobilecoind that is away are told apart", async () => {
+test("distinguishes an empty ledger from an unreachable mobilecoind", async () => {
   await using empty = LedgerStore.open(join(folder, "empty"), { create: true });
   await expect(ledgerBlocks({ ledger: empty }).blocks([0n])).rejects.toMatchObject({ code: "NotFound" });
   const gone = await serveMobilecoind(empty, timestamps);

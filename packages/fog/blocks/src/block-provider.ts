@@ -2,17 +2,17 @@ import type { Block } from "@mobilecoin-ts/ledger";
 import type { BlockIndex, TxOut, TxOutMembershipProof } from "@mobilecoin-ts/transaction";
 import type { TimestampResultCode } from "@mobilecoin-ts/wire/gen/watcher_pb";
 
-/** When a block was made, as far as is known. */
+/** The result of looking up a block's timestamp. */
 export interface BlockTimestamp {
   readonly code: TimestampResultCode;
-  /** Seconds since 1970; 2^64−1 unless `code` is `TimestampFound`. */
+  /** The Unix time in seconds, or 2^64−1 unless `code` is `TimestampFound`. */
   readonly timestamp: bigint;
 }
 
-/** What Fog's services need of a block. */
+/** The parts of a block that Fog services need. */
 export interface ProvidedBlock {
   readonly block: Block;
-  /** Its outputs, each encoded: nobody decodes them on the way to an enclave or a wallet. */
+  /** The block's encoded outputs. They are passed to an enclave or a wallet without being decoded. */
   readonly txOuts: readonly Uint8Array[];
   /** 32 bytes each. */
   readonly keyImages: readonly Uint8Array[];
@@ -20,9 +20,9 @@ export interface ProvidedBlock {
 }
 
 export interface ProvidedBlocks {
-  /** In the order asked; undefined where the ledger has no such block. */
+  /** The blocks in request order, with undefined for each block that the ledger does not have. */
   readonly blocks: readonly (ProvidedBlock | undefined)[];
-  /** As it was before the others were read. */
+  /** The latest block, read before the requested blocks. */
   readonly latestBlock: Block;
 }
 
@@ -31,36 +31,36 @@ export interface ProvenTxOut {
   readonly proof: TxOutMembershipProof;
 }
 
-/** Where an output stands in the ledger. */
+/** An output's location in the ledger. */
 export type TxOutLocation =
   | {
       readonly kind: "found";
-      /** Among all outputs. */
+      /** The output's index among all outputs in the ledger. */
       readonly globalIndex: bigint;
       readonly blockIndex: BlockIndex;
       readonly timestamp: BlockTimestamp;
     }
   | { readonly kind: "notFound" }
-  /** The ledger names an output and not its block. */
+  /** The ledger contains the output but cannot find its block. */
   | { readonly kind: "databaseError"; readonly globalIndex: bigint };
 
 export interface TxOutLocations {
-  /** In the order asked. */
+  /** The locations in request order. */
   readonly locations: readonly TxOutLocation[];
-  /** As it was before the outputs were looked for: what is not found is in no block up to it. */
+  /** The latest block, read before the lookup. An output that was not found is not in this block or any earlier one. */
   readonly latestBlock: Block;
 }
 
-/** The ledger as Fog's services read it (06 section 2.10). Every method throws BlockProviderError. */
+/** Read access to the ledger for Fog services (06 section 2.10). Methods throw BlockProviderError on failure. */
 export interface BlockProvider extends AsyncDisposable {
-  /** Number of blocks; the next one has this index. */
+  /** Returns the number of blocks, which is also the index of the next block. */
   blockCount(): Promise<bigint>;
   latestBlock(): Promise<Block>;
   blocks(indices: readonly bigint[]): Promise<ProvidedBlocks>;
   timestamp(blockIndex: BlockIndex): Promise<BlockTimestamp>;
-  /** Outputs by index among all, with proofs that lead to one root; undefined where the ledger has none. */
+  /** Returns outputs by global index, with proofs that share one root. Unknown indices yield undefined. */
   provenTxOuts(indices: readonly bigint[]): Promise<readonly (ProvenTxOut | undefined)[]>;
-  /** Looks for outputs by their public keys, 32 bytes each. */
+  /** Looks up outputs by their 32-byte public keys. */
   txOutLocations(publicKeys: readonly Uint8Array[]): Promise<TxOutLocations>;
   close(): Promise<void>;
 }

@@ -1,15 +1,15 @@
 import { CodedError } from "@mobilecoin-ts/runtime";
-/** Why blocks cannot be had, named as the protocol names it (06 section 2.10). */
+/** The reason that blocks are unavailable. The names follow the protocol (06 section 2.10). */
 export type BlockProviderErrorCode =
   /** The ledger is empty. */
   | "NotFound"
-  /** The ledger folder cannot be read. */
+  /** The ledger directory cannot be read. */
   | "LedgerDb"
-  /** mobilecoind cannot be reached, or refuses. */
+  /** mobilecoind is unreachable or rejected the request. */
   | "Grpc"
-  /** mobilecoind's answer is not what it should be. */
+  /** The response from mobilecoind is malformed. */
   | "Conversion"
-  /** It has more or fewer parts than were asked for. */
+  /** The response has more or fewer results than were requested. */
   | "UnexpectedNumResults";
 
 export class BlockProviderError extends CodedError<BlockProviderErrorCode> {

@@ -17,26 +17,33 @@ import { BlockProviderError } from "./error.ts";
 import { noTimestamp, signatureTimestamps, type TimestampSource, watcherTimestamps } from "./timestamps.ts";
 
 export interface LedgerBlocksOptions {
-  /** Stays the caller's to close. */
+  /** The ledger to read. The caller is responsible for closing it. */
   readonly ledger: LedgerStore;
-  /** Without one no block has a timestamp. */
+  /** The source of block timestamps. If omitted, blocks have no timestamps. */
   readonly timestamps?: TimestampSource;
 }
 
-/** Blocks of an open ledger. */
+/** Returns a provider that reads blocks from an open ledger. */
 export function ledgerBlocks(options: LedgerBlocksOptions): BlockProvider {
   return new LedgerBlocks(options, async () => undefined);
 }
 
 export interface OpenLedgerBlocksOptions {
   readonly ledgerFolder: string;
-  /** Says when blocks were made. Without it the time counts at which the ledger's own node signed them. */
+  /**
+   * The watcher directory that supplies block timestamps. If omitted, the signing time of the ledger's own node is
+   * used.
+   */
   readonly watcherFolder?: string;
-  /** Are told of the ledger. */
+  /** The registry that receives ledger metrics. */
   readonly metrics?: MetricsRegistry;
 }
 
-/** Blocks of a ledger folder that another program fills. @throws LedgerError, LedgerSyncError where there is none */
+/**
+ * Returns a provider that reads a ledger directory written by another process.
+ *
+ * @throws LedgerError or LedgerSyncError if the ledger or the watcher database does not exist.
+ */
 export function openLedgerBlocks(options: OpenLedgerBlocksOptions): BlockProvider {
   const { ledgerFolder, watcherFolder, metrics } = options;
   const watcher = watcherFolder === undefined ? undefined : new WatcherDb(watcherFolder);
@@ -65,7 +72,7 @@ class LedgerBlocks implements BlockProvider {
     this.close = close;
   }
 
-  // Nothing below waits between its reads, so that they all see one state of the ledger.
+  // The methods below never await between reads, so each one sees a consistent ledger state.
 
   async blockCount(): Promise<bigint> {
     return reading(() => this.#ledger.blockCount());
@@ -139,6 +146,6 @@ function reading<T>(read: () => T): T {
   } catch (cause) {
     if (!(cause instanceof LedgerError)) throw cause;
     const code = cause.code === "NotFound" ? "NotFound" : "LedgerDb";
-    throw new BlockProviderError(code, `the ledger cannot be read: ${cause.message}`, cause);
+    throw new BlockProviderError(code, `cannot read the ledger: ${cause.message}`, cause);
   }
 }

@@ -30,7 +30,7 @@ import { noTimestamp } from "./timestamps.ts";
 
 export type MobilecoindBlocksOptions = Pick<GrpcTransportOptions, "timeoutMs">;
 
-/** Blocks of a mobilecoind (`mobilecoind://…`). @throws ServiceError `CaBundle` */
+/** Returns a provider that fetches blocks from mobilecoind (`mobilecoind://…`). @throws ServiceError `CaBundle` */
 export function mobilecoindBlocks(uri: ServiceUri, options: MobilecoindBlocksOptions = {}): BlockProvider {
   return new MobilecoindBlocks(grpcTransport(uri, options));
 }
@@ -105,7 +105,10 @@ class MobilecoindBlocks implements BlockProvider {
 function providedBlock(result: BlockDataWithTimestamp): ProvidedBlock | undefined {
   if (!result.found) return undefined;
   if (result.blockData === undefined) {
-    throw new BlockProviderError("Conversion", `mobilecoind found block ${result.blockIndex} and sent none`);
+    throw new BlockProviderError(
+      "Conversion",
+      `mobilecoind reported block ${result.blockIndex} as found but sent no data`,
+    );
   }
   const { block, contents } = blockDataFromApi(result.blockData);
   return {
@@ -116,14 +119,14 @@ function providedBlock(result: BlockDataWithTimestamp): ProvidedBlock | undefine
   };
 }
 
-/** `code` stands as a plain number in some messages. */
+/** Converts a timestamp result. `code` is a plain number because some messages do not declare it as an enum. */
 function blockTimestamp(code: number, timestamp: bigint): BlockTimestamp {
   if (code === TimestampResultCode.TimestampFound) return { code, timestamp };
   const known = Object.values(TimestampResultCode).find((value) => value === code);
   if (known === undefined) {
     throw new BlockProviderError(
       "Conversion",
-      `mobilecoind tells of a timestamp by an unknown code, ${code}`,
+      `mobilecoind returned an unknown timestamp result code: ${code}`,
     );
   }
   return noTimestamp(known);
@@ -133,7 +136,7 @@ function provenTxOut({ output, proof }: TxOutWithProof): ProvenTxOut {
   if (output === undefined || proof === undefined) {
     throw new BlockProviderError(
       "Conversion",
-      "mobilecoind sent an output without its proof, or the reverse",
+      "mobilecoind returned a result that is missing its output or its proof",
     );
   }
   return { txOut: txOutFromApi(output), proof: membershipProofFromApi(proof) };
@@ -156,7 +159,7 @@ function txOutLocation(result: TxOutResult): TxOutLocation {
     default:
       throw new BlockProviderError(
         "Conversion",
-        `mobilecoind answers with an unknown code, ${result.resultCode}`,
+        `mobilecoind returned an unknown result code: ${result.resultCode}`,
       );
   }
 }
@@ -165,7 +168,7 @@ function requireCount(results: readonly unknown[], wanted: number): void {
   if (results.length === wanted) return;
   throw new BlockProviderError(
     "UnexpectedNumResults",
-    `mobilecoind sent ${results.length} results where ${wanted} were asked for`,
+    `expected ${wanted} results from mobilecoind, got ${results.length}`,
   );
 }
 
@@ -175,10 +178,14 @@ async function answered<T>(ask: () => Promise<T>): Promise<T> {
   } catch (cause) {
     if (cause instanceof ConnectError) {
       const code = cause.code === Code.NotFound ? "NotFound" : "Grpc";
-      throw new BlockProviderError(code, `mobilecoind does not answer: ${cause.message}`, cause);
+      throw new BlockProviderError(code, `request to mobilecoind failed: ${cause.message}`, cause);
     }
     if (cause instanceof LedgerError || cause instanceof TransactionError) {
-      throw new BlockProviderError("Conversion", `mobilecoind's answer is refused: ${cause.message}`, cause);
+      throw new BlockProviderError(
+        "Conversion",
+        `invalid response from mobilecoind: ${cause.message}`,
+        cause,
+      );
     }
     throw cause;
   }

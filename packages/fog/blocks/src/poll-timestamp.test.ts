@@ -8,7 +8,7 @@ import { noTimestamp } from "./timestamps.ts";
 
 const found: BlockTimestamp = { code: TimestampResultCode.TimestampFound, timestamp: 1_700_000_000n };
 
-/** What is waited for between answers, and what comes in the end. */
+/** Polls scripted responses, and returns the delays between them and the final result. */
 async function poll(...answers: readonly (BlockTimestamp | Error)[]) {
   const waits: number[] = [];
   const left = answers.values();
@@ -23,7 +23,7 @@ async function poll(...answers: readonly (BlockTimestamp | Error)[]) {
   return { timestamp, waits };
 }
 
-test("a timestamp is waited for, however long it takes", async () => {
+test("waits indefinitely for a timestamp", async () => {
   const behind = noTimestamp(TimestampResultCode.WatcherBehind);
   const unavailable = noTimestamp(TimestampResultCode.Unavailable);
   const broken = noTimestamp(TimestampResultCode.WatcherDatabaseError);
@@ -34,14 +34,14 @@ test("a timestamp is waited for, however long it takes", async () => {
   });
 });
 
-test("blocks that never have one are not waited for", async () => {
+test("does not wait for blocks that never have a timestamp", async () => {
   expect(await poll(noTimestamp(TimestampResultCode.BlockIndexOutOfBounds))).toEqual({
     timestamp: NO_TIMESTAMP,
     waits: [],
   });
 });
 
-test("waiting ends when it is told to", async () => {
+test("stops waiting when the signal is aborted", async () => {
   const provider = { timestamp: async () => noTimestamp(TimestampResultCode.WatcherBehind) };
   await expect(pollTimestamp(provider, 5n, { signal: AbortSignal.timeout(30) })).rejects.toThrow();
 });

@@ -5,9 +5,9 @@ import { TimestampResultCode } from "@mobilecoin-ts/wire/gen/watcher_pb";
 import type { BlockProvider } from "./block-provider.ts";
 
 export interface PollTimestampOptions {
-  /** Ends the waiting, which otherwise may go on for ever. */
+  /** Cancels the wait, which has no time limit otherwise. */
   readonly signal?: AbortSignal;
-  /** How long a watcher may be behind before the log says so, and how often it does; 5 s by default. */
+  /** How long the watcher may lag before a warning is logged, and the interval between warnings. Defaults to 5 s. */
   readonly watcherTimeoutMs?: number;
   readonly logger?: Logger;
   readonly sleep?: Sleep;
@@ -17,10 +17,10 @@ const BEHIND_DELAY_MS = 10;
 const ERROR_DELAY_MS = 1_000;
 
 /**
- * Waits until it is known when a block was made, seconds since 1970; 2^64−1 for blocks that never have a timestamp
+ * Waits for a block's timestamp and returns it in Unix seconds. Returns 2^64−1 for blocks that never have a timestamp
  * (06 section 2.10).
  *
- * @throws the signal's reason
+ * @throws the signal's reason if it is aborted.
  */
 export async function pollTimestamp(
   provider: Pick<BlockProvider, "timestamp">,
@@ -40,7 +40,7 @@ export async function pollTimestamp(
       case TimestampResultCode.TimestampFound:
         return answer.timestamp;
       case TimestampResultCode.BlockIndexOutOfBounds:
-        logger.warn(log, "block index was out of bounds: it gets no timestamp");
+        logger.warn(log, "block index was out of bounds, so the block has no timestamp");
         return NO_TIMESTAMP;
       case TimestampResultCode.WatcherBehind:
         behindMs += BEHIND_DELAY_MS;

@@ -5,14 +5,14 @@ import type { BlockIndex } from "@mobilecoin-ts/transaction";
 import { TimestampResultCode } from "@mobilecoin-ts/wire/gen/watcher_pb";
 import type { BlockTimestamp } from "./block-provider.ts";
 
-/** Who says when blocks were made. */
+/** A function that returns a block's timestamp. */
 export type TimestampSource = (blockIndex: BlockIndex) => BlockTimestamp;
 
 export function noTimestamp(code: TimestampResultCode): BlockTimestamp {
   return { code, timestamp: NO_TIMESTAMP };
 }
 
-/** The earliest time that any of a watcher's sources signed a block at (03 section 2.13.4). */
+/** Returns a source that reports the earliest time at which any watched node signed a block (03 section 2.13.4). */
 export function watcherTimestamps(watcher: WatcherDb): TimestampSource {
   return (blockIndex) => {
     try {
@@ -24,7 +24,10 @@ export function watcherTimestamps(watcher: WatcherDb): TimestampSource {
   };
 }
 
-/** The time at which a ledger's own node signed a block: enough where that node is trusted, as on a devnet. */
+/**
+ * Returns a source that reports when the ledger's own node signed a block. This is sufficient if that node is trusted,
+ * as on a devnet.
+ */
 export function signatureTimestamps(ledger: LedgerStore): TimestampSource {
   return (blockIndex) => {
     if (blockIndex === 0n || blockIndex >= ledger.blockCount()) {

@@ -1,44 +1,44 @@
 import { CodedError } from "@mobilecoin-ts/runtime";
 
-/** Why ingest refuses, named as the protocol names it (06 section 3). */
+/** The reason that an ingest operation failed. The names follow the protocol (06 section 3). */
 export type IngestErrorCode =
-  /** The enclave was told nothing yet. */
+  /** The enclave is not initialized. */
   | "NotInit"
-  /** The enclave has its identity. */
+  /** The enclave is already initialized. */
   | "AlreadyInit"
-  /** Something else of the enclave's keys is under way. */
+  /** Another operation is using the enclave's keys. */
   | "InvalidState"
-  /** A key is none. */
+  /** A key is invalid. */
   | "Key"
-  /** A block holds what no block can. */
+  /** A block contains malformed data. */
   | "InvalidBlockData"
-  /** More outputs together than the table of users can take. */
+  /** A batch has more outputs than the user table can hold. */
   | "ChunkTooBig"
-  /** Only an idle server does this. */
+  /** The operation requires an idle server. */
   | "ServerNotIdle"
-  /** The window of an active server's reports only grows. */
+  /** The public key expiry window cannot be reduced while the server is active. */
   | "CannotReducePubkeyExpiry"
-  /** Its key was retired, and all blocks are scanned that it was promised for. */
+  /** The ingress key is retired, and all blocks up to its expiry have been scanned. */
   | "KeyAlreadyRetired"
-  /** Its key was reported lost: wallets were told to look for themselves. */
+  /** The ingress key was reported lost, and wallets were told to scan the missed blocks themselves. */
   | "KeyReportedLost"
-  /** The enclave's evidence is about another key. */
+  /** The enclave's attestation evidence is for a different key. */
   | "PublishReport"
-  /** A peer scans already. */
+  /** A peer is already active. */
   | "AnotherActivePeer"
-  /** A peer does not answer. */
+  /** A peer is unreachable. */
   | "Connection"
   | "FailedRemoteKeyBackup"
   | "FailedRemoteSetPeers"
-  /** Another server began with this key at the same time. */
+  /** Another server registered this key concurrently. */
   | "CreatingNewIngressKey"
-  /** The key changed while it was to be sent. */
+  /** The key changed while it was being sent to a peer. */
   | "UnexpectedKeyInEnclave"
-  /** The saved state is about another key than the enclave has. */
+  /** The key in the saved state does not match the enclave's key. */
   | "IngressKeyMismatch"
-  /** A peer's address is none. */
+  /** A peer URI is invalid. */
   | "InvalidPeerUri"
-  /** A server is not among its peers. */
+  /** The server is missing from its own peer list. */
   | "MissingOurResponderId"
   /** The state cannot be saved. */
   | "Io";

@@ -1,4 +1,4 @@
-/** Makes src/generated/kernel.ts from src/kernel. */
+/** Compiles src/kernel into src/generated/kernel.ts. */
 import { fileURLToPath } from "node:url";
 import { compileKernel } from "../../../../scripts/kernel/compile-kernel.ts";
 

@@ -3,8 +3,9 @@ import { tracedKernel } from "../../../../scripts/kernel/traced-kernel.ts";
 import { kernelCode } from "./generated/kernel.ts";
 import { instantiate } from "./kernel.ts";
 
-// The kernel reports what it does (scripts/kernel/traced-kernel.ts). Which path of a tree is read is random; all else must be
-// the same for every key, there or not. So an address in a tree is told as its level and its place in the node.
+// The kernel is instrumented to trace its execution (scripts/kernel/traced-kernel.ts). Tree paths are random, but
+// everything else must be identical for every key, present or not. Tree addresses are therefore normalized to a level
+// and an offset within the node.
 
 const KEY_SIZE = 16;
 const VALUE_SIZE = 16;
@@ -13,7 +14,7 @@ const NODE_SIZE = 32 + 2 * ENTRIES * (KEY_SIZE + VALUE_SIZE);
 
 function makeMap(buckets: number) {
   let trees: readonly number[] = [];
-  /** Leaf of the path that was read first in the first tree. */
+  /** The leaf of the first path read in the first tree. */
   let leaf: number | undefined;
   const nodes = 2 ** (1 + Math.ceil(Math.log2(Math.ceil(buckets / 2))));
   const kernel = tracedKernel(kernelCode(), {
@@ -56,7 +57,7 @@ function makeMap(buckets: number) {
   return { kernel, fill, put, leafOf };
 }
 
-describe("what the map does is the same for every key, there or not", () => {
+describe("the access pattern is the same for every key, present or not", () => {
   const { kernel, fill, put } = makeMap(64);
   for (let key = 1; key <= 60; key++) {
     fill(key);
@@ -75,17 +76,17 @@ describe("what the map does is the same for every key, there or not", () => {
     for (const key of [2, 30, 60, 61, 1000, 123456]) expect(traceOf(operation, key)).toEqual(expected);
   });
 
-  test("count, where there is room", () => {
+  test("count, if the map has room", () => {
     const expected = traceOf("count", 40);
     for (const key of [40, 41, 200, 201, 40]) expect(traceOf("count", key)).toEqual(expected);
   });
 
-  test("(and would be caught if it were not: a write)", () => {
+  test("control: the trace detects that a write is not oblivious", () => {
     expect(traceOf("write", 50)).not.toEqual(traceOf("write", 5000));
   });
 });
 
-test("paths are drawn evenly, whichever key is asked for", () => {
+test("paths are uniformly distributed regardless of the key", () => {
   const { kernel, fill, put, leafOf } = makeMap(16);
   fill(7);
   put(5);
@@ -99,11 +100,11 @@ test("paths are drawn evenly, whichever key is asked for", () => {
   }
   const expected = asked / leaves.length;
   const chiSquare = leaves.reduce((sum, count) => sum + (count - expected) ** 2 / expected, 0);
-  // 7 degrees of freedom: beyond 24 once in a thousand times.
+  // With 7 degrees of freedom, chi-squared exceeds 24 about once in a thousand runs.
   expect(chiSquare).toBeLessThan(24);
 });
 
-test("few blocks wait outside of a full tree", () => {
+test("the stash stays small when the tree is full", () => {
   const kernel = instantiate({ fetchNode: () => undefined, keepNode: () => undefined });
   const fill = () => {
     if (kernel.randomWordsLeft() > 1500) return;
@@ -117,11 +118,11 @@ test("few blocks wait outside of a full tree", () => {
   for (let i = 0; i < 60_000; i++) {
     fill();
     entry.set([1 + (Math.imul(i, 0x9e3779b1) >>> 21), 7]);
-    // First every bucket is used, then all are read again and again.
+    // Fill every bucket, then read all of them repeatedly.
     if (i < 1400) kernel.write();
     else kernel.read();
     most = Math.max(most, kernel.stashedBlocks());
   }
-  // Of 24 places.
+  // The stash has 24 slots.
   expect(most).toBeLessThan(12);
 });

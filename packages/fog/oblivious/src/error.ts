@@ -1,15 +1,15 @@
 import { CodedError } from "@mobilecoin-ts/runtime";
-/** What can go wrong with an oblivious map. After `Damaged` and `StashFull` the map answers nothing more. */
+/** The reason that an oblivious map operation failed. The map is unusable after `Damaged` or `StashFull`. */
 export type ObliviousErrorCode =
-  /** No room for another entry. */
+  /** The map has no room for another entry. */
   | "Full"
-  /** The engine gives no more memory; keep a part outside. */
+  /** The runtime cannot allocate more memory. Use the `outside` option for external storage. */
   | "Memory"
-  /** A key or value of another length than the map's, or a key of zeros. */
+  /** A key or value has the wrong length, or a key is all zeros. */
   | "Argument"
-  /** What lies outside is not what was put there last. */
+  /** The data in external storage differs from what was last written. */
   | "Damaged"
-  /** More blocks wait outside of the tree than there is room for, which no access pattern brings about. */
+  /** The ORAM stash overflowed. This is extremely unlikely, and no access pattern can force it. */
   | "StashFull";
 
 export class ObliviousError extends CodedError<ObliviousErrorCode> {

@@ -1,10 +1,10 @@
 import { closeSync, ftruncateSync, openSync, readSync, unlinkSync, writeSync } from "node:fs";
 import type { OutsideStorage } from "./outside-nodes.ts";
 
-/** Storage in a file that lasts as long as this object: its content is of no use to anybody after it. */
+/** File-backed storage that is deleted on disposal, because its contents are useless without the map. */
 export interface OutsideFile extends OutsideStorage, Disposable {}
 
-/** Makes a new file at `path` for a map's nodes. Throws where there is one already. */
+/** Creates a file at `path` to store a map's nodes. Throws if the file already exists. */
 export function outsideFile(path: string): OutsideFile {
   const file = openSync(path, "wx+", 0o600);
   let buffer = new Uint8Array(0);

@@ -1,6 +1,6 @@
 import { kernelCode } from "./generated/kernel.ts";
 
-/** What the WebAssembly module exports; numbers are addresses unless said otherwise (see src/kernel/index.ts). */
+/** The WebAssembly module's exports. Numbers are addresses unless noted otherwise (see src/kernel/index.ts). */
 export interface KernelExports {
   readonly memory: WebAssembly.Memory;
   readonly randomPool: WebAssembly.Global<"i32">;
@@ -22,7 +22,7 @@ export interface KernelExports {
   stashedBlocks(): number;
 }
 
-/** What the module asks of its surroundings for the nodes of a tree that do not lie in its memory. */
+/** The host callbacks that load and store tree nodes held outside the module's memory. */
 export interface NodeKeeper {
   fetchNode(tree: number, node: number, address: number, parent: number): void;
   keepNode(tree: number, node: number, address: number, parent: number): void;
@@ -30,7 +30,7 @@ export interface NodeKeeper {
 
 let compiled: WebAssembly.Module | undefined;
 
-/** An instance of its own for each map: it holds nothing else, and ends with it. */
+/** Creates a kernel instance. Each map has a dedicated instance, which is freed with the map. */
 export function instantiate(keeper: NodeKeeper): KernelExports {
   compiled ??= new WebAssembly.Module(kernelCode());
   const instance = new WebAssembly.Instance(compiled, {

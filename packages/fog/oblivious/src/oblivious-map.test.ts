@@ -2,7 +2,7 @@ import { aesGcm, bytesToHex } from "@mobilecoin-ts/crypto";
 import { describe, expect, test } from "vitest";
 import { LOOK_UP_CODES, ObliviousMap, outsideMemory } from "./index.ts";
 
-/** Repeatable bytes: AES in counter mode. */
+/** A deterministic byte source based on AES in counter mode. */
 function seeded(seed: number): (length: number) => Uint8Array {
   const key = new Uint8Array(32).fill(seed);
   let calls = 0;
@@ -19,7 +19,7 @@ const word = (value: number): Uint8Array => {
   return bytes;
 };
 
-/** Applies random operations to a map and to a `Map`, which have to agree on every answer. */
+/** Applies random operations to an oblivious map and a `Map`, and checks that every result matches. */
 function compare(
   map: ObliviousMap,
   operations: number,
@@ -52,7 +52,7 @@ function compare(
       const value = new DataView(values.buffer).getUint32(0, true);
       const expected = model.get(key);
       if (codes[0] !== (expected === undefined ? 1 : 0) || value !== (expected ?? 0xffff_ffff)) {
-        expect.unreachable(`operation ${i}: key ${key} gave ${codes[0]}, ${value} instead of ${expected}`);
+        expect.unreachable(`operation ${i}: key ${key} returned ${codes[0]}, ${value}; expected ${expected}`);
       }
     }
   }
@@ -60,12 +60,12 @@ function compare(
 }
 
 describe("an oblivious map", () => {
-  test("answers as a map does, a million times", () => {
+  test("matches a Map over a million operations", () => {
     const random = seeded(1);
     compare(new ObliviousMap({ capacity: 40, keySize: 8, valueSize: 8, random }), 1_000_000, 50, random);
   });
 
-  test("answers as a map does where positions lie in an array of their own", () => {
+  test("matches a Map when the position map is recursive", () => {
     const random = seeded(2);
     compare(
       new ObliviousMap({ capacity: 300_000, keySize: 8, valueSize: 8, random }),
@@ -75,7 +75,7 @@ describe("an oblivious map", () => {
     );
   });
 
-  test("holds what it was made for, and says when there is no more room", () => {
+  test("holds its configured capacity, and throws when it is full", () => {
     for (const valueSize of [8, 120, 240]) {
       const map = new ObliviousMap({ capacity: 3000, keySize: 16, valueSize, random: seeded(valueSize) });
       const key = (i: number) => Uint8Array.of(...word(i + 1), ...word(i));
@@ -84,7 +84,7 @@ describe("an oblivious map", () => {
       expect(() => {
         for (let i = 3000; i < 9000; i++) map.set(key(i), value);
       }).toThrow(expect.objectContaining({ code: "Full" }));
-      // A refused entry takes nobody else's place.
+      // A rejected entry does not displace an existing one.
       for (let i = 0; i < 3000; i += 7) {
         const { codes, values } = map.lookUp(key(i), value);
         expect([codes[0], values[valueSize - 1]]).toEqual([LOOK_UP_CODES.found, i & 255]);
@@ -92,7 +92,7 @@ describe("an oblivious map", () => {
     }
   });
 
-  test("counts the uses of a key, and grows by one entry whoever it was", () => {
+  test("counts the uses of a key, and always grows by one entry", () => {
     const map = new ObliviousMap({ capacity: 1000, keySize: 32, valueSize: 8, random: seeded(4) });
     const key = (i: number) => new Uint8Array(32).fill(i);
     const told = [1, 2, 1, 1, 2, 3].map((i) => bytesToHex(map.count(key(i))));
@@ -100,7 +100,7 @@ describe("an oblivious map", () => {
     expect(map.size).toBe(6);
   });
 
-  test("tells of a key of zeros that it is none", () => {
+  test("reports an all-zero key as invalid", () => {
     const map = new ObliviousMap({ capacity: 10, keySize: 8, valueSize: 8 });
     expect(map.lookUp(new Uint8Array(8), word(5)).codes[0]).toBe(LOOK_UP_CODES.invalidKey);
     expect(() => map.set(new Uint8Array(8), word(1))).toThrow(expect.objectContaining({ code: "Argument" }));
@@ -110,15 +110,15 @@ describe("an oblivious map", () => {
   });
 });
 
-describe("a map with a part outside", () => {
+describe("a map with external storage", () => {
   const options = { capacity: 500, keySize: 8, valueSize: 8, insideBytes: 4096 };
 
-  test("answers as a map does", () => {
+  test("matches a Map", () => {
     const random = seeded(5);
     compare(new ObliviousMap({ ...options, outside: outsideMemory(), random }), 3000, 300, random);
   });
 
-  test.each(["changed", "replayed", "exchanged"])("ends when what lies there is %s", (fault) => {
+  test.each(["changed", "replayed", "exchanged"])("fails permanently if stored data is %s", (fault) => {
     const storage = outsideMemory();
     const old = new Map<number, Uint8Array>();
     const map = new ObliviousMap({

@@ -3,55 +3,59 @@ import { ObliviousError } from "./error.ts";
 import { instantiate, type KernelExports, type NodeKeeper } from "./kernel.ts";
 import { OutsideNodes, type OutsideStorage } from "./outside-nodes.ts";
 
-/** What `lookUp` tells of a key. */
+/** The result codes that `lookUp` returns for each key. */
 export const LOOK_UP_CODES = { found: 0, notFound: 1, invalidKey: 3 } as const;
 
 const OVERFLOW = 2;
 const INVALID_KEY = LOOK_UP_CODES.invalidKey;
 
-/** Bytes of a bucket that measure best: larger ones are copied longer, smaller ones fill less evenly. */
+/**
+ * The bucket size in bytes that benchmarks best. Larger buckets take longer to copy, and smaller ones fill less evenly.
+ */
 const BUCKET_BYTES = 512;
 
-/** How full the table may get, by the fewest entries that a bucket has; beyond, inserts begin to fail. */
+/** The maximum load factor for each minimum number of entries per bucket. Inserts start to fail at higher loads. */
 const LOADS = [
   [8, 0.9],
   [4, 0.85],
   [2, 0.72],
 ] as const;
 
-/** As in src/kernel: bytes of a node before its blocks, blocks a node, words of the random pool. */
+/** The node header size, blocks per node and random pool size. These must match src/kernel. */
 const NODE_HEAD = 32;
 const BLOCKS_A_NODE = 2;
 const POOL_BYTES = 16384;
 
-/** Random words that no single operation uses up. */
+/** An upper bound on the number of random words that one operation consumes. */
 const WORDS_AN_OPERATION = 1536;
 
 export interface ObliviousMapOptions {
-  /** Entries that it has to hold. */
+  /** The number of entries that the map must be able to hold. */
   readonly capacity: number;
-  /** Bytes of every key, a multiple of 8. */
+  /** The key size in bytes. Must be a multiple of 8. */
   readonly keySize: number;
-  /** Bytes of every value, a multiple of 8. */
+  /** The value size in bytes. Must be a multiple of 8. */
   readonly valueSize: number;
-  /** Takes what does not fit inside; without it all lies in one WebAssembly memory of at most 4 GiB. */
+  /**
+   * External storage for nodes beyond `insideBytes`. If omitted, the map must fit in one WebAssembly memory (4 GiB).
+   */
   readonly outside?: OutsideStorage;
-  /** Bytes of the trees that stay inside where there is an outside. */
+  /** The number of tree bytes to keep in WebAssembly memory if `outside` is set. Defaults to 256 MiB. */
   readonly insideBytes?: number;
   readonly random?: RandomBytes;
 }
 
-/** The answers to a look-up, in the order asked. */
+/** The results of a lookup, in request order. */
 export interface LookUpAnswers {
   /** One of `LOOK_UP_CODES` for each key. */
   readonly codes: Uint8Array;
-  /** A value for each key, one behind the other: what was given as `missing` where there is none. */
+  /** The concatenated values, one per key. Absent keys get the `missing` value. */
   readonly values: Uint8Array;
 }
 
 /**
- * A map from keys to values of fixed sizes that hides which key was looked up, and whether it was there, from whoever sees
- * every address the program uses (06 sections 2.19 and 2.20). Adding shows whether the key was there before.
+ * A map with fixed-size keys and values. An observer of its memory accesses cannot tell which key was looked up or
+ * whether it was found (06 sections 2.19 and 2.20). `set` does reveal whether the key was already present.
  */
 export class ObliviousMap {
   readonly capacity: number;
@@ -69,7 +73,7 @@ export class ObliviousMap {
     if (keySize % 8 !== 0 || valueSize % 8 !== 0 || keySize < 8 || valueSize < 8 || capacity < 1) {
       throw new ObliviousError(
         "Argument",
-        "keys and values are multiples of 8 bytes, and there is one at least",
+        "keySize and valueSize must be positive multiples of 8, and capacity must be at least 1",
       );
     }
     this.capacity = capacity;
@@ -81,7 +85,7 @@ export class ObliviousMap {
     const load = LOADS.find(([entries]) => entriesABucket >= entries)?.[1] ?? 0.5;
     const buckets = Math.ceil(capacity / load / entriesABucket / 2) + 1;
     const nodeSize = NODE_HEAD + BLOCKS_A_NODE * entriesABucket * entrySize;
-    // Half of a tree's places are used, and both trees are of one size (src/kernel/oram.ts).
+    // Both trees have the same size, and half of their slots are used (src/kernel/oram.ts).
     const levels = 1 + Math.ceil(Math.log2(Math.ceil(buckets / 2)));
     const insideBytes = options.insideBytes ?? 2 ** 28;
     const levelsInside =
@@ -106,27 +110,29 @@ export class ObliviousMap {
     if (this.#kernel.makeMap(keySize, valueSize, entriesABucket, buckets, levelsInside) === 0) {
       throw new ObliviousError(
         "Memory",
-        `there is no memory for a map of ${capacity} entries; keep a part outside`,
+        `not enough memory for a map of ${capacity} entries; use external storage (the "outside" option)`,
       );
     }
     this.#entry = this.#kernel.entryAddress();
     this.#memory = new Uint8Array(this.#kernel.memory.buffer);
   }
 
-  /** Entries in it. */
+  /** The number of entries in the map. */
   get size(): number {
     return this.#kernel.entryCount();
   }
 
   /**
-   * Looks up keys, one behind the other in `keys`. What is done does not depend on them, nor on what is found.
+   * Looks up the concatenated `keys` and returns their codes and values. The access pattern depends on neither the keys
+   * nor the results.
    *
-   * @param missing the value told for a key that is not there
+   * @param missing The value to return for an absent key.
    * @throws ObliviousError `Argument`, `Damaged`
    */
   lookUp(keys: Uint8Array, missing: Uint8Array): LookUpAnswers {
     const count = keys.length / this.#keySize;
-    if (!Number.isInteger(count)) throw new ObliviousError("Argument", "the keys are of another length");
+    if (!Number.isInteger(count))
+      throw new ObliviousError("Argument", "the length of keys must be a multiple of the key size");
     this.#requireValue(missing);
     const codes = new Uint8Array(count);
     const values = new Uint8Array(count * this.#valueSize);
@@ -140,7 +146,7 @@ export class ObliviousMap {
     return { codes, values };
   }
 
-  /** Adds an entry, or gives a key another value. @throws ObliviousError `Full`, `Argument`, `Damaged` */
+  /** Inserts or overwrites an entry. @throws ObliviousError `Full`, `Argument`, `Damaged` */
   set(key: Uint8Array, value: Uint8Array): void {
     this.#requireKey(key);
     this.#requireValue(value);
@@ -149,7 +155,7 @@ export class ObliviousMap {
     this.#requireDone(this.#run(this.#kernel.write));
   }
 
-  /** Forgets a key, if it is there. @throws ObliviousError `Argument`, `Damaged` */
+  /** Removes a key if it is present. @throws ObliviousError `Argument`, `Damaged` */
   delete(key: Uint8Array): void {
     this.#requireKey(key);
     this.#memory.set(key, this.#entry);
@@ -157,8 +163,8 @@ export class ObliviousMap {
   }
 
   /**
-   * Counts the uses of a key and tells how often it was counted before, as 8 bytes, little-endian. Every call adds one
-   * entry, whether the key is new or not, so that nobody learns which (06 section 2.6).
+   * Increments a key's counter and returns the previous count as 8 little-endian bytes. Every call adds one entry,
+   * which hides whether the key is new (06 section 2.6).
    *
    * @throws ObliviousError `Full`, after which the map must not be used; `Argument`, `Damaged`
    */
@@ -179,7 +185,7 @@ export class ObliviousMap {
       this.#broken =
         error instanceof ObliviousError
           ? error
-          : new ObliviousError("StashFull", "the oblivious memory is out of order", error);
+          : new ObliviousError("StashFull", "the ORAM failed and can no longer be used", error);
       throw this.#broken;
     }
   }
@@ -191,20 +197,23 @@ export class ObliviousMap {
 
   #requireDone(code: number): void {
     if (code === OVERFLOW) {
-      throw new ObliviousError("Full", `the map is full: ${this.size} entries, made for ${this.capacity}`);
+      throw new ObliviousError(
+        "Full",
+        `the map is full: ${this.size} entries, configured capacity ${this.capacity}`,
+      );
     }
-    if (code === INVALID_KEY) throw new ObliviousError("Argument", "a key of zeros stands for none");
+    if (code === INVALID_KEY) throw new ObliviousError("Argument", "the all-zero key is reserved");
   }
 
   #requireKey(key: Uint8Array): void {
     if (key.length !== this.#keySize) {
-      throw new ObliviousError("Argument", `a key has ${this.#keySize} bytes`);
+      throw new ObliviousError("Argument", `a key must be ${this.#keySize} bytes long`);
     }
   }
 
   #requireValue(value: Uint8Array): void {
     if (value.length !== this.#valueSize) {
-      throw new ObliviousError("Argument", `a value has ${this.#valueSize} bytes`);
+      throw new ObliviousError("Argument", `a value must be ${this.#valueSize} bytes long`);
     }
   }
 }

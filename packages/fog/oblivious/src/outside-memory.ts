@@ -1,9 +1,9 @@
 import type { OutsideStorage } from "./outside-nodes.ts";
 
-/** Bytes a piece: engines give less than one map may need at once. */
+/** The chunk size in bytes. A map may need more memory than the runtime allows in one allocation. */
 const PIECE = 2 ** 28;
 
-/** Storage in the process's ordinary memory: for maps beyond the 4 GiB of one WebAssembly memory. */
+/** Returns storage in ordinary process memory, for maps that exceed the 4 GiB limit of a WebAssembly memory. */
 export function outsideMemory(): OutsideStorage {
   let length = 0;
   let placesAPiece = 0;

@@ -3,18 +3,18 @@ import type { RandomBytes } from "@mobilecoin-ts/curve";
 import { ObliviousError } from "./error.ts";
 
 /**
- * Memory or a file that others can read and change. It holds ciphertexts of one length at places from 0 on, and sees which
- * paths of a tree are used, which says nothing (06 section 2.21).
+ * Untrusted memory or a file that others can read and modify. It holds fixed-length ciphertexts in slots numbered from
+ * 0. It sees which tree paths are accessed, which reveals nothing (06 section 2.21).
  */
 export interface OutsideStorage {
-  /** Makes room for so many ciphertexts of so many bytes. */
+  /** Allocates `places` slots of `length` bytes each. */
   prepare(places: number, length: number): void;
-  /** What was written there last. */
+  /** Returns the ciphertext last written to a slot. */
   read(place: number): Uint8Array;
   write(place: number, ciphertext: Uint8Array): void;
 }
 
-/** Where a node's counters of the two below it lie, as in src/kernel/oram.ts. */
+/** The offset of the two child write counters in a node. Must match src/kernel/oram.ts. */
 const COUNTERS = 16;
 const TAG_LENGTH = 16;
 const NO_AAD = new Uint8Array(0);
@@ -22,17 +22,17 @@ const NO_AAD = new Uint8Array(0);
 export interface OutsideNodesOptions {
   readonly storage: OutsideStorage;
   readonly random: RandomBytes;
-  /** Bytes of a node. */
+  /** The node size in bytes. */
   readonly nodeSize: number;
-  /** Levels of a tree, and how many of them lie inside. */
+  /** The total number of levels in a tree. The top `levelsInside` levels stay in WebAssembly memory. */
   readonly levels: number;
   readonly levelsInside: number;
   readonly memory: () => ArrayBuffer;
 }
 
 /**
- * Keeps the lower nodes of two trees with the host. Each is encrypted under its number and how often it was written, and
- * its parent remembers that: an older state of a node, a branch or all of it does not decrypt.
+ * Stores the lower nodes of both trees with the host. Each node's nonce contains its index and its write counter, and
+ * its parent holds that counter. A replayed node, subtree or whole tree therefore fails to decrypt.
  */
 export class OutsideNodes {
   readonly #options: OutsideNodesOptions;
@@ -72,7 +72,7 @@ export class OutsideNodes {
     try {
       into.set(aesGcm.decrypt(this.#key, this.#nonce, NO_AAD, storage.read(this.#place(tree, node))));
     } catch (cause) {
-      throw new ObliviousError("Damaged", `node ${node} outside is not what was put there last`, cause);
+      throw new ObliviousError("Damaged", `node ${node} in external storage was modified or replayed`, cause);
     }
   }
 

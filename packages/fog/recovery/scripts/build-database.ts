@@ -1,6 +1,6 @@
 /**
- * Makes src/generated/database.tar.gz: an embedded database with its tables, as all new ones begin. To make one from nothing
- * takes ten times as long as to begin with a copy. Does nothing when neither the tables nor the library changed.
+ * Builds src/generated/database.tar.gz, the migrated template for new embedded databases. Copying the template is ten
+ * times faster than creating a database from scratch. Does nothing if the schema and the library are unchanged.
  */
 import { createHash } from "node:crypto";
 import { existsSync, mkdirSync, readFileSync, renameSync, writeFileSync } from "node:fs";
@@ -32,10 +32,10 @@ if (!existsSync(target) || !existsSync(stamp) || readFileSync(stamp, "utf8") !==
   const copy = await database.dumpDataDir("gzip");
   await database.close();
   mkdirSync(folder, { recursive: true });
-  // Through a rename, so that nobody ever reads half a file.
+  // Write and then rename, so that readers never see a partial file.
   const temporary = `${target}.${process.pid}`;
   writeFileSync(temporary, new Uint8Array(await copy.arrayBuffer()));
   renameSync(temporary, target);
   writeFileSync(stamp, wanted);
-  process.stderr.write(`recovery database: made, ${copy.size} bytes\n`);
+  process.stderr.write(`recovery database: built, ${copy.size} bytes\n`);
 }

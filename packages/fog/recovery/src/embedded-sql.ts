@@ -2,11 +2,14 @@ import { setFlagsFromString } from "node:v8";
 import type { PGlite } from "@electric-sql/pglite";
 import type { Queries, Row, Sql } from "./sql.ts";
 
-// V8 keeps the ways out of WebAssembly into JavaScript for all threads of a process together. Freeing one that another thread
-// has to do with may end the process ("jit_page_->allocations_.erase"), so none are freed: there are few, and they are small.
+// V8 shares WebAssembly-to-JavaScript wrappers across all threads in a process. Freeing one that another thread uses
+// can crash the process ("jit_page_->allocations_.erase"). The wrappers are few and small, so disable their collection.
 setFlagsFromString("--no-wasm-code-gc");
 
-/** In a file of its own: the library's declarations are an error to strict compilers, so that no entry may lead to them. */
+/**
+ * Adapts PGlite to `Sql`. This is a separate file because PGlite's type declarations fail strict compilation, so no
+ * entry point may expose them.
+ */
 export function sqlOf(database: PGlite): Sql {
   return {
     query: async (statement, ...parameters) => (await database.query<Row>(statement, [...parameters])).rows,

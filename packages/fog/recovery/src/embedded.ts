@@ -6,14 +6,17 @@ import { sqlOf } from "./embedded-sql.ts";
 import type { Sql } from "./sql.ts";
 
 export interface EmbeddedOptions {
-  /** Folder to keep the database in; in memory unless given. One process at a time may use it. */
+  /** The data directory, which only one process can use at a time. If omitted, the database is in memory. */
   readonly folder?: string;
 }
 
-/** What new databases begin as, where the set-up has made it (scripts/build-database.ts). */
+/** The template for new databases, if setup has built it (scripts/build-database.ts). */
 const BEGINNING = fileURLToPath(new URL("./generated/database.tar.gz", import.meta.url));
 
-/** PostgreSQL in this process, for networks on one machine: the same tables and statements as on a server. */
+/**
+ * Opens an in-process PostgreSQL database for single-machine networks. It uses the same schema and statements as a
+ * server.
+ */
 export async function embedded({ folder }: EmbeddedOptions = {}): Promise<Sql> {
   const isNew = folder === undefined || !existsSync(join(folder, "PG_VERSION"));
   return sqlOf(

@@ -1,17 +1,17 @@
 import { CodedError } from "@mobilecoin-ts/runtime";
-/** What can be wrong with the recovery database, named as the protocol names it (06 section 2.11.4). */
+/** The reason that a recovery database operation failed. The names follow the protocol (06 section 2.11.4). */
 export type RecoveryErrorCode =
-  /** The database cannot be reached, or a connection was lost once too often. Trying again is safe. */
+  /** The database is unreachable, or the connection was lost too many times. It is safe to retry. */
   | "Connection"
-  /** No ingress key of that value is known. */
+  /** The ingress key is unknown. */
   | "MissingIngressKey"
-  /** The ingress key is there already. */
+  /** The ingress key already exists. */
   | "IngressKeyUnsuccessfulInsert"
   | "UserEventSchemaViolation"
   | "IngestedBlockSchemaViolation"
-  /** A stored value is not of its form. */
+  /** A stored value is malformed. */
   | "Decode"
-  /** The tables are of a later version than this program knows. */
+  /** The schema is newer than this software supports. */
   | "Schema";
 
 export class RecoveryError extends CodedError<RecoveryErrorCode> {

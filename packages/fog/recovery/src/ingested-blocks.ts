@@ -6,24 +6,26 @@ import { beginInvocation, type NewInvocation, touchInvocation } from "./invocati
 import { blockRecordsCodec } from "./records.ts";
 import { bytesOf, i64Of, isNull, isUniqueViolation, type Sql, toBigint, u64Of } from "./sql.ts";
 
-/** A block as it was scanned with one ingress key. */
+/** A block scanned with one ingress key. */
 export interface IngestedBlock {
   readonly blockIndex: BlockIndex;
-  /** Outputs in the ledger up to this block, its own included. */
+  /** The number of outputs in the ledger up to and including this block. */
   readonly cumulativeTxoCount: bigint;
-  /** Seconds since 1970; 2^64-1 is unknown. */
+  /** The Unix time in seconds, or 2^64-1 if it is unknown. */
   readonly signatureTimestamp: bigint;
   readonly records: readonly EncryptedTxOutRecord[];
 }
 
 export type AddedBlock =
   | { readonly kind: "added"; readonly invocation: bigint }
-  /** Another server with the same ingress key was first; nothing was stored, and no invocation begun. */
+  /**
+   * Another server with the same ingress key stored the block first. Nothing was stored, and no invocation was created.
+   */
   | { readonly kind: "scannedByAnother" };
 
 /**
- * Stores a block whole or not at all, together with the invocation that begins with it, where one does. Storing it again is
- * no other server's doing: it was committed before, without the caller being told.
+ * Stores a block atomically, together with its new invocation if there is one. If the same invocation already stored
+ * the block, it returns `added`, because an earlier attempt committed without the caller receiving the result.
  */
 export async function addBlock(
   sql: Sql,
@@ -45,7 +47,7 @@ export async function addBlock(
         data,
       );
       if (inserted.length === 0) {
-        throw new RecoveryError("IngestedBlockSchemaViolation", `there is no ingest invocation ${id}`);
+        throw new RecoveryError("IngestedBlockSchemaViolation", `ingest invocation ${id} does not exist`);
       }
       await touchInvocation(queries, id);
       return { kind: "added", invocation: id };
@@ -57,7 +59,7 @@ export async function addBlock(
   }
 }
 
-/** The invocation, if a block was stored in it: no other server has its number, or its egress key. */
+/** Returns the invocation's id if it stored this block. No other server shares its id or its egress key. */
 async function ownBlock(
   sql: Sql,
   invocation: bigint | NewInvocation,
@@ -76,7 +78,7 @@ async function ownBlock(
   return row === undefined ? undefined : i64Of(row, "id");
 }
 
-/** Blocks from `startBlock` on that were scanned with a key, without a gap, `limit` at most. */
+/** Returns up to `limit` consecutive blocks scanned with a key, starting at `startBlock`. */
 export async function blocksOfKey(
   sql: Sql,
   ingressPublicKey: Uint8Array,
@@ -108,11 +110,11 @@ function recordsOf(data: Uint8Array, blockIndex: BlockIndex): readonly Encrypted
     return blockRecordsCodec.decode(data).records;
   } catch (cause) {
     if (!(cause instanceof WireError)) throw cause;
-    throw new RecoveryError("Decode", `the records of block ${blockIndex} cannot be read`, cause);
+    throw new RecoveryError("Decode", `cannot decode the records of block ${blockIndex}`, cause);
   }
 }
 
-/** The invocation in which a key's block was scanned. */
+/** Returns the id of the invocation that scanned a block with the given key. */
 export async function invocationOfBlock(
   sql: Sql,
   ingressPublicKey: Uint8Array,
@@ -126,7 +128,7 @@ export async function invocationOfBlock(
   return row === undefined ? undefined : i64Of(row, "ingest_invocation_id");
 }
 
-/** What the ledger itself says of a block, which all who scanned it agree on. */
+/** Block data that comes from the ledger, and so is the same for every server that scanned the block. */
 export interface BlockFacts {
   readonly cumulativeTxoCount: bigint;
   readonly signatureTimestamp: bigint;
@@ -143,7 +145,7 @@ export async function blockFacts(sql: Sql, blockIndex: BlockIndex): Promise<Bloc
   if (rows.length > 1) {
     throw new RecoveryError(
       "IngestedBlockSchemaViolation",
-      `block ${blockIndex} was scanned with different numbers of outputs before it: the servers follow different ledgers`,
+      `block ${blockIndex} was stored with conflicting cumulative output counts: the ingest servers are following different ledgers`,
     );
   }
   return {

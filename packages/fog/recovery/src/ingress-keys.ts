@@ -12,11 +12,14 @@ import {
 } from "./sql.ts";
 import { addEvent } from "./user-events.ts";
 
-/** The life of an ingress key (06 section 2.8.1). */
+/** The lifecycle state of an ingress key (06 section 2.8.1). */
 export interface IngressKeyStatus {
-  /** Index of the first block that is scanned with it. */
+  /** The index of the first block scanned with the key. */
   readonly startBlock: bigint;
-  /** Index of the first block in which no sender may use it any more, as far as was ever published; 0 is never. */
+  /**
+   * The highest expiry ever published: the first block in which senders may no longer use the key. 0 if none was
+   * published.
+   */
   readonly publicKeyExpiry: bigint;
   readonly retired: boolean;
   readonly lost: boolean;
@@ -25,7 +28,7 @@ export interface IngressKeyStatus {
 export interface IngressKeyRecord extends IngressKeyStatus {
   /** 32 bytes. */
   readonly ingressPublicKey: Uint8Array;
-  /** Index of the last block that was scanned with it; undefined before the first. */
+  /** The index of the last block scanned with the key, or undefined if there is none. */
   readonly lastScannedBlock: bigint | undefined;
 }
 
@@ -33,7 +36,7 @@ export interface IngressKeyFilter {
   readonly startBlockAtLeast?: bigint;
   readonly includeLost?: boolean;
   readonly includeRetired?: boolean;
-  /** Only keys that were scanned with, though not yet up to their expiry. */
+  /** Whether to return only keys that have scanned at least one block but have not reached their expiry. */
   readonly onlyUnexpired?: boolean;
 }
 
@@ -61,11 +64,11 @@ export function newIngressKey(sql: Sql, key: Uint8Array, startBlock: bigint): Pr
     );
     if (inserted.length > 0) return accepted;
     const known = await ingressKeyStatus(queries, key);
-    // The connection was lost after the first attempt had been committed.
+    // The first attempt committed before the connection was lost.
     if (attempt > 1 && known !== undefined) return known.startBlock;
     throw new RecoveryError(
       "IngressKeyUnsuccessfulInsert",
-      "the ingress key is in the recovery database already",
+      "the ingress key already exists in the recovery database",
     );
   });
 }
@@ -134,10 +137,10 @@ export async function reportLostIngressKey(sql: Sql, key: Uint8Array): Promise<v
         key,
       );
       if (row === undefined) {
-        throw new RecoveryError("MissingIngressKey", "the recovery database knows no such ingress key");
+        throw new RecoveryError("MissingIngressKey", "ingress key not found in the recovery database");
       }
       const { startBlock, publicKeyExpiry, lost } = statusOf(row);
-      // The connection was lost after the first attempt had been committed.
+      // The first attempt committed before the connection was lost.
       if (lost && attempt > 1) return;
       const last = await lastScannedBlock(queries, key);
       const start = last === undefined || last + 1n < startBlock ? startBlock : last + 1n;
@@ -148,16 +151,16 @@ export async function reportLostIngressKey(sql: Sql, key: Uint8Array): Promise<v
     if (!isUniqueViolation(error)) throw error;
     throw new RecoveryError(
       "UserEventSchemaViolation",
-      "the key, or another with the same blocks, was reported lost before; nothing was changed",
+      "this key, or another key with the same missed blocks, was already reported lost; nothing was changed",
       error,
     );
   }
 }
 
-/** Blocks that wallets were told to look through by themselves, in the order in which they were. */
+/** A range of blocks that Fog missed and that wallets must scan themselves. */
 export interface BlockRange {
   readonly startBlock: bigint;
-  /** The first block behind it. */
+  /** The exclusive end of the range. */
   readonly endBlock: bigint;
 }
 

@@ -1,19 +1,19 @@
 import { boolOf, i64Of, isNull, type Queries, type Sql, toBigint, u64Of } from "./sql.ts";
 import { addEvent } from "./user-events.ts";
 
-/** The life of one egress key: while it lasts, each user's search keys follow one sequence (06 section 2.1). */
+/** The lifetime of one egress key, during which each user's search keys form a single sequence (06 section 2.1). */
 export interface NewInvocation {
   /** 32 bytes each. */
   readonly ingressPublicKey: Uint8Array;
   readonly egressPublicKey: Uint8Array;
   readonly rngVersion: number;
-  /** Index of the first block that is scanned in it. */
+  /** The index of the first block that the invocation scans. */
   readonly startBlock: bigint;
-  /** The one that it takes the place of, which ends. */
+  /** The id of the invocation that this one replaces, which is then decommissioned. */
   readonly previous?: bigint;
 }
 
-/** What an invocation can be asked for. */
+/** The range of blocks that an invocation has scanned. */
 export interface IngestableRange {
   readonly invocation: bigint;
   readonly startBlock: bigint;
@@ -23,7 +23,7 @@ export interface IngestableRange {
 
 const NOW = "timezone('utc', now())";
 
-/** Begins an invocation within a transaction, and tells its number. */
+/** Creates an invocation within a transaction and returns its id. */
 export async function beginInvocation(queries: Queries, invocation: NewInvocation): Promise<bigint> {
   const { ingressPublicKey, egressPublicKey, rngVersion, startBlock, previous } = invocation;
   const [known] = await queries.query(
@@ -31,7 +31,7 @@ export async function beginInvocation(queries: Queries, invocation: NewInvocatio
     egressPublicKey,
     ingressPublicKey,
   );
-  // Egress keys are random and never used twice: this is the same invocation, begun before the connection was lost.
+  // Egress keys are random and never reused, so this invocation was created before the connection was lost.
   if (known !== undefined) return i64Of(known, "id");
   if (previous !== undefined) await endInvocation(queries, previous);
   const [row] = await queries.query(
@@ -47,7 +47,10 @@ export async function beginInvocation(queries: Queries, invocation: NewInvocatio
   return id;
 }
 
-/** Ends an invocation within a transaction; false where it had ended before, as by an operator's tool. */
+/**
+ * Decommissions an invocation within a transaction. Returns false if it was already decommissioned, for example by an
+ * operator.
+ */
 async function endInvocation(queries: Queries, invocation: bigint): Promise<boolean> {
   const ended = await queries.query(
     `UPDATE ingest_invocations SET decommissioned = true, last_active_at = ${NOW}
@@ -63,12 +66,12 @@ export function newIngestInvocation(sql: Sql, invocation: NewInvocation): Promis
   return sql.transaction((queries) => beginInvocation(queries, invocation));
 }
 
-/** @returns false where it had ended before */
+/** Decommissions an invocation. Returns false if it was already decommissioned. */
 export function decommissionIngestInvocation(sql: Sql, invocation: bigint): Promise<boolean> {
   return sql.transaction((queries) => endInvocation(queries, invocation));
 }
 
-/** Marks an invocation as in use, within a transaction or alone. */
+/** Updates an invocation's last activity time, inside or outside a transaction. */
 export async function touchInvocation(queries: Queries, invocation: bigint): Promise<void> {
   await queries.query(
     `UPDATE ingest_invocations SET last_active_at = ${NOW} WHERE id = $1`,
@@ -90,7 +93,7 @@ export async function ingestableRanges(sql: Sql): Promise<readonly IngestableRan
   }));
 }
 
-/** Invocations that have not ended and that nobody used for so many seconds. */
+/** Returns the invocations that are not decommissioned and have been inactive for more than `seconds`. */
 export async function expiredInvocations(sql: Sql, seconds: number): Promise<readonly bigint[]> {
   const rows = await sql.query(
     `SELECT id::text FROM ingest_invocations

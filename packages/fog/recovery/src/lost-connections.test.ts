@@ -9,10 +9,10 @@ const SERVER = process.env.MOBILECOIN_TEST_POSTGRES;
 const WRITERS = 4;
 const BLOCKS = 40n;
 
-/** Of a hundred packets, how many are the last of their connection. */
+/** The percentage of packets that end their connection. */
 const CUT_PERCENT = 4;
 
-/** A way to a database server that breaks off in the middle of anything, a commit and its answer included. */
+/** A database proxy that drops connections at random, including between a commit and its response. */
 async function badLine(to: URL) {
   const sockets = new Set<Socket>();
   const line = { isBad: true, cuts: 0 };
@@ -31,7 +31,7 @@ async function badLine(to: URL) {
       from.on("error", end).on("close", end);
       from.on("data", (chunk) => {
         const isCut = line.isBad && Math.random() * 100 < CUT_PERCENT;
-        // What was asked for may arrive all the same; its answer does not, nor does anything after it.
+        // The request may still arrive, but its response and all later data are dropped.
         if (from === upstream) isAnswerLost ||= isCut;
         if (from === client || !isAnswerLost) other.write(chunk);
         if (!isCut) return;
@@ -69,7 +69,7 @@ afterAll(async () => {
   if (SERVER !== undefined) await onServer(`DROP DATABASE ${name} WITH (FORCE)`);
 });
 
-/** As servers do it: again, until it is done. */
+/** Retries until the operation succeeds, as the servers do. */
 async function insist<T>(work: () => Promise<T>): Promise<T> {
   for (;;) {
     try {
@@ -81,7 +81,7 @@ async function insist<T>(work: () => Promise<T>): Promise<T> {
 }
 
 test.skipIf(SERVER === undefined)(
-  "nothing is lost or doubled by connections that break in the middle of work",
+  "loses and duplicates nothing when connections drop mid-operation",
   async () => {
     const direct = Object.assign(new URL(SERVER!), { pathname: name });
     await using database = RecoveryDatabase.onServer({ url: direct.href });
@@ -105,7 +105,7 @@ test.skipIf(SERVER === undefined)(
           ];
           const block = { blockIndex, cumulativeTxoCount: blockIndex + 1n, signatureTimestamp: 1n, records };
           const added = await insist(() => writer.addBlock(invocation, block));
-          if (added.kind !== "added") throw new Error("nobody else scans with this key");
+          if (added.kind !== "added") throw new Error("no other server should scan with this key");
           invocation = added.invocation;
         }
         return ingressPublicKey;

@@ -2,12 +2,12 @@ import { RecoveryError } from "./error.ts";
 import { type Queries, type Sql, textOf } from "./sql.ts";
 
 interface Migration {
-  /** As the reference's tool notes it, so that either program goes on where the other was. */
+  /** The version as the reference's migration tool records it, so that either tool can continue from the other. */
   readonly version: string;
   readonly statements: readonly string[];
 }
 
-/** The tables of a recovery database (06 section 2.11.1), in the reference's two steps. */
+/** The recovery database schema (06 section 2.11.1), split into the same two migrations as the reference. */
 const MIGRATIONS: readonly Migration[] = [
   {
     version: "00000000000000",
@@ -99,10 +99,9 @@ const MIGRATIONS: readonly Migration[] = [
 const KNOWN = new Set(MIGRATIONS.map(({ version }) => version));
 
 /**
- * Brings the tables to the version that this program works with, and tells how many steps that took. Programs that do so at
- * the same time wait for each other.
+ * Applies pending migrations and returns how many were applied. Concurrent callers wait for each other.
  *
- * @throws RecoveryError `Schema` where the tables are of a later program, `Connection`
+ * @throws RecoveryError `Schema` if the schema is newer than this software supports; `Connection`
  */
 export function migrate(sql: Sql): Promise<number> {
   return sql.transaction(async (queries) => {
@@ -116,7 +115,7 @@ export function migrate(sql: Sql): Promise<number> {
     if (unknown !== undefined) {
       throw new RecoveryError(
         "Schema",
-        `the recovery database is of a later version (${unknown}); update this program`,
+        `the recovery database has a newer schema version (${unknown}); upgrade this software`,
       );
     }
     const pending = MIGRATIONS.filter(({ version }) => !applied.has(version));

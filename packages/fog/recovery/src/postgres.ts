@@ -3,28 +3,28 @@ import pg from "pg";
 import { RecoveryError } from "./error.ts";
 import { codeOf, type Parameter, type Queries, type Row, type Sql } from "./sql.ts";
 
-/** The pool's settings and defaults are those of the reference's servers (06 section 2.11.4). */
+/** The connection pool options. The settings and their defaults match the reference servers (06 section 2.11.4). */
 export interface PostgresOptions {
   /** `postgres://user:password@host:port/database` */
   readonly url: string;
   readonly maxConnections?: number;
-  /** Seconds after which a connection that is not used is closed. */
+  /** The number of seconds after which an idle connection is closed. */
   readonly idleTimeout?: number;
-  /** Seconds after which any connection is replaced. */
+  /** The number of seconds after which any connection is replaced. */
   readonly maxLifetime?: number;
-  /** Seconds that connecting may take. */
+  /** The connection timeout in seconds. */
   readonly connectionTimeout?: number;
-  /** How often work is tried again whose connection was lost. */
+  /** The number of times to retry an operation after losing the connection. */
   readonly retryCount?: number;
-  /** Milliseconds before the first of these; each waits twice as long as the one before. */
+  /** The delay before the first retry, in milliseconds. It doubles with each retry. */
   readonly retryMillis?: number;
-  /** Told of connections that end while nobody uses them. */
+  /** Called when an idle connection fails. */
   readonly onIdleError?: (error: Error) => void;
 }
 
 /**
- * Conditions in which the statement did not fail, but the server or the way to it: connection lost, shut down, starting,
- * read-only after a failover, and transactions that the server ended in favour of others.
+ * The error codes that indicate a server or network problem rather than a bad statement: a lost connection, a server
+ * that is starting, stopping or read-only after a failover, and serialization failures or deadlocks.
  */
 const LOST = new Set([
   "08000",
@@ -49,19 +49,19 @@ const LOST = new Set([
   "EAI_AGAIN",
 ]);
 
-/** The driver's own errors have no code. */
+/** The messages of the driver's own connection errors, which have no code. */
 const LOST_MESSAGES =
   /^(Connection terminated|timeout exceeded when trying to connect|Client has encountered)/;
 
 function isLost(error: unknown): boolean {
   const code = codeOf(error);
   if (code !== undefined) return LOST.has(code);
-  // Attempts at several addresses of one name.
+  // The host name resolved to several addresses, and each attempt has its own error.
   if (error instanceof AggregateError) return error.errors.some(isLost);
   return error instanceof Error && LOST_MESSAGES.test(error.message);
 }
 
-/** Connects to a PostgreSQL server when something is asked of it. */
+/** Returns a PostgreSQL client that connects on first use. */
 export function postgres(options: PostgresOptions): Sql {
   const { retryCount = 3, retryMillis = 20 } = options;
   const pool = new pg.Pool({
@@ -71,9 +71,9 @@ export function postgres(options: PostgresOptions): Sql {
     maxLifetimeSeconds: options.maxLifetime ?? 120,
     connectionTimeoutMillis: (options.connectionTimeout ?? 5) * 1000,
   });
-  // Without a listener the loss of a connection that nobody uses would end the process.
+  // Without a listener, losing an idle connection would crash the process.
   pool.on("error", options.onIdleError ?? (() => undefined));
-  // And so would that of one in the middle of a transaction, whose statement tells of it too.
+  // Losing a connection mid-transaction would also crash it. The statement reports that error itself.
   pool.on("connect", (client) => client.on("error", () => undefined));
 
   async function surviving<T>(work: (attempt: number) => Promise<T>): Promise<T> {
@@ -83,7 +83,7 @@ export function postgres(options: PostgresOptions): Sql {
       } catch (cause) {
         if (!isLost(cause)) throw cause;
         if (attempt > retryCount) {
-          throw new RecoveryError("Connection", "the recovery database cannot be reached", cause);
+          throw new RecoveryError("Connection", "cannot reach the recovery database", cause);
         }
         const delay = growingPause(attempt, retryMillis) * (0.5 + Math.random());
         await sleep(delay);
@@ -112,7 +112,7 @@ export function postgres(options: PostgresOptions): Sql {
           await client.query("ROLLBACK").catch(() => undefined);
           throw error;
         } finally {
-          // A connection that was lost is not put back.
+          // Do not return a lost connection to the pool.
           client.release(isLost(failure));
         }
       }),

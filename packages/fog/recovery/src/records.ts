@@ -1,7 +1,7 @@
 import { type EncryptedTxOutRecord, encryptedTxOutRecordCodec } from "@mobilecoin-ts/fog";
 import { type Codec, f, message } from "@mobilecoin-ts/wire";
 
-/** All records of a block, in the order of its outputs. */
+/** The codec for all of a block's records, in output order. */
 export const blockRecordsCodec: Codec<{ readonly records: readonly EncryptedTxOutRecord[] }> = message(
   "ProtoIngestedBlockData",
   { records: f.repeated(1, encryptedTxOutRecordCodec) },

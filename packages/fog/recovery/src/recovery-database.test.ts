@@ -3,7 +3,7 @@ import pg from "pg";
 import { afterAll, beforeEach, describe, expect, test } from "vitest";
 import { NO_EVENTS, RecoveryDatabase, type UserEvent } from "./index.ts";
 
-/** A server on which databases may be made, `postgres://…`; .ci/run starts one. */
+/** The URL of a PostgreSQL server on which tests can create databases. .ci/run starts one. */
 const SERVER = process.env.MOBILECOIN_TEST_POSTGRES;
 
 const key = (): Uint8Array => new Uint8Array(randomBytes(32));
@@ -44,14 +44,14 @@ describe.each(kinds)("the recovery database, $kind", ({ skipped, open }) => {
   const opened: RecoveryDatabase[] = [];
 
   beforeEach(async ({ skip }) => {
-    skip(skipped, "MOBILECOIN_TEST_POSTGRES names no server");
-    // Making the tables costs more than the tests: they use one database, each with keys of its own.
+    skip(skipped, "MOBILECOIN_TEST_POSTGRES is not set");
+    // Creating the schema takes longer than the tests, so they share one database. Each test uses its own keys.
     database = opened[0] ?? (await open());
     opened[0] = database;
   });
   afterAll(async () => opened[0]?.[Symbol.asyncDispose]());
 
-  /** A key that blocks can be scanned with. */
+  /** Registers a key that can be used to scan blocks. */
   async function scanningKey(from = 0n) {
     const ingress = key();
     const start = await database.newIngressKey(ingress, from);
@@ -65,11 +65,11 @@ describe.each(kinds)("the recovery database, $kind", ({ skipped, open }) => {
     return { ingress, egress, start, invocation };
   }
 
-  test("has its tables made once", async () => {
+  test("applies migrations only once", async () => {
     expect(await database.migrate()).toBe(0);
   });
 
-  test("a key begins where nobody scanned yet, once", async () => {
+  test("starts a new key at the first unscanned block, and rejects a duplicate", async () => {
     const { ingress, start, invocation } = await scanningKey();
     await database.addBlock(invocation, block(start, 1));
     const next = key();
@@ -86,7 +86,7 @@ describe.each(kinds)("the recovery database, $kind", ({ skipped, open }) => {
     expect(await database.newIngressKey(key(), 2n ** 62n)).toBe(2n ** 62n);
   });
 
-  test("a block is stored by the first server of a key, with the invocation that begins with it", async () => {
+  test("stores a block and its new invocation only for the first server with a given key", async () => {
     const { ingress, start, invocation } = await scanningKey();
     const { next } = await database.userEvents(0n);
     const added = await database.addBlock(invocation, block(start, 1, 2));
@@ -94,7 +94,7 @@ describe.each(kinds)("the recovery database, $kind", ({ skipped, open }) => {
     const rival = { ...invocation, egressPublicKey: key() };
     expect(await database.addBlock(rival, block(start, 3))).toEqual({ kind: "scannedByAnother" });
     expect(await database.addBlock(added.invocation, block(start + 1n))).toEqual(added);
-    // Who was not told that a block is stored stores it again.
+    // A server that never received the confirmation stores the block again.
     expect(await database.addBlock(invocation, block(start, 1, 2))).toEqual(added);
     expect(await database.addBlock(added.invocation, block(start + 1n))).toEqual(added);
 
@@ -103,7 +103,7 @@ describe.each(kinds)("the recovery database, $kind", ({ skipped, open }) => {
     expect(await database.invocationOfBlock(ingress, start)).toBe(added.invocation);
     expect(await database.lastScannedBlock(ingress)).toBe(start + 1n);
     expect(await database.blockFacts(start)).toMatchObject({ cumulativeTxoCount: (start + 1n) * 10n });
-    // The rival's invocation was never announced.
+    // The other server's invocation was never announced.
     expect((await database.userEvents(next)).events).toEqual([
       {
         id: expect.any(BigInt),
@@ -116,7 +116,7 @@ describe.each(kinds)("the recovery database, $kind", ({ skipped, open }) => {
     ]);
   });
 
-  test("blocks are told without a gap", async () => {
+  test("returns only consecutive blocks", async () => {
     const { ingress, start, invocation } = await scanningKey();
     const added = await database.addBlock(invocation, block(start));
     if (added.kind !== "added") throw new Error(added.kind);
@@ -125,7 +125,7 @@ describe.each(kinds)("the recovery database, $kind", ({ skipped, open }) => {
     expect(await database.blocksOfKey(ingress, start + 1n, 10)).toHaveLength(0);
   });
 
-  test("blocks and keys are in the order of their numbers, not of their digits", async () => {
+  test("sorts blocks and keys numerically, not lexically", async () => {
     const { ingress, start, invocation } = await scanningKey(999n);
     const added = await database.addBlock(invocation, block(start));
     if (added.kind !== "added") throw new Error(added.kind);
@@ -136,7 +136,7 @@ describe.each(kinds)("the recovery database, $kind", ({ skipped, open }) => {
     expect(keys.slice(0, 2).map(({ ingressPublicKey }) => ingressPublicKey)).toEqual([ingress, next]);
   });
 
-  test("an invocation takes another's place, and ends once", async () => {
+  test("replaces an invocation, and decommissions it only once", async () => {
     const { start, invocation } = await scanningKey();
     const first = await database.newIngestInvocation(invocation);
     const { next } = await database.userEvents(0n);
@@ -159,12 +159,12 @@ describe.each(kinds)("the recovery database, $kind", ({ skipped, open }) => {
       lastIngestedBlock: undefined,
     });
     expect(await database.expiredInvocations(3600)).not.toContain(second);
-    // A block is stored also where somebody else has ended the invocation before it.
+    // The block is stored even if the previous invocation was already decommissioned.
     const third = { ...invocation, egressPublicKey: key(), previous: second };
     expect(await database.addBlock(third, block(start))).toMatchObject({ kind: "added" });
   });
 
-  test("a lost key's promised blocks are missed, once", async () => {
+  test("records a lost key's unscanned blocks as missed, only once", async () => {
     const { ingress, start, invocation } = await scanningKey();
     const report = { fogReportId: "lost", ingressPublicKey: ingress, evidence: key() };
     await database.publishReport({ ...report, publicKeyExpiry: start + 10n });
@@ -182,7 +182,7 @@ describe.each(kinds)("the recovery database, $kind", ({ skipped, open }) => {
       code: "UserEventSchemaViolation",
     });
     await expect(database.reportLostIngressKey(key())).rejects.toMatchObject({ code: "MissingIngressKey" });
-    // Nobody is to use it again.
+    // The key must not be used again.
     const status = await database.publishReport({ ...report, publicKeyExpiry: start + 99n });
     expect(status.lost).toBe(true);
     expect(
@@ -190,7 +190,7 @@ describe.each(kinds)("the recovery database, $kind", ({ skipped, open }) => {
     ).toBe(start + 10n);
   });
 
-  test("reports: the last one of an id counts, the largest expiry of a key, none of a retired key", async () => {
+  test("keeps the latest report per id and the highest expiry per key, and publishes none for a retired key", async () => {
     const { ingress } = await scanningKey();
     const report = { fogReportId: "r", ingressPublicKey: ingress, evidence: key(), publicKeyExpiry: 500n };
     await database.publishReport(report);
@@ -211,7 +211,7 @@ describe.each(kinds)("the recovery database, $kind", ({ skipped, open }) => {
     });
   });
 
-  test("keys are listed by what became of them", async () => {
+  test("filters keys by status", async () => {
     const { ingress, start, invocation } = await scanningKey();
     const mine = async (filter: object) =>
       (await database.ingressKeyRecords({ startBlockAtLeast: start, ...filter })).filter(
@@ -237,11 +237,11 @@ describe.each(kinds)("the recovery database, $kind", ({ skipped, open }) => {
     expect(await mine({ includeLost: true })).toHaveLength(1);
   });
 
-  test("who asks for no events gets none", async () => {
+  test("returns no events for NO_EVENTS", async () => {
     expect(await database.userEvents(NO_EVENTS)).toEqual({ events: [], next: NO_EVENTS });
   });
 
-  test("events of many writers are numbered in the order in which they appear", async () => {
+  test("numbers events from concurrent writers in the order in which they become visible", async () => {
     const { next: start } = await database.userEvents(0n);
     const writers = Array.from({ length: 12 }, async () => {
       const { invocation } = await scanningKey();

@@ -38,9 +38,9 @@ import type { Sql } from "./sql.ts";
 import { type UserEvents, userEvents } from "./user-events.ts";
 
 /**
- * What Fog's servers share: ingress keys and who scans with them, the records of every block, what wallets are told, and
- * reports (06 section 2.11). Each method is one transaction, and is done once however often the connection is lost. All
- * throw RecoveryError `Connection`, which is worth trying again.
+ * The database that Fog servers share. It holds ingress keys, ingest invocations, each block's records, user events and
+ * reports (06 section 2.11). Each method is one transaction and takes effect only once, even if the connection is lost.
+ * Any method can throw RecoveryError `Connection`, which is safe to retry.
  */
 export class RecoveryDatabase implements AsyncDisposable {
   readonly #sql: Sql;
@@ -49,26 +49,26 @@ export class RecoveryDatabase implements AsyncDisposable {
     this.#sql = sql;
   }
 
-  /** A database on a PostgreSQL server, whose tables `migrate` makes. Connects when something is asked of it. */
+  /** Returns a database on a PostgreSQL server, connecting on first use. Call `migrate` to create the schema. */
   static onServer(options: PostgresOptions): RecoveryDatabase {
     return new RecoveryDatabase(postgres(options));
   }
 
-  /** A database in this process, ready to use. */
+  /** Opens and migrates an in-process database. */
   static async embedded(options: EmbeddedOptions = {}): Promise<RecoveryDatabase> {
     const database = new RecoveryDatabase(await embedded(options));
     await database.migrate();
     return database;
   }
 
-  /** Makes the tables, or brings them up to date; tells how many steps it took. @throws RecoveryError `Schema` */
+  /** Creates or upgrades the schema, and returns the number of migrations applied. @throws RecoveryError `Schema` */
   migrate(): Promise<number> {
     return migrate(this.#sql);
   }
 
   /**
-   * Notes a new ingress key (32 bytes), and the block from which it is scanned with: the one asked for, or the first that
-   * nobody scanned yet.
+   * Registers a new 32-byte ingress key and returns its start block: `startBlock` or the first unscanned block,
+   * whichever is later.
    *
    * @throws RecoveryError `IngressKeyUnsuccessfulInsert`
    */
@@ -76,7 +76,7 @@ export class RecoveryDatabase implements AsyncDisposable {
     return newIngressKey(this.#sql, key, startBlock);
   }
 
-  /** Ends the publication of a key's reports, or takes that back. */
+  /** Retires a key, which stops its reports from being published. Pass `false` to unretire it. */
   retireIngressKey(key: Uint8Array, retired = true): Promise<void> {
     return retireIngressKey(this.#sql, key, retired);
   }
@@ -94,9 +94,9 @@ export class RecoveryDatabase implements AsyncDisposable {
   }
 
   /**
-   * Says that nobody has a key any more. Wallets are told to look through the blocks that were promised and not scanned.
+   * Marks a key as lost. Wallets are notified to scan its remaining blocks, up to its expiry, themselves.
    *
-   * @throws RecoveryError `MissingIngressKey`; `UserEventSchemaViolation` where it was said before
+   * @throws RecoveryError `MissingIngressKey`; `UserEventSchemaViolation` if the loss was already reported
    */
   reportLostIngressKey(key: Uint8Array): Promise<void> {
     return reportLostIngressKey(this.#sql, key);
@@ -110,7 +110,9 @@ export class RecoveryDatabase implements AsyncDisposable {
     return newIngestInvocation(this.#sql, invocation);
   }
 
-  /** Tells wallets that an invocation's egress key is used no more; false where they know. */
+  /**
+   * Notifies wallets that an invocation's egress key is no longer used. Returns false if it was already decommissioned.
+   */
   decommissionIngestInvocation(invocation: bigint): Promise<boolean> {
     return decommissionIngestInvocation(this.#sql, invocation);
   }
@@ -119,20 +121,20 @@ export class RecoveryDatabase implements AsyncDisposable {
     return ingestableRanges(this.#sql);
   }
 
-  /** Invocations that have not ended and that nobody used for so many seconds. */
+  /** Returns the invocations that are not decommissioned and have been inactive for more than `seconds`. */
   expiredInvocations(seconds: number): Promise<readonly bigint[]> {
     return expiredInvocations(this.#sql, seconds);
   }
 
   /**
-   * Stores a scanned block, with the invocation that begins with it where one is given. Of several servers with one ingress
-   * key, the first to store a block is the one that scans on.
+   * Stores a scanned block, together with its new invocation if one is given. If several servers share an ingress key,
+   * the first to store a block continues scanning, and the others get `scannedByAnother`.
    */
   addBlock(invocation: bigint | NewInvocation, block: IngestedBlock): Promise<AddedBlock> {
     return addBlock(this.#sql, invocation, block);
   }
 
-  /** Blocks from `startBlock` on that were scanned with a key, without a gap, `limit` at most. */
+  /** Returns up to `limit` consecutive blocks scanned with a key, starting at `startBlock`. */
   blocksOfKey(key: Uint8Array, startBlock: bigint, limit: number): Promise<readonly IngestedBlock[]> {
     return blocksOfKey(this.#sql, key, startBlock, limit);
   }
@@ -141,7 +143,10 @@ export class RecoveryDatabase implements AsyncDisposable {
     return invocationOfBlock(this.#sql, key, blockIndex);
   }
 
-  /** @throws RecoveryError `IngestedBlockSchemaViolation` where servers disagree */
+  /**
+   * Returns a block's cumulative output count and timestamp. @throws RecoveryError `IngestedBlockSchemaViolation` if
+   * servers stored conflicting counts.
+   */
   blockFacts(blockIndex: BlockIndex): Promise<BlockFacts | undefined> {
     return blockFacts(this.#sql, blockIndex);
   }
@@ -151,7 +156,7 @@ export class RecoveryDatabase implements AsyncDisposable {
   }
 
   /**
-   * Publishes a report, unless its key is retired or lost: the status tells.
+   * Publishes a report unless its key is retired or lost, and returns the key's status.
    *
    * @throws RecoveryError `MissingIngressKey`
    */
@@ -159,7 +164,7 @@ export class RecoveryDatabase implements AsyncDisposable {
     return publishReport(this.#sql, report);
   }
 
-  /** All reports, in the order in which their ids were first published. */
+  /** Returns all reports, in the order in which their ids were first published. */
   reports(): Promise<readonly StoredReport[]> {
     return allReports(this.#sql);
   }
@@ -168,7 +173,7 @@ export class RecoveryDatabase implements AsyncDisposable {
     return removeReport(this.#sql, fogReportId);
   }
 
-  /** What wallets are told, from behind the event numbered `after` on; 0 for all, `NO_EVENTS` for none. */
+  /** Returns the user events with an id greater than `after`. Pass 0 for all events, or `NO_EVENTS` for none. */
   userEvents(after: bigint): Promise<UserEvents> {
     return userEvents(this.#sql, after);
   }

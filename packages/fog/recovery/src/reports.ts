@@ -2,25 +2,26 @@ import { RecoveryError } from "./error.ts";
 import { type IngressKeyStatus, ingressKeyStatus } from "./ingress-keys.ts";
 import { bytesOf, type Sql, textOf, toBigint, u64Of } from "./sql.ts";
 
-/** A report as the report server gives it out (07 section 2.3). */
+/** A report that the report server serves (07 section 2.3). */
 export interface StoredReport {
-  /** 64 characters at most; mostly empty. */
+  /** The report id, which has at most 64 characters and is usually empty. */
   readonly fogReportId: string;
   /** 32 bytes. */
   readonly ingressPublicKey: Uint8Array;
   /** The enclave's evidence (05 section 2.5). */
   readonly evidence: Uint8Array;
-  /** Index of the first block in which the key must not be used. */
+  /** The index of the first block in which the key must not be used. */
   readonly publicKeyExpiry: bigint;
 }
 
 export interface NewReport extends StoredReport {
-  /** In which the enclave that made it scans, where it does already. */
+  /** The id of the publishing enclave's invocation, if it has one yet. */
   readonly invocation?: bigint;
 }
 
 /**
- * Publishes a report, unless its key is retired: the status tells. What was published last under an id counts.
+ * Publishes a report unless its key is retired or lost, and returns the key's status. Replaces any report with the same
+ * id.
  *
  * @throws RecoveryError `MissingIngressKey`
  */
@@ -35,7 +36,7 @@ export function publishReport(sql: Sql, report: NewReport): Promise<IngressKeySt
     );
     const status = await ingressKeyStatus(queries, ingressPublicKey);
     if (status === undefined) {
-      throw new RecoveryError("MissingIngressKey", "the recovery database knows no such ingress key");
+      throw new RecoveryError("MissingIngressKey", "ingress key not found in the recovery database");
     }
     if (status.retired || status.lost) return status;
     await queries.query(
@@ -54,7 +55,7 @@ export function publishReport(sql: Sql, report: NewReport): Promise<IngressKeySt
   });
 }
 
-/** All reports, in the order in which their ids were first published. */
+/** Returns all reports, in the order in which their ids were first published. */
 export async function allReports(sql: Sql): Promise<readonly StoredReport[]> {
   const rows = await sql.query(
     "SELECT fog_report_id, ingress_public_key, report, pubkey_expiry::text FROM reports ORDER BY id",

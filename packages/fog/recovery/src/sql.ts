@@ -2,10 +2,10 @@ import { RecoveryError } from "./error.ts";
 
 export type Parameter = string | number | boolean | null | Uint8Array;
 
-/** A row as the driver gives it. Numbers of 64 bits are selected as text, so that every driver gives the same. */
+/** A row returned by the driver. 64-bit integers are selected as text, so that all drivers return the same values. */
 export type Row = Readonly<Record<string, unknown>>;
 
-/** What runs a statement with its `$1`, `$2`, … */
+/** Runs parameterized statements (`$1`, `$2` and so on). */
 export interface Queries {
   query(statement: string, ...parameters: readonly Parameter[]): Promise<readonly Row[]>;
 }
@@ -13,13 +13,13 @@ export interface Queries {
 /** A PostgreSQL database, on a server or in this process. */
 export interface Sql extends Queries, AsyncDisposable {
   /**
-   * Runs `work` in one transaction, from the start again where the connection was lost. It may have been committed then
-   * without anybody being told: `attempt` is 1 the first time.
+   * Runs `work` in a transaction, and reruns it if the connection is lost. `attempt` starts at 1. On a later attempt,
+   * an earlier one may already have committed.
    */
   transaction<T>(work: (queries: Queries, attempt: number) => Promise<T>): Promise<T>;
 }
 
-/** PostgreSQL's code for a value that may stand once and does already. */
+/** PostgreSQL's error code for a unique constraint violation. */
 const UNIQUE_VIOLATION = "23505";
 
 export function isUniqueViolation(error: unknown): boolean {
@@ -33,24 +33,24 @@ export function codeOf(error: unknown): string | undefined {
 
 const U64 = 64;
 
-/** A u64 as PostgreSQL's signed BIGINT: the same 64 bits (06 section 2.11). */
+/** Converts a u64 to a signed PostgreSQL BIGINT with the same bits (06 section 2.11). */
 export function toBigint(value: bigint): string {
   return BigInt.asIntN(U64, value).toString();
 }
 
-/** The u64 in a column that was selected as text. */
+/** Reads a u64 from a column that was selected as text. */
 export function u64Of(row: Row, column: string): bigint {
   return BigInt.asUintN(U64, i64Of(row, column));
 }
 
-/** The signed number in a column that was selected as text. */
+/** Reads a signed integer from a column that was selected as text. */
 export function i64Of(row: Row, column: string): bigint {
   const value = row[column];
   if (typeof value !== "string" || !/^-?\d{1,19}$/.test(value)) throw unreadable(column);
   return BigInt(value);
 }
 
-/** Whether a column holds nothing. */
+/** Returns whether a column is null. */
 export function isNull(row: Row, column: string): boolean {
   return row[column] === null || row[column] === undefined;
 }
@@ -58,7 +58,7 @@ export function isNull(row: Row, column: string): boolean {
 export function bytesOf(row: Row, column: string): Uint8Array {
   const value = row[column];
   if (!(value instanceof Uint8Array)) throw unreadable(column);
-  // Not a Buffer, which compares and prints in its own way.
+  // Return a plain Uint8Array, because a Buffer compares and prints differently.
   return new Uint8Array(value.buffer, value.byteOffset, value.byteLength);
 }
 
@@ -75,5 +75,5 @@ export function textOf(row: Row, column: string): string {
 }
 
 function unreadable(column: string): RecoveryError {
-  return new RecoveryError("Decode", `column ${column} of the recovery database is not of its form`);
+  return new RecoveryError("Decode", `malformed value in column ${column} of the recovery database`);
 }

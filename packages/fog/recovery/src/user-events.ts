@@ -1,14 +1,14 @@
 import { RecoveryError } from "./error.ts";
 import { bytesOf, i64Of, isNull, type Queries, type Row, type Sql, textOf, toBigint, u64Of } from "./sql.ts";
 
-/** What every wallet is told, in order (06 sections 2.9 and 2.13). */
+/** An event that every wallet receives, in order (06 sections 2.9 and 2.13). */
 export type UserEvent = UserEventContent & {
-  /** Its number, with which the next question begins. */
+  /** The event id, which is the cursor for the next query. */
   readonly id: bigint;
 };
 
 type UserEventContent =
-  /** From this block on, search keys are made with this egress key. */
+  /** Search keys derive from this egress key, starting at `startBlock`. */
   | {
       readonly kind: "newInvocation";
       readonly invocation: bigint;
@@ -17,21 +17,21 @@ type UserEventContent =
       readonly rngVersion: number;
       readonly startBlock: bigint;
     }
-  /** No more search keys come from this one. */
+  /** This invocation produces no more search keys. */
   | { readonly kind: "decommissioned"; readonly invocation: bigint; readonly lastIngestedBlock: bigint }
-  /** Nobody looked through these blocks: wallets have to. */
+  /** Fog did not scan these blocks, so wallets must scan them. */
   | { readonly kind: "missingBlocks"; readonly startBlock: bigint; readonly endBlock: bigint };
 
 type NewEvent =
   | { readonly kind: "newInvocation" | "decommissioned"; readonly invocation: bigint }
   | Extract<UserEventContent, { readonly kind: "missingBlocks" }>;
 
-/** The cursor by which a caller asks for no events. */
+/** The cursor value that requests no events. */
 export const NO_EVENTS = 2n ** 63n - 1n;
 
 /**
- * Adds an event within a transaction. Transactions that add events wait for each other: a wallet that has seen number 9 asks
- * for what comes after it, so number 8 must not appear later.
+ * Adds an event within a transaction. Such transactions are serialized: a wallet that has seen event 9 requests only
+ * later events, so event 8 must not become visible afterwards.
  */
 export async function addEvent(queries: Queries, event: NewEvent): Promise<void> {
   await queries.query("SELECT pg_advisory_xact_lock(hashtext('user_events'))");
@@ -61,11 +61,11 @@ export async function addEvent(queries: Queries, event: NewEvent): Promise<void>
 
 export interface UserEvents {
   readonly events: readonly UserEvent[];
-  /** Where to go on from: the highest number told so far. */
+  /** The cursor for the next query, which is the highest id returned so far. */
   readonly next: bigint;
 }
 
-/** Events with a number above `after`; none, and no question asked, for `NO_EVENTS`. */
+/** Returns the events with an id greater than `after`. For `NO_EVENTS`, returns none without querying the database. */
 export async function userEvents(sql: Sql, after: bigint): Promise<UserEvents> {
   if (after === NO_EVENTS) return { events: [], next: after };
   const rows = await sql.query(
@@ -113,6 +113,6 @@ function requireColumns(row: Row, ...columns: readonly string[]): void {
   if (missing === undefined) return;
   throw new RecoveryError(
     "UserEventSchemaViolation",
-    `user event ${textOf(row, "id")} has no ${missing}, which its kind needs`,
+    `user event ${textOf(row, "id")} is missing ${missing}, which its type requires`,
   );
 }

@@ -49,7 +49,7 @@ async function ask(headers = {}) {
   return reportListCodec.decode(toBinary(ReportResponseSchema, answer));
 }
 
-test("what ingest published comes signed, as senders check it", async () => {
+test("serves published reports with a signature that senders accept", async () => {
   reports = async () => [stored, { ...stored, fogReportId: "other" }];
   const list = await ask({ "chain-id": "local" });
   expect(list.reports).toEqual([
@@ -60,14 +60,14 @@ test("what ingest published comes signed, as senders check it", async () => {
   expect(isReportListSigned(list, leafPublicKey)).toBe(true);
 });
 
-test("no report is an answer, too", async () => {
+test("returns an empty list if there are no reports", async () => {
   reports = async () => [];
   const list = await ask();
   expect(list.reports).toEqual([]);
   expect(isReportListSigned(list, verifyReportChain(list.chain, new Date()).leafPublicKey)).toBe(true);
 });
 
-test("a database that fails, or holds what is none, is an internal error that tells nothing", async () => {
+test("returns a generic internal error if the database fails or contains invalid data", async () => {
   const internal = expect.objectContaining({ rawMessage: "Database Error" });
   reports = () => Promise.reject(new Error("password=secret"));
   await expect(ask()).rejects.toThrow(internal);
@@ -75,6 +75,6 @@ test("a database that fails, or holds what is none, is an internal error that te
   await expect(ask()).rejects.toThrow(internal);
 });
 
-test("who means another network is refused", async () => {
+test("rejects a request with the wrong chain id", async () => {
   await expect(ask({ "chain-id": "main" })).rejects.toThrow("chain-id mismatch: 'local'");
 });

@@ -13,7 +13,7 @@ export interface ReportServiceOptions {
   readonly logger: Pick<Logger, "error">;
 }
 
-/** `report.ReportAPI`: all reports there are, signed (07 section 2.3). */
+/** Registers `report.ReportAPI`, which serves the signed list of all reports (07 section 2.3). */
 export function addReportService(router: ConnectRouter, options: ReportServiceOptions): void {
   const { database, signer, checks, logger } = options;
   router.service(ReportAPI, {
@@ -25,7 +25,7 @@ export function addReportService(router: ConnectRouter, options: ReportServiceOp
           reportListCodec.encode(await signedReports(database, signer)),
         );
       } catch (error) {
-        logger.error({ err: error }, "Database Error: the reports cannot be read");
+        logger.error({ err: error }, "Database Error: cannot read the reports");
         throw new ConnectError("Database Error", Code.Internal);
       }
     },

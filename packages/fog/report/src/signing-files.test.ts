@@ -10,7 +10,7 @@ const chainOf = ({ chain }: Pick<ReportSigner, "chain">) =>
   chain.map((certificate) => encodePem("CERTIFICATE", certificate)).join("");
 const keyOf = ({ privateKey }: ReportSigner) => encodePem("PRIVATE KEY", encodeEd25519PrivateDer(privateKey));
 
-test("reads a chain and the leaf's key, however the files were saved", () => {
+test("reads a chain and its leaf key regardless of file formatting", () => {
   expect(parseReportSigner(chainOf(signer), keyOf(signer), NOW)).toEqual(signer);
   const written = `subject=CN=leaf\r\n${chainOf(signer).replaceAll("\n", "\r\n")}`;
   expect(parseReportSigner(written, keyOf(signer), NOW)).toEqual(signer);
@@ -21,7 +21,7 @@ test.each([
   ["no key", "Key", chainOf(signer), chainOf(signer), NOW],
   ["the root first", "Chain", chainOf({ chain: signer.chain.toReversed() }), keyOf(signer), NOW],
   ["another leaf's key", "ChainKeyMismatch", chainOf(signer), keyOf(other), NOW],
-  ["a time when nothing is valid", "Chain", chainOf(signer), keyOf(signer), new Date("2070-01-01")],
-])("refuses %s: %s", (_, code, chain, key, time) => {
+  ["expired certificates", "Chain", chainOf(signer), keyOf(signer), new Date("2070-01-01")],
+])("rejects %s: %s", (_, code, chain, key, time) => {
   expect(() => parseReportSigner(chain, key, time)).toThrow(expect.objectContaining({ code }));
 });

@@ -9,7 +9,7 @@ import {
 import { FogError, type ReportSigner, verifyReportChain } from "@mobilecoin-ts/fog";
 import { CodedError } from "@mobilecoin-ts/runtime";
 
-/** What is wrong with the files that a report server signs with, named as the protocol names it (07 section 2.3). */
+/** The reason that a report server's signing files are invalid. The names follow the protocol (07 section 2.3). */
 export type SigningFilesErrorCode = "Pem" | "Key" | "Chain" | "ChainKeyMismatch";
 
 export class SigningFilesError extends CodedError<SigningFilesErrorCode> {
@@ -19,10 +19,10 @@ export class SigningFilesError extends CodedError<SigningFilesErrorCode> {
 }
 
 /**
- * Reads what a report server signs with, and makes the checks that senders will make.
+ * Parses a report server's certificate chain and signing key, and runs the same checks that senders will.
  *
- * @param chain certificates in PEM, leaf first, root last
- * @param key the leaf's Ed25519 key, PKCS #8 in PEM
+ * @param chain The PEM certificates, with the leaf first and the root last.
+ * @param key The leaf's Ed25519 private key, as PKCS #8 in PEM.
  * @throws SigningFilesError
  */
 export function parseReportSigner(chain: string, key: string, now: Date): ReportSigner {
@@ -37,14 +37,14 @@ export function parseReportSigner(chain: string, key: string, now: Date): Report
     if (!(cause instanceof FogError)) throw cause;
     throw new SigningFilesError(
       "Chain",
-      `senders would refuse the certificate chain: ${cause.message}`,
+      `senders would reject the certificate chain: ${cause.message}`,
       cause,
     );
   }
   if (!equalBytes(leafPublicKey, ed25519PublicKey(privateKey))) {
     throw new SigningFilesError(
       "ChainKeyMismatch",
-      "the signing key is not that of the chain's first certificate; the order is leaf, intermediates, root",
+      "the signing key does not match the chain's first certificate; order the chain as leaf, intermediates, root",
     );
   }
   return { chain: certificates, privateKey };
@@ -55,6 +55,6 @@ function parsed<T>(code: SigningFilesErrorCode, what: string, read: () => T): T 
     return read();
   } catch (cause) {
     if (!(cause instanceof CryptoError)) throw cause;
-    throw new SigningFilesError(code, `${what} cannot be read: ${cause.message}`, cause);
+    throw new SigningFilesError(code, `cannot parse ${what}: ${cause.message}`, cause);
   }
 }

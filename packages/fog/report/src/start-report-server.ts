@@ -15,7 +15,7 @@ import type { ServiceUri } from "@mobilecoin-ts/wire";
 import { addReportService } from "./report-service.ts";
 
 export interface ReportServerOptions {
-  /** Of the kind `fogReport`. */
+  /** The URI to listen on. Its kind must be `fogReport`. */
   readonly listen: ServiceUri;
   readonly database: Pick<RecoveryDatabase, "reports">;
   readonly signer: ReportSigner;
@@ -25,7 +25,7 @@ export interface ReportServerOptions {
   readonly cors?: CorsPolicy;
 }
 
-/** Runs a report server (07 section 2.3) until it is closed. */
+/** Starts a report server (07 section 2.3), which runs until it is closed. */
 export function startReportServer(options: ReportServerOptions): Promise<RunningServer> {
   const { listen, database, signer, logger, chainId, cors, metrics = new MetricsRegistry() } = options;
   const checks = requestChecks(chainId === undefined ? {} : { chainId });

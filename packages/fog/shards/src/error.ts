@@ -1,20 +1,20 @@
 import { CodedError } from "@mobilecoin-ts/runtime";
 
 export type ShardErrorCode =
-  /** An enclave was called out of turn: `init` comes first, and once. */
+  /** An enclave call was made out of order. `init` must be called first, and only once. */
   | "InvalidState"
-  /** The client sent what is no query, or asks for more than is answered at once. */
+  /** The client's query is malformed or too large. */
   | "InvalidQuery"
-  /** A store's reply is not one to this query. */
+  /** A store's reply does not match the query. */
   | "StoreReply"
-  /** A URI is not one of a store. */
+  /** A store URI is invalid. */
   | "ShardUri"
-  /** A text names no range of blocks. */
+  /** A string is not a valid block range. */
   | "ShardBlocks"
-  /** The shard is one of the router's already. */
+  /** The router already has this shard. */
   | "KnownShard";
 
-/** A refusal by this package, on either side of the enclave's boundary. */
+/** An error thrown by this package, inside or outside the enclave. */
 export class ShardError extends CodedError<ShardErrorCode> {
   constructor(code: ShardErrorCode, message: string, cause?: unknown) {
     super("ShardError", code, message, { cause });

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { ALL_BLOCKS, formatShardBlocks, parseShardBlocks } from "./index.ts";
 
-test("a store has all blocks, or those between two", () => {
+test("parses a store's blocks as either all blocks or a range", () => {
   expect(parseShardBlocks("default")).toEqual({ startBlock: 0n, endBlock: 2n ** 64n - 1n });
   expect(parseShardBlocks("100-250")).toEqual({ startBlock: 100n, endBlock: 250n });
   expect(parseShardBlocks(" 0 - 18446744073709551615 ")).toEqual(ALL_BLOCKS);
@@ -10,7 +10,7 @@ test("a store has all blocks, or those between two", () => {
 });
 
 test.each(["", "all", "5", "5-", "-5", "5-5", "9-5", "0x1-5", "0-18446744073709551616", "1-2-3"])(
-  "%j names no blocks",
+  "rejects %j as a block range",
   (text) => {
     expect(() => parseShardBlocks(text)).toThrow(expect.objectContaining({ code: "ShardBlocks" }));
   },

@@ -3,11 +3,12 @@ import { ShardError } from "./error.ts";
 
 const MOST = 2n ** 64n - 1n;
 
-/** The blocks of a store whose operator names none: all there will ever be. */
+/** The default block range for a store, which covers all current and future blocks. */
 export const ALL_BLOCKS: BlockRange = { startBlock: 0n, endBlock: MOST };
 
 /**
- * Reads which blocks a store has: `default`, or `A-B` for those from A on that come before B (06 section 2.17.1).
+ * Parses a store's block range: `default` for all blocks, or `A-B` for blocks from A up to but not including B (06
+ * section 2.17.1).
  *
  * @throws ShardError `ShardBlocks`
  */
@@ -20,11 +21,11 @@ export function parseShardBlocks(text: string): BlockRange {
   }
   throw new ShardError(
     "ShardBlocks",
-    `${JSON.stringify(text.slice(0, 100))} names no blocks; write default, or the first block and the first behind the last, such as 0-100000`,
+    `invalid block range ${JSON.stringify(text.slice(0, 100))}; use default, or START-END with an exclusive end, such as 0-100000`,
   );
 }
 
-/** As `parseShardBlocks` reads it. */
+/** Formats a block range in the syntax that `parseShardBlocks` accepts. */
 export function formatShardBlocks({ startBlock, endBlock }: BlockRange): string {
   return startBlock === 0n && endBlock === MOST ? "default" : `${startBlock}-${endBlock}`;
 }

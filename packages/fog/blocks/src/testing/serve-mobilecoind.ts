@@ -10,7 +10,7 @@ import { TxOutResultCode } from "@mobilecoin-ts/wire/gen/fog_ledger_pb";
 import { MobilecoindAPI } from "@mobilecoin-ts/wire/gen/mobilecoind_api_pb";
 import type { TimestampSource } from "../timestamps.ts";
 
-/** What Fog asks of mobilecoind (03 section 2.16.5), answered from a ledger on a port of this machine. */
+/** Serves the mobilecoind methods that Fog uses (03 section 2.16.5) from a ledger, on a local port. */
 export function serveMobilecoind(ledger: LedgerStore, timestamps: TimestampSource): Promise<RunningServer> {
   const api = (block: Block) => fromBinary(BlockSchema, blockCodec.encode(block));
   const timeOf = (index: bigint) => {

@@ -6,13 +6,13 @@ import type { IngestSummary } from "@mobilecoin-ts/wire/gen/ingest_common_pb";
 import { AccountIngestAPI, type IngressPublicKeyRecord } from "@mobilecoin-ts/wire/gen/ingest_pb";
 
 const RETRY_DELAY_MS = 100;
-/** An activation talks to all other servers, and they to theirs. */
+/** The request timeout. It is long because activation contacts every peer, and the peers make calls too. */
 const ANSWER_MS = 60_000;
 
 export interface IngestClientOptions {
-  /** For how long calls are tried again that fail, whatever the reason: 10 s unless given. */
+  /** How long to retry failed calls, regardless of the error. Defaults to 10 s. */
   readonly retrySeconds?: number;
-  /** Ends calls and retries. */
+  /** Cancels pending calls and retries. */
   readonly signal?: AbortSignal;
 }
 
@@ -22,7 +22,10 @@ export interface IngressKeyRecordFilter {
   readonly includeRetired?: boolean;
 }
 
-/** An ingest server as its operator steers it (06 section 2.7.9). All throw ConnectError, the last one there was. */
+/**
+ * A client for an ingest server's operator API (06 section 2.7.9). When retries run out, methods throw the last
+ * ConnectError.
+ */
 export class IngestClient implements Disposable {
   readonly uri: ServiceUri;
   readonly #options: IngestClientOptions;
@@ -64,7 +67,7 @@ export class IngestClient implements Disposable {
     return this.#call((options) => this.#client.unretire({}, options));
   }
 
-  /** @param key 32 bytes */
+  /** Reports an ingress key as lost. @param key The 32-byte ingress public key. */
   async reportLostIngressKey(key: Uint8Array): Promise<void> {
     await this.#call((options) => this.#client.reportLostIngressKey({ key: { data: key } }, options));
   }

@@ -12,10 +12,12 @@ import {
 
 const MIB = 1024 * 1024;
 
-/** 100 000 outputs, some 300 bytes each, and more than that: a server may be told to hand in more at a time. */
+/**
+ * Size limits for 100,000 outputs of about 300 bytes each, with headroom for servers configured with larger batches.
+ */
 const MANY_TX_OUTS = { maxInput: 512 * MIB, maxOutput: 512 * MIB };
 
-/** The ingest enclave: everything that can be asked of it (06 section 2.6). */
+/** The declaration of all ingest enclave calls (06 section 2.6). */
 export const ingestEnclave = defineEnclave({
   name: "ingest",
   productId: 4,
@@ -25,11 +27,11 @@ export const ingestEnclave = defineEnclave({
     ...peerSessionCalls,
 
     init: call(ingestInitCodec, ingestKeysCodec),
-    /** New ingress and egress keys. */
+    /** Generates new ingress and egress keys. */
     newKeys: call(nothingCodec, ingestKeysCodec),
     newEgressKey: call(nothingCodec, ingestKeysCodec),
 
-    /** The ingress private key, for the enclave at the other end of a session. */
+    /** Encrypts the ingress private key for the peer enclave of a session. */
     ingressKeyFor: call(channelCodec, ingressKeyMessageCodec),
     installIngressKey: call(attestedMessageCodec, installedKeyCodec),
 

@@ -9,11 +9,11 @@ import type { BlockIndex } from "@mobilecoin-ts/transaction";
 import { type Codec, f, message } from "@mobilecoin-ts/wire";
 
 export interface IngestInit {
-  /** `host:port` that peers dial the server at. */
+  /** The `host:port` at which peers reach the server. */
   readonly responderId: string;
-  /** What an earlier run of the same enclave returned; a new key is made where it is not given. */
+  /** The sealed key from an earlier run of the same enclave. If omitted, a new key is generated. */
   readonly sealedIngressKey?: Uint8Array | undefined;
-  /** Entries of the table of users: each output takes one. */
+  /** The capacity of the user table. Each output uses one entry. */
   readonly userCapacity: number;
 }
 
@@ -23,13 +23,13 @@ export const ingestInitCodec: Codec<IngestInit> = message<IngestInit>("IngestIni
   userCapacity: f.uint32(3),
 });
 
-/** The enclave's keys, as far as its host may know them. */
+/** The key material that the enclave exposes to its host. */
 export interface IngestKeys {
-  /** Hints are encrypted to it; 32 bytes. */
+  /** The 32-byte public key to which senders encrypt Fog hints. */
   readonly ingressPublicKey: Uint8Array;
-  /** Its private half for the host to keep: only the same enclave on the same machine can open it. */
+  /** The sealed private key, which the host stores. Only the same enclave on the same machine can unseal it. */
   readonly sealedIngressKey: Uint8Array;
-  /** Search keys are made with it. */
+  /** The public key from which search keys are derived. */
   readonly egressKey: KexRngPublicKey;
 }
 
@@ -39,10 +39,10 @@ export const ingestKeysCodec: Codec<IngestKeys> = message<IngestKeys>("IngestKey
   egressKey: f.message(3, kexRngPublicKeyCodec),
 });
 
-/** The ingress private key on its way to a peer. */
+/** The ingress private key, encrypted for a peer. */
 export interface IngressKeyMessage {
   readonly message: AttestedMessage;
-  /** Which key it is. */
+  /** The public key that identifies the encrypted private key. */
   readonly ingressPublicKey: Uint8Array;
 }
 
@@ -53,7 +53,7 @@ export const ingressKeyMessageCodec: Codec<IngressKeyMessage> = message<IngressK
 
 export interface InstalledKey {
   readonly keys: IngestKeys;
-  /** Whether it is another than before. */
+  /** Whether the installed key differs from the previous one. */
   readonly hasChanged: boolean;
 }
 
@@ -62,14 +62,14 @@ export const installedKeyCodec: Codec<InstalledKey> = message<InstalledKey>("Ins
   hasChanged: f.bool(2),
 });
 
-/** Outputs of one block that follow one another. */
+/** Consecutive outputs from one block. */
 export interface TxOutsToScan {
   readonly blockIndex: BlockIndex;
-  /** Index of the first among all outputs of the ledger. */
+  /** The global index of the first output. */
   readonly firstGlobalIndex: bigint;
-  /** When the block was made, Unix seconds; 2^64−1 is unknown. */
+  /** The block's timestamp in Unix seconds, or 2^64−1 if it is unknown. */
   readonly timestamp: bigint;
-  /** As the ledger has them. */
+  /** The outputs, encoded as they are in the ledger. */
   readonly txOuts: readonly Uint8Array[];
 }
 
@@ -81,9 +81,12 @@ export const txOutsToScanCodec: Codec<TxOutsToScan> = message<TxOutsToScan>("TxO
 });
 
 export interface ScannedTxOuts {
-  /** In the order of the outputs; those whose hint names no possible user have none. */
+  /** The records in output order. An output has no record if its hint contains an invalid public key. */
   readonly records: readonly EncryptedTxOutRecord[];
-  /** What all of their search keys were made with, where it is another egress key than before: the table was full. */
+  /**
+   * The new egress key, if the user table filled up and the key was rotated. All search keys in `records` derive from
+   * it.
+   */
   readonly newEgressKey: KexRngPublicKey | undefined;
 }
 

@@ -4,7 +4,7 @@ import type { TaskPool } from "@mobilecoin-ts/enclave/trusted";
 import { type Codec, f, mapped, message } from "@mobilecoin-ts/wire";
 import { recipientsOf } from "./recipients.ts";
 
-/** An output's hint, and the record that its recipient is to find. */
+/** An output's Fog hint and the plaintext record for its recipient. */
 export interface HintedRecord {
   readonly hint: Uint8Array;
   readonly record: Uint8Array;
@@ -12,7 +12,7 @@ export interface HintedRecord {
 
 /** A record encrypted to its recipient. */
 interface AddressedRecord {
-  /** What the enclave's egress key and the recipient have in common; 32 bytes. */
+  /** The 32-byte shared secret between the enclave's egress key and the recipient. */
   readonly secret: Uint8Array;
   readonly payload: Uint8Array;
 }
@@ -22,15 +22,18 @@ interface EnclavePrivateKeys {
   readonly egress: Scalar;
 }
 
-/** Encrypts records to whom their hints name, in order; those that name no possible recipient are left out. */
+/**
+ * Encrypts each record to the recipient in its hint, preserving order. Skips records whose hint contains an invalid
+ * key.
+ */
 export type AddressRecords = (
   keys: EnclavePrivateKeys,
   hinted: readonly HintedRecord[],
 ) => Promise<readonly AddressedRecord[]>;
 
-/** Outputs whose points are worked on together. */
+/** The number of outputs whose curve operations are batched together. */
 const BATCH = 256;
-/** Fewer outputs than this are not worth another worker. */
+/** The smallest batch that is worth sending to a separate worker. */
 const LEAST_FOR_A_WORKER = 16;
 
 export const ADDRESSING_TASK = "address records";
@@ -58,7 +61,7 @@ function addressed(
   }));
 }
 
-/** In the enclave's own thread, which answers other calls between two batches. */
+/** Encrypts records on the enclave's main thread, yielding to other calls between batches. */
 export const addressHere: AddressRecords = async (keys, hinted) => {
   const done: AddressedRecord[] = [];
   for (let start = 0; start < hinted.length; start += BATCH) {
@@ -68,7 +71,7 @@ export const addressHere: AddressRecords = async (keys, hinted) => {
   return done;
 };
 
-/** Spread over the workers of a pool. */
+/** Returns a function that distributes record encryption across a worker pool. */
 export function addressIn(pool: TaskPool): AddressRecords {
   if (pool.size === 0) return addressHere;
   return async ({ ingress, egress }, hinted) => {
@@ -82,7 +85,7 @@ export function addressIn(pool: TaskPool): AddressRecords {
   };
 }
 
-/** The task that workers of the pool run. They are inside the enclave, so keys are handed to them as they are. */
+/** Encrypts one batch on a pool worker. Workers run inside the enclave, so they receive the keys unencrypted. */
 export function addressingTask(input: Uint8Array): Uint8Array {
   const { ingress, egress, hinted } = jobCodec.decode(input);
   const keys = { ingress: Scalar.fromBytes(ingress), egress: Scalar.fromBytes(egress) };

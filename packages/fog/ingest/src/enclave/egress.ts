@@ -6,7 +6,7 @@ import { ObliviousMap } from "@mobilecoin-ts/oblivious";
 const SECRET_LENGTH = 32;
 const COUNTER_LENGTH = 8;
 
-/** An egress key, and how far each user's search keys have come that are made with it (06 section 2.6). */
+/** An egress key and the per-user counters for the search keys derived from it (06 section 2.6). */
 export class Egress {
   readonly privateKey: Scalar;
   readonly publicKey: KexRngPublicKey;
@@ -27,14 +27,15 @@ export class Egress {
   }
 
   /**
-   * A user's next search key (16 bytes).
+   * Returns a user's next 16-byte search key.
    *
-   * @param secret what the user has in common with this key; 32 bytes
-   * @throws ObliviousError `Full`, after which this object must not be used: the same search key could come twice
+   * @param secret The 32-byte shared secret between the user and this egress key.
+   * @throws ObliviousError `Full`. Discard this object afterwards, because it could repeat a search key.
    */
   nextSearchKey(secret: Uint8Array): Uint8Array {
     const key = secret.slice();
-    // The map keeps a key of zeros for itself. No point's encoding begins with an odd byte, so that none can become it.
+    // The map reserves the all-zero key. A point encoding never starts with an odd byte, so flipping the first byte
+    // cannot produce that key.
     key[0]! ^= 0xff;
     return kexRngOutput(secret, readU64le(this.#counters.count(key)));
   }

@@ -24,7 +24,7 @@ async function started(userCapacity = 64): Promise<{ program: IngestProgram; key
 }
 
 describe("outputs", () => {
-  test("are found by those they are for, in the order in which they came", async () => {
+  test("are found by their recipients, in their original order", async () => {
     const { program, keys } = await started();
     const [ann, ben] = [new FogUser(), new FogUser()];
     const to = (user: FogUser, value: bigint) => user.output(value, keys.ingressPublicKey);
@@ -37,7 +37,7 @@ describe("outputs", () => {
     expect(ben.find(records, publicKey)).toEqual([2n]);
   });
 
-  test("of others give records that look like all", async () => {
+  test("addressed to others produce indistinguishable records", async () => {
     const { program, keys } = await started();
     const user = new FogUser();
     const wrongPadding = {
@@ -56,14 +56,14 @@ describe("outputs", () => {
     expect(user.find(records, keys.egressKey.publicKey)).toEqual([1n, 1n]);
   });
 
-  test("have no record where the hint names no possible key", async () => {
+  test("have no record if the hint contains an invalid key", async () => {
     const { program, keys } = await started();
     const junk = concat(new Uint8Array(32).fill(1), Uint8Array.of(0x2a, 0x2a));
     const eFogHint = cryptoBoxEncrypt(Point.decode(keys.ingressPublicKey), junk);
     expect((await program.scan(request([{ ...outputToNobody(), eFogHint }]))).records).toEqual([]);
   });
 
-  test("are refused before anything is counted where one is none", async () => {
+  test("are rejected before any counter advances if one is malformed", async () => {
     const { program, keys } = await started();
     const user = new FogUser();
     const output = user.output(1n, keys.ingressPublicKey);
@@ -73,7 +73,7 @@ describe("outputs", () => {
     expect(user.find(records, keys.egressKey.publicKey)).toEqual([1n]);
   });
 
-  test("that fill the table of users get a new egress key, all of them", async () => {
+  test("all use a new egress key if they fill the user table", async () => {
     const { program, keys } = await started(8);
     const user = new FogUser();
     const outputs = Array.from({ length: 20 }, (_, i) => user.output(BigInt(i), keys.ingressPublicKey));
@@ -87,7 +87,7 @@ describe("outputs", () => {
     await expect(program.scan(request(many))).rejects.toMatchObject({ code: "ChunkTooBig" });
   });
 
-  test("are shared out among workers", async () => {
+  test("are distributed across workers", async () => {
     const run = async (_task: string, input: Uint8Array) => addressingTask(input);
     const tasks: string[] = [];
     const pool = {
@@ -108,7 +108,7 @@ describe("outputs", () => {
 });
 
 describe("keys", () => {
-  test("are the enclave's from its first call on, and change as they are told to", async () => {
+  test("are created by the first call and rotate on request", async () => {
     const program = await ingestProgram();
     expect(() => program.newKeys()).toThrow(expect.objectContaining({ code: "NotInit" }));
     const first = program.init({ responderId: PEER, userCapacity: 64 });
@@ -123,7 +123,7 @@ describe("keys", () => {
     expect(third.egressKey).not.toEqual(second.egressKey);
   });
 
-  test("do not change while outputs are scanned with them", async () => {
+  test("cannot change during a scan", async () => {
     const { program } = await started();
     const scanning = program.scan(request([outputToNobody()]));
     for (const change of [() => program.newKeys(), () => program.newEgressKey()]) {
@@ -134,7 +134,7 @@ describe("keys", () => {
     program.newKeys();
   });
 
-  test("survive a restart but for the egress key; those of another program do not open", async () => {
+  test("survive a restart except for the egress key, and cannot be unsealed by another program", async () => {
     const { keys } = await started();
     const { sealedIngressKey } = keys;
     const again = await ingestProgram();
@@ -145,7 +145,7 @@ describe("keys", () => {
     expect(() => other.init({ responderId: PEER, userCapacity: 64, sealedIngressKey })).toThrow();
   });
 
-  test("go to peers, and only there", async () => {
+  test("are sent only to peers", async () => {
     const { program, keys } = await started();
     await attest(program);
     expect(program.sessions.evidence().reportData?.customIdentity).toEqual(keys.ingressPublicKey);
@@ -176,7 +176,7 @@ describe("keys", () => {
   });
 });
 
-test("a record opens with the key that its recipient's hint named, and no other", async () => {
+test("a record decrypts only with the key of the recipient in its hint", async () => {
   const { program, keys } = await started();
   const user = new FogUser();
   const { records } = await program.scan(request([user.output(1n, keys.ingressPublicKey)]));

@@ -24,7 +24,7 @@ import { IngestError } from "../error.ts";
 import { type AddressRecords, addressHere, type HintedRecord } from "./addressed-records.ts";
 import { Egress } from "./egress.ts";
 
-/** How often outputs that fill the table of users are begun anew with an empty one. */
+/** The maximum number of times to retry a batch with an empty user table after it overflows. */
 const MAX_OVERFLOWS = 10;
 
 const NO_AAD = new Uint8Array(0);
@@ -42,7 +42,7 @@ interface IngressKey {
   readonly sealed: Uint8Array;
 }
 
-/** What exists from `init` on. */
+/** The state that `init` creates. */
 interface Started {
   readonly endpoint: AttestedEndpoint;
   readonly userCapacity: number;
@@ -50,14 +50,14 @@ interface Started {
   egress: Egress;
 }
 
-/** The trusted half of an ingest server (06 section 2.6). Every method is a call the host makes. */
+/** The enclave side of an ingest server (06 section 2.6). Each public method handles a call from the host. */
 export class IngestProgram {
   readonly #options: IngestProgramOptions;
   readonly #random: RandomBytes;
   #started: Started | undefined;
   #isScanning = false;
 
-  /** Answers of the calls by which evidence and sessions are made. */
+  /** The handlers for attestation evidence and peer session calls. */
   readonly sessions = {
     ...evidenceHandlers(() => this.#required.endpoint),
     ...peerSessionHandlers(() => this.#required.endpoint),
@@ -69,14 +69,17 @@ export class IngestProgram {
   }
 
   /**
-   * Gives the enclave its identity, with the ingress key of an earlier run or a new one. The egress key is always new: of the
-   * former one nobody knows how far its search keys had come.
+   * Initializes the enclave with a sealed ingress key or a new one, and returns its keys. The egress key is always new,
+   * because the search key counters do not survive a restart.
    *
    * @throws IngestError `AlreadyInit`, `Key`; EnclaveError `Unseal`
    */
   init({ responderId, sealedIngressKey, userCapacity }: IngestInit): IngestKeys {
     if (this.#started !== undefined) {
-      throw new IngestError("AlreadyInit", "the enclave has its identity; start another for another");
+      throw new IngestError(
+        "AlreadyInit",
+        "the enclave is already initialized; start a new enclave to change its identity",
+      );
     }
     const { key, sealed } = sealedKey(this.#options.sealing, sealedIngressKey, () =>
       Scalar.random(this.#random).toBytes(),
@@ -95,7 +98,7 @@ export class IngestProgram {
 
   get #required(): Started {
     if (this.#started === undefined) {
-      throw new IngestError("NotInit", "the enclave has no identity yet; call init first");
+      throw new IngestError("NotInit", "the enclave is not initialized; call init first");
     }
     return this.#started;
   }
@@ -109,14 +112,14 @@ export class IngestProgram {
     };
   }
 
-  /** @throws IngestError `InvalidState` */
+  /** Generates new ingress and egress keys and returns them. @throws IngestError `InvalidState` */
   newKeys(): IngestKeys {
     this.#requireRest();
     this.#setIngressKey(Scalar.random(this.#random).toBytes());
     return this.newEgressKey();
   }
 
-  /** Forgets how far search keys have come, with the key that they were made with. @throws IngestError `InvalidState` */
+  /** Rotates the egress key, resets the search key counters and returns the keys. @throws IngestError `InvalidState` */
   newEgressKey(): IngestKeys {
     this.#requireRest();
     const started = this.#required;
@@ -124,7 +127,9 @@ export class IngestProgram {
     return this.#keys;
   }
 
-  /** The ingress private key for a peer, which runs this program. @throws AttestationError `NotFound` */
+  /**
+   * Returns the ingress private key, encrypted for a peer that runs this program. @throws AttestationError `NotFound`
+   */
   ingressKeyFor({ channelId }: Channel): IngressKeyMessage {
     const { endpoint, ingress } = this.#required;
     return {
@@ -134,7 +139,7 @@ export class IngestProgram {
   }
 
   /**
-   * Takes over a peer's ingress key; the egress key stays.
+   * Installs the ingress key received from a peer and returns the resulting keys. The egress key is unchanged.
    *
    * @throws AttestationError; IngestError `Key`, `InvalidState`
    */
@@ -153,15 +158,15 @@ export class IngestProgram {
     started.endpoint.setCustomIdentity(started.ingress.publicKey);
   }
 
-  /** Keys must not change under the outputs that are being scanned with them. */
+  /** Throws if a scan is in progress, because keys must not change during a scan. */
   #requireRest(): void {
     if (this.#isScanning) throw new IngestError("InvalidState", "the enclave is scanning outputs");
   }
 
   /**
-   * Makes the records of outputs, each under the next search key of its recipient.
+   * Returns an encrypted record for each output, indexed by its recipient's next search key.
    *
-   * @throws IngestError `InvalidBlockData`, before anything has changed; `ChunkTooBig`, `InvalidState`
+   * @throws IngestError `InvalidBlockData` (before any state changes), `ChunkTooBig`, `InvalidState`
    */
   async scan(request: TxOutsToScan): Promise<ScannedTxOuts> {
     this.#requireRest();
@@ -181,11 +186,11 @@ export class IngestProgram {
     }
     throw new IngestError(
       "ChunkTooBig",
-      `${hinted.length} outputs at a time do not fit into a table of ${started.userCapacity} users, after ${MAX_OVERFLOWS} retries; hand in fewer, or make the table larger`,
+      `a batch of ${hinted.length} outputs does not fit in a table of ${started.userCapacity} users after ${MAX_OVERFLOWS} retries; reduce the batch size or increase the user capacity`,
     );
   }
 
-  /** Undefined where the table of users is full. */
+  /** Returns the encrypted records, or undefined if the user table is full. */
   async #attempt(
     { ingress, egress }: Started,
     hinted: readonly HintedRecord[],
@@ -207,8 +212,8 @@ function ingressKeyOf(bytes: Uint8Array, sealed: Uint8Array): IngressKey {
     return { privateKey, publicKey: Point.multiplyBase(privateKey).encode(), sealed };
   } catch (cause) {
     if (!(cause instanceof CurveError)) throw cause;
-    // Not its cause, whose text is about a private key.
-    throw new IngestError("Key", "what was given is no ingress private key");
+    // Omit the cause, because its message describes a private key.
+    throw new IngestError("Key", "invalid ingress private key");
   }
 }
 
@@ -219,7 +224,7 @@ function hintedRecords({ txOuts, firstGlobalIndex, blockIndex, timestamp }: TxOu
       const record = recordOfTxOut(txOut, {
         globalIndex: firstGlobalIndex + BigInt(i),
         blockIndex,
-        // Left out where it is 0, which would make the record shorter than all others.
+        // A zero timestamp is omitted from the encoding, which would make this record shorter than the others.
         timestamp: timestamp === 0n ? NO_TIMESTAMP : timestamp,
       });
       return { hint: txOut.eFogHint, record: txOutRecordCodec.encode(record) };
@@ -227,7 +232,7 @@ function hintedRecords({ txOuts, firstGlobalIndex, blockIndex, timestamp }: TxOu
       if (!(cause instanceof WireError || cause instanceof TransactionError)) throw cause;
       throw new IngestError(
         "InvalidBlockData",
-        `output ${i} of those handed in for block ${blockIndex} is none: ${cause.message}`,
+        `invalid output ${i} in the batch for block ${blockIndex}: ${cause.message}`,
         cause,
       );
     }

@@ -4,12 +4,12 @@ import { expect, test } from "vitest";
 import { FogUser } from "../testing/fog-user.ts";
 import { ingestProgram } from "../testing/ingest-programs.ts";
 
-/** Mean of the bits of random bytes, and how far that of as many as are looked at here is from it at most. */
+/** The expected mean of random bits, and the maximum deviation for a sample of this size. */
 const EVEN = 0.5;
 const TOLERANCE = 0.02;
 
 // 07 section 2.15, T11.
-test("what the database gets tells neither whose an output is nor which output a record is about", async () => {
+test("stored data reveals neither an output's owner nor which output a record describes", async () => {
   const program = await ingestProgram();
   const { ingressPublicKey } = program.init({ responderId: "ingest.test:8453", userCapacity: 256 });
   const user = new FogUser();
@@ -30,7 +30,7 @@ test("what the database gets tells neither whose an output is nor which output a
   ];
   expect(known.map(bytesToHex).filter((key) => text.includes(key))).toEqual([]);
 
-  // The last bytes of a payload say how it is encrypted.
+  // The last bytes of a payload identify the encryption version.
   const bytes = records.flatMap(({ searchKey, payload }) => [...searchKey, ...payload.subarray(0, -2)]);
   const ones = bytes.reduce((sum, byte) => sum + byte.toString(2).replaceAll("0", "").length, 0);
   expect(Math.abs(ones / bytes.length / 8 - EVEN)).toBeLessThan(TOLERANCE);

@@ -11,7 +11,7 @@ afterAll(() => cluster[Symbol.asyncDispose]());
 
 const LOOPBACK = { host: "127.0.0.1", port: 0 };
 
-/** Another server at the address of one that was stopped, which has forgotten its keys. */
+/** Replaces a server with a new one that has the same address but none of its keys. */
 async function replaced(name: string, { server }: TestServer): Promise<TestServer> {
   const port = server.clientUri.port;
   await server.close();
@@ -24,7 +24,7 @@ async function scanned(): Promise<void> {
   await expect.poll(() => cluster.database.highestKnownBlock()).toBe(last);
 }
 
-test("an overseer keeps one server of a cluster active, once it is told to", async () => {
+test("keeps one server in the cluster active once enabled", async () => {
   let one = await cluster.start("one");
   let two = await cluster.start("two");
   await makePeers(one, two);
@@ -44,7 +44,7 @@ test("an overseer keeps one server of a cluster active, once it is told to", asy
   expect(await ask("POST", "disable")).toBe("Fog Overseer was already disabled");
   expect(await ask("POST", "enable")).toBe("Fog Overseer was successfully enabled");
   expect(await ask("POST", "enable")).toBe("Fog Overseer was already enabled");
-  // There is no key yet: a new one is begun with.
+  // There is no key yet, so the overseer starts with a new one.
   await expect.poll(active).toEqual([one]);
   const key = bytesToHex(one.server.ingressPublicKey);
   await expect.poll(() => ask("GET", "metrics")).toContain('fog_overseer_gauge{op="active_node_count"} 1');
@@ -59,7 +59,7 @@ test("an overseer keeps one server of a cluster active, once it is told to", asy
   });
   await scanned();
 
-  // While a server is silent nothing is done; then the backup, which has the key, goes on.
+  // The overseer does nothing while a server is unresponsive. Afterwards, it activates the backup that has the key.
   await one.server.close();
   await expect.poll(() => ask("GET", "metrics")).toContain('fog_overseer{op="unresponsive_node_count"}');
   one = await replaced("one again", one);
@@ -68,7 +68,7 @@ test("an overseer keeps one server of a cluster active, once it is told to", asy
   expect(bytesToHex(two.server.ingressPublicKey)).toBe(key);
   await scanned();
 
-  // Nobody has it any more: it is lost, and another is begun with.
+  // No server has the key any more, so the overseer reports it lost and starts with a new one.
   await ask("POST", "disable");
   await Promise.all([one.server.close(), two.server.close()]);
   one = await replaced("one anew", one);
@@ -79,7 +79,7 @@ test("an overseer keeps one server of a cluster active, once it is told to", asy
   const records = await one.client.ingressKeyRecords({ includeLost: true });
   expect(records.map(({ lost }) => lost)).toEqual([true, false]);
 
-  // Two keys with blocks left to scan are for people to decide about.
+  // An operator must intervene if two keys have unscanned blocks.
   await ask("POST", "disable");
   one = await replaced("one once more", one);
   const other = new Uint8Array(32).fill(7);

@@ -4,7 +4,7 @@ import { fixedDelays, type Logger, type OpMetrics, retry } from "@mobilecoin-ts/
 import { IngestControllerMode, type IngestSummary } from "@mobilecoin-ts/wire/gen/ingest_common_pb";
 import type { IngestClient } from "../client/ingest-client.ts";
 
-/** Why there was no failover, named as the protocol names it (06 section 3). */
+/** The reason that a failover failed. The names follow the protocol (06 section 3). */
 type OverseerErrorCode =
   | "UnresponsiveNodeError"
   | "ReportLostKey"
@@ -29,7 +29,7 @@ type OverseerMetrics = OpMetrics<{
 }>;
 
 export interface OverseerOptions {
-  /** All servers of one cluster. */
+  /** Clients for all servers in the cluster. */
   readonly servers: readonly IngestClient[];
   readonly database: RecoveryDatabase;
   readonly metrics: OverseerMetrics;
@@ -41,27 +41,27 @@ interface Node {
   readonly summary: IngestSummary;
 }
 
-/** Once, and three times more. */
+/** One attempt plus three retries. */
 const ATTEMPTS = { delays: fixedDelays(200), maxAttempts: 4, jitter: false };
 
-/** Sees to it that one server of a cluster is active (06 section 2.12). It knows one cluster, and is the only one there. */
+/** Keeps one server in a cluster active (06 section 2.12). Run exactly one overseer per cluster. */
 export class Overseer {
   readonly #options: OverseerOptions;
-  /** Operators disable it while they work on the cluster themselves. */
+  /** Whether automatic failover is enabled. Operators disable it during manual maintenance. */
   isEnabled = false;
 
   constructor(options: OverseerOptions) {
     this.#options = options;
   }
 
-  /** Looks after the cluster once: where none is active, and all answer, one is made active. Does not throw. */
+  /** Checks the cluster once, and activates a server if all servers respond and none is active. Never throws. */
   async look(): Promise<void> {
     const { logger, metrics } = this.#options;
     let nodes: Node[];
     try {
       nodes = await this.#nodes();
     } catch (error) {
-      // Who does not answer may be the one that scans.
+      // The unresponsive server may be the active one.
       logger.error({ err: error }, "Encountered an error while retrieving ingest summaries");
       metrics.count("unresponsive_node_count");
       return;
@@ -102,7 +102,7 @@ export class Overseer {
         try {
           return { server, summary: await server.status() };
         } catch (cause) {
-          const reason = `no status of ${server.uri}: until it answers, or is left out, there is no failover`;
+          const reason = `cannot get the status of ${server.uri}: failover is blocked until it responds or is removed from the cluster`;
           throw new OverseerError("UnresponsiveNodeError", reason, cause);
         }
       }),
@@ -115,7 +115,7 @@ export class Overseer {
       this.isEnabled = false;
       throw new OverseerError(
         "MultipleInactiveOutstandingKeys",
-        `${others.length + 1} ingress keys have blocks left to scan, and no server does. The overseer is disabled: activate the holder of each key or report the key lost, then enable the overseer`,
+        `${others.length + 1} ingress keys have unscanned blocks, but no server is active. The overseer is now disabled: for each key, activate the server that holds it or report it lost, then enable the overseer`,
       );
     }
     if (key === undefined) return this.#beginAnew();
@@ -123,29 +123,30 @@ export class Overseer {
     if (holder !== undefined) return this.#activate(holder.server, 1);
     const { logger, database } = this.#options;
     logger.warn({ key: bytesToHex(key) }, "Could not find a node that has the inactive outstanding key");
-    await attempted("ReportLostKey", "the ingress key cannot be reported lost", ATTEMPTS.maxAttempts, () =>
+    await attempted("ReportLostKey", "cannot report the ingress key as lost", ATTEMPTS.maxAttempts, () =>
       database.reportLostIngressKey(key),
     );
     await this.#beginAnew();
   }
 
-  /** Keys that senders may use, or could, in blocks that nobody scanned. */
+  /** Returns the keys that senders may use, or may have used, in blocks that have not been scanned. */
   async #outstandingKeys(): Promise<Uint8Array[]> {
     const records = await this.#options.database.ingressKeyRecords({ includeRetired: true });
     return records
       .filter(({ lastScannedBlock: last, startBlock, publicKeyExpiry }) =>
-        // Also one that was published and never scanned with: wallets would wait for its blocks for ever.
+        // Include keys that were published but never used to scan. Otherwise wallets would wait forever for their
+        // blocks.
         last === undefined ? publicKeyExpiry > startBlock : last < publicKeyExpiry,
       )
       .map(({ ingressPublicKey }) => ingressPublicKey);
   }
 
-  /** Has the first server that will take new keys, and begin with them. */
+  /** Generates new keys on the first server that accepts the request, then activates that server. */
   async #beginAnew(): Promise<void> {
     let failure: unknown;
     for (const server of this.#options.servers) {
       try {
-        const what = `${server.uri} takes no new keys`;
+        const what = `cannot generate new keys on ${server.uri}`;
         await attempted("SetNewKey", what, ATTEMPTS.maxAttempts, () => server.newKeys());
       } catch (error) {
         failure = error;
@@ -153,11 +154,11 @@ export class Overseer {
       }
       return this.#activate(server, ATTEMPTS.maxAttempts);
     }
-    throw new OverseerError("SetNewKey", "no server takes new keys", failure);
+    throw new OverseerError("SetNewKey", "cannot generate new keys on any server", failure);
   }
 
   async #activate(server: IngestClient, attempts: number): Promise<void> {
-    await attempted("ActivateNode", `${server.uri} cannot be activated`, attempts, () => server.activate());
+    await attempted("ActivateNode", `cannot activate ${server.uri}`, attempts, () => server.activate());
     this.#options.logger.info({ server: String(server.uri) }, "server activated");
   }
 }

@@ -19,21 +19,23 @@ import { IngestClient } from "../client/ingest-client.ts";
 import { Overseer } from "./overseer.ts";
 
 export interface OverseerServerOptions {
-  /** Where operators call; they are not asked who they are. */
+  /** The host to listen on for operator requests. The endpoints are unauthenticated. */
   readonly host: string;
-  /** 0 takes a free port. */
+  /** The port to listen on. Use 0 to pick a free port. */
   readonly port: number;
-  /** All servers of one cluster. */
+  /** The URIs of all servers in the cluster. */
   readonly ingestClusterUris: readonly ServiceUri[];
-  /** Stays the caller's to close. */
+  /** The recovery database. The caller is responsible for closing it. */
   readonly database: RecoveryDatabase;
-  /** Between looks at the cluster: 5 s unless given. */
+  /** The interval between cluster checks. Defaults to 5 s. */
   readonly intervalMs?: number;
   readonly logger?: Logger;
   readonly metrics?: MetricsRegistry;
 }
 
-/** Starts an overseer, disabled, and its pages (06 section 2.12). @throws ServiceError `Listen` */
+/**
+ * Starts an overseer, initially disabled, and returns its HTTP server (06 section 2.12). @throws ServiceError `Listen`
+ */
 export async function startOverseer(options: OverseerServerOptions): Promise<HttpPages> {
   const { host, port, database, intervalMs = 5_000, logger = silentLogger } = options;
   const { metrics = new MetricsRegistry() } = options;
@@ -85,8 +87,8 @@ export async function startOverseer(options: OverseerServerOptions): Promise<Htt
         }),
       },
       onFailure(error) {
-        logger.error({ err: error }, "a page of the overseer failed");
-        return textAnswer(500, "The overseer's log says why this failed.\n");
+        logger.error({ err: error }, "overseer HTTP request failed");
+        return textAnswer(500, "The request failed. See the overseer's log for details.\n");
       },
     }),
   );

@@ -12,7 +12,10 @@ export interface BackupsOptions {
   readonly logger: Logger;
 }
 
-/** Keeps the other servers of a cluster ready to take over: idle, with the same ingress key and peers (06 section 2.7.7). */
+/**
+ * Keeps the other servers in a cluster ready for failover: idle, with the same ingress key and peer list (06 section
+ * 2.7.7).
+ */
 export class Backups {
   readonly #options: BackupsOptions;
 
@@ -21,25 +24,28 @@ export class Backups {
   }
 
   /**
-   * Before this server becomes active: nobody else may be, and all others get its key and peers.
+   * Prepares for activation by checking that all peers are idle, then sending them this server's key and peer list.
    *
    * @throws IngestError `AnotherActivePeer`, `Connection`, `FailedRemoteKeyBackup`, `FailedRemoteSetPeers`,
    * `UnexpectedKeyInEnclave`
    */
   async prepare(): Promise<void> {
     await this.#withOthers(async (peers) => {
-      // All are asked before any is changed.
+      // Check every peer before modifying any of them.
       const summaries = await Promise.all(peers.map(idleStatus));
       await Promise.all(peers.map((peer, i) => this.#update(peer, summaries[i]!)));
     });
   }
 
-  /** Whether this server may go on where it was stopped: nobody else is active. @throws IngestError as `prepare` */
+  /**
+   * Checks that no peer is active, so that this server can resume. @throws IngestError `AnotherActivePeer`,
+   * `Connection`
+   */
   async requireAllIdle(): Promise<void> {
     await this.#withOthers((peers) => Promise.all(peers.map(idleStatus)));
   }
 
-  /** Looks after the others while this server is active; what is wrong is put right where it can be, and logged. */
+  /** Checks the peers while this server is active. Logs any problems and fixes them if possible. */
   async checkUp(): Promise<void> {
     const { logger } = this.#options;
     await this.#withOthers(async (peers) => {
@@ -51,7 +57,7 @@ export class Backups {
         } catch (error) {
           if (!(error instanceof IngestError)) throw error;
           if (error.code === "UnexpectedKeyInEnclave") {
-            logger.info(log, "Peer checkups stopped: our key changed meanwhile");
+            logger.info(log, "Peer checkups stopped: our ingress key changed during the checkup");
             return;
           }
           logger.warn({ ...log, err: error }, "Could not ensure backup with peer");
@@ -66,7 +72,9 @@ export class Backups {
     return await work(state.peers.others.map((uri) => connections.use(new IngestPeer(uri, enclave.calls))));
   }
 
-  /** Gives a peer this server's key and peers where it has others; tells which it had to be given. */
+  /**
+   * Updates a peer's key and peer list if they differ from this server's. Returns descriptions of the replaced values.
+   */
   async #update(peer: IngestPeer, summary: IngestSummary): Promise<string[]> {
     const { enclave, state } = this.#options;
     const { ingressPublicKey } = enclave.keys;
@@ -75,7 +83,7 @@ export class Backups {
       if (!hasKey(await peer.sendIngressKey(ingressPublicKey), ingressPublicKey)) {
         throw new IngestError(
           "FailedRemoteKeyBackup",
-          `peer ${peer.uri} took our ingress key, and has another`,
+          `peer ${peer.uri} accepted our ingress key but reports a different one`,
         );
       }
       changed.push(`ingress key ${bytesToHex(summary.ingressPubkey?.data ?? new Uint8Array(0))}`);
@@ -86,7 +94,7 @@ export class Backups {
       if (!peers.agreesWith(after.peers)) {
         throw new IngestError(
           "FailedRemoteSetPeers",
-          `peer ${peer.uri} took our list of peers, and has another`,
+          `peer ${peer.uri} accepted our peer list but reports a different one`,
         );
       }
       changed.push(`peers ${summary.peers.join(", ")}`);

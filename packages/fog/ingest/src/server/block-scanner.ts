@@ -23,7 +23,7 @@ export interface BlockScannerOptions {
   readonly publisher: ReportPublisher;
   readonly database: RecoveryDatabase;
   readonly blocks: BlockProvider;
-  /** Most outputs that the enclave gets at a time. */
+  /** The maximum number of outputs per enclave call. */
   readonly maxTxOuts: number;
   readonly pollIntervalMs: number;
   readonly watcherTimeoutMs: number;
@@ -34,11 +34,11 @@ export interface BlockScannerOptions {
 
 interface ScannedBlock {
   readonly records: readonly EncryptedTxOutRecord[];
-  /** Keys that records were made with and that wallets do not know yet, in order. */
+  /** The egress keys used for these records that wallets do not know yet, in order. */
   readonly newEgressKeys: readonly KexRngPublicKey[];
 }
 
-/** Scans one block after the other while the server is active (06 section 2.7.5). */
+/** Scans blocks sequentially while the server is active (06 section 2.7.5). */
 export class BlockScanner {
   readonly #options: BlockScannerOptions;
 
@@ -46,7 +46,7 @@ export class BlockScanner {
     this.#options = options;
   }
 
-  /** Until the signal. */
+  /** Scans blocks until the signal is aborted. */
   async run(): Promise<void> {
     const { state, pollIntervalMs, logger, signal } = this.#options;
     while (!signal.aborted) {
@@ -65,7 +65,7 @@ export class BlockScanner {
     }
   }
 
-  /** False where the ledger has no further block yet. */
+  /** Scans the next block. Returns false if the ledger does not have it yet. */
   async #scanNext(): Promise<boolean> {
     const { state, blocks, metrics, watcherTimeoutMs, logger, signal } = this.#options;
     const provided = await this.#fetch(state.nextBlock);
@@ -92,7 +92,7 @@ export class BlockScanner {
     const { state, controller, publisher, logger, metrics } = this.#options;
     const { index } = provided.block;
     const log = { block: index.toString() };
-    // The enclave works meanwhile; nothing of it counts before the block is stored.
+    // The enclave scans while the report is published. Its results take effect only when the block is stored.
     const scanning = this.#scan(provided, timestamp);
     scanning.catch(() => undefined);
     const key = await this.#insist("warn", "Could not publish report to DB", () => publisher.publish());
@@ -131,7 +131,7 @@ export class BlockScanner {
         }),
       );
       if (scanned.newEgressKey !== undefined) {
-        // No record was made with the one before.
+        // The previous egress key was not used for any record.
         if (records.length === 0) newEgressKeys.length = 0;
         newEgressKeys.push(scanned.newEgressKey);
       }
@@ -141,8 +141,8 @@ export class BlockScanner {
   }
 
   /**
-   * Some users' search keys may have moved on for outputs that will not be stored. They would look for the missing ones for
-   * ever, so the block begins with a new egress key when it is tried again.
+   * Awaits a scan and rotates the egress key if it fails. A failed scan may have advanced search key counters for
+   * records that will never be stored, and wallets would wait for those records forever.
    */
   async #orRenewEgressKey(scanning: Promise<ScannedBlock>): Promise<ScannedBlock> {
     const { state, enclave } = this.#options;
@@ -175,10 +175,10 @@ export class BlockScanner {
         database.newIngestInvocation(invocation),
       );
     }
-    // The last one begins together with the block: wallets hear of no key that has nothing for them.
+    // Register the last key atomically with the block, so that wallets never see a key without records.
     const last = scanned.newEgressKeys.at(-1);
     const invocation = last === undefined ? state.invocation : begun(last);
-    if (invocation === undefined) throw new TypeError("a block without an egress key");
+    if (invocation === undefined) throw new TypeError("cannot store a block without an egress key");
     return this.#insist("fatal", "add_block_data failed", () =>
       metrics.time("db_add_block_data_time", () =>
         database.addBlock(invocation, {
@@ -191,7 +191,7 @@ export class BlockScanner {
     );
   }
 
-  /** Tries again until it is done: there is no going on without it, and operators see why. */
+  /** Retries `work` until it succeeds, because scanning cannot continue without it. Logs each failure. */
   #insist<T>(level: "warn" | "fatal", what: string, work: () => Promise<T>): Promise<T> {
     const { logger, signal } = this.#options;
     const attempt = async (): Promise<T> => {

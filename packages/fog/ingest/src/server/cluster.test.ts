@@ -6,7 +6,7 @@ import { makePeers, TestCluster, type TestServer } from "../testing/test-cluster
 const { Active, Idle } = IngestControllerMode;
 const VERSION = 2;
 
-// Making the database costs more than all tests: each has servers and keys of its own.
+// Creating the database takes longer than all the tests, so they share it. Each test has its own servers and keys.
 let cluster: TestCluster;
 beforeAll(async () => {
   cluster = await TestCluster.create();
@@ -15,7 +15,7 @@ afterAll(() => cluster[Symbol.asyncDispose]());
 
 const keyOf = ({ ingressPubkey }: IngestSummary) => ingressPubkey!.data;
 
-/** Until the server has scanned all blocks that there are. */
+/** Waits until the server has scanned every block. */
 async function caughtUp({ client }: TestServer): Promise<void> {
   const count = cluster.chain.ledger.blockCount();
   await expect.poll(async () => (await client.status()).nextBlockIndex).toBe(count);
@@ -25,7 +25,7 @@ async function modeOf({ client }: TestServer): Promise<IngestControllerMode> {
   return (await client.status()).mode;
 }
 
-test("one scans and the others are ready to take over, with no payment lost between them", async () => {
+test("fails over from the active server to a backup without losing a payment", async () => {
   await using one = await cluster.start("one");
   await using two = await cluster.start("two");
   await using three = await cluster.start("three");
@@ -47,14 +47,14 @@ test("one scans and the others are ready to take over, with no payment lost betw
 
   await one[Symbol.asyncDispose]();
   cluster.chain.add(user.output(3n, key, VERSION));
-  await expect(two.client.activate()).rejects.toThrow("does not do its part");
+  await expect(two.client.activate()).rejects.toThrow(/request to peer .* failed/);
   await makePeers(two, three);
   await two.client.activate();
   await caughtUp(two);
   expect(await cluster.valuesOf(user)).toEqual([1n, 2n, 3n]);
 });
 
-test("a server that was active goes on where it was stopped, and ends its former egress key", async () => {
+test("an active server resumes after a restart and decommissions its previous egress key", async () => {
   const user = new FogUser();
   const { next } = await cluster.database.userEvents(0n);
   let key: Uint8Array;
@@ -73,7 +73,7 @@ test("a server that was active goes on where it was stopped, and ends its former
   expect(events.map(({ kind }) => kind)).toEqual(["newInvocation", "decommissioned", "newInvocation"]);
 });
 
-test("a retired key is scanned with until nobody can have used it any more", async () => {
+test("keeps scanning with a retired key until it expires", async () => {
   await using server = await cluster.start("retired", { pubkeyExpiryWindow: 2n });
   const active = await server.client.activate();
   cluster.chain.addEmpty(1);
@@ -93,7 +93,7 @@ test("a retired key is scanned with until nobody can have used it any more", asy
   await caughtUp(server);
 });
 
-test("blocks that were promised with a lost key are told to wallets", async () => {
+test("reports the unscanned blocks of a lost key to wallets", async () => {
   await using server = await cluster.start("lost", { pubkeyExpiryWindow: 4n });
   const active = await server.client.activate();
   const key = keyOf(active);
@@ -103,19 +103,19 @@ test("blocks that were promised with a lost key are told to wallets", async () =
   const first = active.nextBlockIndex;
   const missed = [{ startBlock: first + 1n, endBlock: first + 4n }];
   expect(await server.client.missedBlockRanges()).toMatchObject(missed);
-  // Its server notices with the next block.
+  // The server detects the lost key at the next block.
   cluster.chain.addEmpty(1);
   await expect.poll(() => modeOf(server)).toBe(Idle);
   await expect(server.client.activate()).rejects.toThrow("reported lost");
-  await expect(server.client.reportLostIngressKey(key)).rejects.toThrow("before");
+  await expect(server.client.reportLostIngressKey(key)).rejects.toThrow("already reported lost");
 });
 
-test("of two that scan with one key one backs off, and no payment is lost or doubled", async () => {
+test("if two servers scan with the same key, one backs off and no payment is lost or duplicated", async () => {
   await using one = await cluster.start("first rival");
   await using two = await cluster.start("second rival");
   const user = new FogUser();
   await two.client.syncKeysFromRemote(one.server.peerUri.href);
-  // Neither knows of the other.
+  // The servers are not configured as peers.
   const key = keyOf(await one.client.activate());
   expect(keyOf(await two.client.activate())).toEqual(key);
   for (let value = 1n; value <= 6n; value++) cluster.chain.add(user.output(value, key, VERSION));

@@ -22,7 +22,7 @@ export interface IngestControllerOptions {
   readonly logger: Logger;
 }
 
-/** What operators and peers have a server do (06 sections 2.7.4 and 2.7.6). */
+/** Performs the state changes that operators and peers request (06 sections 2.7.4 and 2.7.6). */
 export class IngestController {
   readonly #options: IngestControllerOptions;
 
@@ -31,10 +31,11 @@ export class IngestController {
   }
 
   /**
-   * Has the server scan blocks from the first that nobody scanned with its key; one that does already goes on.
+   * Starts scanning at the first block that has not been scanned with this server's key. Does nothing if the server is
+   * already active.
    *
-   * @throws IngestError `ServerNotIdle`, `KeyAlreadyRetired`, `KeyReportedLost`, `CreatingNewIngressKey`, `PublishReport`, and
-   * as `Backups.prepare`; RecoveryError, BlockProviderError
+   * @throws IngestError `ServerNotIdle`, `KeyAlreadyRetired`, `KeyReportedLost`, `CreatingNewIngressKey`,
+   * `PublishReport`; RecoveryError; BlockProviderError; any error from `Backups.prepare`
    */
   async activate(): Promise<void> {
     const { state, enclave, backups, publisher, database } = this.#options;
@@ -54,7 +55,7 @@ export class IngestController {
       if (retired && state.nextBlock > publicKeyExpiry) {
         throw new IngestError(
           "KeyAlreadyRetired",
-          `the ingress key is retired, and all blocks up to ${publicKeyExpiry} are scanned: take new keys`,
+          `the ingress key is retired, and all blocks up to ${publicKeyExpiry} have been scanned; generate new keys`,
         );
       }
       state.becomeActive();
@@ -73,13 +74,13 @@ export class IngestController {
       return await database.newIngressKey(ingressPublicKey, await blocks.blockCount());
     } catch (cause) {
       if (!(cause instanceof RecoveryError) || cause.code !== "IngressKeyUnsuccessfulInsert") throw cause;
-      throw new IngestError("CreatingNewIngressKey", "another server begins with this key; try again", cause);
+      throw new IngestError("CreatingNewIngressKey", "another server is registering this key; retry", cause);
     }
   }
 
   /**
-   * Goes on where an active server was stopped, once all peers have confirmed that none of them took over. Waits for those
-   * that do not answer, unless the server is told something else meanwhile.
+   * Resumes scanning if the saved state was active, once all peers confirm that they are idle. Keeps retrying
+   * unreachable peers, unless the server is activated or its key changes in the meantime.
    */
   async resume(saved: IngestSummary, signal: AbortSignal): Promise<void> {
     const { state, enclave, logger } = this.#options;
@@ -112,19 +113,22 @@ export class IngestController {
     if (ingressPubkey === undefined || !equalBytes(ingressPubkey.data, ingressPublicKey)) {
       throw new IngestError(
         "IngressKeyMismatch",
-        "the saved state is about another key than the enclave has",
+        "the ingress key in the saved state does not match the enclave's key",
       );
     }
     await state.whileIdle(async () => {
       await backups.requireAllIdle();
-      // The last block may have been stored and not noted any more.
+      // The last block may have been stored in the database but not recorded in the state file.
       const unscanned = await this.#firstUnscanned(ingressPublicKey, nextBlockIndex);
       state.nextBlock = unscanned > nextBlockIndex ? unscanned : nextBlockIndex;
       state.becomeActive();
     });
   }
 
-  /** Tells wallets that no more search keys come from the last egress key; that it fails is no reason to go on with it. */
+  /**
+   * Decommissions the last egress key, so that wallets expect no more search keys from it. The key is abandoned even if
+   * the database call fails.
+   */
   async #endInvocation(): Promise<void> {
     const { state, database, logger } = this.#options;
     const ended = state.invocation ?? state.endedInvocation;
@@ -141,7 +145,10 @@ export class IngestController {
     }
   }
 
-  /** Ends scanning: the egress key must not be used again, as some users' search keys may have moved on for nothing. */
+  /**
+   * Stops scanning and rotates the egress key, because some search key counters may have advanced for records that were
+   * never stored.
+   */
   async retreat(): Promise<void> {
     const { state, enclave } = this.#options;
     state.becomeIdle();
@@ -152,7 +159,7 @@ export class IngestController {
     await state.save();
   }
 
-  /** @throws IngestError `ServerNotIdle` */
+  /** Generates new ingress and egress keys. @throws IngestError `ServerNotIdle` */
   async newKeys(): Promise<void> {
     const { state, enclave } = this.#options;
     await state.whileIdle(async () => {
@@ -163,7 +170,7 @@ export class IngestController {
     enclave.refreshEvidenceSoon();
   }
 
-  /** Takes over the ingress key of the peer at an address. @throws IngestError `ServerNotIdle`, `Connection` */
+  /** Fetches and installs the ingress key of the peer at `uri`. @throws IngestError `ServerNotIdle`, `Connection` */
   async syncKeysFromRemote(uri: ServiceUri): Promise<void> {
     const { state, enclave } = this.#options;
     await state.whileIdle(async () => {
@@ -175,7 +182,7 @@ export class IngestController {
     await enclave.refreshEvidence();
   }
 
-  /** Takes over the ingress key that a peer sent. @throws IngestError `ServerNotIdle`; EnclaveError */
+  /** Installs an ingress key sent by a peer. @throws IngestError `ServerNotIdle`; EnclaveError */
   async installIngressKey(message: AttestedMessage): Promise<void> {
     const { state, enclave } = this.#options;
     if (!(await state.whileIdle(() => enclave.installIngressKey(message)))) return;
@@ -183,14 +190,14 @@ export class IngestController {
     enclave.refreshEvidenceSoon();
   }
 
-  /** Ends the publication of reports for the server's key, or takes that back: for all servers that have it. */
+  /** Retires or unretires this server's key, which stops or resumes report publishing on every server that holds it. */
   async retire(isRetired: boolean): Promise<void> {
     const { database, enclave } = this.#options;
     await database.retireIngressKey(enclave.keys.ingressPublicKey, isRetired);
   }
 }
 
-/** Peers that start at the same time, or a database that does, come up by themselves. */
+/** Returns whether an error is transient, such as a peer or a database that is still starting. */
 function isWorthWaiting(error: unknown): boolean {
   if (error instanceof IngestError) return error.code === "Connection" || error.code === "ServerNotIdle";
   return error instanceof RecoveryError && error.retryable;
@@ -198,6 +205,6 @@ function isWorthWaiting(error: unknown): boolean {
 
 function keyReportedLost(): IngestError {
   const reason =
-    "the ingress key was reported lost, and wallets look through its blocks themselves: take new keys";
+    "the ingress key was reported lost, so wallets scan its blocks themselves; generate new keys";
   return new IngestError("KeyReportedLost", reason);
 }

@@ -1,6 +1,6 @@
 import type { OpMetrics } from "@mobilecoin-ts/service";
 
-/** Metrics of ingest, as the reference names them (08 section 2.5). */
+/** The ingest metrics. Their names match the reference implementation. */
 export type IngestMetrics = OpMetrics<{
   readonly gauge:
     | "last_processed_block_index"

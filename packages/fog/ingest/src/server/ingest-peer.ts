@@ -9,12 +9,15 @@ import { AccountIngestPeerAPI } from "@mobilecoin-ts/wire/gen/ingest_peer_pb";
 import { IngestError } from "../error.ts";
 import type { IngestEnclaveCalls } from "./trusted-half.ts";
 
-/** A peer that takes over a key has new evidence made before it answers. */
+/** The request timeout. It allows for a peer that refreshes its attestation evidence before responding. */
 const ANSWER_MS = 30_000;
 
 type PeerCalls = Pick<IngestEnclaveCalls, "peerInit" | "peerConnect" | "peerClose" | "ingressKeyFor">;
 
-/** Another server of the cluster, for a few calls (06 section 2.7.7). All throw IngestError `Connection`. */
+/**
+ * A short-lived connection to another server in the cluster (06 section 2.7.7). Methods throw IngestError `Connection`
+ * on failure.
+ */
 export class IngestPeer implements Disposable {
   readonly uri: ServiceUri;
   readonly #enclave: PeerCalls;
@@ -36,7 +39,10 @@ export class IngestPeer implements Disposable {
     return this.#answered(() => this.#client.setPeers({ ingestPeerUris }));
   }
 
-  /** Gives the peer this server's ingress key. @throws IngestError `UnexpectedKeyInEnclave` where it is no longer `expected` */
+  /**
+   * Sends this server's ingress key to the peer. @throws IngestError `UnexpectedKeyInEnclave` if the key is no longer
+   * `expected`.
+   */
   sendIngressKey(expected: Uint8Array): Promise<IngestSummary> {
     return this.#attested(async (channelId) => {
       const { message, ingressPublicKey } = await this.#enclave.ingressKeyFor({ channelId });
@@ -50,14 +56,20 @@ export class IngestPeer implements Disposable {
     });
   }
 
-  /** Has the peer's ingress key taken over. @param install as long as there is a session, by which the key can be read */
+  /**
+   * Fetches the peer's ingress key. @param install Installs the key. It runs while the session that decrypts the key is
+   * still open.
+   */
   takeIngressKey(install: (message: AttestedMessage) => Promise<unknown>): Promise<void> {
     return this.#attested(async (channelId) => {
       await install(await this.#client.getIngressPrivateKey({ channelId }));
     });
   }
 
-  /** A session for one call: after a failure its counters would not agree any more. */
+  /**
+   * Runs `call` in a new attested session. Sessions are not reused, because a failure would leave their nonces out of
+   * sync.
+   */
   #attested<T>(call: (channelId: Uint8Array) => Promise<T>): Promise<T> {
     return this.#answered(async () => {
       const channelId = await attestPeer(this.#enclave, this.uri.responderId, this.#transport);
@@ -75,7 +87,7 @@ export class IngestPeer implements Disposable {
     } catch (cause) {
       if (cause instanceof IngestError) throw cause;
       const why = cause instanceof Error ? cause.message : "unknown";
-      throw new IngestError("Connection", `peer ${this.uri} does not do its part: ${why}`, cause);
+      throw new IngestError("Connection", `request to peer ${this.uri} failed: ${why}`, cause);
     }
   }
 

@@ -3,7 +3,7 @@ import { attestationRefusal } from "@mobilecoin-ts/enclave/grpc";
 import { reasonOf } from "@mobilecoin-ts/runtime";
 import { IngestError, type IngestErrorCode } from "../error.ts";
 
-/** Statuses of refusals (06 section 2.7.3); all others are INTERNAL. */
+/** The gRPC status for each error code (06 section 2.7.3). All other errors map to INTERNAL. */
 const STATUSES: Partial<Record<IngestErrorCode, Code>> = {
   ServerNotIdle: Code.FailedPrecondition,
   CannotReducePubkeyExpiry: Code.FailedPrecondition,
@@ -16,7 +16,7 @@ const STATUSES: Partial<Record<IngestErrorCode, Code>> = {
   UnexpectedKeyInEnclave: Code.Unavailable,
 };
 
-/** Answers a call, or refuses it with the status that the failure stands for. */
+/** Runs an RPC handler and converts any error to a ConnectError with the matching status. */
 export async function answer<T>(context: string, work: () => T | Promise<T>): Promise<T> {
   try {
     return await work();

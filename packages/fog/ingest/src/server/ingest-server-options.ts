@@ -4,44 +4,44 @@ import type { RecoveryDatabase } from "@mobilecoin-ts/recovery";
 import type { ListenAddress, Logger, MetricsRegistry } from "@mobilecoin-ts/service";
 import type { ServiceUri } from "@mobilecoin-ts/wire";
 
-/** Defaults are the reference's (06 section 2.7.1). */
+/** The options for an ingest server. The defaults match the reference implementation (06 section 2.7.1). */
 export interface IngestServerOptions {
-  /** Responder id of this server, `host:port`: what peers name it by. */
+  /** The responder id (`host:port`) by which peers identify this server. */
   readonly localNodeId: string;
-  /** For operators. They are not asked who they are: nobody else must get there. */
+  /** The listen address for operators. It is unauthenticated, so restrict access to it. */
   readonly clientListen: ServiceUri | Omit<ListenAddress, "kind">;
-  /** For the other servers of the cluster; likewise. */
+  /** The listen address for peers. It is unauthenticated, so restrict access to the cluster. */
   readonly peerListen: ServiceUri | Omit<ListenAddress, "kind">;
-  /** All servers of the cluster, this one included; this one alone unless given. */
+  /** The URIs of all servers in the cluster, including this one. Defaults to this server only. */
   readonly peers?: readonly ServiceUri[];
-  /** Stays the caller's to close, as does the database. */
+  /** The source of blocks. The caller is responsible for closing both it and the database. */
   readonly blocks: BlockProvider;
   readonly database: RecoveryDatabase;
   readonly enclave: EnclaveSite;
-  /** Threads that share in the work on outputs besides the enclave's own; none unless given. */
+  /** The number of additional enclave threads that process outputs. Defaults to 0. */
   readonly enclaveWorkers?: number;
-  /** Where the enclave's bundle is kept; a folder for temporary files unless given. */
+  /** The directory that stores the enclave bundle. Defaults to a temporary directory. */
   readonly bundleFolder?: string;
-  /** Keeps the ingress key and what the server was doing for the next start; nothing is kept unless given. */
+  /** The file that persists the sealed ingress key and the server state. If omitted, nothing survives a restart. */
   readonly stateFile?: string;
-  /** What users' addresses name the report by; empty unless given. */
+  /** The report id that appears in users' addresses. Defaults to an empty string. */
   readonly fogReportId?: string;
-  /** Outputs until the egress key is changed: 262 144 unless given. */
+  /** The number of outputs after which the egress key is rotated. Defaults to 262,144. */
   readonly userCapacity?: number;
-  /** Most outputs that the enclave gets at a time: 100 000 unless given. */
+  /** The maximum number of outputs per enclave call. Defaults to 100,000. */
   readonly maxTransactions?: number;
-  /** Blocks for which a report is good: 10 unless given. */
+  /** The number of blocks for which a report is valid. Defaults to 10. */
   readonly pubkeyExpiryWindow?: bigint;
-  /** Between looks after the other servers: 60 s unless given. */
+  /** The interval between peer checks. Defaults to 60 s. */
   readonly peerCheckupPeriodMs?: number;
-  /** Until the log says that the time of a block is not known yet: 5 s unless given. */
+  /** How long to wait for a block's timestamp before logging a warning. Defaults to 5 s. */
   readonly watcherTimeoutMs?: number;
-  /** Between looks for a new block: 250 ms unless given. */
+  /** The interval between polls for a new block. Defaults to 250 ms. */
   readonly pollIntervalMs?: number;
   readonly logger?: Logger;
   readonly metrics?: MetricsRegistry;
-  /** Told when the server cannot go on: its enclave has ended, or its state cannot be saved. It still has to be closed. */
+  /** Called if the enclave exits or the state cannot be saved. The caller must still close the server. */
   readonly onFatal?: (error: unknown) => void;
-  /** Ends the start, which waits for evidence. */
+  /** Aborts startup while it is waiting for attestation evidence. */
   readonly signal?: AbortSignal;
 }

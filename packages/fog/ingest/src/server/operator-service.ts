@@ -15,7 +15,7 @@ export interface OperatorServiceOptions {
   readonly localNodeId: string;
 }
 
-/** `account_ingest.AccountIngestAPI`: how operators steer a server (06 section 2.7.3). */
+/** Registers `account_ingest.AccountIngestAPI`, which operators use to control a server (06 section 2.7.3). */
 export function addOperatorService(router: ConnectRouter, options: OperatorServiceOptions): void {
   const { controller, state, database, localNodeId } = options;
   const doing = (context: string, work: () => void | Promise<void>): Promise<Summary> =>
@@ -44,7 +44,7 @@ export function addOperatorService(router: ConnectRouter, options: OperatorServi
     reportLostIngressKey({ key }) {
       const bytes = key?.data ?? new Uint8Array(0);
       if (Point.tryDecode(bytes) === undefined) {
-        throw new ConnectError("lost_ingress_key: it is no key of 32 bytes", Code.InvalidArgument);
+        throw new ConnectError("lost_ingress_key: expected a valid 32-byte public key", Code.InvalidArgument);
       }
       return answer("Database Error", async () => {
         await database.reportLostIngressKey(bytes);

@@ -17,12 +17,12 @@ export interface PeerServiceOptions {
   readonly logger: Logger;
 }
 
-/** `ingest_peer.AccountIngestPeerAPI`, and the handshake for the calls that carry keys (06 section 2.7.3). */
+/** Registers `ingest_peer.AccountIngestPeerAPI` and the handshake for calls that transfer keys (06 section 2.7.3). */
 export function addPeerService(router: ConnectRouter, options: PeerServiceOptions): void {
   const { enclave, controller, state, localNodeId, logger } = options;
   addAttestedService(router, {
     context: "peer_auth",
-    // Only the measurement counts: the port is for the cluster alone, whose enclaves judge each other.
+    // Only the measurement is checked: this port is private to the cluster, and the enclaves attest each other.
     checkChainId: () => undefined,
     authenticate: () => undefined,
     accept: (message) => enclave.calls.peerAccept(message),

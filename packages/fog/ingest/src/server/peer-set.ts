@@ -1,20 +1,20 @@
 import { ServiceUri, WireError } from "@mobilecoin-ts/wire";
 import { IngestError } from "../error.ts";
 
-/** A peer's address as servers tell it to each other: without credentials. */
+/** Returns a peer's URI without credentials, which is the form that servers exchange. */
 function addressOf(uri: ServiceUri): string {
   return `${uri}${new URL(uri.href).search}`;
 }
 
-/** The servers of a cluster, each under its own responder id, and this one among them (06 section 2.7.3). */
+/** The servers in a cluster, including this one, keyed by responder id (06 section 2.7.3). */
 export class PeerSet {
   readonly #localId: string;
   readonly #uris: ReadonlyMap<string, ServiceUri>;
 
   /**
-   * Of two with one responder id the last counts.
+   * Creates a peer set. If two URIs have the same responder id, the last one wins.
    *
-   * @param localId responder id of this server
+   * @param localId This server's responder id.
    * @throws IngestError `InvalidPeerUri`, `MissingOurResponderId`
    */
   constructor(localId: string, uris: readonly (ServiceUri | string)[]) {
@@ -24,7 +24,7 @@ export class PeerSet {
     const names = [...this.#uris.keys()].join(", ");
     throw new IngestError(
       "MissingOurResponderId",
-      `the list of peers leaves out this server, ${localId}; it has ${names || "none"}`,
+      `the peer list must include this server (${localId}), got ${names || "none"}`,
     );
   }
 
@@ -42,7 +42,10 @@ export class PeerSet {
     return [...this.#uris].filter(([id]) => id !== this.#localId).map(([, uri]) => uri);
   }
 
-  /** Whether a peer has the same servers in its list. The reference's leave out what comes behind host and port. */
+  /**
+   * Returns whether a peer's list contains the same servers. Ignores query strings, because reference servers omit
+   * them.
+   */
   agreesWith(addresses: readonly string[]): boolean {
     const plain = (all: readonly string[]) =>
       [...new Set(all.map((text) => text.replace(/\?.*$/, "")))].sort();
@@ -50,11 +53,11 @@ export class PeerSet {
   }
 }
 
-/** @throws IngestError `InvalidPeerUri` */
+/** Parses and validates a peer URI. @throws IngestError `InvalidPeerUri` */
 export function readPeer(peer: ServiceUri | string): ServiceUri {
   try {
     const uri = typeof peer === "string" ? new ServiceUri("ingestPeer", peer) : peer;
-    // Read now, so that one that is none is refused where it is given.
+    // Read the responder id now, so that an invalid one is rejected immediately.
     void uri.responderId;
     return uri;
   } catch (cause) {

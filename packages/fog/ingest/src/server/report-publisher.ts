@@ -7,12 +7,12 @@ export interface ReportPublisherOptions {
   readonly enclave: TrustedHalf;
   readonly state: ServerState;
   readonly database: RecoveryDatabase;
-  /** What users' addresses name the report by. */
+  /** The report id that appears in users' addresses. */
   readonly fogReportId: string;
   readonly metrics: IngestMetrics;
 }
 
-/** Tells senders which key to encrypt hints to, and until which block (06 section 2.8.2). */
+/** Publishes the key to which senders encrypt hints, and the block at which it expires (06 section 2.8.2). */
 export class ReportPublisher {
   readonly #options: ReportPublisherOptions;
 
@@ -21,9 +21,9 @@ export class ReportPublisher {
   }
 
   /**
-   * Publishes a report that is good from the next block on, unless the key is retired or lost: the status tells.
+   * Publishes a report that is valid from the next block, unless the key is retired or lost. Returns the key's status.
    *
-   * @throws IngestError `PublishReport`, RecoveryError, and what fails about new evidence
+   * @throws IngestError `PublishReport`; RecoveryError; any error from refreshing the attestation evidence
    */
   async publish(): Promise<IngressKeyStatus> {
     const { enclave, state, database, fogReportId, metrics } = this.#options;

@@ -12,27 +12,27 @@ export type Summary = MessageInitShape<typeof IngestSummarySchema>;
 export interface ServerStateOptions {
   readonly enclave: TrustedHalf;
   readonly peers: PeerSet;
-  /** Blocks for which a report is good. */
+  /** The number of blocks for which a report is valid. */
   readonly expiryWindow: bigint;
   readonly file: StateFile | undefined;
   readonly metrics: IngestMetrics;
   readonly logger: Logger;
-  /** Told when the state cannot be saved. */
+  /** Called if the state cannot be saved. */
   readonly onFatal: (error: unknown) => void;
 }
 
-/** What a server is about (06 section 2.7.2). It is read without waiting, whatever is under way. */
+/** An ingest server's current state (06 section 2.7.2). Reads never block, even while a change is in progress. */
 export class ServerState {
   readonly #options: ServerStateOptions;
   #isActive = false;
   #isChanging = false;
   #expiryWindow: bigint;
   #peers: PeerSet;
-  /** Index of the block to be scanned next. */
+  /** The index of the next block to scan. */
   nextBlock = 0n;
-  /** In which blocks are scanned with the present egress key; undefined before the first. */
+  /** The id of the current egress key's invocation, or undefined until it has stored a block. */
   invocation: bigint | undefined;
-  /** One whose egress key is gone, and of which wallets do not know it yet. */
+  /** The id of an invocation whose egress key was discarded but that has not been decommissioned yet. */
   endedInvocation: bigint | undefined;
 
   constructor(options: ServerStateOptions) {
@@ -64,7 +64,7 @@ export class ServerState {
     if (this.#isActive && blocks < this.#expiryWindow) {
       throw new IngestError(
         "CannotReducePubkeyExpiry",
-        `Cannot reduce pubkey_expiry_window unless server is idling: it is ${this.#expiryWindow}, not to be ${blocks}`,
+        `Cannot reduce pubkey_expiry_window unless server is idling: current value is ${this.#expiryWindow}, requested ${blocks}`,
       );
     }
     this.#expiryWindow = blocks;
@@ -84,10 +84,10 @@ export class ServerState {
     };
   }
 
-  /** Does what only an idle server does, one thing at a time. @throws IngestError `ServerNotIdle` */
+  /** Runs an operation that requires an idle server. Only one can run at a time. @throws IngestError `ServerNotIdle` */
   async whileIdle<T>(work: () => Promise<T>): Promise<T> {
     if (this.#isActive || this.#isChanging) {
-      const reason = this.#isActive ? "it is active" : "another change is under way";
+      const reason = this.#isActive ? "it is active" : "another change is in progress";
       throw new IngestError("ServerNotIdle", `This change not allowed unless server is idle: ${reason}`);
     }
     this.#isChanging = true;
@@ -98,7 +98,7 @@ export class ServerState {
     }
   }
 
-  /** The last step of a change that `whileIdle` makes. */
+  /** Marks the server active. Call this as the last step inside `whileIdle`. */
   becomeActive(): void {
     this.#isActive = true;
     this.#showMode();
@@ -123,14 +123,14 @@ export class ServerState {
     metrics.gauge("mode_is_idle", 1 - active);
   }
 
-  /** Resolves when the state is saved; a server that cannot save it ends. */
+  /** Saves the state. Reports a failure to `onFatal` instead of throwing. */
   async save(): Promise<void> {
     const { file, enclave, onFatal } = this.#options;
     try {
       await file?.write({ summary: this.summary, sealedIngressKey: enclave.keys.sealedIngressKey });
     } catch (cause) {
       const why = cause instanceof Error ? cause.message : "unknown";
-      onFatal(new IngestError("Io", `the state file cannot be written: ${why}`, cause));
+      onFatal(new IngestError("Io", `cannot write the state file: ${why}`, cause));
     }
   }
 }

@@ -29,25 +29,27 @@ import { startTrustedHalf } from "./start-trusted-half.ts";
 import { StateFile } from "./state-file.ts";
 
 export interface IngestServer extends AsyncDisposable {
-  /** Where operators call; for `IngestClient`. */
+  /** The URI of the operator API. Pass it to `IngestClient`. */
   readonly clientUri: ServiceUri;
-  /** This server as it stands in lists of peers. */
+  /** This server's URI as it appears in peer lists. */
   readonly peerUri: ServiceUri;
-  /** What a simulated enclave is measured as. */
+  /** The enclave's measurement, if it is simulated. */
   readonly measurement: Measurement | undefined;
-  /** The key that hints are encrypted to now; 32 bytes. */
+  /** The current 32-byte public key to which senders encrypt hints. */
   readonly ingressPublicKey: Uint8Array;
   readonly isActive: boolean;
-  /** As operators have it done. @throws IngestError */
+  /** Activates the server, like the operator API's `Activate` call. @throws IngestError */
   activate(): Promise<void>;
   close(): Promise<void>;
 }
 
 /**
- * Starts an ingest server: idle, or active where it was when it was stopped, as soon as its peers have confirmed that.
+ * Starts an ingest server in idle mode. If it was active when it stopped, it resumes once its peers confirm that they
+ * are idle.
  *
- * @throws IngestError `MissingOurResponderId`; EnclaveError, `CallFailed` where the enclave refuses the saved ingress key, which
- * is put aside then; ServiceError `Listen`, `TlsFiles`; the signal's reason
+ * @throws IngestError `MissingOurResponderId`; ServiceError `Listen`, `TlsFiles`; the signal's reason
+ * @throws EnclaveError, with code `CallFailed` if the enclave rejects the saved ingress key. The state file is then
+ * renamed to `.bak`.
  */
 export async function startIngestServer(options: IngestServerOptions): Promise<IngestServer> {
   const { localNodeId, peers, database, blocks, logger = silentLogger } = options;
@@ -72,7 +74,7 @@ export async function startIngestServer(options: IngestServerOptions): Promise<I
   );
   const state = new ServerState({
     enclave,
-    // Without a list the server is alone, at an address that is known when it listens.
+    // Without a peer list, the server is the only member. Its final address is known only once it is listening.
     peers:
       initialPeers ??
       new PeerSet(localNodeId, [ServiceUri.fromResponderId("ingestPeer", localNodeId, false)]),
@@ -168,11 +170,11 @@ function requireDistinct(peers: readonly ServiceUri[]): void {
   if (ids.size === peers.length) return;
   throw new IngestError(
     "InvalidPeerUri",
-    `Had ${peers.length} peer uris, but only ${ids.size} unique responder ids: each server stands in the list once`,
+    `Had ${peers.length} peer uris, but only ${ids.size} unique responder ids: list each server only once`,
   );
 }
 
-/** All of a saved state but the mode, which peers have to confirm, and the egress key, which is another now. */
+/** Restores the saved state, except for the mode, which peers must confirm, and the egress key, which is new. */
 function restore(state: ServerState, saved: IngestSummary, localNodeId: string, logger: Logger): void {
   state.expiryWindow = saved.pubkeyExpiryWindow;
   state.nextBlock = saved.nextBlockIndex;
@@ -180,7 +182,7 @@ function restore(state: ServerState, saved: IngestSummary, localNodeId: string, 
   try {
     state.peers = new PeerSet(localNodeId, saved.peers);
   } catch (error) {
-    logger.error({ err: error }, "the peers of the state file are not used");
+    logger.error({ err: error }, "ignoring the invalid peer list in the state file");
   }
 }
 
@@ -192,7 +194,7 @@ function listen(
   return startServer({ ...options, listen: address instanceof ServiceUri ? address : { ...address, kind } });
 }
 
-/** A peer's address with its responder id, where that is another than host and port. */
+/** Returns a peer URI with a `responder-id` parameter if the id differs from its host and port. */
 function named(uri: ServiceUri, responderId: string): ServiceUri {
   if (uri.address === responderId) return uri;
   return new ServiceUri("ingestPeer", `${uri}?responder-id=${responderId}`);

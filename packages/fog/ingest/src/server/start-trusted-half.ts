@@ -13,9 +13,9 @@ export interface StartTrustedHalfOptions
     IngestServerOptions,
     "localNodeId" | "enclave" | "enclaveWorkers" | "bundleFolder" | "userCapacity" | "signal"
   > {
-  /** Of an earlier run. */
+  /** The sealed key from an earlier run. */
   readonly sealedIngressKey: Uint8Array | undefined;
-  /** Where that was read, put aside if the enclave refuses it. */
+  /** The file that contained the sealed key. It is renamed to `.bak` if the enclave rejects the key. */
   readonly file: StateFile | undefined;
   readonly metrics: IngestMetrics;
   readonly logger: Logger;
@@ -24,11 +24,11 @@ export interface StartTrustedHalfOptions
 
 export interface StartedTrustedHalf extends AsyncDisposable {
   readonly enclave: TrustedHalf;
-  /** What a simulated enclave is measured as. */
+  /** The enclave's measurement, if it is simulated. */
   readonly measurement: Measurement | undefined;
 }
 
-/** Starts the enclave and waits until it has evidence about itself. @throws EnclaveError; the signal's reason */
+/** Starts the enclave and waits for its attestation evidence. @throws EnclaveError; the signal's reason */
 export async function startTrustedHalf(options: StartTrustedHalfOptions): Promise<StartedTrustedHalf> {
   const { enclave: site, bundleFolder, metrics, logger, onFatal, signal } = options;
   await using parts = new AsyncDisposableStack();
@@ -38,7 +38,7 @@ export async function startTrustedHalf(options: StartTrustedHalfOptions): Promis
       workers: options.enclaveWorkers ?? 0,
       ...(bundleFolder === undefined ? {} : { bundleFolder }),
       onLog: (level, text) => logger[level]({ enclave: true }, text),
-      onExit: (reason) => onFatal(new Error(`the enclave ended: ${reason}`)),
+      onExit: (reason) => onFatal(new Error(`the enclave exited: ${reason}`)),
     }),
   );
   const keys = await initialise(running.calls, options);

@@ -5,7 +5,7 @@ import type { Logger } from "@mobilecoin-ts/service";
 import { decodeApiMessage } from "@mobilecoin-ts/wire";
 import { type IngestStateFile, IngestStateFileSchema } from "@mobilecoin-ts/wire/gen/ingest_common_pb";
 
-/** What a server is, for its next start (06 section 2.7.8). */
+/** The file that persists a server's state across restarts (06 section 2.7.8). */
 export class StateFile {
   readonly path: string;
   #newest: Uint8Array | undefined;
@@ -16,14 +16,14 @@ export class StateFile {
   }
 
   /**
-   * The saved state; undefined before the first start, and where the file is of no use. It is put aside then: the server can
-   * start without it, and get its key from a peer.
+   * Returns the saved state, or undefined if the file is missing or unusable. An unusable file is renamed to `.bak`,
+   * because the server can start without it and fetch its key from a peer.
    */
   readOrPutAside(logger: Logger): IngestStateFile | undefined {
     try {
       return this.#read();
     } catch (error) {
-      logger.error({ err: error, file: this.path }, "Could not read state file; it is moved to .bak");
+      logger.error({ err: error, file: this.path }, "Could not read state file; moving it to .bak");
       this.putAside(logger);
       return undefined;
     }
@@ -33,10 +33,10 @@ export class StateFile {
     if (!existsSync(this.path)) return undefined;
     const state = decodeApiMessage(IngestStateFileSchema, new Uint8Array(readFileSync(this.path)));
     if (state.summary !== undefined && state.sealedIngressKey.length > 0) return state;
-    throw new Error(`${this.path} holds no state of an ingest server`);
+    throw new Error(`${this.path} is not a valid ingest state file`);
   }
 
-  /** Renames the file, so that the next start is not stopped by it too. */
+  /** Renames the file to `.bak`, so that it does not block the next start. */
   putAside(logger: Logger): void {
     try {
       renameSync(this.path, `${this.path}.bak`);
@@ -45,7 +45,7 @@ export class StateFile {
     }
   }
 
-  /** Resolves when this state, or a later one, is on the disk. A file is replaced whole or not at all. */
+  /** Replaces the file atomically. Resolves when this state or a later one is on disk. */
   write(state: MessageInitShape<typeof IngestStateFileSchema>): Promise<void> {
     this.#newest = toBinary(IngestStateFileSchema, create(IngestStateFileSchema, state));
     this.#written = this.#written.then(async () => {

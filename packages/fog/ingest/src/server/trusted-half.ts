@@ -9,19 +9,19 @@ export type IngestEnclaveCalls = EnclaveCalls<typeof ingestEnclave>;
 
 export interface TrustedHalfOptions {
   readonly calls: IngestEnclaveCalls;
-  /** What `init` returned. */
+  /** The keys that `init` returned. */
   readonly keys: IngestKeys;
   readonly reports: Pick<ReportCache, "renewNow">;
   readonly logger: Logger;
 }
 
-/** The enclave as its server knows it: the keys that it has now, and its evidence about them. */
+/** The host's handle to the enclave. It tracks the enclave's current keys and attestation evidence. */
 export class TrustedHalf {
   readonly calls: IngestEnclaveCalls;
   readonly #reports: Pick<ReportCache, "renewNow">;
   readonly #logger: Logger;
   #keys: IngestKeys;
-  /** As it was published last: it is long, and the same for many blocks. */
+  /** The last published evidence, cached because it is large and stays the same for many blocks. */
   #evidence: { readonly ingressPublicKey: Uint8Array; readonly encoded: Uint8Array } | undefined;
 
   constructor({ calls, keys, reports, logger }: TrustedHalfOptions) {
@@ -35,7 +35,7 @@ export class TrustedHalf {
     return this.#keys;
   }
 
-  /** New ingress and egress keys. */
+  /** Generates new ingress and egress keys. */
   async renewKeys(): Promise<void> {
     this.#keys = await this.calls.newKeys({});
   }
@@ -44,14 +44,14 @@ export class TrustedHalf {
     this.#keys = await this.calls.newEgressKey({});
   }
 
-  /** Takes over the ingress key that a peer sent; tells whether it is another than before. */
+  /** Installs an ingress key sent by a peer, and returns whether the key changed. */
   async installIngressKey(message: AttestedMessage): Promise<boolean> {
     const { keys, hasChanged } = await this.calls.installIngressKey(message);
     this.#keys = keys;
     return hasChanged;
   }
 
-  /** Makes records of outputs; the egress key may be another afterwards. */
+  /** Returns encrypted records for the outputs. The scan may rotate the egress key. */
   async scan(request: TxOutsToScan): Promise<ScannedTxOuts> {
     const scanned = await this.calls.scan(request);
     const { newEgressKey } = scanned;
@@ -59,24 +59,29 @@ export class TrustedHalf {
     return scanned;
   }
 
-  /** Has evidence made about the present keys. */
+  /** Obtains new attestation evidence for the current keys. */
   refreshEvidence(): Promise<void> {
     return this.#reports.renewNow();
   }
 
-  /** To be told when the enclave has taken new evidence into use. */
+  /** Clears the cached evidence. Call this when the enclave starts using new evidence. */
   onNewEvidence(): void {
     this.#evidence = undefined;
   }
 
-  /** As `refreshEvidence`, where nobody has to wait for it: publishing looks once more. */
+  /**
+   * Refreshes the evidence in the background. Failures are only logged, because publishing checks the evidence again.
+   */
   refreshEvidenceSoon(): void {
     this.refreshEvidence().catch((error: unknown) => {
-      this.#logger.error({ err: error }, "Failed to update enclave report cache after a change of keys");
+      this.#logger.error({ err: error }, "Failed to update enclave report cache after a key change");
     });
   }
 
-  /** Evidence about the present ingress key, as reports have it (05 section 2.5). @throws IngestError `PublishReport` */
+  /**
+   * Returns the evidence for the current ingress key, encoded for a report (05 section 2.5). @throws IngestError
+   * `PublishReport`
+   */
   async evidence(): Promise<Uint8Array> {
     const { ingressPublicKey } = this.#keys;
     if (this.#evidence?.ingressPublicKey === ingressPublicKey) return this.#evidence.encoded;
@@ -91,7 +96,7 @@ export class TrustedHalf {
     }
     throw new IngestError(
       "PublishReport",
-      "Report doesn't contain the expected public key even after report refresh; if that lasts, activate another server",
+      "Report doesn't contain the expected public key even after report refresh; if this persists, activate another server",
     );
   }
 }

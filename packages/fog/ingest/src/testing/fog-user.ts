@@ -12,18 +12,18 @@ import {
   txOutRecordCodec,
 } from "@mobilecoin-ts/transaction";
 
-/** An output to somebody without Fog. */
+/** Creates an output for a random recipient who does not use Fog. */
 export function outputToNobody(value = 1n, version = 4): TxOut {
   const recipient = AccountKey.random().defaultSubaddress;
   const options = { blockVersion: blockVersion(version), amount: { value, tokenId: 0n }, recipient };
   return createTxOut({ ...options, eFogHint: fakeFogHint() }).txOut;
 }
 
-/** A wallet with Fog, as far as ingest is concerned. */
+/** A minimal Fog wallet for ingest tests. */
 export class FogUser {
   readonly account: AccountKey = AccountKey.random();
 
-  /** An output to this user. */
+  /** Creates an output addressed to this user. */
   output(value: bigint, ingressPublicKey: Uint8Array, version = 4): TxOut {
     const recipient = this.account.defaultSubaddress;
     return createTxOut({
@@ -34,7 +34,7 @@ export class FogUser {
     }).txOut;
   }
 
-  /** The values of this user's outputs, found as a wallet does: by one search key after the other, until one is missing. */
+  /** Returns the values of this user's outputs. Like a wallet, it tries successive search keys until one is missing. */
   find(records: readonly EncryptedTxOutRecord[], egressPublicKey: Uint8Array): bigint[] {
     const byKey = new Map(records.map(({ searchKey, payload }) => [bytesToHex(searchKey), payload]));
     const viewPrivateKey = this.account.subaddressViewPrivateKey(0n);

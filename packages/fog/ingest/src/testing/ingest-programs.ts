@@ -17,13 +17,16 @@ function testSealing({ mrEnclave }: QuotingPlatform): Sealing {
   return {
     seal: (plaintext) => concat(mrEnclave, plaintext),
     unseal(sealed) {
-      if (!equalBytes(sealed.slice(0, 32), mrEnclave)) throw new Error("sealed by another");
+      if (!equalBytes(sealed.slice(0, 32), mrEnclave)) throw new Error("sealed by a different enclave");
       return sealed.slice(32);
     },
   };
 }
 
-/** The trusted program on a simulated platform, in this thread; not initialised. `measurement` tells programs apart. */
+/**
+ * Creates an uninitialized enclave program on a simulated platform in this thread. `measurement` distinguishes
+ * programs.
+ */
 export async function ingestProgram(
   options: Partial<IngestProgramOptions> = {},
   measurement = 1,
@@ -38,7 +41,7 @@ export async function ingestProgram(
   return new IngestProgram({ platform, sealing: testSealing(platform), ...options });
 }
 
-/** Gives a program new evidence about itself. */
+/** Gives a program fresh attestation evidence. */
 export async function attest({ sessions }: IngestProgram): Promise<void> {
   const { report, contents } = sessions.newReport();
   const quoting = new SimulatedQuotingEnclave({ authority: await authority, now: () => NOW });

@@ -9,7 +9,7 @@ const VERSION = 2;
 const SIGNER = new Uint8Array(32).fill(1);
 const SIGNED_AT = 1_700_000_000n;
 
-/** A ledger that grows by blocks with given outputs. */
+/** A test ledger to which blocks with chosen outputs can be appended. */
 export class TestChain implements AsyncDisposable {
   readonly ledger: LedgerStore;
 
@@ -18,7 +18,7 @@ export class TestChain implements AsyncDisposable {
     if (this.ledger.blockCount() === 0n) this.#append(makeOriginBlock([outputToNobody(1n, VERSION)]));
   }
 
-  /** Adds a block; tells its index. */
+  /** Appends a block and returns its index. */
   add(...outputs: TxOut[]): bigint {
     const keyImages = [keyImageOf(Scalar.random())];
     const contents = { keyImages, outputs, validatedMintConfigTxs: [], mintTxs: [] };
@@ -27,7 +27,7 @@ export class TestChain implements AsyncDisposable {
     return block.index;
   }
 
-  /** Adds blocks that are nobody's. */
+  /** Appends blocks that contain no outputs for Fog users. */
   addEmpty(count: number): void {
     for (let i = 0; i < count; i++) this.add(outputToNobody(1n, VERSION));
   }

@@ -12,14 +12,14 @@ import { TestChain } from "./test-chain.ts";
 
 const LOOPBACK = { host: "127.0.0.1", port: 0 };
 
-/** A server of a test's cluster, and its operator. */
+/** A server in a test cluster and its operator client. */
 export interface TestServer extends AsyncDisposable {
   readonly server: IngestServer;
-  /** Does not try again what is refused. */
+  /** An operator client with retries disabled. */
   readonly client: IngestClient;
 }
 
-/** What ingest servers share: a ledger that grows, a database, a development root. */
+/** The resources that test ingest servers share: a ledger, a database and a development root. */
 export class TestCluster implements AsyncDisposable {
   readonly chain: TestChain;
   readonly database: RecoveryDatabase;
@@ -45,7 +45,7 @@ export class TestCluster implements AsyncDisposable {
     return join(this.#folder, `${name}.state`);
   }
 
-  /** Starts a server, or starts it again: by its name it finds its state. */
+  /** Starts or restarts a server. `name` identifies its state file. */
   async start(name: string, options: Partial<IngestServerOptions> = {}): Promise<TestServer> {
     const { ledger } = this.chain;
     const server = await startIngestServer({
@@ -68,7 +68,7 @@ export class TestCluster implements AsyncDisposable {
     return { server, client, [Symbol.asyncDispose]: close };
   }
 
-  /** What a user's wallet finds in the database: the values of its outputs, of one egress key after the other. */
+  /** Returns the output values that a user's wallet would find in the database, ordered by egress key. */
   async valuesOf(user: FogUser): Promise<bigint[]> {
     const keys = await this.database.ingressKeyRecords({ includeLost: true, includeRetired: true });
     const blocks = await Promise.all(
@@ -90,7 +90,7 @@ export class TestCluster implements AsyncDisposable {
   }
 }
 
-/** Makes servers peers of each other. */
+/** Configures the servers as each other's peers. */
 export async function makePeers(...servers: readonly TestServer[]): Promise<void> {
   const peers = servers.map(({ server }) => server.peerUri.href);
   await Promise.all(servers.map(({ client }) => client.setPeers(peers)));

@@ -7,23 +7,26 @@ import { foundOutputsCodec, mapSizeCodec, spentBlockCodec } from "./messages.ts"
 
 const MIB = 1024 * 1024;
 
-/** Up to 2000 outputs with their proofs. */
+/** Size limits for up to 2000 outputs with their proofs. */
 const OUTPUTS = { maxInput: 32 * MIB, maxOutput: 32 * MIB };
 
-/** The enclave of routers and key image stores (07 sections 2.9 and 2.10.1). */
+/** The enclave declaration shared by routers and key image stores (07 sections 2.9 and 2.10.1). */
 export const ledgerEnclave = defineEnclave({
   name: "fog-ledger",
   productId: 2,
   securityVersion: 9,
   calls: {
     ...shardCalls,
-    /** Store: makes room for key images, once. */
+    /** Store: allocates the key image map. Can be called only once. */
     openMap: call(mapSizeCodec, nothingCodec),
-    /** Store: takes the next block's key images. */
+    /** Store: adds the next block's key images. */
     addBlock: call(spentBlockCodec, nothingCodec, { maxInput: 64 * MIB, maxOutput: 64 }),
-    /** Router: which outputs a client asks for. The host looks them up, so it learns them. */
+    /**
+     * Router: decrypts a client's request for outputs. The host performs the lookup, so it learns which outputs were
+     * requested.
+     */
     readOutputsRequest: call(attestedMessageCodec, getOutputsRequestCodec, CLIENT_MESSAGE),
-    /** Router: encrypts the answer. */
+    /** Router: encrypts the response. */
     answerOutputs: call(foundOutputsCodec, attestedMessageCodec, OUTPUTS),
   },
 });

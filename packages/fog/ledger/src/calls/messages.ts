@@ -2,23 +2,23 @@ import { type GetOutputsResponse, getOutputsResponseCodec } from "@mobilecoin-ts
 import { keyImageCodec } from "@mobilecoin-ts/transaction";
 import { type Codec, f, message } from "@mobilecoin-ts/wire";
 
-/** How many key images a store is to have room for. */
+/** The number of key images that a store must be able to hold. */
 export interface MapSize {
   readonly capacity: number;
 }
 
 export const mapSizeCodec: Codec<MapSize> = message<MapSize>("MapSize", { capacity: f.uint32(1) });
 
-/** What a block spent, and the ledger as it was when the block was read. */
+/** A block's spent key images, and the ledger's state when the block was read. */
 export interface SpentBlock {
   readonly index: bigint;
-  /** Unix seconds, or `NO_TIMESTAMP`. */
+  /** The block's timestamp in Unix seconds, or `NO_TIMESTAMP`. */
   readonly timestamp: bigint;
   /** 32 bytes each. */
   readonly keyImages: readonly Uint8Array[];
-  /** Number of TxOuts in the whole ledger. */
+  /** The number of TxOuts in the entire ledger. */
   readonly txOutCount: bigint;
-  /** Version of the ledger's latest block. */
+  /** The version of the ledger's latest block. */
   readonly latestBlockVersion: number;
 }
 
@@ -30,7 +30,7 @@ export const spentBlockCodec: Codec<SpentBlock> = message<SpentBlock>("SpentBloc
   latestBlockVersion: f.uint32(5),
 });
 
-/** An answer for the client of a session. */
+/** A response to encrypt for a session's client. */
 export interface FoundOutputs {
   readonly channelId: Uint8Array;
   readonly response: GetOutputsResponse;

@@ -9,7 +9,7 @@ const finding = (block: bigint, time: bigint, code: number): Uint8Array =>
   concat(u64le(block), u64le(time), Uint8Array.of(code));
 const missing = finding(NO_TIMESTAMP, NO_TIMESTAMP, unspent);
 
-/** The client's view of findings about as many key images. */
+/** Decodes findings as a client would see them. */
 function read(findings: Uint8Array) {
   const keyImages = Array.from({ length: findings.length / 17 }, (_, i) => new Uint8Array(32).fill(i));
   const { results } = checkKeyImagesResponseCodec.decode(encodeResults(keyImages, findings));
@@ -18,7 +18,7 @@ function read(findings: Uint8Array) {
   return results.map(({ spentAt, timestamp, code }) => [spentAt, timestamp, code]);
 }
 
-test("what no store has is not spent, in words of the same length", () => {
+test("reports a key image that no store has as unspent, in a result of the same length", () => {
   const findings = notSpent(2);
   takeOver(findings, concat(missing, finding(7n, 1600000000n, spent)));
   expect(read(findings)).toEqual([
@@ -30,7 +30,7 @@ test("what no store has is not spent, in words of the same length", () => {
   expect(encodeResults([keyImage], finding(7n, 1600000000n, spent))).toHaveLength(66);
 });
 
-test("results are encoded as the codec does", () => {
+test("encodes results identically to the codec", () => {
   const results = [
     { keyImage: new Uint8Array(32).fill(9), spentAt: 3n, timestamp: 4n, timestampResultCode: 1, code: spent },
   ];
@@ -43,11 +43,11 @@ test("results are encoded as the codec does", () => {
 
 test.each([
   ["spent", [missing, finding(5n, 6n, spent)], spent],
-  ["spent, whoever answers first", [finding(5n, 6n, spent), missing], spent],
+  ["spent, regardless of store order", [finding(5n, 6n, spent), missing], spent],
   ["spent rather than an error", [finding(0n, 0n, error), finding(5n, 6n, spent)], spent],
-  ["spent also before an error", [finding(5n, 6n, spent), finding(0n, 0n, error)], spent],
+  ["spent, even if an error follows", [finding(5n, 6n, spent), finding(0n, 0n, error)], spent],
   ["an error rather than not spent", [missing, finding(0n, 0n, error), missing], error],
-])("of several stores' findings the client hears %s", (_, stores, code) => {
+])("merging findings from several stores yields %s", (_, stores, code) => {
   const findings = notSpent(1);
   for (const found of stores) takeOver(findings, found);
   expect(read(findings)[0]?.[2]).toBe(code);

@@ -1,34 +1,37 @@
 import { KEY_IMAGE_CODES } from "@mobilecoin-ts/fog";
 
 /*
- * What is found of key images stands in places of equal length, one behind the other in the order of the query: block index
- * and time, 8 bytes each, little-endian, and a code of `KEY_IMAGE_CODES`. It is written, compared and copied without a
- * branch, so that neither the length of an answer nor the work for it tells which key images are spent (07 section 2.15, T3).
+ * Key image findings are fixed-length entries, concatenated in query order. Each holds a block index and a timestamp (8 bytes
+ * each, little-endian) and a code from `KEY_IMAGE_CODES`. They are written, compared and copied without branches, so neither
+ * the response length nor the work performed reveals which key images are spent (07 section 2.15, T3).
  */
 
 export const KEY_IMAGE_LENGTH = 32;
 export const FINDING_LENGTH = 17;
 const CODE = 16;
 
-/** What clients are told of a key image that is not spent: block 1, no time. */
+/** The finding for an unspent key image: block 1 and no timestamp. */
 const NOT_SPENT = new Uint8Array(FINDING_LENGTH);
 NOT_SPENT[0] = 1;
 NOT_SPENT.fill(0xff, 8, CODE);
 NOT_SPENT[CODE] = KEY_IMAGE_CODES.notSpent;
 
-/** Findings that say of `count` key images that they are not spent. */
+/** Returns findings that mark `count` key images as unspent. */
 export function notSpent(count: number): Uint8Array {
   const findings = new Uint8Array(count * FINDING_LENGTH);
   for (let i = 0; i < count; i++) findings.set(NOT_SPENT, i * FINDING_LENGTH);
   return findings;
 }
 
-/** All bits set where two bytes are the same, else none. */
+/** Returns an all-ones mask if two bytes are equal, or zero otherwise. */
 function maskIfSame(a: number, b: number): number {
   return ((a ^ b) - 1) >> 31;
 }
 
-/** Takes over what a store found, of as many key images: spent wins over an error, and that over not spent. */
+/**
+ * Merges a store's findings into `findings`, which must be the same length. Spent overrides an error, and an error
+ * overrides unspent.
+ */
 export function takeOver(findings: Uint8Array, found: Uint8Array): void {
   for (let start = 0; start < findings.length; start += FINDING_LENGTH) {
     const code = found[start + CODE]!;
@@ -42,7 +45,7 @@ export function takeOver(findings: Uint8Array, found: Uint8Array): void {
   }
 }
 
-/** A `KeyImageResult` in a client's answer, with the tag and length of its field. */
+/** The encoded length of a `KeyImageResult`, including its field tag and length prefix. */
 const RESULT_LENGTH = 66;
 const RESULT = { keyImage: 6, spentAt: 39, timestamp: 48, timestampCode: 57, code: 62 } as const;
 const EMPTY_RESULT = new Uint8Array(RESULT_LENGTH);
@@ -53,7 +56,10 @@ EMPTY_RESULT[RESULT.timestampCode - 1] = 0x25;
 EMPTY_RESULT[RESULT.timestampCode] = 1;
 EMPTY_RESULT[RESULT.code - 1] = 0x2d;
 
-/** The field `results` of a `CheckKeyImagesResponse`. A codec would write numbers, whose handling tells how long they are. */
+/**
+ * Encodes the `results` field of a `CheckKeyImagesResponse`. It avoids the codec, whose handling of numbers would leak
+ * their size.
+ */
 export function encodeResults(keyImages: readonly Uint8Array[], findings: Uint8Array): Uint8Array {
   const results = new Uint8Array(keyImages.length * RESULT_LENGTH);
   keyImages.forEach((keyImage, i) => {

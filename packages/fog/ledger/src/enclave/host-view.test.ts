@@ -10,7 +10,7 @@ const [ROUTER, STORE] = ["router.test:443", "store.test:443"];
 const SPENT = new Uint8Array(32).fill(5);
 const UNSPENT = new Uint8Array(32).fill(9);
 
-test("whoever runs the servers sees the same of every question about key images (T3, T6)", async () => {
+test("the operator observes the same calls for every key image query (T3, T6)", async () => {
   await using parts = new AsyncDisposableStack();
   const { site } = parts.use(await testSite());
   let seen: { readonly name: string; readonly payload: Buffer }[] = [];
@@ -50,7 +50,7 @@ test("whoever runs the servers sees the same of every question about key images 
   });
   client.processAuthResponse((await router.clientAccept(client.authRequest())).response);
 
-  /** Asks about a key image; what crossed the boundaries of both enclaves, by name and length. */
+  /** Queries a key image, and returns the name and length of each message that crossed either enclave's boundary. */
   const ask = async (keyImage: Uint8Array, code: number) => {
     seen = [];
     const question = checkKeyImagesRequestCodec.encode({ queries: [{ keyImage, startBlock: 0n }] });
@@ -62,7 +62,7 @@ test("whoever runs the servers sees the same of every question about key images 
     expect(seen.filter(({ payload }) => payload.includes(Buffer.from(keyImage)))).toEqual([]);
     return seen.map(({ name, payload }) => `${name} ${payload.length}`);
   };
-  // A session's first message has counter 0, which takes no place.
+  // A session's first message has counter 0, which is omitted from the encoding.
   await ask(UNSPENT, KEY_IMAGE_CODES.notSpent);
   const ofSpent = await ask(SPENT, KEY_IMAGE_CODES.spent);
   expect(ofSpent).toHaveLength(6);

@@ -8,7 +8,7 @@ const found = (block: bigint, time: bigint) =>
   concat(u64le(block), u64le(time), Uint8Array.of(KEY_IMAGE_CODES.spent));
 const missing = concat(u64le(NO_TIMESTAMP), u64le(NO_TIMESTAMP), Uint8Array.of(KEY_IMAGE_CODES.notSpent));
 
-test("spent key images are found with block and time, zeros among them", () => {
+test("finds spent key images with their block and timestamp, including the all-zero key image", () => {
   const map = new KeyImageMap({ capacity: 100 });
   map.add([keyImage(0), keyImage(1)], 3n, 1600000000n);
   map.add([keyImage(2)], 4n, NO_TIMESTAMP);
@@ -19,12 +19,12 @@ test("spent key images are found with block and time, zeros among them", () => {
   expect(map.find([])).toHaveLength(0);
 });
 
-test("what is no point and would be the key of zeros is an error, not unspent", () => {
+test("reports an error instead of unspent for the invalid point that maps to the all-zero key", () => {
   const map = new KeyImageMap({ capacity: 10 });
   expect(map.find([keyImage(0).with(0, 0xff)])[16]).toBe(KEY_IMAGE_CODES.error);
 });
 
-test("a map that is full says so", () => {
+test("throws when the map is full", () => {
   const map = new KeyImageMap({ capacity: 10 });
   const many = Array.from({ length: 200 }, (_, i) => keyImage(i + 1));
   expect(() => map.add(many, 1n, 1n)).toThrow(expect.objectContaining({ code: "Full" }));

@@ -3,11 +3,11 @@ import { ObliviousMap, type ObliviousMapOptions } from "@mobilecoin-ts/oblivious
 import type { BlockIndex } from "@mobilecoin-ts/transaction";
 import { FINDING_LENGTH, KEY_IMAGE_LENGTH } from "./findings.ts";
 
-/** Block index and time. */
+/** The length of a block index and a timestamp. */
 const VALUE_LENGTH = 16;
 const MISSING = new Uint8Array(VALUE_LENGTH).fill(0xff);
 
-/** Spent key images with when they were spent, in memory that hides which are asked for (07 section 2.9.1). */
+/** An oblivious map from spent key images to the block and time at which they were spent (07 section 2.9.1). */
 export class KeyImageMap {
   readonly #map: ObliviousMap;
 
@@ -16,7 +16,7 @@ export class KeyImageMap {
     this.#map = new ObliviousMap({ ...options, keySize: KEY_IMAGE_LENGTH, valueSize: VALUE_LENGTH });
   }
 
-  /** Adds what a block spent; the same again changes nothing. @throws ObliviousError `Full`, `StashFull` */
+  /** Adds a block's key images. Adding them again has no effect. @throws ObliviousError `Full`, `StashFull` */
   add(keyImages: readonly Uint8Array[], blockIndex: BlockIndex, timestamp: bigint): void {
     const value = new Uint8Array(VALUE_LENGTH);
     value.set(u64le(blockIndex));
@@ -24,7 +24,7 @@ export class KeyImageMap {
     for (const keyImage of keyImages) this.#map.set(mapKeys([keyImage]), value);
   }
 
-  /** What is known of the key images, as findings. @throws ObliviousError `StashFull` */
+  /** Looks up key images and returns their findings. @throws ObliviousError `StashFull` */
   find(keyImages: readonly Uint8Array[]): Uint8Array {
     const { codes, values } = this.#map.lookUp(mapKeys(keyImages), MISSING);
     const findings = new Uint8Array(keyImages.length * FINDING_LENGTH);
@@ -36,14 +36,14 @@ export class KeyImageMap {
   }
 }
 
-/** The map's codes, 0, 1 and 3, are 1, 2 and 3 to clients: spent, not spent and an error. */
+/** Converts the map's codes 0, 1 and 3 to the client codes 1 (spent), 2 (not spent) and 3 (error). */
 function findingCode(found: number): number {
   return found + 1 - (found >> 1);
 }
 
 /**
- * The map has no key of zeros, but these are a key image. With all bits of its first byte turned over each has another key,
- * and what would get that of zeros is no point of the curve.
+ * Converts key images to map keys by inverting their first byte. The map reserves the all-zero key, but all zeros is a
+ * valid key image. After the inversion, the only input that maps to the reserved key is not a curve point.
  */
 function mapKeys(keyImages: readonly Uint8Array[]): Uint8Array {
   const keys = new Uint8Array(keyImages.length * KEY_IMAGE_LENGTH);

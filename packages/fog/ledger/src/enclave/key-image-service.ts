@@ -12,12 +12,15 @@ import { encodeResults, FINDING_LENGTH, notSpent, takeOver } from "./findings.ts
 import { KeyImageMap } from "./key-image-map.ts";
 import { mergeStandings, NOTHING_READ, type StoreStanding, storeStandingCodec } from "./store-standing.ts";
 
-/** Key images in one query: far more than clients ask for, and few enough that others need not wait long. */
+/**
+ * The maximum number of key images per query. It is far more than clients request, but low enough not to stall other
+ * queries.
+ */
 const MAX_KEY_IMAGES = 2000;
 
 type KeyImages = readonly Uint8Array[];
 
-/** What a store has to say to a query. */
+/** A store's response to a query. */
 interface StoreFindings {
   readonly standing: StoreStanding;
   /** A finding for each key image. */
@@ -29,28 +32,29 @@ const storeFindingsCodec: Codec<StoreFindings> = message<StoreFindings>("StoreFi
   findings: f.bytes(2),
 });
 
-/** Which key images are spent (07 section 2.9): the store's part, and the router's. */
+/** The store and router logic for checking which key images are spent (07 section 2.9). */
 export class KeyImageService implements ShardedService<KeyImages, StoreFindings> {
   readonly part = storeFindingsCodec;
   #map: KeyImageMap | undefined;
   #standing = NOTHING_READ;
 
-  /** @throws ShardError `InvalidState` the second time; ObliviousError `Memory` */
+  /** Allocates the key image map. @throws ShardError `InvalidState` if called twice; ObliviousError `Memory` */
   openMap({ capacity }: MapSize): void {
-    if (this.#map !== undefined) throw new ShardError("InvalidState", "the store has its map");
+    if (this.#map !== undefined) throw new ShardError("InvalidState", "the key image map is already open");
     this.#map = new KeyImageMap({ capacity });
   }
 
   /**
-   * Takes the next block's key images. The first one may be any; after it none is left out, so that no height is told
-   * below which a block is missing.
+   * Adds the next block's key images. The first block can have any index, but later blocks must be consecutive, so that
+   * the reported height never covers a missing block.
    *
-   * @throws ShardError `InvalidState` for another block than the next; ObliviousError `Full`, and the block is not taken
+   * @throws ShardError `InvalidState` if the block is out of order; ObliviousError `Full`, in which case the height
+   * does not advance
    */
   addBlock({ index, timestamp, keyImages, txOutCount, latestBlockVersion }: SpentBlock): void {
     const { start, end } = this.#standing;
     if (end !== 0n && index !== end) {
-      throw new ShardError("InvalidState", `the next block is ${end}, not ${index}`);
+      throw new ShardError("InvalidState", `expected block ${end}, got ${index}`);
     }
     this.#openedMap.add(keyImages, index, timestamp);
     this.#standing = {
@@ -62,7 +66,8 @@ export class KeyImageService implements ShardedService<KeyImages, StoreFindings>
   }
 
   get #openedMap(): KeyImageMap {
-    if (this.#map === undefined) throw new ShardError("InvalidState", "this enclave is no store's");
+    if (this.#map === undefined)
+      throw new ShardError("InvalidState", "this enclave is not a store; call openMap first");
     return this.#map;
   }
 
@@ -71,7 +76,7 @@ export class KeyImageService implements ShardedService<KeyImages, StoreFindings>
     if (queries.length > MAX_KEY_IMAGES) {
       throw new ShardError(
         "InvalidQuery",
-        `the query has ${queries.length} key images, at most ${MAX_KEY_IMAGES} are answered at once`,
+        `too many key images in query: expected at most ${MAX_KEY_IMAGES}, got ${queries.length}`,
       );
     }
     return queries.map(({ keyImage }) => keyImage);
@@ -88,14 +93,14 @@ export class KeyImageService implements ShardedService<KeyImages, StoreFindings>
       if (answer.findings.length !== keyImages.length * FINDING_LENGTH) {
         throw new ShardError(
           "StoreReply",
-          "a store has answered about more or fewer key images than were asked",
+          "a store returned a different number of results than the query has key images",
         );
       }
       takeOver(findings, answer.findings);
     }
     const { end, txOutCount, latestBlockVersion } = mergeStandings(answers.map(({ standing }) => standing));
     const maxBlockVersion = Math.max(latestBlockVersion, MAX_BLOCK_VERSION);
-    // The same bytes as if all stood in one record: fields follow one another by their numbers.
+    // Fields are encoded in tag order, so concatenating the parts is equivalent to encoding one message.
     return concat(
       encodeStanding({ blockCount: end, txOutCount }),
       encodeResults(keyImages, findings),

@@ -12,8 +12,8 @@ function readOutputsRequest(plaintext: Uint8Array): GetOutputsRequest {
     return getOutputsRequestCodec.decode(plaintext);
   } catch (error) {
     if (!(error instanceof WireError)) throw error;
-    // Only where it breaks: the reasons of some fields quote what they hold.
-    throw new ShardError("InvalidQuery", `what was sent is no request: ${error.path} cannot be read`);
+    // Report only the field path, because some decoding errors quote the field's contents.
+    throw new ShardError("InvalidQuery", `invalid request: cannot decode ${error.path}`);
   }
 }
 

@@ -47,7 +47,7 @@ test.each<[readonly [start: number, end: number, txOuts: number][], number, numb
     21,
   ],
   [[], 0, 0],
-])("stores at %j have come to block %i", (stores, end, txOutCount) => {
+])("stores at %j have a combined height of %i", (stores, end, txOutCount) => {
   const merged = mergeStandings(
     stores.map(([start, storeEnd, txOuts]) => ({
       start: BigInt(start),

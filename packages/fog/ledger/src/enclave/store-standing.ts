@@ -1,12 +1,12 @@
 import { type Codec, f, message } from "@mobilecoin-ts/wire";
 
-/** How far one store has come. */
+/** A store's progress through the ledger. */
 export interface StoreStanding {
-  /** Its first block. */
+  /** The index of the store's first block. */
   readonly start: bigint;
-  /** The first block that it has not read. */
+  /** The index of the first block that the store has not read. */
   readonly end: bigint;
-  /** Number of TxOuts in the ledger, when the store read its last block. */
+  /** The number of TxOuts in the ledger when the store read its last block. */
   readonly txOutCount: bigint;
   readonly latestBlockVersion: number;
 }
@@ -18,12 +18,12 @@ export const storeStandingCodec: Codec<StoreStanding> = message<StoreStanding>("
   latestBlockVersion: f.uint32(4),
 });
 
-/** That of a store without blocks, wherever it is to begin. */
+/** The progress of a store that has no blocks yet, regardless of its start block. */
 export const NOTHING_READ: StoreStanding = { start: 0n, end: 0n, txOutCount: 0n, latestBlockVersion: 0 };
 
 /**
- * How far the stores have come together, from block 0 without a gap (07 section 2.9.3). What lies behind a gap does not
- * count: nobody has looked for key images in it.
+ * Returns the stores' combined progress, counting contiguous blocks from block 0 (07 section 2.9.3). Blocks after a gap
+ * are excluded, because no store has checked the key images in the gap.
  */
 export function mergeStandings(standings: readonly StoreStanding[]): StoreStanding {
   const inOrder = [...standings].sort((a, b) => order(a.start, b.start) || order(a.end, b.end));

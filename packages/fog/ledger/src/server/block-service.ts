@@ -9,10 +9,13 @@ import { type BlockDataSchema, FogBlockAPI } from "@mobilecoin-ts/wire/gen/fog_l
 import type { Admit } from "./admission.ts";
 import { readingLedger } from "./ledger-failure.ts";
 
-/** Bytes of outputs in one answer: four times what clients take by default, so that whoever takes more gets it. */
+/**
+ * The maximum total size of the outputs in a response. It is four times the default client limit, so clients can raise
+ * theirs.
+ */
 const MAX_ANSWER_BYTES = 16 * 1024 * 1024;
 
-/** Blocks that are read together. */
+/** The number of blocks to read per batch. */
 const BLOCKS_AT_ONCE = 20;
 
 export interface BlockServiceOptions {
@@ -22,7 +25,10 @@ export interface BlockServiceOptions {
   readonly maxAnswerBytes?: number;
 }
 
-/** `fog_ledger.FogBlockAPI`: whole blocks, for wallets that search by themselves what Fog has missed (07 section 2.10.2). */
+/**
+ * Registers `fog_ledger.FogBlockAPI`, which serves whole blocks so that wallets can scan the ones Fog missed (07
+ * section 2.10.2).
+ */
 export function addBlockService(router: ConnectRouter, options: BlockServiceOptions): void {
   const { provider, admit, log, maxAnswerBytes = MAX_ANSWER_BYTES } = options;
   router.service(FogBlockAPI, {
@@ -48,12 +54,12 @@ export function addBlockService(router: ConnectRouter, options: BlockServiceOpti
 
 function tooMuch(limit: number): ConnectError {
   return new ConnectError(
-    `the blocks have more than ${limit} bytes; ask for fewer at a time`,
+    `the requested blocks exceed ${limit} bytes; request fewer at a time`,
     Code.ResourceExhausted,
   );
 }
 
-/** Every block of the ranges that the ledger has, in their order. */
+/** Yields the block indices in the given ranges, in order, skipping those beyond the end of the ledger. */
 function* blocksIn(ranges: readonly BlockRange[], blockCount: BlockCount): Generator<bigint> {
   for (const { startBlock, endBlock } of ranges) {
     const end = endBlock < blockCount ? endBlock : blockCount;

@@ -10,23 +10,23 @@ import type { LedgerEnclave } from "./ledger-server.ts";
 import { addOutputService } from "./output-service.ts";
 import { addTxOutService } from "./tx-out-service.ts";
 
-/** What wallets are answered from. */
+/** The components that serve wallet requests. */
 interface LedgerService extends AsyncDisposable {
   readonly enclave: LedgerEnclave;
-  /** Answers about key images. */
+  /** The handler for key image queries. */
   readonly queries: ClientQueries;
   readonly isReady: () => boolean;
 }
 
 export interface ClientServicesOptions {
-  /** Throws as long as there is none. */
+  /** Returns the service, or throws if it has not started yet. */
   readonly service: () => LedgerService;
   readonly provider: BlockProvider;
   readonly checks: RequestChecks;
   readonly log: Logger;
 }
 
-/** All that wallets call; one session does for key images and outputs. */
+/** Registers all wallet-facing services. Key image and output requests can share one session. */
 export function addClientServices(rpc: ConnectRouter, options: ClientServicesOptions): void {
   const { service, provider, checks, log } = options;
   const admit = admission(checks);

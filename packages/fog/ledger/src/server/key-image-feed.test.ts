@@ -32,7 +32,7 @@ function feed(provider: BlockProvider, startBlock: bigint, endBlock: bigint, onB
   return { blocks, running, registry };
 }
 
-test("a store gets its blocks one after the other, and new ones as they come", async () => {
+test("feeds a store existing blocks in order, then new blocks as they arrive", async () => {
   await using ledger = new TestLedger(4);
   const { blocks, running, registry } = feed(blocksOf(ledger), 0n, ALL);
   await eventually(() => expect(blocks).toHaveLength(4));
@@ -50,7 +50,7 @@ test("a store gets its blocks one after the other, and new ones as they come", a
   expect(await registry.text()).toContain('fog_ledger{op="keyimages_fetched_count"} 4');
 });
 
-test("a store for a part of the ledger stops at its end", async () => {
+test("stops at the end of the store's block range", async () => {
   await using ledger = new TestLedger(4);
   const { blocks, running } = feed(blocksOf(ledger), 1n, 3n);
   await eventually(() => expect(running.nextBlock).toBe(3n));
@@ -63,7 +63,7 @@ test("a store is not ready while it is more than 100 blocks behind", async () =>
   await using ledger = new TestLedger(4);
   const provider = blocksOf(ledger);
   const blocksRead = provider.blocks.bind(provider);
-  // The ledger is taken for one of 103 blocks.
+  // The provider reports a ledger of 103 blocks.
   provider.blocks = async (indices) => {
     const provided = await blocksRead(indices);
     return { ...provided, latestBlock: { ...provided.latestBlock, index: 102n } };
@@ -73,6 +73,6 @@ test("a store is not ready while it is more than 100 blocks behind", async () =>
   await eventually(() => expect(running.isReady).toBe(true));
   await eventually(() => expect(running.nextBlock).toBe(4n));
   await running.close();
-  // Asked before each block was taken: 103, 102, 101 and 100 were missing.
+  // Readiness was sampled before each block was added, with 103, 102, 101 and 100 blocks missing.
   expect(ready).toEqual([false, false, false, true]);
 });

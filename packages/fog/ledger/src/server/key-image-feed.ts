@@ -13,21 +13,21 @@ import type { LedgerEnclave, LedgerMetrics } from "./ledger-server.ts";
 const ERROR_PAUSE_MS = 1_000;
 const FULL_PAUSE_MS = 5_000;
 
-/** How many blocks a store may be behind and still be asked. */
+/** The maximum number of blocks by which a store can lag and still be ready. */
 const READY_LAG = 100n;
 
 export interface KeyImageFeedOptions {
   readonly enclave: Pick<LedgerEnclave, "addBlock">;
   readonly provider: BlockProvider;
-  /** Those that the store is for. */
+  /** The store's block range. */
   readonly blocks: BlockRange;
-  /** How often it is looked for a new block; 250 ms by default. */
+  /** The interval between polls for a new block. Defaults to 250 ms. */
   readonly pollIntervalMs?: number;
   readonly log: Logger;
   readonly metrics: LedgerMetrics;
 }
 
-/** Brings a store's enclave the key images of one block after the other (07 section 2.9.2). */
+/** Feeds key images to a store's enclave, one block at a time (07 section 2.9.2). */
 export class KeyImageFeed implements AsyncDisposable {
   readonly #options: KeyImageFeedOptions;
   readonly #closing = new AbortController();
@@ -43,7 +43,7 @@ export class KeyImageFeed implements AsyncDisposable {
     });
   }
 
-  /** Whether the store has nearly all that it is for. */
+  /** Whether the store has loaded nearly all available blocks in its range. */
   get isReady(): boolean {
     return this.#isReady;
   }
@@ -77,7 +77,7 @@ export class KeyImageFeed implements AsyncDisposable {
       if (block === undefined) await sleep(pollIntervalMs, signal);
       else signal.throwIfAborted();
     }
-    log.info({ end: blocks.endBlock }, "the store has all of its blocks");
+    log.info({ end: blocks.endBlock }, "the store has loaded its entire block range");
   }
 
   async #read(signal: AbortSignal): Promise<ProvidedBlocks> {
@@ -112,7 +112,7 @@ export class KeyImageFeed implements AsyncDisposable {
     };
   }
 
-  /** A store without room stays as it is, and says so until an operator gives it more. */
+  /** Adds a block to the enclave. A full store keeps retrying and logging until an operator increases its capacity. */
   async #add(block: SpentBlock, signal: AbortSignal): Promise<void> {
     const { enclave, log, metrics } = this.#options;
     for (;;) {

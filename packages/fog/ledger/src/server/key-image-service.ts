@@ -5,13 +5,13 @@ import { FogKeyImageAPI, LedgerAPI } from "@mobilecoin-ts/wire/gen/fog_ledger_pb
 import type { Admit } from "./admission.ts";
 
 export interface KeyImageServiceOptions {
-  /** Throws as long as there is nothing to answer from. */
+  /** Returns the query handler, or throws if the service has not started yet. */
   readonly queries: () => ClientQueries;
   readonly auth: ReturnType<typeof attestedAuth>;
   readonly admit: Admit;
 }
 
-/** `fog_ledger.FogKeyImageAPI`, and `LedgerAPI`, which is the same as a stream (07 sections 2.9 and 2.9.3). */
+/** Registers `fog_ledger.FogKeyImageAPI` and its streaming equivalent, `LedgerAPI` (07 sections 2.9 and 2.9.3). */
 export function addKeyImageService(router: ConnectRouter, options: KeyImageServiceOptions): void {
   const { queries, auth, admit } = options;
   router.service(FogKeyImageAPI, {
@@ -36,7 +36,7 @@ export function addKeyImageService(router: ConnectRouter, options: KeyImageServi
             break;
           }
           default:
-            throw new ConnectError("a request is neither a handshake nor a query", Code.InvalidArgument);
+            throw new ConnectError("a request must contain a handshake or a query", Code.InvalidArgument);
         }
       }
     },

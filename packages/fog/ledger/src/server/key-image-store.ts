@@ -5,16 +5,16 @@ import type { Logger } from "@mobilecoin-ts/service";
 import { KeyImageFeed } from "./key-image-feed.ts";
 import type { LedgerServerParts } from "./ledger-server.ts";
 
-/** What a key image store can be told besides where things are. */
+/** The tuning options for a key image store. */
 export interface StoreSettings {
-  /** Key images that it has to hold; a million unless given. */
+  /** The number of key images that the store must be able to hold. Defaults to 2^20 (about one million). */
   readonly mapCapacity?: number;
-  /** How often it is looked for new blocks, milliseconds; 250 unless given. */
+  /** The interval between polls for new blocks, in milliseconds. Defaults to 250. */
   readonly pollIntervalMs?: number;
 }
 
 export interface KeyImageStoreOptions extends StoreSettings, LedgerServerParts {
-  /** Stays its owner's to close, as does the enclave. */
+  /** The source of blocks. The caller is responsible for closing both it and the enclave. */
   readonly provider: BlockProvider;
   readonly blocks: BlockRange;
   readonly log: Logger;
@@ -22,7 +22,7 @@ export interface KeyImageStoreOptions extends StoreSettings, LedgerServerParts {
 
 const DEFAULT_CAPACITY = 2 ** 20;
 
-/** The key images that a range of blocks spent, in an enclave, and what answers routers from them. */
+/** Holds the key images for a block range in an enclave, and serves router queries. */
 export class KeyImageStore implements StoreConnection, AsyncDisposable {
   readonly #options: KeyImageStoreOptions;
   readonly #feed: KeyImageFeed;
@@ -32,13 +32,16 @@ export class KeyImageStore implements StoreConnection, AsyncDisposable {
     this.#feed = new KeyImageFeed(options);
   }
 
-  /** Begins to read blocks. @throws EnclaveError where there is no memory for so many key images */
+  /**
+   * Creates a store and starts reading blocks. @throws EnclaveError if there is not enough memory for `mapCapacity` key
+   * images.
+   */
   static async start(options: KeyImageStoreOptions): Promise<KeyImageStore> {
     await options.enclave.openMap({ capacity: options.mapCapacity ?? DEFAULT_CAPACITY });
     return new KeyImageStore(options);
   }
 
-  /** Whether it has nearly all blocks that it is for. */
+  /** Returns whether the store has loaded nearly all available blocks in its range. */
   isReady(): boolean {
     return this.#feed.isReady;
   }
@@ -50,12 +53,12 @@ export class KeyImageStore implements StoreConnection, AsyncDisposable {
   async query(messages: Parameters<StoreConnection["query"]>[0]): Promise<StoreReply> {
     const { enclave, responderId, log } = this.#options;
     const answer = await answerOf(enclave, messages, (error) =>
-      log.error({ err: error }, "a query cannot be answered"),
+      log.error({ err: error }, "failed to process a query"),
     );
     return { answer, responderId };
   }
 
-  /** Stops reading. */
+  /** Stops reading blocks. */
   close(): Promise<void> {
     return this.#feed.close();
   }

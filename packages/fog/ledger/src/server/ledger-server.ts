@@ -8,20 +8,20 @@ import {
 import { OpMetrics } from "@mobilecoin-ts/service";
 import { ledgerEnclave } from "../calls/index.ts";
 
-/** The calls of the enclave that routers and key image stores have. */
+/** The enclave calls available to routers and key image stores. */
 export type LedgerEnclave = EnclaveCalls<typeof ledgerEnclave>;
 
-/** The trusted program of routers and key image stores; its hash is what clients know it by. */
+/** The enclave program for routers and key image stores. Clients identify it by its hash. */
 export const ledgerProgram = enclaveProgram(ledgerEnclave, new URL("../enclave/main.ts", import.meta.url));
 
-/** Metrics of Fog's ledger services, under the names that dashboards of the reference know (08 section 2.5). */
+/** The metrics of Fog's ledger services. Their names match the reference implementation, so its dashboards work. */
 export type LedgerMetrics = OpMetrics<{
   readonly gauge: "enclave_attestation_evidence_timestamp";
   readonly counter: "blocks_added_count" | "keyimages_fetched_count";
   readonly duration: "enclave_add_records_time";
 }>;
 
-/** What a server is made of when its enclave is there. */
+/** The components that are available once a server's enclave has started. */
 export interface LedgerServerParts {
   readonly enclave: LedgerEnclave;
   readonly responderId: string;
@@ -33,7 +33,7 @@ type Kind<Service extends AsyncDisposable> = ShardServerKind<
   Service
 >;
 
-/** Starts a server of Fog's ledger services. @throws as `startShardServer` */
+/** Starts a Fog ledger server. @throws any error from `startShardServer`. */
 export function startLedgerServer<Service extends AsyncDisposable>(
   options: ShardServerOptions,
   kind: Pick<Kind<Service>, "isReady" | "routes" | "maxRequestBytes"> & {

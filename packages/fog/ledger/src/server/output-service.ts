@@ -11,7 +11,7 @@ import { readingLedger } from "./ledger-failure.ts";
 import type { LedgerEnclave } from "./ledger-server.ts";
 
 export interface OutputServiceOptions {
-  /** Throws as long as there is none. */
+  /** Returns the enclave, or throws if it has not started yet. */
   readonly enclave: () => Pick<LedgerEnclave, "readOutputsRequest" | "answerOutputs">;
   readonly provider: Pick<BlockProvider, "latestBlock" | "provenTxOuts">;
   readonly auth: ReturnType<typeof attestedAuth>;
@@ -20,8 +20,8 @@ export interface OutputServiceOptions {
 }
 
 /**
- * `fog_ledger.FogMerkleProofAPI`: outputs with the proofs that rings need (07 section 2.10.1). The enclave keeps what is
- * asked for from the network, not from the operator, whose ledger is read.
+ * Registers `fog_ledger.FogMerkleProofAPI`, which serves outputs with membership proofs for rings (07 section 2.10.1).
+ * The enclave hides requests from the network, but not from the operator, whose ledger is read.
  */
 export function addOutputService(router: ConnectRouter, options: OutputServiceOptions): void {
   const { enclave, provider, auth, admit, log } = options;
@@ -38,7 +38,7 @@ export function addOutputService(router: ConnectRouter, options: OutputServiceOp
         return await enclave().answerOutputs({ channelId, response });
       } catch (error) {
         if (remoteRefusalOf(error)?.code === "InvalidQuery") {
-          throw new ConnectError("what was sent is no request for outputs", Code.InvalidArgument);
+          throw new ConnectError("invalid request for outputs", Code.InvalidArgument);
         }
         throw attestationRefusal(error) ?? error;
       }

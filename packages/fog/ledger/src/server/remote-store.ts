@@ -10,7 +10,7 @@ import {
 import { ServiceUri } from "@mobilecoin-ts/wire";
 import { KeyImageStoreAPI } from "@mobilecoin-ts/wire/gen/fog_ledger_pb";
 
-/** A key image store as routers are configured with it. @throws ShardError `ShardUri`, `ShardBlocks` */
+/** Creates a shard from a key image store's URI. @throws ShardError `ShardUri`, `ShardBlocks` */
 export function keyImageShard(uri: string, access: StoreAccess): Shard {
   return shardAt("keyImageStore", uri, (address) => remoteStore(address, access));
 }

@@ -26,7 +26,7 @@ beforeAll(async () => {
   wallet = parts.use(await LedgerWallet.connect(fog));
   const health = createClient(Health, wallet.transport);
   await eventually(async () => expect((await health.check({})).status).toBe(Status.SERVING));
-  // A store serves when it has nearly all blocks; the tests ask about the last one.
+  // A store starts serving when it has nearly all blocks, but these tests query the last one.
   await eventually(async () => expect((await wallet.checkKeyImages()).blockCount).toBe(4n));
 });
 afterAll(() => parts.disposeAsync());
@@ -34,7 +34,7 @@ afterAll(() => parts.disposeAsync());
 const UNSPENT = new Uint8Array(32).fill(9);
 
 describe("key images", () => {
-  test("are spent in a block, or in none that was read", async () => {
+  test("are reported as spent in a block, or as unspent in the blocks read so far", async () => {
     const answer = await wallet.checkKeyImages(ledger.spentIn(3), UNSPENT, ledger.spentIn(1));
     const found = { timestampResultCode: 1, code: KEY_IMAGE_CODES.spent };
     expect(answer).toEqual({
@@ -51,7 +51,7 @@ describe("key images", () => {
     expect((await wallet.checkKeyImages()).results).toEqual([]);
   });
 
-  test("are answered in messages of one length, whatever is spent (T3)", async () => {
+  test("get responses of the same length whether or not they are spent (T3)", async () => {
     wallet.answerLengths.length = 0;
     await wallet.checkKeyImages(ledger.spentIn(1), ledger.spentIn(2));
     await wallet.checkKeyImages(UNSPENT, ledger.spentIn(2));
@@ -59,7 +59,7 @@ describe("key images", () => {
     expect(new Set(wallet.answerLengths).size).toBe(1);
   });
 
-  test("are asked for in a stream too, which ends at what is no request", async () => {
+  test("can be queried on a stream, which ends at an invalid request", async () => {
     const client = createClient(LedgerAPI, wallet.transport);
     const request = wallet.session.encrypt(new Uint8Array(0), new Uint8Array(0));
     const answers = client.request(
@@ -77,7 +77,7 @@ describe("key images", () => {
 });
 
 describe("outputs", () => {
-  test("come with proofs of one root; of what is not there with nothing", async () => {
+  test("have proofs that share one root, and are empty if they do not exist", async () => {
     const { results, ...standing } = await wallet.outputs(11n, 2n, 12n);
     expect(standing).toEqual({ blockCount: 4n, txOutCount: 12n, latestBlockVersion: 0, maxBlockVersion: 4 });
     expect(results.map(({ index, code }) => [index, code])).toEqual([
@@ -92,19 +92,19 @@ describe("outputs", () => {
     }
   });
 
-  test("are refused where too many are asked for, or none can be read", async () => {
+  test("cannot be fetched with an oversized or malformed request", async () => {
     const invalid = { code: Code.InvalidArgument };
     await expect(wallet.outputs(...Array.from({ length: 2001 }, () => 0n))).rejects.toMatchObject({
       ...invalid,
       rawMessage: "Request size exceeds limit",
     });
     await expect(wallet.outputsFor(Uint8Array.of(0x0d))).rejects.toMatchObject(invalid);
-    // The session goes on.
+    // The session is still usable.
     expect((await wallet.outputs(0n)).results).toHaveLength(1);
   });
 });
 
-test("new blocks are heard of, and the chain's name is asked for everywhere", async () => {
+test("picks up new blocks, and checks the chain id on every service", async () => {
   ledger.grow(1);
   await eventually(async () => expect((await wallet.checkKeyImages()).blockCount).toBe(5n));
   const other = grpcTransport(fog.uri, { chainId: "other" });

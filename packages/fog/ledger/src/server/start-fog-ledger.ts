@@ -9,7 +9,7 @@ import { addClientServices } from "./client-services.ts";
 import { KeyImageStore, type StoreSettings } from "./key-image-store.ts";
 import { startLedgerServer } from "./ledger-server.ts";
 
-/** Where the ledger is: folders that another program fills, or whatever else gives blocks and stays its owner's. */
+/** The source of blocks: either directories that another process writes, or a provider that the caller closes. */
 export type LedgerSource =
   | { readonly ledgerFolder: string; readonly watcherFolder?: string }
   | { readonly provider: BlockProvider };
@@ -17,10 +17,10 @@ export type LedgerSource =
 export type FogLedgerOptions = LedgerSource & ShardServerOptions & StoreSettings;
 
 /**
- * Starts Fog's ledger services in one process, key images included. It is ready when it has nearly all of them; wallets that ask
- * before are told how far it has come.
+ * Starts all of Fog's ledger services in one process, including the key image store. The server is ready once it has
+ * loaded nearly all key images. Until then, responses report the height loaded so far.
  *
- * @throws as `startShardServer`; LedgerError, LedgerSyncError where a folder has no database
+ * @throws any error from `startShardServer`; LedgerError or LedgerSyncError if a directory contains no database.
  */
 export async function startFogLedger(options: FogLedgerOptions): Promise<ShardServer> {
   const { logger: log, metrics } = options;

@@ -89,11 +89,11 @@ beforeAll(async () => {
 });
 afterAll(() => parts.disposeAsync());
 
-test("shards answer together, and no height is told beyond a gap between them", async () => {
+test("combines shard results, and never reports a height beyond a gap between shards", async () => {
   const ask = () => wallet.checkKeyImages(ledger.spentIn(3), ledger.spentIn(1), UNSPENT);
   const { spent, notSpent } = KEY_IMAGE_CODES;
   await eventually(async () => expect((await ask()).results[0]?.code).toBe(spent));
-  // Nobody has looked for key images in blocks 0 and 1.
+  // No store covers blocks 0 and 1.
   const alone = await ask();
   expect(alone).toMatchObject({ blockCount: 0n, txOutCount: 0n });
   expect(alone.results.map(({ code }) => code)).toEqual([spent, notSpent, notSpent]);
@@ -109,7 +109,7 @@ test("shards answer together, and no height is told beyond a gap between them", 
   ]);
 });
 
-test("operators are told which shards cannot be added", async () => {
+test("rejects invalid shards that an operator tries to add", async () => {
   const refused = async (uri: string) => {
     const error: unknown = await admin.addShard({ shardUri: uri }).catch((reason: unknown) => reason);
     return (error as { code: Code }).code;
@@ -119,7 +119,7 @@ test("operators are told which shards cannot be added", async () => {
   expect(await refused(shardUri(first, "2-0"))).toBe(Code.InvalidArgument);
 });
 
-test("every shard gets every query, whoever has the answer (T5)", async () => {
+test("sends every query to every shard, regardless of which one has the result (T5)", async () => {
   const asked = async () =>
     Promise.all(
       storeMetrics.map(async (metrics) => {
@@ -134,7 +134,7 @@ test("every shard gets every query, whoever has the answer (T5)", async () => {
   expect(await asked()).toEqual(before.map((count) => count + 3));
 });
 
-test("nothing is answered without a token, or about another chain", async () => {
+test("rejects requests with no token or the wrong chain id", async () => {
   const statuses = async (transport: GrpcTransport, services: readonly DescService[]) => {
     const codes = new Set<Code | undefined>();
     for (const method of services.flatMap(({ methods }) => methods)) {
@@ -161,7 +161,7 @@ test("nothing is answered without a token, or about another chain", async () => 
   expect(await statuses(grpcTransport(first.uri, stranger), stores)).toEqual([Code.FailedPrecondition]);
 });
 
-test("no log says which key images were asked for (T7)", async () => {
+test("never logs the queried key images (T7)", async () => {
   await wallet.checkKeyImages(UNSPENT, ledger.spentIn(3));
   const text = logged.join("");
   expect(text).toContain("listening");

@@ -13,21 +13,24 @@ import { startLedgerServer } from "./ledger-server.ts";
 import { keyImageShard } from "./remote-store.ts";
 
 export interface LedgerRouterOptions extends ShardServerOptions, Pick<StoreAccess, "storeCredentials"> {
-  /** The ledger; stays its owner's to close. */
+  /** The source of blocks. The caller is responsible for closing it. */
   readonly provider: BlockProvider;
-  /** URIs of key image stores, each with `?sharding_strategy=A-B` where it has not all blocks. */
+  /** The key image store URIs. Add `?sharding_strategy=A-B` for a store that covers only a block range. */
   readonly shardUris: readonly string[];
-  /** How often a query is put to stores that do not answer it; 3 times unless given. */
+  /** The number of attempts for a query to a store that fails to respond. Defaults to 3. */
   readonly queryTries?: number;
 }
 
-/** A router that wallets call. */
+/** A running router that serves wallets. */
 export interface RunningLedgerRouter extends ShardServer {
-  /** `fog_ledger.LedgerRouterAdminAPI`, for a port that operators alone can reach. */
+  /** Registers `fog_ledger.LedgerRouterAdminAPI`. Serve it on a port that only operators can reach. */
   readonly adminRoutes: (rpc: ConnectRouter) => void;
 }
 
-/** Starts what wallets call, before key image stores of other processes. @throws ShardError; as `startShardServer` */
+/**
+ * Starts a router that serves wallets from remote key image stores. @throws ShardError; any error from
+ * `startShardServer`.
+ */
 export async function startLedgerRouter(options: LedgerRouterOptions): Promise<RunningLedgerRouter> {
   const { logger: log, metrics, provider, queryTries } = options;
   const tries = queryTries === undefined ? {} : { tries: queryTries };

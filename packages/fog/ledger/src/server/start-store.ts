@@ -11,13 +11,13 @@ import { startLedgerServer } from "./ledger-server.ts";
 import { addStoreService } from "./store-service.ts";
 
 export interface KeyImageStoreServerOptions extends ShardServerOptions, StoreSettings {
-  /** The ledger; stays its owner's to close. */
+  /** The source of blocks. The caller is responsible for closing it. */
   readonly provider: BlockProvider;
-  /** All unless given; routers have to name the same. */
+  /** The store's block range, which must match the routers' configuration. Defaults to all blocks. */
   readonly blocks?: BlockRange;
 }
 
-/** Starts a key image store for routers of other processes. @throws as `startShardServer` */
+/** Starts a key image store that serves remote routers. @throws any error from `startShardServer`. */
 export async function startKeyImageStore(options: KeyImageStoreServerOptions): Promise<ShardServer> {
   const { logger: log, blocks = ALL_BLOCKS } = options;
   const { server } = await startLedgerServer(options, {

@@ -19,15 +19,15 @@ const STATUS: Readonly<Record<StoreAnswer["status"], Status>> = {
 };
 
 export interface StoreServiceOptions {
-  /** Throws as long as there is none. */
+  /** Returns the store, or throws if it has not started yet. */
   readonly store: () => KeyImageStore;
-  /** Whether routers call it by TLS. */
+  /** Whether routers connect over TLS. */
   readonly useTls: boolean;
   readonly checks: RequestChecks;
   readonly log: Logger;
 }
 
-/** `fog_ledger.KeyImageStoreAPI`, for routers of other processes (07 section 2.9.3). */
+/** Registers `fog_ledger.KeyImageStoreAPI`, which remote routers call (07 section 2.9.3). */
 export function addStoreService(router: ConnectRouter, options: StoreServiceOptions): void {
   const { store, useTls, checks, log } = options;
   const admit = admission(checks);

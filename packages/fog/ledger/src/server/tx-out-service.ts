@@ -10,7 +10,7 @@ import {
 import type { Admit } from "./admission.ts";
 import { readingLedger } from "./ledger-failure.ts";
 
-/** Keys in one request. Wallets ask for the outputs of one transaction, 16 at most. */
+/** The maximum number of keys per request. Wallets request the outputs of one transaction, which has at most 16. */
 const MAX_KEYS = 2000;
 
 const KEY_LENGTH = 32;
@@ -22,8 +22,8 @@ export interface TxOutServiceOptions {
 }
 
 /**
- * `fog_ledger.FogUntrustedTxOutApi`: whether outputs are in the ledger, by their public keys (07 section 2.10.3). For the
- * sender of a transaction only: a recipient who asked would tell the operator which outputs are theirs.
+ * Registers `fog_ledger.FogUntrustedTxOutApi`, which looks up outputs by public key (07 section 2.10.3). Only a
+ * transaction's sender should call it: a recipient would reveal to the operator which outputs are theirs.
  */
 export function addTxOutService(router: ConnectRouter, { provider, admit, log }: TxOutServiceOptions): void {
   router.service(FogUntrustedTxOutApi, {
@@ -31,10 +31,10 @@ export function addTxOutService(router: ConnectRouter, { provider, admit, log }:
       admit(context);
       const keys = txOutPubkeys.map(({ data }) => data);
       if (keys.some(({ length }) => length !== KEY_LENGTH)) {
-        throw new ConnectError(`a public key has not ${KEY_LENGTH} bytes`, Code.InvalidArgument);
+        throw new ConnectError(`each public key must be ${KEY_LENGTH} bytes long`, Code.InvalidArgument);
       }
       if (keys.length > MAX_KEYS) {
-        throw new ConnectError(`more than ${MAX_KEYS} public keys were sent`, Code.InvalidArgument);
+        throw new ConnectError(`too many public keys: the limit is ${MAX_KEYS}`, Code.InvalidArgument);
       }
       const { locations, latestBlock } = await readingLedger(log, () => provider.txOutLocations(keys));
       return {

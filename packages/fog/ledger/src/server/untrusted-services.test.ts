@@ -26,7 +26,7 @@ describe("blocks", () => {
     serving((router) => addBlockService(router, { ...options, maxAnswerBytes: 2500 })),
   );
 
-  test("come with outputs and times; what is not there is left out", async () => {
+  test("include outputs and timestamps, and are omitted if they do not exist", async () => {
     const answer = await client.getBlocks({
       ranges: [
         { startBlock: 3n, endBlock: 2n ** 64n - 1n },
@@ -51,7 +51,7 @@ describe("blocks", () => {
     expect(outputs.map((output) => txOutFromApi(output))).toEqual(ledger.store.blockContents(3n).outputs);
   });
 
-  test("are refused where they are too many, and for another chain", async () => {
+  test("cannot be fetched with an oversized request or the wrong chain id", async () => {
     const all = { ranges: [{ startBlock: 0n, endBlock: 5n }] };
     await expect(client.getBlocks(all)).rejects.toMatchObject({ code: Code.ResourceExhausted });
     await expect(client.getBlocks({}, wrongChain)).rejects.toMatchObject({ code: Code.FailedPrecondition });
@@ -65,7 +65,7 @@ describe("outputs by public key", () => {
       serving((router) => addTxOutService(router, { ...options, provider: from })),
     );
 
-  test("are told with their place, in the order asked", async () => {
+  test("are returned with their locations, in request order", async () => {
     const { publicKey } = ledger.store.txOut(7n);
     const answer = await client().getTxOuts({ txOutPubkeys: [{ data: KEY }, { data: publicKey }] });
     expect(answer).toMatchObject({
@@ -85,7 +85,7 @@ describe("outputs by public key", () => {
     });
   });
 
-  test("are refused for keys of another length, too many of them, and another chain", async () => {
+  test("cannot be fetched with wrong-length keys, too many keys or the wrong chain id", async () => {
     const invalid = { code: Code.InvalidArgument };
     const short = { txOutPubkeys: [{ data: KEY }, { data: KEY.subarray(1) }] };
     await expect(client().getTxOuts(short)).rejects.toMatchObject(invalid);
@@ -94,7 +94,7 @@ describe("outputs by public key", () => {
     await expect(client().getTxOuts({}, wrongChain)).rejects.toMatchObject({ code: Code.FailedPrecondition });
   });
 
-  test("tell of a ledger that cannot be read no more than that", async () => {
+  test("fail with a generic error if the ledger cannot be read", async () => {
     await using empty = new TestLedger(0);
     const unread = client(ledgerBlocks({ ledger: empty.store }));
     await expect(unread.getTxOuts({})).rejects.toMatchObject({

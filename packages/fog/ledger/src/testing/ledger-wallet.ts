@@ -21,16 +21,16 @@ import { TEST_AUTHORITY } from "./test-site.ts";
 
 const NO_AAD = new Uint8Array(0);
 
-/** What a wallet has to know of a server. */
+/** The details that a wallet needs to connect to a server. */
 interface LedgerAddress extends Pick<ShardServer, "uri" | "responderId"> {
   readonly measurement: { readonly mrEnclave: Uint8Array } | undefined;
 }
 
-/** What a wallet does with Fog's ledger services, with everything that came over the wire. */
+/** A test client for Fog's ledger services that records what it receives. */
 export class LedgerWallet implements Disposable {
   readonly transport: GrpcTransport;
   readonly session: AttestedClient;
-  /** Lengths of the answers' ciphertexts, as the network sees them. */
+  /** The ciphertext length of each response, as a network observer would see it. */
   readonly answerLengths: number[] = [];
   readonly #keyImages;
   readonly #outputs;
@@ -72,7 +72,7 @@ export class LedgerWallet implements Disposable {
     return this.outputsFor(getOutputsRequestCodec.encode({ indices, merkleRootBlock: 0n }));
   }
 
-  /** Sends any bytes as a request for outputs. */
+  /** Sends arbitrary bytes as a request for outputs. */
   async outputsFor(plaintext: Uint8Array): Promise<GetOutputsResponse> {
     const request = this.session.encrypt(NO_AAD, plaintext);
     return getOutputsResponseCodec.decode(this.read(await this.#outputs.getOutputs(request)));

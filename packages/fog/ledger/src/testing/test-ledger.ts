@@ -9,7 +9,10 @@ import { blockVersion } from "@mobilecoin-ts/transaction";
 
 const OUTPUTS_A_BLOCK = 3;
 
-/** A small ledger in a folder of its own: blocks with 3 outputs and 1 key image, signed at the time of their index. */
+/**
+ * A small ledger in a temporary directory. Each block has 3 outputs and 1 key image, and its timestamp equals its
+ * index.
+ */
 export class TestLedger implements AsyncDisposable {
   readonly folder: string;
   readonly store: LedgerStore;
@@ -40,7 +43,7 @@ export class TestLedger implements AsyncDisposable {
     return blocks;
   }
 
-  /** The key image that a block spent. */
+  /** Returns the key image spent in a block. */
   spentIn(blockIndex: number): Uint8Array {
     return this.store.keyImagesOfBlock(BigInt(blockIndex))[0]!;
   }

@@ -7,7 +7,7 @@ import { MetricsRegistry, silentLogger } from "@mobilecoin-ts/service";
 
 export const TEST_AUTHORITY = createDevelopmentRoot({ now: new Date() });
 
-/** Where enclaves of a test run, and what their servers are told besides. */
+/** Returns the enclave site and common server options for a test. */
 export async function testSite() {
   const sealFolder = mkdtempSync(join(tmpdir(), "fog-ledger-seal-"));
   const site: EnclaveSite = { kind: "worker", authority: await TEST_AUTHORITY, sealFolder };

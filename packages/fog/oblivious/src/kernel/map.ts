@@ -1,5 +1,5 @@
-// A hash table in two oblivious arrays: a key lies in one of two buckets, one in each, and every look-up opens both. Keys and
-// values are multiples of 8 bytes; a key of zeros marks a vacant entry (06 section 2.20).
+// A cuckoo hash table over two ORAMs. Each key has one candidate bucket in each ORAM, and every lookup reads both. Key
+// and value sizes are multiples of 8 bytes, and an all-zero key marks an empty entry (06 section 2.20).
 
 import { allocate, randomWord } from "./memory";
 import { close, makeOram, Oram, open, stashed } from "./oram";
@@ -11,7 +11,7 @@ export const NOT_FOUND: u32 = 1;
 export const OVERFLOW: u32 = 2;
 export const INVALID_KEY: u32 = 3;
 
-/** How often an insert moves another entry on before it gives up. */
+/** The maximum number of entries that an insert displaces before it fails. */
 const MAX_MOVES: u32 = 64;
 
 let keySize: u32 = 0;
@@ -24,14 +24,14 @@ let second: usize = 0;
 let secrets: usize = 0;
 let entries: u32 = 0;
 
-/** A key and its value: arguments and results of the caller. */
+/** The buffer for a key and its value, used for the caller's arguments and results. */
 let entry: usize = 0;
-/** The same for keys that the map chooses itself. */
+/** The buffer for the entry that `count` inserts, which may have a dummy key. */
 let filler: usize = 0;
-/** For each move of an insert: which array, bucket and entry. */
+/** The undo log of an insert: the array, bucket and entry of each displacement. */
 let moves: usize = 0;
 
-/** Makes the map of this instance; false where there is not enough memory. */
+/** Creates this instance's map. Returns false if there is not enough memory. */
 export function makeMap(
   keyBytes: u32,
   valueBytes: u32,
@@ -54,7 +54,7 @@ export function makeMap(
   return first !== 0 && second !== 0;
 }
 
-/** Where the caller puts a key, followed by its value, and finds the value that was read. */
+/** Returns the address at which the caller writes a key and its value, and reads the result. */
 export function entryAddress(): usize {
   return entry;
 }
@@ -69,13 +69,16 @@ function array(which: u32): Oram {
   return changetype<Oram>(which === 0 ? first : second);
 }
 
-/** The bucket of a key in one of the arrays: a multiple, not a remainder, as any number of buckets may be. */
+/** Returns a key's bucket in one array. Uses multiply-shift instead of a remainder, and supports any bucket count. */
 function bucketOf(key: usize, which: u32): u32 {
   const hash = sipHash(secrets + which * 16, key, keySize);
   return u32(((hash >>> 32) * u64(bucketsAnArray)) >>> 32);
 }
 
-/** Copies the value of `entry`'s key out of an open bucket, or, where `write` is set, into it. Mask of it being there. */
+/**
+ * Reads the value for `entry`'s key from an open bucket, or writes it if `write` is set. Returns a mask that is set if
+ * the key was found.
+ */
 function visit(o: Oram, write: i32): i32 {
   let found: i32 = 0;
   for (let i: u32 = 0; i < entriesABucket; i++) {
@@ -88,7 +91,7 @@ function visit(o: Oram, write: i32): i32 {
   return found;
 }
 
-/** Opens both buckets of `entry`'s key. What is told and done is told and done by masks alone. */
+/** Visits both buckets for `entry`'s key. All results and writes are selected with masks, without branches. */
 function visitBoth(write: i32): i32 {
   let found: i32 = 0;
   for (let which: u32 = 0; which < 2; which++) {
@@ -100,23 +103,20 @@ function visitBoth(write: i32): i32 {
   return found;
 }
 
-/** Reads the value of the key at `entry`; where there is none, what lies there stays. */
+/** Reads the value for the key at `entry`. Leaves the value buffer unchanged if the key is absent. */
 export function read(): u32 {
   const found = visitBoth(0);
   return either(isZero(entry, keySize), INVALID_KEY, either(found, FOUND, NOT_FOUND));
 }
 
-/**
- * Writes an entry, over the value that its key has already. Whoever sees the addresses learns whether the key was there,
- * and how full the map is.
- */
+/** Inserts or overwrites an entry. The access pattern reveals whether the key was present and how full the map is. */
 export function write(): u32 {
   if (isZero(entry, keySize) !== 0) return INVALID_KEY;
   if (visitBoth(-1) !== 0) return FOUND;
   return insert(entry) ? NOT_FOUND : OVERFLOW;
 }
 
-/** Forgets a key; whoever sees the addresses does not learn whether it was there. */
+/** Removes a key. The access pattern does not reveal whether it was present. */
 export function remove(): u32 {
   let found: i32 = 0;
   for (let which: u32 = 0; which < 2; which++) {
@@ -136,9 +136,9 @@ export function remove(): u32 {
 }
 
 /**
- * Counts the uses of a key: the first word of the value at `entry` becomes how often it was counted before, and the map
- * remembers one more. Exactly one entry is added, another key's where this one was there, so that nobody who sees the
- * addresses learns whose use it was, or whether the first (06 section 2.6).
+ * Increments a key's counter and writes the previous count to the first word of the value at `entry`. Always inserts
+ * exactly one entry, using a dummy key if this key was present, so the access pattern reveals neither the key nor
+ * whether it is new (06 section 2.6).
  */
 export function count(): u32 {
   if (isZero(entry, keySize) !== 0) return INVALID_KEY;
@@ -167,14 +167,14 @@ export function count(): u32 {
   return either(found, FOUND, NOT_FOUND);
 }
 
-/** Vacant entries of an open bucket. */
+/** Returns the number of empty entries in an open bucket. */
 function vacancies(o: Oram): i32 {
   let vacant: i32 = 0;
   for (let i: u32 = 0; i < entriesABucket; i++) vacant -= isZero(o.block + i * entrySize, keySize);
   return vacant;
 }
 
-/** Exchanges an entry with the vacant one of an open bucket that comes first, where the mask is set. */
+/** Swaps an entry with the first empty entry in an open bucket, if the mask is set. */
 function place(o: Oram, added: usize, mask: i32): void {
   let waiting = mask;
   for (let i: u32 = 0; i < entriesABucket; i++) {
@@ -185,7 +185,7 @@ function place(o: Oram, added: usize, mask: i32): void {
   }
 }
 
-/** Exchanges an entry with a certain one of an open bucket. */
+/** Swaps an entry with the one at `index` in an open bucket. */
 function exchangeEntry(o: Oram, index: u32, other: usize): void {
   for (let i: u32 = 0; i < entriesABucket; i++) {
     exchange(o.block + i * entrySize, other, entrySize, equal(i, index));
@@ -193,8 +193,8 @@ function exchangeEntry(o: Oram, index: u32, other: usize): void {
 }
 
 /**
- * Adds an entry whose key is not there. Where both of its buckets are full, others make room, each moving to its own other
- * bucket; how many do hangs on how full the map is. Where that leads nowhere all is put back, and false told.
+ * Inserts an entry whose key is absent. If both buckets are full, it displaces other entries to their alternate
+ * buckets, and the number of moves depends on the load. If that fails, it undoes all moves and returns false.
  */
 function insert(added: usize): bool {
   const o0 = array(0);
@@ -251,12 +251,12 @@ function insert(added: usize): bool {
   return false;
 }
 
-/** Blocks that wait outside the trees, the more of the two, for tests of how many do. */
+/** Returns the larger of the two stash occupancies. Used by tests. */
 export function stashedBlocks(): u32 {
   return max(stashed(array(0)), stashed(array(1)));
 }
 
-/** Address of one of the trees, for tests of what is read there. */
+/** Returns the address of one tree, so that tests can interpret traced accesses. */
 export function treeAddress(which: u32): usize {
   return array(which).nodes;
 }

@@ -1,8 +1,8 @@
-// Memory that is never given back: an instance of the module holds one map and ends with it.
+// A bump allocator that never frees. Each module instance holds one map and is discarded with it.
 
 let next: usize = (__heap_base + 63) & ~(<usize>63);
 
-/** Reserves zeroed memory, 64-byte aligned. 0 where the engine gives no more. */
+/** Allocates zeroed, 64-byte-aligned memory. Returns 0 if the memory cannot grow. */
 export function allocate(bytes: u64): usize {
   const end = u64(next) + ((bytes + 63) & ~(<u64>63));
   if (end > 0xffff_0000) return 0;
@@ -13,22 +13,22 @@ export function allocate(bytes: u64): usize {
   return address;
 }
 
-/** Random words from the platform, put here by the caller before each operation. */
+/** The size of the pool of random words, which the caller refills as needed before an operation. */
 export const RANDOM_WORDS: u32 = 4096;
 export const randomPool: usize = allocate(RANDOM_WORDS * 4);
 let taken: u32 = RANDOM_WORDS;
 
-/** Words left in the pool. */
+/** Returns the number of unused words in the pool. */
 export function randomWordsLeft(): u32 {
   return RANDOM_WORDS - taken;
 }
 
-/** To be called when the pool was filled again. */
+/** Marks the pool as full. Call this after refilling it. */
 export function randomPoolFilled(): void {
   taken = 0;
 }
 
-/** A uniformly random word. Each is used once and wiped. */
+/** Returns a uniformly random word and wipes it from the pool. */
 export function randomWord(): u32 {
   if (taken === RANDOM_WORDS) unreachable();
   const at = randomPool + usize(taken) * 4;

@@ -1,7 +1,7 @@
-// Choosing without branches. A mask is -1 (all bits) for yes and 0 for no; what is not chosen is read and written all the
-// same, so that neither time nor addresses tell which it was. Lengths are multiples of 8.
+// Constant-time selection. A mask is -1 (all ones) for true and 0 for false. Unselected data is still read and written,
+// so neither timing nor addresses reveal the mask. Lengths are multiples of 8.
 
-/** Mask of a == b. */
+/** Returns a mask that is set if a == b. */
 // @ts-ignore: decorator
 @inline
 export function equal(a: u32, b: u32): i32 {
@@ -9,21 +9,23 @@ export function equal(a: u32, b: u32): i32 {
   return i32((x | (0 - x)) >>> 31) - 1;
 }
 
-/** Mask of a < b, for numbers below 2^31. */
+/** Returns a mask that is set if a < b. Both numbers must be below 2^31. */
 // @ts-ignore: decorator
 @inline
 export function less(a: i32, b: i32): i32 {
   return (a - b) >> 31;
 }
 
-/** `a` where the mask is set, else `b`. */
+/** Returns `a` if the mask is set, or `b` otherwise. */
 // @ts-ignore: decorator
 @inline
 export function either(mask: i32, a: u32, b: u32): u32 {
   return b ^ ((a ^ b) & u32(mask));
 }
 
-/** Adds `from` to `to`, which is zero or gets nothing else, where the mask is set. */
+/**
+ * ORs `from` into `to` if the mask is set. This acts as a copy if `to` starts at zero and only one source is selected.
+ */
 export function gather(to: usize, from: usize, length: u32, mask: i32): void {
   const m = i32x4.splat(mask);
   let i: u32 = 0;
@@ -36,7 +38,7 @@ export function gather(to: usize, from: usize, length: u32, mask: i32): void {
   for (; i < length; i += 8) store<u64>(to + i, load<u64>(to + i) | (load<u64>(from + i) & u64(i64(mask))));
 }
 
-/** Overwrites `to` with `from` where the mask is set. */
+/** Overwrites `to` with `from` if the mask is set. */
 export function replace(to: usize, from: usize, length: u32, mask: i32): void {
   const m = i32x4.splat(mask);
   let i: u32 = 0;
@@ -49,7 +51,7 @@ export function replace(to: usize, from: usize, length: u32, mask: i32): void {
   }
 }
 
-/** Exchanges `a` and `b` where the mask is set. */
+/** Swaps `a` and `b` if the mask is set. */
 export function exchange(a: usize, b: usize, length: u32, mask: i32): void {
   const m = i32x4.splat(mask);
   let i: u32 = 0;
@@ -74,14 +76,14 @@ export function exchange(a: usize, b: usize, length: u32, mask: i32): void {
   }
 }
 
-/** Mask of two byte strings being equal. */
+/** Returns a mask that is set if two byte strings are equal. */
 export function sameBytes(a: usize, b: usize, length: u32): i32 {
   let differences: u64 = 0;
   for (let i: u32 = 0; i < length; i += 8) differences |= load<u64>(a + i) ^ load<u64>(b + i);
   return equal(u32(differences | (differences >>> 32)), 0);
 }
 
-/** Mask of a byte string being all zero. */
+/** Returns a mask that is set if a byte string is all zeros. */
 export function isZero(a: usize, length: u32): i32 {
   let bits: u64 = 0;
   for (let i: u32 = 0; i < length; i += 8) bits |= load<u64>(a + i);

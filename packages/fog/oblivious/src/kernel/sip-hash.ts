@@ -1,6 +1,7 @@
-// SipHash-1-3 (Aumasson, Bernstein 2012): where a key lies must not be known to who chooses keys.
+// SipHash-1-3 (Aumasson, Bernstein 2012). A keyed hash prevents an attacker who chooses keys from predicting their
+// buckets.
 
-/** The hash of `length` bytes, a multiple of 8, under the 16-byte key at `secret`. */
+/** Hashes `length` bytes, which must be a multiple of 8, with the 16-byte key at `secret`. */
 export function sipHash(secret: usize, bytes: usize, length: u32): u64 {
   const k0 = load<u64>(secret);
   const k1 = load<u64>(secret, 8);
@@ -9,7 +10,7 @@ export function sipHash(secret: usize, bytes: usize, length: u32): u64 {
   let v2 = k0 ^ 0x6c7967656e657261;
   let v3 = k1 ^ 0x7465646279746573;
   for (let i: u32 = 0; i <= length; i += 8) {
-    // The last word holds no byte of the message, only its length.
+    // The last word contains only the message length.
     const word = i === length ? u64(length) << 56 : load<u64>(bytes + i);
     v3 ^= word;
     v0 += v1;

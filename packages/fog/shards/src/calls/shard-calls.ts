@@ -11,7 +11,10 @@ import { call } from "@mobilecoin-ts/enclave/declaration";
 import { type BlockRange, blockRangeCodec } from "@mobilecoin-ts/fog";
 import { type Codec, f, message } from "@mobilecoin-ts/wire";
 
-/** One ciphertext for each store that the router's enclave has a session with. A store answers the one it can read. */
+/**
+ * One ciphertext for each store that has a session with the router's enclave. Each store responds to the one it can
+ * decrypt.
+ */
 export interface RouterMessages {
   readonly messages: readonly NonceMessage[];
 }
@@ -20,9 +23,9 @@ const routerMessagesCodec: Codec<RouterMessages> = message<RouterMessages>("Rout
   messages: f.repeated(1, nonceMessageCodec),
 });
 
-/** A client's query, ready to be put to the stores. */
+/** A client's query, ready to be sent to the stores. */
 export interface OpenedQuery extends RouterMessages {
-  /** The query for the host to keep: it can be put to the stores again, though the client sent it once. */
+  /** The sealed query. The host keeps it so that the router can retry without the client resending it. */
   readonly sealedQuery: Uint8Array;
 }
 
@@ -31,17 +34,17 @@ const openedQueryCodec: Codec<OpenedQuery> = message<OpenedQuery>("OpenedQuery",
   sealedQuery: f.bytes(2),
 });
 
-/** What became of a query at one shard. */
+/** The outcome of a query at one shard. */
 export interface ShardReply {
-  /** The shard's blocks. */
+  /** The shard's block range. */
   readonly blocks: BlockRange;
-  /** The store's name in its session with the router. */
+  /** The store's responder id in its session with the router. */
   readonly responderId: string;
-  /** Undefined of a shard that has nothing to say yet. */
+  /** The store's reply, or undefined if the shard is not ready. */
   readonly reply: NonceMessage | undefined;
 }
 
-/** A query, and what became of it at all shards. */
+/** A query and its outcome at every shard. */
 export interface ShardReplies {
   readonly sealedQuery: Uint8Array;
   readonly replies: readonly ShardReply[];
@@ -61,28 +64,28 @@ const shardRepliesCodec: Codec<ShardReplies> = message<ShardReplies>("ShardRepli
 
 const MIB = 1024 * 1024;
 
-/** A client's request, of 4 MiB at most, for each of up to a hundred stores. */
+/** Size limits for a client request of up to 4 MiB, encrypted for each of up to 100 stores. */
 const QUERY = { maxInput: 5 * MIB, maxOutput: 512 * MIB };
 const REPLIES = { maxInput: 512 * MIB, maxOutput: 64 * MIB };
 
 /**
- * The calls of an enclave that answers queries from several stores (05 section 2.7). Routers and stores run the same
- * program, and each uses its part.
+ * The calls of an enclave that serves queries from several stores (05 section 2.7). Routers and stores run the same
+ * program, and each uses a subset of the calls.
  */
 export const shardCalls = {
   ...evidenceCalls,
   ...clientSessionCalls,
   ...routerSessionCalls,
-  /** The first call: under which name clients, or routers, make sessions. */
+  /** Sets the responder id that clients or routers use for sessions. Must be called first. */
   init: call(peerAddressCodec, nothingCodec),
-  /** Router: decrypts a client's query. Each is decrypted once, in the order in which they were sent. */
+  /** Router: decrypts a client's query. Each query must be decrypted exactly once, in the order sent. */
   openQuery: call(attestedMessageCodec, openedQueryCodec, QUERY),
-  /** Router: encrypts a query for the stores anew. */
+  /** Router: re-encrypts a sealed query for the stores. */
   repeatQuery: call(bytesCodec, routerMessagesCodec, QUERY),
-  /** Router: makes the client's reply of what the stores said. */
+  /** Router: combines the stores' replies into the client's response. */
   collate: call(shardRepliesCodec, attestedMessageCodec, REPLIES),
-  /** Store: answers the first message that is for it. */
+  /** Store: responds to the first message that is addressed to it. */
   answerRouter: call(routerMessagesCodec, nonceMessageCodec, { maxInput: 512 * MIB, maxOutput: 64 * MIB }),
-  /** A store of all blocks: answers a client's query itself, without a router. */
+  /** Store with all blocks: responds to a client's query directly, without a router. */
   answerClient: call(attestedMessageCodec, attestedMessageCodec, { maxInput: 5 * MIB, maxOutput: 64 * MIB }),
 };

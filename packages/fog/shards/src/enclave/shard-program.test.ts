@@ -8,7 +8,7 @@ afterAll(() => network[Symbol.asyncDispose]());
 
 const refusal = (code: string) => ({ code: "CallFailed", remote: { code } });
 
-test("a host can put a query to a store again, and cannot pass off a reply to another query", async () => {
+test("a host can resend a query to a store, but cannot substitute the reply to another query", async () => {
   const front = await network.startEnclave(ROUTER);
   const [router, { calls: store }] = [front.calls, await network.startEnclave(STORE)];
   await store.keep({ numbers: [7] });
@@ -34,7 +34,7 @@ test("a host can put a query to a store again, and cannot pass off a reply to an
   expect(client.read(reply)).toEqual([1, 0]);
 });
 
-test("an enclave is named once, before all else", async () => {
+test("init must be called first, and only once", async () => {
   const { calls } = await network.startEnclave(ROUTER);
   await expect(calls.init({ responderId: STORE })).rejects.toMatchObject(refusal("InvalidState"));
 });

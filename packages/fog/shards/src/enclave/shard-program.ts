@@ -20,34 +20,37 @@ import type { OpenedQuery, RouterMessages, ShardReplies, ShardReply, shardCalls 
 import { ShardError } from "../error.ts";
 import { ALL_BLOCKS } from "../shard-blocks.ts";
 
-/** What one shard contributes to a reply. */
+/** One shard's contribution to a response. */
 export interface ShardPart<Part> {
   readonly blocks: BlockRange;
-  /** Undefined of a shard that has nothing to say yet: of its blocks nothing is known. */
+  /** The shard's result, or undefined if it is not ready, in which case its blocks count as unsearched. */
   readonly part: Part | undefined;
 }
 
-/** A service whose data lies in several stores: what is its own. */
+/** The service-specific logic of a service whose data is split across several stores. */
 export interface ShardedService<Query, Part> {
   /**
-   * Reads a client's query: what it sent in clear, and what only enclaves see.
+   * Parses a client's query from its cleartext associated data and its decrypted payload.
    *
    * @throws WireError, ShardError `InvalidQuery`
    */
   readQuery(aad: Uint8Array, plaintext: Uint8Array): Query;
-  /** What this store has to say to a query. What it does must not show anybody what was asked. */
+  /** Returns this store's result for a query. Its execution must not reveal the query's contents. */
   answer(query: Query): Part;
   readonly part: Codec<Part>;
-  /** The client's reply, made of what all shards said. Neither its length nor what is done may hang on who found what. */
+  /**
+   * Combines all shard results into the client's response. Neither its length nor its execution may depend on what any
+   * shard found.
+   */
   collate(query: Query, parts: readonly ShardPart<Part>[]): Uint8Array;
 }
 
-/** A query as the host keeps it for the router's enclave. */
+/** A query that the host stores, sealed, on behalf of the router's enclave. */
 interface KeptQuery {
   readonly aad: Uint8Array;
   readonly channelId: Uint8Array;
   readonly plaintext: Uint8Array;
-  /** Comes back with every store's reply, so that the host cannot pass off the reply to another query. */
+  /** A random id that every store echoes, so that the host cannot substitute the reply to another query. */
   readonly id: Uint8Array;
 }
 
@@ -58,7 +61,7 @@ const keptQueryCodec: Codec<KeptQuery> = message<KeptQuery>("KeptQuery", {
   id: f.bytes(4),
 });
 
-/** What a store is sent, under the client's aad. */
+/** The payload sent to a store, with the client's associated data. */
 type StoreQuery = Pick<KeptQuery, "plaintext" | "id">;
 
 const storeQueryCodec: Codec<StoreQuery> = message<StoreQuery>("StoreQuery", {
@@ -68,10 +71,13 @@ const storeQueryCodec: Codec<StoreQuery> = message<StoreQuery>("StoreQuery", {
 
 const QUERY_ID_LENGTH = 16;
 
-/** 32 zeros stand for an enclave that has no key of its own to show (05 section 2.8). */
+/** The custom identity of an enclave that has no key to attest: 32 zero bytes (05 section 2.8). */
 const NO_CUSTOM_IDENTITY = new Uint8Array(32);
 
-/** The trusted half of routers and stores (05 section 2.7, 06 section 2.17): sessions, and the way of a query. */
+/**
+ * The enclave side of routers and stores, which manages sessions and processes queries (05 section 2.7, 06 section
+ * 2.17).
+ */
 export class ShardProgram<Query, Part> {
   readonly #service: ShardedService<Query, Part>;
   readonly #platform: QuotingPlatform;
@@ -90,15 +96,15 @@ export class ShardProgram<Query, Part> {
     this.#cipher = new MessageCipher(random);
   }
 
-  /** The sessions, for calls of the service's own. @throws ShardError `InvalidState` before `init` */
+  /** Returns the session endpoint, for service-specific calls. @throws ShardError `InvalidState` before `init` */
   readonly endpoint = (): AttestedEndpoint => {
     if (this.#endpoint === undefined) {
-      throw new ShardError("InvalidState", "the enclave has no name yet; call init first");
+      throw new ShardError("InvalidState", "the enclave is not initialized; call init first");
     }
     return this.#endpoint;
   };
 
-  /** Answers `shardCalls`. */
+  /** The handlers for `shardCalls`. */
   get handlers(): EnclaveHandlers<EnclaveDeclaration<typeof shardCalls>> {
     return {
       ...evidenceHandlers(this.endpoint),
@@ -115,7 +121,10 @@ export class ShardProgram<Query, Part> {
 
   #init(clientResponderId: string): object {
     if (this.#endpoint !== undefined) {
-      throw new ShardError("InvalidState", "the enclave has its name; start another for another");
+      throw new ShardError(
+        "InvalidState",
+        "the enclave is already initialized; start a new enclave to change its responder id",
+      );
     }
     this.#endpoint = new AttestedEndpoint({
       platform: this.#platform,
@@ -163,10 +172,10 @@ export class ShardProgram<Query, Part> {
       plaintext = this.endpoint().backendDecrypt(responderId, reply);
     } catch (error) {
       if (!(error instanceof AttestationError)) throw error;
-      throw new ShardError("StoreReply", `the reply of store ${responderId} does not decrypt: ${error.code}`);
+      throw new ShardError("StoreReply", `cannot decrypt the reply from store ${responderId}: ${error.code}`);
     }
     if (!equalBytes(reply.aad, id)) {
-      throw new ShardError("StoreReply", `the reply of store ${responderId} is one to another query`);
+      throw new ShardError("StoreReply", `the reply from store ${responderId} belongs to another query`);
     }
     return this.#service.part.decode(plaintext);
   }
@@ -178,14 +187,17 @@ export class ShardProgram<Query, Part> {
       try {
         query = storeQueryCodec.decode(endpoint.frontendDecrypt(request));
       } catch (error) {
-        // It is for another store.
+        // This message is for another store.
         if (error instanceof AttestationError) continue;
         throw error;
       }
       const part = this.#service.answer(this.#read(request.aad, query.plaintext));
       return endpoint.frontendEncrypt(request.channelId, query.id, this.#service.part.encode(part));
     }
-    throw new AttestationError("NotFound", "store: found no message of a session here, wanted one");
+    throw new AttestationError(
+      "NotFound",
+      "store: none of the messages belongs to a session with this store",
+    );
   }
 
   #answerClient(request: AttestedMessage): AttestedMessage {
@@ -201,8 +213,8 @@ export class ShardProgram<Query, Part> {
       return this.#service.readQuery(aad, plaintext);
     } catch (error) {
       if (!(error instanceof WireError)) throw error;
-      // Only where it breaks: the reasons of some fields quote what they hold.
-      throw new ShardError("InvalidQuery", `what was sent is no query: ${error.path} cannot be read`);
+      // Report only the field path, because some decoding errors quote the field's contents.
+      throw new ShardError("InvalidQuery", `invalid query: cannot decode ${error.path}`);
     }
   }
 }

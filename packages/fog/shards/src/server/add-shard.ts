@@ -3,7 +3,9 @@ import { ShardError } from "../error.ts";
 import type { Shard } from "./shard.ts";
 import type { ShardRouter } from "./shard-router.ts";
 
-/** The handler of an `AddShard` RPC, by which operators add a store to a running router (06 section 2.17.1). */
+/**
+ * Returns a handler for the `AddShard` RPC, which operators use to add a store to a running router (06 section 2.17.1).
+ */
 export function shardAdder(router: Pick<ShardRouter, "add">, shardOf: (uri: string) => Shard) {
   return ({ shardUri }: { readonly shardUri: string }) => {
     try {

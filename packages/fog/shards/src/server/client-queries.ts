@@ -6,27 +6,30 @@ import type { MetricsRegistry } from "@mobilecoin-ts/service";
 import { RouterMetrics } from "./router-metrics.ts";
 import type { ShardEnclave } from "./store-connection.ts";
 
-/** What answers clients: a router before several stores, or one enclave that has all data itself. */
+/**
+ * A handler for client queries: either a router in front of several stores, or a single enclave that holds all the
+ * data.
+ */
 export interface ClientQueries {
-  /** Answers the first message of a client's handshake. @throws EnclaveError */
+  /** Responds to the first message of a client's handshake. @throws EnclaveError */
   accept(request: Uint8Array): Promise<AcceptedHandshake>;
   /**
-   * Answers a client's query.
+   * Returns the encrypted response to a client's query.
    *
-   * @throws ConnectError PERMISSION_DENIED where the enclave does not know the session, INVALID_ARGUMENT for what is no
-   * query, UNAVAILABLE where no store is ready, INTERNAL where one does not answer
+   * @throws ConnectError PERMISSION_DENIED for an unknown session, INVALID_ARGUMENT for an invalid query, UNAVAILABLE
+   * if no store is ready, or INTERNAL if a store does not respond.
    */
   query(query: AttestedMessage, signal?: AbortSignal): Promise<AttestedMessage>;
 }
 
 export interface SingleStoreOptions {
   readonly enclave: Pick<ShardEnclave, "clientAccept" | "answerClient">;
-  /** What the names of metrics begin with, such as `fog_view`. */
+  /** The metric name prefix, such as `fog_view`. */
   readonly service: string;
   readonly metrics: MetricsRegistry;
 }
 
-/** Answers clients from an enclave that has the data of all blocks: each query is one call of it. */
+/** Returns a query handler for an enclave that holds all blocks. Each query takes one enclave call. */
 export function singleStore({ enclave, service, metrics: registry }: SingleStoreOptions): ClientQueries {
   const metrics = new RouterMetrics(registry, service);
   return {
@@ -48,10 +51,10 @@ export function singleStore({ enclave, service, metrics: registry }: SingleStore
 }
 
 export function invalidQuery(): ConnectError {
-  return new ConnectError("what was sent is no query, or asks for too much at once", Code.InvalidArgument);
+  return new ConnectError("the query is malformed or too large", Code.InvalidArgument);
 }
 
-/** What a client is told of a failure; what nobody meant stays as it is. */
+/** Converts a known failure to the error that the client receives. Returns unexpected errors unchanged. */
 export function refusalOf(error: unknown): unknown {
   if (remoteRefusalOf(error)?.code === "InvalidQuery") return invalidQuery();
   return attestationRefusal(error) ?? error;

@@ -3,19 +3,20 @@ import type { Logger } from "@mobilecoin-ts/service";
 import type { ShardEnclave } from "./store-connection.ts";
 
 export interface NameEnclaveOptions {
-  /** Where it runs. */
+  /** The site at which the enclave runs. */
   readonly site: EnclaveSite;
-  /** `host:port` under which clients, or routers, make sessions with it. */
+  /** The responder id (`host:port`) that clients or routers use for sessions. */
   readonly responderId: string;
   readonly log: Logger;
-  /** Told whenever the enclave has new evidence. */
+  /** Called whenever the enclave gets new attestation evidence. */
   readonly onEvidence?: () => void;
-  /** Ends the wait for the first evidence. */
+  /** Cancels the wait for the first evidence. */
   readonly signal?: AbortSignal;
 }
 
 /**
- * Gives an enclave that was started its name and its evidence, which stays fresh until the result is closed.
+ * Initializes a running enclave with its responder id and attestation evidence. Returns a cache that refreshes the
+ * evidence until it is closed.
  *
  * @throws EnclaveError `CallFailed`, `Evidence`; the signal's reason
  */
@@ -31,7 +32,7 @@ export async function nameEnclave(
     enclave: enclave.calls,
     provider: quotingAt(site, enclave),
     onFailure: (error, pauseMs) =>
-      log.warn({ err: error, pauseMs }, "the enclave got no new evidence; trying again after a pause"),
+      log.warn({ err: error, pauseMs }, "failed to refresh the enclave's attestation evidence; will retry"),
     ...(onEvidence === undefined ? {} : { onEvidence }),
     ...(signal === undefined ? {} : { signal }),
   });

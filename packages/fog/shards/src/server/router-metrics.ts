@@ -1,34 +1,34 @@
 import type { Counter, Histogram, MetricsRegistry } from "@mobilecoin-ts/service";
 
-/** A router's metrics, under the names that dashboards of the reference know (08 section 2.5). */
+/** A router's metrics. Their names match the reference implementation, so its dashboards work. */
 export class RouterMetrics {
   readonly #stores: Histogram<"store_uri" | "status">;
   readonly #queries: Histogram;
   readonly #retries: Counter;
   readonly #clients: Counter;
 
-  /** @param service what the names begin with, such as `fog_view`. */
+  /** @param service The metric name prefix, such as `fog_view`. */
   constructor(registry: MetricsRegistry, service: string) {
     this.#stores = registry.histogram({
       name: `${service}_router_store_query_requests`,
-      help: "Time that stores took to answer, seconds",
+      help: "Store query latency in seconds",
       labels: ["store_uri", "status"],
     });
     this.#queries = registry.histogram({
       name: `${service}_router_bulk_query_requests`,
-      help: "Time until all stores had answered, seconds",
+      help: "Time until all stores responded to a query, in seconds",
     });
     this.#retries = registry.counter({
       name: `${service}_router_bulk_query_retry`,
-      help: "Queries put to stores again",
+      help: "Number of query retries to stores",
     });
     this.#clients = registry.counter({
       name: `${service}_router_auth_client_requests`,
-      help: "Handshakes that clients began",
+      help: "Number of handshakes started by clients",
     });
   }
 
-  /** @param since of `performance.now()` */
+  /** Records a store query. @param since The start time, from `performance.now()`. */
   store(name: string, status: string, since: number): void {
     this.#stores.observe({ store_uri: shortName(name), status }, secondsSince(since));
   }
@@ -46,7 +46,9 @@ export class RouterMetrics {
   }
 }
 
-/** A store's host up to the first dot, as in Kubernetes; all of the address where there is no such name. */
+/**
+ * Returns the first label of a store's host name, as in Kubernetes, or the full address if it has no dotted host name.
+ */
 function shortName(address: string): string {
   return /^(?:[^/]*:\/\/)?([^.:/]*[a-z][^.:/]*)\./i.exec(address)?.[1] ?? address;
 }

@@ -10,7 +10,7 @@ import {
 } from "../testing/numbers-service.ts";
 
 const ROUTER = "router.test:443";
-const UNANSWERED = { code: Code.Internal, rawMessage: "a store does not answer" };
+const UNANSWERED = { code: Code.Internal, rawMessage: "a store did not respond" };
 
 const network = new NumbersNetwork();
 let enclave: NumbersEnclave;
@@ -27,7 +27,7 @@ afterAll(() => network[Symbol.asyncDispose]());
 
 const shard = (store: TestStore, blocks = ALL_BLOCKS): Shard => ({ name: store.responderId, blocks, store });
 
-/** A router before the two stores, and a client of its enclave. */
+/** Starts a router in front of the two stores, and a client for its enclave. */
 async function startRouter(
   shards = [shard(odd), shard(even)],
   metrics = new MetricsRegistry(),
@@ -43,7 +43,7 @@ async function startRouter(
   return [router, await network.startClient(ROUTER, enclave)];
 }
 
-test("every shard gets every query, and the client one reply", async () => {
+test("sends every query to every shard, and returns one response", async () => {
   const metrics = new MetricsRegistry();
   const [router, client] = await startRouter(undefined, metrics);
   expect(client.read(await router.query(client.ask(1, 2, 7)))).toEqual([1, 1, 0, 0]);
@@ -55,7 +55,7 @@ test("every shard gets every query, and the client one reply", async () => {
   );
 });
 
-test("queries that find no session share the handshake", async () => {
+test("concurrent queries share one handshake if there is no session", async () => {
   const [router] = await startRouter();
   odd.enclave = await network.startEnclave(odd.responderId);
   await odd.enclave.calls.keep({ numbers: [1] });
@@ -65,7 +65,7 @@ test("queries that find no session share the handshake", async () => {
   expect([odd.handshakes, even.handshakes]).toEqual([1, 0]);
 });
 
-test("the enclave is told of shards that are not ready; of one at least something must be known", async () => {
+test("reports unready shards to the enclave, and fails if no shard is ready", async () => {
   const [router, client] = await startRouter();
   odd.says = { status: "notReady" };
   expect(client.read(await router.query(client.ask(1, 2)))).toEqual([0, 1, 1]);
@@ -73,7 +73,7 @@ test("the enclave is told of shards that are not ready; of one at least somethin
   await expect(router.query(client.ask(1))).rejects.toMatchObject({ code: Code.Unavailable });
 });
 
-test("a store that does not answer is asked three times, and the others once", async () => {
+test("tries an unresponsive store three times, and the other stores once", async () => {
   const [router] = await startRouter();
   for (const says of [{ status: "unknown" } as const, new Error("no connection")]) {
     const client = await network.startClient(ROUTER, enclave);
@@ -84,14 +84,14 @@ test("a store that does not answer is asked three times, and the others once", a
   }
 });
 
-test("a store that never knows its session does not keep a router busy for ever", async () => {
+test("gives up on a store that never recognizes its session", async () => {
   const [router, client] = await startRouter();
   even.says = { status: "authenticationError" };
   await expect(router.query(client.ask(1))).rejects.toMatchObject(UNANSWERED);
   expect(even.queries).toBe(5);
 });
 
-test("what is no query, and a session that nobody knows, are the client's fault", async () => {
+test("treats an invalid query and an unknown session as client errors", async () => {
   const [router, client] = await startRouter();
   await expect(router.query(client.askBytes(Uint8Array.of(1)))).rejects.toMatchObject({
     code: Code.InvalidArgument,
@@ -101,7 +101,7 @@ test("what is no query, and a session that nobody knows, are the client's fault"
   await expect(router.query(stranger)).rejects.toMatchObject({ code: Code.PermissionDenied });
 });
 
-test("a store with other blocks than its shard's answers nobody", async () => {
+test("fails queries if a store's block range differs from its shard's", async () => {
   const [router, client] = await startRouter([shard(odd)]);
   const blocks = { startBlock: 5n, endBlock: 9n };
   const store = await network.startStore("some.test:443", [1], blocks);

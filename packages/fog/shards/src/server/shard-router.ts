@@ -11,7 +11,7 @@ import type { ShardEnclave, StoreAnswer, StoreReply } from "./store-connection.t
 import { StoreSessions } from "./store-sessions.ts";
 
 const DEFAULT_TRIES = 3;
-/** How often besides because a session had to be made first, which is no fault of the stores. */
+/** The number of extra attempts allowed for establishing sessions, which do not count as store failures. */
 const AUTHENTICATION_ROUNDS = 2;
 
 export interface ShardRouterOptions {
@@ -20,15 +20,15 @@ export interface ShardRouterOptions {
     "clientAccept" | "openQuery" | "repeatQuery" | "collate" | "backendInit" | "backendConnect"
   >;
   readonly shards: readonly Shard[];
-  /** How often a query is put to stores that do not answer it; 3 times unless given. */
+  /** The number of attempts for a query to a store that fails to respond. Defaults to 3. */
   readonly tries?: number;
-  /** What the names of metrics begin with, such as `fog_view`. */
+  /** The metric name prefix, such as `fog_view`. */
   readonly service: string;
   readonly metrics: MetricsRegistry;
   readonly log: Logger;
 }
 
-/** How one store answered a round. */
+/** One store's response in one round. */
 interface Answered {
   readonly shard: Shard;
   readonly answer: StoreAnswer;
@@ -36,8 +36,9 @@ interface Answered {
 }
 
 /**
- * Puts clients' queries to all shards, and has one reply made of theirs (06 section 2.17.2, 07 section 2.9.3). Every shard
- * gets every query, whoever has the answer, and none is left out: of one that is not ready the enclave is told.
+ * Sends each client query to all shards and has the enclave combine their replies (06 section 2.17.2, 07 section
+ * 2.9.3). Every shard receives every query, regardless of which one has the result. Shards that are not ready are
+ * reported to the enclave, not skipped.
  */
 export class ShardRouter implements ClientQueries {
   readonly #enclave: ShardRouterOptions["enclave"];
@@ -45,7 +46,7 @@ export class ShardRouter implements ClientQueries {
   readonly #metrics: RouterMetrics;
   readonly #log: Logger;
   readonly #tries: number;
-  /** Stores that could not be asked the last time, which is said once. */
+  /** The stores that were unreachable on the last attempt. Each outage is logged once. */
   readonly #silent = new Set<string>();
   #shards: readonly Shard[] = [];
 
@@ -59,10 +60,10 @@ export class ShardRouter implements ClientQueries {
     for (const shard of shards) this.add(shard);
   }
 
-  /** Queries that come from now on go to this shard too. @throws ShardError `KnownShard` */
+  /** Adds a shard, which receives all subsequent queries. @throws ShardError `KnownShard` */
   add(shard: Shard): void {
     if (this.#shards.some(({ name }) => name === shard.name)) {
-      throw new ShardError("KnownShard", `the store ${shard.name} is one of the shards already`);
+      throw new ShardError("KnownShard", `store ${shard.name} is already a shard of this router`);
     }
     this.#shards = [...this.#shards, shard];
     this.#log.info({ shard: shard.name, blocks: formatShardBlocks(shard.blocks) }, "shard added");
@@ -117,8 +118,8 @@ export class ShardRouter implements ClientQueries {
       if (strangers.length > 0 && left.authenticationRounds > 0) left.authenticationRounds -= 1;
       else left.tries -= 1;
       if (left.tries === 0) {
-        this.#log.debug({ stores: open.map(({ shard }) => shard.name) }, "stores do not answer a query");
-        throw new ConnectError("a store does not answer", Code.Internal);
+        this.#log.debug({ stores: open.map(({ shard }) => shard.name) }, "stores did not respond to a query");
+        throw new ConnectError("a store did not respond", Code.Internal);
       }
       this.#metrics.retry();
       await Promise.all(strangers.map((stranger) => this.#renewSession(stranger, round.sessions)));
@@ -133,7 +134,7 @@ export class ShardRouter implements ClientQueries {
     return replies;
   }
 
-  /** What a store says. One that cannot be reached is asked again, as one that failed. */
+  /** Queries one store. An unreachable store is treated as a failed one, so it is retried. */
   async #ask(
     shard: Shard,
     messages: readonly NonceMessage[],
@@ -144,35 +145,38 @@ export class ShardRouter implements ClientQueries {
     try {
       reply = await shard.store.query(messages, signal);
     } catch (error) {
-      // Nobody waits for the answer any more.
+      // The client has canceled the request.
       if (signal?.aborted) throw error;
       this.#metrics.store(shard.name, Code[ConnectError.from(error).code], started);
       if (!this.#silent.has(shard.name)) {
         this.#log.warn(
           { store: shard.name, err: error },
-          "a store cannot be asked; queries fail until it can",
+          "cannot reach a store; queries will fail until it is reachable",
         );
       }
       this.#silent.add(shard.name);
       return { shard, answer: { status: "unknown" }, responderId: "" };
     }
-    if (this.#silent.delete(shard.name)) this.#log.info({ store: shard.name }, "a store can be asked again");
+    if (this.#silent.delete(shard.name)) this.#log.info({ store: shard.name }, "a store is reachable again");
     const { answer, responderId, blocks } = reply;
     this.#metrics.store(shard.name, answer.status === "success" ? "ok" : answer.status, started);
     const [has, wanted] = [formatShardBlocks(blocks ?? shard.blocks), formatShardBlocks(shard.blocks)];
     if (has !== wanted) {
-      this.#log.error({ store: shard.name, has, wanted }, "a store has other blocks than its shard");
-      throw new ConnectError("a store has other blocks than its shard", Code.Internal);
+      this.#log.error({ store: shard.name, has, wanted }, "a store's block range does not match its shard");
+      throw new ConnectError("a store's block range does not match its shard", Code.Internal);
     }
     return { shard, answer, responderId };
   }
 
-  /** A store with which there is no session stays unanswered, and is asked again as long as there are tries. */
+  /** Establishes a session with a store. A failure is only logged, and the store is retried while attempts remain. */
   async #renewSession({ shard, responderId }: Answered, since: number): Promise<void> {
     try {
       await this.#sessions.renew(responderId, shard.store, since);
     } catch (error) {
-      this.#log.warn({ store: shard.name, responderId, err: error }, "no session can be made with a store");
+      this.#log.warn(
+        { store: shard.name, responderId, err: error },
+        "cannot establish a session with a store",
+      );
     }
   }
 }

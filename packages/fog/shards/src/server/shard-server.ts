@@ -16,52 +16,52 @@ import {
 import type { ServiceUri } from "@mobilecoin-ts/wire";
 import { nameEnclave } from "./name-enclave.ts";
 
-/** What every router and store is told. */
+/** The options common to all routers and stores. */
 export interface ShardServerOptions extends RequestCheckOptions {
-  /** How its enclave runs, and who makes its evidence. */
+  /** The site that runs the enclave and provides its attestation evidence. */
   readonly site: EnclaveSite;
   readonly listen: ServiceUri;
-  /** `host:port` by which it is called, which callers and enclave have to name alike; where it listens unless given. */
+  /** The responder id (`host:port`), which must match the one that callers use. Defaults to the listen address. */
   readonly responderId?: string;
-  /** Web pages that may call; none unless given. */
+  /** The CORS policy for browser clients. By default, no origins are allowed. */
   readonly cors?: CorsPolicy;
   readonly logger: Logger;
   readonly metrics: MetricsRegistry;
-  /** Ends a start that waits for the enclave's first evidence. */
+  /** Aborts startup while it is waiting for the enclave's first attestation evidence. */
   readonly signal?: AbortSignal;
-  /** Called when the enclave ends without having been closed; the server has to be closed then. */
+  /** Called if the enclave exits unexpectedly. The caller must then close the server. */
   readonly onFatal: (error: unknown) => void;
 }
 
 /** A running router or store. */
 export interface ShardServer extends AsyncDisposable {
-  /** Where it listens. */
+  /** The URI on which the server is listening. */
   readonly uri: ServiceUri;
-  /** What callers make sessions with. */
+  /** The responder id that callers use for sessions. */
   readonly responderId: string;
-  /** What callers know its enclave by, where that is simulated. */
+  /** The measurement by which callers identify the enclave, if it is simulated. */
   readonly measurement: Measurement | undefined;
-  /** Whether it has nearly all that it is to answer from; health checks tell the same. */
+  /** Returns whether the server has loaded nearly all of its data. Health checks report the same status. */
   isReady(): boolean;
   close(): Promise<void>;
 }
 
-/** An enclave that was started, as far as servers have it in common. */
+/** The parts of a running enclave that all servers use. */
 type StartedEnclave = Parameters<typeof nameEnclave>[0] &
   AsyncDisposable & { readonly measurement: Measurement | undefined };
 
-/** What makes one kind of server. */
+/** The definition of one kind of server. */
 export interface ShardServerKind<Enclave extends StartedEnclave, Service extends AsyncDisposable> {
-  /** What the names of metrics begin with, such as `fog_view`. */
+  /** The metric name prefix, such as `fog_view`. */
   readonly service: string;
   readonly program: { start(options: StartProgramOptions): Promise<Enclave> };
-  /** Told whenever the enclave has new evidence. */
+  /** Called whenever the enclave gets new attestation evidence. */
   readonly onEvidence: () => void;
-  /** Begins the work, the enclave having its name and evidence. */
+  /** Starts the service once the enclave has its responder id and evidence. */
   readonly begin: (enclave: Enclave["calls"], responderId: string) => Promise<Service>;
-  /** Asked at every health check. */
+  /** Returns whether the service is ready. Called on every health check. */
   readonly isReady: (service: Service) => boolean;
-  /** Calls that come before the service has begun are refused: `service` throws. */
+  /** Registers the RPC routes. `service` throws until the service has started, so earlier calls are rejected. */
   readonly routes: (rpc: ConnectRouter, service: () => Service, checks: RequestChecks) => void;
   readonly maxRequestBytes?: number;
 }
@@ -69,9 +69,10 @@ export interface ShardServerKind<Enclave extends StartedEnclave, Service extends
 const GRACE_MS = 2_000;
 
 /**
- * Listens, which tells the server its name where it has no other, starts the enclave under that name, and begins to serve.
+ * Starts listening, starts the enclave with the server's responder id, and then starts the service. It listens first
+ * because the responder id defaults to the bound address.
  *
- * @throws ServiceError `Listen`, `TlsFiles`; EnclaveError; the signal's reason; what `begin` throws
+ * @throws ServiceError `Listen`, `TlsFiles`; EnclaveError; the signal's reason; any error from `begin`
  */
 export async function startShardServer<Enclave extends StartedEnclave, Service extends AsyncDisposable>(
   options: ShardServerOptions,
@@ -109,7 +110,7 @@ export async function startShardServer<Enclave extends StartedEnclave, Service e
     await kind.program.start({
       ...startOptionsAt(site),
       onLog: (level, text) => logger[level]({ enclave: true }, text),
-      onExit: (reason) => onFatal(new Error(`the enclave ended: ${reason}`)),
+      onExit: (reason) => onFatal(new Error(`the enclave exited: ${reason}`)),
     }),
   );
   const responderId = options.responderId ?? listener.uri.address;
@@ -123,7 +124,7 @@ export async function startShardServer<Enclave extends StartedEnclave, Service e
     }),
   );
   const service = parts.use(await kind.begin(enclave.calls, responderId));
-  // Again as the last, so that it is the first to end: who calls is let finish.
+  // Register this again so that the listener closes first, which lets in-flight requests finish.
   parts.defer(stopListening);
   begun = service;
   const running = parts.move();

@@ -4,16 +4,16 @@ import { ShardError } from "../error.ts";
 import { ALL_BLOCKS, parseShardBlocks } from "../shard-blocks.ts";
 import type { StoreConnection } from "./store-connection.ts";
 
-/** A store, and the blocks that it answers for. */
+/** A store and the block range that it serves. */
 export interface Shard {
-  /** For people: its URI without credentials and parameters. No two shards of a router have the same. */
+  /** The display name: the URI without credentials or parameters. It is unique within a router. */
   readonly name: string;
   readonly blocks: BlockRange;
   readonly store: StoreConnection;
 }
 
 /**
- * A shard as routers are configured with it: the URI of a store, which names its blocks in `sharding_strategy`.
+ * Creates a shard from a store URI, whose `sharding_strategy` parameter specifies the block range.
  *
  * @throws ShardError `ShardUri`, `ShardBlocks`
  */
@@ -27,8 +27,8 @@ export function shardAt(
     uri = new ServiceUri(kind, text);
   } catch (cause) {
     if (!(cause instanceof WireError)) throw cause;
-    // The text may hold a password.
-    throw new ShardError("ShardUri", `the address of a store cannot be used: ${cause.message}`, cause);
+    // Do not quote the URI, because it may contain a password.
+    throw new ShardError("ShardUri", `invalid store URI: ${cause.message}`, cause);
   }
   const strategy = uri.parameter("sharding_strategy");
   const blocks = strategy === undefined ? ALL_BLOCKS : parseShardBlocks(strategy);

@@ -4,38 +4,40 @@ import type { EnclaveDeclaration } from "@mobilecoin-ts/enclave/declaration";
 import type { BlockRange } from "@mobilecoin-ts/fog";
 import type { shardCalls } from "../calls/index.ts";
 
-/** The calls of a sharded service's enclave, as its host makes them. */
+/** The host's interface to a sharded service's enclave. */
 export type ShardEnclave = EnclaveCalls<EnclaveDeclaration<typeof shardCalls>>;
 
-/** What became of a query at a store (06 section 2.13, 07 section 2.9.3). */
+/** The outcome of a query at a store (06 section 2.13, 07 section 2.9.3). */
 export type StoreAnswer =
   | { readonly status: "success"; readonly reply: NonceMessage }
-  /** None of the messages is of a session with it: the router has to make one. */
+  /** None of the messages belongs to a session with the store, so the router must establish one. */
   | { readonly status: "authenticationError" }
-  /** It has none of its blocks yet. */
+  /** The store has not loaded any of its blocks yet. */
   | { readonly status: "notReady" }
   | { readonly status: "invalidArgument" }
-  /** It failed, for reasons that may pass. */
+  /** The store failed, possibly temporarily. */
   | { readonly status: "unknown" };
 
-/** A store as its router sees it, here or behind a connection. */
+/** A router's connection to an in-process or remote store. */
 export interface StoreConnection {
-  /** Answers the first handshake message. */
+  /** Responds to the first handshake message. */
   auth(request: Uint8Array): Promise<Uint8Array>;
-  /** Answers one of the messages, each of which is encrypted for another store. */
+  /** Responds to the message addressed to this store. Each message is encrypted for a different store. */
   query(messages: readonly NonceMessage[], signal?: AbortSignal): Promise<StoreReply>;
   close(): Promise<void> | void;
 }
 
 export interface StoreReply {
   readonly answer: StoreAnswer;
-  /** Its name in sessions, in every case. */
+  /** The store's responder id, which is present regardless of the status. */
   readonly responderId: string;
-  /** The blocks it was started for, where it tells. */
+  /** The store's configured block range, if it reports one. */
   readonly blocks?: BlockRange;
 }
 
-/** A store's answer to a router, from its enclave. What went wrong there is told to `onFailure` as well. */
+/**
+ * Passes a router's query to a store's enclave and returns the outcome. Also reports unexpected errors to `onFailure`.
+ */
 export async function answerOf(
   enclave: Pick<ShardEnclave, "answerRouter">,
   messages: readonly NonceMessage[],

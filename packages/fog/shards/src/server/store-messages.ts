@@ -1,10 +1,10 @@
 import type { NonceMessage } from "@mobilecoin-ts/attestation";
 import type { StoreAnswer } from "./store-connection.ts";
 
-/** Longest request of a router: a query of any client for each of a hundred stores. */
+/** The maximum size of a router request, which carries one copy of a client query for each of up to 100 stores. */
 export const MAX_ROUTER_REQUEST_BYTES: number = 32 * 1024 * 1024;
 
-/** By their status codes, which are the same in all services (06 section 2.13, 07 section 2.9.3). */
+/** The failure statuses by code. All services use the same codes (06 section 2.13, 07 section 2.9.3). */
 const FAILURES: ReadonlyMap<number, Exclude<StoreAnswer["status"], "success">> = new Map([
   [2, "authenticationError"],
   [3, "notReady"],
@@ -12,7 +12,10 @@ const FAILURES: ReadonlyMap<number, Exclude<StoreAnswer["status"], "success">> =
 ]);
 const SUCCESS = 1;
 
-/** A store's answer as its response has it. A success without a reply is a failure, and so is a status that nobody knows. */
+/**
+ * Converts a store's response to a `StoreAnswer`. An unrecognized status, or a success without a reply, counts as a
+ * failure.
+ */
 export function storeAnswerFromApi(response: {
   readonly status: number;
   readonly queryResponse?: NonceMessage | undefined;

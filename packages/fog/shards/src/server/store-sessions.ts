@@ -1,12 +1,12 @@
 import type { ShardEnclave, StoreConnection } from "./store-connection.ts";
 
 /**
- * The sessions of a router's enclave with its stores. Queries that find one missing at the same time share a handshake: a
- * second one would end the session that the first query already uses.
+ * Manages the sessions between a router's enclave and its stores. Concurrent queries share one handshake, because a
+ * second handshake would invalidate the session that the first query is using.
  */
 export class StoreSessions {
   readonly #enclave: Pick<ShardEnclave, "backendInit" | "backendConnect">;
-  /** For each store, which of all handshakes was its last. */
+  /** The sequence number of each store's latest handshake. */
   readonly #made = new Map<string, number>();
   readonly #making = new Map<string, Promise<void>>();
   #handshakes = 0;
@@ -15,12 +15,12 @@ export class StoreSessions {
     this.#enclave = enclave;
   }
 
-  /** How many handshakes there were. Messages encrypted from now on are in the sessions of these. */
+  /** The number of completed handshakes. Messages encrypted from now on use the resulting sessions. */
   get count(): number {
     return this.#handshakes;
   }
 
-  /** Makes a session with a store, unless one was made after the first `since` handshakes. */
+  /** Establishes a session with a store, unless one was established after handshake number `since`. */
   async renew(responderId: string, store: StoreConnection, since: number): Promise<void> {
     if ((this.#made.get(responderId) ?? 0) > since) return;
     const making = this.#making.get(responderId) ?? this.#make(responderId, store);

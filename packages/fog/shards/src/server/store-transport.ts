@@ -1,17 +1,17 @@
 import { type ClientCredentials, type GrpcTransport, grpcTransport } from "@mobilecoin-ts/service";
 import type { ServiceUri } from "@mobilecoin-ts/wire";
 
-/** A store may be busy with others, and is not waited for longer, milliseconds. */
+/** The timeout for store requests in milliseconds. It allows for a store that is busy with other queries. */
 const ANSWER_WITHIN_MS = 30_000;
 
-/** How a router calls stores of other processes. */
+/** The settings that a router uses to call remote stores. */
 export interface StoreAccess {
   readonly chainId?: string;
-  /** For stores whose URI has no user and password. */
+  /** The credentials for stores whose URI has no username or password. */
   readonly storeCredentials?: ClientCredentials;
 }
 
-/** A connection to a store, made when it is first used. @throws ServiceError `CaBundle` */
+/** Returns a transport to a store that connects on first use. @throws ServiceError `CaBundle` */
 export function storeTransport(uri: ServiceUri, { chainId, storeCredentials }: StoreAccess): GrpcTransport {
   const isAnonymous = uri.username === "" && uri.password === "";
   return grpcTransport(uri, {

@@ -9,7 +9,7 @@ export interface Numbers {
 
 export const numbersCodec: Codec<Numbers> = message<Numbers>("Numbers", { numbers: f.packedUint32(1) });
 
-/** Tells of each number asked for how many stores have it, and how many shards could not say. */
+/** A test enclave that reports how many stores have each queried number, and how many shards were not ready. */
 export const numbersEnclave = defineEnclave({
   name: "numbers",
   productId: 9,

@@ -23,12 +23,12 @@ const authority = createDevelopmentRoot({ now: new Date() });
 
 export type NumbersEnclave = Awaited<ReturnType<NumbersNetwork["startEnclave"]>>;
 
-/** Enclaves that trust each other, for one test file. */
+/** A set of mutually trusting enclaves for one test file. */
 export class NumbersNetwork implements AsyncDisposable {
   readonly #folder = mkdtempSync(join(tmpdir(), "numbers-"));
   readonly #parts = new AsyncDisposableStack();
 
-  /** An enclave with its evidence, under the name it is called by. */
+  /** Starts an attested enclave with the given responder id. */
   async startEnclave(responderId: string) {
     const site: EnclaveSite = { kind: "worker", authority: await authority, sealFolder: this.#folder };
     const enclave = this.#parts.use(await program.start(startOptionsAt(site)));
@@ -37,7 +37,7 @@ export class NumbersNetwork implements AsyncDisposable {
     return enclave;
   }
 
-  /** A store with these numbers. */
+  /** Starts a store that holds the given numbers. */
   async startStore(responderId: string, numbers: readonly number[], blocks?: BlockRange): Promise<TestStore> {
     const enclave = await this.startEnclave(responderId);
     await enclave.calls.keep({ numbers });
@@ -61,7 +61,7 @@ export class NumbersNetwork implements AsyncDisposable {
   }
 }
 
-/** A store in this process that counts what it is asked, and can be told what to say. */
+/** An in-process store that counts its requests and can return a scripted response. */
 export class TestStore implements StoreConnection {
   readonly responderId: string;
   readonly blocks: BlockRange | undefined;
@@ -111,7 +111,7 @@ export class NumbersClient {
     return this.#session.encrypt(Uint8Array.of(1, 2, 3), bytes);
   }
 
-  /** Of each number how many stores have it, and last how many shards could not say. */
+  /** Returns the number of stores that have each number, followed by the number of shards that were not ready. */
   read(reply: AttestedMessage): readonly number[] {
     return numbersCodec.decode(this.#session.decrypt(reply)).numbers;
   }

@@ -4,15 +4,15 @@ import { shardCalls } from "@mobilecoin-ts/fog-shards/calls";
 import { type Codec, f, message } from "@mobilecoin-ts/wire";
 import { storeStateCodec } from "./store-state.ts";
 
-/** How much a store has to hold. */
+/** The size of a store. */
 export interface StoreSize {
-  /** Records. */
+  /** The number of records that the store must be able to hold. */
   readonly capacity: number;
 }
 
 const storeSizeCodec: Codec<StoreSize> = message<StoreSize>("StoreSize", { capacity: f.uint32(1) });
 
-/** Records as they stand in the recovery database, whose host may read them: they are encrypted to their owners. */
+/** Records from the recovery database. The host can safely see them, because they are encrypted to their owners. */
 export interface NewRecords {
   readonly records: readonly { readonly searchKey: Uint8Array; readonly payload: Uint8Array }[];
 }
@@ -24,17 +24,17 @@ const newRecordsCodec: Codec<NewRecords> = message<NewRecords>("NewRecords", {
   ),
 });
 
-/** The view enclave: everything that can be asked of it. */
+/** The declaration of all view enclave calls. */
 export const viewEnclave = defineEnclave({
   name: "fog view",
   productId: 3,
   securityVersion: 9,
   calls: {
     ...shardCalls,
-    /** Store: makes room for its records, once. */
+    /** Store: allocates the record map. Can be called only once. */
     makeRoom: call(storeSizeCodec, nothingCodec),
     addRecords: call(newRecordsCodec, nothingCodec),
-    /** Store: from now on replies tell this. */
+    /** Store: sets the state that subsequent replies report. */
     publish: call(storeStateCodec, nothingCodec, { maxInput: 64 * 1024 * 1024 }),
   },
 });

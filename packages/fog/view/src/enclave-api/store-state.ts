@@ -9,7 +9,7 @@ import {
 } from "@mobilecoin-ts/fog";
 import { type Codec, f, message, type UnionOf } from "@mobilecoin-ts/wire";
 
-/** How far a store has come. */
+/** A store's progress through the ledger. */
 export type ViewHeights = Pick<
   ViewAnswer,
   "blockCount" | "blockTimestamp" | "knownBlockCount" | "knownTxOutCount"
@@ -23,7 +23,7 @@ export const viewHeights = {
   knownTxOutCount: f.uint64(4),
 } as const;
 
-/** Something that every wallet is told. */
+/** An event that every wallet receives. */
 export interface StoreEvent {
   readonly id: bigint;
   readonly event:
@@ -31,9 +31,9 @@ export interface StoreEvent {
     | undefined;
 }
 
-/** What a store's host tells its enclave: nothing that is anybody's secret. */
+/** The state that a store's host publishes to its enclave. It contains no secrets. */
 export interface StoreState extends ViewHeights {
-  /** All there are, by rising number. */
+  /** All events, in ascending id order. */
   readonly events: readonly StoreEvent[];
 }
 

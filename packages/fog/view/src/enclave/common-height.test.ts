@@ -8,14 +8,10 @@ const shard = (startBlock: number, endBlock: number, blockCount: number) => ({
 });
 
 test.each([
-  ["nobody has the blocks between two shards", 50, [shard(0, 50, 50), shard(100, 150, 120)]],
-  ["nobody has the first blocks", 0, [shard(10, 20, 20)]],
-  [
-    "a shard that is behind is made up for by another with its blocks",
-    90,
-    [shard(0, 50, 30), shard(20, 90, 90)],
-  ],
-  ["a shard has nothing yet", 50, [shard(0, 50, 50), shard(50, 99, 0), shard(99, 150, 120)]],
+  ["there is a gap between two shards", 50, [shard(0, 50, 50), shard(100, 150, 120)]],
+  ["no shard has the first blocks", 0, [shard(10, 20, 20)]],
+  ["an overlapping shard covers for a lagging one", 90, [shard(0, 50, 30), shard(20, 90, 90)]],
+  ["a shard has not loaded any blocks", 50, [shard(0, 50, 50), shard(50, 99, 0), shard(99, 150, 120)]],
 ])("%s: %i blocks", (_, blockCount, shards) => {
   for (const order of [shards, shards.toReversed()]) {
     expect(commonHeight(order, [])).toEqual({
@@ -25,7 +21,7 @@ test.each([
   }
 });
 
-test("blocks that wallets look through themselves hold nobody up", () => {
+test("missed blocks do not hold back the height", () => {
   const missed = [
     { startBlock: 60n, endBlock: 70n },
     { startBlock: 50n, endBlock: 65n },

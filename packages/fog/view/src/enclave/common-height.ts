@@ -1,18 +1,18 @@
 import type { BlockRange } from "@mobilecoin-ts/fog";
 import type { BlockCount } from "@mobilecoin-ts/transaction";
 
-/** How far one shard has come. */
+/** One shard's progress. */
 export interface ShardHeight {
   readonly blocks: BlockRange;
-  /** All of its blocks below this count can be searched. */
+  /** The height below which all of the shard's blocks are searchable. */
   readonly blockCount: BlockCount;
-  /** Of the last of them. */
+  /** The timestamp of the last searchable block. */
   readonly blockTimestamp: bigint;
 }
 
 /**
- * Up to which count all blocks can be searched, in one shard or another, or wallets were told to look through them by
- * themselves (06 section 2.17.3). A shard that is missing, or behind, ends it: no block is jumped over.
+ * Returns the height below which every block is either searchable in some shard or reported to wallets as missed (06
+ * section 2.17.3). A missing or lagging shard limits the height, so no block is skipped.
  */
 export function commonHeight(
   shards: readonly ShardHeight[],
@@ -20,7 +20,7 @@ export function commonHeight(
 ): Pick<ShardHeight, "blockCount" | "blockTimestamp"> {
   const missed = missedBlocks.toSorted(byStart);
   let height = { blockCount: 0n, blockTimestamp: 0n };
-  // What lies below is settled, missed blocks behind the height included.
+  // All blocks below this index are accounted for, including missed blocks beyond the height.
   let settled = behindMissed(0n, missed);
   for (const { blocks, blockCount, blockTimestamp } of shards.toSorted((a, b) =>
     byStart(a.blocks, b.blocks),
@@ -37,7 +37,7 @@ function byStart(a: BlockRange, b: BlockRange): number {
   return a.startBlock < b.startBlock ? -1 : a.startBlock > b.startBlock ? 1 : 0;
 }
 
-/** The first block from `count` on that was not missed. */
+/** Returns the first block at or after `count` that was not missed. */
 function behindMissed(count: bigint, missed: readonly BlockRange[]): bigint {
   return missed.reduce(
     (next, { startBlock, endBlock }) => (startBlock <= next && next < endBlock ? endBlock : next),

@@ -1,11 +1,11 @@
 import { CodedError } from "@mobilecoin-ts/runtime";
 
-/** Why the enclave takes no records, named as the protocol names it (06 section 2.15). */
+/** The reason that the enclave rejected records. The names follow the protocol (06 section 2.15). */
 export type RecordErrorCode =
-  /** `makeRoom` was not called, or twice. */
+  /** `makeRoom` was not called, or was called twice. */
   | "EnclaveNotInitialized"
   | "KeyWrongSize"
-  /** A search key of zeros. */
+  /** The search key is all zeros. */
   | "KeyRejected"
   | "ValueTooLarge"
   /** The store is full. */

@@ -1,17 +1,17 @@
 import { SEARCH_CODES } from "@mobilecoin-ts/fog";
 import { type Codec, f, message } from "@mobilecoin-ts/wire";
 
-/** Bytes of a record's place: how many of them are not used, then the payload. */
+/** The size of a record slot: one byte that holds the number of unused bytes, followed by the payload. */
 export const PLACE_LENGTH = 240;
 
-/** Longest payload. */
+/** The maximum payload length in bytes. */
 export const MAX_PAYLOAD_LENGTH = PLACE_LENGTH - 1;
 
-/** What a search came to, key by key. */
+/** The results of a search, one per key. */
 export interface Findings {
   /** One of `SEARCH_CODES` for each key. */
   readonly codes: Uint8Array;
-  /** A place for each, one behind the other; of a key that was not found it is as long as a usual record's. */
+  /** The concatenated slots, one per key. A key that was not found gets a payload of typical length. */
   readonly places: Uint8Array;
 }
 
@@ -20,7 +20,7 @@ export const findingsCodec: Codec<Findings> = message<Findings>("Findings", {
   places: f.bytes(2),
 });
 
-/** Of a search that nobody made. */
+/** Returns findings in which no key was found. */
 export function nothingFound(keys: number): Findings {
   return {
     codes: new Uint8Array(keys).fill(SEARCH_CODES.notFound),
@@ -29,8 +29,8 @@ export function nothingFound(keys: number): Findings {
 }
 
 /**
- * How much each code counts, two bits each: found more than a bad key, that more than a failure, and least what was not
- * found. In a number, not in an array: nobody is to see which of them is looked at.
+ * The precedence of each code, two bits each. From highest to lowest: found, bad key, failure, not found. The ranks are
+ * packed into a number because an array index would leak the code.
  */
 const RANKS =
   (3 << (2 * SEARCH_CODES.found)) |
@@ -38,23 +38,23 @@ const RANKS =
   (1 << (2 * SEARCH_CODES.internalError)) |
   (1 << (2 * SEARCH_CODES.rateLimited));
 
-/** What counts more in the upper bits, then the longer payload. */
+/** Returns a result's weight. The code's rank takes precedence, and the longer payload breaks ties. */
 function weightOf(code: number, unusedBytes: number): number {
   return (((RANKS >>> (2 * code)) & 3) << 8) | (255 - unusedBytes);
 }
 
 /**
- * Joins what two stores found for the same keys: for each key what counts more (06 section 2.17.3). The same is done
- * whatever was found.
+ * Merges two stores' findings for the same keys, keeping the higher-ranked result for each key (06 section 2.17.3). Its
+ * execution does not depend on the results.
  *
- * @param into changed in place
+ * @param into The findings to update in place.
  */
 export function joinFindings(into: Findings, other: Findings): void {
   for (let i = 0; i < into.codes.length; i++) {
     const start = i * PLACE_LENGTH;
     const ours = weightOf(into.codes[i]!, into.places[start]!);
     const theirs = weightOf(other.codes[i]!, other.places[start]!);
-    // All ones where theirs counts more.
+    // The mask is all ones if the other result ranks higher.
     const take = (ours - theirs) >> 31;
     into.codes[i]! ^= (into.codes[i]! ^ other.codes[i]!) & take;
     for (let j = start; j < start + PLACE_LENGTH; j++) {

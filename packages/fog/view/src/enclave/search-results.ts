@@ -3,7 +3,7 @@ import { type Findings, MAX_PAYLOAD_LENGTH, PLACE_LENGTH } from "./findings.ts";
 
 const PADDING = new Uint8Array(SEARCH_RESULT_LENGTH);
 
-/** What was found, as clients read it: of the same size whatever it is, in the form of today and the former one. */
+/** Converts findings to fixed-size client results, in both the current and the legacy format. */
 export function searchResults(
   searchKeys: readonly Uint8Array[],
   { codes, places }: Findings,

@@ -9,12 +9,12 @@ import { type Codec, f, message } from "@mobilecoin-ts/wire";
 import { type StoreState, type ViewHeights, viewHeights } from "../enclave-api/index.ts";
 import { type Findings, findingsCodec } from "./findings.ts";
 
-/** Events as the client asked for them. */
+/** The events that a client requested. */
 export type ViewEvents = Pick<ViewAnswer, "lastEventId" | "missedBlocks" | "rngs" | "endedInvocations">;
 
-/** What a store tells its router in answer to a query. */
+/** A store's reply to its router. */
 export interface ViewPart extends ViewHeights, ViewEvents {
-  /** All there are, whatever the client asked for: the common height hangs on them. */
+  /** All missed block ranges, regardless of the client's cursor. The common height depends on them. */
   readonly allMissedBlocks: readonly BlockRange[];
   readonly findings: Findings;
 }
@@ -29,7 +29,7 @@ export const viewPartCodec: Codec<ViewPart> = message<ViewPart>("ViewPart", {
   findings: f.message(10, findingsCodec),
 });
 
-/** The events behind `cursor`, sorted as clients read them; none for `NO_EVENTS`. */
+/** Returns the events after `cursor`, grouped by type for clients. Returns none for `NO_EVENTS`. */
 export function eventsBehind(cursor: bigint, { events }: StoreState): ViewEvents {
   const wanted = events.filter(({ id }) => id > cursor).map(({ event }) => event);
   const last = events.at(-1)?.id ?? 0n;
@@ -47,7 +47,7 @@ export function missedBlocksOf(
   return events.flatMap((event) => (event?.case === "missedBlocks" ? [event.value] : []));
 }
 
-/** The events that any of several stores told, each once: a store may be a moment ahead of another. */
+/** Merges and deduplicates the events from several stores, since one store may be slightly ahead of another. */
 export function joinEvents(parts: readonly ViewEvents[]): ViewEvents {
   return {
     lastEventId: furthest(parts, ({ lastEventId }) => lastEventId)?.lastEventId ?? 0n,
@@ -71,7 +71,7 @@ function distinct<T>(values: readonly T[], nameOf: (value: T) => string): readon
   return [...new Map(values.map((value) => [nameOf(value), value])).values()];
 }
 
-/** The part that is furthest by some count. */
+/** Returns the part with the highest count. */
 export function furthest<Part>(parts: readonly Part[], countOf: (part: Part) => bigint): Part | undefined {
   return parts.reduce<Part | undefined>(
     (most, part) => (most !== undefined && countOf(most) >= countOf(part) ? most : part),

@@ -24,7 +24,7 @@ const state: StoreState = {
   ],
 };
 
-/** A store with some records. */
+/** Creates a store with the given records. */
 function storeOf(...records: ReturnType<typeof record>[]): ViewService {
   const service = new ViewService();
   service.makeRoom(64);
@@ -33,7 +33,7 @@ function storeOf(...records: ReturnType<typeof record>[]): ViewService {
   return service;
 }
 
-/** The encoded answer of some stores to a client. */
+/** Returns the encoded client response for a set of stores. */
 function ask(
   stores: readonly ViewService[],
   searchKeys: readonly Uint8Array[],
@@ -52,7 +52,7 @@ function ask(
 
 const read = (answer: Uint8Array): ViewAnswer => viewAnswerCodec.decode(answer, { form: "wire" });
 
-test("a record is found under its search key, in both forms", () => {
+test("finds a record by its search key, in both result formats", () => {
   const [known, older] = [record(), record(161)];
   const searchKeys = [
     systemRandom(16),
@@ -74,7 +74,7 @@ test("a record is found under its search key, in both forms", () => {
   }
 });
 
-test("an answer is as long whatever is found", () => {
+test("the response length does not depend on what is found", () => {
   const records = Array.from({ length: 6 }, () => record());
   const [store, other] = [storeOf(...records.slice(0, 4)), storeOf(...records.slice(4))];
   const lengths = [0, 1, 3, 6].map((hits) => {
@@ -83,11 +83,11 @@ test("an answer is as long whatever is found", () => {
     return ask([store, other], [...known, ...strangers]).length;
   });
   expect(new Set(lengths).size).toBe(1);
-  // Also of a store that has no record yet.
+  // This also holds for a store that has no records yet.
   expect(ask([storeOf()], [systemRandom(16)])).toHaveLength(ask([store], [systemRandom(16)]).length);
 });
 
-test("of several stores the one counts that found something", () => {
+test("prefers the result from the store that found the record", () => {
   const [mine, shared] = [record(), record()];
   const stores = [storeOf(shared), storeOf(), storeOf(mine, shared)];
   for (const order of [stores, stores.toReversed()]) {
@@ -99,7 +99,7 @@ test("of several stores the one counts that found something", () => {
   }
 });
 
-test("events are told from behind the one that a client knows, each once", () => {
+test("returns each event after the client's cursor exactly once", () => {
   const stores = [storeOf(), storeOf()];
   const all = read(ask(stores, []));
   expect(all).toMatchObject({ lastEventId: 7n, blockCount: 5n, knownBlockCount: 6n, knownTxOutCount: 60n });
@@ -110,12 +110,12 @@ test("events are told from behind the one that a client knows, each once", () =>
   expect(read(ask(stores, [], NO_EVENTS))).toMatchObject({ lastEventId: NO_EVENTS, endedInvocations: [] });
 });
 
-test("a query for more keys than are answered at once is refused", () => {
+test("rejects a query with too many keys", () => {
   const keys = Array.from({ length: 4097 }, () => new Uint8Array(16));
   expect(() => ask([storeOf()], keys)).toThrow(expect.objectContaining({ code: "Limit" }));
 });
 
-test("a store takes what can be a record, as long as there is room", () => {
+test("accepts valid records until the store is full", () => {
   const service = new ViewService();
   expect(() => service.add([record()])).toThrow(expect.objectContaining({ code: "EnclaveNotInitialized" }));
   service.makeRoom(64);

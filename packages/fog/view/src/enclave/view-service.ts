@@ -16,12 +16,15 @@ import {
   viewPartCodec,
 } from "./view-part.ts";
 
-/** Keys of one query. Clients ask for 500 at most, and the answer to these is about as long as gRPC clients take. */
+/**
+ * The maximum number of keys per query. Clients send at most 500, and a response for this many is close to gRPC's
+ * default size limit.
+ */
 const MAX_SEARCH_KEYS = 4096;
 
-/** What a client asks. */
+/** A client's query. */
 export interface ViewRequest {
-  /** Events behind this one are wanted. */
+  /** The event cursor. Only later events are returned. */
   readonly lastEventId: bigint;
   readonly searchKeys: readonly Uint8Array[];
 }
@@ -34,16 +37,19 @@ const NOTHING_YET: StoreState = {
   events: [],
 };
 
-/** What Fog view is, besides a service with shards (06 sections 2.14 to 2.17). */
+/** The Fog view logic that runs on top of the generic sharded service (06 sections 2.14 to 2.17). */
 export class ViewService implements ShardedService<ViewRequest, ViewPart> {
   readonly part = viewPartCodec;
   #records: RecordStore | undefined;
   #state = NOTHING_YET;
 
-  /** @throws RecordError `EnclaveNotInitialized`; ObliviousError `Memory` */
+  /** Allocates the record store. @throws RecordError `EnclaveNotInitialized`; ObliviousError `Memory` */
   makeRoom(capacity: number): void {
     if (this.#records !== undefined) {
-      throw new RecordError("EnclaveNotInitialized", "the store has its room; start another for another");
+      throw new RecordError(
+        "EnclaveNotInitialized",
+        "the store is already initialized; start a new enclave to change its capacity",
+      );
     }
     this.#records = new RecordStore(capacity);
   }
@@ -59,7 +65,7 @@ export class ViewService implements ShardedService<ViewRequest, ViewPart> {
 
   get #store(): RecordStore {
     if (this.#records !== undefined) return this.#records;
-    throw new RecordError("EnclaveNotInitialized", "the store has no room for records; call makeRoom first");
+    throw new RecordError("EnclaveNotInitialized", "the store is not initialized; call makeRoom first");
   }
 
   readQuery(aad: Uint8Array, plaintext: Uint8Array): ViewRequest {

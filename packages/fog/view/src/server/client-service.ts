@@ -6,15 +6,15 @@ import type { Logger, RequestChecks } from "@mobilecoin-ts/service";
 import { FogViewAPI, FogViewRouterAPI } from "@mobilecoin-ts/wire/gen/fog_view_pb";
 
 export interface ClientServiceOptions {
-  /** Throws as long as there is none. */
+  /** Returns the query handler, or throws if the service has not started yet. */
   readonly queries: () => ClientQueries;
   readonly checks: RequestChecks;
   readonly log: Logger;
 }
 
 /**
- * What wallets call: `fog_view.FogViewAPI`, and `FogViewRouterAPI` with the same two questions in a stream, where each gets
- * its answer before the next is read (06 section 2.13).
+ * Registers the wallet-facing services: `fog_view.FogViewAPI` and its streaming equivalent, `FogViewRouterAPI`. The
+ * stream responds to each request before reading the next (06 section 2.13).
  */
 export function addClientService(rpc: ConnectRouter, options: ClientServiceOptions): void {
   const { queries, checks, log } = options;
@@ -45,7 +45,7 @@ export function addClientService(rpc: ConnectRouter, options: ClientServiceOptio
         } else if (requestData.case === "query") {
           yield { responseData: { case: "query", value: await query(requestData.value, context) } };
         } else {
-          throw new ConnectError("a request has neither a handshake nor a query", Code.InvalidArgument);
+          throw new ConnectError("a request must contain a handshake or a query", Code.InvalidArgument);
         }
       }
     },

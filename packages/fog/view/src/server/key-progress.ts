@@ -5,7 +5,10 @@ import type { BlockCount, BlockIndex } from "@mobilecoin-ts/transaction";
 
 const FOR_EVER = 2n ** 64n - 1n;
 
-/** The blocks that have to be had from a key: those in which somebody may have used it (06 section 2.8.1). */
+/**
+ * Returns the blocks that must be loaded for a key, which are those in which senders may have used it (06 section
+ * 2.8.1).
+ */
 function blocksOf(key: IngressKeyRecord): BlockRange {
   const { startBlock, lastScannedBlock, lost, retired, publicKeyExpiry } = key;
   if (lost)
@@ -13,19 +16,19 @@ function blocksOf(key: IngressKeyRecord): BlockRange {
   return { startBlock, endBlock: retired ? publicKeyExpiry : FOR_EVER };
 }
 
-/** How far the blocks of a store are loaded, key by key (06 section 2.16). */
+/** Tracks a store's loading progress for each ingress key (06 section 2.16). */
 export class KeyProgress {
   readonly #blocks: BlockRange;
-  /** For each key, the first of its blocks that is not loaded. */
+  /** The next block to load for each key. */
   readonly #next = new Map<string, bigint>();
   #blockCount = 0n;
 
-  /** @param blocks those of the store */
+  /** @param blocks The store's block range. */
   constructor(blocks: BlockRange) {
     this.#blocks = blocks;
   }
 
-  /** What is still to be loaded of a key; nothing where all is there that the store has to have. */
+  /** Returns the range that remains to be loaded for a key, or undefined if the store has all of it. */
   missing(key: IngressKeyRecord): BlockRange | undefined {
     let { startBlock, endBlock } = blocksOf(key);
     if (startBlock < this.#blocks.startBlock) startBlock = this.#blocks.startBlock;
@@ -34,15 +37,15 @@ export class KeyProgress {
     return next < endBlock ? { startBlock: next, endBlock } : undefined;
   }
 
-  /** A block of a key is loaded, and all of its before. */
+  /** Records that a key's blocks are loaded up to and including `blockIndex`. */
   loaded(key: IngressKeyRecord, blockIndex: BlockIndex): void {
     this.#next.set(bytesToHex(key.ingressPublicKey), blockIndex + 1n);
   }
 
   /**
-   * Up to which count the blocks of the store are complete, and the key that it waits for.
+   * Returns the height below which the store's blocks are complete, and the key that is holding it back, if any.
    *
-   * @param keys all there are, read after what was loaded: who sends to a key can do so only when it is in the database
+   * @param keys All ingress keys, read after the loaded blocks. Senders can use a key only once it is in the database.
    */
   height(keys: readonly IngressKeyRecord[]): {
     readonly blockCount: BlockCount;
@@ -62,7 +65,7 @@ export class KeyProgress {
       complete = next;
       waitsFor = key;
     }
-    // Never back: what was complete stays so, whatever becomes of keys.
+    // The height never decreases: completed blocks stay complete even if keys change.
     if (complete > this.#blockCount) this.#blockCount = complete;
     return { blockCount: this.#blockCount, knownBlockCount, waitsFor };
   }

@@ -12,7 +12,7 @@ const ROUTER = "router.test:443";
 const KEYS = Array.from({ length: 6 }, () => systemRandom(16));
 const RECORDS = KEYS.map((searchKey) => ({ searchKey, payload: systemRandom(237) }));
 
-/** Everything that whoever runs the servers can see: what crosses the boundaries of enclaves, the log, the metrics. */
+/** Everything that an operator can observe: enclave calls, logs and metrics. */
 let seen: { readonly name: string; readonly bytes: Buffer }[] = [];
 const see = (name: string, bytes: Uint8Array | string) => seen.push({ name, bytes: Buffer.from(bytes) });
 const log = createLogger({
@@ -59,7 +59,7 @@ async function startStore(responderId: string, firstRecord: number): Promise<Sha
   };
 }
 
-/** A wallet, and what was seen of each of its queries: which enclaves were called, and with how many bytes. */
+/** Creates a wallet, and records which enclave calls each query causes and their sizes. */
 async function startWallet(queries: Pick<ShardRouter, "accept" | "query">, { measurement } = router) {
   const { root } = await TEST_AUTHORITY;
   const identities = [ownIdentity(measurement!.mrEnclave)];
@@ -85,7 +85,7 @@ async function startWallet(queries: Pick<ShardRouter, "accept" | "query">, { mea
   };
 }
 
-/** Where search keys were seen, as they are or written out. */
+/** Returns the places where search keys were observed, either raw or encoded as text. */
 function leaksOf(searchKeys: readonly Uint8Array[]): readonly string[] {
   const forms = searchKeys.map((key) => Buffer.from(key)).flatMap((key) => [key, key.toString("hex")]);
   return seen.filter(({ bytes }) => forms.some((form) => bytes.includes(form))).map(({ name }) => name);
@@ -99,30 +99,33 @@ test.each([
     () => new ShardRouter({ enclave: router.calls, shards, service: "a", metrics, log }),
   ],
   [
-    "a store that answers wallets itself",
+    "a store that serves wallets directly",
     () => singleStore({ enclave: router.calls, service: "b", metrics }),
   ],
-])("of %s nobody learns what was asked, or whether it was found (T1, T5, T6, T7)", async (_, queriesOf) => {
-  const queries = queriesOf();
-  if (!(queries instanceof ShardRouter)) {
-    await router.calls.makeRoom({ capacity: 100 });
-    await router.calls.addRecords({ records: RECORDS });
-    // The search finds what there is to be found: records come from the host.
-    expect(leaksOf(KEYS)).toEqual([`${ROUTER} in addRecords`]);
-  }
-  const ask = await startWallet(queries);
-  // The first query of a session makes others, and counters take no room as long as they are 0.
-  await ask([]);
-  await ask([]);
-  const { calls: ofNone, leaks } = await ask(strangers(6));
-  expect(leaks).toEqual([]);
-  for (const found of [0, 1, 2, 5, 6]) {
-    const asked = await ask([...strangers(6 - found), ...KEYS.slice(0, found)]);
-    expect(asked).toEqual({ found, calls: ofNone, leaks: [] });
-  }
-  if (queries instanceof ShardRouter) {
-    for (const { name } of shards) {
-      expect(ofNone.filter((call) => call.startsWith(`${name} in answerRouter`))).toHaveLength(1);
+])(
+  "with %s, observers learn neither the query nor whether it matched (T1, T5, T6, T7)",
+  async (_, queriesOf) => {
+    const queries = queriesOf();
+    if (!(queries instanceof ShardRouter)) {
+      await router.calls.makeRoom({ capacity: 100 });
+      await router.calls.addRecords({ records: RECORDS });
+      // Control: the check does detect keys, which the host legitimately passes in with the records.
+      expect(leaksOf(KEYS)).toEqual([`${ROUTER} in addRecords`]);
     }
-  }
-});
+    const ask = await startWallet(queries);
+    // A session's first query triggers extra calls, and zero counters are omitted from the encoding.
+    await ask([]);
+    await ask([]);
+    const { calls: ofNone, leaks } = await ask(strangers(6));
+    expect(leaks).toEqual([]);
+    for (const found of [0, 1, 2, 5, 6]) {
+      const asked = await ask([...strangers(6 - found), ...KEYS.slice(0, found)]);
+      expect(asked).toEqual({ found, calls: ofNone, leaks: [] });
+    }
+    if (queries instanceof ShardRouter) {
+      for (const { name } of shards) {
+        expect(ofNone.filter((call) => call.startsWith(`${name} in answerRouter`))).toHaveLength(1);
+      }
+    }
+  },
+);

@@ -16,7 +16,7 @@ afterAll(() => database[Symbol.asyncDispose]());
 
 const { signal } = new AbortController();
 const ingests: TestIngest[] = [];
-// The tests share the database, so none leaves a key behind that a store would wait for.
+// The tests share a database, so no test may leave behind a key that a store would wait for.
 afterEach(async () => {
   for (const ingest of ingests.splice(0)) await ingest.retire();
 });
@@ -27,7 +27,7 @@ async function startIngest(): Promise<TestIngest> {
   return ingest;
 }
 
-/** A store of some blocks; its enclave's program runs here. */
+/** Creates a store for a block range, with its enclave program running in this thread. */
 function startStore(blocks: BlockRange = ALL_BLOCKS, capacity = 256) {
   const service = new ViewService();
   service.makeRoom(capacity);
@@ -39,7 +39,7 @@ function startStore(blocks: BlockRange = ALL_BLOCKS, capacity = 256) {
           service.add(records);
           return {};
         } catch (error) {
-          // As it crosses the boundary of an enclave.
+          // Round-trip the state as if it crossed the enclave boundary.
           if (!(error instanceof RecordError)) throw error;
           const { code, message } = error;
           throw new EnclaveError("CallFailed", message, { remote: { code, message, data: {} } });
@@ -58,7 +58,7 @@ function startStore(blocks: BlockRange = ALL_BLOCKS, capacity = 256) {
   const ask = (searchKeys: readonly Uint8Array[] = []) => service.answer({ lastEventId: 0n, searchKeys });
   return {
     loader,
-    /** Loads what there is, and tells how far the store is. */
+    /** Loads all available blocks and returns the store's progress. */
     async height() {
       await loader.load(signal);
       const { blockCount, knownBlockCount } = ask();
@@ -70,7 +70,7 @@ function startStore(blocks: BlockRange = ALL_BLOCKS, capacity = 256) {
   };
 }
 
-test("a store's height waits for every ingress key, and nothing is told before it can be found", async () => {
+test("the height waits for every ingress key, and covers only searchable blocks", async () => {
   const store = startStore();
   expect(await store.height()).toEqual([0, 0]);
   expect(store.loader.isReady).toBe(true);
@@ -81,7 +81,7 @@ test("a store's height waits for every ingress key, and nothing is told before i
   expect(store.found(keys)).toEqual(keys.map(() => 1));
   expect(store.rngs()).toBe(1);
 
-  // A second key: senders may use it from block 3 on, so that block is complete when both have scanned it.
+  // Senders may use the second key from block 3, so that block is complete only once both keys have scanned it.
   const second = await startIngest();
   await first.scan();
   await first.scan();
@@ -90,7 +90,7 @@ test("a store's height waits for every ingress key, and nothing is told before i
   expect(await store.height()).toEqual([4, 5]);
   expect(store.found(late)).toEqual([1]);
 
-  // A retired key is waited for up to its expiry, and no longer.
+  // The store waits for a retired key only until its expiry.
   await second.publish(6n);
   await second.retire();
   await first.scan();
@@ -101,7 +101,7 @@ test("a store's height waits for every ingress key, and nothing is told before i
   expect(await store.height()).toEqual([7, 7]);
 });
 
-test("of a lost key wallets are told which blocks to look through, and the store goes on", async () => {
+test("reports a lost key's missed blocks to wallets and continues loading", async () => {
   const [lost, other] = [await startIngest(), await startIngest()];
   const store = startStore();
   const [start = 0] = await store.height();
@@ -117,7 +117,7 @@ test("of a lost key wallets are told which blocks to look through, and the store
   ]);
 });
 
-test("a store has its own blocks, and no others", async () => {
+test("loads only the blocks in the store's range", async () => {
   const ingest = await startIngest();
   const start = (await database.highestKnownBlock()) ?? 0n;
   const blocks = { startBlock: start + 2n, endBlock: start + 4n };
@@ -133,7 +133,7 @@ test("a store has its own blocks, and no others", async () => {
   expect(first.found(all)).toEqual([1, 2, 2, 2]);
 });
 
-test("a full store tells so by its height, and goes on answering", async () => {
+test("a full store stops advancing its height but keeps serving queries", async () => {
   const ingest = await startIngest();
   const store = startStore(ALL_BLOCKS, 16);
   const [start = 0] = await store.height();
@@ -142,7 +142,7 @@ test("a full store tells so by its height, and goes on answering", async () => {
   await ingest.scan(200);
   expect(await store.height()).toEqual([start + 1, start + 2]);
   expect(store.found(keys)).toEqual(keys.map(() => 1));
-  // It was ready before; one that is full from the start never is.
+  // The store was already ready. One that fills up during its initial load never becomes ready.
   expect(store.loader.isReady).toBe(true);
   const late = startStore(ALL_BLOCKS, 16);
   await late.height();

@@ -16,13 +16,13 @@ import { storeEventOf } from "./store-event.ts";
 import type { ViewMetrics } from "./view-metrics.ts";
 import type { ViewEnclave } from "./view-server.ts";
 
-/** Records that go into the enclave at once: queries wait while they are added. */
+/** The number of records per enclave call. It is small because queries wait while records are added. */
 const RECORDS_A_CALL = 16;
 
-/** How long a store may wait for one ingress key before its operators hear of it, milliseconds. */
+/** How long a store can wait for one ingress key before it logs a warning, in milliseconds. */
 const STUCK_AFTER_MS = 60_000;
 
-/** How often they hear that a store is full, milliseconds. */
+/** The interval between log messages about a full store, in milliseconds. */
 const FULL_AGAIN_MS = 600_000;
 
 export interface RecordLoaderOptions {
@@ -31,24 +31,24 @@ export interface RecordLoaderOptions {
     "ingressKeyRecords" | "blocksOfKey" | "userEvents" | "blockFacts"
   >;
   readonly enclave: Pick<ViewEnclave, "addRecords" | "publish">;
-  /** The blocks of the store. */
+  /** The store's block range. */
   readonly blocks: BlockRange;
-  /** Blocks that are asked for at once. */
+  /** The number of blocks to fetch per database query. */
   readonly batchSize: number;
   readonly metrics: ViewMetrics;
   readonly log: Logger;
-  /** Milliseconds. */
+  /** Returns the current time in milliseconds. */
   readonly now?: () => number;
 }
 
-/** Brings the records of a store's blocks from the recovery database into its enclave (06 section 2.16). */
+/** Loads the records for a store's blocks from the recovery database into its enclave (06 section 2.16). */
 export class RecordLoader {
   readonly #options: RecordLoaderOptions;
   readonly #progress: KeyProgress;
   #state: StoreState | undefined;
   #isReady = false;
   #movedAt: number;
-  /** When it was last said that no more records go in; undefined as long as they do. */
+  /** The time at which the store last logged that it is full, or undefined if it is not full. */
   #fullSaidAt: number | undefined;
 
   constructor(options: RecordLoaderOptions) {
@@ -61,21 +61,21 @@ export class RecordLoader {
     return (this.#options.now ?? Date.now)();
   }
 
-  /** Whether everything that was in the database has been loaded once. */
+  /** Whether the store has caught up with the database at least once. */
   get isReady(): boolean {
     return this.#isReady;
   }
 
-  /** All blocks of the store below this count can be searched. */
+  /** The height below which all of the store's blocks are searchable. */
   get blockCount(): BlockCount {
     return this.#state?.blockCount ?? 0n;
   }
 
-  /** Loads until there is nothing more. @throws RecoveryError, EnclaveError; what was loaded stays so */
+  /** Loads all available blocks. Progress is kept if it fails. @throws RecoveryError, EnclaveError */
   async load(signal: AbortSignal): Promise<void> {
     while (!signal.aborted) {
-      // Keys are read after the blocks that were loaded before: a sender who used a key found it in the database, so none is
-      // missing here that somebody may have used in these blocks.
+      // Read the keys after loading blocks. A sender can use a key only once it is in the database, so this list
+      // includes every key that may have been used in the loaded blocks.
       const keys = await this.#ingressKeys();
       await this.#publish(keys);
       let isMore = false;
@@ -94,15 +94,15 @@ export class RecordLoader {
     );
   }
 
-  /** Has the enclave tell how far the store is, and all events. */
+  /** Publishes the store's height and all events to the enclave. */
   async #publish(keys: readonly IngressKeyRecord[]): Promise<void> {
     const { metrics, database, enclave } = this.#options;
     const { blockCount, knownBlockCount, waitsFor } = this.#progress.height(keys);
     const before = this.#state;
     this.#noteStanding(blockCount, waitsFor);
     const isFurther = blockCount !== before?.blockCount || knownBlockCount !== before.knownBlockCount;
-    // Events are read after the keys: whose blocks count, of that invocation wallets are told. With new blocks all are read
-    // again, since of an invocation that ended they tell its last block.
+    // Read events after keys, so that wallets learn of every invocation whose blocks count toward the height. Reread
+    // all events when there are new blocks, because a decommission event includes its invocation's last block.
     const last = before?.events.at(-1)?.id ?? 0n;
     const { events } = await metrics.time("load_missing_block_ranges_time", () =>
       database.userEvents(isFurther ? 0n : last),
@@ -125,14 +125,14 @@ export class RecordLoader {
     metrics.gauge("last_known_block_cumulative_txo_count", Number(state.knownTxOutCount));
   }
 
-  /** What is known of the last block below a count. */
+  /** Returns the facts for the last block below `blockCount`. */
   async #factsBefore(blockCount: BlockCount): Promise<BlockFacts | undefined> {
     if (blockCount === 0n) return undefined;
     try {
       return await this.#options.database.blockFacts(blockCount - 1n);
     } catch (error) {
       if (!(error instanceof RecoveryError) || error.code !== "IngestedBlockSchemaViolation") throw error;
-      this.#options.log.error({ err: error }, "the recovery database contradicts itself");
+      this.#options.log.error({ err: error }, "the recovery database contains inconsistent data");
       return undefined;
     }
   }
@@ -148,7 +148,7 @@ export class RecordLoader {
     );
   }
 
-  /** Loads the next blocks of a key; false where there are none. */
+  /** Loads the next batch of blocks for a key. Returns false if there is nothing more to load. */
   async #loadKey(key: IngressKeyRecord, signal: AbortSignal): Promise<boolean> {
     const { metrics, database, batchSize, log } = this.#options;
     const missing = this.#progress.missing(key);
@@ -180,7 +180,7 @@ export class RecordLoader {
     return true;
   }
 
-  /** Adds a block's records; false where the enclave takes no more. */
+  /** Adds a block's records. Returns false if the enclave rejects them. */
   async #add({ blockIndex, records }: IngestedBlock): Promise<boolean> {
     const { metrics, enclave, log } = this.#options;
     try {
@@ -193,7 +193,7 @@ export class RecordLoader {
       this.#fullSaidAt = this.#now;
       log.fatal(
         { err: error },
-        `Failed adding ${records.length} tx_outs of block ${blockIndex} into enclave; no more are loaded`,
+        `Failed adding ${records.length} tx_outs of block ${blockIndex} into enclave; loading has stopped`,
       );
       return false;
     }
@@ -202,18 +202,18 @@ export class RecordLoader {
     return true;
   }
 
-  /** Whether records were refused, after which none are loaded any more; its operators hear of it now and then. */
+  /** Returns whether loading has stopped because the enclave rejected records. Logs a periodic reminder if so. */
   #isFull(): boolean {
     if (this.#fullSaidAt === undefined) return false;
     if (this.#now - this.#fullSaidAt > FULL_AGAIN_MS) {
       this.#fullSaidAt = this.#now;
-      this.#options.log.fatal("the enclave takes no more records; start the store with more capacity");
+      this.#options.log.fatal("the enclave cannot accept more records; restart the store with more capacity");
     }
     return true;
   }
 }
 
-/** Wallets are told 0 where it is not known, the database 2^64-1. */
+/** Returns the timestamp to report to wallets. An unknown timestamp is 2^64-1 in the database but 0 in responses. */
 function toldTimestamp({ signatureTimestamp }: BlockFacts): bigint {
   return signatureTimestamp === 2n ** 64n - 1n ? 0n : signatureTimestamp;
 }

@@ -10,7 +10,7 @@ import {
 import { ServiceUri } from "@mobilecoin-ts/wire";
 import { FogViewStoreAPI } from "@mobilecoin-ts/wire/gen/fog_view_pb";
 
-/** A store of another process, as routers are configured with it. @throws ShardError `ShardUri`, `ShardBlocks` */
+/** Creates a shard from a remote view store's URI. @throws ShardError `ShardUri`, `ShardBlocks` */
 export function viewShard(uri: string, access: StoreAccess): Shard {
   return shardAt("fogViewStore", uri, (address) => remoteStore(address, access));
 }

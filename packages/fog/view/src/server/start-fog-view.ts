@@ -10,14 +10,14 @@ import { startViewServer } from "./view-server.ts";
 import { type StoreSettings, ViewStore } from "./view-store.ts";
 
 export interface FogViewOptions extends ShardServerOptions, StoreSettings {
-  /** Where the records are; stays its owner's to close. */
+  /** The database that holds the records. The caller is responsible for closing it. */
   readonly database: RecoveryDatabase;
 }
 
 /**
- * Starts Fog view in one process: a store of all blocks, whose enclave answers wallets itself.
+ * Starts Fog view in one process, as a single store that holds all blocks and serves wallets directly.
  *
- * @throws as `startViewServer`
+ * @throws any error from `startShardServer`.
  */
 export async function startFogView(options: FogViewOptions): Promise<ShardServer> {
   const { logger: log, metrics } = options;

@@ -27,7 +27,7 @@ beforeAll(async () => {
 });
 afterAll(() => parts.disposeAsync());
 
-/** Waits until a server has all blocks that were scanned. */
+/** Waits until a server has loaded all scanned blocks. */
 async function upToDate(wallet: ViewWallet): Promise<void> {
   const scanned = ((await database.highestKnownBlock()) ?? -1n) + 1n;
   await expect.poll(async () => (await wallet.ask()).blockCount, { interval: 10 }).toBe(scanned);
@@ -50,7 +50,7 @@ describe("Fog view in one process", () => {
   });
   const credentials = () => tokenCredentials({ username: "ann", secret });
 
-  test("finds what was scanned, and says so to whoever checks its health", async () => {
+  test("finds scanned records and reports that it is healthy", async () => {
     const health = createClient(Health, wallet.transport);
     await expect.poll(async () => (await health.check({})).status).toBe(HEALTH.serving);
     expect(fog.isReady()).toBe(true);
@@ -61,7 +61,7 @@ describe("Fog view in one process", () => {
     expect([rngs.length, lastEventId, blockTimestamp, knownTxOutCount]).toEqual([1, 1n, 1_700_000_000n, 10n]);
   });
 
-  test("answers a stream, too, in order, up to what is no request", async () => {
+  test("responds to a stream in order, and ends it at an invalid request", async () => {
     const key = [systemRandom(16)];
     const queries = [wallet.encrypt(key), wallet.encrypt([...key, ...key])];
     const answers = createClient(FogViewRouterAPI, wallet.transport).request(
@@ -80,7 +80,7 @@ describe("Fog view in one process", () => {
     expect(counts).toEqual([1, 2]);
   });
 
-  test("refuses who has no token, names another chain, or has no session", async () => {
+  test("rejects requests with no token, the wrong chain id or no session", async () => {
     const anonymous = grpcTransport(fog.uri);
     const elsewhere = grpcTransport(fog.uri, { chainId: "other", credentials: credentials() });
     for (const [transport, code] of [
@@ -108,7 +108,7 @@ describe("Fog view with shards", () => {
   };
   const shardUri = ({ uri }: ShardServer, sharding: string) => `${uri}?sharding_strategy=${sharding}`;
 
-  test("no block is jumped over: not of a shard that is missing, nor of one that has nothing yet", async () => {
+  test("never skips the blocks of a missing or empty shard", async () => {
     const scanned = Number((await database.highestKnownBlock()) ?? 0n) + 1;
     const [middle, end] = [scanned + 2, scanned + 100];
     const ranges = [`0-${middle}`, `${middle}-${end}`] as const;
@@ -147,7 +147,7 @@ describe("Fog view with shards", () => {
     }
     operator.close();
 
-    // A store that is started again has other sessions, and is found again by its address.
+    // A restarted store has lost its sessions, so the router reconnects to the same address.
     await first.close();
     await expect(wallet.ask()).rejects.toMatchObject({ code: Code.Internal });
     stores.use(await startStore(ranges[0], new ServiceUri("fogViewStore", String(first.uri))));

@@ -12,17 +12,17 @@ import { viewShard } from "./remote-store.ts";
 import { startViewServer } from "./view-server.ts";
 
 export interface ViewRouterOptions extends ShardServerOptions, Pick<StoreAccess, "storeCredentials"> {
-  /** URIs of stores, each with `?sharding_strategy=A-B` where it has not all blocks. */
+  /** The store URIs. Add `?sharding_strategy=A-B` for a store that covers only a block range. */
   readonly shardUris: readonly string[];
 }
 
-/** A router that wallets call. */
+/** A running router that serves wallets. */
 export interface RunningViewRouter extends ShardServer {
-  /** `fog_view.FogViewRouterAdminAPI`, for a port that operators alone can reach. */
+  /** Registers `fog_view.FogViewRouterAdminAPI`. Serve it on a port that only operators can reach. */
   readonly adminRoutes: (rpc: ConnectRouter) => void;
 }
 
-/** Starts a router before stores of other processes. @throws ShardError; as `startViewServer` */
+/** Starts a router that serves wallets from remote stores. @throws ShardError; any error from `startShardServer`. */
 export async function startViewRouter(options: ViewRouterOptions): Promise<RunningViewRouter> {
   const { logger: log, metrics, shardUris } = options;
   const shardOf = (uri: string) => viewShard(uri, options);

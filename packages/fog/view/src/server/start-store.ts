@@ -11,13 +11,13 @@ import { startViewServer } from "./view-server.ts";
 import { type StoreSettings, ViewStore } from "./view-store.ts";
 
 export interface ViewStoreServerOptions extends ShardServerOptions, StoreSettings {
-  /** Where the records are; stays its owner's to close. */
+  /** The database that holds the records. The caller is responsible for closing it. */
   readonly database: RecoveryDatabase;
-  /** All unless given; routers have to name the same. */
+  /** The store's block range, which must match the routers' configuration. Defaults to all blocks. */
   readonly blocks?: BlockRange;
 }
 
-/** Starts a store for routers of other processes. @throws as `startViewServer` */
+/** Starts a view store that serves remote routers. @throws any error from `startShardServer`. */
 export async function startViewStore(options: ViewStoreServerOptions): Promise<ShardServer> {
   const { logger, blocks = ALL_BLOCKS } = options;
   const { server } = await startViewServer(options, {

@@ -1,7 +1,7 @@
 import type { UserEvent } from "@mobilecoin-ts/recovery";
 import type { StoreEvent } from "../enclave-api/index.ts";
 
-/** An event of the recovery database as enclaves tell it. */
+/** Converts a recovery database event to the enclave's format. */
 export function storeEventOf(event: UserEvent): StoreEvent {
   const { id } = event;
   switch (event.kind) {

@@ -9,7 +9,7 @@ import {
 } from "@mobilecoin-ts/wire/gen/fog_view_pb";
 import type { ViewStore } from "./view-store.ts";
 
-/** What the protocol has no word for is a failure. */
+/** The protocol status for each outcome. Outcomes that the protocol does not define map to UNKNOWN. */
 const STATUS: Readonly<Record<StoreAnswer["status"], Status>> = {
   success: Status.SUCCESS,
   authenticationError: Status.AUTHENTICATION_ERROR,
@@ -19,15 +19,18 @@ const STATUS: Readonly<Record<StoreAnswer["status"], Status>> = {
 };
 
 export interface StoreServiceOptions {
-  /** Throws as long as there is none. */
+  /** Returns the store, or throws if it has not started yet. */
   readonly store: () => ViewStore;
-  /** Whether routers call it by TLS. */
+  /** Whether routers connect over TLS. */
   readonly useTls: boolean;
   readonly checks: RequestChecks;
   readonly log: Logger;
 }
 
-/** `fog_view.FogViewStoreAPI`, for routers (06 section 2.13). They name no chain, so none is checked. */
+/**
+ * Registers `fog_view.FogViewStoreAPI` for routers (06 section 2.13). It does not check the chain id, because routers
+ * need not send one.
+ */
 export function addStoreService(router: ConnectRouter, options: StoreServiceOptions): void {
   const { store, useTls, checks, log } = options;
   router.service(FogViewStoreAPI, {

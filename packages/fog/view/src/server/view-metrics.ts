@@ -1,6 +1,6 @@
 import type { OpMetrics } from "@mobilecoin-ts/service";
 
-/** A view server's metrics, as dashboards of the reference know them (08 section 2.5). */
+/** A view server's metrics. Their names match the reference implementation, so its dashboards work. */
 export type ViewMetrics = OpMetrics<{
   readonly gauge:
     | "enclave_attestation_evidence_timestamp"

@@ -9,13 +9,13 @@ import { OpMetrics } from "@mobilecoin-ts/service";
 import { viewEnclave } from "../enclave-api/index.ts";
 import type { ViewMetrics } from "./view-metrics.ts";
 
-/** The calls of a view enclave, as its host makes them. */
+/** The host's interface to a view enclave. */
 export type ViewEnclave = EnclaveCalls<typeof viewEnclave>;
 
-/** The enclave of routers and stores. */
+/** The enclave program for view routers and stores. */
 export const viewProgram = enclaveProgram(viewEnclave, new URL("../enclave/main.ts", import.meta.url));
 
-/** What a server is made of when its enclave is there. */
+/** The components that are available once a server's enclave has started. */
 export interface ViewServerParts {
   readonly enclave: ViewEnclave;
   readonly responderId: string;
@@ -27,7 +27,7 @@ type Kind<Service extends AsyncDisposable> = ShardServerKind<
   Service
 >;
 
-/** Starts a server of Fog view. @throws as `startShardServer` */
+/** Starts a Fog view server. @throws any error from `startShardServer`. */
 export function startViewServer<Service extends AsyncDisposable>(
   options: ShardServerOptions,
   kind: Pick<Kind<Service>, "isReady" | "routes" | "maxRequestBytes"> & {

@@ -6,18 +6,18 @@ import { RecordLoader } from "./record-loader.ts";
 import type { ViewMetrics } from "./view-metrics.ts";
 import type { ViewEnclave } from "./view-server.ts";
 
-/** What a store of Fog view can be told besides where things are. */
+/** The tuning options for a Fog view store. */
 export interface StoreSettings {
-  /** Records that it has to hold; a million unless given. */
+  /** The number of records that the store must be able to hold. Defaults to 2^20 (about one million). */
   readonly mapCapacity?: number;
-  /** Blocks that are read from the database at once; 1000 unless given. */
+  /** The number of blocks to fetch per database query. Defaults to 1000. */
   readonly batchSize?: number;
-  /** How often the database is looked at, milliseconds; 250 unless given. */
+  /** The interval between database polls, in milliseconds. Defaults to 250. */
   readonly pollIntervalMs?: number;
 }
 
 export interface ViewStoreOptions extends StoreSettings {
-  /** Named, with its evidence; stays its owner's to close, as does the database. */
+  /** An initialized, attested enclave. The caller is responsible for closing both it and the database. */
   readonly enclave: ViewEnclave;
   readonly responderId: string;
   readonly blocks: BlockRange;
@@ -28,12 +28,12 @@ export interface ViewStoreOptions extends StoreSettings {
 
 const DEFAULT_CAPACITY = 2 ** 20;
 
-/** The records of a range of blocks, in an enclave, and what answers routers from them (06 section 2.14). */
+/** Holds the records for a block range in an enclave, and serves router queries (06 section 2.14). */
 export class ViewStore implements StoreConnection, AsyncDisposable {
   readonly #options: ViewStoreOptions;
   readonly #loader: RecordLoader;
   readonly #loading: PeriodicTask;
-  /** Whether the last attempt to load failed, which is said once. */
+  /** Whether the last load attempt failed. Each outage is logged once. */
   #isFailing = false;
 
   private constructor(options: ViewStoreOptions) {
@@ -47,7 +47,9 @@ export class ViewStore implements StoreConnection, AsyncDisposable {
     });
   }
 
-  /** Begins to load. @throws EnclaveError where there is no memory for so many records */
+  /**
+   * Creates a store and starts loading. @throws EnclaveError if there is not enough memory for `mapCapacity` records.
+   */
   static async start(options: ViewStoreOptions): Promise<ViewStore> {
     await options.enclave.makeRoom({ capacity: options.mapCapacity ?? DEFAULT_CAPACITY });
     return new ViewStore(options);
@@ -57,16 +59,15 @@ export class ViewStore implements StoreConnection, AsyncDisposable {
     const { log } = this.#options;
     try {
       await this.#loader.load(signal);
-      if (this.#isFailing) log.info("records are loaded again");
+      if (this.#isFailing) log.info("record loading has resumed");
       this.#isFailing = false;
     } catch (error) {
-      if (!this.#isFailing && !signal.aborted)
-        log.warn({ err: error }, "records cannot be loaded; trying on");
+      if (!this.#isFailing && !signal.aborted) log.warn({ err: error }, "cannot load records; will retry");
       this.#isFailing = true;
     }
   }
 
-  /** Whether it has loaded once all that there was. */
+  /** Returns whether the store has caught up with the database at least once. */
   isReady(): boolean {
     return this.#loader.isReady;
   }
@@ -77,11 +78,11 @@ export class ViewStore implements StoreConnection, AsyncDisposable {
 
   async query(messages: readonly NonceMessage[]): Promise<StoreReply> {
     const { enclave, responderId, blocks, log } = this.#options;
-    // A store with the first blocks can always say how far it is; another needs one of its own for that.
+    // A store that starts at block 0 can always report a height. Any other store must first load one of its blocks.
     const isEmpty = blocks.startBlock > 0n && this.#loader.blockCount <= blocks.startBlock;
     const answer = isEmpty
       ? ({ status: "notReady" } as const)
-      : await answerOf(enclave, messages, (error) => log.error({ err: error }, "a query cannot be answered"));
+      : await answerOf(enclave, messages, (error) => log.error({ err: error }, "failed to process a query"));
     return { answer, responderId, blocks };
   }
 

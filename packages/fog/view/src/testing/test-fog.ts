@@ -1,10 +1,10 @@
 import { systemRandom } from "@mobilecoin-ts/curve";
 import type { IngestedBlock, RecoveryDatabase } from "@mobilecoin-ts/recovery";
 
-/** Length of a record's payload today. */
+/** The payload length of a current record. */
 const PAYLOAD_LENGTH = 237;
 
-/** An ingest server that scans blocks as it is told, with random records in place of anybody's outputs. */
+/** A fake ingest server that scans blocks on demand and stores random records. */
 export class TestIngest {
   readonly ingressPublicKey = systemRandom(32);
   readonly #database: RecoveryDatabase;
@@ -16,14 +16,14 @@ export class TestIngest {
     this.#next = next;
   }
 
-  /** With a new ingress key, from the first block on that nobody scanned, or a later one. */
+  /** Starts with a new ingress key at `from` or at the first unscanned block, whichever is later. */
   static async start(database: RecoveryDatabase, from = 0n): Promise<TestIngest> {
     const ingest = new TestIngest(database, from);
     ingest.#next = await database.newIngressKey(ingest.ingressPublicKey, from);
     return ingest;
   }
 
-  /** Scans the next block; the search keys of its records. */
+  /** Scans the next block and returns the search keys of its records. */
   async scan(outputs = 1): Promise<readonly Uint8Array[]> {
     const records = Array.from({ length: outputs }, () => ({
       searchKey: systemRandom(16),
@@ -48,7 +48,7 @@ export class TestIngest {
     return records.map(({ searchKey }) => searchKey);
   }
 
-  /** Promises senders that blocks below `publicKeyExpiry` are scanned. */
+  /** Publishes a report, which commits to scanning all blocks below `publicKeyExpiry`. */
   async publish(publicKeyExpiry: bigint): Promise<void> {
     const { ingressPublicKey } = this;
     const report = { fogReportId: "", ingressPublicKey, evidence: new Uint8Array(1), publicKeyExpiry };

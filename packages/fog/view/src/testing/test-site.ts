@@ -7,7 +7,7 @@ import { type Logger, MetricsRegistry, silentLogger } from "@mobilecoin-ts/servi
 
 export const TEST_AUTHORITY = createDevelopmentRoot({ now: new Date() });
 
-/** Where enclaves of a test run, and what their servers are told besides. */
+/** Returns the enclave site and common server options for a test. */
 export async function testSite(logger: Logger = silentLogger) {
   const sealFolder = mkdtempSync(join(tmpdir(), "fog-view-seal-"));
   const site: EnclaveSite = { kind: "worker", authority: await TEST_AUTHORITY, sealFolder };

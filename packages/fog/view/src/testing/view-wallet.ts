@@ -11,7 +11,7 @@ import { type GrpcTransport, type GrpcTransportOptions, grpcTransport } from "@m
 import { FogViewAPI } from "@mobilecoin-ts/wire/gen/fog_view_pb";
 import { TEST_AUTHORITY } from "./test-site.ts";
 
-/** What a wallet does with Fog view. */
+/** A minimal Fog view client for tests. */
 export class ViewWallet implements Disposable {
   readonly transport: GrpcTransport;
   readonly session: AttestedClient;
@@ -23,7 +23,7 @@ export class ViewWallet implements Disposable {
     this.#view = createClient(FogViewAPI, transport);
   }
 
-  /** Connects, without a session where `responderId` is not the server's. */
+  /** Connects and establishes a session. The handshake fails if `responderId` is not the server's. */
   static async connect(
     { uri, responderId, measurement }: Pick<ShardServer, "uri" | "responderId" | "measurement">,
     options: GrpcTransportOptions = {},
@@ -40,7 +40,7 @@ export class ViewWallet implements Disposable {
     return wallet;
   }
 
-  /** A query for some records, and for the events behind one. */
+  /** Encrypts a query for the given search keys and for the events after `lastEventId`. */
   encrypt(searchKeys: readonly Uint8Array[], lastEventId = 0n): AttestedMessage {
     const aad = viewQueryAadCodec.encode({ lastEventId, startBlock: 0n }, "wire");
     return this.session.encrypt(aad, viewQueryCodec.encode({ searchKeys }, "wire"));
@@ -58,7 +58,7 @@ export class ViewWallet implements Disposable {
     return this.read(await this.send(this.encrypt(searchKeys, lastEventId)));
   }
 
-  /** The codes of some search keys. */
+  /** Returns the result code for each search key. */
   async codes(searchKeys: readonly Uint8Array[]): Promise<readonly number[]> {
     return (await this.ask(searchKeys)).results.map(({ code }) => code);
   }
