@@ -5,7 +5,7 @@ export function systemdFiles(): ReadonlyMap<string, string> {
   return new Map([
     ["mobilecoin.sysusers.conf", 'u mobilecoin - "MobileCoin servers" /var/lib/mobilecoin\n'],
     ["sgx.conf", SGX],
-    ...SERVERS.map((server) => [`mobilecoin-${server.unit}@.service`, unitOf(server)] as const),
+    ...SERVERS.map((server) => [`mobilecoin-${server.unit}@.service`, renderUnit(server)] as const),
   ]);
 }
 
@@ -20,7 +20,7 @@ SupplementaryGroups=sgx_prv
 BindReadOnlyPaths=-/var/run/aesmd
 `;
 
-function unitOf({ command, description, hasEnclave }: ServerKind): string {
+function renderUnit({ command, description, hasEnclave }: ServerKind): string {
   const devices = hasEnclave ? "# On SGX hardware, override this with the sgx.conf drop-in.\n" : "";
   return `[Unit]
 Description=${description} %i

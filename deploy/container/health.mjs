@@ -8,7 +8,7 @@ if (uri === undefined) process.exit(0);
 const isPlain = uri.startsWith("insecure-");
 const { port } = new URL(uri.replace(/^[a-z0-9-]+:/, "http:"));
 
-const question = (isPlain ? plain : secure)({
+const healthCheck = (isPlain ? plain : secure)({
   host: "127.0.0.1",
   port,
   path: "/grpc.health.v1.Health/Check",
@@ -18,13 +18,13 @@ const question = (isPlain ? plain : secure)({
   // The certificate is issued for the public host name, not for the loopback address.
   rejectUnauthorized: false,
 });
-question.on("error", fail).on("timeout", () => fail(new Error("the health check timed out")));
-question.on("response", async (answer) => {
+healthCheck.on("error", fail).on("timeout", () => fail(new Error("the health check timed out")));
+healthCheck.on("response", async (response) => {
   let text = "";
-  for await (const part of answer) text += part;
-  if (answer.statusCode !== 200 || JSON.parse(text).status !== "SERVING") fail(new Error(text));
+  for await (const part of response) text += part;
+  if (response.statusCode !== 200 || JSON.parse(text).status !== "SERVING") fail(new Error(text));
 });
-question.end("{}");
+healthCheck.end("{}");
 
 function fail(error) {
   process.stderr.write(`${error.message}\n`);

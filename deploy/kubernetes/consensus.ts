@@ -1,17 +1,17 @@
-import { ADMIN, adminGateway, container, ingress, oneAtATime, service, statefulSet } from "./server.ts";
+import { ADMIN, adminGateway, container, disruptionBudget, ingress, service, statefulSet } from "./server.ts";
 import type { ConsensusNode, Settings } from "./settings.ts";
 
 const PORTS = { client: 3223, peer: 8443 };
 const APP = "consensus-node";
 
 /** Returns the URL of the archive to which a node publishes its blocks. */
-export function archiveOf({ archive }: Settings, node: ConsensusNode): string {
+export function archiveUrl({ archive }: Settings, node: ConsensusNode): string {
   const { bucket, region, endpoint } = archive;
   return `s3://${bucket}/${node.name}?region=${region}&endpoint=${endpoint}`;
 }
 
 export function consensusObjects(settings: Settings): readonly object[] {
-  return [oneAtATime(APP), ...settings.nodes.flatMap((node) => nodeObjects(settings, node))];
+  return [disruptionBudget(APP), ...settings.nodes.flatMap((node) => nodeObjects(settings, node))];
 }
 
 function nodeObjects(settings: Settings, node: ConsensusNode): object[] {
@@ -44,7 +44,7 @@ function nodeObjects(settings: Settings, node: ConsensusNode): object[] {
   const distribution = container(settings, {
     name: "ledger-distribution",
     command: "ledger-distribution",
-    env: { MC_LEDGER_PATH: "/ledger", MC_DEST: archiveOf(settings, node) },
+    env: { MC_LEDGER_PATH: "/ledger", MC_DEST: archiveUrl(settings, node) },
     secrets: ["archive-writer"],
     mounts: { "data/ledger": "/ledger" },
     memory: "1Gi",

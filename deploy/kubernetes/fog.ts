@@ -1,13 +1,13 @@
 import type { Job } from "kubernetes-types/batch/v1.js";
 import type { Container } from "kubernetes-types/core/v1.js";
-import { archiveOf } from "./consensus.ts";
+import { archiveUrl } from "./consensus.ts";
 import {
   ADMIN,
   adminGateway,
   container,
   deployment,
+  disruptionBudget,
   ingress,
-  oneAtATime,
   pod,
   type Server,
   service,
@@ -86,7 +86,7 @@ function migrations(settings: Settings): Job {
 }
 
 /** Returns the sidecars that maintain a ledger and a watcher database for a server that reads blocks. */
-function followers(settings: Settings): Container[] {
+function ledgerSidecars(settings: Settings): Container[] {
   const mounts = { blocks: "/blocks" };
   const follow = (server: Server): Container => ({ ...container(settings, server), restartPolicy: "Always" });
   return [
@@ -96,7 +96,7 @@ function followers(settings: Settings): Container[] {
       env: {
         MC_LEDGER_DB: BLOCKS.MC_LEDGER_DB,
         MC_PEER: settings.nodes.map(({ clientHost }) => `mc://${clientHost}/`).join(),
-        MC_TX_SOURCE_URL: settings.nodes.map((node) => archiveOf(settings, node)).join(),
+        MC_TX_SOURCE_URL: settings.nodes.map((node) => archiveUrl(settings, node)).join(),
       },
       secrets: ["archive-reader"],
       mounts,
@@ -151,13 +151,13 @@ function ingest(settings: Settings): object[] {
     { name: "MC_LOCAL_NODE_ID", value: at("$(POD_NAME)") },
   ];
   return [
-    oneAtATime(name),
+    disruptionBudget(name),
     statefulSet(settings, {
       app: name,
       name,
       replicas: INGEST_SERVERS,
       containers: [{ ...server, env: [...own, ...(server.env ?? [])] }, adminGateway(settings)],
-      helpers: followers(settings),
+      helpers: ledgerSidecars(settings),
       volumes: [WATCHER_CONFIG],
       disks: { blocks: "512Gi", state: "1Gi" },
       hasEnclave: true,
@@ -192,7 +192,7 @@ function report(settings: Settings): object[] {
     containers: [server, adminGateway(settings)],
     volumes: [certificates],
   };
-  return [oneAtATime(name), deployment(settings, options, 2), service(name, { client: port })];
+  return [disruptionBudget(name), deployment(settings, options, 2), service(name, { client: port })];
 }
 
 interface ShardedService {
@@ -230,7 +230,11 @@ function sharded(settings: Settings, kind: ShardedService): object[] {
   const set = (app: string, own: string, main: Container, replicas: number): object => {
     const options = { app, name: own, containers: [main, adminGateway(settings)], hasEnclave: true };
     if (!readsBlocks) return deployment(settings, options, replicas);
-    const chain = { helpers: followers(settings), volumes: [WATCHER_CONFIG], disks: { blocks: "512Gi" } };
+    const chain = {
+      helpers: ledgerSidecars(settings),
+      volumes: [WATCHER_CONFIG],
+      disks: { blocks: "512Gi" },
+    };
     return statefulSet(settings, { ...options, ...chain, replicas });
   };
   const router = server(
@@ -245,7 +249,7 @@ function sharded(settings: Settings, kind: ShardedService): object[] {
     false,
   );
   return [
-    oneAtATime(name),
+    disruptionBudget(name),
     set(name, name, router, 2),
     service(name, { client: port }),
     ...stores.flatMap((store) => [

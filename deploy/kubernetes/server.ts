@@ -75,7 +75,7 @@ export function container(settings: Settings, server: Server): Container {
     volumeMounts: [
       { name: "tmp", mountPath: "/tmp" },
       ...(enclave === undefined ? [] : enclaveMounts(settings)),
-      ...Object.entries(mounts).map(([volume, mountPath]) => mountOf(volume, mountPath)),
+      ...Object.entries(mounts).map(([volume, mountPath]) => volumeMount(volume, mountPath)),
     ],
   };
 }
@@ -85,7 +85,7 @@ export function container(settings: Settings, server: Server): Container {
  *
  * @param volume The volume name, optionally followed by a slash and a subdirectory.
  */
-function mountOf(volume: string, mountPath: string): VolumeMount {
+function volumeMount(volume: string, mountPath: string): VolumeMount {
   const [name = "", subPath] = volume.split("/");
   return { name, mountPath, ...(subPath === undefined ? {} : { subPath }) };
 }
@@ -161,7 +161,7 @@ export function pod(settings: Settings, options: PodOptions): PodTemplateSpec {
       },
     },
     spec: {
-      ...apart(app),
+      ...spreadAcrossMachines(app),
       ...(isSgx ? SGX_MACHINES : {}),
       ...(isJob ? { restartPolicy: "OnFailure" } : {}),
       terminationGracePeriodSeconds: 60,
@@ -176,7 +176,7 @@ export function pod(settings: Settings, options: PodOptions): PodTemplateSpec {
         fsGroupChangePolicy: "OnRootMismatch",
         seccompProfile: { type: "RuntimeDefault" },
       },
-      initContainers: [...(isSimulated ? [ownAuthority(settings)] : []), ...helpers],
+      initContainers: [...(isSimulated ? [copyAttestationRoot(settings)] : []), ...helpers],
       containers: [...containers],
       volumes: [
         { name: "tmp", emptyDir: {} },
@@ -199,7 +199,7 @@ const SGX_MACHINES: Pick<PodSpec, "nodeSelector" | "tolerations"> = {
 };
 
 /** Returns scheduling rules that put each of an app's pods on a different machine and spread them across zones. */
-function apart(app: string): Pick<PodSpec, "affinity" | "topologySpreadConstraints"> {
+function spreadAcrossMachines(app: string): Pick<PodSpec, "affinity" | "topologySpreadConstraints"> {
   const labelSelector = { matchLabels: { app } };
   return {
     affinity: {
@@ -224,7 +224,7 @@ function apart(app: string): Pick<PodSpec, "affinity" | "topologySpreadConstrain
  * Returns an init container that copies the development attestation root shared by all simulated enclaves. The enclaves
  * require its files to be readable only by their owner.
  */
-function ownAuthority(settings: Settings): Container {
+function copyAttestationRoot(settings: Settings): Container {
   return {
     name: "authority",
     image: settings.image,
@@ -313,7 +313,7 @@ export function service(
 }
 
 /** Returns a disruption budget that allows only one of an app's pods to be evicted at a time. */
-export function oneAtATime(app: string): PodDisruptionBudget {
+export function disruptionBudget(app: string): PodDisruptionBudget {
   return {
     apiVersion: "policy/v1",
     kind: "PodDisruptionBudget",

@@ -73,7 +73,7 @@ export function alertsPage(): string {
   const groups = ALERTS.map(({ title, alerts }) => {
     const entries = alerts.map(
       ({ name, severity, lasting, summary, todo }) =>
-        `### ${name}\n\n**${inWords(summary)}** (${severity}, ${lasting === "0m" ? "fires immediately" : `fires after ${lasting}`}). ${todo}\n`,
+        `### ${name}\n\n**${withPlaceholders(summary)}** (${severity}, ${lasting === "0m" ? "fires immediately" : `fires after ${lasting}`}). ${todo}\n`,
     );
     return `## ${title}\n\n${entries.join("\n")}`;
   });
@@ -81,7 +81,7 @@ export function alertsPage(): string {
 }
 
 /** Returns the summary with its Prometheus template expressions replaced by readable placeholders. */
-function inWords(summary: string): string {
+function withPlaceholders(summary: string): string {
   return summary
     .replace(/\{\{ \$labels\.remote_responder_id \}\}/g, "ARCHIVE")
     .replace(/\{\{ \$labels\.job \}\} /g, "")

@@ -18,7 +18,7 @@ export interface Dashboard {
 }
 
 /** Restricts a metric selector to the network selected in the dashboard. */
-export function chosen(selector: string): string {
+export function inSelectedNetwork(selector: string): string {
   return selector.endsWith("}") ? selector.replace(/\}$/, ",$network}") : `${selector}{$network}`;
 }
 
@@ -33,7 +33,7 @@ export function quantile(part: number, histogram: string, ...labels: readonly st
 }
 
 /** Restricts a query to the networks that match the regular expression `networks`. */
-function limited(query: string, networks: string): string {
+function restrictToNetworks(query: string, networks: string): string {
   return query.replaceAll(/(?<=[{,])\$network\}/g, () => `network=~"${networks}"}`);
 }
 
@@ -46,7 +46,7 @@ export function queriesOf({ title, rows }: Dashboard, interval: string) {
     .flatMap((panel) =>
       Object.values(panel.queries).map((query) => ({
         title: `${title}, ${panel.title}`,
-        query: limited(query, ".*").replaceAll("$__rate_interval", interval),
+        query: restrictToNetworks(query, ".*").replaceAll("$__rate_interval", interval),
         isQuietWhenWell: panel.isQuietWhenWell === true,
       })),
     );
@@ -115,7 +115,7 @@ function timeSeries({ title, description, unit, queries }: Panel): object {
     targets: Object.entries(queries).map(([legendFormat, query], i) => ({
       refId: String.fromCharCode("A".charCodeAt(0) + i),
       datasource: DATASOURCE,
-      expr: limited(query, "$network"),
+      expr: restrictToNetworks(query, "$network"),
       legendFormat,
     })),
   };

@@ -1,7 +1,7 @@
-import { chosen, type Dashboard, type Panel, perSecond, quantile } from "./dashboard.ts";
+import { type Dashboard, inSelectedNetwork, type Panel, perSecond, quantile } from "./dashboard.ts";
 
-const scp = (op: string) => chosen(`consensus_scp_gauge{op="${op}"}`);
-const ingest = (op: string) => chosen(`fog_ingest_gauge{op="${op}"}`);
+const scp = (op: string) => inSelectedNetwork(`consensus_scp_gauge{op="${op}"}`);
+const ingest = (op: string) => inSelectedNetwork(`fog_ingest_gauge{op="${op}"}`);
 
 /** Returns panels for a service's request rate, error rate and latency, broken down by method. */
 function calls(service: string, program: string): Panel[] {
@@ -107,7 +107,7 @@ const consensus: Dashboard = {
         {
           title: "Ledger size",
           unit: "bytes",
-          queries: { "{{instance}}": chosen('ledger_db_gauge{op="db_file_size"}') },
+          queries: { "{{instance}}": inSelectedNetwork('ledger_db_gauge{op="db_file_size"}') },
         },
       ],
     },
@@ -129,7 +129,7 @@ const fog: Dashboard = {
           queries: {
             ledger: 'max(ledger_db_gauge{op="num_blocks",$network})',
             ingest: 'max(fog_ingest_gauge{op="last_processed_block_index",$network}) + 1',
-            "view {{instance}}": chosen('fog_view_gauge{op="highest_processed_block_count"}'),
+            "view {{instance}}": inSelectedNetwork('fog_view_gauge{op="highest_processed_block_count"}'),
           },
         },
         {
@@ -149,7 +149,9 @@ const fog: Dashboard = {
         {
           title: "Records queued for the view enclave",
           unit: "none",
-          queries: { "{{instance}}": chosen('fog_view_gauge{op="db_fetcher_num_queued_records"}') },
+          queries: {
+            "{{instance}}": inSelectedNetwork('fog_view_gauge{op="db_fetcher_num_queued_records"}'),
+          },
         },
         {
           title: "Block processing time (p95)",
@@ -197,7 +199,7 @@ const around: Dashboard = {
         {
           title: "Violations",
           unit: "none",
-          queries: { "{{instance}}": chosen('watcher{op="violations"}') },
+          queries: { "{{instance}}": inSelectedNetwork('watcher{op="violations"}') },
         },
       ],
     },
@@ -208,15 +210,15 @@ const around: Dashboard = {
           title: "Blocks",
           unit: "none",
           queries: {
-            "network {{instance}}": chosen("wallet_service_network_blocks"),
-            "read {{instance}}": chosen("wallet_service_local_blocks"),
-            "scanned {{instance}}": chosen("wallet_service_synced_blocks"),
+            "network {{instance}}": inSelectedNetwork("wallet_service_network_blocks"),
+            "read {{instance}}": inSelectedNetwork("wallet_service_local_blocks"),
+            "scanned {{instance}}": inSelectedNetwork("wallet_service_synced_blocks"),
           },
         },
         {
           title: "Pending payments",
           unit: "none",
-          queries: { "{{instance}}": chosen("wallet_service_pending_payments") },
+          queries: { "{{instance}}": inSelectedNetwork("wallet_service_pending_payments") },
         },
         {
           title: "Deposits and payments per hour",
@@ -236,8 +238,8 @@ const around: Dashboard = {
           title: "Blocks",
           unit: "none",
           queries: {
-            "ledger {{instance}}": chosen("explorer_ledger_blocks"),
-            "shown {{instance}}": chosen("explorer_blocks"),
+            "ledger {{instance}}": inSelectedNetwork("explorer_ledger_blocks"),
+            "shown {{instance}}": inSelectedNetwork("explorer_blocks"),
           },
         },
         {
@@ -248,7 +250,7 @@ const around: Dashboard = {
         {
           title: "Event stream subscribers",
           unit: "none",
-          queries: { "{{instance}}": chosen("explorer_listeners") },
+          queries: { "{{instance}}": inSelectedNetwork("explorer_listeners") },
         },
       ],
     },
@@ -263,12 +265,12 @@ const around: Dashboard = {
         {
           title: "Memory",
           unit: "bytes",
-          queries: { "{{job}} {{instance}}": chosen("process_resident_memory_bytes") },
+          queries: { "{{job}} {{instance}}": inSelectedNetwork("process_resident_memory_bytes") },
         },
         {
           title: "Event loop lag (p99)",
           unit: "s",
-          queries: { "{{job}} {{instance}}": chosen("nodejs_eventloop_lag_p99_seconds") },
+          queries: { "{{job}} {{instance}}": inSelectedNetwork("nodejs_eventloop_lag_p99_seconds") },
         },
       ],
     },

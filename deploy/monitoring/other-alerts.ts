@@ -39,7 +39,7 @@ export const serverAlerts: AlertGroup = {
       severity: "critical",
       summary:
         "The attestation evidence of {{ $labels.instance }} has not been refreshed for {{ $value | humanizeDuration }}",
-      todo: "Clients and peers reject evidence that is more than a day old. Check that the quoting service and the collateral service (`--pccs-url`) are responding.",
+      todo: "Evidence is normally refreshed every 18 hours. Clients reject it once its collateral expires. Check that the quoting service and the collateral service (`--pccs-url`) are responding.",
       example: { 'fog_view_gauge{instance="v",op="enclave_attestation_evidence_timestamp"}': "-80000x30" },
     },
   ],

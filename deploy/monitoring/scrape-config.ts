@@ -16,7 +16,7 @@ export function doorJobs(port: number): ScrapeJob[] {
   }));
 }
 
-const USUAL_PORTS: readonly ScrapeJob[] = [
+const DEFAULT_JOBS: readonly ScrapeJob[] = [
   { job: "consensus", ports: [3400, 3401, 3402] },
   ...doorJobs(3100),
   { job: "wallet-service", ports: [9090] },
@@ -33,7 +33,7 @@ export interface ScrapeOptions {
  * Returns the Prometheus configuration for a devnet. It uses the devnet's default ports unless `options.jobs` is set.
  */
 export function scrapeConfig(options: ScrapeOptions = {}): object {
-  const { jobs = USUAL_PORTS, rules = "alerts.yaml", intervalSeconds = 15 } = options;
+  const { jobs = DEFAULT_JOBS, rules = "alerts.yaml", intervalSeconds = 15 } = options;
   const interval = `${intervalSeconds}s`;
   return {
     global: { scrape_interval: interval, scrape_timeout: interval, evaluation_interval: interval },

@@ -19,12 +19,12 @@ names that your existing scripts call.
 export function referencePage(): string {
   const tables = Object.entries(TITLES).map(
     ([kind, title]) =>
-      `\n## ${title}\n\n| Reference setting | In mobilecoin-ts |\n|---|---|\n${rowsOf(ANSWERS[kind as keyof typeof TITLES])}`,
+      `\n## ${title}\n\n| Reference setting | In mobilecoin-ts |\n|---|---|\n${tableRows(ANSWERS[kind as keyof typeof TITLES])}`,
   );
   return INTRODUCTION + tables.join("");
 }
 
-function rowsOf(answers: readonly Answer[]): string {
+function tableRows(answers: readonly Answer[]): string {
   return answers.map((answer) => `| ${codes(answer.names)} | ${describe(answer)} |\n`).join("");
 }
 
