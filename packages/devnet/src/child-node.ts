@@ -3,9 +3,9 @@ import { createWriteStream, type WriteStream } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { DevnetError, type DevnetErrorCode } from "./error.ts";
-import type { NetworkPlan, NodePlan } from "./network-plan.ts";
 import type { NodeFaults } from "./node-faults.ts";
 import type { NodeHost, NodeReply, NodeRequest, NodeStatus } from "./node-host.ts";
+import type { NetworkPlan, NodePlan } from "./plan-types.ts";
 
 /**
  * The node startup timeout, in milliseconds. It is generous because a failing node reports its error and the machine

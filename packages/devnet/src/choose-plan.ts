@@ -1,7 +1,8 @@
 import { type BlockVersion, blockVersion } from "@mobilecoin-ts/transaction";
 import { DevnetError } from "./error.ts";
 import { hasNetworkPlan, readNetworkPlan } from "./network-file.ts";
-import { makeNetworkPlan, type NetworkPlan, withBlockVersion } from "./network-plan.ts";
+import { makeNetworkPlan, withBlockVersion } from "./network-plan.ts";
+import type { NetworkPlan } from "./plan-types.ts";
 
 /** The default topology of a new network. */
 export const DEFAULT_TOPOLOGY = "dense3";

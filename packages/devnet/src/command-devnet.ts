@@ -1,4 +1,4 @@
-import type { DevnetNodeStatus } from "./devnet.ts";
+import type { DevnetNodeStatus } from "./devnet-node-status.ts";
 import { DevnetError } from "./error.ts";
 import type { NetworkCommand } from "./network-command.ts";
 import { findNode, type NodeFile } from "./node-file.ts";

@@ -2,7 +2,6 @@ import { equalBytes, utf8 } from "@mobilecoin-ts/crypto";
 import { CodedError } from "@mobilecoin-ts/runtime";
 import { type HttpApp, u64String, validate } from "@mobilecoin-ts/service/http";
 import { z } from "zod";
-import type { Controlled } from "./control-server.ts";
 import { FOG_FAULTS } from "./fog/fog-fault.ts";
 import { jsonApp, parseBody, readBody, reply } from "./json-api.ts";
 import type { NetworkCommand } from "./network-command.ts";
@@ -47,4 +46,12 @@ export function controlApp(controlled: Controlled, token: string): HttpApp {
     }
   });
   return app;
+}
+
+/** The network that the control server acts on. */
+export interface Controlled {
+  /** Returns the status of each node. It is sent as JSON, with bigints as decimal strings. */
+  status(): Promise<readonly object[]>;
+  /** Runs a command and returns the index of the resulting block, if there is one. @throws DevnetError */
+  run(command: NetworkCommand): Promise<bigint | undefined>;
 }

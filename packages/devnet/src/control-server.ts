@@ -1,15 +1,7 @@
 import { bytesToHex } from "@mobilecoin-ts/crypto";
 import { systemRandom } from "@mobilecoin-ts/curve";
 import type { HttpServer } from "@mobilecoin-ts/service/http";
-import type { NetworkCommand } from "./network-command.ts";
-
-/** The network that the control server acts on. */
-export interface Controlled {
-  /** Returns the status of each node. It is sent as JSON, with bigints as decimal strings. */
-  status(): Promise<readonly object[]>;
-  /** Runs a command and returns the index of the resulting block, if there is one. @throws DevnetError */
-  run(command: NetworkCommand): Promise<bigint | undefined>;
-}
+import type { Controlled } from "./control-app.ts";
 
 /** Lets other local processes that know the token inspect a running network and inject faults. */
 export class ControlServer {

@@ -4,7 +4,8 @@ import { compareBytes } from "@mobilecoin-ts/crypto";
 import { newOriginBlock } from "@mobilecoin-ts/ledger";
 import { LedgerStore } from "@mobilecoin-ts/ledger-store";
 import { DEVNET_ACCOUNT_COUNT, devnetAccount } from "./devnet-accounts.ts";
-import { type NetworkPlan, nodeLedgerFolder } from "./network-plan.ts";
+import { nodeLedgerFolder } from "./network-plan.ts";
+import type { NetworkPlan } from "./plan-types.ts";
 
 /** The number of outputs per funded account in the origin block, enough for rings and concurrent payments. */
 export const OUTPUTS_PER_ACCOUNT = 16;

@@ -1,13 +1,15 @@
-import { type DevelopmentAuthority, simulatedMeasurement } from "@mobilecoin-ts/attestation";
+import { simulatedMeasurement } from "@mobilecoin-ts/attestation";
 import { loadOrCreateDevelopmentAuthority, saveDevelopmentAuthority } from "@mobilecoin-ts/attestation/files";
 import { consensusEnclave, consensusEnclaveBundle } from "@mobilecoin-ts/consensus/enclave";
 import type { LedgerStore } from "@mobilecoin-ts/ledger-store";
 import type { FogAccess } from "@mobilecoin-ts/sdk";
-import { type BlockVersion, blockVersion } from "@mobilecoin-ts/transaction";
+import { blockVersion } from "@mobilecoin-ts/transaction";
 import { choosePlan } from "./choose-plan.ts";
 import { ControlServer } from "./control-server.ts";
 import { authorityFolder, claimDirectory, usingFolder } from "./data-folder.ts";
 import { syncLedgers, writeOriginBlocks } from "./devnet-ledger.ts";
+import type { DevnetNodeStatus } from "./devnet-node-status.ts";
+import type { DevnetOptions } from "./devnet-options.ts";
 import { DevnetError } from "./error.ts";
 import type { DevnetFog } from "./fog/devnet-fog.ts";
 import { fogAccessOf, fogUrisOf, openFog, readFogTrust } from "./fog/fog-access.ts";
@@ -18,16 +20,11 @@ import { startGateway } from "./gateway/start-gateway.ts";
 import { NetworkAccess } from "./network-access.ts";
 import type { NetworkCommand, NetworkRules } from "./network-command.ts";
 import { DEVNET_CHAIN_ID, hasNetworkPlan } from "./network-file.ts";
-import {
-  type NetworkPlan,
-  type NodePlan,
-  peerResponderId,
-  settleNetworkPlan,
-  withServices,
-} from "./network-plan.ts";
+import { peerResponderId, settleNetworkPlan, withServices } from "./network-plan.ts";
 import type { NodeFaults } from "./node-faults.ts";
 import { removeNodeFile, requireFree, takeNodeFile } from "./node-file.ts";
 import { type NodeStatus, stoppedStatus } from "./node-host.ts";
+import type { NetworkPlan, NodePlan } from "./plan-types.ts";
 import { isPortTaken } from "./ports.ts";
 import { noFog, runCommand } from "./run-command.ts";
 import { RunningNodes } from "./running-nodes.ts";
@@ -38,55 +35,6 @@ import { writeTrustedEnclave } from "./trusted-enclave.ts";
 import { openWalletService } from "./wallet-service.ts";
 
 const START_ATTEMPTS = 3;
-
-export interface DevnetOptions {
-  /** The topology of a new network. An existing network keeps its topology. */
-  readonly topology?: string;
-  /** The block version for new blocks. An existing network keeps its version unless a higher one is specified. */
-  readonly blockVersion?: BlockVersion;
-  /** The root that anchors the enclaves' evidence from now on. Defaults to the root stored in the data directory. */
-  readonly simulationRoot?: DevelopmentAuthority;
-  /**
-   * The SIGSTRUCT (`.css`) whose identity the consensus enclaves report from now on, for prebuilt reference binaries
-   * that trust that enclave. By default, the enclaves report their own measurement.
-   */
-  readonly enclaveSigStruct?: Uint8Array;
-  /**
-   * Whether each node runs in its own process. By default, all nodes run in this process, with one thread per enclave.
-   */
-  readonly processes?: boolean;
-  /**
-   * Whether to run Fog (the report, ingest, view and ledger services) in this process and fund Fog accounts. Defaults
-   * to the network's previous setting.
-   */
-  readonly fog?: boolean;
-  /**
-   * Whether a network with Fog also runs a wallet service with a funded account. Defaults to the network's previous
-   * setting.
-   */
-  readonly walletService?: boolean;
-  /**
-   * The directory containing the `wallet` and `explorer` web apps, as built by `npm run apps`. A network with Fog
-   * serves them. By default, no web apps are served.
-   */
-  readonly webApps?: string;
-  /**
-   * The PostgreSQL URL (`postgres://…`) of Fog's recovery database. Defaults to an embedded database in the data
-   * directory.
-   */
-  readonly databaseUrl?: string;
-  /**
-   * Whether a new network uses arbitrary free ports instead of the default ones, so that many can start concurrently.
-   */
-  readonly anyPorts?: boolean;
-  /** Called for likely mistakes in the configuration files, and if Fog is not ready at startup. */
-  readonly onWarning?: (warning: string) => void;
-  /** Called when a node or a Fog service stops unexpectedly. */
-  readonly onNodeFailure?: (node: string, error: unknown) => void;
-}
-
-/** A node's status and its quorum standing in the network. */
-export type DevnetNodeStatus = NodeStatus & Standing;
 
 /**
  * A local network: validators with simulated enclaves and one ledger each, plus a control server for other local

@@ -20,7 +20,8 @@ import type { FogResolver, Tx } from "@mobilecoin-ts/transaction";
 import { ServiceUri } from "@mobilecoin-ts/wire";
 import { authorityFolder } from "./data-folder.ts";
 import { DEVNET_CHAIN_ID } from "./network-file.ts";
-import { clientResponderId, type NetworkPlan, nodeLedgerFolder } from "./network-plan.ts";
+import { clientResponderId, nodeLedgerFolder } from "./network-plan.ts";
+import type { NetworkPlan } from "./plan-types.ts";
 import { devnetConfig } from "./tokens-file.ts";
 import { readTrustedEnclave } from "./trusted-enclave.ts";
 

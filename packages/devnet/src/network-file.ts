@@ -19,7 +19,7 @@ import { readTextFile } from "@mobilecoin-ts/documents/files";
 import { type BlockVersion, blockVersion, MAX_BLOCK_VERSION } from "@mobilecoin-ts/transaction";
 import { DevnetError } from "./error.ts";
 import { DEFAULT_APP_URL, type ServiceUrls } from "./fog/service-urls.ts";
-import type { NetworkPlan, NodePlan } from "./network-plan.ts";
+import type { NetworkPlan, NodePlan } from "./plan-types.ts";
 import { replaceFile } from "./replace-file.ts";
 import { topologyOf } from "./topology.ts";
 

@@ -8,36 +8,14 @@ import type { BlockVersion } from "@mobilecoin-ts/transaction";
 import type { ServiceUri } from "@mobilecoin-ts/wire";
 import type { ServiceUrls } from "./fog/service-urls.ts";
 import { type StoredNode, storeNetworkPlan } from "./network-file.ts";
+import type { NetworkPlan, NodePlan } from "./plan-types.ts";
 import { freePorts, isFree } from "./ports.ts";
 import { replaceFile } from "./replace-file.ts";
 import { settleTokens } from "./tokens-file.ts";
-import { type PlannedNode, topologyOf } from "./topology.ts";
+import { topologyOf } from "./topology.ts";
 
 /** The ports of node 0, matching the reference's local network. Node `i` adds `i` to each. */
 const FIRST_PORTS = { client: 3200, peer: 3300, admin: 3400 } as const;
-
-/** The configuration of one local node: its ports, key and directory. */
-export interface NodePlan {
-  readonly name: string;
-  readonly folder: string;
-  readonly clientPort: number;
-  readonly peerPort: number;
-  readonly adminPort: number;
-  /** The 32-byte Ed25519 seed that signs the node's consensus messages. */
-  readonly messageSigningSeed: Uint8Array;
-  readonly planned: PlannedNode;
-}
-
-/** The configuration of a local network, as stored in its data directory. */
-export interface NetworkPlan {
-  readonly dataDir: string;
-  readonly topology: string;
-  /** The block version for new blocks. */
-  readonly blockVersion: BlockVersion;
-  /** The service URLs, or undefined if the network has no Fog. */
-  readonly services: ServiceUrls | undefined;
-  readonly nodes: readonly NodePlan[];
-}
 
 /** Returns a node's ledger directory. */
 export function nodeLedgerFolder(node: Pick<NodePlan, "folder">): string {

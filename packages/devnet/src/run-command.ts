@@ -1,10 +1,28 @@
 import { addressOfPrintable, type PublicAddress } from "@mobilecoin-ts/account";
-import type { Devnet } from "./devnet.ts";
 import { DevnetError } from "./error.ts";
-import type { NetworkCommand } from "./network-command.ts";
+import type { DevnetFog } from "./fog/devnet-fog.ts";
+import type { Faucet } from "./gateway/faucet.ts";
+import type { NetworkCommand, NetworkRules } from "./network-command.ts";
+import type { NodeFaults } from "./node-faults.ts";
+
+/** The parts of a devnet that commands control. */
+interface CommandTarget {
+  readonly faucet: Faucet | undefined;
+  readonly fog: DevnetFog | undefined;
+  stopNode(name: string): Promise<void>;
+  killNode(name: string): Promise<void>;
+  startNode(name: string): Promise<void>;
+  partition(names: readonly string[]): Promise<void>;
+  failNodes(faults: NodeFaults): Promise<void>;
+  changeRules(rules: NetworkRules): Promise<void>;
+  heal(): Promise<void>;
+}
 
 /** Runs a command on a network. See `Devnet.run`. */
-export async function runCommand(devnet: Devnet, command: NetworkCommand): Promise<bigint | undefined> {
+export async function runCommand(
+  devnet: CommandTarget,
+  command: NetworkCommand,
+): Promise<bigint | undefined> {
   switch (command.command) {
     case "pay": {
       const { amount, tokenId } = command;
@@ -19,7 +37,7 @@ export async function runCommand(devnet: Devnet, command: NetworkCommand): Promi
 }
 
 function change(
-  devnet: Devnet,
+  devnet: CommandTarget,
   command: Exclude<NetworkCommand, { readonly command: "pay" | "make-block" }>,
 ): Promise<void> {
   switch (command.command) {

@@ -17,8 +17,6 @@ import { authorityFolder, sealFolder } from "./data-folder.ts";
 import { DEVNET_CHAIN_ID } from "./network-file.ts";
 import {
   clientResponderId,
-  type NetworkPlan,
-  type NodePlan,
   networkFile,
   nodeArchiveFolder,
   nodeLedgerFolder,
@@ -26,6 +24,7 @@ import {
 } from "./network-plan.ts";
 import { faultInterceptor, type NodeFaults } from "./node-faults.ts";
 import type { NodeHost, NodeStatus } from "./node-host.ts";
+import type { NetworkPlan, NodePlan } from "./plan-types.ts";
 import { Publisher } from "./publisher.ts";
 import { devnetConfig } from "./tokens-file.ts";
 import { readStatedEnclave } from "./trusted-enclave.ts";

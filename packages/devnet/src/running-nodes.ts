@@ -1,8 +1,8 @@
 import { join } from "node:path";
 import { ChildNode } from "./child-node.ts";
 import { DevnetError } from "./error.ts";
-import type { NetworkPlan, NodePlan } from "./network-plan.ts";
 import type { NodeHost } from "./node-host.ts";
+import type { NetworkPlan, NodePlan } from "./plan-types.ts";
 import { isPortTaken } from "./ports.ts";
 import { runNode } from "./run-node.ts";
 

@@ -1,5 +1,6 @@
 import { DevnetError } from "./error.ts";
-import { type NetworkPlan, settleNetworkPlan } from "./network-plan.ts";
+import { settleNetworkPlan } from "./network-plan.ts";
+import type { NetworkPlan } from "./plan-types.ts";
 import type { RunningNodes } from "./running-nodes.ts";
 
 /** The number of attempts to find free ports. */

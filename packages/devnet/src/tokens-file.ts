@@ -19,7 +19,7 @@ import { systemRandom } from "@mobilecoin-ts/curve";
 import { readTextFile } from "@mobilecoin-ts/documents/files";
 import { type BlockVersion, DEFAULT_MINIMUM_FEE, MOB_TOKEN_ID, supports } from "@mobilecoin-ts/transaction";
 import { DevnetError } from "./error.ts";
-import type { NetworkPlan } from "./network-plan.ts";
+import type { NetworkPlan } from "./plan-types.ts";
 import { replaceFile } from "./replace-file.ts";
 
 /** The non-MOB tokens of a local network, each with one governor (04 section 2.17). */

@@ -4,7 +4,8 @@ import { devnetAccount, devnetAccountName } from "./devnet-accounts.ts";
 import { portOf } from "./fog/service-urls.ts";
 import type { NetworkAccess } from "./network-access.ts";
 import { DEVNET_CHAIN_ID } from "./network-file.ts";
-import { clientResponderId, type NetworkPlan } from "./network-plan.ts";
+import { clientResponderId } from "./network-plan.ts";
+import type { NetworkPlan } from "./plan-types.ts";
 
 /**
  * The index of the service's funded account. The first two accounts fund the Fog accounts, and the last one funds the

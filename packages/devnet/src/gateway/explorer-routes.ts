@@ -2,11 +2,12 @@ import { ed25519PublicKey } from "@mobilecoin-ts/crypto";
 import type { Explorer, KnownNode } from "@mobilecoin-ts/explorer-api";
 import { MetricsRegistry } from "@mobilecoin-ts/service";
 import { explorerFolder } from "../data-folder.ts";
-import type { DevnetNodeStatus } from "../devnet.ts";
 import { DEVNET_FEE_VIEW_KEY } from "../devnet-accounts.ts";
+import type { DevnetNodeStatus } from "../devnet-node-status.ts";
 import type { NetworkAccess } from "../network-access.ts";
 import { DEVNET_CHAIN_ID, readNetworkPlan } from "../network-file.ts";
-import { type NetworkPlan, type NodePlan, peerResponderId } from "../network-plan.ts";
+import { peerResponderId } from "../network-plan.ts";
+import type { NetworkPlan, NodePlan } from "../plan-types.ts";
 import { readTokens } from "../tokens-file.ts";
 
 const POLL_INTERVAL_MS = 100;

@@ -3,7 +3,7 @@ import { SdkError, Wallet } from "@mobilecoin-ts/sdk";
 import { DEVNET_ACCOUNT_COUNT, devnetAccount } from "../devnet-accounts.ts";
 import type { SeenBlocks } from "../fog/seen-blocks.ts";
 import type { NetworkAccess } from "../network-access.ts";
-import type { NetworkPlan } from "../network-plan.ts";
+import type { NetworkPlan } from "../plan-types.ts";
 import { mintTokens } from "./mint-tokens.ts";
 
 /** The ledger polling interval, in milliseconds. It is short because local blocks form immediately. */

@@ -15,7 +15,8 @@ import { grpcTransport } from "@mobilecoin-ts/service";
 import { ServiceUri } from "@mobilecoin-ts/wire";
 import { DevnetError } from "../error.ts";
 import { DEVNET_CHAIN_ID } from "../network-file.ts";
-import { clientResponderId, type NodePlan } from "../network-plan.ts";
+import { clientResponderId } from "../network-plan.ts";
+import type { NodePlan } from "../plan-types.ts";
 import { governorKeyFile } from "../tokens-file.ts";
 
 /** The amount per mint and the total limit per configuration, in the token's smallest unit. They last for years. */

@@ -2,7 +2,8 @@ import type { FogInfo } from "@mobilecoin-ts/account";
 import type { Network, Token } from "@mobilecoin-ts/sdk";
 import { fogUrisOf, readFogTrust } from "../fog/fog-access.ts";
 import { DEVNET_CHAIN_ID } from "../network-file.ts";
-import { clientResponderId, type NetworkPlan } from "../network-plan.ts";
+import { clientResponderId } from "../network-plan.ts";
+import type { NetworkPlan } from "../plan-types.ts";
 import { readTokens } from "../tokens-file.ts";
 import { readTrustedEnclave } from "../trusted-enclave.ts";
 

@@ -1,0 +1,48 @@
+import type { DevelopmentAuthority } from "@mobilecoin-ts/attestation";
+import type { BlockVersion } from "@mobilecoin-ts/transaction";
+
+export interface DevnetOptions {
+  /** The topology of a new network. An existing network keeps its topology. */
+  readonly topology?: string;
+  /** The block version for new blocks. An existing network keeps its version unless a higher one is specified. */
+  readonly blockVersion?: BlockVersion;
+  /** The root that anchors the enclaves' evidence from now on. Defaults to the root stored in the data directory. */
+  readonly simulationRoot?: DevelopmentAuthority;
+  /**
+   * The SIGSTRUCT (`.css`) whose identity the consensus enclaves report from now on, for prebuilt reference binaries
+   * that trust that enclave. By default, the enclaves report their own measurement.
+   */
+  readonly enclaveSigStruct?: Uint8Array;
+  /**
+   * Whether each node runs in its own process. By default, all nodes run in this process, with one thread per enclave.
+   */
+  readonly processes?: boolean;
+  /**
+   * Whether to run Fog (the report, ingest, view and ledger services) in this process and fund Fog accounts. Defaults
+   * to the network's previous setting.
+   */
+  readonly fog?: boolean;
+  /**
+   * Whether a network with Fog also runs a wallet service with a funded account. Defaults to the network's previous
+   * setting.
+   */
+  readonly walletService?: boolean;
+  /**
+   * The directory containing the `wallet` and `explorer` web apps, as built by `npm run apps`. A network with Fog
+   * serves them. By default, no web apps are served.
+   */
+  readonly webApps?: string;
+  /**
+   * The PostgreSQL URL (`postgres://…`) of Fog's recovery database. Defaults to an embedded database in the data
+   * directory.
+   */
+  readonly databaseUrl?: string;
+  /**
+   * Whether a new network uses arbitrary free ports instead of the default ones, so that many can start concurrently.
+   */
+  readonly anyPorts?: boolean;
+  /** Called for likely mistakes in the configuration files, and if Fog is not ready at startup. */
+  readonly onWarning?: (warning: string) => void;
+  /** Called when a node or a Fog service stops unexpectedly. */
+  readonly onNodeFailure?: (node: string, error: unknown) => void;
+}
