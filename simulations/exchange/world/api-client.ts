@@ -1,8 +1,9 @@
 import { type Client, ConnectError, createClient } from "@connectrpc/connect";
 import { MobilecoindAPI } from "@mobilecoin-ts/wire/gen/mobilecoind_api_pb";
 import { z } from "zod";
-import type { Endpoints } from "./mortal-service.ts";
-import type { World } from "./world.ts";
+import type { Endpoints, MortalService } from "./mortal-service.ts";
+import type { StepClock } from "./step-clock.ts";
+import type { UnreliableNetwork } from "./unreliable-network.ts";
 
 /** A failed request. Its outcome is unknown if the code is `NoResponse`. */
 export class ApiError extends Error {
@@ -32,12 +33,20 @@ const failure = z.object({
 
 type Api = "v1" | "v2" | "http" | "grpc" | "gateway";
 
+/** The parts of a run that a client uses. */
+interface ClientContext {
+  readonly service: MortalService;
+  readonly network: UnreliableNetwork;
+  readonly clock: StepClock;
+  count(event: string): void;
+}
+
 /** Calls the wallet service's APIs over loopback with one API key. Every method throws `ApiError`, and none retries. */
 export class ApiClient {
-  readonly #world: World;
+  readonly #world: ClientContext;
   readonly #headers: Record<string, string>;
 
-  constructor(world: World, apiKey: string) {
+  constructor(world: ClientContext, apiKey: string) {
     this.#world = world;
     this.#headers = { "x-api-key": apiKey };
   }

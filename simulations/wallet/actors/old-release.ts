@@ -15,7 +15,7 @@ import { bareSigner } from "../bare-signer.ts";
 import { describeIntent, sumOf } from "../oracle/intent.ts";
 import { type Leg, readLedger } from "../oracle/read-ledger.ts";
 import { BLOCK_VERSION } from "../world/fixtures.ts";
-import { FOG_RESOLVER } from "../world/nodes.ts";
+import { FOG_RESOLVER } from "../world/fog-resolver.ts";
 import { ACCOUNT, MAIN, SAVINGS_INDEX } from "../world/parties.ts";
 import type { World } from "../world/world.ts";
 import { type Invoices, isGift } from "./invoices.ts";

@@ -4,9 +4,10 @@ import { MemoryLedgerService } from "@mobilecoin-ts/fog/testing";
 import type { Clock, FogAccess, LedgerAccess } from "@mobilecoin-ts/sdk";
 import { FogNetwork } from "@mobilecoin-ts/sdk/fog";
 import type { Faults } from "./faults.ts";
+import { FOG_RESOLVER } from "./fog-resolver.ts";
 import { FogView } from "./fog-view.ts";
 import type { Ledger } from "./ledger.ts";
-import { FOG_RESOLVER, type RemoteCall } from "./nodes.ts";
+import type { RemoteCall } from "./remote-call.ts";
 
 /** The Fog view and Fog ledger services, each of which can lag behind the ledger. */
 export class Fog {

@@ -1,15 +1,9 @@
 import { type LedgerAccess, type ProposeOutcome, SdkError } from "@mobilecoin-ts/sdk";
-import type { FogResolver, Tx } from "@mobilecoin-ts/transaction";
+import type { Tx } from "@mobilecoin-ts/transaction";
 import type { MortalProcess } from "../mortal-process.ts";
-import { INGRESS_PUBLIC_KEY } from "./fog-hints.ts";
+import { FOG_RESOLVER } from "./fog-resolver.ts";
+import type { RemoteCall } from "./remote-call.ts";
 import type { World } from "./world.ts";
-
-/** Performs a request over the network: it takes time and can fail, and the caller can crash before or after it. */
-export type RemoteCall = <T>(request: () => T | Promise<T>) => Promise<T>;
-
-export const FOG_RESOLVER: FogResolver = {
-  resolve: () => ({ ingressPublicKey: INGRESS_PUBLIC_KEY, expiry: 1n << 40n }),
-};
 
 const FALSE_REJECTIONS = [
   "InvalidRangeProof",

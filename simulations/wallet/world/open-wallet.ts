@@ -6,7 +6,7 @@ import {
 } from "../../../packages/wallet/sdk/src/wallet/restore-wallet.ts";
 import { EventHub } from "../../../packages/wallet/sdk/src/wallet/wallet-events.ts";
 import { bareSigner } from "../bare-signer.ts";
-import { FOG_RESOLVER } from "./nodes.ts";
+import { FOG_RESOLVER } from "./fog-resolver.ts";
 import { PlainRecords } from "./plain-records.ts";
 import type { World } from "./world.ts";
 

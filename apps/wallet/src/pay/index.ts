@@ -1,5 +1,5 @@
 import type { Session } from "../session/session.ts";
-import type { Pages } from "../shell/pages.ts";
+import type { Pages } from "../shell/page-table.ts";
 import { payFlowOf } from "./flow-of.ts";
 import { GiftsPage } from "./gifts/gifts-page.tsx";
 import { PayPage } from "./pay-page.tsx";

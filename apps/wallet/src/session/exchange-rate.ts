@@ -1,14 +1,7 @@
 import { effect, type ReadonlySignal, signal } from "@preact/signals";
+import type { Rate } from "./rate.ts";
 import { askRates, rateAt } from "./rate-answer.ts";
 import type { Disclosures, RateSource, Settings } from "./session.ts";
-
-/** The price of one MOB at a point in time. */
-export interface Rate {
-  readonly value: number;
-  /** The ISO 4217 currency code. */
-  readonly currency: string;
-  readonly at: Date;
-}
 
 const PAUSE_MS = 10 * 60 * 1000;
 /** The age at which a price is too stale to show, in milliseconds. */

@@ -2,7 +2,7 @@ import type { ActivityEntry, Balance, EnclaveCheck, Network, Payment, Token } fr
 import type { FromWorker, PageWallet } from "@mobilecoin-ts/sdk/worker";
 import type { ReadonlySignal } from "@preact/signals";
 import type { Vault, VaultAccount } from "../vault/vault.ts";
-import type { Rate } from "./exchange-rate.ts";
+import type { Rate } from "./rate.ts";
 
 /** The state of an unlocked wallet. Screens read its signals and call its methods. It does no rendering. */
 export interface Session {

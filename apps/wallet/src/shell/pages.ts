@@ -1,8 +1,6 @@
 import type { ComponentType } from "preact";
 import type { Session } from "../session/session.ts";
-
-/** Pages keyed by the first segment of their route. */
-export type Pages = Readonly<Record<string, ComponentType>>;
+import type { Pages } from "./page-table.ts";
 
 /** A group of pages that loads when one of them is opened, or in the background. */
 interface Folder {

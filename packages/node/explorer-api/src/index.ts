@@ -2,7 +2,7 @@ export { ExplorerError, type ExplorerErrorCode } from "./error.ts";
 export { type EvidenceSource, ledgerEvidence, watcherEvidence } from "./evidence/evidence-source.ts";
 export { Explorer, type ExplorerOptions } from "./explorer.ts";
 export type { RequestHandler } from "./http/api-handler.ts";
-export type { LedgerReader } from "./index/indexer.ts";
+export type { LedgerReader } from "./index/ledger-reader.ts";
 export { AskedNodes, type AskedNodesOptions } from "./network/ask-nodes.ts";
 export type { KnownNode } from "./network/known-node.ts";
 export {

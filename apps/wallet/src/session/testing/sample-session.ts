@@ -3,7 +3,7 @@ import { mainnet } from "@mobilecoin-ts/sdk";
 import type { PageWallet } from "@mobilecoin-ts/sdk/worker";
 import { signal } from "@preact/signals";
 import type { Vault, VaultAccount } from "../../vault/vault.ts";
-import type { Rate } from "../exchange-rate.ts";
+import type { Rate } from "../rate.ts";
 import type {
   AccountView,
   Disclosure,

@@ -1,5 +1,5 @@
 import { language } from "@mobilecoin-ts/ui/words";
-import type { Rate } from "../../session/exchange-rate.ts";
+import type { Rate } from "../../session/rate.ts";
 
 /** The number of smallest units in one MOB. */
 const MOB = 10 ** 12;

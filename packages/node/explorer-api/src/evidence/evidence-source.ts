@@ -7,7 +7,7 @@ import {
   shownAddress,
 } from "@mobilecoin-ts/ledger";
 import type { Violation, WatcherDb } from "@mobilecoin-ts/ledger-sync";
-import type { LedgerReader } from "../index/indexer.ts";
+import type { LedgerReader } from "../index/ledger-reader.ts";
 
 /** A source of block signatures and metadata: a node's ledger, or its archive as read by a watcher. */
 export interface EvidenceSource {

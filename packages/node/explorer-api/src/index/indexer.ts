@@ -1,27 +1,11 @@
 import { setImmediate } from "node:timers/promises";
 import { blake2b256 } from "@mobilecoin-ts/crypto";
 import type { Scalar } from "@mobilecoin-ts/curve";
-import type { LedgerStore } from "@mobilecoin-ts/ledger-store";
 import type { EvidenceSource } from "../evidence/evidence-source.ts";
 import { lesser } from "../lesser.ts";
 import type { ExplorerIndex } from "./explorer-index.ts";
+import type { LedgerReader } from "./ledger-reader.ts";
 import { readBlocks, type WholeBlock } from "./read-block.ts";
-
-/** The explorer's read-only view of the ledger. Another process may be appending to it. */
-export type LedgerReader = Pick<
-  LedgerStore,
-  | "activeMintConfigs"
-  | "allActiveMintConfigs"
-  | "block"
-  | "blockContents"
-  | "blockCount"
-  | "blockIndexOfTxOut"
-  | "blockMetadata"
-  | "blockSignature"
-  | "keyImageBlockIndex"
-  | "txOut"
-  | "txOutIndexByPublicKey"
->;
 
 /** The range of blocks read from one source in one batch. */
 interface SignedStep {

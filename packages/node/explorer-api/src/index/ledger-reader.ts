@@ -1,0 +1,17 @@
+import type { LedgerStore } from "@mobilecoin-ts/ledger-store";
+
+/** The explorer's read-only view of the ledger. Another process may be appending to it. */
+export type LedgerReader = Pick<
+  LedgerStore,
+  | "activeMintConfigs"
+  | "allActiveMintConfigs"
+  | "block"
+  | "blockContents"
+  | "blockCount"
+  | "blockIndexOfTxOut"
+  | "blockMetadata"
+  | "blockSignature"
+  | "keyImageBlockIndex"
+  | "txOut"
+  | "txOutIndexByPublicKey"
+>;

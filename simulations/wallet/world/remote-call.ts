@@ -1,0 +1,2 @@
+/** Performs a request over the network: it takes time and can fail, and the caller can crash before or after it. */
+export type RemoteCall = <T>(request: () => T | Promise<T>) => Promise<T>;
