@@ -7,6 +7,7 @@ import { fileURLToPath } from "node:url";
 import { parseArgs } from "node:util";
 import { fieldMultiplications } from "@mobilecoin-ts/curve";
 import { type AgainstResult, measureAgainst } from "./against.ts";
+import { sodium } from "./baselines.ts";
 import {
   type Baseline,
   type BenchCase,
@@ -17,7 +18,6 @@ import {
 import { ledgerCases, rangeProofCases, ringCases, scanCases, transactionCases } from "./payment-cases.ts";
 import { plainCases } from "./plain-cases.ts";
 import { pointCases } from "./point-cases.ts";
-import { sodium } from "./rivals.ts";
 import { type ScanFigure, scanFigures } from "./scan-figures.ts";
 
 const { values: options } = parseArgs({

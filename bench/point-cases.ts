@@ -1,6 +1,6 @@
 import { Point, Scalar } from "@mobilecoin-ts/curve";
+import { noble, sodium } from "./baselines.ts";
 import type { BenchCase } from "./harness.ts";
-import { noble, sodium } from "./rivals.ts";
 
 const MULTISCALAR_SIZES = [128, 512, 4096];
 

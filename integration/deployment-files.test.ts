@@ -9,7 +9,7 @@ import { expect, test } from "vitest";
 import { deploymentFiles, GENERATED } from "../deploy/files.ts";
 import { manifests } from "../deploy/kubernetes/manifests.ts";
 import { EXAMPLES } from "../deploy/kubernetes/settings.ts";
-import { ANSWERS, type SettingKind } from "../deploy/reference/answers.ts";
+import { ANSWERS, type SettingKind } from "../deploy/reference/equivalents.ts";
 import { SERVERS } from "../deploy/servers.ts";
 import { mobilecoinHere } from "./mobilecoin.ts";
 

@@ -10,7 +10,7 @@ import { DATA_FILE } from "../../packages/node/ledger-store/src/data-file.ts";
 import { checkedBlocks } from "../../packages/wallet/sdk/src/scan/checked-blocks.ts";
 import { ThreadChecker } from "../../packages/wallet/sdk/src/scan/thread-checker.ts";
 import { median } from "../median.ts";
-import { nextBlock } from "./made-ledger.ts";
+import { nextBlock } from "./synthetic-ledger.ts";
 import type { VerifyCost } from "./verify-process.ts";
 
 const APPENDED_BLOCKS = 200;

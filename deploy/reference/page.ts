@@ -1,4 +1,4 @@
-import { ANSWERS, type Answer } from "./answers.ts";
+import { ANSWERS, type Answer } from "./equivalents.ts";
 
 const TITLES = {
   variable: "Variables",

@@ -2,7 +2,7 @@ import { otherCommit } from "../../scripts/other-commit.ts";
 import { RUN_PAYMENTS, type RunFigures } from "./network-run.ts";
 import { median } from "./payments.ts";
 import { prepareLedger } from "./prepare-ledger.ts";
-import { OUR_RUN, runApart } from "./run-apart.ts";
+import { OUR_RUN, runApart } from "./run-in-subprocess.ts";
 
 /** The medians over all runs. See `RunFigures`. */
 interface MedianFigures {

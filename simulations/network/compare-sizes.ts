@@ -1,7 +1,7 @@
 import { RUN_PAYMENTS } from "./network-run.ts";
 import { median } from "./payments.ts";
 import { prepareLedger } from "./prepare-ledger.ts";
-import { OUR_RUN, runApart } from "./run-apart.ts";
+import { OUR_RUN, runApart } from "./run-in-subprocess.ts";
 
 /** One measurement across several runs. */
 interface OfRuns {

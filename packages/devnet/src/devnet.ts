@@ -6,7 +6,7 @@ import type { FogAccess } from "@mobilecoin-ts/sdk";
 import { blockVersion } from "@mobilecoin-ts/transaction";
 import { choosePlan } from "./choose-plan.ts";
 import { ControlServer } from "./control-server.ts";
-import { authorityFolder, claimDirectory, usingFolder } from "./data-folder.ts";
+import { authorityFolder, claimDirectory, usingFolder } from "./data-directory.ts";
 import { syncLedgers, writeOriginBlocks } from "./devnet-ledger.ts";
 import type { DevnetNodeStatus } from "./devnet-node-status.ts";
 import type { DevnetOptions } from "./devnet-options.ts";

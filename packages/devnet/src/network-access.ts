@@ -18,7 +18,7 @@ import { StoreAccess } from "@mobilecoin-ts/sdk/files";
 import { type GrpcTransport, grpcTransport } from "@mobilecoin-ts/service/client";
 import type { FogResolver, Tx } from "@mobilecoin-ts/transaction";
 import { ServiceUri } from "@mobilecoin-ts/wire";
-import { authorityFolder } from "./data-folder.ts";
+import { authorityFolder } from "./data-directory.ts";
 import { DEVNET_CHAIN_ID } from "./network-file.ts";
 import { clientResponderId, nodeLedgerFolder } from "./network-plan.ts";
 import type { NetworkPlan } from "./plan-types.ts";

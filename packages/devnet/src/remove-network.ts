@@ -1,6 +1,6 @@
 import { existsSync, lstatSync, readdirSync, rmdirSync, rmSync, statSync } from "node:fs";
 import { join, relative, sep } from "node:path";
-import { requireDevnetFolder, usingFolder } from "./data-folder.ts";
+import { requireDevnetFolder, usingFolder } from "./data-directory.ts";
 import { requireFree } from "./node-file.ts";
 
 /** Patterns for all configuration and state files of a network, relative to the data directory. */

@@ -13,7 +13,7 @@ import { EnclaveError } from "@mobilecoin-ts/enclave";
 import { LedgerStore } from "@mobilecoin-ts/ledger-store";
 import { type CorsPolicy, createLogger, MetricsRegistry } from "@mobilecoin-ts/service";
 import { ServiceUri } from "@mobilecoin-ts/wire";
-import { authorityFolder, sealFolder } from "./data-folder.ts";
+import { authorityFolder, sealFolder } from "./data-directory.ts";
 import { DEVNET_CHAIN_ID } from "./network-file.ts";
 import {
   clientResponderId,

@@ -1,5 +1,5 @@
 import type { WalletService } from "@mobilecoin-ts/wallet-service";
-import { walletServiceFolder } from "./data-folder.ts";
+import { walletServiceFolder } from "./data-directory.ts";
 import { devnetAccount, devnetAccountName } from "./devnet-accounts.ts";
 import { portOf } from "./fog/service-urls.ts";
 import type { NetworkAccess } from "./network-access.ts";

@@ -1,5 +1,5 @@
 import { DocumentError } from "./error.ts";
-import { positionAt } from "./place.ts";
+import { positionAt } from "./position.ts";
 
 export interface TextOptions {
   /** The name to use in error messages, usually the file name. */

@@ -1,4 +1,3 @@
-export { withoutBlanks, withoutColours } from "./blanks.ts";
 export { decodeText, type TextOptions } from "./decode-text.ts";
 export { at, type Document, refuseValue, UNREADABLE } from "./document.ts";
 export { DocumentError, type DocumentErrorCode, type DocumentPlace } from "./error.ts";
@@ -30,3 +29,4 @@ export {
   wrapped,
 } from "./shape.ts";
 export { parseToml } from "./toml.ts";
+export { withoutBlanks, withoutColours } from "./whitespace.ts";

@@ -1,10 +1,10 @@
 import { type Document, type DocumentPath, describePath, ShapeError } from "./document.ts";
 import { DocumentError, describeAt } from "./error.ts";
 import { type ParseOptions, parseJson, positionInJson } from "./json/parse-json.ts";
-import type { LineAndColumn } from "./place.ts";
+import type { LineAndColumn } from "./position.ts";
 import type { Shape } from "./shape.ts";
 import { parseToml, positionInToml } from "./toml.ts";
-import { findUnknownKeys } from "./unknown-names.ts";
+import { findUnknownKeys } from "./unknown-keys.ts";
 
 interface Format {
   readonly parse: (text: string, options: ParseOptions) => Document;

@@ -7,7 +7,7 @@ import type { FogAccess, LedgerAccess } from "@mobilecoin-ts/sdk";
 import { FogNetwork } from "@mobilecoin-ts/sdk/fog";
 import { grpcTransport } from "@mobilecoin-ts/service/client";
 import { ServiceUri } from "@mobilecoin-ts/wire";
-import { authorityFolder } from "../data-folder.ts";
+import { authorityFolder } from "../data-directory.ts";
 import { DevnetError } from "../error.ts";
 import { readTrustedEnclave } from "../trusted-enclave.ts";
 import type { ServiceUrls } from "./service-urls.ts";

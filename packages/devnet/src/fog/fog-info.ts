@@ -4,7 +4,7 @@ import type { FogInfo } from "@mobilecoin-ts/account";
 import { parseCertificate } from "@mobilecoin-ts/attestation";
 import { decodePemBlocks } from "@mobilecoin-ts/crypto";
 import { readTextFile } from "@mobilecoin-ts/documents/files";
-import { fogFolder } from "../data-folder.ts";
+import { fogFolder } from "../data-directory.ts";
 import { hasNetworkPlan, readNetworkPlan } from "../network-file.ts";
 
 /** The file in Fog's directory that holds the report signer's certificate chain, leaf first. */

@@ -4,7 +4,7 @@ import { loadOrCreateDevelopmentAuthority } from "@mobilecoin-ts/attestation/fil
 import { RecoveryDatabase } from "@mobilecoin-ts/recovery";
 import { Wallet } from "@mobilecoin-ts/sdk";
 import { UNITS_PER_MOB } from "@mobilecoin-ts/transaction";
-import { authorityFolder, fogFolder, sealFolder } from "../data-folder.ts";
+import { authorityFolder, fogFolder, sealFolder } from "../data-directory.ts";
 import { devnetAccount } from "../devnet-accounts.ts";
 import type { DevnetOptions } from "../devnet-options.ts";
 import { DevnetError } from "../error.ts";

@@ -1,7 +1,7 @@
 import { ed25519PublicKey } from "@mobilecoin-ts/crypto";
 import type { Explorer, KnownNode } from "@mobilecoin-ts/explorer-api";
 import { MetricsRegistry } from "@mobilecoin-ts/service";
-import { explorerFolder } from "../data-folder.ts";
+import { explorerFolder } from "../data-directory.ts";
 import { DEVNET_FEE_VIEW_KEY } from "../devnet-accounts.ts";
 import type { DevnetNodeStatus } from "../devnet-node-status.ts";
 import type { NetworkAccess } from "../network-access.ts";

@@ -1,5 +1,5 @@
 import { closeSync, ftruncateSync, openSync, readSync, unlinkSync, writeSync } from "node:fs";
-import type { OutsideStorage } from "./outside-nodes.ts";
+import type { OutsideStorage } from "./external-nodes.ts";
 
 /** File-backed storage that is deleted on disposal, because its contents are useless without the map. */
 export interface OutsideFile extends OutsideStorage, Disposable {}

@@ -1,4 +1,5 @@
 export { ObliviousError, type ObliviousErrorCode } from "./error.ts";
+export type { OutsideStorage } from "./external-nodes.ts";
 export {
   LOOK_UP_CODES,
   type LookUpAnswers,
@@ -6,4 +7,3 @@ export {
   type ObliviousMapOptions,
 } from "./oblivious-map.ts";
 export { outsideMemory } from "./outside-memory.ts";
-export type { OutsideStorage } from "./outside-nodes.ts";

@@ -1,7 +1,7 @@
 import { type RandomBytes, systemRandom } from "@mobilecoin-ts/curve";
 import { ObliviousError } from "./error.ts";
+import { OutsideNodes, type OutsideStorage } from "./external-nodes.ts";
 import { instantiate, type KernelExports, type NodeKeeper } from "./kernel.ts";
-import { OutsideNodes, type OutsideStorage } from "./outside-nodes.ts";
 
 /** The result codes that `lookUp` returns for each key. */
 export const LOOK_UP_CODES = { found: 0, notFound: 1, invalidKey: 3 } as const;

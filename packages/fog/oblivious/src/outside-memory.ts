@@ -1,4 +1,4 @@
-import type { OutsideStorage } from "./outside-nodes.ts";
+import type { OutsideStorage } from "./external-nodes.ts";
 
 /** The chunk size in bytes. A map may need more memory than the runtime allows in one allocation. */
 const PIECE = 2 ** 28;

@@ -20,7 +20,7 @@ export {
 export { type BundleOptions, bundleEnclave, type EnclaveBundle } from "./host/bundle.ts";
 export { type EnclaveProgram, enclaveProgram, type StartProgramOptions } from "./host/enclave-program.ts";
 export { type EnclaveSite, quotingAt, startOptionsAt } from "./host/enclave-site.ts";
-export { isAttestationFailure, remoteRefusalOf } from "./host/remote-refusal.ts";
+export { isAttestationFailure, remoteRefusalOf } from "./host/remote-failure.ts";
 export {
   type QuotingProvider,
   ReportCache,

@@ -1,7 +1,7 @@
 import type { EvidenceSource } from "./evidence/evidence-source.ts";
 import type { ExplorerIndex } from "./index/explorer-index.ts";
 import type { LedgerReader } from "./index/ledger-reader.ts";
-import type { NodeStatusCache } from "./network/heard-nodes.ts";
+import type { NodeStatusCache } from "./network/node-status-cache.ts";
 
 /** The data from which responses are built. Everything except the nodes is read synchronously. */
 export interface ExplorerContext {

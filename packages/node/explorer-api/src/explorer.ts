@@ -9,8 +9,8 @@ import { ExplorerIndex } from "./index/explorer-index.ts";
 import { extendIndex, extendSigners, isOfChain, subjectOf } from "./index/indexer.ts";
 import type { LedgerReader } from "./index/ledger-reader.ts";
 import { lesser } from "./lesser.ts";
-import { NodeStatusCache } from "./network/heard-nodes.ts";
 import type { KnownNode } from "./network/known-node.ts";
+import { NodeStatusCache } from "./network/node-status-cache.ts";
 import { blockSummary } from "./responses/blocks.ts";
 import { soon } from "./soon.ts";
 

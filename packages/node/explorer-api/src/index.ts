@@ -3,8 +3,8 @@ export { type EvidenceSource, ledgerEvidence, watcherEvidence } from "./evidence
 export { Explorer, type ExplorerOptions } from "./explorer.ts";
 export type { RequestHandler } from "./http/api-handler.ts";
 export type { LedgerReader } from "./index/ledger-reader.ts";
-export { AskedNodes, type AskedNodesOptions } from "./network/ask-nodes.ts";
 export type { KnownNode } from "./network/known-node.ts";
+export { AskedNodes, type AskedNodesOptions } from "./network/poll-nodes.ts";
 export {
   type ExplorerServer,
   type ExplorerServerOptions,

@@ -11,7 +11,7 @@ import {
 } from "@mobilecoin-ts/ledger";
 import { sampleChain } from "@mobilecoin-ts/ledger/testing";
 import { afterEach, beforeEach, describe, expect, test, vi } from "vitest";
-import { exportArchive, nextBlockToExport, readArchiveFiles } from "./archive-folder.ts";
+import { exportArchive, nextBlockToExport, readArchiveFiles } from "./archive-directory.ts";
 import { importArchive, openArchives } from "./import-archive.ts";
 import { LedgerStore } from "./ledger-store.ts";
 import { integerKey, LedgerTables } from "./tables.ts";

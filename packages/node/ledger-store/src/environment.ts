@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { LedgerError } from "@mobilecoin-ts/ledger";
 import { open, type RootDatabase, type RootDatabaseOptionsWithPath } from "lmdb";
 import { DATA_FILE, isDataFileInitialized } from "./data-file.ts";
-import { hasReaderTable } from "./unlocked-reading.ts";
+import { hasReaderTable } from "./unlocked-read-guard.ts";
 
 /** An LMDB environment with binary keys and values. The keys of the root database are the table names. */
 export type Environment = RootDatabase<Uint8Array, Uint8Array>;

@@ -1,10 +1,10 @@
-export { nextBlockOnDisk, openArchiveFileOnDisk } from "./archive-disk.ts";
 export {
   type ExportArchiveOptions,
   exportArchive,
   nextBlockToExport,
   readArchiveFiles,
-} from "./archive-folder.ts";
+} from "./archive-directory.ts";
+export { nextBlockOnDisk, openArchiveFileOnDisk } from "./archive-disk.ts";
 export { type Environment, hasEnvironment, openEnvironment } from "./environment.ts";
 export { type ImportArchiveOptions, importArchive, openArchives } from "./import-archive.ts";
 export {
@@ -19,5 +19,5 @@ export { copyOriginLedger } from "./origin-ledger.ts";
 export type { ActiveMintConfig, ActiveMintConfigs } from "./stored-records.ts";
 export { SpilledHistory, type SpilledHistoryOptions } from "./verify/spilled-history.ts";
 export { blocksOf, verifyLedger } from "./verify/verify-ledger.ts";
-export { type VerifyFolderOptions, verifyLedgerFolder } from "./verify/verify-ledger-folder.ts";
+export { type VerifyFolderOptions, verifyLedgerFolder } from "./verify/verify-ledger-directory.ts";
 export { isLedgerInUse } from "./writer-lock.ts";

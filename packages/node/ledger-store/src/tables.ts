@@ -3,7 +3,7 @@ import { readU64be, u64be } from "@mobilecoin-ts/crypto";
 import { LedgerError } from "@mobilecoin-ts/ledger";
 import type { Database } from "lmdb";
 import { type Environment, openEnvironment } from "./environment.ts";
-import { hasReaderTable, UnlockedReadGuard } from "./unlocked-reading.ts";
+import { hasReaderTable, UnlockedReadGuard } from "./unlocked-read-guard.ts";
 import { WriterLock } from "./writer-lock.ts";
 
 const NAMES = {

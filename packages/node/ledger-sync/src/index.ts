@@ -35,7 +35,7 @@ export {
   type LedgerSyncOptions,
   type SyncResult,
 } from "./sync/ledger-sync.ts";
-export { type EvidenceJudge, type EvidenceJudgeOptions, evidenceJudge } from "./watcher/evidence-judge.ts";
+export { type EvidenceJudge, type EvidenceJudgeOptions, evidenceJudge } from "./watcher/evidence-verifier.ts";
 export { Watcher, type WatcherOptions } from "./watcher/watcher.ts";
 export { readWatcherConfig, type WatchedSource, type WatcherConfig } from "./watcher/watcher-config.ts";
 export {

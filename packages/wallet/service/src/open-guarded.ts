@@ -5,10 +5,10 @@ import { approvalSource } from "./feed/approval-source.ts";
 import { accountSource, depositSource } from "./feed/deposit-source.ts";
 import { Feeds } from "./feed/feeds.ts";
 import { uncertainDepositRoutes } from "./feed/uncertain-deposit-routes.ts";
-import { webhookRoutes } from "./feed/webhooks/webhook-pages.ts";
+import { webhookRoutes } from "./feed/webhooks/webhook-routes.ts";
 import { Webhooks } from "./feed/webhooks/webhooks.ts";
 import { Guard } from "./guard/guard.ts";
-import { guardRoutes } from "./guard/guard-pages.ts";
+import { guardRoutes } from "./guard/guard-routes.ts";
 import { guardedPages, type Pages } from "./pages/guarded-routes.ts";
 
 export interface GuardedOptions {

@@ -1,6 +1,6 @@
 import { type Document, type DocumentPath, describePath, UNREADABLE } from "../document.ts";
 import { DocumentError, describeAt } from "../error.ts";
-import { positionAt } from "../place.ts";
+import { positionAt } from "../position.ts";
 import { describeStrayCharacter } from "../stray-character.ts";
 
 /** The maximum nesting depth of arrays and objects. It is limited because schemas read documents recursively. */

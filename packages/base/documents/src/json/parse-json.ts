@@ -1,6 +1,6 @@
 import type { Document, DocumentPath } from "../document.ts";
 import { DocumentError } from "../error.ts";
-import { type LineAndColumn, positionAt } from "../place.ts";
+import { type LineAndColumn, positionAt } from "../position.ts";
 import { JsonReader } from "./json-reader.ts";
 
 /** The maximum input length, in characters. */

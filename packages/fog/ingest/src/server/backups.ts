@@ -2,9 +2,9 @@ import { bytesToHex, equalBytes } from "@mobilecoin-ts/crypto";
 import type { Logger } from "@mobilecoin-ts/service";
 import { IngestControllerMode, type IngestSummary } from "@mobilecoin-ts/wire/gen/ingest_common_pb";
 import { IngestError } from "../error.ts";
+import type { TrustedHalf } from "./enclave-handle.ts";
 import { IngestPeer } from "./ingest-peer.ts";
 import type { ServerState } from "./server-state.ts";
-import type { TrustedHalf } from "./trusted-half.ts";
 
 export interface BackupsOptions {
   readonly enclave: TrustedHalf;

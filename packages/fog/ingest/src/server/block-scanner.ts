@@ -8,11 +8,11 @@ import {
 import type { AddedBlock, NewInvocation, RecoveryDatabase } from "@mobilecoin-ts/recovery";
 import { type Logger, linearDelays, retry, sleep } from "@mobilecoin-ts/service";
 import { TimestampResultCode } from "@mobilecoin-ts/wire/gen/watcher_pb";
+import type { TrustedHalf } from "./enclave-handle.ts";
 import type { IngestController } from "./ingest-controller.ts";
 import type { IngestMetrics } from "./ingest-metrics.ts";
 import type { ReportPublisher } from "./report-publisher.ts";
 import type { ServerState } from "./server-state.ts";
-import type { TrustedHalf } from "./trusted-half.ts";
 
 const AFTER_ERROR_MS = 1_000;
 

@@ -7,10 +7,10 @@ import type { ServiceUri } from "@mobilecoin-ts/wire";
 import { IngestControllerMode, type IngestSummary } from "@mobilecoin-ts/wire/gen/ingest_common_pb";
 import { IngestError } from "../error.ts";
 import type { Backups } from "./backups.ts";
+import type { TrustedHalf } from "./enclave-handle.ts";
 import { IngestPeer } from "./ingest-peer.ts";
 import type { ReportPublisher } from "./report-publisher.ts";
 import type { ServerState } from "./server-state.ts";
-import type { TrustedHalf } from "./trusted-half.ts";
 
 export interface IngestControllerOptions {
   readonly enclave: TrustedHalf;

@@ -7,7 +7,7 @@ import type { ServiceUri } from "@mobilecoin-ts/wire";
 import type { IngestSummary } from "@mobilecoin-ts/wire/gen/ingest_common_pb";
 import { AccountIngestPeerAPI } from "@mobilecoin-ts/wire/gen/ingest_peer_pb";
 import { IngestError } from "../error.ts";
-import type { IngestEnclaveCalls } from "./trusted-half.ts";
+import type { IngestEnclaveCalls } from "./enclave-handle.ts";
 
 /** The request timeout. It allows for a peer that refreshes its attestation evidence before responding. */
 const ANSWER_MS = 30_000;

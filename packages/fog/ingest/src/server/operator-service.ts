@@ -4,8 +4,8 @@ import type { RecoveryDatabase } from "@mobilecoin-ts/recovery";
 import { reasonOf } from "@mobilecoin-ts/runtime";
 import { AccountIngestAPI } from "@mobilecoin-ts/wire/gen/ingest_pb";
 import type { IngestController } from "./ingest-controller.ts";
-import { answer } from "./ingest-refusal.ts";
 import { PeerSet, readPeer } from "./peer-set.ts";
+import { answer } from "./rpc-errors.ts";
 import type { ServerState, Summary } from "./server-state.ts";
 
 export interface OperatorServiceOptions {

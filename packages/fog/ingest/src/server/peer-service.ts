@@ -3,11 +3,11 @@ import { addAttestedService } from "@mobilecoin-ts/enclave/grpc";
 import { reasonOf } from "@mobilecoin-ts/runtime";
 import type { Logger } from "@mobilecoin-ts/service";
 import { AccountIngestPeerAPI } from "@mobilecoin-ts/wire/gen/ingest_peer_pb";
+import type { TrustedHalf } from "./enclave-handle.ts";
 import type { IngestController } from "./ingest-controller.ts";
-import { answer } from "./ingest-refusal.ts";
 import { PeerSet } from "./peer-set.ts";
+import { answer } from "./rpc-errors.ts";
 import type { ServerState } from "./server-state.ts";
-import type { TrustedHalf } from "./trusted-half.ts";
 
 export interface PeerServiceOptions {
   readonly enclave: TrustedHalf;

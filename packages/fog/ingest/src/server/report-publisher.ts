@@ -1,7 +1,7 @@
 import type { IngressKeyStatus, RecoveryDatabase } from "@mobilecoin-ts/recovery";
+import type { TrustedHalf } from "./enclave-handle.ts";
 import type { IngestMetrics } from "./ingest-metrics.ts";
 import type { ServerState } from "./server-state.ts";
-import type { TrustedHalf } from "./trusted-half.ts";
 
 export interface ReportPublisherOptions {
   readonly enclave: TrustedHalf;

@@ -2,10 +2,10 @@ import type { MessageInitShape } from "@bufbuild/protobuf";
 import type { Logger } from "@mobilecoin-ts/service";
 import { IngestControllerMode, type IngestSummarySchema } from "@mobilecoin-ts/wire/gen/ingest_common_pb";
 import { IngestError } from "../error.ts";
+import type { TrustedHalf } from "./enclave-handle.ts";
 import type { IngestMetrics } from "./ingest-metrics.ts";
 import type { PeerSet } from "./peer-set.ts";
 import type { StateFile } from "./state-file.ts";
-import type { TrustedHalf } from "./trusted-half.ts";
 
 export type Summary = MessageInitShape<typeof IngestSummarySchema>;
 

@@ -25,7 +25,7 @@ import { addPeerService } from "./peer-service.ts";
 import { PeerSet } from "./peer-set.ts";
 import { ReportPublisher } from "./report-publisher.ts";
 import { ServerState } from "./server-state.ts";
-import { startTrustedHalf } from "./start-trusted-half.ts";
+import { startTrustedHalf } from "./start-enclave.ts";
 import { StateFile } from "./state-file.ts";
 
 export interface IngestServer extends AsyncDisposable {

@@ -10,7 +10,7 @@ import { type Codec, f, message } from "@mobilecoin-ts/wire";
 import type { MapSize, SpentBlock } from "../calls/index.ts";
 import { encodeResults, FINDING_LENGTH, notSpent, takeOver } from "./findings.ts";
 import { KeyImageMap } from "./key-image-map.ts";
-import { mergeStandings, NOTHING_READ, type StoreStanding, storeStandingCodec } from "./store-standing.ts";
+import { mergeStandings, NOTHING_READ, type StoreStanding, storeStandingCodec } from "./store-progress.ts";
 
 /**
  * The maximum number of key images per query. It is far more than clients request, but low enough not to stall other

@@ -14,7 +14,7 @@ import {
   startServer,
 } from "@mobilecoin-ts/service";
 import type { ServiceUri } from "@mobilecoin-ts/wire";
-import { nameEnclave } from "./name-enclave.ts";
+import { nameEnclave } from "./init-enclave.ts";
 
 /** The options common to all routers and stores. */
 export interface ShardServerOptions extends RequestCheckOptions {

@@ -19,7 +19,7 @@ import {
 } from "@mobilecoin-ts/documents";
 import type { QuorumSet, QuorumSetMember } from "@mobilecoin-ts/scp";
 import { type NodeId, parseResponderId, ServiceUri, WireError } from "@mobilecoin-ts/wire";
-import { withConsensusErrors, withFileName } from "../document/refusals.ts";
+import { withConsensusErrors, withFileName } from "../document/errors.ts";
 import { ConsensusError } from "../error.ts";
 
 /** A quorum set as it appears in a network file, with nodes identified by responder id. */

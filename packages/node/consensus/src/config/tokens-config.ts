@@ -22,7 +22,7 @@ import {
   type GovernorsMap,
   MOB_TOKEN_ID,
 } from "@mobilecoin-ts/transaction";
-import { withConsensusErrors, withFileName } from "../document/refusals.ts";
+import { withConsensusErrors, withFileName } from "../document/errors.ts";
 import { ConsensusError } from "../error.ts";
 import {
   identityOfSignerSet,

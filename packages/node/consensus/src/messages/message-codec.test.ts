@@ -6,7 +6,7 @@ import { encodeCbor } from "../document/cbor.ts";
 import { ConsensusError } from "../error.ts";
 import { signConsensusMessage, verifyConsensusMessage } from "./consensus-message.ts";
 import type { ConsensusValue } from "./consensus-value.ts";
-import { MAX_NEW_KEYS } from "./key-shapes.ts";
+import { MAX_NEW_KEYS } from "./key-schemas.ts";
 import { decodeConsensusMessage, encodeConsensusMessage } from "./message-codec.ts";
 import { consensusMessage, mintTx, nodeId, sampleMessage } from "./testing/arbitrary-message.ts";
 import { decodeTxProposeAad, encodeTxProposeAad } from "./tx-propose-aad.ts";

@@ -29,12 +29,12 @@ import {
   valueSet,
 } from "@mobilecoin-ts/scp";
 import { decodeCbor, encodeCbor, MAX_CBOR_LENGTH, nameOf } from "../document/cbor.ts";
-import { withConsensusErrors } from "../document/refusals.ts";
+import { withConsensusErrors } from "../document/errors.ts";
 import { RepeatedValues } from "../document/repeated-values.ts";
 import type { ConsensusMessage } from "./consensus-message.ts";
 import { type ConsensusValue, compareConsensusValues } from "./consensus-value.ts";
-import { nodeIdShape, withKeyLimit } from "./key-shapes.ts";
-import { mintConfigTxShape, mintTxShape } from "./mint-shapes.ts";
+import { nodeIdShape, withKeyLimit } from "./key-schemas.ts";
+import { mintConfigTxShape, mintTxShape } from "./mint-schemas.ts";
 
 // These schemas follow the "wire encoding" table in 04 section 2.7.
 

@@ -1,8 +1,8 @@
 import { type Shape, struct, text } from "@mobilecoin-ts/documents";
 import type { NodeId } from "@mobilecoin-ts/wire";
 import { decodeCbor, encodeCbor } from "../document/cbor.ts";
-import { withConsensusErrors } from "../document/refusals.ts";
-import { nodeIdShape } from "./key-shapes.ts";
+import { withConsensusErrors } from "../document/errors.ts";
+import { nodeIdShape } from "./key-schemas.ts";
 
 /** The authenticated, unencrypted data that accompanies transactions sent between enclaves (04 section 2.8). */
 export interface TxProposeAad {

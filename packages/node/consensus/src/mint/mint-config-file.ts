@@ -16,7 +16,7 @@ import {
   signerIdentitiesShape,
   signerIdentityShape,
 } from "../config/signer-identity.ts";
-import { withConsensusErrors } from "../document/refusals.ts";
+import { withConsensusErrors } from "../document/errors.ts";
 
 /** A mint configuration for governors to approve. It specifies who can mint a token and how much. */
 export interface MintConfigRequest {

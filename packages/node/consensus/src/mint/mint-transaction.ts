@@ -17,10 +17,10 @@ import {
   withoutBlanks,
 } from "@mobilecoin-ts/documents";
 import { mintConfigTxPrefixHash, mintTxPrefixHash } from "@mobilecoin-ts/transaction";
-import { withConsensusErrors } from "../document/refusals.ts";
+import { withConsensusErrors } from "../document/errors.ts";
 import { ConsensusError } from "../error.ts";
 import type { ConsensusValue } from "../messages/consensus-value.ts";
-import { mintConfigTxShape, mintTxShape } from "../messages/mint-shapes.ts";
+import { mintConfigTxShape, mintTxShape } from "../messages/mint-schemas.ts";
 
 /** A mint or mint configuration transaction. Several parties may sign it before it is submitted to a node. */
 export type MintTransaction = Extract<ConsensusValue, { readonly kind: "mintConfigTx" | "mintTx" }>;

@@ -4,7 +4,7 @@ import { tmpdir } from "node:os";
 import { dirname, join, resolve } from "node:path";
 import { build, version } from "esbuild";
 import { EnclaveError } from "../error.ts";
-import { ensurePrivateDirectory } from "./own-folder.ts";
+import { ensurePrivateDirectory } from "./private-directory.ts";
 
 /** A trusted program bundled into one file. A simulated enclave's measurement is derived from the file's hash. */
 export interface EnclaveBundle {

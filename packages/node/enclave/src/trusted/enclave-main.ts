@@ -6,8 +6,8 @@ import { encodeFrame, type Frame } from "../frame.ts";
 import { FrameStream } from "../frame-stream.ts";
 import { gramineEnclavePlatform, isUnderSgx } from "../gramine/gramine-platform.ts";
 import { startSettingsCodec } from "../settings.ts";
-import { handleCall, handleQuoteRequest, readFrame, type Send } from "./answer-calls.ts";
 import type { EnclaveEnvironment, EnclavePlatform, EnclaveTask } from "./environment.ts";
+import { handleCall, handleQuoteRequest, readFrame, type Send } from "./handle-calls.ts";
 import { simulatedEnclavePlatform } from "./simulated-enclave-platform.ts";
 import {
   inlinePool,

@@ -4,9 +4,9 @@ import { type HttpContext, httpApp, nodeListener, nodeRoute, send } from "@mobil
 import type * as Api from "../api-types.ts";
 import { ExplorerError, type ExplorerErrorCode } from "../error.ts";
 import type { ExplorerContext } from "../explorer-context.ts";
-import { type EncodedResponse, JSON_TYPE, ResponseCache } from "./kept-answers.ts";
 import { EVENTS_PATH, type LiveBlocks } from "./live-blocks.ts";
 import { API_ROOT, openApiDocument } from "./openapi.ts";
+import { type EncodedResponse, JSON_TYPE, ResponseCache } from "./response-cache.ts";
 import { type Answer, ROUTES } from "./routes.ts";
 
 /** Handles a request, or returns false without responding if the request is for another handler. */

@@ -2,8 +2,8 @@ import type { BlockData } from "@mobilecoin-ts/ledger";
 import type * as Api from "../api-types.ts";
 import { ExplorerError } from "../error.ts";
 import type { ExplorerContext } from "../explorer-context.ts";
-import { describeBlock } from "./block-itself.ts";
 import { isComplete, requireBlock, timeAnswer } from "./blocks.ts";
+import { describeBlock } from "./describe-block.ts";
 import { metadataAnswers, signatureAnswers, violationAnswers } from "./evidence.ts";
 import { feeAnswer } from "./fees.ts";
 

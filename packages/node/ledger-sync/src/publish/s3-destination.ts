@@ -1,7 +1,7 @@
 import type { CompletedPart, ObjectCannedACL } from "@aws-sdk/client-s3";
 import { archiveBlockPath, shownAddress } from "@mobilecoin-ts/ledger";
 import { LedgerSyncError } from "../error.ts";
-import { RetryingStore, type RetryingStoreOptions } from "../s3/patient-store.ts";
+import { RetryingStore, type RetryingStoreOptions } from "../s3/retrying-store.ts";
 import { isDenial } from "../s3/s3-fault.ts";
 import { abortOptions, s3LocationOf } from "../s3/s3-store.ts";
 import type { ArchiveDestination } from "./archive-destination.ts";

@@ -22,7 +22,7 @@ import { archiveAddress, type MetadataSigners, parseMetadataSigners } from "@mob
 import { reasonOf } from "@mobilecoin-ts/runtime";
 import { ServiceUri } from "@mobilecoin-ts/wire";
 import { LedgerSyncError } from "../error.ts";
-import { type EvidenceJudge, evidenceJudge } from "./evidence-judge.ts";
+import { type EvidenceJudge, evidenceJudge } from "./evidence-verifier.ts";
 
 /** A watched node. */
 export interface WatchedSource {

@@ -6,7 +6,7 @@ import { type Logger, type MetricsRegistry, silentLogger } from "@mobilecoin-ts/
 import type { BlockIndex } from "@mobilecoin-ts/transaction";
 import type { ContentsSource } from "../sources/contents-source.ts";
 import { claimedSigner, type EvidenceSource } from "../sources/evidence-source.ts";
-import type { EvidenceJudge } from "./evidence-judge.ts";
+import type { EvidenceJudge } from "./evidence-verifier.ts";
 import { SourceReader } from "./source-reader.ts";
 import type { Violation, ViolationKind, WatcherDb } from "./watcher-db.ts";
 import { observeWatcher } from "./watcher-metrics.ts";

@@ -7,7 +7,7 @@ import { growingPause, sleep } from "@mobilecoin-ts/runtime";
 import { basicAuthorization, CookieJar, type ServiceUri } from "@mobilecoin-ts/wire";
 import { ServiceError } from "../error.ts";
 import type { ClientCredentials } from "./credentials.ts";
-import { CLIENT_WINDOW, KeepAliveSessionManager } from "./kept-alive-sessions.ts";
+import { CLIENT_WINDOW, KeepAliveSessionManager } from "./keep-alive-session-manager.ts";
 import { MessageStream, type MessageStreamOptions } from "./message-stream.ts";
 import { type HeaderTarget, UnaryCalls } from "./unary-calls.ts";
 

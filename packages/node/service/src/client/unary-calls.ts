@@ -26,7 +26,7 @@ import {
 import { reasonOf } from "@mobilecoin-ts/runtime";
 import { GrpcFrameReader, grpcFrame } from "../grpc-frame.ts";
 import { webHeaders } from "../web-headers.ts";
-import type { KeepAliveSessionManager } from "./kept-alive-sessions.ts";
+import type { KeepAliveSessionManager } from "./keep-alive-session-manager.ts";
 
 /** The methods shared by `Headers` and `Map` that are needed to add headers. */
 export interface HeaderTarget {

@@ -2,7 +2,7 @@ import type { IncomingHttpHeaders, IncomingMessage, ServerResponse } from "node:
 import type { Http2ServerRequest, Http2ServerResponse } from "node:http2";
 import { Code, ConnectError } from "@connectrpc/connect";
 import { codeToHttpStatus, errorToJsonBytes } from "@connectrpc/connect/protocol-connect";
-import { isGrpcCall, rejectGrpcCall } from "./grpc-refusal.ts";
+import { isGrpcCall, rejectGrpcCall } from "./grpc-rejection.ts";
 import { isGatewayCall, rejectGatewayCall, withoutGatewayPrefix } from "./http-gateway.ts";
 
 /** The parts of a request that are known before its body is read. */

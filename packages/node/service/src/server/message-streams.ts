@@ -6,7 +6,7 @@ import type { Logger } from "../logger.ts";
 import { nodeHeaders, webHeaders } from "../web-headers.ts";
 import { isPlainCall } from "./plain-call.ts";
 import type { RequestMemory } from "./request-memory.ts";
-import { closeAfterResponse, enforceRequestTimeout } from "./request-times.ts";
+import { closeAfterResponse, enforceRequestTimeout } from "./request-timeouts.ts";
 
 /**
  * Receives the headers of a stream and returns a handler for its messages, which are never empty. The handler may

@@ -16,7 +16,7 @@ import { readRequests, withDeferredDecoding } from "./api-requests.ts";
 import { connectionKey } from "./call-limit.ts";
 import { closingKey } from "./closing-key.ts";
 import { type CorsPolicy, handlePreflight, writeCorsHeaders } from "./cors.ts";
-import { isGrpcCall, rejectGrpcCall } from "./grpc-refusal.ts";
+import { isGrpcCall, rejectGrpcCall } from "./grpc-rejection.ts";
 import {
   gatewayMetadata,
   handleGatewayCall,
@@ -35,7 +35,7 @@ import {
   setEncodingHeaders,
 } from "./request-encodings.ts";
 import { countedBody, RequestMemory } from "./request-memory.ts";
-import { closeAfterResponse, dropOversizedTimeout, enforceRequestTimeout } from "./request-times.ts";
+import { closeAfterResponse, dropOversizedTimeout, enforceRequestTimeout } from "./request-timeouts.ts";
 import { UnaryCalls } from "./unary-calls.ts";
 
 type Request = IncomingMessage | Http2ServerRequest;

@@ -31,7 +31,7 @@ import { isPlainCall } from "./plain-call.ts";
 import { rawHeadersKey } from "./raw-headers.ts";
 import { ACCEPTED_ENCODINGS } from "./request-encodings.ts";
 import type { RequestMemory } from "./request-memory.ts";
-import { closeAfterResponse, dropOversizedTimeout, enforceRequestTimeout } from "./request-times.ts";
+import { closeAfterResponse, dropOversizedTimeout, enforceRequestTimeout } from "./request-timeouts.ts";
 import { UnaryCall } from "./unary-call.ts";
 
 export interface UnaryCallsOptions {

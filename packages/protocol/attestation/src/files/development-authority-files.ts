@@ -14,7 +14,7 @@ import { referenceSimulationAuthority } from "../simulation/reference-simulation
 import { anchorOf } from "../verify/anchor.ts";
 import { parseCertificate } from "../verify/certificate.ts";
 import { INTEL_SGX_ROOT } from "../verify/roots.ts";
-import { textOf, withLineFeeds } from "./text-of.ts";
+import { textOf, withLineFeeds } from "./decode-text.ts";
 
 /** The name of the PEM file that holds the root certificate. Distribute it to anyone who should trust the root. */
 export const DEVELOPMENT_CERTIFICATE_FILE = "development-root.pem";

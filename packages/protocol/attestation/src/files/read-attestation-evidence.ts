@@ -4,7 +4,7 @@ import { AttestationError } from "../error.ts";
 import { type AttestationEvidence, dcapEvidenceCodec } from "../evidence.ts";
 import { completeDcapEvidence, decodeResponderPayload } from "../session/evidence-payload.ts";
 import { MAX_AUTH_MESSAGE_BYTES } from "../session/messages.ts";
-import { textOf } from "./text-of.ts";
+import { textOf } from "./decode-text.ts";
 
 /**
  * Reads evidence from a binary or hex file. The file may hold a `DcapEvidence` message, a `VerificationReport` message,

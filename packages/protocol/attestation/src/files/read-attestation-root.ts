@@ -3,7 +3,7 @@ import { readFile } from "node:fs/promises";
 import { equalBytes } from "@mobilecoin-ts/crypto";
 import { AttestationError } from "../error.ts";
 import { type AttestationRoot, INTEL_SGX_ROOT } from "../verify/roots.ts";
-import { textOf } from "./text-of.ts";
+import { textOf } from "./decode-text.ts";
 
 /** Matches a file that contains exactly one PEM certificate and nothing else. */
 const ONE_PEM = /^\s*-----BEGIN CERTIFICATE-----[A-Za-z0-9+/=\s]+-----END CERTIFICATE-----\s*$/;

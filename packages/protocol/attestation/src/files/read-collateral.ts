@@ -3,7 +3,7 @@ import { readFile } from "node:fs/promises";
 import { readTextFile } from "@mobilecoin-ts/documents/files";
 import { AttestationError } from "../error.ts";
 import type { Collateral } from "../evidence.ts";
-import { textOf } from "./text-of.ts";
+import { textOf } from "./decode-text.ts";
 
 /** The paths of the files that make up the collateral. */
 export interface CollateralFiles {

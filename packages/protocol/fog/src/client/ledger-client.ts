@@ -24,9 +24,9 @@ import {
   NO_TIMESTAMP,
 } from "../key-image-messages.ts";
 import type { BlockRange } from "../view-messages.ts";
+import { decodeResponse } from "./decode-response.ts";
 import type { CallOptions, EnclaveCall } from "./enclave-call.ts";
 import { type ProvenTxOut, provenTxOuts } from "./proven-tx-outs.ts";
-import { decodeResponse } from "./read-answer.ts";
 
 /** The block that spent an output. */
 export interface Spending {

@@ -13,8 +13,8 @@ import {
   OUTPUT_CODES,
   type OutputResult,
 } from "../output-messages.ts";
+import { decodeResponse } from "./decode-response.ts";
 import type { CallOptions, EnclaveCall } from "./enclave-call.ts";
-import { decodeResponse } from "./read-answer.ts";
 
 /** An output with the proof that the ledger holds it at `index`. */
 export interface ProvenTxOut {

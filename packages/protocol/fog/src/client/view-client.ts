@@ -9,8 +9,8 @@ import {
   viewQueryAadCodec,
   viewQueryCodec,
 } from "../view-messages.ts";
+import { decodeResponse } from "./decode-response.ts";
 import type { CallOptions, EnclaveCall } from "./enclave-call.ts";
-import { decodeResponse } from "./read-answer.ts";
 
 export type SearchOutcome =
   | { readonly kind: "found" /** A record, encrypted to its owner. */; readonly payload: Uint8Array }

@@ -1,7 +1,7 @@
 import type { ScpNodeConfig } from "../node.ts";
 import type { ValueRules } from "../slot/config.ts";
+import { Liar } from "./byzantine-node.ts";
 import { Host, type Packet } from "./host.ts";
-import { Liar } from "./liar.ts";
 import { Network } from "./network.ts";
 import { SeededRandom } from "./random.ts";
 import { liveNodes, randomTopology } from "./topology.ts";

@@ -44,7 +44,6 @@ export {
   syncTxos,
 } from "./offline-signer.ts";
 export { type ReviewedOutput, reportOfRequest, reviewSignRequest } from "./sign-request-review.ts";
-export { acceptSignedTx, acceptSyncedTxos, txSignRequest } from "./signer-hand-over.ts";
 export {
   type AccountInfo,
   accountInfoFile,
@@ -64,3 +63,4 @@ export {
   txSignResponseFile,
   type UnsyncedTxo,
 } from "./signer-messages.ts";
+export { acceptSignedTx, acceptSyncedTxos, txSignRequest } from "./view-only-signing.ts";

@@ -19,7 +19,6 @@ import {
   signTransaction,
   syncTxos,
 } from "./offline-signer.ts";
-import { acceptSignedTx, acceptSyncedTxos, txSignRequest } from "./signer-hand-over.ts";
 import {
   accountInfoFile,
   signerSecretsFile,
@@ -30,6 +29,7 @@ import {
   txSignResponseFile,
 } from "./signer-messages.ts";
 import { code, FEE, ID, payment, V3, withOffer } from "./testing/offline-payment.ts";
+import { acceptSignedTx, acceptSyncedTxos, txSignRequest } from "./view-only-signing.ts";
 
 const PHRASE =
   "abandon abandon abandon abandon abandon abandon abandon abandon abandon abandon abandon abandon " +

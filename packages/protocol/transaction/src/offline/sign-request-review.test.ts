@@ -7,9 +7,9 @@ import { TransactionBuilder } from "../builder/transaction-builder.ts";
 import type { TxOutSummaryUnblindingData } from "../builder/unblinding-data.ts";
 import { outputSecretsOf } from "../builder/unsigned-tx.ts";
 import { reportOfRequest, reviewSignRequest } from "./sign-request-review.ts";
-import { txSignRequest } from "./signer-hand-over.ts";
 import type { TxSignRequest } from "./signer-messages.ts";
 import { FEE, ID, V3, withOffer } from "./testing/offline-payment.ts";
+import { txSignRequest } from "./view-only-signing.ts";
 
 const INPUT_SUBADDRESS = 7_000_000n;
 const UNSEARCHED_SUBADDRESS = 5_000_000n;

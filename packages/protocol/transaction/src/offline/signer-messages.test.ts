@@ -2,7 +2,6 @@ import { type Document, formatJson, mapOf, parseJson } from "@mobilecoin-ts/docu
 import { describe, expect, test } from "vitest";
 import { rejections, thrown } from "../builder/testing-rejection.ts";
 import { signTransaction } from "./offline-signer.ts";
-import { txSignRequest } from "./signer-hand-over.ts";
 import {
   accountInfoFile,
   txoSyncRequestFile,
@@ -10,6 +9,7 @@ import {
   txSignResponseFile,
 } from "./signer-messages.ts";
 import { code, ID, payment, withOffer } from "./testing/offline-payment.ts";
+import { txSignRequest } from "./view-only-signing.ts";
 
 describe("untrusted JSON", () => {
   const text = txSignRequestFile.format(txSignRequest(withOffer(), ID));

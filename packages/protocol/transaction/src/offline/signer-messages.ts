@@ -17,7 +17,7 @@ import type { TxOutSummaryUnblindingData } from "../builder/unblinding-data.ts";
 import { TransactionError } from "../error.ts";
 import type { InputRing, OutputSecret } from "../tx/input-ring.ts";
 import type { Tx, TxPrefix } from "../tx/tx.ts";
-import { u64Text } from "./signer-shapes.ts";
+import { u64Text } from "./signer-schemas.ts";
 import { inputRingJson, outputSecretJson, txJson, txPrefixJson, unblindingDataJson } from "./tx-json.ts";
 
 /** An account's mnemonic, which never leaves the offline machine (02 section 2.20). */

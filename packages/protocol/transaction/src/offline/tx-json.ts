@@ -31,7 +31,7 @@ import type { SignatureRctBulletproofs, Tx, TxIn, TxPrefix } from "../tx/tx.ts";
 import type { Amount, UnmaskedAmount } from "../tx-out/amount.ts";
 import type { MaskedAmount } from "../tx-out/masked-amount.ts";
 import { ENCRYPTED_FOG_HINT_LENGTH, ENCRYPTED_MEMO_LENGTH, type TxOut } from "../tx-out/tx-out.ts";
-import { scalarShape } from "./signer-shapes.ts";
+import { scalarShape } from "./signer-schemas.ts";
 
 /**
  * The transaction schemas for the offline signer's JSON files (02 section 2.20). Bytes are written as lists of numbers,

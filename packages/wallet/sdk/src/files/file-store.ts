@@ -1,8 +1,8 @@
 import { open, readdir, readFile, rename, rm } from "node:fs/promises";
 import { join, resolve } from "node:path";
 import { requireStoreName, type Store } from "../store/store.ts";
+import { DirectoryLock, syncDirectory } from "./directory-lock.ts";
 import { diskFailure } from "./disk-failure.ts";
-import { DirectoryLock, syncDirectory } from "./folder-turns.ts";
 
 const ENDING = ".record";
 /** The temporary file to which the lock holder writes a record before renaming it. */

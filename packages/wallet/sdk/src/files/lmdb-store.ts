@@ -4,8 +4,8 @@ import type { Environment } from "@mobilecoin-ts/ledger-store";
 import { CodedError } from "@mobilecoin-ts/runtime";
 import { SdkError } from "../error.ts";
 import { requireStoreName, type Store } from "../store/store.ts";
+import { DirectoryLock } from "./directory-lock.ts";
 import { diskFailure } from "./disk-failure.ts";
-import { DirectoryLock } from "./folder-turns.ts";
 
 /** The name of the only table. It also identifies an LMDB environment as a wallet store. */
 const TABLE = "wallet_records";

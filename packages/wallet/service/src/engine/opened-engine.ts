@@ -35,7 +35,7 @@ import type {
 import { WalletServiceError } from "./error.ts";
 import type { LedgerReads } from "./ledger-reads.ts";
 import type { LogRecord } from "./logs/log-record.ts";
-import { migratedLog } from "./logs/taken-log.ts";
+import { migratedLog } from "./logs/migrated-log.ts";
 import { required, TransactionLogs, transactionLogOf } from "./logs/transaction-logs.ts";
 import {
   type AccountKeys,

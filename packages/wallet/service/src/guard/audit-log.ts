@@ -5,7 +5,7 @@ import type { EngineRecords } from "../records/stored-value.ts";
 import type { Approval } from "./approval.ts";
 import { type GuardEntry, guardEntry } from "./guard-entry.ts";
 import type { Payout } from "./payout.ts";
-import { MEMORY_MS, PayoutTracker } from "./payout-book.ts";
+import { MEMORY_MS, PayoutTracker } from "./payout-tracker.ts";
 
 /** The state of an approval after a change. */
 export interface ApprovalChange {

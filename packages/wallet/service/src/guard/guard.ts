@@ -13,13 +13,13 @@ import {
 import { ApiKeys, type NewApiKey } from "./api-keys.ts";
 import type { Approval } from "./approval.ts";
 import { AuditLog } from "./audit-log.ts";
-import { RateLimiter } from "./call-rates.ts";
 import { engineForKey } from "./engine-for-key.ts";
 import type { GuardEntry } from "./guard-entry.ts";
 import { accessOf } from "./method-access.ts";
 import { OfflineSpending } from "./offline-spending.ts";
 import { PaymentService } from "./payment-service.ts";
 import { PayoutGuard } from "./payout-guard.ts";
+import { RateLimiter } from "./rate-limiter.ts";
 
 export interface GuardOptions {
   readonly engine: WalletEngine;

@@ -6,7 +6,7 @@ import { milliseconds } from "../records/shapes.ts";
 import { StoredValue } from "../records/stored-value.ts";
 import type { AuditLog } from "./audit-log.ts";
 import { hasSameTerms, payoutOf } from "./payout.ts";
-import { dayOf, EVERY_KEY } from "./payout-book.ts";
+import { dayOf, EVERY_KEY } from "./payout-tracker.ts";
 import { type BlockRange, unloggedSpending } from "./unlogged-spending.ts";
 
 /** How often the block count is stored, in milliseconds. */

@@ -14,13 +14,13 @@ import {
   payoutOf,
   withDetailsOf,
 } from "./payout.ts";
-import type { CountedPayout } from "./payout-book.ts";
 import {
   needsApproval,
   requireAcceptableFee,
   requireAllowedPayees,
   requireWithinLimits,
 } from "./payout-rules.ts";
+import type { CountedPayout } from "./payout-tracker.ts";
 
 type Fees = ReadonlyMap<bigint, bigint>;
 

@@ -1,7 +1,7 @@
 import { FIRST_RESERVED_SUBADDRESS } from "@mobilecoin-ts/account";
 import { type Amount, decryptMemo, parseMemo, TransactionError } from "@mobilecoin-ts/transaction";
 import type { ServiceAccount, TransactionLog, Txo, WalletEngine } from "../engine/engine.ts";
-import { dayOf } from "./payout-book.ts";
+import { dayOf } from "./payout-tracker.ts";
 
 /** Blocks `from` to `to - 1`. */
 export interface BlockRange {

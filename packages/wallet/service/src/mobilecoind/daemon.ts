@@ -1,7 +1,7 @@
 import type { WalletEngine } from "../engine/engine.ts";
 import { EngineLock } from "./engine-lock.ts";
+import { failed } from "./errors.ts";
 import { Monitors } from "./monitors.ts";
-import { failed } from "./refusals.ts";
 import { SpendAttempts } from "./spend-attempts.ts";
 
 /** The state that the handlers use once the engine is open. */

@@ -1,7 +1,7 @@
 import { bytesToHex } from "@mobilecoin-ts/crypto";
 import { TaskQueue } from "@mobilecoin-ts/runtime";
 import type { WalletEngine } from "../engine/engine.ts";
-import { failed } from "./refusals.ts";
+import { failed } from "./errors.ts";
 
 export interface EngineLockOptions {
   /** Opens the engine with its store's passphrase. @throws WalletServiceError `WrongPassphrase` */

@@ -8,7 +8,7 @@ import {
 import type { TransactionMemo } from "@mobilecoin-ts/wire/gen/mobilecoind_api_pb";
 import type { OrderMemo } from "../engine/engine.ts";
 import { isAddressOf } from "../engine/logs/log-of-payment.ts";
-import { invalidArgument } from "./refusals.ts";
+import { invalidArgument } from "./errors.ts";
 import type { Outlay } from "./tx-proposal.ts";
 
 /** The length of the caller's data in a burn redemption memo, in bytes. */

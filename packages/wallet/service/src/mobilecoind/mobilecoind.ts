@@ -17,8 +17,8 @@ import { statusCalls } from "./calls/status-calls.ts";
 import { transactionCalls } from "./calls/transaction-calls.ts";
 import { Daemon } from "./daemon.ts";
 import type { EngineLock } from "./engine-lock.ts";
+import { statuses } from "./errors.ts";
 import type { MobilecoindClient } from "./json/route.ts";
-import { statuses } from "./refusals.ts";
 
 export interface MobilecoindOptions extends NetworkFacts {
   /** The engine, or a lock that opens it once a client has supplied the password. */

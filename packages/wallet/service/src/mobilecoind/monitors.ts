@@ -3,8 +3,8 @@ import { bytesToHex } from "@mobilecoin-ts/crypto";
 import { TaskQueue } from "@mobilecoin-ts/runtime";
 import type { ServiceAccount, WalletEngine } from "../engine/engine.ts";
 import { WalletServiceError } from "../engine/error.ts";
+import { failed } from "./errors.ts";
 import { type Monitor, type MonitorRange, monitorIdOf, monitorsCodec } from "./monitor.ts";
-import { failed } from "./refusals.ts";
 
 const RECORDS = "mobilecoind";
 const MONITORS = "monitors";

@@ -5,7 +5,7 @@ import type { SignedContingentInput } from "@mobilecoin-ts/transaction/swaps";
 import type * as Api from "@mobilecoin-ts/wire/gen/mobilecoind_api_pb";
 import type { FinishedTransaction } from "../engine/engine.ts";
 import { addressFromApi, offerFromApi, offerToApi, txToApi } from "./api-messages.ts";
-import { failed } from "./refusals.ts";
+import { failed } from "./errors.ts";
 import { type UnspentTxOut, unspentTxOutFromApi, unspentTxOutToApi } from "./unspent-tx-out.ts";
 
 /** An amount to pay, and its recipient. */

@@ -11,7 +11,7 @@ import { decryptMemo, type Memo, parseMemo } from "@mobilecoin-ts/transaction/me
 import type * as Api from "@mobilecoin-ts/wire/gen/mobilecoind_api_pb";
 import type { Txo } from "../engine/engine.ts";
 import { txOutToApi } from "./api-messages.ts";
-import { failed } from "./refusals.ts";
+import { failed } from "./errors.ts";
 import type { SpendAttempt } from "./spend-attempts.ts";
 
 /** An output with everything that is needed to spend it, apart from the account's keys. */

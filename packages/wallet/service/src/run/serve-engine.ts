@@ -11,7 +11,7 @@ import { Mobilecoind } from "../mobilecoind/mobilecoind.ts";
 import { startMobilecoind } from "../mobilecoind/start-mobilecoind.ts";
 import { type GuardedOptions, openGuarded } from "../open-guarded.ts";
 import { observeEngine } from "./engine-metrics.ts";
-import { statusPages } from "./status-pages.ts";
+import { statusPages } from "./status-routes.ts";
 
 export interface ServeOptions
   extends Pick<GuardedOptions, "apiKey" | "depositsWebhookUrl">,

@@ -8,8 +8,8 @@ import { lockDirectory, storeDirectoryOf } from "../backup/service-directory.ts"
 import type { WalletEngine } from "../engine/engine.ts";
 import { WalletServiceError } from "../engine/error.ts";
 import { type EngineOptions, openEngine } from "../engine/open-engine.ts";
+import { takeOver } from "../migration/migrate.ts";
 import { readMobilecoind } from "../migration/mobilecoind/read-mobilecoind.ts";
-import { takeOver } from "../migration/take-over.ts";
 import { EngineLock } from "../mobilecoind/engine-lock.ts";
 import { Mobilecoind, type MobilecoindOptions } from "../mobilecoind/mobilecoind.ts";
 import { type MobilecoindServerOptions, startMobilecoind } from "../mobilecoind/start-mobilecoind.ts";

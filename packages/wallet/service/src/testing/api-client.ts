@@ -5,7 +5,7 @@ import type { WalletEngine } from "../engine/engine.ts";
 import { JsonRpcApi } from "../json-rpc/api.ts";
 import type { Method } from "../json-rpc/method.ts";
 import { METHODS_V2 } from "../json-rpc/methods-v2.ts";
-import { FULL_SERVICE_RESULTS } from "./full-service-facts.ts";
+import { FULL_SERVICE_RESULTS } from "./full-service-formats.ts";
 import { mismatch } from "./mismatch.ts";
 
 // biome-ignore lint/suspicious/noExplicitAny: responses are validated against schemas at runtime

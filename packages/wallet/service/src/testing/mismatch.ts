@@ -1,4 +1,4 @@
-import type { Fact } from "./full-service-facts.ts";
+import type { Fact } from "./full-service-formats.ts";
 
 const PATTERNS: Readonly<Record<string, RegExp>> = {
   text: /^/,

@@ -9,8 +9,8 @@ import { type ConsensusMessage, encodeConsensusMessage } from "../../messages/in
 import type { Peer } from "../peers/peer.ts";
 import { PeerBlockSource } from "../peers/peer-block-source.ts";
 import { Peers } from "../peers/peers.ts";
-import { WarmUp } from "../practice/practice.ts";
 import { ValueIntake } from "../value-intake.ts";
+import { WarmUp } from "../warm-up/warm-up.ts";
 import { ByzantineLedger } from "../worker/byzantine-ledger.ts";
 import { ScpLog } from "../worker/scp-log.ts";
 import type { NodeParts } from "./node-parts.ts";

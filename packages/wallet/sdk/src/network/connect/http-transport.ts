@@ -4,8 +4,8 @@ import { runUnaryCall } from "@connectrpc/connect/protocol";
 import { reasonOf } from "@mobilecoin-ts/runtime";
 import { basicAuthorization, type ServiceUri } from "@mobilecoin-ts/wire";
 import { Closing } from "./closing.ts";
-import { readBody, refusalOf } from "./http-answer.ts";
 import { HttpRequests } from "./http-requests.ts";
+import { readBody, refusalOf } from "./http-response.ts";
 
 const PROTOBUF = "application/x-protobuf";
 const TIMEOUT_MS = 30_000;

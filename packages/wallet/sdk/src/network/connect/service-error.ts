@@ -2,7 +2,7 @@ import { Code, ConnectError } from "@connectrpc/connect";
 import { AttestationError } from "@mobilecoin-ts/attestation";
 import { retryAfterOf } from "@mobilecoin-ts/runtime";
 import { SdkError, type SdkErrorCode } from "../../error.ts";
-import { isBlocked } from "./http-answer.ts";
+import { isBlocked } from "./http-response.ts";
 
 /** The services of a network that a wallet calls. */
 export type ServiceName = "consensus" | "fogView" | "fogLedger";

@@ -19,7 +19,7 @@ import {
   nullable,
   text,
 } from "../values/results.ts";
-import { pageOver } from "./page-over.ts";
+import { pageOver } from "./paginate.ts";
 import { settled } from "./settled.ts";
 
 /** Returns whether two addresses have the same keys, whatever their Fog details. */

@@ -11,7 +11,7 @@ import {
 import { equalBytes } from "@mobilecoin-ts/crypto";
 import type { AccountOptions, ImportedKeys } from "../../engine/engine.ts";
 import { WalletServiceError } from "../../engine/error.ts";
-import type { ForeignAccount } from "../foreign-wallet.ts";
+import type { ForeignAccount } from "../source-wallet.ts";
 import { readTransactions } from "./read-transactions.ts";
 import { Row } from "./row.ts";
 

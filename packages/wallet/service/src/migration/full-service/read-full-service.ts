@@ -1,9 +1,9 @@
 import { realpathSync } from "node:fs";
 import { DatabaseSync } from "node:sqlite";
 import { WalletServiceError } from "../../engine/error.ts";
-import type { StoredGift } from "../../json-rpc/v1/gift-book.ts";
-import type { ForeignWallet } from "../foreign-wallet.ts";
+import type { StoredGift } from "../../json-rpc/v1/gift-store.ts";
 import { PrivateCopy } from "../private-copy.ts";
+import type { ForeignWallet } from "../source-wallet.ts";
 import { readAccount } from "./read-account.ts";
 import { Row } from "./row.ts";
 import { decryptDatabase, isPlainDatabase } from "./sqlcipher.ts";

@@ -7,7 +7,7 @@ import { type TxOut, txOutCodec } from "@mobilecoin-ts/transaction";
 import { type Codec, f, message } from "@mobilecoin-ts/wire";
 import { WalletServiceError } from "../../engine/error.ts";
 import type { SpentInput } from "../../mobilecoind/spend-attempts.ts";
-import type { ForeignMonitor, ForeignWallet } from "../foreign-wallet.ts";
+import type { ForeignMonitor, ForeignWallet } from "../source-wallet.ts";
 
 const MONITORS = "mobilecoind_db:monitor_store:monitor_id_to_monitor_data";
 const UNSPENT = "mobilecoind_db:utxo_store:utxo_id_to_utxo";

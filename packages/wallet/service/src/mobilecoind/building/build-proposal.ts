@@ -17,7 +17,7 @@ import {
   withMembershipProofs,
 } from "@mobilecoin-ts/transaction/swaps";
 import type { WalletEngine } from "../../engine/engine.ts";
-import { failed } from "../refusals.ts";
+import { failed } from "../errors.ts";
 import type { Outlay, TakenOffer, TxProposal } from "../tx-proposal.ts";
 import type { UnspentTxOut } from "../unspent-tx-out.ts";
 import { chooseUtxos } from "./choose-utxos.ts";

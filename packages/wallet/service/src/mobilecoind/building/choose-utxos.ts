@@ -1,5 +1,5 @@
 import { MAX_INPUTS } from "@mobilecoin-ts/transaction";
-import { failed } from "../refusals.ts";
+import { failed } from "../errors.ts";
 import type { UnspentTxOut } from "../unspent-tx-out.ts";
 
 /**

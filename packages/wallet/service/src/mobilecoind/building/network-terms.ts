@@ -2,7 +2,7 @@ import type { PublicAddress } from "@mobilecoin-ts/account";
 import { fogKeysFor, type NetworkState } from "@mobilecoin-ts/sdk";
 import type { FogResolver } from "@mobilecoin-ts/transaction";
 import type { WalletEngine } from "../../engine/engine.ts";
-import { failed } from "../refusals.ts";
+import { failed } from "../errors.ts";
 
 /** The default number of blocks after which a transaction expires. */
 const TOMBSTONE_DISTANCE = 50n;

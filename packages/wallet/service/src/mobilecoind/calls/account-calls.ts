@@ -5,7 +5,7 @@ import { matchViewKey, txOutFromApi } from "@mobilecoin-ts/transaction";
 import { validateSenderMemo } from "@mobilecoin-ts/transaction/memos";
 import { accountKeyToApi, addressFromApi } from "../api-messages.ts";
 import type { Daemon } from "../daemon.ts";
-import { failed, invalidArgument } from "../refusals.ts";
+import { failed, invalidArgument } from "../errors.ts";
 import { readMemo, unspentTxOutFromApi } from "../unspent-tx-out.ts";
 import type { Calls } from "./calls.ts";
 

@@ -10,7 +10,7 @@ import {
 import type { CreateTransferCodeRequest } from "@mobilecoin-ts/wire/gen/mobilecoind_api_pb";
 import { addressFromApi } from "../api-messages.ts";
 import type { Daemon } from "../daemon.ts";
-import { failed, invalidArgument, notFound } from "../refusals.ts";
+import { failed, invalidArgument, notFound } from "../errors.ts";
 import { openUnspentTxOut, unspentTxOutToApi } from "../unspent-tx-out.ts";
 import { valid } from "./account-calls.ts";
 import type { Calls } from "./calls.ts";

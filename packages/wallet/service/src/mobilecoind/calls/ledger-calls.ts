@@ -9,7 +9,7 @@ import type { WalletEngine } from "../../engine/engine.ts";
 import type { LedgerBlock } from "../../engine/ledger-reads.ts";
 import { blockToApi, provenTxOutToApi, txOutToApi } from "../api-messages.ts";
 import type { Daemon } from "../daemon.ts";
-import { failed, invalidArgument, notFound } from "../refusals.ts";
+import { failed, invalidArgument, notFound } from "../errors.ts";
 import type { Calls } from "./calls.ts";
 
 /** The value that represents an unknown timestamp. */

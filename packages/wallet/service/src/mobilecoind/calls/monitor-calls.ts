@@ -3,9 +3,9 @@ import { ProcessedTxOutDirection } from "@mobilecoin-ts/wire/gen/mobilecoind_api
 import type { Txo } from "../../engine/engine.ts";
 import { accountKeyFromApi, accountKeyToApi } from "../api-messages.ts";
 import type { Daemon } from "../daemon.ts";
+import { failed, invalidArgument } from "../errors.ts";
 import { isWatched } from "../monitor.ts";
 import { balanceOf, unspentOutputs } from "../monitor-outputs.ts";
-import { failed, invalidArgument } from "../refusals.ts";
 import { unspentTxOutOf, unspentTxOutToApi } from "../unspent-tx-out.ts";
 import type { Calls } from "./calls.ts";
 

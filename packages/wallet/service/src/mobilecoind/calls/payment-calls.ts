@@ -10,11 +10,11 @@ import { submitTransaction } from "../../engine/payments/submit-transaction.ts";
 import { buildFromSome } from "../building/build-proposal.ts";
 import { networkTerms } from "../building/network-terms.ts";
 import type { Daemon, OpenDaemon } from "../daemon.ts";
+import { failed, invalidArgument, outlayExists } from "../errors.ts";
 import { payingEngine } from "../guard-calls.ts";
 import { defaultSender, memoBuilderOf, memoFromApi } from "../memo.ts";
 import { isWatched, type Monitor } from "../monitor.ts";
 import { unspentOutputs } from "../monitor-outputs.ts";
-import { failed, invalidArgument, outlayExists } from "../refusals.ts";
 import {
   type Outlay,
   outlayFromApi,

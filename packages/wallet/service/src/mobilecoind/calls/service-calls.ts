@@ -1,8 +1,8 @@
 import { VERSION } from "@mobilecoin-ts/service";
 import type { ServiceUri } from "@mobilecoin-ts/wire";
 import type { Daemon } from "../daemon.ts";
+import { failed } from "../errors.ts";
 import { PeerHeights } from "../peer-heights.ts";
-import { failed } from "../refusals.ts";
 import type { Calls } from "./calls.ts";
 
 export interface NetworkFacts {

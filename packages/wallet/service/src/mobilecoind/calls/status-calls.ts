@@ -3,7 +3,7 @@ import { txOutHash, validateConfirmationNumber } from "@mobilecoin-ts/transactio
 import { TxStatus } from "@mobilecoin-ts/wire/gen/mobilecoind_api_pb";
 import type { LedgerReads } from "../../engine/ledger-reads.ts";
 import type { Daemon } from "../daemon.ts";
-import { invalidArgument } from "../refusals.ts";
+import { invalidArgument } from "../errors.ts";
 import type { Calls } from "./calls.ts";
 
 /** Returns the handlers that report the status of a payment (03 section 2.16.8). */

@@ -22,11 +22,11 @@ import { buildSwap } from "../building/build-swap.ts";
 import { chooseUtxosToMerge, sumOf } from "../building/choose-utxos.ts";
 import { networkTerms } from "../building/network-terms.ts";
 import type { Daemon, OpenDaemon } from "../daemon.ts";
+import { failed, invalidArgument } from "../errors.ts";
 import { payingEngine } from "../guard-calls.ts";
 import { defaultSender, memoBuilderOf, memoFromApi, REDEMPTION_MEMO_LENGTH } from "../memo.ts";
 import { isWatched, type Monitor } from "../monitor.ts";
 import { unspentOutputs } from "../monitor-outputs.ts";
-import { failed, invalidArgument } from "../refusals.ts";
 import {
   type Outlay,
   outlayFromApi,

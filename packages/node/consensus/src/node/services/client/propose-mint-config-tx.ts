@@ -1,5 +1,5 @@
 import { mintConfigTxFromApi } from "@mobilecoin-ts/transaction/mint";
-import { converted, handleMintProposal } from "./answer-mint.ts";
+import { converted, handleMintProposal } from "./mint-proposal.ts";
 import type { ClientRpc, ClientServiceOptions } from "./options.ts";
 import { requireServing } from "./serving.ts";
 

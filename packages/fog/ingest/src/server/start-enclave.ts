@@ -3,10 +3,10 @@ import { quotingAt, ReportCache, startOptionsAt } from "@mobilecoin-ts/enclave";
 import type { Logger } from "@mobilecoin-ts/service";
 import type { IngestKeys } from "../enclave-api/index.ts";
 import { ingestEnclaveProgram } from "../enclave-host/index.ts";
+import { type IngestEnclaveCalls, TrustedHalf } from "./enclave-handle.ts";
 import type { IngestMetrics } from "./ingest-metrics.ts";
 import type { IngestServerOptions } from "./ingest-server-options.ts";
 import type { StateFile } from "./state-file.ts";
-import { type IngestEnclaveCalls, TrustedHalf } from "./trusted-half.ts";
 
 export interface StartTrustedHalfOptions
   extends Pick<

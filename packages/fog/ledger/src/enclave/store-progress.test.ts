@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { mergeStandings } from "./store-standing.ts";
+import { mergeStandings } from "./store-progress.ts";
 
 // 07 section 2.9.3.
 test.each<[readonly [start: number, end: number, txOuts: number][], number, number]>([

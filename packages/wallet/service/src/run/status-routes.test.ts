@@ -2,7 +2,7 @@ import { MetricsRegistry, silentLogger } from "@mobilecoin-ts/service";
 import { expect, test } from "vitest";
 import { startJsonRpc } from "../json-rpc/start-json-rpc.ts";
 import { ScriptedEngine } from "../testing/scripted-engine.ts";
-import { statusPages } from "./status-pages.ts";
+import { statusPages } from "./status-routes.ts";
 
 test("a service that is behind is alive but not ready", async () => {
   const syncStatus = {

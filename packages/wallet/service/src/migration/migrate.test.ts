@@ -16,8 +16,8 @@ import { afterEach, beforeEach, describe, expect, test } from "vitest";
 import { writeFullServiceDatabase } from "../testing/full-service-database.ts";
 import { FEE, inStep, ledgerOfStrangers, MOB, testEngine } from "../testing/test-engine.ts";
 import { readFullService } from "./full-service/read-full-service.ts";
+import { takeOver } from "./migrate.ts";
 import { readMobilecoind } from "./mobilecoind/read-mobilecoind.ts";
-import { takeOver } from "./take-over.ts";
 
 const FIXTURES = join(import.meta.dirname, "testing");
 

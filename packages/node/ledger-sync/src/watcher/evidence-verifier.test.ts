@@ -12,7 +12,7 @@ import {
   type TrustedIdentity,
 } from "@mobilecoin-ts/attestation";
 import { expect, test } from "vitest";
-import { type EvidenceJudgeOptions, evidenceJudge } from "./evidence-judge.ts";
+import { type EvidenceJudgeOptions, evidenceJudge } from "./evidence-verifier.ts";
 
 const NOW = new Date("2026-11-21T08:00:00Z");
 const SIGNED_AT = BigInt(NOW.getTime() / 1000);

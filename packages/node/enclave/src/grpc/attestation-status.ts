@@ -1,5 +1,5 @@
 import { Code, ConnectError } from "@connectrpc/connect";
-import { isAttestationFailure } from "../host/remote-refusal.ts";
+import { isAttestationFailure } from "../host/remote-failure.ts";
 
 /**
  * Returns the gRPC error that tells a caller to attest again, if the enclave does not know the session or cannot

@@ -1,5 +1,5 @@
 /** The entry point of a worker thread that generates chain parts. */
 import { parentPort } from "node:worker_threads";
-import { makePart } from "./made-outputs.ts";
+import { makePart } from "./synthetic-outputs.ts";
 
 parentPort?.on("message", (part) => parentPort?.postMessage(makePart(part)));

@@ -5,7 +5,7 @@ import { createLogger, MetricsRegistry, startAdminServer } from "@mobilecoin-ts/
 import { ServiceUri } from "@mobilecoin-ts/wire";
 import { base64url } from "@scure/base";
 import { expect, onTestFinished, test } from "vitest";
-import { AskedNodes } from "./ask-nodes.ts";
+import { AskedNodes } from "./poll-nodes.ts";
 
 const KEY = ed25519PublicKey(new Uint8Array(32).fill(1));
 const PEER = ed25519PublicKey(new Uint8Array(32).fill(2));

@@ -1,5 +1,5 @@
 import type { QuorumSet } from "@mobilecoin-ts/scp";
-import { WarmUpIdentity, WarmUpNode } from "./practice-node.ts";
+import { WarmUpIdentity, WarmUpNode } from "./warm-up-node.ts";
 
 /** Makes the nodes agree on a random value, and waits until all their messages are delivered. */
 export async function agree(nodes: readonly WarmUpNode[]): Promise<void> {

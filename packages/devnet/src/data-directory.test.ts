@@ -14,7 +14,7 @@ import { dirname, join } from "node:path";
 import { loadOrCreateDevelopmentAuthority } from "@mobilecoin-ts/attestation/files";
 import { blockVersion } from "@mobilecoin-ts/transaction";
 import { afterEach, beforeEach, describe, expect, test } from "vitest";
-import { authorityFolder, claimDirectory, requireDevnetFolder } from "./data-folder.ts";
+import { authorityFolder, claimDirectory, requireDevnetFolder } from "./data-directory.ts";
 import { Devnet } from "./devnet.ts";
 import { writeOriginBlocks } from "./devnet-ledger.ts";
 import { readNetworkPlan } from "./network-file.ts";

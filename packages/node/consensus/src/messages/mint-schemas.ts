@@ -15,7 +15,7 @@ import type {
   MintTx,
   MintTxPrefix,
 } from "@mobilecoin-ts/transaction";
-import { ristrettoPublicShape, signerSetShape } from "./key-shapes.ts";
+import { ristrettoPublicShape, signerSetShape } from "./key-schemas.ts";
 
 const multiSigShape: Shape<readonly Uint8Array[]> = wrapped("signatures", list(byteArrayOrString(64)));
 

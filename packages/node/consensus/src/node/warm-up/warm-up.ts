@@ -1,6 +1,6 @@
 import { pause, systemClock } from "@mobilecoin-ts/runtime";
 import type { NodeLog } from "../node-log.ts";
-import { agree, warmUpNetwork } from "./practice-network.ts";
+import { agree, warmUpNetwork } from "./warm-up-network.ts";
 
 /** The idle time before warm-up starts, in milliseconds. Other nodes may still be starting on the same machine. */
 const BEGIN_AFTER_MS = 500;

@@ -1,7 +1,7 @@
 import { once } from "node:events";
 import { availableParallelism } from "node:os";
 import { Worker } from "node:worker_threads";
-import { type ChainPart, type MadePart, makePart, OUTPUTS_PER_BLOCK } from "./made-outputs.ts";
+import { type ChainPart, type MadePart, makePart, OUTPUTS_PER_BLOCK } from "./synthetic-outputs.ts";
 
 const BLOCKS_PER_PART = 200;
 /**
@@ -19,7 +19,7 @@ export async function* madeParts(from: number, to: number): AsyncGenerator<MadeP
   }
   const threads = Array.from(
     { length: availableParallelism() },
-    () => new Worker(new URL("./part-maker.ts", import.meta.url)),
+    () => new Worker(new URL("./part-worker.ts", import.meta.url)),
   );
   try {
     const pending: Promise<MadePart>[] = [];

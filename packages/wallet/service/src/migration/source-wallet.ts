@@ -1,6 +1,6 @@
 import type { AccountKey } from "@mobilecoin-ts/account";
 import type { TakenAccount } from "../engine/engine.ts";
-import type { StoredGift } from "../json-rpc/v1/gift-book.ts";
+import type { StoredGift } from "../json-rpc/v1/gift-store.ts";
 import type { SpentInput } from "../mobilecoind/spend-attempts.ts";
 
 /** The contents of a full-service or mobilecoind database. They include private keys. */

@@ -1,6 +1,6 @@
 import { expect, test, vi } from "vitest";
 import type { ExplorerContext } from "../explorer-context.ts";
-import { ResponseCache } from "./kept-answers.ts";
+import { ResponseCache } from "./response-cache.ts";
 import type { Answer } from "./routes.ts";
 
 test("a response requested concurrently is built once per block", async () => {

@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { LedgerStore, verifyLedger } from "@mobilecoin-ts/ledger-store";
 import { expect, test } from "vitest";
 import { LedgerTables, TABLE_NAMES } from "../../packages/node/ledger-store/src/tables.ts";
-import { growLedger, nextBlock } from "./made-ledger.ts";
+import { growLedger, nextBlock } from "./synthetic-ledger.ts";
 
 test("a bulk-written ledger has the same tables as one that appended the same blocks individually", async () => {
   const folder = mkdtempSync(join(tmpdir(), "made-ledger-"));

@@ -3,8 +3,8 @@ import { describe, expect, test } from "vitest";
 import { rejections } from "../builder/testing-rejection.ts";
 import { seededRandom } from "../builder/testing-world.ts";
 import { signTransaction } from "./offline-signer.ts";
-import { acceptSignedTx, txSignRequest } from "./signer-hand-over.ts";
 import { code, ID, payment } from "./testing/offline-payment.ts";
+import { acceptSignedTx, txSignRequest } from "./view-only-signing.ts";
 
 describe("response checks in the view-only wallet", () => {
   const { account, unsigned } = payment();

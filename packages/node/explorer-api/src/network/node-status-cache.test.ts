@@ -1,7 +1,7 @@
 import { silentLogger } from "@mobilecoin-ts/service";
 import { afterEach, expect, test, vi } from "vitest";
-import { NodeStatusCache } from "./heard-nodes.ts";
 import type { KnownNode } from "./known-node.ts";
+import { NodeStatusCache } from "./node-status-cache.ts";
 
 afterEach(() => {
   vi.useRealTimers();

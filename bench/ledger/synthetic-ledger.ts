@@ -26,9 +26,9 @@ import {
 import { integerKey } from "../../packages/node/ledger-store/src/tables.ts";
 import { rangeKey } from "../../packages/node/ledger-store/src/tx-out-store.ts";
 import { BulkTables } from "./bulk-tables.ts";
-import { contentsOf, type MadePart, OUTPUTS_PER_BLOCK, TEMPLATE } from "./made-outputs.ts";
-import { madeParts } from "./part-makers.ts";
+import { madeParts } from "./generate-parts.ts";
 import { ScatteredEntries } from "./scattered-entries.ts";
+import { contentsOf, type MadePart, OUTPUTS_PER_BLOCK, TEMPLATE } from "./synthetic-outputs.ts";
 
 /** The version of every block after the origin block. It is the last version that does not require metadata. */
 const BLOCK_VERSION = 2;

@@ -1,8 +1,8 @@
 import type { ServiceAccount, WalletEngine } from "../engine/engine.ts";
-import { GiftStore } from "../json-rpc/v1/gift-book.ts";
+import { GiftStore } from "../json-rpc/v1/gift-store.ts";
 import { Monitors } from "../mobilecoind/monitors.ts";
 import { SpendAttempts } from "../mobilecoind/spend-attempts.ts";
-import type { ForeignWallet } from "./foreign-wallet.ts";
+import type { ForeignWallet } from "./source-wallet.ts";
 
 /**
  * Migrates a full-service or mobilecoind wallet into an engine, which then scans its accounts and tracks its pending

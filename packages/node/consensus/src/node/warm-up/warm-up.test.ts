@@ -1,7 +1,7 @@
 import { silentLogger } from "@mobilecoin-ts/service";
 import { expect, test } from "vitest";
-import { WarmUp } from "./practice.ts";
-import { agree, warmUpNetwork } from "./practice-network.ts";
+import { WarmUp } from "./warm-up.ts";
+import { agree, warmUpNetwork } from "./warm-up-network.ts";
 
 test("warm-up nodes agree in memory on successive slots", async () => {
   const nodes = warmUpNetwork(new AbortController().signal);
