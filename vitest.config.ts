@@ -16,13 +16,13 @@ const END_TO_END = [
   "simulations/{fog-payments,hostile-requests}.test.ts",
 ];
 
-// Bounds are there to end what hangs, not to measure: a busy machine may take ten times as long as an idle one.
+// Timeouts catch hangs and do not measure speed. A busy machine can be ten times slower than an idle one.
 const HANGS_AFTER_MS = 300_000;
 
-/** They load modules anew, which only Vite's runner can. */
+/** Tests that reload modules, which requires Vite's module runner. */
 const FRESH_MODULES = ["packages/base/curve/src/{kernel,oracle,rfc9496}.test.ts"];
 
-/** The dearest files. Were one of them begun last, it would run alone. */
+/** The slowest test files. They start first so that none of them runs alone at the end. */
 const DEAREST = [
   "integration/operators/network.test.ts",
   "integration/installed-package.test.ts",
@@ -45,16 +45,16 @@ class DearestFirst extends BaseSequencer {
 const common = {
   testTimeout: HANGS_AFTER_MS,
   hookTimeout: HANGS_AFTER_MS,
-  // Earlier than the test, so that what was waited for is named.
+  // Time out before the test does, so that the error names the pending assertion.
   expect: { poll: { timeout: 0.8 * HANGS_AFTER_MS } },
   pool: "threads",
   maxWorkers: "100%",
-  // Loading all packages anew for every file takes as much processor time as the tests themselves.
+  // Reloading all packages for every file would take as much CPU time as the tests themselves.
   isolate: false,
-  // Node.js runs the sources as they are. Vite's form of them takes a quarter more processor time.
+  // Node.js runs the sources directly. Vite's transformed code takes 25% more CPU time.
   experimental: { viteModuleRunner: false },
   setupFiles: "scripts/test-run/property-tests.ts",
-  // Looking for credentials, a client of Amazon's asks the machine it runs on; no test may.
+  // The AWS client queries the instance metadata service for credentials, which no test may do.
   env: { AWS_EC2_METADATA_DISABLED: "true" },
 } as const;
 

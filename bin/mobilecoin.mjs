@@ -1,6 +1,6 @@
 #!/usr/bin/env node
-// The `mobilecoin` command: the built one where the package is installed, the sources' in a clone. Plain JavaScript on purpose:
-// older versions of Node.js have to be told that they are.
+// The `mobilecoin` command. It runs the build in an installed package and the sources in a clone. This file is plain
+// JavaScript so that it can report an unsupported Node.js version.
 import { existsSync, readFileSync } from "node:fs";
 
 const at = (path) => new URL(`../${path}`, import.meta.url);
@@ -11,10 +11,10 @@ if (existsSync(at("scripts/run.mjs"))) {
   process.argv.splice(2, 0, "mobilecoin");
   await import(at("scripts/run.mjs").href);
 } else if (isOlder(process.versions.node, least)) {
-  fail(`this needs Node.js ${least} or later; ${process.execPath} is ${process.versions.node}`);
+  fail(`Node.js ${least} or later is required, but ${process.execPath} is ${process.versions.node}`);
 } else if (!existsSync(at("lib"))) {
   fail(
-    "npm has installed this from git and not built it, as it was to ignore scripts: add --no-ignore-scripts",
+    "the package was installed from git but not built because npm scripts are disabled: reinstall with --no-ignore-scripts",
   );
 } else {
   await import(at("lib/cli/main.js").href);

@@ -15,7 +15,7 @@ interface SubaddressRow {
   subaddress_spend_public_key: Bytes;
 }
 
-/** Rows whose u64 members would lose digits as JSON numbers: they are read as strings. */
+/** Reads rows with their u64 fields as strings, because JSON numbers would lose precision. */
 function loadExact<Row>(path: string): Row[] {
   return readVectorText(path)
     .split("\n")
@@ -36,7 +36,7 @@ function expectSubaddress(row: SubaddressRow): void {
   const keys = account.subaddressPrivateKeys(index);
   expectBytes(keys.viewPrivateKey.toBytes(), row.subaddress_view_private_key);
   expectBytes(keys.spendPrivateKey.toBytes(), row.subaddress_spend_private_key);
-  // By the private route and by the one of view-only accounts.
+  // Derive it from both the private keys and the view-only keys.
   for (const address of [account.subaddress(index), account.viewAccountKey().subaddress(index)]) {
     expectBytes(address.viewPublicKey, row.subaddress_view_public_key);
     expectBytes(address.spendPublicKey, row.subaddress_spend_public_key);

@@ -2,7 +2,7 @@ import type { AttestationRoot, Collateral, TrustedIdentity } from "@mobilecoin-t
 import { hexToBytes } from "@mobilecoin-ts/crypto";
 import { readVectorBytes, readVectorText } from "./vectors.ts";
 
-/** A row of `cases.json` of the folders with quotes. */
+/** A row of `cases.json` in the quote directories. */
 export interface EvidenceCase {
   name: string;
   quote: string;
@@ -34,7 +34,7 @@ interface IdentityRow {
   hardening_advisories: string[];
 }
 
-/** DER of the only certificate of a PEM file. */
+/** Returns the DER bytes of the single certificate in a PEM file. */
 export function readPemCertificate(path: string): Uint8Array {
   const body = readVectorText(path).replace(/-----[^-]+-----|\s/g, "");
   return Uint8Array.from(atob(body), (character) => character.charCodeAt(0));
@@ -76,7 +76,7 @@ export function identityOf(row: IdentityRow): TrustedIdentity {
   };
 }
 
-/** The root a case trusts: Intel's goes under its own file name. */
+/** Returns the root that a case trusts. Intel's root is recognized by its file name. */
 export function rootOf(folder: string, { collateral }: EvidenceCase): AttestationRoot {
   return {
     der: readPemCertificate(`${folder}/${collateral.trusted_root}`),
@@ -84,7 +84,7 @@ export function rootOf(folder: string, { collateral }: EvidenceCase): Attestatio
   };
 }
 
-/** Error codes that name a ground of the vectors. */
+/** Maps each rejection reason in the vectors to the matching error codes. */
 export const CODES_OF_REASONS: Readonly<Record<string, readonly string[]>> = {
   advisories: ["Advisories"],
   certificate_expired: ["CertificateExpired"],

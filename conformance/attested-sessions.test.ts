@@ -35,14 +35,14 @@ interface EvidenceRow extends Record<string, unknown> {
 
 describeVectors("attested sessions", () => {
   for (const row of loadVectors<SessionRow>("noise/recorded_sessions.jsonl")) {
-    test(`${row.name}: a client repeats it`, () => {
+    test(`${row.name}: a client reproduces the session`, () => {
       const shown: { evidence: AttestationEvidence; staticKey: string }[] = [];
       const client = new AttestedClient({
         responderId: row.responder_id,
         random: () => hexToBytes(row.initiator_ephemeral_private_key),
         verify: (evidence, staticKey) => {
           shown.push({ evidence, staticKey: bytesToHex(staticKey) });
-          // Whether the evidence holds is not the question here.
+          // This test does not cover evidence verification.
           return {} as VerifiedEvidence;
         },
       });
@@ -57,7 +57,7 @@ describeVectors("attested sessions", () => {
       expect(bytesToHex(client.encrypt(hexToBytes(aad), hexToBytes(plaintext)).data)).toBe(ciphertext);
     });
 
-    test(`${row.name}: the evidence in it`, () => {
+    test(`${row.name}: attestation evidence`, () => {
       expect(row.payload_kind).toBe("epid_verification_report");
       const value = verificationReportCodec.decode(hexToBytes(row.payload));
       const { quote, ...body } = parseIasReportBody(value.httpBody);

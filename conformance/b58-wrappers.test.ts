@@ -9,7 +9,7 @@ type Row = { name: string; b58: string } & (
   | { valid: true; crc32: string; wrapper: string; kind: string; message: string }
 );
 
-/** Tag of each content in the wrapper. */
+/** The tag of each content type in the wrapper. */
 const TAGS: Readonly<Record<string, number>> = {
   public_address: 1,
   payment_request: 2,
@@ -26,7 +26,7 @@ describeVectors("b58_wrappers", () => {
     test(row.name, () => {
       if (!row.valid) {
         expect(() => decodePrintable(row.b58)).toThrow(
-          // Nothing after the checksum may be what stops a mistyped code.
+          // The checksum, not a later check, must be what rejects a mistyped code.
           expect.objectContaining({ code: expect.stringMatching(/^(B58|ChecksumMismatch)$/) }),
         );
         return;

@@ -55,7 +55,7 @@ describeVectors("bulletproofs", () => {
     expect(verifyRangeStatements([statementOf(row)]).length === 0).toBe(row.valid);
   });
 
-  test("all range proofs together: the bad ones are named", () => {
+  test("batch verification identifies the invalid range proofs", () => {
     const failures = verifyRangeStatements(rows.map(statementOf));
     expect(failures.map(({ index }) => rows[index]!.name)).toEqual(
       rows.filter((row) => !row.valid).map((row) => row.name),

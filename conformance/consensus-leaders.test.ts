@@ -13,7 +13,7 @@ interface NodeRow {
 describeVectors("consensus: test nodes", () => {
   test.each(loadVectors<NodeRow>("consensus/test_nodes.jsonl"))("$name", (row) => {
     const number = Number(row.name.replace("node_", ""));
-    // HC-128 keyed with the number, 32 bits big-endian, and zeros; the IV is zero (04 section 5).
+    // HC-128 is keyed with the 32-bit big-endian number padded with zeros, and the IV is zero (04 section 5).
     const seed = new Uint8Array(32);
     new DataView(seed.buffer).setUint32(0, number);
     const signingSeed = new Hc128Rng(seed).bytes(32);

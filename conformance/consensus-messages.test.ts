@@ -142,7 +142,7 @@ describeVectors("scp: consensus messages", () => {
     expect(verifyConsensusMessage(decoded)).toBe(true);
   });
 
-  // 04 section 5: the third message there, about a mint of the main network, stands in no file.
+  // The third message in 04 section 5, about a main network mint, is not in any vector file.
   test("a message about a mint transaction", () => {
     const nodes = loadVectors<{ name: string; signing_seed: string } & NodeRow>("consensus/test_nodes.jsonl");
     const [one, two] = ["node_1", "node_2"].map((name) => nodes.find((node) => node.name === name));

@@ -10,13 +10,13 @@ import { expect, test } from "vitest";
 import { collateralOf, type EvidenceCase, identityOf, quoteOf, rootOf } from "./attestation-material.ts";
 import { describeVectors, loadVectorJson, loadVectors } from "./vectors.ts";
 
-/** The bit that is changed in the first byte; another from run to run, so that all come in turn. */
+/** The bit to flip in the first byte. It varies between runs so that every bit is eventually covered. */
 const FIRST_BIT = Math.floor(Math.random() * 8);
 
 /**
- * Single-bit corruptions that `verify` lets pass, as `byte.bit`, and how many each refusal met. A byte that is hashed, or
- * compared with what it must be, counts as a whole: one bit of it is changed, the next one in the next byte. All are in
- * the bytes of `bitwise`, which are read as numbers.
+ * Returns the single-bit corruptions that `verify` accepts, as `byte.bit`, and a count for each error. For a byte that
+ * is hashed or compared as a whole, only one bit is flipped, rotating from byte to byte. Every bit is flipped in the
+ * `bitwise` bytes, which are parsed as numbers.
  */
 function survivors(
   bytes: Uint8Array,
@@ -42,7 +42,7 @@ function survivors(
   return { accepted, refused };
 }
 
-/** Where a quote says its version, the kind of its key, and what is how long (05 section 2.9). */
+/** The offsets of a quote's version, key type and length fields (05 section 2.9). */
 function numbersOf(quote: Uint8Array): number[] {
   const authLength = 1012;
   const certification = authLength + 2 + new DataView(quote.buffer).getUint16(authLength, true);
@@ -58,7 +58,7 @@ function numbersOf(quote: Uint8Array): number[] {
 describeVectors("single-bit corruption", () => {
   for (const folder of ["sgx", "sgx_simulated"]) {
     const row = loadVectorJson<{ cases: EvidenceCase[] }>(`${folder}/cases.json`).cases[0]!;
-    test(`no bit of ${row.quote} can be another`, () => {
+    test(`rejects any flipped bit in ${row.quote}`, () => {
       const collateral = collateralOf(folder, row);
       const options: DcapVerificationOptions = {
         identities: row.trusted_identities.map(identityOf),
@@ -74,7 +74,7 @@ describeVectors("single-bit corruption", () => {
       expect(accepted).toEqual([]);
       const tried = [...refused.values()].reduce((sum, count) => sum + count, 0);
       expect(tried).toBe(quote.length + 7 * numbers.length);
-      // Refused on many grounds, the signatures among them.
+      // The corruptions trigger many different errors, including signature failures.
       expect([...refused.keys()]).toEqual(expect.arrayContaining(["SignatureVerification", "NotCanonical"]));
     });
   }
@@ -88,7 +88,7 @@ describeVectors("single-bit corruption", () => {
     advisory_ids: string[];
     signature_valid: boolean;
   }>("ias/verification_reports.jsonl").filter((report) => report.signature_valid)) {
-    test(`no bit of report ${row.name} can be another`, () => {
+    test(`rejects any flipped bit in report ${row.name}`, () => {
       const identity: TrustedIdentity = {
         kind: "mrEnclave",
         mrEnclave: hexToBytes(row.mr_enclave),
@@ -103,7 +103,7 @@ describeVectors("single-bit corruption", () => {
       const options = { identities: [identity], allowDebug: true };
       verifyIasReport(report, options);
       const inBody = survivors(utf8(row.http_body), (bytes) =>
-        // Bytes that are no UTF-8 read as another text.
+        // Invalid UTF-8 decodes to a different string.
         verifyIasReport({ ...report, httpBody: new TextDecoder().decode(bytes) }, options),
       );
       expect(inBody.accepted).toEqual([]);

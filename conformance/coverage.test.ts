@@ -3,7 +3,7 @@ import { expect, test } from "vitest";
 import { REFERENCE_SUBJECTS, SUBJECTS } from "./subjects.ts";
 import { publishedVectors, referenceVectors } from "./vectors.ts";
 
-/** The test file of this folder that reads no folder of the vectors. */
+/** The only test file in this directory that reads no vectors. */
 const READS_NOTHING = "coverage.test.ts";
 
 const COLLECTIONS = [
@@ -13,7 +13,7 @@ const COLLECTIONS = [
 
 const sourceOf = (testFile: string) => readFileSync(new URL(testFile, import.meta.url), "utf8");
 
-/** Whether a test's source names the file: with its path, or in a list by its name without ending. */
+/** Returns whether a test's source mentions the file, either by path or in a list by its name without the extension. */
 function names(source: string, path: string): boolean {
   const stem = path.slice(path.indexOf("/") + 1).replace(/\.jsonl$/, "");
   return source.includes(`"${path}"`) || source.includes(`"${stem}"`);
@@ -28,20 +28,20 @@ test("every conformance test belongs to a subject", () => {
 });
 
 for (const { name, vectors, readers } of COLLECTIONS) {
-  vectors.describe(`${name}: every one has a reader`, () => {
+  vectors.describe(`${name}: every file is tested`, () => {
     const files = vectors.files();
     const subjects = [...new Set(files.map((path) => path.slice(0, path.indexOf("/"))))];
 
-    test("every folder is a declared subject, and every declared subject a folder", () => {
+    test("the directories match the declared subjects", () => {
       expect(subjects.toSorted()).toEqual([...readers.keys()].toSorted());
     });
 
     for (const [subject, { tests }] of readers) {
-      test(`${subject}: no file is left unread`, () => {
+      test(`${subject}: every file is read`, () => {
         const sources = tests.map(sourceOf).join("\n");
         const own = files.filter((path) => path.startsWith(`${subject}/`));
         const named = own.filter((path) => names(sources, path));
-        // Binary files are named by the case list beside them.
+        // Binary files are referenced by the case list in the same directory.
         const lists = named.filter((path) => path.endsWith(".json")).map((path) => vectors.text(path));
         const listed = (path: string) =>
           lists.some((list) => list.includes(`"${path.slice(subject.length + 1)}"`));

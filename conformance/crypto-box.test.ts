@@ -30,7 +30,7 @@ interface HintRow {
   valid: boolean;
 }
 
-/** A source whose first scalar is the given one: 64 bytes, below the group order. */
+/** Returns a random source whose first 64 bytes reduce to the given scalar. */
 function scalarSource(privateKey: string): (length: number) => Uint8Array {
   return (length) => {
     expect(length).toBe(64);
@@ -71,7 +71,7 @@ describeVectors("crypto_box", () => {
       expect(bytesToHex(Point.multiplyBase(privateKey).encode())).toBe(row.fog_public_key);
       const hint = cryptoBoxOpen(privateKey, hexToBytes(row.e_fog_hint));
       expect(hint.length).toBe(34);
-      // A hint is a view public key and two bytes 2a.
+      // A hint is a view public key followed by two 0x2a bytes.
       expect(bytesToHex(hint.subarray(32)) === "2a2a").toBe(row.valid);
       if (row.valid) expect(bytesToHex(hint.subarray(0, 32))).toBe(row.view_public_key);
       const sealed = cryptoBoxEncrypt(

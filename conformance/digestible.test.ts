@@ -2,7 +2,7 @@ import { bytesToHex, type Digestible, d, digest32, hexToBytes } from "@mobilecoi
 import { expect, test } from "vitest";
 import { describeVectors, loadVectors } from "./vectors.ts";
 
-/** A tree of the vectors: what to hash, spelled out. */
+/** A tree in the vectors that describes the value to hash. */
 type Tree =
   | { type: "u16" | "u32" | "i8" | "i16" | "i32"; value: string }
   | { type: "u64" | "i64"; value: string }
@@ -17,7 +17,7 @@ type Tree =
     }
   | { type: "variant"; enum_name: string; which: number; variant_name: string; value: Tree | null };
 
-/** The schema and the value of a tree, tied together so that the schema can be used with any value type. */
+/** A tree's schema and value, paired so that the schema works with any value type. */
 function leaf<T>(schema: Digestible<T>, value: T): Digestible<unknown> {
   return d.from(() => value, schema);
 }

@@ -6,7 +6,7 @@ import { checkBlock } from "../apps/explorer/src/verify/check-block.ts";
 import { evidenceCheck } from "../apps/explorer/src/verify/evidence-check.ts";
 import { describeVectors, loadVectors } from "./vectors.ts";
 
-describeVectors("explorer: blocks as its pages verify them", () => {
+describeVectors("explorer: in-browser block verification", () => {
   test.each(loadVectors<PublishedBlockRow>("blocks/blocks.jsonl"))("$name", (row) => {
     const { block, contents, signatures } = publishedBlockOf(row);
     const check = (changes: Partial<Block> = {}) =>
@@ -39,7 +39,7 @@ interface ReportRow {
   readonly signature_valid: boolean;
 }
 
-describeVectors("explorer: evidence of blocks before DCAP", () => {
+describeVectors("explorer: evidence in pre-DCAP blocks", () => {
   test.each(loadVectors<ReportRow>("ias/verification_reports.jsonl"))("$name", (row) => {
     const value = {
       signature: hexToBytes(row.signature),
@@ -48,7 +48,7 @@ describeVectors("explorer: evidence of blocks before DCAP", () => {
     };
     const check = evidenceCheck({ case: "verificationReport", value }, undefined, undefined);
     expect(check.program?.mrEnclave).toBe(row.mr_enclave);
-    // Their root is compiled in, so a chain that ends one short of it is as good.
+    // The root is built in, so a chain that omits it is also valid.
     const holds = row.signature_valid || row.name === "reject_chain_missing_root_2021";
     expect(check.outcome).toBe(holds ? "holds" : "false");
   });

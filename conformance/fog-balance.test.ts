@@ -16,7 +16,7 @@ interface Row {
   readonly blocks: readonly {
     readonly block_index: string;
     readonly credits: readonly { readonly account: number; readonly amount: string }[];
-    /** Of credits of earlier blocks, by their position there. */
+    /** Refers to credits in earlier blocks by their position. */
     readonly spends: readonly { readonly block_index: string; readonly credit: number }[];
   }[];
   readonly block_count: string;
@@ -42,7 +42,7 @@ describeVectors("fog_balance", () => {
       const privateKey = recoverOnetimePrivateKey(sharedSecret, account.subaddressSpendPrivateKey(0n));
       return { txOut, keyImage: keyImageOf(privateKey) };
     };
-    // The origin block holds nothing of theirs.
+    // The origin block contains no outputs for these accounts.
     view.append([]);
     ledger.append([]);
     const keyImages = new Map<string, readonly Uint8Array[]>();

@@ -46,7 +46,7 @@ interface DigestRow {
 describeVectors("fog_report", () => {
   const { cases } = loadVectorJson<{ readonly cases: readonly ReportCase[] }>("fog_report/cases.json");
 
-  test.each(cases)("$name: what a report server answered", (row) => {
+  test.each(cases)("$name: report server response", (row) => {
     const bytes = readVectorBytes(`fog_report/${row.file}`);
     const list = reportListCodec.decode(bytes);
     expect(bytesToHex(list.signature)).toBe(row.signature);
@@ -62,9 +62,9 @@ describeVectors("fog_report", () => {
         expected.fog_report_id,
         expected.pubkey_expiry,
       ]);
-      if (evidence?.case !== "verificationReport") throw new Error("not a report of Intel's service");
+      if (evidence?.case !== "verificationReport") throw new Error("expected an IAS verification report");
       const { reportBody } = verifyIasReport(evidence.value, {
-        // Test networks ran enclaves that could be debugged.
+        // Test networks ran debug enclaves.
         allowDebug: true,
         identities: [
           {
@@ -83,8 +83,7 @@ describeVectors("fog_report", () => {
     "digest of $name",
     ({ reports, digest }) => {
       const list = reports.map((row): FogReport => {
-        if (row.epid === undefined && row.dcap !== undefined)
-          throw new Error("a kind of evidence that is not read here");
+        if (row.epid === undefined && row.dcap !== undefined) throw new Error("unsupported evidence type");
         return {
           fogReportId: row.fog_report_id,
           publicKeyExpiry: BigInt(row.pubkey_expiry),

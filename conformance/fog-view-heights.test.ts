@@ -17,7 +17,7 @@ interface ShardsRow {
 
 const range = (start: string, end: string) => ({ startBlock: BigInt(start), endBlock: BigInt(end) });
 
-describeVectors("fog_view: the height of several shards", () => {
+describeVectors("fog_view: combined height of multiple shards", () => {
   test.each(loadVectors<ShardsRow>("fog_view/shard_block_data.jsonl"))("$name", (row) => {
     const shards = row.shards.map((shard) => ({
       blocks: range(shard.range_start, shard.range_end),

@@ -34,7 +34,7 @@ interface RecordRow {
 
 const scalar = (hex: string): Scalar => Scalar.fromBytes(hexToBytes(hex));
 
-/** What a memo says, in the words of the vectors. */
+/** Describes a memo in the format that the vectors use. */
 function memoOf(row: RecordRow): object | undefined {
   if (row.memo_kind === "sender") {
     return { kind: "authenticatedSender", senderHash: hexToBytes(row.sender_short_address_hash ?? "") };
@@ -48,7 +48,7 @@ function memoOf(row: RecordRow): object | undefined {
   };
 }
 
-describeVectors("fog_view: records of wallets", () => {
+describeVectors("fog_view: wallet records", () => {
   test.each(loadVectors<RecordRow>("fog_view/tx_out_records.jsonl"))("$name", (row) => {
     const record = txOutRecordCodec.decode(hexToBytes(row.tx_out_record));
     expect(`${record.globalIndex} ${record.blockIndex} ${record.timestamp}`).toBe(

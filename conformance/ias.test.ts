@@ -114,7 +114,7 @@ describeVectors("ias", () => {
         attribute_xfrm: bytesToHex(u64le(reportBody.xfrm)),
         debug: isDebug(reportBody),
       });
-      // A row states what was signed, which an altered body does not say.
+      // A row describes the signed body, which differs from an altered body.
       const whatItSays = {
         report_id: body.id,
         timestamp: body.timestamp,
@@ -158,7 +158,7 @@ describeVectors("ias", () => {
     test(`status ${row.name}`, () => {
       const body = parseIasReportBody(readVectorText(`ias/${row.body_file}`));
       expect([body.quoteStatus, body.advisoryIds]).toEqual([row.quote_status, row.report_advisory_ids]);
-      // The rows state the allowed status by itself; the measurement is judged on a platform without blemish.
+      // The rows list the allowed status separately, so check the measurement on an up-to-date platform.
       const none = { configAdvisories: [], hardeningAdvisories: [] };
       const identity: TrustedIdentity =
         row.identity_kind === "mr_enclave"
@@ -178,7 +178,7 @@ describeVectors("ias", () => {
     });
   }
 
-  test("bodies of every kind of status read", () => {
+  test("parses report bodies with every status", () => {
     const names = [
       "bodies/ias_ok.json",
       "bodies/ias_sw.json",

@@ -13,7 +13,7 @@ import {
 import { expect, test } from "vitest";
 import { describeVectors, loadVectors } from "./vectors.ts";
 
-/** Digests of 02 section 5.1: no reference output exists, two independent derivations agree. */
+/** The digests from 02 section 5.1. There is no reference output, but two independent derivations agree. */
 const EVERY_FIELD_DEFAULT = {
   rules: "3713eaa5685d0edbc8437a45890d7801bff35c784f57204fd1beceb891554454",
   signed: "4ffc3eba3212410d803875d9f6633bd47095b7dc94fcc936d3a0749b9a127baa",
@@ -65,7 +65,7 @@ describeVectors("transactions: input rules", () => {
     expect(hex(txInSignedDigest({ ...input, inputRules: rules }))).toBe(expected.signed);
   });
 
-  test("a transaction whose input has rules that name its outputs", () => {
+  test("a transaction whose input rules require its outputs", () => {
     const prefix: TxPrefix = { ...tx.prefix, inputs: [{ ...input, inputRules: everySet }] };
     expect(hex(txPrefixHash(prefix))).toBe(EVERY_FIELD_SET.prefix);
     expect(hex(ringSigningMessage(blockVersion(3), prefix, tx.signature))).toBe(EVERY_FIELD_SET.signing);

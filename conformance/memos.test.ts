@@ -12,17 +12,17 @@ import { describe, expect, test } from "vitest";
 import { ChaChaRng } from "../packages/base/crypto/src/test-rng.ts";
 import { describeVectors, loadVectors } from "./vectors.ts";
 
-/** The parties of one row: what the vectors publish of them, and the private keys they do not publish. */
+/** The parties in one row, with their published data and their unpublished private keys. */
 interface Parties {
   readonly sender: AccountKey;
   readonly recipient: AccountKey;
   readonly txOutPublicKey: Uint8Array;
 }
 
-/** Rows the generator is asked for; the files have ten at most. */
+/** The number of rows to generate. No file has more than ten. */
 const ROWS = 16;
 
-/** The generator of these vectors again (02 section 5), so that MACs can be checked, not only carried. */
+/** Reimplements the generator of these vectors (02 section 5) to recover the keys needed to verify the MACs. */
 function regenerate(): Parties[] {
   const rng = new ChaChaRng(new Uint8Array(32).fill(2), 12);
   const scalar = () => Scalar.fromBytesWide(rng.bytes(64));
@@ -44,7 +44,7 @@ function partiesWith(address: Uint8Array, whose: "sender" | "recipient"): Partie
     (parties) =>
       bytesToHex(publicAddressCodec.encode(parties[whose].defaultSubaddress)) === bytesToHex(address),
   );
-  if (found === undefined) throw new Error("the row was not made by this generator");
+  if (found === undefined) throw new Error("the generator did not produce this row");
   return found;
 }
 
@@ -124,7 +124,7 @@ describeVectors("memos", () => {
     "incorrect_encrypted_sender_with_payment_request_id_memos",
   ])("%s", (file) => {
     test.each(numbered<IncorrectRow>(`memos/${file}.jsonl`))("row %i", (_, row) => {
-      // The parties are swapped: neither the hash nor the MAC may fit.
+      // The parties are swapped, so neither the hash nor the MAC should match.
       const address = hexToBytes(row.incorrect_sender_public_address_hex_proto_bytes);
       const { sender, recipient, txOutPublicKey } = partiesWith(address, "recipient");
       expect(bytesToHex(sender.defaultSubaddress.viewPublicKey)).toBe(
@@ -143,7 +143,7 @@ describeVectors("memos", () => {
       });
       expect(payload.subarray(50)).not.toEqual(mac);
       expect(validateSenderMemo(payload, claimed, viewKey, txOutPublicKey)).toBe(false);
-      // With the parties put right the memo is genuine, so it was the swap that made it fail.
+      // The memo is valid with the correct parties, which shows that the swap caused the failure.
       expect(
         validateSenderMemo(
           payload,
@@ -156,7 +156,7 @@ describeVectors("memos", () => {
   });
 
   describe("correct_encrypted_destination_memos", () => {
-    // Mislabelled upstream: the memo carries the hash of the address in the column called sender.
+    // Mislabelled upstream: the memo contains the hash of the address in the sender column.
     test.each(numbered<DestinationRow>("memos/correct_encrypted_destination_memos.jsonl"))(
       "row %i",
       (_, row) => {

@@ -84,7 +84,7 @@ describeVectors("minting: mint transactions", () => {
       tombstoneBlock: BigInt(row.tombstone_block),
       eFogHint: undefined,
     });
-    // A row may take some of the transaction's signatures away.
+    // A row can remove some of the transaction's signatures.
     expect(tx.signature.map(bytesToHex)).toEqual(expect.arrayContaining([...row.signatures]));
     const digest = mintTxPrefixHash(tx.prefix);
     expect(bytesToHex(digest)).toBe(row.prefix_hash);

@@ -9,7 +9,7 @@ interface WrapperRow {
 }
 
 describeVectors("b58_wrappers: the public networks", () => {
-  test("addresses of the test network's Fog name the authority that the SDK gives to accounts", () => {
+  test("test network Fog addresses use the same authority as the SDK's accounts", () => {
     const addresses = loadVectors<WrapperRow>("b58_wrappers/wrappers.jsonl")
       .filter(({ valid }) => valid)
       .flatMap(({ b58 }) => addressOfPrintable(b58) ?? [])

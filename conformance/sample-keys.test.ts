@@ -21,7 +21,7 @@ interface KnownRow {
   public_address_b58: string;
 }
 
-/** Upstream's file holds ten phrases, in the order of its directory. */
+/** The upstream file contains ten mnemonics, in directory order. */
 const SET_SIZE = 10;
 
 describeVectors("sample_keys", () => {

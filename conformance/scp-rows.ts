@@ -11,8 +11,8 @@ import type { NodeId } from "@mobilecoin-ts/wire";
 import { loadVectors } from "./vectors.ts";
 
 /*
- * Statements about slots as the vectors write them: nodes by name (`consensus/test_nodes.jsonl`), values as integers,
- * which are combined by sorting and removing duplicates.
+ * Slot statements in the format of the vectors. Nodes are identified by name (`consensus/test_nodes.jsonl`). Values are
+ * integers, which are combined by sorting and removing duplicates.
  */
 
 export interface QuorumSetRow {
@@ -72,7 +72,7 @@ export function nodeOf(name: string): NodeId {
     }
   }
   const node = nodes.get(name);
-  if (node === undefined) throw new Error(`no test node ${name}`);
+  if (node === undefined) throw new Error(`unknown test node ${name}`);
   return node;
 }
 

@@ -21,7 +21,7 @@ import {
   rules,
 } from "./scp-rows.ts";
 
-/** What runs out in each kind of step. */
+/** The timers that fire in each kind of step. */
 export const TIMEOUTS: Readonly<
   Record<"ballot_timeout" | "nomination_timeout" | "both_timeouts", ReadonlySet<TimerName>>
 > = {
@@ -41,7 +41,7 @@ type StepRow =
   | { readonly op: "query_accepted_nominated"; readonly result: readonly string[] }
   | { readonly op: "query_accepted_prepared"; readonly result: readonly BallotRow[] };
 
-/** What one node gets in one slot, and what it says. */
+/** One node's inputs and expected outputs in one slot. */
 interface SlotRow {
   readonly node: string;
   readonly quorum_set: QuorumSetRow;
@@ -65,11 +65,11 @@ export const PHASES: Readonly<Record<string, Phase>> = {
 function withField(state: SlotState<bigint>, field: string, value: unknown): SlotState<bigint> {
   if (field === "phase") {
     const phase = PHASES[String(value)];
-    if (phase === undefined) throw new Error(`no phase ${String(value)}`);
+    if (phase === undefined) throw new Error(`unknown phase ${String(value)}`);
     return { ...state, phase };
   }
   if (field === "x" && Array.isArray(value)) return { ...state, x: value.map(BigInt) };
-  throw new Error(`no field ${field}`);
+  throw new Error(`unknown field ${field}`);
 }
 
 function withMessage(state: SlotState<bigint>, message: Message<bigint>): SlotState<bigint> {
@@ -77,7 +77,7 @@ function withMessage(state: SlotState<bigint>, message: Message<bigint>): SlotSt
   return { ...state, messages: [...others, message] };
 }
 
-/** Plays the steps of a row and compares every answer; returns the slot as it stands then. */
+/** Replays a row's steps, checks every result, and returns the final slot. */
 export function playSlot({ node, quorum_set, slot_index, steps }: SlotRow): Slot<bigint> {
   const config = {
     local: nodeOf(node),

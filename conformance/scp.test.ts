@@ -119,7 +119,7 @@ describeVectors("scp: network runs", () => {
     );
     const slotOf = (node: string) => {
       const slot = slots.get(node);
-      if (slot === undefined) throw new Error(`no slot of ${node}`);
+      if (slot === undefined) throw new Error(`no slot for ${node}`);
       return slot;
     };
     for (const [index, step] of row.steps.entries()) {

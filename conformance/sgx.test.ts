@@ -132,7 +132,7 @@ const statementTime = (time: Date) => time.toISOString().replace(".000Z", "Z");
 
 describeVectors("sgx", () => {
   for (const row of cases()) {
-    // In the reference's mode a case fails on the grounds that the vectors know; strictly it may fail sooner.
+    // In reference mode, a case fails for the reasons in the vectors. In strict mode, it can fail earlier.
     for (const strict of [false, true]) {
       test(`${row.name}${strict ? ", strictly" : ""}`, () => {
         const code = codeOf(() =>
@@ -244,7 +244,7 @@ describeVectors("sgx", () => {
     });
   }
 
-  test("the documentation's QE identity reads, and is not signed as it stands", () => {
+  test("the QE identity from the documentation parses, but its signature is invalid", () => {
     const statement = parseSignedJson(
       readVectorText("sgx/example_qe_identity.json"),
       "enclaveIdentity",
@@ -300,9 +300,9 @@ describeVectors("sgx", () => {
     expect(INTEL_SGX_ROOT.der).toEqual(readPemCertificate("sgx/DcapRootCACert.pem"));
   });
 
-  test("the certificate of the other platform has a chain, and a revocation list may be shared", () => {
+  test("the other platform's certificate has a valid chain and can share a revocation list", () => {
     const rootCrl = readVectorBytes("sgx/root_crl.der");
-    // What is published of the simulated chain is Intel's own list.
+    // The list published for the simulated chain is Intel's own.
     expect(readVectorBytes("sgx/simulation_root_crl.der")).toEqual(rootCrl);
     const chain = ["leaf_cert.pem", "processor_ca.pem", "root_ca.pem"].map((name) =>
       parseCertificate(readPemCertificate(`sgx/${name}`)),
@@ -340,7 +340,7 @@ describeVectors("sgx", () => {
     });
   }
 
-  test("PKITS 4.4.2, whose files are there without a case, and the same without revocation", () => {
+  test("PKITS 4.4.2, which has files but no case, with and without revocation checks", () => {
     const chain = ["pkits/InvalidRevokedCATest2EE.crt", "pkits/RevokedsubCACert.crt", "pkits/GoodCACert.crt"];
     const crls = ["pkits/TrustAnchorRootCRL.crl", "pkits/GoodCACRL.crl", "pkits/RevokedsubCACRL.crl"];
     const bare = (names: string[]) => names.map((name) => name.slice("pkits/".length));
@@ -349,8 +349,8 @@ describeVectors("sgx", () => {
     expect(pkits({ chain: bare(chain), crls: bare(crls.toSpliced(1, 1)), trust_anchor })).toBeUndefined();
   });
 
-  test("PKITS chains that begin elsewhere or lead nowhere", () => {
-    // The files that the cases name, and what a chain without them comes to.
+  test("PKITS chains with a different root or no path to a root", () => {
+    // Check the files that the cases reference, and the result for a chain without them.
     const [ee, ca] = ["pkits/InvalidRevokedEETest3EE.crt", "pkits/GoodCACert.crt"];
     const [other, otherCa] = ["pkits/InvalidMissingCRLTest1EE.crt", "pkits/NoCRLCACert.crt"];
     const anchor = "pkits/TrustAnchorRootCertificate.crt";
@@ -363,7 +363,7 @@ describeVectors("sgx", () => {
     expect(judge(ee, ca)).toBeUndefined();
     expect(judge(ee, otherCa)).toBe("SignatureVerification");
     expect(judge(other, ca)).toBe("SignatureVerification");
-    // An issuer stands after whom it signed.
+    // An issuer follows the certificate that it signed.
     expect(judge(ca, ee)).toBeUndefined();
     expect(judge(ee)).toBe("SignatureVerification");
   });

@@ -160,7 +160,7 @@ describeVectors("transactions: signing requests", () => {
       rings: request.rings,
       outputSecrets: outputSecretsOf(data),
     });
-    // There is one ring, so its pseudo-output follows from the outputs.
+    // There is only one ring, so the outputs determine its pseudo-output.
     expect(signing.pseudoOutputBlindings.map((blinding) => bytesToHex(blinding.toBytes()))).toEqual([
       row.pseudo_output_blinding,
     ]);
@@ -177,7 +177,7 @@ describeVectors("transactions: signing requests", () => {
   });
 });
 
-/** What a signing device would say, where the request discloses whom the outputs pay. */
+/** Returns the report that a signing device would show if the request discloses the recipients. */
 function expectReport(
   tx: Tx,
   row: SigningRequestRow,

@@ -39,7 +39,7 @@ describeVectors("tls_pinning", () => {
       expect(rests).toBe(row.pinned_key_is_in_chain);
     });
 
-    test(`${row.name}: not under another key, with a leaf of others, or after its time`, () => {
+    test(`${row.name}: rejects a different key, an unrelated leaf and an expired certificate`, () => {
       const refused = (code: string) => expect.objectContaining({ code });
       const other = [publicKeyInfoOf(chain[0]!).with(-1, 0)];
       expect(() => verifyPinnedChain(chain, { pinnedKeys: other })).toThrow(refused("NotPinned"));

@@ -22,7 +22,7 @@ interface OwnedTxOutRow {
   readonly tx_out: string;
   readonly view_private_key: string;
   readonly spend_private_key: string;
-  /** null: not sent to a subaddress of the account. */
+  /** Null if the output was not sent to one of the account's subaddresses. */
   readonly subaddress_index: string | null;
   readonly shared_secret: string;
   readonly masked_amount_version: 1 | 2;

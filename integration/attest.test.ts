@@ -97,7 +97,7 @@ describe("mobilecoin attest", () => {
   test.each([
     ["under Intel's root", () => ["verify", at("evidence.bin"), "--mr-enclave", mrEnclave], "did not prove"],
     [
-      "of another program",
+      "from a different enclave",
       () => [
         "verify",
         at("evidence.bin"),
@@ -113,17 +113,21 @@ describe("mobilecoin attest", () => {
       () => ["verify", at("evidence.bin"), ...trust(), "--at", "2100-01-01T00:00:00Z"],
       "did not prove",
     ],
-    ["with nobody to trust", () => ["verify", at("evidence.bin")], "nobody to trust was named"],
-    ["that is none", () => ["inspect", at("identities.json")], "cannot be read as evidence"],
-    ["of an unknown service", () => ["verify", "http://localhost/", ...trust()], "names no service"],
+    ["without a trusted identity", () => ["verify", at("evidence.bin")], "nobody to trust was named"],
+    ["in an unknown format", () => ["inspect", at("identities.json")], "cannot be read as evidence"],
+    ["from an unknown service", () => ["verify", "http://localhost/", ...trust()], "names no service"],
     [
       "with a damaged root",
       () => ["verify", at("evidence.bin"), "--mr-enclave", mrEnclave, "--root", at("evidence.bin")],
       "found no certificate",
     ],
-    ["by a bad measurement", () => ["verify", at("evidence.bin"), "--mr-enclave", "12"], "is no measurement"],
-    ["at a bad time", () => ["verify", at("evidence.bin"), ...trust(), "--at", "noon"], "is no time"],
-  ])("refuses evidence %s", async (_, words, message) => {
+    [
+      "with an invalid measurement",
+      () => ["verify", at("evidence.bin"), "--mr-enclave", "12"],
+      "is no measurement",
+    ],
+    ["with an invalid time", () => ["verify", at("evidence.bin"), ...trust(), "--at", "noon"], "is no time"],
+  ])("rejects evidence %s", async (_, words, message) => {
     const { status, out, err } = await attest(...words());
     expect({ status, out }).toEqual({ status: 1, out: "" });
     expect(err).toContain(message);

@@ -26,13 +26,13 @@ const SEED_BYTE = 7;
 
 interface Bundle {
   readonly code: Uint8Array;
-  /** Files that went in, relative to the working directory. */
+  /** The input files, relative to the working directory. */
   readonly inputs: readonly string[];
-  /** Modules it still imports when it runs. */
+  /** The modules that the bundle imports at runtime. */
   readonly imports: readonly string[];
 }
 
-/** Rejects where a Node.js built-in is needed: esbuild resolves none for the browser. */
+/** Bundles for the browser. Rejects if a Node.js built-in is imported, because esbuild cannot resolve it. */
 async function bundleForBrowsers(entry: string): Promise<Bundle> {
   const { outputFiles, metafile } = await build({
     entryPoints: [entry],
@@ -103,7 +103,7 @@ describe("wallet-side bundle in headless Chromium", () => {
   });
   afterAll(() => pages?.[Symbol.asyncDispose]());
 
-  test("makes, validates and finds a payment in a page, as Node.js does", async () => {
+  test("builds, validates and detects a payment in a page with the same result as Node.js", async () => {
     const figures = await pages.evaluate(
       `import("/wallet-side.js").then(({ makePayment }) => makePayment(new Uint8Array(32).fill(${SEED_BYTE})))`,
     );
@@ -112,7 +112,7 @@ describe("wallet-side bundle in headless Chromium", () => {
     expect(expected.rejection).not.toBe("none");
   });
 
-  test("does the same in a web worker", async () => {
+  test("builds, validates and detects a payment in a web worker", async () => {
     const figures = await pages.evaluate(
       `new Promise((resolve, reject) => {
         const worker = new Worker("/worker.js", { type: "module" });
@@ -123,7 +123,7 @@ describe("wallet-side bundle in headless Chromium", () => {
     expect(figures).toEqual(expected);
   });
 
-  test("connects a page to servers that take calls of all pages, or of its own with cookies", async () => {
+  test("connects to servers that allow any origin, or the page's origin with cookies", async () => {
     const memory = await MemoryFogNetwork.create();
     memory.fund(AccountKey.random().defaultSubaddress, [1n]);
     const services = await MemoryServer.start(memory);
@@ -156,7 +156,7 @@ describe("wallet-side bundle in headless Chromium", () => {
     expect(await scanned).toEqual({ found: 1, answers: 11 });
   });
 
-  test("keeps a wallet's store in IndexedDB", async () => {
+  test("persists a wallet's store in IndexedDB", async () => {
     const call = (name: string) => pages.evaluate(`import("/stores.js").then((stores) => stores.${name}())`);
     expect(await call("failedStoreChecks")).toEqual([]);
     await call("keepState");
@@ -164,7 +164,7 @@ describe("wallet-side bundle in headless Chromium", () => {
     expect(await call("restoreState")).toEqual(["damaged: state", "restored"]);
   });
 
-  test("pays from a page whose wallet is in a worker, and knows it all when it is opened again", async () => {
+  test("pays from a worker wallet and restores its state when reopened", async () => {
     const folder = mkdtempSync(join(tmpdir(), "page-wallet-"));
     await using devnet = await Devnet.start(folder, { topology: "dense1", fog: true, anyPorts: true });
     const account = JSON.stringify({ door: devnet.plan.services?.app, words: generateMnemonic() });

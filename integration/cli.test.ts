@@ -19,7 +19,7 @@ beforeAll(async () => {
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
 describe("mobilecoin", () => {
-  test("pays at the prompt, and one-shot commands tell the same afterwards", async () => {
+  test("pays at the prompt, and one-shot commands then report the same state", async () => {
     const session = await mobilecoin(
       ["devnet", "--no-fog", ...dataDir()],
       commands(
@@ -60,7 +60,7 @@ describe("mobilecoin", () => {
     expect(statSync(join(folder, "net/accounts/alice.json")).mode & 0o077).toBe(0);
   });
 
-  test("survives lines that cannot be read or done at the prompt", async () => {
+  test("survives invalid and failing commands at the prompt", async () => {
     const session = await mobilecoin(
       ["devnet", "--no-fog", ...dataDir()],
       commands('send --from "devnet-0', "account import carol", "account balance devnet-0"),
@@ -73,7 +73,7 @@ describe("mobilecoin", () => {
     expect(await mobilecoinHere(nothing)).toMatchObject({ status: 1, out: "" });
   });
 
-  test("stops cleanly on a signal while it waits for lines", async () => {
+  test("stops cleanly on a signal while waiting for input", async () => {
     await using network = startMobilecoin(["devnet", "--no-fog", ...dataDir()]);
     network.write("account list\n");
     await network.says(/their phrase is public/);
@@ -82,7 +82,7 @@ describe("mobilecoin", () => {
     expect(existsSync(join(folder, "net/node.json"))).toBe(false);
   });
 
-  test("pays an address code and a mob: URI", async () => {
+  test("pays a b58 address and a mob: URI", async () => {
     const { address } = JSON.parse(
       (await mobilecoinHere(["account", "address", "devnet-3", "--json", ...dataDir()])).out,
     );
@@ -101,7 +101,7 @@ describe("mobilecoin", () => {
     }
   });
 
-  test("imports an account from its phrase", async () => {
+  test("imports an account from its mnemonic", async () => {
     const phrase =
       "abandon abandon abandon abandon abandon abandon abandon abandon abandon abandon abandon about";
     const imported = await mobilecoin(["account", "import", "bob", ...dataDir()], phrase);
@@ -112,7 +112,7 @@ describe("mobilecoin", () => {
     expect(taken.err).toContain("nothing was changed");
   });
 
-  test("refuses a phrase that is none, which it reads from its input", async () => {
+  test("rejects an invalid mnemonic on standard input", async () => {
     const imported = await mobilecoin(
       ["account", "import", "carol", ...dataDir()],
       "twelve words that are none\n",
@@ -137,7 +137,12 @@ describe("mobilecoin", () => {
       1,
       /neither an account here nor a valid code/,
     ],
-    ["too much", ["send", "--from", "alice", "--to", "devnet-0", "--amount", "999"], 1, /InsufficientFunds/],
+    [
+      "an excessive amount",
+      ["send", "--from", "alice", "--to", "devnet-0", "--amount", "999"],
+      1,
+      /InsufficientFunds/,
+    ],
     ["a bad name", ["account", "new", "../evil"], 1, /not usable as a name/],
     ["a missing ledger", ["ledger", "verify", "/nowhere/at/all"], 1, /./],
     ["a block beyond the end", ["ledger", "show", "999999"], 1, /there is no block 999999/],
@@ -149,7 +154,7 @@ describe("mobilecoin", () => {
     expect(outcome.err).not.toMatch(/\n +at /);
   });
 
-  test("verifies, exports and imports ledgers, and names a bad archive file", async () => {
+  test("verifies, exports and imports ledgers, and reports a bad archive file", async () => {
     const archive = join(folder, "archive");
     expect((await mobilecoinHere(["ledger", "verify", ...dataDir()])).out).toMatch(
       /Blocks 0 to \d+ are valid/,
@@ -169,7 +174,7 @@ describe("mobilecoin", () => {
     expect(refused.err).toContain("bad.pb");
   });
 
-  test("signs offline with files that only their owner reads", async () => {
+  test("signs offline using files that only their owner can read", async () => {
     const secrets = join(folder, "mc_secrets.json");
     expect(await mobilecoinHere(["signer", "create", "--output", secrets])).toMatchObject({
       status: 0,
@@ -183,8 +188,8 @@ describe("mobilecoin", () => {
     expect(existsSync(info)).toBe(true);
   });
 
-  test("lets other processes use a network that npm runs, and stops it when npm is told to", async () => {
-    // From another folder than the clone, to which npm changes.
+  test("lets other processes use a network run by npm, and stops it when npm is signalled", async () => {
+    // Run from outside the clone, because npm changes to the clone's directory.
     await using network = startNpm("devnet", ["--no-fog", "--no-prompt", "--data-dir", "net"], folder);
     await network.says(/Running/);
     const paid = await mobilecoin([

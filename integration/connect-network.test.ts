@@ -9,7 +9,7 @@ import { MemoryServer, networkOf } from "../packages/wallet/sdk/src/testing/memo
 const MOB = 10n ** 12n;
 const secret = new Uint8Array(32).fill(9);
 
-test("a wallet pays over plain HTTP, and over gRPC, at a server that asks for credentials and loses its sessions", async () => {
+test("a wallet pays over plain HTTP and gRPC through a server that requires credentials and drops sessions", async () => {
   const memory = await MemoryFogNetwork.create();
   const services = await MemoryServer.start(memory);
   const checks = requestChecks({ chainId: "memory", authenticator: tokenAuthenticator({ secret }) });

@@ -44,19 +44,22 @@ function start(enclave = simulatedEnclave(), sealedKey = "sealed-key"): RunningC
     ["--cors-origins", "https://wallet.example,https://other.example"],
     ...enclave,
   ].flat();
-  // Where the stand-in for gramine-sgx is.
+  // The directory of the fake gramine-sgx.
   const env = { ...process.env, PATH: `${folder}/bin:${process.env.PATH}` };
   return startMobilecoin(["consensus-node", ...words], env);
 }
 
-/** Waits until the node takes part; gives the address for clients, whose port the system chose. */
+/** Waits until the node has started, and returns its client URI, which has an ephemeral port. */
 async function ready(running: RunningCommand): Promise<string> {
   const [, uri = ""] = await running.says(/"uri":"(insecure-mc:[^"]+)"/);
   await running.says(/Consensus node/);
   return uri;
 }
 
-/** A signed manifest, the command that runs it, and the files of the device it reads: all that Gramine would bring. */
+/**
+ * Fakes everything that Gramine provides: a signed manifest, the command that runs it, and the attestation device
+ * files.
+ */
 async function gramineStandIn() {
   const authority = await loadOrCreateDevelopmentAuthority(join(folder, "net/attestation"));
   const name = join(folder, "consensus");
@@ -65,7 +68,7 @@ async function gramineStandIn() {
   mkdirSync(join(folder, "bin"));
   const program = fileURLToPath(new URL("./gramine/gramine-sgx.ts", import.meta.url));
   const words = [process.execPath, program, join(folder, "gramine.json")].map((word) => `'${word}'`);
-  // All else of the environment is kept from an enclave; this saves the stand-in half of its time.
+  // The enclave sees no other environment variables. This one halves the fake's run time.
   const cache = `NODE_COMPILE_CACHE='${process.env.NODE_COMPILE_CACHE ?? ""}'`;
   writeFileSync(join(folder, "bin/gramine-sgx"), `#!/bin/sh\n${cache} exec ${words.join(" ")} "$1"\n`, {
     mode: 0o755,
@@ -82,7 +85,7 @@ async function gramineStandIn() {
 
 beforeAll(async () => {
   folder = mkdtempSync(join(tmpdir(), "consensus-node-"));
-  // A network of one writes all the files that the command takes; the governors' root of its tokens is the usual one.
+  // A single-node network writes all the files that the command needs. Its tokens use the default minting trust root.
   const devnet = await Devnet.start(join(folder, "net"), { topology: "single", anyPorts: true });
   node = devnet.plan.nodes[0] as NodePlan;
   await devnet.close();
@@ -95,14 +98,14 @@ afterAll(() => {
 });
 
 describe("mobilecoin consensus-node", () => {
-  test("runs from files, answers, survives a kill with its sealed key, and stops on Ctrl-C", async () => {
+  test("starts from files, serves requests, keeps its sealed key across a kill, and stops on Ctrl-C", async () => {
     {
       await using killed = start();
       const uri = await ready(killed);
       const { status, out } = await mobilecoin(["consensus-tool", "status", uri]);
       expect(status).toBe(0);
       expect(out).toMatch(/"block_index": "?2"?/);
-      // As phones ask, and pages of the origin that may.
+      // Send the request as a phone or a page from an allowed origin would.
       const method = "gw/consensus_common.BlockchainAPI/GetLastBlockInfo";
       const answer = await fetch(uri.replace("insecure-mc:", "http:") + method, {
         method: "POST",
@@ -128,7 +131,7 @@ describe("mobilecoin consensus-node", () => {
     expect(await again.ended).toMatchObject({ status: 0 });
   });
 
-  test("runs its enclave by gramine-sgx, proves it with a quote of the platform, and waits for collateral", async () => {
+  test("runs its enclave under gramine-sgx, attests with a platform quote, and waits for collateral", async () => {
     const { authority, name } = await gramineStandIn();
     const tls = selfSigned("localhost");
     writeFileSync(join(folder, "pccs.pem"), tls.cert);

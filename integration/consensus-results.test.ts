@@ -39,12 +39,12 @@ const NO_RULES: InputRules = {
   minPartialFillValue: 0n,
 };
 
-/** A network of one node, and a payment of two inputs and two outputs on it, to be bent before or after it is signed. */
+/** A single-node network and a payment with two inputs and two outputs, which tests alter before or after signing. */
 class Target {
   readonly devnet: Devnet;
   readonly #folder: string;
   readonly #unsigned: UnsignedTx;
-  /** The payment as it should be. */
+  /** The valid payment. */
   readonly tx: Tx;
 
   private constructor(folder: string, devnet: Devnet, unsigned: UnsignedTx) {
@@ -71,14 +71,14 @@ class Target {
     rmSync(this.#folder, { recursive: true, force: true });
   }
 
-  /** A payment of a wallet. */
+  /** A payment built by a wallet. */
   async payment(payment: Partial<PaymentOptions> = {}, tombstoneDistance?: bigint): Promise<Tx> {
     const options = tombstoneDistance === undefined ? {} : { tombstoneDistance };
     const wallet = new Wallet({ account: devnetAccount(3), ledger: this.devnet.ledger, ...options });
     return (await wallet.prepare({ to, amount: 1n, ...payment })).tx;
   }
 
-  /** Changed after it was signed. */
+  /** Alters the payment after signing. */
   bent(prefix: Partial<TxPrefix>): Tx {
     return { ...this.tx, prefix: { ...this.tx.prefix, ...prefix } };
   }
@@ -94,7 +94,7 @@ class Target {
     }));
   }
 
-  /** Changed and then signed, so that nothing is wrong but the output. */
+  /** Alters an output before signing, so that only the output is invalid. */
   signedWithOutput(change: (output: TxOut, second: TxOut) => Partial<TxOut>, position: 0 | 1 = 0): Tx {
     const outputs = [...this.tx.prefix.outputs] as [TxOut, TxOut];
     outputs[position] = { ...outputs[position], ...change(...outputs) };
@@ -117,7 +117,7 @@ class Target {
     );
   }
 
-  /** The first input signed under rules, the second for the transaction. */
+  /** Signs the first input with input rules and the second one normally. */
   signedWithRules(rules: Partial<InputRules>): Tx {
     const [first, second] = this.tx.prefix.inputs as [TxIn, TxIn];
     const ruled = { ...first, inputRules: { ...NO_RULES, ...rules } };
@@ -201,7 +201,7 @@ const SIGNED: readonly Case[] = [
     "ContainsExistingOutputPublicKey",
     (target) => {
       const { publicKey } = target.devnet.store.txOut(0n);
-      // Where it leaves the outputs in order.
+      // Choose a position that keeps the outputs sorted.
       const position = compareBytes(publicKey, target.tx.prefix.outputs[1]!.publicKey) < 0 ? 0 : 1;
       return target.signedWithOutput(() => ({ publicKey }), position);
     },
@@ -226,7 +226,7 @@ const SIGNED: readonly Case[] = [
   ["InputRuleAmount", (target) => target.signedWithRules(changeOf(target, {}))],
 ];
 
-/** Rules with a change output that nothing opens. */
+/** Input rules with a change output that cannot be opened. */
 function changeOf(
   { tx }: Target,
   change: Partial<NonNullable<InputRules["partialFillChange"]>>,
@@ -244,7 +244,7 @@ const BEFORE_VERSION_1: readonly Case[] = [
   ["InputRulesNotAllowed", (target) => target.signedWithRules({})],
 ];
 
-/** What a node whose ledger is damaged answers, by what the ledger then gives for proofs. */
+/** The results from a node with a corrupted ledger, each with the proofs that the ledger returns. */
 const DAMAGED: readonly (readonly [
   ProposeTxResult,
   (proofs: TxOutMembershipProof[]) => TxOutMembershipProof[],
@@ -261,23 +261,26 @@ const DAMAGED: readonly (readonly [
   ],
 ];
 
-/** Results that the protocol numbers and no node gives, with what it gives instead (02 section 2.15, 04 section 2.9.2). */
+/**
+ * The result codes that the protocol defines but no node returns, with the actual behavior (02 section 2.15, 04 section
+ * 2.9.2).
+ */
 const NEVER_GIVEN: Partial<Record<ProposeTxResult, string>> = {
   InputsProofsLengthMismatch: "MissingTxOutMembershipProof",
-  NoInputs: "an error: without inputs there are no proofs, and the enclave asks for those first",
+  NoInputs: "an error: a transaction without inputs has no proofs, which the enclave checks first",
   InsufficientInputSignatures: "InvalidTransactionSignature",
   InvalidInputSignature: "InvalidTransactionSignature",
   InvalidRangeProof: "InvalidTransactionSignature",
-  UnequalRingSizes: "InsufficientRingSize or ExcessiveRingSize: all rings have one size",
-  UnsortedKeyImages: "nothing: key images need no order",
-  DuplicateKeyImages: "InvalidTransactionSignature, which is found first",
-  InvalidRistrettoPublicKey: "nothing, or InvalidTransactionSignature where the key is a ring member's",
-  KeyError: "nothing, or InvalidTransactionSignature where the key is a ring member's",
+  UnequalRingSizes: "InsufficientRingSize or ExcessiveRingSize: the ring size is fixed",
+  UnsortedKeyImages: "no error: key images do not need to be sorted",
+  DuplicateKeyImages: "InvalidTransactionSignature, which is detected first",
+  InvalidRistrettoPublicKey: "no error, or InvalidTransactionSignature if the key belongs to a ring member",
+  KeyError: "no error, or InvalidTransactionSignature if the key belongs to a ring member",
 };
 
 const ONCE_SPENT = "ContainsSpentKeyImage";
 
-describe("a running node answers", () => {
+describe("a running node returns", () => {
   let target: Target;
   beforeAll(async () => {
     target = await Target.start();
@@ -288,12 +291,12 @@ describe("a running node answers", () => {
     expect(await target.devnet.ledger.propose(await tx(target))).toMatchObject({ accepted: false, result });
   });
 
-  test("with an error where there are no inputs (04 section 2.9.2)", async () => {
+  test("an error if there are no inputs (04 section 2.9.2)", async () => {
     const proposed = target.devnet.ledger.propose(target.bent({ inputs: [] }));
     await expect(proposed).rejects.toThrow("InvalidLocalMembershipProof");
   });
 
-  test.each(DAMAGED)("%s, where its ledger is damaged", async (result, damage) => {
+  test.each(DAMAGED)("%s if its ledger is corrupted", async (result, damage) => {
     const { membershipProofs } = LedgerStore.prototype;
     const damaged = vi.spyOn(LedgerStore.prototype, "membershipProofs").mockImplementation(function (
       this: LedgerStore,
@@ -308,14 +311,14 @@ describe("a running node answers", () => {
     }
   });
 
-  test(`Ok, and ${ONCE_SPENT} once a block has the payment`, async () => {
+  test(`Ok, then ${ONCE_SPENT} once the payment is in a block`, async () => {
     expect(await target.devnet.ledger.propose(target.tx)).toMatchObject({ accepted: true });
     await expect.poll(() => target.devnet.store.blockCount()).toBe(2n);
     expect(await target.devnet.ledger.propose(target.tx)).toMatchObject({ result: ONCE_SPENT });
   });
 });
 
-describe("a running node of block version 0 answers", () => {
+describe("a running node at block version 0 returns", () => {
   let target: Target;
   beforeAll(async () => {
     target = await Target.start({ blockVersion: blockVersion(0) });
@@ -327,7 +330,7 @@ describe("a running node of block version 0 answers", () => {
   });
 });
 
-test("these are all results there are", () => {
+test("the tests cover every result code", () => {
   const provoked = [...UNSIGNED, ...SIGNED, ...BEFORE_VERSION_1, ...DAMAGED].map(([result]) => result);
   const all = ["Ok", ONCE_SPENT, ...provoked, ...Object.keys(NEVER_GIVEN)];
   expect(all.sort()).toEqual(Object.keys(PROPOSE_TX_RESULTS).sort());

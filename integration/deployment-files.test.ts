@@ -14,14 +14,14 @@ import { SERVERS } from "../deploy/servers.ts";
 import { mobilecoinHere } from "./mobilecoin.ts";
 
 const root = fileURLToPath(new URL("..", import.meta.url));
-/** What the reference's deployment files set, and which of them do. */
+/** The settings in the reference's deployment files, and the files that contain them. */
 const SETTINGS: Readonly<Record<SettingKind, Readonly<Record<string, readonly string[]>>>> = JSON.parse(
   readFileSync(join(root, "deploy/reference/settings.json"), "utf8"),
 );
 
 const helps = new Map<string, string>();
 
-/** A command's help text with single spaces; fails for a command that there is not. */
+/** Returns a command's help text with whitespace collapsed. Fails if the command does not exist. */
 async function helpOf(command: string): Promise<string> {
   const known = helps.get(command);
   if (known !== undefined) return known;
@@ -36,7 +36,7 @@ function takes(help: string, name: string): boolean {
   return name.startsWith("--") ? help.includes(` ${name} `) : new RegExp(`env: ${name}\\b`).test(help);
 }
 
-test("files made from code are as the code makes them (write them with: npm run deployment)", () => {
+test("the generated files are up to date (regenerate them with: npm run deployment)", () => {
   const files = deploymentFiles();
   const outdated = [...files].filter(([path, text]) => readFileSync(join(root, path), "utf8") !== text);
   expect(outdated.map(([path]) => path)).toEqual([]);
@@ -44,7 +44,7 @@ test("files made from code are as the code makes them (write them with: npm run 
   expect(strays).toEqual([]);
 });
 
-test("whatever the reference's deployment files set is answered once, and what is the same here is taken", async () => {
+test("every setting in the reference's deployment files is documented once, and unchanged settings are accepted", async () => {
   const wrong: string[] = [];
   for (const kind of ["variable", "flag", "port", "path", "probe"] as const) {
     const answered = ANSWERS[kind].flatMap(({ names }) => names);
@@ -59,7 +59,7 @@ test("whatever the reference's deployment files set is answered once, and what i
   expect(wrong).toEqual([]);
 });
 
-test("units and manifests start commands that there are, with variables that these read", async () => {
+test("units and manifests use only existing commands and variables", async () => {
   for (const { command } of SERVERS) await helpOf(command);
   const wrong = new Set<string>();
   for (const settings of Object.values(EXAMPLES)) {
@@ -86,7 +86,7 @@ function templateOf(object: object): PodTemplateSpec | undefined {
   return spec?.template;
 }
 
-test("the container's health check asks the server", async () => {
+test("the container's health check queries the server", async () => {
   let status: "SERVING" | "NOT_SERVING" = "SERVING";
   const server = await startServer({
     listen: { host: "127.0.0.1", port: 0 },

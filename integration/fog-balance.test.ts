@@ -11,7 +11,7 @@ import { TestFog } from "./fog/test-fog.ts";
 const mnemonic = generateMnemonic();
 const fogUri = "insecure-fog://localhost/";
 
-test("wallets tell balances that are right for the block they name, whatever Fog goes through", async () => {
+test("wallets report the correct balance for their block count despite Fog disruptions", async () => {
   const accounts = Array.from({ length: ACCOUNT_COUNT }, (_, i) => AccountKey.fromMnemonic(mnemonic, i));
   await using fog = await TestFog.start(accounts);
   const service = new RemoteWalletService(() => fog.connect());
@@ -20,10 +20,10 @@ test("wallets tell balances that are right for the block they name, whatever Fog
     routes: service.routes,
   });
   using transport = grpcTransport(server.uri);
-  // As a test of somebody else's drives the wallets.
+  // Drive the wallets as an external test harness would.
   const wallets = createClient(RemoteWalletApi, transport);
 
-  /** Asks again until the step's last block is told. No answer on the way may be wrong. */
+  /** Polls until the wallet reaches the step's final block count. Every intermediate response must be correct. */
   const settle = async (step: ScenarioStep, account: number, first: BalanceCheckResponse) => {
     for (let answer = first; ; answer = await wallets.followupBalanceCheck({ clientId: first.clientId })) {
       const blockCount = Number(answer.blockCount);

@@ -14,7 +14,7 @@ import { startMobilecoin } from "./mobilecoin.ts";
 const folder = mkdtempSync(join(tmpdir(), "fog-ledger-command-"));
 afterAll(() => rmSync(folder, { recursive: true }));
 
-test("wallets are told of key images by a router with its store, each a command", async () => {
+test("wallets query key images through a router and a store that run as separate commands", async () => {
   await using ledger = new TestLedger(3);
   const options = [
     ["--chain-id", "local"],

@@ -41,10 +41,10 @@ describe("accounts with Fog", () => {
     return said;
   }
 
-  /** What a command says, as anybody runs it who has the data folder. */
+  /** Runs a command against the data directory and returns its output. */
   const told = (...words: readonly string[]) => run(...words, "--data-dir", folder);
 
-  test("pay and are paid, and tell the same by Fog as by the whole ledger", async () => {
+  test("send and receive, with the same results from Fog and from the full ledger", async () => {
     const pay = (from: string, to: string, amount: string) =>
       told("send", "--from", from, "--to", to, "--amount", amount);
     expect((await pay("fog-0", "fog-1", "12.5")).out).toContain("Paid 12.5 MOB");
@@ -55,7 +55,7 @@ describe("accounts with Fog", () => {
     }
   });
 
-  test("find what is minted to them", async () => {
+  test("find coins minted to them", async () => {
     const keyFile = governorKeyFile(folder, 1n);
     const signer = [
       "--signing-key",
@@ -89,7 +89,7 @@ describe("accounts with Fog", () => {
       .toContainEqual({ tokenId: "1", value: "30" });
   });
 
-  test("leave operators the metrics that they know of the reference", async () => {
+  test("produce the same metrics as the reference", async () => {
     const { nodes, services } = devnet.plan;
     const [node] = nodes;
     const { app, fogIngest, fogView, fogLedger, fogReport } = services!;
@@ -112,7 +112,7 @@ describe("accounts with Fog", () => {
     }
   });
 
-  test("share their network with a wallet service, which goes on where it was stopped", async () => {
+  test("share their network with a wallet service that resumes after a restart", async () => {
     const { app } = devnet.plan.services!;
     const service = () =>
       startMobilecoin(
@@ -168,7 +168,7 @@ describe("accounts with Fog", () => {
     await stop(second);
   });
 
-  test("are read from the whole ledger while Fog is not running", async () => {
+  test("fall back to the full ledger while Fog is not running", async () => {
     await devnet.close();
     const err = "Fog is not running: the whole ledger is read instead\n";
     expect(await told(...BALANCE)).toEqual({ out: "999 989.4996 MOB\n", err });

@@ -49,7 +49,7 @@ afterAll(async () => {
 const builtFolder = () => join(folder, "node_modules/mobilecoin-ts/lib");
 
 describe("the installed package", () => {
-  test("runs a network and pays, on the oldest Node.js and on the newest", async () => {
+  test("runs a network and pays on the oldest and newest Node.js versions", async () => {
     for (const payer of [node.oldest, node.pinned]) {
       expect(await payOver(network, { folder, node: payer })).toBe("12.5 MOB\n");
     }
@@ -62,7 +62,7 @@ describe("the installed package", () => {
     }
   });
 
-  test("has the enclave that the checkout has", async () => {
+  test("contains the same enclave as the checkout", async () => {
     const { file } = await consensusEnclaveBundle();
     expect(readFileSync(join(builtFolder(), "consensus/enclave/main.js"))).toEqual(readFileSync(file));
   });
@@ -80,7 +80,7 @@ describe("the installed package", () => {
 });
 
 describe("the examples", () => {
-  test("the till asks to be paid, and pays wages once", async () => {
+  test("the till requests a payment and pays wages exactly once", async () => {
     cpSync(join(root, "examples/till/till.ts"), join(folder, "till.ts"));
     const env = { ...onNode(node.pinned), TILL_NETWORK: network.url };
     const till = (words: string) => startShell(`node till.ts ${words}`, { cwd: folder, env });
@@ -113,7 +113,7 @@ describe("the installed package in a browser", () => {
     return;
   }
 
-  test("pays alike, bundled by esbuild and by Vite", async () => {
+  test("pays when bundled by esbuild and by Vite", async () => {
     const entry = join(folder, "payment.ts");
     const source = readFileSync(new URL("browser/payment.ts", import.meta.url), "utf8");
     writeFileSync(entry, source.replaceAll('"@mobilecoin-ts/', '"mobilecoin-ts/'));

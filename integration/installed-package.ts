@@ -1,4 +1,4 @@
-/** The published package as its users have it: installed in a folder of its own, on the Node.js that they have. */
+/** Installs the published package in its own directory and runs it on the Node.js versions that users have. */
 import { execFile } from "node:child_process";
 import { existsSync, globSync, mkdirSync, writeFileSync } from "node:fs";
 import { delimiter, dirname, join } from "node:path";
@@ -11,11 +11,11 @@ import { NETWORK_READY, programFor } from "./quick-start.ts";
 const root = fileURLToPath(new URL("..", import.meta.url));
 const run = promisify(execFile);
 
-/** Folders of the program `node`. */
+/** The directories that contain the `node` executables. */
 export interface NodeVersions {
-  /** The oldest that the package is for. */
+  /** The oldest supported version. */
   readonly oldest: string;
-  /** The one of the checkout. */
+  /** The version that the checkout pins. */
   readonly pinned: string;
 }
 
@@ -38,28 +38,28 @@ export async function installNode(version: string): Promise<string> {
   return bin;
 }
 
-/** Builds what is published. @returns paths of the files to install: of the one package, and of the scoped ones */
+/** Builds the packages and returns the tarball paths of the combined package and the scoped packages. */
 export async function buildPackages(): Promise<{ readonly whole: string; readonly scoped: string[] }> {
   await run(process.execPath, ["scripts/package.ts"], { cwd: root });
   const files = globSync("dist/*.tgz", { cwd: root }).map((path) => join(root, path));
   const isWhole = (path: string): boolean => /mobilecoin-ts-\d[^/\\]*$/.test(path);
   const whole = files.find(isWhole);
-  if (whole === undefined) throw new Error(`no package among ${files.join(", ")}`);
+  if (whole === undefined) throw new Error(`the combined package is not among ${files.join(", ")}`);
   return { whole, scoped: files.filter((path) => !isWhole(path)) };
 }
 
-/** Installs packages in an empty folder. */
+/** Installs packages in an empty directory. */
 export async function installIn(folder: string, packages: readonly string[], node: string): Promise<void> {
   writeFileSync(join(folder, "package.json"), JSON.stringify({ private: true, type: "module" }));
   const args = ["install", "--prefix", folder, "--prefer-offline", "--allow-git=root", ...packages];
   await run("npm", args, { cwd: folder, env: onNode(node) });
 }
 
-/** A network that the installed command runs. */
+/** A network run by the installed command. */
 export interface InstalledNetwork extends AsyncDisposable {
-  /** Where apps ask it for itself. */
+  /** The URL from which apps load the network configuration. */
   readonly url: string;
-  /** Ends it as its user does. @throws Error where it does not end well */
+  /** Stops the network with `exit`. @throws Error if its exit status is not zero. */
   end(): Promise<void>;
 }
 
@@ -71,17 +71,16 @@ export async function startNetwork(folder: string, node: string): Promise<Instal
     end: async () => {
       devnet.end("exit\n");
       const { status, err } = await devnet.ended;
-      if (status !== 0) throw new Error(`the network ended with ${status}:\n${err}`);
+      if (status !== 0) throw new Error(`the network exited with status ${status}:\n${err}`);
     },
     [Symbol.asyncDispose]: () => devnet[Symbol.asyncDispose](),
   };
 }
 
 /**
- * Runs the README's first program over a network.
+ * Runs the README's first program against a network, and returns its output.
  *
- * @param scope what the packages' names begin with
- * @returns what it said
+ * @param scope The prefix of the package names.
  */
 export async function payOver(
   { url }: InstalledNetwork,
@@ -91,7 +90,7 @@ export async function payOver(
   return (await run(join(node, "node"), ["pay.mjs"], { cwd: folder })).stdout;
 }
 
-/** What programs find the Node.js of a folder by. */
+/** Returns an environment with the Node.js in `folder` first on `PATH`. */
 export function onNode(folder: string): NodeJS.ProcessEnv {
   return { ...process.env, PATH: `${folder}${delimiter}${process.env.PATH}` };
 }

@@ -22,7 +22,10 @@ import { startMobilecoin } from "./mobilecoin.ts";
 
 let folder: string;
 let devnet: Devnet;
-/** What `ledger-distribution` makes of the ledger of the first node, and a copy with another block 2, valid in itself. */
+/**
+ * The archive that `ledger-distribution` publishes from the first node's ledger, and a copy with a different but
+ * self-consistent block 2.
+ */
 let published: string;
 let lying: string;
 
@@ -41,7 +44,7 @@ class Collected extends Writable {
   }
 }
 
-/** Runs a command line in this process; what it says and how it ends. */
+/** Runs a command in this process and returns its output and exit status. */
 async function mobilecoin(...words: readonly string[]) {
   const terminal = { out: new Collected(), err: new Collected() };
   process.exitCode = 0;
@@ -73,7 +76,7 @@ beforeAll(async () => {
     const to = devnetAccount(2).defaultSubaddress;
     await (await payer.submit(await payer.prepare({ to, amount: 5n }))).confirmed();
   }
-  // The quickest node confirms; the others, and what each publishes, come a little later.
+  // The fastest node confirms first. The other nodes and their archives lag slightly.
   const hasPublished = (node: NodePlan) => existsSync(join(nodeArchiveFolder(node), archiveBlockPath(4n)));
   while (!devnet.plan.nodes.every(hasPublished)) await new Promise((resolve) => setTimeout(resolve, 20));
   published = join(folder, "published");
@@ -85,7 +88,7 @@ afterAll(async () => {
   rmSync(folder, { recursive: true, force: true });
 });
 
-describe("readers of a network's ledger", () => {
+describe("ledger readers", () => {
   test.each<[readonly string[]]>([
     [["ledger-distribution"]],
     [["ledger-sync"]],
@@ -119,7 +122,7 @@ describe("readers of a network's ledger", () => {
     writeFileSync(join(lying, archiveBlockPath(2n)), encodeArchiveBlock(forged));
   });
 
-  test("ledger-sync makes the same ledger out of nodes and archives, one of which lies", async () => {
+  test("ledger-sync rebuilds the ledger from nodes and archives, even if one archive is forged", async () => {
     const copy = join(folder, "copy");
     const words = ["ledger-sync", "--ledger-db", copy, ...peers(), "--once", "--log", "error"];
     const dead = urlOf(join(folder, "nowhere"));
@@ -130,7 +133,7 @@ describe("readers of a network's ledger", () => {
     expect((await mobilecoin(...words, ...sourcesOf(urlOf(published)))).out).toMatch(/^0 blocks appended/);
   });
 
-  test("ledger-sync refuses nodes that are no quorum", async () => {
+  test("ledger-sync rejects nodes that do not form a quorum", async () => {
     const words = ["ledger-sync", "--ledger-db", join(folder, "none"), "--once", "--log", "silent"];
     const alone = await mobilecoin(
       ...words,
@@ -141,7 +144,7 @@ describe("readers of a network's ledger", () => {
     expect(alone.err).toMatch(/not in step[\s\S]*NoSafeBlocks[\s\S]*run the same command again/);
   });
 
-  test("the watcher finds nothing wrong with honest archives, by real evidence", async () => {
+  test("the watcher finds no violations in honest archives with real evidence", async () => {
     const config = writeWatcherConfig("honest.toml", nodeArchives(), TRUST);
     const db = ["--sources-path", config, "--watcher-db", join(folder, "honest")];
     const synced = await mobilecoin("watcher", "sync", ...db);
@@ -153,7 +156,7 @@ describe("readers of a network's ledger", () => {
     expect(verified.out).toContain("3 signers, each vouched for");
   });
 
-  test("the watcher serves: it reads what comes, tells its health, and stops when told", async () => {
+  test("the watcher follows new blocks, reports its health, and stops on request", async () => {
     const config = writeWatcherConfig("serve.toml", nodeArchives(), TRUST);
     const db = join(folder, "served");
     await using watcher = startMobilecoin([
@@ -177,7 +180,7 @@ describe("readers of a network's ledger", () => {
     expect(await watcher.ended).toMatchObject({ status: 0 });
   });
 
-  test("the watcher asks a node for the evidence that its archive lacks", async () => {
+  test("the watcher fetches evidence from a node if its archive lacks it", async () => {
     const [first, second] = devnet.plan.nodes as [NodePlan, NodePlan];
     const bare = join(folder, "bare");
     const archive = fileDestination(bare);
@@ -201,7 +204,7 @@ describe("readers of a network's ledger", () => {
     expect(verified!.out).toContain("no evidence");
   });
 
-  test("the watcher records what a lying archive has", async () => {
+  test("the watcher records the violations in a forged archive", async () => {
     const config = writeWatcherConfig("lying.toml", [urlOf(published), urlOf(lying)], TRUST);
     const db = ["--watcher-db", join(folder, "lying-db")];
     const words = ["watcher", "sync", "--sources-path", config, ...db, "--log", "silent"];
@@ -232,7 +235,7 @@ describe("readers of a network's ledger", () => {
     expect(verified.out).toContain("1 of 1 signers are not vouched for");
   });
 
-  test("the light client believes a quorum, and less than a quorum not", async () => {
+  test("the light client accepts a quorum and rejects anything less", async () => {
     const config = join(folder, "validators.json");
     const nodes = peers().map((word) => (word === "--peer" ? "--node" : word));
     const made = await mobilecoin(
@@ -260,7 +263,7 @@ describe("readers of a network's ledger", () => {
     );
   });
 
-  test("the light client refuses archives that give different blocks", async () => {
+  test("the light client rejects archives with conflicting blocks", async () => {
     const config = join(folder, "validators.json");
     const block = ["--light-client-verifier-config", config, "--block-index", "2"];
     const sources = sourcesOf(...nodeArchives(), urlOf(lying));

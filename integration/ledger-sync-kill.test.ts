@@ -13,10 +13,13 @@ import { sampleChain } from "../packages/node/ledger-sync/src/testing/sample-cha
 import { type RunningCommand, startMobilecoin } from "./mobilecoin.ts";
 
 const KILLS = 5;
-/** Longest time between the first block of a run and the kill. */
+/** The maximum delay between a run's first block and the kill. */
 const MAX_RUN_MS = 40;
 
-/** Blocks that the archive has more in each run: none comes to the end of the chain, however late it is killed. */
+/**
+ * The number of blocks added to the archive per run, chosen so that no run reaches the end of the chain before it is
+ * killed.
+ */
 const BLOCKS_A_RUN = 30;
 
 const chain = sampleChain(BLOCKS_A_RUN * (KILLS + 1));
@@ -34,7 +37,7 @@ afterAll(async () => {
   rmSync(folder, { recursive: true, force: true });
 });
 
-/** Publishes the blocks of one more run. */
+/** Publishes the blocks for the next run. */
 async function publish(run: number): Promise<void> {
   const archive = fileDestination(join(folder, "archive"));
   for (const data of chain.slice(run * BLOCKS_A_RUN, (run + 1) * BLOCKS_A_RUN))
@@ -47,7 +50,7 @@ function startSync(ledger: string, ...options: readonly string[]): RunningComman
   return startMobilecoin([...words, "--tx-source-url", archive, "--log", "debug", ...options]);
 }
 
-test(`syncing goes on after ${KILLS} kills without a block lost or wrong`, async () => {
+test(`syncing resumes after ${KILLS} kills with no lost or corrupted blocks`, async () => {
   const ledger = join(folder, "ledger");
   let reached = 0n;
   for (let kill = 0; kill < KILLS; kill++) {

@@ -28,11 +28,11 @@ let folder: string;
 let devnet: Devnet;
 let transport: GrpcTransport;
 let client: ConsensusNodeClient;
-/** Governs and mints the token. */
+/** The key that acts as both governor and minter of the token. */
 let seed: Uint8Array;
 const receiver = AccountKey.random();
 
-/** Starts a network in a folder of its own, or the one that is there anew. */
+/** Starts a network in its own directory, or restarts the existing one. */
 async function start(options: DevnetOptions, isNew = true): Promise<void> {
   if (isNew) folder = mkdtempSync(join(tmpdir(), "minting-"));
   devnet = await Devnet.start(folder, options);
@@ -83,7 +83,7 @@ function mintTx(amount: bigint, change: Partial<MintTxPrefix> = {}, key = seed) 
 
 const stranger = new Uint8Array(32).fill(9);
 
-describe("minting on a network of three", () => {
+describe("minting on a three-node network", () => {
   beforeAll(() => start({ topology: "dense3" }));
   afterAll(remove);
 
@@ -102,11 +102,11 @@ describe("minting on a network of three", () => {
     ["TombstoneBlockExceeded", () => configTx({ tombstoneBlock: 0n })],
     ["TombstoneBlockTooFar", () => configTx({ tombstoneBlock: 1n << 40n })],
     ["NoMatchingMintConfig", () => mintTx(1n)],
-  ])("refuses with %s", async (reason, transaction) => {
+  ])("rejects with %s", async (reason, transaction) => {
     expect(await client.propose(transaction())).toMatchObject({ kind: "refused", reason });
   });
 
-  test("puts a configuration in force, mints under it, and pays out", async () => {
+  test("activates a configuration, mints under it, and spends the coins", async () => {
     const config = configTx();
     expect(await client.propose(config)).toMatchObject({ kind: "accepted" });
     await allHaveBlocks(2n);
@@ -127,12 +127,12 @@ describe("minting on a network of three", () => {
   });
 });
 
-describe("minting on a network of an old block version", () => {
+describe("minting on a network with an old block version", () => {
   beforeAll(() => start({ topology: "single", blockVersion: blockVersion(1) }));
   afterAll(remove);
 
-  test("begins with 2, and to Fog addresses with 3", async () => {
-    // Its blocks hold MOB alone, so the network has no other token yet.
+  test("requires version 2, or version 3 for Fog addresses", async () => {
+    // This block version supports only MOB, so the network has no other token yet.
     expect(await client.propose(configTx())).toMatchObject({ reason: "NoGovernors" });
 
     await stop();

@@ -9,39 +9,39 @@ const root = fileURLToPath(new URL("..", import.meta.url));
 const main = join(root, "apps/cli/src/main.ts");
 
 interface Outcome {
-  /** Exit status; null where a signal ended it. */
+  /** The exit status, or null if the process was killed by a signal. */
   readonly status: number | null;
   readonly out: string;
   readonly err: string;
 }
 
-/** The `mobilecoin` command as its user runs it, in a process of its own, which is killed when the test leaves it. */
+/** A `mobilecoin` command running in its own process, which is killed on disposal. */
 export interface RunningCommand extends AsyncDisposable {
   readonly ended: Promise<Outcome>;
-  /** Waits for its output to match. Rejects, with all it said, where it ends without. */
+  /** Waits for the output to match. Rejects with the full output if the process exits first. */
   says(pattern: RegExp): Promise<RegExpExecArray>;
   write(input: string): void;
-  /** Gives it the last of its input. */
+  /** Writes the final input and closes standard input. */
   end(input: string): void;
   kill(signal: "SIGINT" | "SIGKILL"): void;
 }
 
-/** Starts the command; its input stays open. */
+/** Starts the command and leaves its standard input open. */
 export function startMobilecoin(words: readonly string[], env = process.env): RunningCommand {
   return start(process.execPath, [main, ...words], { env });
 }
 
-/** Starts `npm run <script>` of the clone from another folder. */
+/** Starts the clone's `npm run <script>` from another directory. */
 export function startNpm(script: string, words: readonly string[], cwd: string): RunningCommand {
   return start("npm", ["--prefix", root, "run", "--silent", script, "--", ...words], { cwd });
 }
 
-/** Starts a command that is installed in the folder it is given in. */
+/** Starts a command that is installed in the working directory. */
 export function startNpx(words: readonly string[], options: SpawnOptionsWithoutStdio): RunningCommand {
   return start("npx", ["--no-install", ...words], options);
 }
 
-/** Starts a line as a shell reads it. */
+/** Starts a shell command line. */
 export function startShell(line: string, options: SpawnOptionsWithoutStdio): RunningCommand {
   return start("sh", ["-c", line], options);
 }
@@ -59,9 +59,9 @@ function start(command: string, args: readonly string[], options: SpawnOptionsWi
       for (const listener of listeners) listener();
     });
   }
-  // A command may end without having read its input.
+  // A command can exit without reading its input.
   child.stdin.on("error", () => {});
-  // Unlike `exit`, `close` comes after the last of the output.
+  // Unlike `exit`, `close` fires after all output has been read.
   const ended = new Promise<Outcome>((resolve) => {
     child.once("close", (status) => resolve({ status, ...said }));
   });
@@ -78,7 +78,9 @@ function start(command: string, args: readonly string[], options: SpawnOptionsWi
         listeners.add(look);
         look();
         void ended.then(({ status, out, err }) => {
-          reject(new Error(`it ended with ${status} and never said ${pattern}:\n${out}${err}`));
+          reject(
+            new Error(`the command exited with status ${status} without printing ${pattern}:\n${out}${err}`),
+          );
         });
       }),
     write: (input) => void child.stdin.write(input),
@@ -91,7 +93,10 @@ function start(command: string, args: readonly string[], options: SpawnOptionsWi
   };
 }
 
-/** Runs the command without a process of its own, which takes most of the time of short ones; one at a time. */
+/**
+ * Runs the command in this process, which avoids the startup cost that dominates short commands. Calls must not
+ * overlap.
+ */
 export async function mobilecoinHere(words: readonly string[]): Promise<Outcome> {
   const said = { out: "", err: "" };
   const sink = (name: "out" | "err") =>
@@ -115,7 +120,7 @@ export async function mobilecoinHere(words: readonly string[]): Promise<Outcome>
   return { status, ...said };
 }
 
-/** Runs the command to its end, with this input. */
+/** Runs the command to completion with the given input. */
 export function mobilecoin(words: readonly string[], input = ""): Promise<Outcome> {
   const running = startMobilecoin(words);
   running.end(input);

@@ -1,4 +1,4 @@
-/** The README's quick start, done as it is typed there. */
+/** Runs the README's quick start exactly as written. */
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -7,11 +7,11 @@ import { type RunningCommand, startShell } from "./mobilecoin.ts";
 
 const root = fileURLToPath(new URL("..", import.meta.url));
 
-/** What the network says when it can be used. */
+/** Matches the devnet's output once it is ready. */
 export const NETWORK_READY = /For apps: (\S+network\.json)[\s\S]*fog-1 .* MOB/;
 
 interface QuickStart {
-  /** Lines to type, of which the first is for the checkout, and the last goes on running. */
+  /** The commands. The first runs in the checkout, and the last keeps running. */
   readonly commands: readonly string[];
   /** The first program, in JavaScript. */
   readonly program: string;
@@ -23,17 +23,19 @@ function readQuickStart(): QuickStart {
   return { commands: block("sh").trim().split("\n"), program: block("js") };
 }
 
-/** The program as it is, for a network that may have had to take another port. @param url what the network printed */
+/**
+ * Returns the README's program with `url`, which the devnet printed, because the devnet may not be on the default port.
+ */
 export function programFor(url: string | undefined): string {
   return readQuickStart().program.replace("localNetwork()", `localNetwork({ url: ${JSON.stringify(url)} })`);
 }
 
 /**
- * Does what a newcomer does, each line by a shell, in an empty folder beside the checkout.
+ * Runs the quick start in a shell, in an empty directory next to the checkout, as a new user would.
  *
- * @param env of the shell, with the Node.js that the newcomer has
- * @param onStep told what was typed, and how many seconds it took
- * @returns what the first program said
+ * @param env The shell's environment, which selects the Node.js version.
+ * @param onStep Called with each command and its duration in seconds.
+ * @returns The output of the first program.
  */
 export async function followQuickStart(
   env: NodeJS.ProcessEnv,
@@ -74,6 +76,6 @@ export async function followQuickStart(
 
 async function said({ ended }: RunningCommand): Promise<string> {
   const { status, out, err } = await ended;
-  if (status !== 0) throw new Error(`it ended with ${status}:\n${out}${err}`);
+  if (status !== 0) throw new Error(`the command exited with status ${status}:\n${out}${err}`);
   return out;
 }

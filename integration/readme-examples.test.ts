@@ -9,10 +9,10 @@ import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { packagesOf } from "../scripts/checks/layers.ts";
 
 const root = fileURLToPath(new URL("..", import.meta.url));
-// Inside the repository, so that the examples' imports resolve to the workspace.
+// The directory is inside the repository so that the examples' imports resolve to the workspace.
 const folder = join(root, ".state/examples");
 
-/** Pages whose examples all go on from the first, by what that makes. */
+/** The pages whose examples all build on the first one, with the variables that it defines. */
 const RECIPES = { page: "docs/sdk/recipes.md", shared: ["network", "shop", "customer"] };
 
 interface Page {
@@ -34,7 +34,7 @@ const pages = [...readmes, recipes];
 const fileOf = (name: string, index: number) => join(folder, `${name}-${index}.ts`);
 const urlOf = (name: string, index: number) => pathToFileURL(fileOf(name, index)).href;
 
-/** The TypeScript examples of a page, in order. */
+/** Returns a page's TypeScript examples, in order. */
 function examplesOf(page: string): string[] {
   const text = readFileSync(join(root, page), "utf8");
   return [...text.matchAll(/```ts\n([\s\S]*?)```/g)].map((match) => match[1]!);
@@ -47,7 +47,10 @@ function goOnFromFirst(example: string, index: number): string {
     : `import { ${names} } from "./recipes-0.ts";\n${example}`;
 }
 
-/** Pages for app developers, whose comments say what an example prints; those of other pages explain it. */
+/**
+ * The pages for app developers, where comments show an example's output. On other pages, comments are only
+ * explanations.
+ */
 const EXACT = ["recipes", "sdk", "devnet"];
 
 function promisedOutput(example: string): string[] {
@@ -60,10 +63,10 @@ interface Outcome {
 }
 
 /**
- * Runs programs one after another in one process, since most would take longer to start than to run. Rejects where it does
- * not end well by itself.
+ * Runs programs sequentially in one process, because most take longer to start than to run. Rejects if the process does
+ * not exit cleanly.
  *
- * @returns what became of each, by URL
+ * @returns Each program's outcome, by URL.
  */
 async function run(urls: readonly string[], cwd: string): Promise<Readonly<Record<string, Outcome>>> {
   const program = `
@@ -81,7 +84,7 @@ async function run(urls: readonly string[], cwd: string): Promise<Readonly<Recor
   return JSON.parse(readFileSync(join(cwd, "outcomes.json"), "utf8"));
 }
 
-describe("examples of the documentation", () => {
+describe("documentation examples", () => {
   const cwd = mkdtempSync(join(tmpdir(), "examples-"));
   let outcomes: Readonly<Record<string, Outcome>>;
 
@@ -103,7 +106,7 @@ describe("examples of the documentation", () => {
   });
   afterAll(() => rmSync(cwd, { recursive: true, force: true }));
 
-  test.each(pages)("those of $name run", ({ name, examples }) => {
+  test.each(pages)("the examples in $name run", ({ name, examples }) => {
     expect(examples.length).toBeGreaterThan(0);
     for (const [index, example] of examples.entries()) {
       const { failure, printed } = outcomes[urlOf(name, index)]!;

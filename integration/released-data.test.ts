@@ -10,7 +10,7 @@ import { formatTokenAmount, parseTokenAmount, Wallet } from "@mobilecoin-ts/sdk"
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { describeReleases } from "./released.ts";
 
-describeReleases("what was stored by a network and its readers", (released) => {
+describeReleases("network and ledger reader data", (released) => {
   let folder: string;
   beforeAll(() => {
     folder = mkdtempSync(join(tmpdir(), "released-"));
@@ -20,7 +20,7 @@ describeReleases("what was stored by a network and its readers", (released) => {
   });
   afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
-  test("the network starts, its accounts have their money, and pay on top", async () => {
+  test("the network starts, and its accounts keep their balances and can pay", async () => {
     const dataDir = join(folder, "data");
     const account = (name: string): AccountKey =>
       accountKeyOfKeyFile(parseKeyFile(readFileSync(join(dataDir, "accounts", `${name}.json`), "utf8")));
@@ -42,7 +42,7 @@ describeReleases("what was stored by a network and its readers", (released) => {
     expect(await verifyLedger(devnet.store)).toMatchObject({ blocks: 5 });
   });
 
-  test("a reader's ledger and a watcher's findings open", async () => {
+  test("a synced ledger and a watcher database open", async () => {
     await using ledger = LedgerStore.open(join(folder, "ledger"));
     expect(await verifyLedger(ledger)).toMatchObject({ blocks: 4 });
     await using watcher = new WatcherDb(join(folder, "watcher-db"));

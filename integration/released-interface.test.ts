@@ -8,20 +8,20 @@ import { describeReleases } from "./released.ts";
 /** The type of a value, or the members of a class. */
 type Released = string | { readonly class: readonly string[]; readonly static: readonly string[] };
 
-describeReleases("what packages export", (folder) => {
+describeReleases("package exports", (folder) => {
   const entries: Record<string, Record<string, Released> | null> = JSON.parse(
     readFileSync(join(folder, "exports.json"), "utf8"),
   );
   test.each(Object.keys(entries))("%s", async (entry) => {
     const released = entries[entry];
-    // A pattern: what it stands for is imported by its users, whom the compiler checks.
+    // Skip wildcard entries. The compiler checks them through the code that imports them.
     if (released === null || released === undefined) return;
     const found: Record<string, unknown> = await import(entry);
     expect(Object.entries(released).flatMap(([name, kind]) => missing(found[name], name, kind))).toEqual([]);
   });
 });
 
-/** What of an export is no longer there. */
+/** Returns the parts of an export that no longer exist. */
 function missing(value: unknown, name: string, released: Released): string[] {
   if (typeof released === "string") {
     return typeof value === released ? [] : [`${name}, of type ${released}, now ${typeof value}`];
@@ -40,7 +40,7 @@ describeReleases("commands and options", (folder) => {
   const lines = readFileSync(join(folder, "flags.txt"), "utf8")
     .split("\n")
     .filter((line) => line !== "");
-  /** Options by command; the program's own under "". */
+  /** The options by command. Global options are under "". */
   const released = new Map<string, string[]>([["", []]]);
   for (const line of lines) {
     const [command = "", option] = line.split(": ");
@@ -51,7 +51,7 @@ describeReleases("commands and options", (folder) => {
     const lost: string[] = [];
     for (const [command, options] of released) {
       const help = await helpOf(command);
-      // Of an unknown command, the help is that of the one above it.
+      // An unknown command prints its parent's help.
       if (!help.includes(`Usage: mobilecoin ${command}`.trimEnd())) lost.push(command);
       lost.push(
         ...options.filter((option) => !isOffered(help, option)).map((option) => `${command}: ${option}`),

@@ -40,7 +40,7 @@ describeReleases(
       ["lmdbStore", lmdbStore],
     ])("%s", (name, openStore) => {
       test.each(["its store", "no store", "no store and no Fog"])(
-        "does not pay a key again with %s",
+        "does not pay the same idempotency key twice with %s",
         async (how) => {
           const { mnemonic, balance, paidKey: idempotencyKey, paidPicoMob, payee } = wallets[name]!;
           const store = how === "its store" ? openStore(join(folder, name)) : memoryStore();

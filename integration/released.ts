@@ -3,7 +3,9 @@ import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { describe, test } from "vitest";
 
-/** What earlier releases offered and stored: `MOBILECOIN_RELEASED`, or `../shared/released` beside the checkout. */
+/**
+ * The interfaces and data of earlier releases: `MOBILECOIN_RELEASED`, or `../shared/released` relative to the checkout.
+ */
 const RELEASED_DIR =
   process.env.MOBILECOIN_RELEASED ?? fileURLToPath(new URL("../../shared/released", import.meta.url));
 
@@ -19,6 +21,6 @@ export function describeReleases(subject: string, define: (folder: string) => vo
   }
   if (commits.length > 0) return;
   describe(`${subject} of earlier releases`, () => {
-    test.skip(`none is at hand (looked in ${RELEASED_DIR}; set MOBILECOIN_RELEASED)`, () => {});
+    test.skip(`no releases found in ${RELEASED_DIR} (set MOBILECOIN_RELEASED)`, () => {});
   });
 }

@@ -5,27 +5,30 @@ import { fileURLToPath } from "node:url";
 
 const root = fileURLToPath(new URL("..", import.meta.url));
 
-/** Folder of the other commit for code of this one, which finds that one's packages from there. */
+/**
+ * The directory in the other commit that receives code from this one, so that the code resolves the other commit's
+ * packages.
+ */
 const GUESTS = "compared";
 
-/** Another commit of this repository with its packages installed: what today's is compared with. */
+/** Another commit of this repository with its dependencies installed, used as a baseline for comparisons. */
 export interface OtherCommit {
-  /** The first digits of its hash. */
+  /** The abbreviated commit hash. */
   readonly name: string;
-  /** Its own Node.js. */
+  /** The path of the commit's pinned Node.js. */
   readonly node: string;
   /**
-   * Puts a file or folder of this commit into a folder of the other one, and tells where it is now. It may import what that one
-   * has.
+   * Copies a file or directory from this checkout into the other commit, where it can import that commit's packages.
+   * Returns the new path.
    */
   readonly lend: (path: string, into?: string) => string;
 }
 
 /**
- * Takes a commit out of the history and installs it: a minute the first time, kept in .state/commits afterwards.
+ * Checks out and installs a commit. This takes about a minute the first time, and is then cached in .state/commits.
  *
- * @param revision as git understands it: a hash, a tag, `HEAD~3`
- * @throws Error where there is no such commit here, or its packages cannot be installed
+ * @param revision Any git revision, such as a hash, a tag or `HEAD~3`.
+ * @throws Error if the commit does not exist or its dependencies cannot be installed.
  */
 export function otherCommit(revision: string): OtherCommit {
   const git = (...args: readonly string[]): string =>
@@ -35,7 +38,7 @@ export function otherCommit(revision: string): OtherCommit {
     hash = git("rev-parse", "--verify", "--end-of-options", `${revision}^{commit}`);
   } catch (cause) {
     throw new Error(
-      `there is no commit "${revision}" in this clone; one that was cloned with --depth has the last ones only`,
+      `commit "${revision}" not found in this clone; a shallow clone (--depth) contains only the latest commits`,
       { cause },
     );
   }
@@ -49,7 +52,7 @@ export function otherCommit(revision: string): OtherCommit {
     cwd: folder,
     stdio: ["ignore", 2, 2],
   });
-  if (setup.status !== 0) throw new Error(`commit ${hash} could not be made ready; the reason is above`);
+  if (setup.status !== 0) throw new Error(`failed to set up commit ${hash}; see the error above`);
   return {
     name: hash.slice(0, 7),
     node: join(folder, "node_modules/node/bin/node"),

@@ -1,6 +1,7 @@
 /**
- * `npm run package`: files to install, in `dist/`: `mobilecoin-ts`, which holds everything, and each package for itself. npm runs
- * it with `--prepare` before it packs the repository, also where somebody installs from git: that only builds `lib/`.
+ * `npm run package` writes tarballs to `dist/`: the combined `mobilecoin-ts` package and each scoped package. npm runs
+ * this script with `--prepare` before packing the repository, including for installs from git. That mode only builds
+ * `lib/`.
  */
 import { spawnSync } from "node:child_process";
 import { cpSync, existsSync, globSync, mkdirSync, rmSync, writeFileSync } from "node:fs";
@@ -29,7 +30,9 @@ const staging = join(root, ".state/package");
 const { values: options } = parseArgs({ options: { prepare: { type: "boolean", default: false } } });
 
 if (!options.prepare && updateRootManifest(root)) {
-  process.stdout.write("package.json now names the commands and libraries of all packages: commit it\n");
+  process.stdout.write(
+    "Updated package.json with the commands and dependencies of all packages. Commit the change.\n",
+  );
 }
 const packages = readWorkspace(root);
 const built = await compileWorkspace(root, packages, staging);
@@ -49,7 +52,7 @@ if (options.prepare) {
   pack(folders, join(root, "dist"));
 }
 
-/** @returns the folder, as it is to be packed */
+/** Stages a package's files and returns the directory to pack. */
 function stage(name: string, own: string, files: PackageFiles, manifest: object): string {
   const folder = join(staging, name);
   writeFiles(join(folder, BUILT_FOLDER), files);
@@ -61,7 +64,7 @@ function stage(name: string, own: string, files: PackageFiles, manifest: object)
   return folder;
 }
 
-/** In place of what the folder held. */
+/** Replaces the directory's contents with `files`. */
 function writeFiles(folder: string, files: PackageFiles): void {
   rmSync(folder, { recursive: true, force: true });
   for (const [path, content] of files) {
@@ -81,6 +84,6 @@ function pack(folders: readonly string[], output: string): void {
     [...first, "pack", "--ignore-scripts", "--silent", "--pack-destination", output, ...folders],
     { cwd: root, encoding: "utf8", shell: npm === undefined && process.platform === "win32" },
   );
-  if (status !== 0) throw new Error(`npm could not pack:\n${stderr}`);
+  if (status !== 0) throw new Error(`npm pack failed:\n${stderr}`);
   process.stdout.write(stdout.replace(/^(?=.)/gm, "dist/"));
 }

@@ -1,5 +1,6 @@
-// Entry of every npm command. Plain JavaScript on purpose: it has to run on whatever Node.js the machine has, as far
-// back as `devEngines` in package.json says, before the pinned one is installed; everything after it is TypeScript on that.
+// The entry point of every npm command. It is plain JavaScript because it runs on the system's Node.js, back to the
+// version in `devEngines`, before the pinned one is installed. Everything else is TypeScript and runs on the pinned
+// version.
 import { spawn, spawnSync } from "node:child_process";
 import { createHash } from "node:crypto";
 import { once } from "node:events";
@@ -45,37 +46,37 @@ const entries = {
   setup: [],
   deployment: ["deploy/write.ts"],
   package: ["scripts/package.ts"],
-  // npm's own: after it installed packages, and before it packs this folder, also for those who install from git.
+  // An npm lifecycle script. It runs after an install and before packing, including for installs from git.
   prepare: ["scripts/package.ts", "--prepare"],
 };
 
 requireNode();
 const entry = entries[task ?? ""];
 if (entry === undefined) {
-  fail(`unknown task "${task ?? ""}"; one of: ${Object.keys(entries).join(", ")}`);
+  fail(`unknown task "${task ?? ""}"; expected one of: ${Object.keys(entries).join(", ")}`);
 }
 if (task === "prepare") {
   const packed = process.env.npm_package_resolved;
-  // Unset, npm has just installed the packages. Where it only links to this folder, it says "null".
+  // The variable is unset after npm installs dependencies, and is "null" if npm only links to this directory.
   if (packed === undefined) writeFileSync(installStamp, manifestHash());
   if (packed === undefined || packed === "null") process.exit();
-  // Packages that are still to be installed are not for packing.
+  // The nested install must not be mistaken for packing.
   delete process.env.npm_package_resolved;
 }
 await install();
-// Compiled code is kept for the next process: commands start in half the time, and tests start hundreds.
+// The compile cache halves the startup time of commands, and the tests start hundreds of them.
 process.env.NODE_COMPILE_CACHE ??= join(root, ".state/compile-cache");
-run(pinnedNode, ["scripts/setup.ts"], "Set-up");
+run(pinnedNode, ["scripts/setup.ts"], "Setup");
 if (entry.length > 0) await runForUser(entry);
 
 function requireNode() {
   const { runtime } = JSON.parse(readFileSync(join(root, "package.json"), "utf8")).devEngines;
   const least = Number(/\d+/.exec(runtime.version)?.[0]);
   if (Number.parseInt(process.versions.node, 10) >= least) return;
-  fail(`this needs Node.js ${least} or later to start with; ${process.execPath} is ${process.versions.node}`);
+  fail(`Node.js ${least} or later is required, but ${process.execPath} is ${process.versions.node}`);
 }
 
-/** Ends as the command ends: with its exit status, or by the signal that ended it. */
+/** Runs the command, then exits with the same status or signal. */
 async function runForUser(entry) {
   const child = spawn(pinnedNode, [join(root, entry[0]), ...entry.slice(1), ...args], {
     stdio: "inherit",
@@ -91,8 +92,8 @@ async function runForUser(entry) {
 }
 
 /**
- * npm changes to the folder of the clone, but what a user names is named from the user's own. Only the data folder that
- * nobody names stays in the clone, wherever the command is given.
+ * Returns the command's working directory and environment. npm changes to the clone's directory, but paths from the
+ * user must resolve against the user's own. Only the default data directory stays in the clone.
  */
 function surroundings() {
   if (task !== "mobilecoin" && task !== "devnet") return { cwd: root };
@@ -108,24 +109,24 @@ async function install() {
   const succeeded = await npmInstall();
   if (!succeeded || !existsSync(pinnedNode)) {
     fail(
-      "the packages could not be installed. npm's own message is above; the usual reasons are no connection to the " +
-        "package registry, a proxy that npm does not know of (npm config set proxy), or a full disk. Run the same " +
-        "command again once that is mended.",
+      "failed to install packages; see npm's error above. Common causes are no connection to the package registry, " +
+        "a proxy that npm is not configured for (npm config set proxy), or a full disk. Fix the problem and run " +
+        "the command again.",
     );
   }
   writeFileSync(installStamp, wanted);
 }
 
 /**
- * Installs what the lockfile pins, telling every few seconds how far it has come: npm itself is silent where there is no
- * terminal. Not `npm ci`: that refuses a lockfile made where the registry lacks some other platform's binaries.
+ * Installs the versions in the lockfile and logs progress every few seconds, because npm is silent without a terminal.
+ * This avoids `npm ci`, which rejects a lockfile created against a registry that lacks another platform's binaries.
  */
 function npmInstall() {
   const npm = process.env.npm_execpath;
   const [command, ...first] = npm === undefined ? ["npm"] : [process.execPath, npm];
   const child = spawn(
     command,
-    // The packages need the Node.js that is installed with them, not the one that installs them.
+    // The dependencies run on the pinned Node.js, not on the one that installs them.
     [
       ...first,
       "install",
@@ -173,7 +174,7 @@ function installedCount() {
     .reduce((sum, count) => sum + count, 0);
 }
 
-/** Changes whenever a lockfile or manifest does, so that a pull with new dependencies installs them. */
+/** Returns a hash of the lockfile and manifests, so that pulling new dependencies triggers an install. */
 function manifestHash() {
   const hash = createHash("sha256");
   const manifests = ["package.json", "package-lock.json", "scripts/reference/package.json"];
@@ -198,7 +199,7 @@ function manifestHash() {
 function run(command, commandArgs, what) {
   const result = spawnSync(command, commandArgs, { cwd: root, stdio: ["ignore", 2, 2] });
   if (result.status !== 0)
-    fail(`${what} failed (exit ${result.status ?? result.signal}); its message is above.`);
+    fail(`${what} failed (exit ${result.status ?? result.signal}); see the error above.`);
 }
 
 function fail(message) {

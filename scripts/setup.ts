@@ -1,6 +1,6 @@
 /**
- * Makes what is generated and not committed: kernels, protobuf code, the beginning of embedded databases, web apps. Each step skips
- * itself when up to date.
+ * Builds the generated files that are not committed: kernels, protobuf code, the embedded database template and the web
+ * apps. Each step is skipped if it is up to date.
  */
 const steps = [
   { name: "curve kernel", make: () => import("../packages/base/curve/scripts/build-kernel.ts") },
@@ -15,7 +15,7 @@ for (const { name, make } of steps) {
     await make();
   } catch (error) {
     const reason = error instanceof Error ? error.message : String(error);
-    process.stderr.write(`set-up: making the ${name} failed: ${reason}\n`);
+    process.stderr.write(`setup: failed to build the ${name}: ${reason}\n`);
     process.exit(1);
   }
 }

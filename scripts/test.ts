@@ -26,7 +26,7 @@ const { values: options, positionals: filters } = parseArgs({
 const conformanceOnly = options.conformance;
 const isWhole = filters.length === 0 && options.testNamePattern === undefined;
 
-/** Lines of a failed check that are said again at the end. */
+/** The number of lines from a failed check to repeat in the summary. */
 const MAX_REPEATED_LINES = 40;
 
 /** The name of a project in vitest.config.ts. */
@@ -41,7 +41,7 @@ if (!conformanceOnly && !options.e2e && isWhole) {
   check("lint and format", () => tool("@biomejs/biome/bin/biome", ["check", "--error-on-warnings", "."]));
   check("unused code", () => tool("knip/bin/knip.js", []));
   check("layering", () => checkLayers(root).join("\n"));
-  check("imports of enclaves", () => checkEnclaveImports(root).join("\n"));
+  check("enclave imports", () => checkEnclaveImports(root).join("\n"));
 }
 runTests(conformanceOnly && filters.length === 0 ? ["conformance"] : filters);
 
@@ -52,7 +52,7 @@ for (const { where, reason } of failures) {
 process.stdout.write(`\n${passed} passed, ${failures.length} failed, ${skipped.length} skipped\n`);
 process.exit(failures.length === 0 ? 0 : 1);
 
-/** @param complaints gives what is wrong; nothing where all is well. */
+/** Runs a check and records its result. `complaints` returns the problems, or an empty string on success. */
 function check(name: string, complaints: () => string): void {
   const start = performance.now();
   const found = complaints();
@@ -66,7 +66,7 @@ function check(name: string, complaints: () => string): void {
   failures.push({ where: name, reason: found.split("\n").slice(0, MAX_REPEATED_LINES).join("\n") });
 }
 
-/** What a tool says where it fails. */
+/** Runs a tool, and returns its output if it fails or an empty string if it succeeds. */
 function tool(script: string, args: readonly string[]): string {
   const path = join(root, "node_modules", script);
   const { status, signal, stdout, stderr } = spawnSync(process.execPath, [path, ...args], {
@@ -74,7 +74,7 @@ function tool(script: string, args: readonly string[]): string {
     encoding: "utf8",
     maxBuffer: 2 ** 26,
   });
-  return status === 0 ? "" : `${stdout}${stderr}`.trim() || `it ended with ${signal ?? status}`;
+  return status === 0 ? "" : `${stdout}${stderr}`.trim() || `exited with ${signal ?? status}`;
 }
 
 function runTests(only: readonly string[]): void {
@@ -96,12 +96,12 @@ function runTests(only: readonly string[]): void {
   skipped.push(...report.skipped);
   failures.push(...report.failures);
   if (!isWhole && passed + skipped.length + failures.length === 0) {
-    failures.push({ where: "the test run", reason: "no test is of that file and name" });
+    failures.push({ where: "the test run", reason: "no tests match the given file and name" });
   }
   if (status === 0 || (status !== null && report.underWay.length === 0 && report.failures.length > 0)) return;
-  const files = report.underWay.join(", ") || "none; what it said is above";
+  const files = report.underWay.join(", ") || "none; see the output above";
   failures.push({
     where: "the test run",
-    reason: `it ended with ${signal ?? status}; files under way: ${files}`,
+    reason: `exited with ${signal ?? status}; files still running: ${files}`,
   });
 }

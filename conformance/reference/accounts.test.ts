@@ -43,7 +43,7 @@ function accountOf(row: AccountRow): AccountKey {
     : AccountKey.fromMnemonic(row.mnemonic, row.account_index ?? 0, fog);
 }
 
-referenceVectors.describe("accounts of the reference", () => {
+referenceVectors.describe("reference: accounts", () => {
   test.each(referenceVectors.rows<AccountRow>("accounts/reference_accounts.jsonl"))("$name", (row) => {
     const account = accountOf(row);
     expect(bytesToHex(encodeAccountKey(account))).toBe(row.account_key);

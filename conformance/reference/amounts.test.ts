@@ -25,7 +25,7 @@ interface AmountRow {
   readonly commitment_crc32: number;
 }
 
-referenceVectors.describe("masked amounts of the reference", () => {
+referenceVectors.describe("reference: masked amounts", () => {
   test.each(referenceVectors.rows<AmountRow>("amounts/reference_masked_amounts.jsonl"))("$name", (row) => {
     const sharedSecret = hexToBytes(row.shared_secret);
     const amount = { value: BigInt(row.value), tokenId: BigInt(row.token_id) };

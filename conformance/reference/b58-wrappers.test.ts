@@ -21,7 +21,7 @@ interface CodeRow {
   readonly tx_out_public_key: string | null;
 }
 
-/** What a printable code holds, as a row states it. */
+/** Describes a printable code's content in the format that the rows use. */
 function contentRow(content: Printable): Omit<CodeRow, "name" | "b58" | "wrapper"> {
   const nothing = {
     public_address: null,
@@ -79,7 +79,7 @@ interface GiftCodeRow {
   readonly confirmation_number: string;
 }
 
-referenceVectors.describe("printable codes of the reference", () => {
+referenceVectors.describe("reference: printable codes", () => {
   describe("every kind", () => {
     test.each(referenceVectors.rows<CodeRow>("b58_wrappers/reference_codes.jsonl"))("$name", (row) => {
       expect(bytesToHex(decodeBase58Check(row.b58))).toBe(row.wrapper);

@@ -29,7 +29,7 @@ interface BlockRow {
   readonly metadata_valid: boolean | null;
 }
 
-referenceVectors.describe("blocks of the reference", () => {
+referenceVectors.describe("reference: blocks", () => {
   test.each(referenceVectors.rows<BlockRow>("blocks/reference_blocks.jsonl"))("$name", (row) => {
     const data = blockDataCodec.decode(hexToBytes(row.block_data));
     expect(bytesToHex(blockDataCodec.encode(data))).toBe(row.block_data);

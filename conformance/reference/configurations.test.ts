@@ -31,7 +31,7 @@ const feesOf = (rows: readonly FeeRow[]): FeeMap =>
 interface FeeMapRow extends VerdictRow {
   readonly name: string;
   readonly minimum_fees: readonly FeeRow[];
-  /** Null where the map is refused. */
+  /** Null if the map is rejected. */
   readonly digest: string | null;
   readonly valid: boolean;
 }
@@ -69,7 +69,7 @@ const peerRow = ({ nodeId }: NetworkPeer): PeerRow => ({
   public_key: bytesToHex(nodeId.publicKey),
 });
 
-/** Our names of refusals, where the reference names the library that read the file or the URI. */
+/** Our error codes for the cases in which the reference reports an error from its file or URI parser. */
 const NAMES: Readonly<Record<string, readonly string[]>> = {
   Json: ["Malformed", "InvalidField"],
   Toml: ["Malformed", "InvalidField"],
@@ -77,7 +77,7 @@ const NAMES: Readonly<Record<string, readonly string[]>> = {
   InvalidPeerKey: ["InvalidUri"],
 };
 
-referenceVectors.describe("configurations of the reference", () => {
+referenceVectors.describe("reference: configurations", () => {
   describe("fee maps", () => {
     test.each(referenceVectors.rows<FeeMapRow>("consensus/reference_fee_maps.jsonl"))("$name", (row) => {
       const fees = feesOf(row.minimum_fees);

@@ -25,7 +25,7 @@ const again =
   (bytes: Uint8Array): Uint8Array =>
     encode(decode(bytes));
 
-/** Reads a message of the ledger form and writes it again. */
+/** Decodes and re-encodes a message in the ledger format. */
 const REWRITE: Readonly<Record<string, (bytes: Uint8Array) => Uint8Array>> = {
   TxOut: again(txOutCodec),
   MintTx: again(mintTxCodec),
@@ -37,10 +37,10 @@ const REWRITE: Readonly<Record<string, (bytes: Uint8Array) => Uint8Array>> = {
   BlockMetadata: again(blockMetadataCodec),
 };
 
-referenceVectors.describe("altered messages of the ledger form", () => {
+referenceVectors.describe("reference: altered messages in the ledger format", () => {
   test.each(referenceVectors.rows<DecodingRow>("decoding/ledger_messages.jsonl"))("$name", (row) => {
     const rewrite = REWRITE[row.message];
-    if (rewrite === undefined) throw new Error(`no message ${row.message}`);
+    if (rewrite === undefined) throw new Error(`unknown message type ${row.message}`);
     let written: string | null = null;
     try {
       written = bytesToHex(rewrite(hexToBytes(row.bytes)));

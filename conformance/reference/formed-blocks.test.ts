@@ -35,7 +35,7 @@ interface FormedRow {
   readonly block_contents: string;
 }
 
-referenceVectors.describe("blocks formed by the reference", () => {
+referenceVectors.describe("reference: block formation", () => {
   test.each(referenceVectors.rows<FormedRow>("blocks/formed_blocks.jsonl"))("$name", (row) => {
     const transactions = row.transactions.map((bytes) => {
       const tx = txCodec.decode(hexToBytes(bytes));

@@ -8,16 +8,16 @@ import {
   validateTransaction,
 } from "@mobilecoin-ts/transaction";
 
-/** What a node of the reference knew when it judged a transaction. */
+/** A reference node's ledger state when it validated a transaction. */
 export interface LedgerRow {
   readonly block_version: number;
   readonly block_index: string;
   readonly minimum_fee: string;
-  /** The node's own proofs, each once. */
+  /** The node's own proofs, without duplicates. */
   readonly root_proofs: readonly string[];
 }
 
-/** The root proof of each ring member: of its highest index, or the last one where its own proof names none of them. */
+/** Returns each ring member's root proof: the one for its highest index, or the last proof if none matches. */
 export function rootProofsOf(tx: Tx, row: Pick<LedgerRow, "root_proofs">): TxOutMembershipProof[] {
   const proofs = row.root_proofs.map((proof) => membershipProofCodec.decode(hexToBytes(proof)));
   const last = proofs.at(-1);
@@ -29,7 +29,7 @@ export function rootProofsOf(tx: Tx, row: Pick<LedgerRow, "root_proofs">): TxOut
   );
 }
 
-/** Decodes and validates a transaction as the node did; throws what refuses it. */
+/** Decodes and validates a transaction as the node did. Throws if it is rejected. */
 export function judgeTx(txBytes: string, row: LedgerRow): Tx {
   const tx = txCodec.decode(hexToBytes(txBytes));
   judge(tx, row);

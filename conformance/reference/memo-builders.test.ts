@@ -71,7 +71,7 @@ function builderOf({ memo_builder, account_key, options }: ScriptRow): MemoBuild
     case "gift_cancel":
       return new GiftCodeCancellationMemoBuilder(BigInt(options.id ?? 0));
     default:
-      throw new Error(`no memo builder ${memo_builder}`);
+      throw new Error(`unknown memo builder ${memo_builder}`);
   }
 }
 
@@ -89,7 +89,7 @@ function perform(builder: MemoBuilder, row: StepRow, reserved: ReservedSubaddres
   }
 }
 
-referenceVectors.describe("memo builders of the reference", () => {
+referenceVectors.describe("reference: memo builders", () => {
   test.each(referenceVectors.rows<ScriptRow>("memos/memo_builder_scripts.jsonl"))("$name", (row) => {
     const builder = expectVerdict({ errors: row.refused_at_start }, () => builderOf(row));
     if (builder === undefined) return;

@@ -31,7 +31,7 @@ interface MemoRow extends VerdictRow {
   readonly memo_payload: string | null;
 }
 
-/** A memo that says nothing of its sender, or what a sender memo states. */
+/** Describes a memo, including the sender information if it is a sender memo. */
 function contentOf(row: MemoRow): Memo | SenderMemoStatement {
   const fee = BigInt(row.fee ?? 0);
   const totalOutlay = BigInt(row.total_outlay ?? 0);
@@ -74,14 +74,14 @@ function contentOf(row: MemoRow): Memo | SenderMemoStatement {
     case "gift_code_cancellation":
       return { kind: "giftCodeCancellation", globalIndex: id, fee };
     default:
-      throw new Error(`no memo kind ${row.kind}`);
+      throw new Error(`unknown memo kind ${row.kind}`);
   }
 }
 
 const isStatement = (content: Memo | SenderMemoStatement): content is SenderMemoStatement =>
   content.kind.startsWith("authenticatedSender");
 
-referenceVectors.describe("memos of the reference", () => {
+referenceVectors.describe("reference: memos", () => {
   test.each(referenceVectors.rows<MemoRow>("memos/reference_memos.jsonl"))("$name", (row) => {
     const sender = decodeAccountKey(hexToBytes(row.sender_account_key));
     const recipient = decodeAccountKey(hexToBytes(row.recipient_account_key));

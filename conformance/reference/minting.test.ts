@@ -32,7 +32,7 @@ const contextOf = (row: JudgedRow) => ({
   blockIndex: BigInt(row.block_index),
 });
 
-referenceVectors.describe("minting of the reference", () => {
+referenceVectors.describe("reference: minting", () => {
   describe("mint transactions", () => {
     test.each(
       referenceVectors.rows<JudgedRow & { readonly mint_tx: string; readonly mint_config: string }>(

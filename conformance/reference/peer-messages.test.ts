@@ -20,11 +20,11 @@ interface PeerMessageRow {
   readonly cbor: string;
   readonly contents_hash: string;
   readonly verifies: boolean;
-  /** Whether the statement keeps the rules of its kind, by which a node looks at it at all. */
+  /** Whether the statement is well-formed for its type. Nodes ignore statements that are not. */
   readonly statement_valid: boolean;
 }
 
-referenceVectors.describe("peer messages of the reference", () => {
+referenceVectors.describe("reference: peer messages", () => {
   test.each(referenceVectors.rows<PeerMessageRow>("scp/reference_peer_messages.jsonl"))("$name", (row) => {
     const signed = decodeConsensusMessage(hexToBytes(row.cbor));
     expect(bytesToHex(encodeConsensusMessage(signed))).toBe(row.cbor);

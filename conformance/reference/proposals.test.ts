@@ -52,7 +52,7 @@ const contextOf = (row: TxRow): WellFormedTxContext => ({
   highestIndices: [],
 });
 
-/** An enclave that finds every transaction well-formed and says of it what the row says. */
+/** A fake enclave that accepts every transaction as well-formed and returns the row's data for it. */
 function enclaveOf(rows: readonly TxRow[]): ConstructorParameters<typeof TxManager>[0] {
   return {
     txsAreWellFormed: async ({ txs }) =>
@@ -65,7 +65,7 @@ function enclaveOf(rows: readonly TxRow[]): ConstructorParameters<typeof TxManag
   };
 }
 
-referenceVectors.describe("proposals to a node of the reference", () => {
+referenceVectors.describe("reference: transaction proposals", () => {
   test.each(referenceVectors.rows<ProposalsRow>("consensus/reference_proposals.jsonl"))(
     "$name",
     async (row) => {

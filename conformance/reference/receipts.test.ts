@@ -15,7 +15,7 @@ interface ReceiptRow {
   readonly valid: boolean;
 }
 
-referenceVectors.describe("receipts of the reference", () => {
+referenceVectors.describe("reference: receipts", () => {
   test.each(referenceVectors.rows<ReceiptRow>("receipts/reference_receipts.jsonl"))("$name", (row) => {
     const receipt = receiptCodec.decode(hexToBytes(row.receipt), { form: "wire" });
     expect(bytesToHex(receiptCodec.encode(receipt, "wire"))).toBe(row.receipt);

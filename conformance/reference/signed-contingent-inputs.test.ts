@@ -63,7 +63,7 @@ function expectOffer(sci: SignedContingentInput, row: OfferRow): void {
   );
 }
 
-/** What the rules' outputs of a filled offer hold must be what filling it is said to do to its signer. */
+/** Checks that the required outputs of a filled offer match the signer's expected balance changes. */
 function expectFill(sci: SignedContingentInput, fill: bigint, { prefix, signature }: Tx): void {
   const { inputRules: rules } = sci.txIn;
   if (rules === undefined) throw new Error("the offer has no rules");
@@ -72,7 +72,7 @@ function expectFill(sci: SignedContingentInput, fill: bigint, { prefix, signatur
   const change = rules.partialFillChange === undefined ? [] : [rules.partialFillChange];
   const filled = [...rules.partialFillOutputs, ...change].map(({ txOut, amountSharedSecret }) => {
     const output = prefix.outputs.find((candidate) => txOutEqualsIgnoringAmount(candidate, txOut));
-    if (output === undefined) throw new Error("an output of the rules is missing");
+    if (output === undefined) throw new Error("a required output is missing");
     return revealAmount({ txOut: output, amountSharedSecret });
   });
   const balances = new Map<bigint, bigint>();
@@ -83,7 +83,7 @@ function expectFill(sci: SignedContingentInput, fill: bigint, { prefix, signatur
   expect(balances).toEqual(new Map(expected));
 }
 
-referenceVectors.describe("signed contingent inputs of the reference", () => {
+referenceVectors.describe("reference: signed contingent inputs", () => {
   describe("offers", () => {
     test.each(referenceVectors.rows<OfferRow>("signed_contingent_inputs/offers.jsonl"))("$name", (row) => {
       const sci = signedContingentInputCodec.decode(hexToBytes(row.sci));

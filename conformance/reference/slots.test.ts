@@ -6,7 +6,7 @@ interface NodeRow extends ScenarioRow {
   readonly ends_in: string;
 }
 
-referenceVectors.describe("slots of the reference", () => {
+referenceVectors.describe("reference: slots", () => {
   test.each(referenceVectors.rows<NodeRow>("scp/reference_slots.jsonl"))("$name", (row) => {
     const slots = row.slots.map(playSlot);
     expect(slots.at(-1)?.state.phase).toBe(PHASES[row.ends_in]);

@@ -15,7 +15,7 @@ import { judge, judgeTx, type LedgerRow } from "./judged-tx.ts";
 import { type DigestsRow, expectDigests } from "./tx-digests.ts";
 import { expectVerdict, type VerdictRow } from "./verdict.ts";
 
-/** What the owner of an output finds in it. */
+/** Opens an output as its owner would. */
 interface FoundRow {
   readonly tx_out: string;
   readonly account_key: string;
@@ -37,7 +37,7 @@ function expectFound(row: FoundRow): void {
   const account = decodeAccountKey(hexToBytes(row.account_key));
   const txOut = txOutCodec.decode(hexToBytes(row.tx_out));
   const match = matchViewKey(txOut, account.viewPrivateKey);
-  if (!match.matches) throw new Error("the output is not found");
+  if (!match.matches) throw new Error("the output does not belong to the account");
   expect([match.amount.value, match.amount.tokenId]).toEqual([BigInt(row.value), BigInt(row.token_id)]);
   expect(bytesToHex(match.sharedSecret)).toBe(row.shared_secret);
   expect(bytesToHex(confirmationNumber(match.sharedSecret))).toBe(row.confirmation_number);
@@ -51,7 +51,7 @@ function expectFound(row: FoundRow): void {
   ]);
 }
 
-referenceVectors.describe("transactions of the reference", () => {
+referenceVectors.describe("reference: transactions", () => {
   test.each(referenceVectors.rows<TransactionRow>("transactions/reference_transactions.jsonl"))(
     "$name",
     (row) => {

@@ -15,7 +15,7 @@ import {
 } from "@mobilecoin-ts/transaction";
 import { expect } from "vitest";
 
-/** What the reference computes of a transaction. */
+/** The values that the reference computes for a transaction. */
 export interface DigestsRow {
   readonly block_version: number;
   readonly tx: string;
@@ -28,7 +28,7 @@ export interface DigestsRow {
   readonly output_hashes: readonly string[];
 }
 
-/** Reads the transaction of a row and compares all that the row states of it; returns it. */
+/** Decodes a row's transaction, checks it against every value in the row, and returns it. */
 export function expectDigests(row: DigestsRow): Tx {
   const tx = txCodec.decode(hexToBytes(row.tx));
   const version = blockVersion(row.block_version);

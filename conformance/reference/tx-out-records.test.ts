@@ -27,7 +27,7 @@ interface RecordRow {
   readonly error: string | null;
 }
 
-/** What a view server records of an output. */
+/** Builds the view server's record of an output. */
 function recordOf(txOut: TxOut, row: RecordRow): Uint8Array {
   const place = {
     globalIndex: BigInt(row.global_index),
@@ -37,7 +37,7 @@ function recordOf(txOut: TxOut, row: RecordRow): Uint8Array {
   return txOutRecordCodec.encode(recordOfTxOut(txOut, place));
 }
 
-referenceVectors.describe("Fog records of the reference", () => {
+referenceVectors.describe("reference: Fog records", () => {
   test.each(referenceVectors.rows<RecordRow>("tx_out_records/reference_records.jsonl"))("$name", (row) => {
     const record = txOutRecordCodec.decode(hexToBytes(row.tx_out_record));
     expect(bytesToHex(txOutRecordCodec.encode(record))).toBe(row.tx_out_record);

@@ -58,7 +58,7 @@ function accountOf({ outputs }: TxSummary, viewPrivateKey: Scalar): ViewAccountK
   return new ViewAccountKey(viewPrivateKey, common ?? Point.IDENTITY);
 }
 
-referenceVectors.describe("reports of signing devices of the reference", () => {
+referenceVectors.describe("reference: signing device reports", () => {
   test.each(referenceVectors.rows<ReportRow>("tx_summaries/reports.jsonl"))("$name", (row) => {
     const summary = txSummaryCodec.decode(hexToBytes(row.tx_summary));
     const data = txSummaryUnblindingDataCodec.decode(hexToBytes(row.unblinding_data));

@@ -18,7 +18,7 @@ interface UnsignedRow extends LedgerRow {
   readonly prefix_hash: string;
 }
 
-referenceVectors.describe("unsigned transactions of the reference", () => {
+referenceVectors.describe("reference: unsigned transactions", () => {
   test.each(referenceVectors.rows<UnsignedRow>("transactions/unsigned_transactions.jsonl"))(
     "$name",
     (row) => {

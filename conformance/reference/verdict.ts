@@ -1,17 +1,17 @@
 import { expect } from "vitest";
 
-/** What a row says of an attempt: `errors` names the rules that refuse, outermost first; null where none does. */
+/** A row's expected result. `errors` lists the error codes, outermost first, or is null on success. */
 export interface VerdictRow {
   readonly errors: readonly string[] | null;
 }
 
-/** The codes of a refusal and of what it reports, outermost first. */
+/** Returns the codes of an error and its causes, outermost first. */
 function codesOf(error: unknown): string[] {
   if (!(error instanceof Error) || !("code" in error)) return [];
   return [String(error.code), ...codesOf(error.cause)];
 }
 
-/** Runs `attempt`, which must end as the row says; what it returned, or undefined where it was refused. */
+/** Runs `attempt` and checks its outcome against the row. Returns its result, or undefined if it threw. */
 export function expectVerdict<T>({ errors }: VerdictRow, attempt: () => T): T | undefined {
   let refused: string[] | null = null;
   let result: T | undefined;
@@ -21,7 +21,7 @@ export function expectVerdict<T>({ errors }: VerdictRow, attempt: () => T): T | 
     refused = codesOf(error);
     if (refused.length === 0) throw error;
   }
-  // Further rules may be named inside the last one.
+  // The last expected error can have further causes.
   expect(errors === null ? refused : (refused?.slice(0, errors.length) ?? null)).toEqual(errors);
   return result;
 }

@@ -57,38 +57,38 @@ describe("the explorer in a browser", () => {
   });
   afterAll(() => parts.disposeAsync());
 
-  test("a new block appears by itself, and verifies in the page with the one before it", async () => {
+  test("shows a new block automatically and verifies it against the previous block", async () => {
     await page.goto(url);
     await page.getByRole("link", { name: "3", exact: true }).first().waitFor();
     node.pay();
     await page.getByRole("table").getByRole("link", { name: "4", exact: true }).click();
     await page
-      .getByText("Verified in this page: contents, id, block before, 1 signature, 1 node's statement")
+      .getByText("Verified in your browser: contents, ID, previous block, 1 signature, metadata from 1 node")
       .click();
-    const program = page.getByText("Program").first();
+    const program = page.getByText("Attestation evidence").first();
     await program.click();
     await page.getByText("simulated enclave").waitFor();
   });
 
-  test("an output is found by its key, and is where its address says", async () => {
+  test("finds an output by its key and opens its permalink", async () => {
     const { publicKey } = ledger.blockContents(3n).outputs[2]!;
     await page.goto(`${url}#/blocks`);
     await page
-      .getByLabel("Find a block, output or key image")
+      .getByLabel("Search by block, output or key image")
       .fill(`0x${bytesToHex(publicKey).toUpperCase()}`);
     await page.keyboard.press("Enter");
-    await page.getByText("names this output").waitFor();
+    await page.getByText("identifies this output").waitFor();
     expect(page.url()).toBe(`${url}#/blocks/3/outputs/${bytesToHex(publicKey)}`);
     await page.getByText("0.25").first().waitFor();
   });
 
-  test("supply and its history are exact", async () => {
+  test("shows the exact supply and its history", async () => {
     await page.goto(`${url}#/tokens/1`);
     await page.getByText("1 eUSD", { exact: true }).first().waitFor();
-    await page.getByText("Who may mint").waitFor();
+    await page.getByRole("heading", { name: "Minting rules" }).waitFor();
   });
 
-  test("without any connection a block of the main network verifies; with a changed bit it is false, and where", async () => {
+  test("verifies a main network block offline and locates a flipped bit", async () => {
     await page.goto(`${url}#/verify`);
     await page.evaluate(() => navigator.serviceWorker.ready);
     await context.setOffline(true);
@@ -98,13 +98,13 @@ describe("the explorer in a browser", () => {
       page.locator("input[type=file]").setInputFiles({ name, mimeType: "", buffer: Buffer.from(buffer) });
 
     await open("0000000000137bd3.pb", bytes);
-    await page.getByText("Verified in this page: contents, id, 1 signature").waitFor();
+    await page.getByText("Verified in your browser: contents, ID, 1 signature").waitFor();
 
     const changed = bytes.slice();
     const at = bytesToHex(bytes).indexOf("6ac15f833dc17671") / 2;
     changed[at + 5] = changed[at + 5]! ^ 1;
     await open("changed.pb", changed);
-    await page.getByText("False: Output 3: Public key").waitFor();
+    await page.getByText("Invalid: Output 3: Public key").waitFor();
     await context.setOffline(false);
   });
 });

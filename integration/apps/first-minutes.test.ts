@@ -7,12 +7,12 @@ import { Keyboard } from "./keyboard.ts";
 import { RunningApps } from "./running-apps.ts";
 
 const PASSPHRASE = "plum rocket window tango";
-/** The line of the payment in the history of whom it came to. */
+/** The payment's row in the recipient's history. */
 const RECOGNISED = /Alice Recognised by a signed memo .*\+12\.5 MOB/;
 const EXACTLY = { exact: true };
 const chromiumPath = findChromium();
 
-describe("a stranger's first minutes with the web wallet of a local network", () => {
+describe("a new user's first minutes with the web wallet on a local network", () => {
   if (chromiumPath === undefined) {
     test.skip("no Chromium found (set CHROMIUM_PATH)", () => {});
     return;
@@ -20,7 +20,7 @@ describe("a stranger's first minutes with the web wallet of a local network", ()
   let apps: RunningApps;
   let alice: Page;
   let bob: Page;
-  /** Origins that pages, workers and service workers asked for something. */
+  /** The origins requested by pages, workers and service workers. */
   const asked = new Set<string>();
 
   const visit = async (): Promise<Page> => {
@@ -45,7 +45,7 @@ describe("a stranger's first minutes with the web wallet of a local network", ()
   });
   afterAll(() => apps?.[Symbol.asyncDispose]());
 
-  test("makes an account and takes coins, by keyboard alone", async () => {
+  test("creates an account and gets test coins using only the keyboard", async () => {
     const keyboard = new Keyboard(alice);
     await alice.getByLabel("Choose a passphrase", EXACTLY).waitFor();
     await keyboard.type("Choose a passphrase", PASSPHRASE);
@@ -84,7 +84,7 @@ describe("a stranger's first minutes with the web wallet of a local network", ()
     await bob.getByRole("link", { name: RECOGNISED }).waitFor();
   });
 
-  test("shows it all again when the page is loaded anew, also without a connection", async () => {
+  test("restores its state after a reload, even offline", async () => {
     await bob.evaluate(() => navigator.serviceWorker.ready);
     for (const isOffline of [false, true]) {
       await bob.context().setOffline(isOffline);
@@ -96,7 +96,7 @@ describe("a stranger's first minutes with the web wallet of a local network", ()
     await bob.context().setOffline(false);
   });
 
-  test("deletes everything of its own, and nothing of other pages", async () => {
+  test("deletes all of its own data and no other app's data", async () => {
     await bob.evaluate(() => {
       localStorage.setItem("explorer-api", "https://explorer.example/api/v1");
       indexedDB.open("of another page");
@@ -111,7 +111,7 @@ describe("a stranger's first minutes with the web wallet of a local network", ()
       names: Object.keys(localStorage),
       databases: (await indexedDB.databases()).map(({ name }) => name).sort(),
     }));
-    // The new start has learnt its network again, and has an empty vault.
+    // After the restart, the wallet has reloaded its network configuration and has an empty vault.
     expect(left).toEqual({
       names: expect.arrayContaining(["explorer-api"]),
       databases: ["mobilecoin-vault", "of another page"],
@@ -119,7 +119,7 @@ describe("a stranger's first minutes with the web wallet of a local network", ()
     expect(left.names).not.toContain("mobilecoin-wallet account");
   });
 
-  test("asks nobody but the server of the page and the services of the network", async () => {
+  test("contacts only its own server and the network's services", async () => {
     const { hostname } = new URL(apps.wallet);
     expect([...asked].filter((origin) => new URL(origin).hostname !== hostname)).toEqual([]);
 

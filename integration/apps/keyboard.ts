@@ -1,9 +1,9 @@
 import type { Page } from "playwright-core";
 
-/** More than any page has. */
+/** An upper bound on the number of tab stops on a page. */
 const MOST_STOPS = 80;
 
-/** A person who has no mouse, and knows where they are by the name of what has the focus. */
+/** Simulates a keyboard-only user who navigates by the accessible name of the focused element. */
 export class Keyboard {
   readonly #page: Page;
 
@@ -11,7 +11,7 @@ export class Keyboard {
     this.#page = page;
   }
 
-  /** Goes on by Tab to what has this name. */
+  /** Presses Tab until the element with this name has focus. */
   async goTo(name: string): Promise<void> {
     const stops: string[] = [];
     while (stops.length < MOST_STOPS) {
@@ -20,7 +20,7 @@ export class Keyboard {
       stops.push(focused);
       await this.#page.keyboard.press("Tab");
     }
-    throw new Error(`Tab never comes to "${name}", but to ${[...new Set(stops)].join(", ")}`);
+    throw new Error(`Tab never reached "${name}"; it visited ${[...new Set(stops)].join(", ")}`);
   }
 
   async type(name: string, text: string): Promise<void> {
@@ -28,7 +28,7 @@ export class Keyboard {
     await this.#page.keyboard.type(text);
   }
 
-  /** As from the clipboard. */
+  /** Inserts text as if it were pasted from the clipboard. */
   async paste(name: string, text: string): Promise<void> {
     await this.goTo(name);
     await this.#page.keyboard.insertText(text);
@@ -39,7 +39,7 @@ export class Keyboard {
     await this.#page.keyboard.press("Enter");
   }
 
-  /** Holds Enter until something else is in the button's place. */
+  /** Holds Enter until the button disappears. */
   async hold(name: string): Promise<void> {
     await this.goTo(name);
     await this.#page.keyboard.down("Enter");
@@ -47,7 +47,7 @@ export class Keyboard {
     await this.#page.keyboard.up("Enter");
   }
 
-  /** The name that a screen reader says; of a field, its label. */
+  /** Returns the focused element's accessible name, which for an input is its label. */
   #focused(): Promise<string> {
     return this.#page.evaluate(() => {
       const element = document.activeElement;

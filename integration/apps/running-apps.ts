@@ -5,9 +5,9 @@ import { type Browser, type BrowserContext, type BrowserContextOptions, chromium
 import { startMobilecoin } from "../mobilecoin.ts";
 import { NETWORK_READY } from "../quick-start.ts";
 
-/** A local network as its command runs it, with the web apps that it serves, and a browser to open them in. */
+/** A devnet started through the CLI, the web apps that it serves, and a browser. */
 export class RunningApps implements AsyncDisposable {
-  /** Of the wallet and the explorer, as the command prints them. */
+  /** The wallet's URL. The command prints it along with the explorer's. */
   readonly wallet: string;
   readonly explorer: string;
   readonly #browser: Browser;
@@ -25,7 +25,7 @@ export class RunningApps implements AsyncDisposable {
   }
 
   static async start(executablePath: string): Promise<RunningApps> {
-    // Where nothing has changed, it is done at once.
+    // This returns immediately if the build is up to date.
     await import("../../scripts/apps/make-pages.ts");
     await using parts = new AsyncDisposableStack();
     const folder = mkdtempSync(join(tmpdir(), "apps-"));
@@ -33,7 +33,7 @@ export class RunningApps implements AsyncDisposable {
     const words = ["devnet", "--nodes", "1", "--no-wallet-service", "--data-dir", join(folder, "net")];
     const network = parts.use(startMobilecoin(words));
     const args = ["--no-sandbox", "--disable-gpu", "--disable-quic"];
-    // The tests' own time limit ends it.
+    // The test's own timeout applies instead.
     const browser = parts.use(await chromium.launch({ executablePath, timeout: 0, args }));
     await network.says(NETWORK_READY);
     const [, wallet = ""] = await network.says(/^ +wallet +(http\S+)$/m);
@@ -41,10 +41,10 @@ export class RunningApps implements AsyncDisposable {
     return new RunningApps({ wallet, explorer }, browser, parts.move());
   }
 
-  /** A browser as somebody else has it: with a store of its own. */
+  /** Creates a browser context with its own storage, to represent another user. */
   async newVisitor(options: BrowserContextOptions = {}): Promise<BrowserContext> {
     const visitor = await this.#browser.newContext({ locale: "en-GB", ...options });
-    // Earlier than the test, so that what was waited for is named.
+    // Time out before the test does, so that the error names the pending action.
     visitor.setDefaultTimeout(200_000);
     return visitor;
   }

@@ -5,7 +5,7 @@ import { findChromium } from "../browser/pages.ts";
 
 const chromium = findChromium();
 
-describe.skipIf(chromium === undefined)("screens of the apps", () => {
+describe.skipIf(chromium === undefined)("app screens", () => {
   let gallery: Gallery;
 
   beforeAll(async () => {
@@ -13,7 +13,7 @@ describe.skipIf(chromium === undefined)("screens of the apps", () => {
   });
   afterAll(() => gallery[Symbol.asyncDispose]());
 
-  test("work for everybody, and on narrow phones", async () => {
+  test("are accessible and fit narrow phones", async () => {
     const found: string[] = [];
     for (const name of gallery.names) {
       await gallery.show(name);
@@ -22,10 +22,10 @@ describe.skipIf(chromium === undefined)("screens of the apps", () => {
     expect(found).toEqual([]);
   });
 
-  describe("by pointer, keyboard and screen reader", () => {
+  describe("pointer, keyboard and screen reader interaction", () => {
     beforeEach(() => gallery.show("ui/trial"));
 
-    test("what cannot be undone is held, or pressed twice", async () => {
+    test("an irreversible action requires a hold or a double press", async () => {
       const { frame } = gallery;
       const hold = frame.getByRole("button").first();
       const confirmed = (times: number) => frame.getByText(`Confirmed: ${times}`).waitFor();
@@ -43,7 +43,7 @@ describe.skipIf(chromium === undefined)("screens of the apps", () => {
       await confirmed(3);
     });
 
-    test("a sheet holds the focus, says what happens, and gives the focus back", async () => {
+    test("a sheet traps focus, announces toasts and restores focus", async () => {
       const { frame } = gallery;
       const opener = frame.getByRole("button", { name: "Open a sheet" });
       await opener.click();
@@ -55,7 +55,7 @@ describe.skipIf(chromium === undefined)("screens of the apps", () => {
       expect(await opener.evaluate((element) => element === document.activeElement)).toBe(true);
     });
 
-    test("a page that opens has the focus on its heading; the way back leads to where one was", async () => {
+    test("navigation focuses the heading, and going back restores the scroll position", async () => {
       const { frame } = gallery;
       const focused = () => frame.evaluate(() => document.activeElement?.textContent);
       await frame.getByRole("link", { name: "To another page" }).click();

@@ -12,7 +12,7 @@ import { findChromium } from "../browser/pages.ts";
 
 const chromiumPath = findChromium();
 
-describe("versions of the web wallet", () => {
+describe("web wallet updates", () => {
   if (chromiumPath === undefined) {
     test.skip("no Chromium found (set CHROMIUM_PATH)", () => {});
     return;
@@ -31,7 +31,7 @@ describe("versions of the web wallet", () => {
     url = `http://127.0.0.1:${(server.address() as AddressInfo).port}/wallet/`;
     const options = { executablePath: chromiumPath, timeout: 0, args: ["--no-sandbox", "--disable-gpu"] };
     browser = await (await chromium.launch(options)).newContext();
-    // Earlier than the test, so that what was waited for is named.
+    // Time out before the test does, so that the error names the pending action.
     browser.setDefaultTimeout(200_000);
   });
   afterAll(async () => {
@@ -40,7 +40,7 @@ describe("versions of the web wallet", () => {
     rmSync(folder, { recursive: true });
   });
 
-  /** Puts a page with another title in place of the one that is there, with or without the service worker that knows it. */
+  /** Deploys a page with a different title, with or without a matching service worker. */
   const publish = (title: string, isWhole = true) => {
     const [page, worker] = ["index.html", "service-worker.js"].map((name) => join(folder, name)) as [
       string,
@@ -69,7 +69,7 @@ describe("versions of the web wallet", () => {
       return registration.waiting === null ? "newest" : "newer is ready";
     });
 
-  test("the next one is taken whole, at the next start, when no other page is open", async () => {
+  test("applies an update atomically at the next start if no other page is open", async () => {
     publish("first");
     const page = await open();
     await page.reload();
@@ -78,7 +78,7 @@ describe("versions of the web wallet", () => {
     const other = await open();
     expect([await page.title(), await other.title()]).toEqual(["first", "first"]);
     await other.close();
-    // The browser takes a while to forget the other page.
+    // The browser takes a moment to notice that the other page has closed.
     await expect
       .poll(async () => {
         await page.reload();
@@ -88,7 +88,7 @@ describe("versions of the web wallet", () => {
     expect(await state(page)).toBe("newest");
   });
 
-  test("one that is only half there is left alone", async () => {
+  test("ignores a partially deployed update", async () => {
     const page = await open();
     publish("third", false);
     expect(await state(page)).toBe("newest");

@@ -1,14 +1,14 @@
-/** What a page does with a wallet in its worker, over a local network with Fog. */
+/** Page-side scenarios for a worker wallet on a local network with Fog. */
 import { openWallet, parseTokenAmount } from "@mobilecoin-ts/sdk/worker";
 
-/** What a wallet says of itself. */
+/** A wallet's block count and total balance. */
 export interface Standing {
   readonly blockCount: bigint;
   readonly total: bigint;
 }
 
 export interface PageAccount {
-  /** URL of the door that the network has for apps. */
+  /** The URL of the network's app gateway. */
   readonly door: string;
   readonly words: string;
 }
@@ -16,7 +16,7 @@ export interface PageAccount {
 const open = ({ door, words }: PageAccount) =>
   openWallet({ account: words, network: `${door}/network.json`, store: "wallet" });
 
-/** Gets 100 MOB, pays one of them to itself, and closes the wallet. */
+/** Gets 100 MOB from the faucet, sends 1 MOB to itself, and closes the wallet. */
 export async function payAndClose(account: PageAccount): Promise<Standing> {
   await using wallet = await open(account);
   const address = await wallet.encodePrintable({ kind: "publicAddress", address: wallet.address });
@@ -28,7 +28,7 @@ export async function payAndClose(account: PageAccount): Promise<Standing> {
   return { blockCount, total: balances.get(0n)?.total ?? 0n };
 }
 
-/** What the wallet knows when it is opened again, before it asks the network. */
+/** Reopens the wallet and returns its stored state, before it syncs. */
 export async function reopen(account: PageAccount): Promise<Standing> {
   await using wallet = await open(account);
   return { blockCount: wallet.snapshot.blockCount, total: wallet.snapshot.balance().total };

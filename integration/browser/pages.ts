@@ -5,7 +5,7 @@ import { tmpdir } from "node:os";
 import { delimiter, join } from "node:path";
 import { type BrowserContext, chromium, type Page } from "playwright-core";
 
-/** Path of a Chromium; undefined where none is found. */
+/** Returns the path of a Chromium executable, or undefined if none is found. */
 export function findChromium(): string | undefined {
   const named = process.env.CHROMIUM_PATH;
   if (named !== undefined && named !== "") return named;
@@ -15,10 +15,10 @@ export function findChromium(): string | undefined {
     .find((path) => existsSync(path));
 }
 
-/** Scripts by the path that pages import them by. */
+/** Script contents by import path. */
 export type Scripts = Readonly<Record<string, string | Uint8Array>>;
 
-/** Empty pages in headless Chromium, and a server of this process that gives them scripts. */
+/** Blank pages in headless Chromium, with an in-process server for their scripts. */
 export class Pages implements AsyncDisposable {
   readonly #profile: string;
   readonly #server: Server;
@@ -44,7 +44,7 @@ export class Pages implements AsyncDisposable {
     const browser = await chromium.launchPersistentContext(profile, {
       executablePath,
       headless: true,
-      // The tests' own time limit ends it.
+      // The test's own timeout applies instead.
       timeout: 0,
       args: [
         "--no-sandbox",
@@ -70,19 +70,19 @@ export class Pages implements AsyncDisposable {
     return page;
   }
 
-  /** What a script gives in a new page. */
+  /** Evaluates a script in a new page and returns its result. */
   async evaluate(script: string): Promise<unknown> {
     return (await this.newPage()).evaluate(script);
   }
 
-  /** A page of another server, for whoever uses it as people do. */
+  /** Opens a URL from another server in a new page. */
   async visit(url: string): Promise<Page> {
     const page = await this.#browser.newPage();
     await page.goto(url);
     return page;
   }
 
-  /** Deletes the files in which the browser keeps large records of IndexedDB, as a failing disk or a cleaning program may. */
+  /** Deletes the files that hold large IndexedDB records, to simulate a disk failure or a cleanup tool. */
   loseLargeRecords(): void {
     const files = globSync("**/*.indexeddb.blob/**", { cwd: this.#profile, withFileTypes: true });
     for (const file of files) if (file.isFile()) rmSync(join(file.parentPath, file.name));
@@ -91,7 +91,7 @@ export class Pages implements AsyncDisposable {
   async [Symbol.asyncDispose](): Promise<void> {
     await this.#browser.close();
     this.#server.close();
-    // Some processes of the browser end after it, and write to the last.
+    // Some browser processes outlive `close` and keep writing to the profile.
     rmSync(this.#profile, { recursive: true, force: true, maxRetries: 50 });
   }
 }

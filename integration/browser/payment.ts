@@ -21,16 +21,16 @@ import {
   validateTransaction,
 } from "@mobilecoin-ts/transaction";
 
-/** What a payment shows, as text, so that runs on different platforms can be compared. */
+/** A payment's results as strings, so that runs on different platforms can be compared. */
 export interface PaymentFigures {
-  /** Address code of the payer. */
+  /** The payer's b58 address. */
   readonly address: string;
-  /** Hash of the transaction, hexadecimal. */
+  /** The transaction hash, in hex. */
   readonly txHash: string;
-  /** Values the recipient and the payer find among the transaction's outputs. */
+  /** The values that the recipient finds in the transaction's outputs. `change` lists the payer's. */
   readonly received: readonly string[];
   readonly change: readonly string[];
-  /** Rule that stops the same transaction with another fee. */
+  /** The error code that rejects the transaction if its fee is altered. */
   readonly rejection: string;
 }
 
@@ -40,7 +40,7 @@ const ALICE_PHRASE =
 const PAID = 1_250_000_000_000n;
 const COIN = 1_000_000_000_000n;
 
-/** One payment of two inputs in rings of 11, from a phrase to the recipient's scan, with the randomness given. */
+/** Runs a deterministic payment with two inputs in rings of 11, from the mnemonic to the recipient's scan. */
 export function makePayment(seed: Uint8Array): PaymentFigures {
   const rng = new Hc128Rng(seed);
   const random = (length: number) => rng.bytes(length);

@@ -4,7 +4,10 @@ import { type ScanThreads, webThreads } from "@mobilecoin-ts/sdk/scan";
 import { blockVersion, createTxOut, fakeFogHint } from "@mobilecoin-ts/transaction";
 import { MemoryLedger } from "../../packages/wallet/sdk/src/testing/memory-ledger.ts";
 
-/** Scans a ledger in which little is to be checked. Gives how much was found, and how many answers workers gave. */
+/**
+ * Scans a ledger of mostly invalid outputs, which are cheap to skip. Returns the number of outputs found and of worker
+ * replies.
+ */
 export async function scanInWorkers(): Promise<{ readonly found: number; readonly answers: number }> {
   const account = AccountKey.random();
   const { txOut } = createTxOut({

@@ -1,8 +1,8 @@
-/** The checks that every store passes, and what only a browser's does. */
+/** The common store checks, plus those specific to browsers. */
 import { indexedDbStore, SdkError, SealedStore } from "@mobilecoin-ts/sdk";
 import { storeChecks } from "@mobilecoin-ts/sdk/testing";
 
-/** The checks that a store in IndexedDB does not pass, each with the reason. */
+/** Runs the checks on an IndexedDB store, and returns the failures with their reasons. */
 export async function failedStoreChecks(): Promise<readonly string[]> {
   const failed: string[] = [];
   for (const [index, { name, run }] of [...storeChecks, givesWay].entries()) {
@@ -15,12 +15,12 @@ export async function failedStoreChecks(): Promise<readonly string[]> {
   return failed;
 }
 
-/** Stores a state that is large enough for the browser to keep it in a file of its own. */
+/** Stores a state large enough for the browser to put it in a separate file. */
 export async function keepState(): Promise<void> {
   await openSealed(() => {}).update("state", "", () => new Uint8Array(400_000));
 }
 
-/** What a wallet goes through when that file is gone. */
+/** Restores the state after that file is lost, and returns the resulting events. */
 export async function restoreState(): Promise<readonly string[]> {
   const events: string[] = [];
   const sealed = openSealed(({ kind }) => events.push(`damaged: ${kind}`));
@@ -34,7 +34,7 @@ function openSealed(onDamage: (damage: { readonly kind: string }) => void): Seal
 }
 
 const givesWay = {
-  name: "gives way to a later version of the app, and says to reload",
+  name: "yields to a newer version of the app and requests a reload",
   async run() {
     const store = indexedDbStore("upgraded");
     await store.update("a", () => new Uint8Array(1));

@@ -1,6 +1,6 @@
 /**
- * Everything a wallet can import from the wallet-side packages, so that nothing is shaken out of the measured bundle,
- * and the payment that the bundle is tried with.
+ * Re-exports everything in the wallet-side packages, so that tree shaking removes nothing from the measured bundle,
+ * along with the payment that tests the bundle.
  */
 export * as account from "@mobilecoin-ts/account";
 export * as consensus from "@mobilecoin-ts/consensus";

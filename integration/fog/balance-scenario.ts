@@ -1,19 +1,19 @@
-/** The reference's check of a wallet's balance: two ledgers, one for Fog view and one for Fog ledger, in turn behind. */
+/** The reference's balance test. Fog view and Fog ledger use separate ledgers, which take turns lagging behind. */
 
-/** Number of wallets' accounts. */
+/** The number of accounts. */
 export const ACCOUNT_COUNT = 5;
 
 interface ScenarioBlock {
-  /** To whom, how much. */
+  /** The recipient and value of each credit. */
   readonly credits: readonly (readonly [account: number, value: bigint])[];
-  /** Credits of earlier blocks that are spent here: block, and position in it. */
+  /** The earlier credits that this block spends, by block and position. */
   readonly spends: readonly (readonly [block: number, credit: number])[];
 }
 
 const toAll = (value: bigint): ScenarioBlock["credits"] =>
   Array.from({ length: ACCOUNT_COUNT }, (_, account) => [account, value]);
 
-/** By index; the origin block credits nobody. */
+/** The blocks by index. The origin block has no credits. */
 export const BLOCKS: readonly ScenarioBlock[] = [
   { credits: [], spends: [] },
   {
@@ -88,7 +88,7 @@ export const BLOCKS: readonly ScenarioBlock[] = [
   { credits: toAll(5n), spends: [[10, 0]] },
 ];
 
-/** Balances of the accounts by number of blocks. */
+/** The account balances, indexed by block count. */
 export const BALANCES: readonly (readonly bigint[])[] = [
   [0n, 0n, 0n, 0n, 0n],
   [0n, 0n, 0n, 0n, 0n],
@@ -105,34 +105,34 @@ export const BALANCES: readonly (readonly bigint[])[] = [
   [19n, 20n, 12n, 12n, 21n],
 ];
 
-/** What happens to the servers before a step. */
+/** The operations that a step can apply to the servers. */
 export interface ScenarioActions {
-  /** Gives a block to the ledger of Fog view, of Fog ledger, or of both. */
+  /** Appends a block to Fog view's ledger, Fog ledger's ledger, or both. */
   add(block: number, ...to: readonly ("view" | "ledger")[]): void;
-  /** Another ingest server takes over with a key of its own; the first one retires. */
+  /** Activates a new ingest server with its own key, and retires the first one. */
   replaceIngest(): Promise<void>;
   restartView(): Promise<void>;
   /** Stops the ingest server, which loses its key. */
   loseIngest(): Promise<void>;
-  /** Starts it with a new key, and tells users what was missed. */
+  /** Restarts ingest with a new key and reports the lost key, so that users learn of the missed blocks. */
   recoverIngest(): Promise<void>;
 }
 
-/** Numbers of blocks; where accounts differ, by account. */
+/** Block counts, either for all accounts or per account. */
 type Counts = readonly number[] | ((account: number) => readonly number[]);
 
 export interface ScenarioStep {
   readonly name: string;
   readonly before?: (actions: ScenarioActions) => void | Promise<void>;
-  /** Whose balances may be told. */
+  /** The block counts at which a wallet may report its balance. */
   readonly accept: Counts;
-  /** Which of them end the step. */
+  /** The block counts that complete the step. */
   readonly final: Counts;
-  /** Whether each ingest server scans blocks after it. */
+  /** Whether each ingest server is active after the step. */
   readonly scanning?: readonly boolean[];
 }
 
-/** Accounts without anything unspent may be told of a block that the other ledger does not have. */
+/** Selects block counts by account. An account with no unspent outputs may report a block that Fog ledger lacks. */
 const among =
   (accounts: readonly number[], theirs: readonly number[], others: readonly number[]): Counts =>
   (account) =>

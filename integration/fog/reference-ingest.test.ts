@@ -4,8 +4,11 @@ import { recoverTxOutFromRecord, txOutRecordCodec } from "@mobilecoin-ts/transac
 import { expect, test } from "vitest";
 import stored from "./reference-ingest.json" with { type: "json" };
 
-/** What the reference's ingest enclave stored of ten payments of 10 to one account, in block 1 from output 100 on. */
-test("a wallet finds and reads what the reference's ingest enclave has stored", () => {
+/**
+ * The records that the reference's ingest enclave stored for ten payments of 10 to one account, in block 1 starting at
+ * output 100.
+ */
+test("a wallet finds and decrypts records stored by the reference's ingest enclave", () => {
   const scalar = (hex: string): Scalar => Scalar.fromBytes(hexToBytes(hex));
   const subaddressKey = scalar(stored.subaddressViewPrivateKey);
   const payloads = new Map(stored.records.map(({ searchKey, payload }) => [searchKey, hexToBytes(payload)]));

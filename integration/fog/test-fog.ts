@@ -30,30 +30,32 @@ import {
 import { ServiceUri } from "@mobilecoin-ts/wire";
 import { BLOCKS, type ScenarioActions } from "./balance-scenario.ts";
 
-/** The newest version whose blocks need no metadata. */
+/** The latest block version that does not require metadata. */
 const VERSION = blockVersion(2);
 const SIGNER = new Uint8Array(32).fill(1);
-/** Each look at the database takes this process a moment. */
+/** The database polling interval. Each poll briefly blocks this process. */
 const POLL_INTERVAL_MS = 50;
 const LOOPBACK = { host: "127.0.0.1", port: 0 };
 
-/** All of Fog on loopback, with a ledger for ingest, and so for view, and another one for the ledger services. */
+/**
+ * All Fog services on loopback, with one ledger for ingest (and therefore view) and another for the ledger services.
+ */
 export class TestFog implements ScenarioActions, AsyncDisposable {
   readonly #folder: string;
   readonly #accounts: readonly AccountKey[];
   readonly #authority: DevelopmentAuthority;
   readonly #database: RecoveryDatabase;
   readonly #ledgers: Readonly<Record<"view" | "ledger", LedgerStore>>;
-  /** Made when one of the ledgers first gets them. */
+  /** The blocks, each created when it is first added to either ledger. */
   readonly #blocks: BlockData[] = [];
-  /** Key images of credits, by block and position. */
+  /** The key images of the credits, by block and position. */
   readonly #keyImages: Uint8Array[][] = [];
   readonly #ingests: IngestServer[] = [];
   #view: Awaited<ReturnType<typeof startFogView>> | undefined;
   #ledger: Awaited<ReturnType<typeof startFogLedger>> | undefined;
-  /** What hints are encrypted to. */
+  /** The public key that Fog hints are encrypted to. */
   #hintKey = Point.BASE;
-  /** Of the key that was lost. */
+  /** The public key of the lost ingress key. */
   #lostKey: Uint8Array | undefined;
 
   private constructor(
@@ -70,7 +72,7 @@ export class TestFog implements ScenarioActions, AsyncDisposable {
     this.#ledgers = { view: open("view-ledger"), ledger: open("ledger") };
   }
 
-  /** Starts all servers over the origin block. */
+  /** Starts all servers with only the origin block. */
   static async start(accounts: readonly AccountKey[]): Promise<TestFog> {
     const [authority, database] = await Promise.all([
       createDevelopmentRoot({ now: new Date() }),
@@ -115,7 +117,7 @@ export class TestFog implements ScenarioActions, AsyncDisposable {
     this.#view = await startFogView({
       ...this.#serving(),
       database: this.#database,
-      // It comes back where it was.
+      // Restart on the same address.
       listen: this.#view?.uri ?? new ServiceUri("fogView", "insecure-fog-view://127.0.0.1:0/"),
     });
   }
@@ -160,7 +162,7 @@ export class TestFog implements ScenarioActions, AsyncDisposable {
     });
     if (index === 0) return signed(makeOriginBlock(outputs));
     const spent = spends.map(([block, credit]) => this.#keyImages[block]![credit]!);
-    // A block spends something, whatever the wallets do.
+    // Every block needs a key image, even if the wallets spend nothing.
     const keyImages = [...spent, keyImageOf(Scalar.random())];
     const contents = { keyImages, outputs, validatedMintConfigTxs: [], mintTxs: [] };
     return signed({ block: makeChildBlock(this.#blocks[index - 1]!.block, VERSION, contents), contents });
@@ -178,7 +180,7 @@ export class TestFog implements ScenarioActions, AsyncDisposable {
     return { txOut, keyImage: keyImageOf(privateKey) };
   }
 
-  /** Whether each ingest server scans blocks. */
+  /** Whether each ingest server is active. */
   get scanning(): readonly boolean[] {
     return this.#ingests.map(({ isActive }) => isActive);
   }
@@ -208,7 +210,7 @@ export class TestFog implements ScenarioActions, AsyncDisposable {
     await this.#database.reportLostIngressKey(this.#lostKey!);
   }
 
-  /** As wallets connect, each with sessions of its own. */
+  /** Opens a connection with its own sessions, as a wallet would. */
   connect(): FogConnection {
     const [view, ledger] = [this.#view!, this.#ledger!];
     const trusted = ({

@@ -5,5 +5,5 @@ const response = await fetch(`${process.argv[2]}/quote`, {
   method: "POST",
   body: await buffer(process.stdin),
 });
-if (!response.ok) throw new Error(`no quote: status ${response.status}`);
+if (!response.ok) throw new Error(`quote request failed (HTTP ${response.status})`);
 process.stdout.write(Buffer.from(await response.arrayBuffer()));

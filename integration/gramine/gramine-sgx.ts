@@ -1,5 +1,5 @@
-// Stands in for `gramine-sgx NAME`: runs the bundle that the manifest names with this Node.js, and serves Gramine's
-// attestation files from a folder. `/dev/attestation` cannot be made without rights, so opening it leads elsewhere.
+// A fake `gramine-sgx NAME`. It runs the manifest's bundle with this Node.js and serves Gramine's attestation files
+// from a directory. Creating `/dev/attestation` requires root, so access to it is redirected.
 import { execFileSync } from "node:child_process";
 import { createHash } from "node:crypto";
 import fs, { writeFileSync } from "node:fs";
@@ -13,10 +13,10 @@ const DEVICE = "/dev/attestation/";
 const MAC_AND_KEY_ID = new Uint8Array(48);
 
 interface Settings {
-  /** Where the attestation files are. */
+  /** The directory of the attestation files. */
   readonly folder: string;
   readonly quotingUrl: string;
-  /** In base64: takes the place of Intel's root in the bundle. */
+  /** The base64 certificate that replaces Intel's root in the bundle. */
   readonly root: string;
 }
 
@@ -36,10 +36,11 @@ const { loader, sgx } = parse(fs.readFileSync(`${name}.manifest.sgx`, "utf8")) a
 for (const variable of Object.keys(process.env)) if (!(variable in loader.env)) delete process.env[variable];
 
 const program = sgx.trusted_files.find((file) => typeof file === "object");
-if (program === undefined) throw new Error("the manifest names no program by its hash");
+if (program === undefined) throw new Error("the manifest has no trusted file with a hash");
 const code = fs.readFileSync(program.uri.replace("file:", ""));
 const hash = createHash("sha256").update(code).digest();
-if (hash.toString("hex") !== program.sha256) throw new Error("the program is not the one that was signed");
+if (hash.toString("hex") !== program.sha256)
+  throw new Error("the program's hash does not match the signed manifest");
 
 const measurement = simulatedMeasurement(hash, sgx.isvprodid);
 
@@ -53,7 +54,7 @@ function reportBody(): Uint8Array {
   });
 }
 
-/** Reading a file waits, so somebody else has to ask for the quote. */
+/** Requests a quote from a child process, because file reads are synchronous. */
 function quote(): Buffer {
   const ask = fileURLToPath(new URL("./ask-for-quote.ts", import.meta.url));
   return execFileSync(process.execPath, [ask, settings.quotingUrl], { input: reportBody() });
@@ -75,7 +76,7 @@ Object.assign(fs, {
 });
 syncBuiltinESMExports();
 
-// Nobody here can have Intel vouch for a quote.
+// Tests cannot get quotes signed by Intel, so replace the root certificate.
 const copy = join(settings.folder, "program.mjs");
 writeFileSync(
   copy,

@@ -11,15 +11,15 @@ import type { SelfSigned } from "../../packages/node/service/src/testing/self-si
 const API = "/sgx/certification/v4/";
 
 export interface QuotingService extends AsyncDisposable {
-  /** Of the quoting enclave (`POST /quote`, a report body). */
+  /** The quoting enclave's URL. `POST /quote` takes a report body. */
   readonly url: string;
-  /** Of the PCCS, as its users configure it. */
+  /** The PCCS URL, in the form that users configure. */
   readonly pccsUrl: string;
 }
 
 /**
- * A platform's quoting enclave, and the PCCS that has its collateral, under a development root. The PCCS is at `localhost`
- * under a certificate of its own, and busy when it is asked first.
+ * Serves a quoting enclave and a PCCS with its collateral, under a development root. The PCCS runs on `localhost` with
+ * a self-signed certificate and responds to its first request with 503.
  */
 export async function serveQuoting(
   authority: DevelopmentAuthority,

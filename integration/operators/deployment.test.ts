@@ -20,18 +20,18 @@ import { installCommand, type Step, stepsOf, Terminal } from "./terminal.ts";
 const isWanted = process.env.MOBILECOIN_TEST_DEPLOYMENT !== undefined;
 const page = fileURLToPath(new URL("../../docs/operators/deployment-consensus.md", import.meta.url));
 const unitFiles = fileURLToPath(new URL("../../deploy/systemd", import.meta.url));
-/** Between payments. */
+/** The delay between payments. */
 const PAUSE_MS = 300;
 const folder = mkdtempSync(join(tmpdir(), "deployment-"));
 const settings = join(folder, "etc");
 const network = join(folder, "network");
-/** Each server's folder is in it; those of the nodes are where a local network has them. */
+/** The parent of every server's directory. Node directories follow the devnet layout. */
 const state = join(network, "nodes");
 
 let plan: NetworkPlan;
 let terminal: Terminal;
 
-/** Runs units as systemd does: their command, in their folder, with the variables of their file; SIGTERM ends them. */
+/** Emulates systemd: runs each unit's command in its directory with its environment file, and stops it with SIGTERM. */
 const SYSTEMCTL = `#!/bin/bash
 action=$1; shift
 for unit; do
@@ -56,12 +56,12 @@ function writeSettings(name: string, variables: Readonly<Record<string, string>>
   writeFileSync(join(settings, `${name}.env`), lines.join(""));
 }
 
-/** What the manual has in folders of the system, and at usual ports, is where the test has it. */
+/** Replaces the manual's system directories and default ports with those of the test. */
 function here({ isServer, commands }: Step): Step {
   const text = commands
     .replaceAll("/etc/mobilecoin", settings)
     .replaceAll("/var/lib/mobilecoin", state)
-    // Somebody else may have the usual ports.
+    // Another process may be using the default ports.
     .replaceAll(/localhost:320(\d)/g, (_, node: string) => clientResponderId(plan.nodes[Number(node)]!));
   return { isServer, commands: text };
 }
@@ -110,9 +110,9 @@ afterAll(() => {
   rmSync(folder, { recursive: true, force: true });
 });
 
-// Thirty processes and a wallet that pays all the time are more than every run of the suite has time for.
+// Thirty processes and a continuously paying wallet are too slow for every run of the suite.
 test.skipIf(!isWanted)(
-  "payments go on while servers are replaced, backed up and restored, by the commands of the manual",
+  "payments continue while servers are replaced, backed up and restored with the manual's commands",
   async () => {
     const units = [
       ...plan.nodes.flatMap(({ name }) => [
@@ -133,7 +133,7 @@ test.skipIf(!isWanted)(
         await wallet.sync();
         const payment = await wallet.send({ to: devnetAccount(1).defaultSubaddress, amount: 1_000_000n });
         paid.push(await payment.confirmed());
-        // The servers have the processors to themselves for most of the time.
+        // Leave the CPU to the servers most of the time.
         await sleep(PAUSE_MS);
       }
     })();

@@ -13,7 +13,7 @@ const manual = fileURLToPath(new URL("../../docs/operators", import.meta.url));
 const databases = process.env.MOBILECOIN_TEST_POSTGRES;
 
 const firstHour = readFileSync(join(manual, "first-hour.md"), "utf8").matchAll(/^\d\. \[.*?\]\((.*?)\)/gm);
-/** Each begins where the one before has ended: those of the first hour, then the others. */
+/** The pages to run, starting with the first hour. Each continues from the state that the previous one leaves. */
 const pages: ReadonlySet<string> = new Set([
   ...[...firstHour].map(([, page = ""]) => page),
   ...globSync("tasks*/*.md", { cwd: manual }).sort(),
@@ -27,7 +27,7 @@ async function query(statement: string): Promise<void> {
   await client.query(statement).finally(() => client.end());
 }
 
-describe("the operator's first hour and all tasks, as the manual says", () => {
+describe("the operator manual's first hour and tasks", () => {
   const folder = mkdtempSync(join(tmpdir(), "new-network-"));
   const at = (name: string) => join(folder, name);
   const read = (name: string) => readFileSync(at(name), "utf8");
@@ -56,7 +56,7 @@ describe("the operator's first hour and all tasks, as the manual says", () => {
 
   test.each([...pages].filter(isAboutNodes))("%s", carryOut);
 
-  /** What doctor finds about a node like the third, before it is started, with some options changed. */
+  /** Returns doctor's findings for a node like the third one, before it starts, with some options overridden. */
   async function doctor(changed: Readonly<Record<string, string>> = {}) {
     const options = {
       "--chain-id": "example",
@@ -88,7 +88,7 @@ describe("the operator's first hour and all tasks, as the manual says", () => {
 
   const keyOf = (node: string) => read(`${node}/messages.pem`).split("\n")[1]!;
 
-  /** A file like another one, with a part replaced. */
+  /** Copies a file with one part replaced. */
   function altered(name: string, part: string | RegExp, by: string): string {
     const path = at(`altered-${name.replace("/", "-")}`);
     const content = read(name);
@@ -97,13 +97,13 @@ describe("the operator's first hour and all tasks, as the manual says", () => {
     return path;
   }
 
-  test("doctor finds nothing wrong with a node that can be started", async () => {
+  test("doctor finds no problems with a valid node", async () => {
     expect(await doctor()).toEqual({ status: 0, findings: [] });
   });
 
   test.each<[string, () => Readonly<Record<string, string>>, string, RegExp]>([
     ["a missing file", () => ({ "--network": at("none.toml") }), "--network", /there is no file/],
-    ["a key that is none", () => ({ "--msg-signer-key": "abc" }), "--msg-signer-key", /not base64/],
+    ["an invalid key", () => ({ "--msg-signer-key": "abc" }), "--msg-signer-key", /not base64/],
     [
       "another node's key",
       () => ({ "--msg-signer-key": keyOf("node1") }),
@@ -111,13 +111,13 @@ describe("the operator's first hour and all tasks, as the manual says", () => {
       /the same key/,
     ],
     [
-      "a quorum set that cannot be met",
+      "an unsatisfiable quorum set",
       () => ({ "--network": altered("node3/network.toml", "threshold = 1", "threshold = 3") }),
       "--network",
       /could never be met/,
     ],
     [
-      "an unknown node in it",
+      "an unknown node in the quorum set",
       () => ({
         "--network": altered("node3/network.toml", 'args = "localhost:4701"', 'args = "localhost:1"'),
       }),
@@ -125,37 +125,37 @@ describe("the operator's first hour and all tasks, as the manual says", () => {
       /names localhost:1, whose key is unknown/,
     ],
     [
-      "a peer that does not answer",
+      "an unreachable peer",
       () => ({ "--network": altered("node3/network.toml", /4701/g, "4709") }),
       "insecure-mcp://localhost:4709/",
       /does not answer/,
     ],
     [
-      "another chain id",
+      "a mismatched chain id",
       () => ({ "--chain-id": "other" }),
       "insecure-mcp://localhost:4701/",
       /another network/,
     ],
     [
-      "another minimum fee",
+      "a mismatched minimum fee",
       () => ({ "--tokens": altered("tokens.json", "1024", "2048") }),
       "insecure-mcp://localhost:4701/",
       /minimum fees differ/,
     ],
     [
-      "governors that nobody signed",
+      "unsigned governors",
       () => ({ "--tokens": altered("tokens.json", /,\s*"governors_signature": "\w+"/, "") }),
       "--tokens",
       /without the minting trust root's signature/,
     ],
     [
-      "another block version",
+      "a mismatched block version",
       () => ({ "--block-version": "3" }),
       "insecure-mcp://localhost:4701/",
       /block version/,
     ],
     [
-      "a port that is taken",
+      "a port in use",
       () => ({ "--client-listen-uri": "insecure-mc://127.0.0.1:4711/" }),
       "--client-listen-uri",
       /another program listens on port 4711/,
@@ -167,7 +167,7 @@ describe("the operator's first hour and all tasks, as the manual says", () => {
       /another process writes/,
     ],
     [
-      "a ledger of the reference's programs",
+      "a ledger in the reference's format",
       () => {
         writeOldLedger(at("reference"));
         return { "--ledger-path": at("reference") };
@@ -186,16 +186,19 @@ describe("the operator's first hour and all tasks, as the manual says", () => {
     });
   });
 
-  test.skipIf(process.platform === "win32")("doctor warns of secrets that others can read", async () => {
-    writeFileSync(at("open-key"), "sealed");
-    chmodSync(at("open-key"), 0o644);
-    const { status, findings } = await doctor({ "--sealed-block-signing-key": at("open-key") });
-    expect(status).toBe(0);
-    expect(findings).toEqual([
-      expect.objectContaining({ kind: "warning", what: expect.stringContaining("others can read") }),
-    ]);
-  });
+  test.skipIf(process.platform === "win32")(
+    "doctor warns about secrets that other users can read",
+    async () => {
+      writeFileSync(at("open-key"), "sealed");
+      chmodSync(at("open-key"), 0o644);
+      const { status, findings } = await doctor({ "--sealed-block-signing-key": at("open-key") });
+      expect(status).toBe(0);
+      expect(findings).toEqual([
+        expect.objectContaining({ kind: "warning", what: expect.stringContaining("others can read") }),
+      ]);
+    },
+  );
 
-  // After what doctor says of the nodes, whose ledgers go on from here.
+  // These run after the doctor tests because they advance the nodes' ledgers.
   test.skipIf(databases === undefined).each([...pages].filter((page) => !isAboutNodes(page)))("%s", carryOut);
 });

@@ -6,7 +6,7 @@ import { REFERENCE_METRICS, type ReferenceMetric } from "./reference-metrics.ts"
 
 const root = fileURLToPath(new URL("../..", import.meta.url));
 
-test("metrics that the network under test does not come to are shown by the tests that are named", () => {
+test("metrics that the test network does not produce are covered by the listed tests", () => {
   const metrics: readonly ReferenceMetric[] = Object.values(REFERENCE_METRICS).flat();
   const missing = metrics.filter(({ name, op, shownBy }) => {
     if (shownBy === undefined) return false;

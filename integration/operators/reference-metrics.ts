@@ -1,26 +1,26 @@
 /*
- * All metrics of the reference's programs: names, types, labels, buckets, and where each is observed there. A running network here
- * is held to this list. What the reference declares and never observes is in docs/operators/monitoring.md.
+ * Every metric that the reference records, with its name, type, labels, buckets and source location. A running network is
+ * checked against this list. Metrics that the reference declares but never records are in docs/operators/monitoring.md.
  */
 
-/** Upper bounds that a histogram has unless it names others. */
+/** The default histogram bucket bounds. */
 export const USUAL_BUCKETS: readonly number[] = [0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1, 2.5, 5, 10];
 
 export interface ReferenceMetric {
   readonly name: string;
   readonly type: "counter" | "gauge" | "histogram";
-  /** Besides `op`. */
+  /** The labels other than `op`. */
   readonly labels: readonly string[];
-  /** Value of the label `op`, where the metric has it. */
+  /** The value of the `op` label, if the metric has one. */
   readonly op?: string;
   readonly buckets?: readonly number[];
-  /** Source and function of the reference. */
+  /** The source file and function in the reference. */
   readonly observedIn: string;
-  /** The test that shows it, where the network under test does not come to it. */
+  /** The test that covers the metric, if the test network does not produce it. */
   readonly shownBy?: string;
 }
 
-/** By operation, where it is observed, and, after a bar, the test that shows it. */
+/** Maps each operation to its source location, optionally followed by ` | ` and the test that covers it. */
 type Operations = Readonly<Record<string, string>>;
 
 interface OpGroup {
@@ -29,7 +29,9 @@ interface OpGroup {
   readonly duration?: Operations;
 }
 
-/** What the reference's `OpMetrics` makes of a group. @param labels besides `op` */
+/**
+ * Returns the metrics that the reference's `OpMetrics` creates for a group. @param labels The labels other than `op`.
+ */
 function operations(
   group: string,
   { gauge, counter, duration }: OpGroup,
@@ -51,7 +53,7 @@ function placeOf(where: string): Pick<ReferenceMetric, "observedIn" | "shownBy">
 
 const GRPC = "util/grpc/src/lib.rs send_result";
 
-/** What the reference counts of calls: requests and times by the service, errors and status codes by the program. */
+/** Returns the reference's RPC metrics: requests and durations per service, and errors and status codes per program. */
 function calls(service: string | undefined, program: string, shownBy?: string): ReferenceMetric[] {
   const shown = shownBy === undefined ? {} : { shownBy };
   const requests = (group: string, observedIn: string): ReferenceMetric[] => [
@@ -112,7 +114,7 @@ const ledgerDb = [
   ),
 ];
 
-/** The metrics of a router before Fog's stores. */
+/** Returns the metrics of a Fog router. */
 function router(service: "fog_view" | "fog_ledger", handler: string): ReferenceMetric[] {
   const metric = (
     what: string,
@@ -136,7 +138,7 @@ function router(service: "fog_view" | "fog_ledger", handler: string): ReferenceM
   ];
 }
 
-/** By the program here, which is also what it is scraped as in the test. */
+/** The metrics by our command name, which the test also uses as the scrape target. */
 export const REFERENCE_METRICS = {
   consensus: [
     ...operations("consensus_scp", {
@@ -183,7 +185,7 @@ export const REFERENCE_METRICS = {
       name: "consensus_service_tx_validation_errors",
       type: "counter",
       labels: ["err"],
-      observedIn: `${CLIENT_API} handle_proposed_tx, and of what peers send`,
+      observedIn: `${CLIENT_API} handle_proposed_tx, and for transactions from peers`,
       shownBy: "packages/node/consensus/src/node/node-metrics.test.ts",
     },
     ...calls("consensus_service", "consensus_service"),

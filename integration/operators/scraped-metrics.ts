@@ -5,7 +5,7 @@ interface Sample {
   readonly labels: Readonly<Record<string, string>>;
 }
 
-/** What a server answers to Prometheus. */
+/** A server's parsed Prometheus metrics. */
 export class ScrapedMetrics {
   readonly #types: ReadonlyMap<string, string>;
   readonly #samples: readonly Sample[];
@@ -31,7 +31,7 @@ export class ScrapedMetrics {
     return new ScrapedMetrics(await (await fetch(url)).text());
   }
 
-  /** How the metrics differ from those of a program of the reference. */
+  /** Returns the differences from the metrics of the corresponding reference program. */
   differences(program: keyof typeof REFERENCE_METRICS): string[] {
     const metrics: readonly ReferenceMetric[] = REFERENCE_METRICS[program];
     return metrics
@@ -42,18 +42,18 @@ export class ScrapedMetrics {
   #difference({ name, type, labels, op, buckets = USUAL_BUCKETS }: ReferenceMetric): string[] {
     const title = op === undefined ? name : `${name} ${op}`;
     if (this.#types.get(name) !== type)
-      return [`${title}: it is ${this.#types.get(name) ?? "missing"}, not a ${type}`];
+      return [`${title}: expected a ${type}, got ${this.#types.get(name) ?? "no metric"}`];
     const sampled = type === "histogram" ? `${name}_bucket` : name;
     const samples = this.#samples.filter((sample) => sample.name === sampled && sample.labels.op === op);
     const [first] = samples;
-    if (first === undefined) return [`${title}: it has no value`];
+    if (first === undefined) return [`${title}: no samples`];
     const { le: _, op: __, ...others } = first.labels;
     if (String(Object.keys(others).sort()) !== String([...labels].sort())) {
-      return [`${title}: its labels are ${Object.keys(others)}, not ${labels}`];
+      return [`${title}: expected labels ${labels}, got ${Object.keys(others)}`];
     }
     const bounds = new Set(samples.map((sample) => sample.labels.le));
     const wanted = [...buckets.map(String), "+Inf"];
     if (type !== "histogram" || String([...bounds]) === String(wanted)) return [];
-    return [`${title}: its buckets are ${[...bounds]}, not ${wanted}`];
+    return [`${title}: expected buckets ${wanted}, got ${[...bounds]}`];
   }
 }

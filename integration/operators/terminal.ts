@@ -7,12 +7,12 @@ import { expect } from "vitest";
 const main = fileURLToPath(new URL("../../apps/cli/src/main.ts", import.meta.url));
 
 export interface Step {
-  /** Whether the commands go on running, as in a terminal of their own. */
+  /** Whether the commands keep running, as if in a separate terminal. */
   readonly isServer: boolean;
   readonly commands: string;
 }
 
-/** The commands of a page, in order. @param page path of the file */
+/** Returns the shell blocks of the Markdown file at `page`, in order. */
 export function stepsOf(page: string): Step[] {
   const blocks = readFileSync(page, "utf8").matchAll(/^( *)```sh( server)?\n([\s\S]*?)^ *```$/gm);
   return [...blocks].map(([, indent = "", kind, commands = ""]) => ({
@@ -21,7 +21,7 @@ export function stepsOf(page: string): Step[] {
   }));
 }
 
-/** A shell that keeps its variables from one step to the next, and what runs in the background. */
+/** A shell that keeps its variables and background jobs between steps. */
 export class Terminal {
   readonly #shell: ChildProcess;
   #output = "";
@@ -41,7 +41,7 @@ export class Terminal {
     this.#shell.stdin?.write(`${text}\n`);
   }
 
-  /** Runs commands to their end, or, of a server, until it is ready. Fails where one of them does. */
+  /** Runs a step to completion, or until it is ready if it is a server. Fails if any command fails. */
   async run({ isServer, commands }: Step): Promise<void> {
     this.#output = "";
     const end = `@@ step ${++this.#steps}`;
@@ -52,14 +52,14 @@ export class Terminal {
     expect(this.#output).not.toMatch(/@@ failed|error:/);
   }
 
-  /** Ends everything that still runs. */
+  /** Kills the shell and its background jobs. */
   close(): void {
     const { pid } = this.#shell;
     if (pid !== undefined) process.kill(-pid, "SIGKILL");
   }
 }
 
-/** Puts `mobilecoin` where a terminal finds it. @returns the terminal's `PATH` */
+/** Installs a `mobilecoin` wrapper script and returns a `PATH` that includes it. */
 export function installCommand(folder: string): string {
   const programs = join(folder, "bin");
   mkdirSync(programs);

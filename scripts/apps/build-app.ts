@@ -9,13 +9,13 @@ const root = join(import.meta.dirname, "../..");
 
 export type AppName = "wallet" | "explorer";
 
-/** Of a service worker, beside the page. Browsers look for its next version under the same name. */
+/** The service worker's file name. It must not change, because browsers check this name for updates. */
 const SERVICE_WORKER = "service-worker.js";
 
 /**
- * Builds a web app to a folder of static files, which can be hosted under any path, in the place of what the folder held.
+ * Builds a web app as static files that can be hosted under any path, replacing the contents of `folder`.
  *
- * @returns files that it was made from: paths from the repository's root
+ * @returns The input files, relative to the repository root.
  */
 export async function buildApp(name: AppName, folder: string): Promise<readonly string[]> {
   const source = `apps/${name}`;
@@ -33,7 +33,7 @@ export async function buildApp(name: AppName, folder: string): Promise<readonly 
       .replace('<meta charset="utf-8" />', `$&\n    ${PAGE_POLICY_META}`)
       .replace('"main.css"', `"${sheet}"`)
       .replace('"main.js"', `"${script}"`)
-      // Else the browser would learn of them when it has read the first.
+      // Without preloading, the browser would discover these imports only after parsing the entry script.
       .replace(
         "</head>",
         `${imports.map((path) => `  <link rel="modulepreload" href="${path}" />\n  `).join("")}</head>`,
@@ -52,13 +52,13 @@ export async function buildApp(name: AppName, folder: string): Promise<readonly 
   return [...inputs];
 }
 
-/** As pages and requests name what they will accept: https://www.w3.org/TR/SRI/. */
+/** Returns a Subresource Integrity hash (https://www.w3.org/TR/SRI/). */
 export function hashOf(content: Uint8Array | string): string {
   return `sha256-${createHash("sha256").update(content).digest("base64")}`;
 }
 
 function write(files: ReadonlyMap<string, Uint8Array | string>, folder: string): void {
-  // Made elsewhere and put in place at the end: an interrupted run leaves what was there.
+  // Write to a temporary directory and rename it, so that an interrupted run leaves the old build intact.
   const fresh = `${folder}.${process.pid}`;
   for (const [path, content] of files) {
     const file = join(fresh, path);

@@ -5,43 +5,43 @@ import { type OutputChunk, type Plugin, type RolldownOutput, rolldown } from "ro
 import { DISPOSE_SYMBOLS } from "../package/dispose-symbols.ts";
 import { oldestBrowsers, readManifest } from "../package/workspace.ts";
 
-/** Where bundles go in the app's folder. */
+/** The bundle directory within the app's output. */
 const FOLDER = "files";
 
-/** The worker that the SDK has for pages which give it none; apps here do. */
+/** Matches the SDK's default worker, which these apps replace with their own. */
 const WORKER_OF_SDK = /[/\\]sdk[/\\]src[/\\]worker[/\\]start-worker\.ts$/;
 const STARTER = /[/\\]start-worker\.ts$/;
 
-/** In a module that starts a worker: the worker's program. */
+/** Matches the worker's entry point in a module that starts a worker. */
 const PROGRAM = /new URL\("(\.[^"]+\.ts)", import\.meta\.url\)/;
 
 export interface BundledPage {
-  /** Paths in the app's folder. */
+  /** The entry script. All paths are relative to the app's output directory. */
   readonly script: string;
   readonly sheet: string;
-  /** Of the scripts that the first one cannot do without. */
+  /** The chunks that the entry script imports statically. */
   readonly imports: readonly string[];
 }
 
 /**
- * Bundles the parts of an app for browsers. Scripts are bundled by Rolldown, which loads with a page only what the page uses, where esbuild
- * adds all that any later part uses of the same packages; styles by esbuild.
+ * Bundles an app for browsers. Styles use esbuild. Scripts use Rolldown, which puts only the code that a page needs in
+ * its initial chunks, whereas esbuild also includes code that lazy chunks use from the same packages.
  */
 export class Bundler {
-  /** What was made, by its path in the app's folder; the hash of its content is in each name. */
+  /** The output files by path. Each name includes a content hash. */
   readonly files = new Map<string, Uint8Array | string>();
-  /** All files that went in, by their paths from the root. */
+  /** The input files, relative to the repository root. */
   readonly inputs = new Set<string>();
   readonly #root: string;
   readonly #target: string[];
 
-  /** @param root of the repository */
+  /** @param root The repository root. */
   constructor(root: string) {
     this.#root = root;
     this.#target = oldestBrowsers(readManifest(root));
   }
 
-  /** @param entry path from the root, as all here */
+  /** Bundles a page. Like all entry paths, `entry` is relative to the repository root. */
   async bundlePage(entry: string): Promise<BundledPage> {
     const styles: string[] = [];
     const output = await this.#bundle(entry, [collectStyles(styles)]);
@@ -49,7 +49,7 @@ export class Bundler {
     return { script, sheet: await this.#bundleStyles(styles), imports };
   }
 
-  /** @returns path of the script in the app's folder */
+  /** Bundles a worker and returns its script's path in the output directory. */
   async bundleWorker(entry: string, define: Readonly<Record<string, string>> = {}): Promise<string> {
     const [{ fileName }] = await this.#bundle(entry, [], define);
     return fileName;
@@ -62,7 +62,7 @@ export class Bundler {
       platform: "browser",
       transform: { target: this.#target, define },
       plugins: [this.#programs(), ...plugins],
-      // Programs are bundled by a plugin, which takes its time.
+      // A plugin bundles the workers, so slow plugins are expected.
       checks: { pluginTimings: false },
     });
     const names = `${FOLDER}/[name]-[hash].js`;
@@ -115,7 +115,7 @@ export class Bundler {
     if (!inside.startsWith("<") && !inside.includes("\0")) this.inputs.add(inside.replaceAll("\\", "/"));
   }
 
-  /** Modules that start workers name a program's source: it becomes a file of its own, and has its name there. */
+  /** Returns a plugin that bundles each worker into its own file and rewrites the worker's URL to match. */
   #programs(): Plugin {
     return {
       name: "programs",
@@ -123,11 +123,11 @@ export class Bundler {
         filter: { id: STARTER },
         handler: async (path) => {
           if (WORKER_OF_SDK.test(path)) {
-            return 'export const startWorker = () => Promise.reject(new Error("this app has a worker of its own"));';
+            return 'export const startWorker = () => Promise.reject(new Error("this app provides its own worker"));';
           }
           const source = readFileSync(path, "utf8");
           const [, program] = PROGRAM.exec(source) ?? [];
-          if (program === undefined) throw new Error(`${path} names no program`);
+          if (program === undefined) throw new Error(`no worker entry point found in ${path}`);
           const file = await this.bundleWorker(relative(this.#root, join(dirname(path), program)));
           return source.replace(program, `./${basename(file)}`);
         },
@@ -136,7 +136,7 @@ export class Bundler {
   }
 }
 
-/** Takes the style sheets out of scripts, in the order in which their modules run. */
+/** Returns a plugin that extracts style sheets from scripts, in module execution order. */
 function collectStyles(styles: string[]): Plugin {
   return {
     name: "styles",

@@ -1,4 +1,4 @@
-/** Makes the PNG files of the apps' marks from their `icon.svg`, after that has changed: `node scripts/apps/draw-icons.ts`. */
+/** Renders the apps' PNG icons. Run `node scripts/apps/draw-icons.ts` after changing an `icon.svg`. */
 import { readFileSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { chromium } from "playwright-core";
@@ -7,7 +7,7 @@ import { findChromium } from "../../integration/browser/pages.ts";
 const ICONS = [
   { file: "wallet/static/icon-192.png", size: 192 },
   { file: "wallet/static/icon-512.png", size: 512 },
-  // Platforms cut these into a shape of their own: the ground goes to the edges.
+  // Platforms apply their own mask to these, so the background extends to the edges.
   { file: "wallet/static/icon-cut.png", size: 512, isCut: true },
   { file: "wallet/static/apple-touch-icon.png", size: 180, isCut: true },
   { file: "explorer/static/apple-touch-icon.png", size: 180, isCut: true },

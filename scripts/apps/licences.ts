@@ -1,10 +1,13 @@
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 
-/** A library's folder in the path of one of its files. */
+/** Matches a dependency's directory in a file path. */
 const LIBRARY = /^(?:.*\/)?node_modules\/(?:@[^/]+\/)?[^/]+/;
 
-/** The libraries that these files belong to, each with its licence in full. @param inputs from the root, with forward slashes */
+/**
+ * Returns the full licence texts of the dependencies that contain `inputs`, which are root-relative paths with forward
+ * slashes.
+ */
 export function licencesOf(root: string, inputs: Iterable<string>): string {
   const folders = new Set([...inputs].flatMap((path) => LIBRARY.exec(path)?.[0] ?? []));
   const parts = [...folders].sort().map((folder) => {

@@ -1,6 +1,6 @@
 /**
- * Makes the web apps that `mobilecoin devnet` serves, where a local network's door looks for them. Does nothing when none of the files
- * that they were made from changed.
+ * Builds the web apps into the directory that the `mobilecoin devnet` gateway serves. Does nothing if no input has
+ * changed.
  */
 import { createHash } from "node:crypto";
 import { existsSync, readFileSync, writeFileSync } from "node:fs";
@@ -10,10 +10,10 @@ import type { AppName } from "./build-app.ts";
 const root = join(import.meta.dirname, "../..");
 const folder = join(root, "apps/cli/src/generated");
 
-/** Has a folder for each app. */
+/** The output directory, with one subdirectory per app. */
 export const PAGES_FOLDER = join(folder, "pages");
 
-/** Not bundled, and still deciding what comes out. */
+/** Files that affect the output without being bundled. */
 const TOOLS = [
   "package.json",
   "node_modules/esbuild/package.json",
@@ -21,7 +21,7 @@ const TOOLS = [
   ...["build-app", "bundler", "licences", "policy"].map((name) => `scripts/apps/${name}.ts`),
 ];
 
-/** What an app was made from. */
+/** The inputs of an app's last build. */
 interface Stamp {
   readonly inputs: readonly string[];
   readonly hash: string;
@@ -33,7 +33,7 @@ for (const name of ["wallet", "explorer"] as const satisfies readonly AppName[])
   const { buildApp } = await import("./build-app.ts");
   const inputs = [...(await buildApp(name, join(PAGES_FOLDER, name))), ...TOOLS];
   writeFileSync(stampFile, JSON.stringify({ inputs, hash: hashOf(inputs) } satisfies Stamp));
-  process.stderr.write(`web app ${name}: made\n`);
+  process.stderr.write(`web app ${name}: built\n`);
 }
 
 function isCurrent(stampFile: string): boolean {

@@ -1,8 +1,9 @@
 /**
- * Takes pictures of the apps' scenes, and says what is wrong with them.
+ * Takes screenshots of the apps' stories and reports their problems.
  *
- * `node scripts/apps/pictures.ts --only home --only pay/check`: scenes whose name begins so; all without.
- * `--languages de,en`: the first for all pictures, the second for one more of a phone.
+ * - `node scripts/apps/pictures.ts --only home --only pay/check` selects stories by name prefix. The default is all
+ *   stories.
+ * - `--languages de,en` uses the first language for all screenshots, and the second for an extra phone view.
  */
 import { mkdirSync, writeFileSync } from "node:fs";
 import { join, relative } from "node:path";
@@ -23,12 +24,12 @@ const { values: options } = parseArgs({
 
 const [language, second] = options.languages.split(",").map(readLanguage);
 const chromium = findChromium();
-if (chromium === undefined) throw new Error("no Chromium found: name one in CHROMIUM_PATH");
+if (chromium === undefined) throw new Error("no Chromium found: set CHROMIUM_PATH");
 
 const views = pictureViews(language ?? "en", second ?? (language === "de" ? "en" : "de"));
 await using gallery = await Gallery.open(chromium, views);
 const names = gallery.names.filter((name) => options.only.some((start) => name.startsWith(start)));
-if (names.length === 0) throw new Error(`no such scene; there are ${gallery.names.join(", ")}`);
+if (names.length === 0) throw new Error(`no matching story; available stories: ${gallery.names.join(", ")}`);
 mkdirSync(options.to, { recursive: true });
 let wrong = 0;
 for (const name of names) {
@@ -42,11 +43,11 @@ for (const name of names) {
   process.stdout.write(`${[name, ...findings].join("\n    ")}\n`);
 }
 process.stdout.write(
-  `\n${names.length} scenes in ${relative(process.cwd(), options.to)}, ${wrong === 0 ? "nothing serious found" : `${wrong} findings`}\n`,
+  `\n${names.length} stories in ${relative(process.cwd(), options.to)}, ${wrong === 0 ? "no serious problems" : `${wrong} problems`}\n`,
 );
 
 function readLanguage(text: string): Language {
   const language = LANGUAGES.find((name) => name === text);
-  if (language === undefined) throw new Error(`--languages takes ${LANGUAGES.join(" and ")}, not ${text}`);
+  if (language === undefined) throw new Error(`--languages accepts ${LANGUAGES.join(" and ")}, got ${text}`);
   return language;
 }

@@ -1,8 +1,8 @@
-/** What browsers are told of both apps: in each page itself, and by servers that can set headers. */
+/** The security policies of both apps. They are set in each page, and in headers on servers that support them. */
 
 /**
- * Everything comes from where the page does. Connections are open to any service at first, because policies can only become
- * narrower: the wallet narrows them to the services that its user chose.
+ * All resources must come from the page's origin. Connections are initially unrestricted because a policy can only be
+ * tightened later. The wallet then restricts them to the services that the user selected.
  */
 const PAGE_POLICY = [
   "default-src 'none'",
@@ -20,7 +20,7 @@ const PAGE_POLICY = [
 export const PAGE_POLICY_META = `<meta http-equiv="Content-Security-Policy" content="${PAGE_POLICY.join("; ")}" />`;
 
 const HEADERS = {
-  // Browsers heed this part in a header alone.
+  // Browsers honor `frame-ancestors` only in a header.
   "Content-Security-Policy": [...PAGE_POLICY, "frame-ancestors 'none'"].join("; "),
   "Cross-Origin-Opener-Policy": "same-origin",
   "Permissions-Policy": "camera=(self), microphone=(), geolocation=(), payment=()",
@@ -28,7 +28,10 @@ const HEADERS = {
   "X-Content-Type-Options": "nosniff",
 };
 
-/** Headers for all files, in the form that several hosts of static files read: a pattern, and below it a header a line. */
+/**
+ * The headers for all files, in the `_headers` format that several static hosts support: a pattern, then one header per
+ * line.
+ */
 export const HEADERS_FILE = `/*\n${Object.entries(HEADERS)
   .map(([name, value]) => `  ${name}: ${value}\n`)
   .join("")}`;

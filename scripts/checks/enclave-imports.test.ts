@@ -8,7 +8,7 @@ function breaches(files: Record<string, string>): string[] {
   return enclaveBreaches([MAIN], (path) => files[path] ?? "");
 }
 
-describe("imports of enclaves", () => {
+describe("enclave imports", () => {
   test.each([
     "./parts.ts",
     "../enclave-api/index.ts",
@@ -16,7 +16,7 @@ describe("imports of enclaves", () => {
     "@mobilecoin-ts/ledger",
     "@noble/hashes/sha2.js",
     "node:crypto",
-  ])("may be %s", (specifier) => {
+  ])("may include %s", (specifier) => {
     expect(breaches({ [MAIN]: `import { x } from "${specifier}";` })).toEqual([]);
   });
 
@@ -30,11 +30,11 @@ describe("imports of enclaves", () => {
     "@connectrpc/connect",
     "node:fs",
     "fs",
-  ])("may not be %s", (specifier) => {
+  ])("may not include %s", (specifier) => {
     expect(breaches({ [MAIN]: `import { x } from "${specifier}";` })).toHaveLength(1);
   });
 
-  test("are seen where a built-in is asked for at run time", () => {
+  test("include built-ins loaded at run time", () => {
     const asking = (what: string) =>
       breaches({ [MAIN]: `const x = globalThis.process?.getBuiltinModule?.(${what});` });
     expect(asking(`"node:crypto"`)).toEqual([]);
@@ -42,7 +42,7 @@ describe("imports of enclaves", () => {
     expect(asking("name")).toHaveLength(1);
   });
 
-  test("are followed through files outside the folder", () => {
+  test("are followed through files outside the enclave directory", () => {
     const files = {
       [MAIN]: `export { x } from "../shared.ts";`,
       "packages/node/consensus/src/shared.ts": `import "./deeper.ts";`,
@@ -53,7 +53,7 @@ describe("imports of enclaves", () => {
     ]);
   });
 
-  test("hold in this repository", () => {
+  test("are valid in this repository", () => {
     expect(checkEnclaveImports(fileURLToPath(new URL("../..", import.meta.url)))).toEqual([]);
   });
 });

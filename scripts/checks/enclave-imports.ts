@@ -1,6 +1,7 @@
 /**
- * The trust boundary of docs/architecture.md: a trusted program (packages/x/src/enclave) and every file of its package
- * that it reaches import no host code, no package that needs a network or files, and no Node built-in but the allowed.
+ * Enforces the trust boundary in docs/architecture.md. Enclave code (packages/x/src/enclave) and the files that it
+ * imports from its package must not import host code, packages that need the network or file system, or unlisted
+ * Node.js built-ins.
  */
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { isBuiltin } from "node:module";
@@ -9,12 +10,12 @@ import { builtinsAskedFor, importsOf, packagesOf } from "./layers.ts";
 
 const SCOPE = "@mobilecoin-ts/";
 
-/** Folders of a package's `src` that are the host's. */
+/** The directories in a package's `src` that contain host code. */
 const HOST_FOLDERS = ["node", "server", "enclave-host"] as const;
 
 const ALLOWED_BUILTINS: ReadonlySet<string> = new Set(["node:crypto"]);
 
-/** Entries of this repository that have no network and no files of their own. */
+/** This repository's entry points that do not access the network or file system. */
 const ALLOWED_ENTRIES: ReadonlySet<string> = new Set(
   [
     "documents",
@@ -38,10 +39,12 @@ const ALLOWED_ENTRIES: ReadonlySet<string> = new Set(
   ].map((entry) => SCOPE + entry),
 );
 
-/** Libraries of pure computation. */
+/** Libraries that perform only computation. */
 const ALLOWED_LIBRARIES = ["@noble/", "@scure/", "cborg"] as const;
 
-/** Every breach by the trusted files `entries`; paths are from the root, `read` gives a file's source. */
+/**
+ * Returns every violation reachable from `entries`. Paths are relative to the root, and `read` returns a file's source.
+ */
 export function enclaveBreaches(entries: readonly string[], read: (path: string) => string): string[] {
   const breaches: string[] = [];
   const seen = new Set(entries);
@@ -54,7 +57,7 @@ export function enclaveBreaches(entries: readonly string[], read: (path: string)
       }
       const target = posix.join(posix.dirname(path), specifier);
       if (isHostFile(target)) breaches.push(`${path} is in an enclave and imports ${target}, host code`);
-      // A set grows while it is walked: files that trusted files reach are in the enclave too.
+      // Iteration visits entries added along the way, so transitive imports are checked too.
       else seen.add(target);
     }
   }
@@ -71,7 +74,7 @@ function isHostFile(path: string): boolean {
   return HOST_FOLDERS.some((host) => path.includes(`/src/${host}/`));
 }
 
-/** All breaches under the repository root. */
+/** Returns every violation in the repository. */
 export function checkEnclaveImports(root: string): string[] {
   const entries = packagesOf(root)
     .map(({ folder }) => join(root, folder, "src/enclave"))

@@ -4,13 +4,13 @@ import { dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { expect, test } from "vitest";
 
-// Kernels are AssemblyScript, whose numbers and built-ins TypeScript does not know by itself. An editor checks a file by
-// the nearest tsconfig.json, so there has to be one that knows them, or all is underlined.
+// Kernels are AssemblyScript, whose types and built-ins TypeScript does not know. Editors use the nearest
+// tsconfig.json, so each kernel needs one that declares them, or the editor reports errors everywhere.
 
 const root = fileURLToPath(new URL("../..", import.meta.url));
 const kernels = globSync("packages/*/*/src/kernel", { cwd: root });
 
-test("there are kernels", () => expect(kernels.length).toBeGreaterThanOrEqual(2));
+test("finds the kernels", () => expect(kernels.length).toBeGreaterThanOrEqual(2));
 
 test.each(kernels)("an editor finds no errors in %s", (kernel) => {
   const sources = globSync(`${kernel}/**/*.ts`, { cwd: root }).map((path) => join(root, path));

@@ -26,10 +26,10 @@ describe("layering check", () => {
     expect(importsOf(source)).toEqual(["a", "b", "c", "d", "e"]);
   });
 
-  test("finds built-ins that are asked for at run time", () => {
+  test("finds built-ins loaded at run time", () => {
     const source = `globalThis.process?.getBuiltinModule?.("node:fs"); process.getBuiltinModule('node:crypto')`;
     expect(builtinsAskedFor(source)).toEqual(["node:fs", "node:crypto"]);
-    const unnamed = "a built-in that it does not name";
+    const unnamed = "an unspecified built-in";
     expect(builtinsAskedFor("process.getBuiltinModule(name)")).toEqual([unnamed]);
     expect(builtinsAskedFor("const { getBuiltinModule: ask } = process;")).toEqual([unnamed]);
   });
@@ -46,7 +46,7 @@ describe("layering check", () => {
   });
 
   test.each([
-    ["a later wing", "packages/base/crypto/src/a.ts", `import { x } from "@mobilecoin-ts/ledger";`],
+    ["a higher layer", "packages/base/crypto/src/a.ts", `import { x } from "@mobilecoin-ts/ledger";`],
     [
       "Fog from a wallet",
       "packages/wallet/wallet-service/src/a.ts",
@@ -54,14 +54,14 @@ describe("layering check", () => {
     ],
     ["a wallet from Fog", "packages/fog/view/src/a.ts", `import { x } from "@mobilecoin-ts/sdk";`],
     ["servers from the sdk", "packages/wallet/sdk/src/a.ts", `import { x } from "@mobilecoin-ts/service";`],
-    ["the own package by name", "packages/base/wire/src/a.ts", `import { x } from "@mobilecoin-ts/wire";`],
+    ["its own package by name", "packages/base/wire/src/a.ts", `import { x } from "@mobilecoin-ts/wire";`],
     [
       "an undeclared subpath",
       "packages/protocol/ledger/src/a.ts",
       `import { x } from "@mobilecoin-ts/wire/src/a";`,
     ],
     [
-      "a file of another package",
+      "a file in another package",
       "packages/base/wire/src/a.ts",
       `import { x } from "../../crypto/src/bytes.ts";`,
     ],
@@ -72,11 +72,11 @@ describe("layering check", () => {
     ],
     ["a bare Node built-in", "packages/wallet/sdk/src/a.ts", `import fs from "fs";`],
     ["a built-in at run time", "packages/base/crypto/src/a.ts", `process.getBuiltinModule("node:fs");`],
-  ])("refuses %s", (_, path, source) => {
+  ])("rejects %s", (_, path, source) => {
     expect(breaches(path, source)).toHaveLength(1);
   });
 
-  test("lets tests, entries for Node.js and optional built-ins be", () => {
+  test("allows tests, Node.js entry points and optional built-ins", () => {
     const source = `import { readFileSync } from "node:fs";`;
     expect(breaches("packages/base/crypto/src/a.test.ts", source)).toEqual([]);
     expect(breaches("packages/protocol/ledger/src/files/a.ts", source)).toEqual([]);
@@ -89,10 +89,10 @@ describe("layering check", () => {
       ["b", new Set(["c"])],
       ["c", new Set(["b"])],
     ]);
-    expect(cyclesIn(imports)).toEqual(["b imports c imports b: imports go one way"]);
+    expect(cyclesIn(imports)).toEqual(["b imports c imports b: import cycles are not allowed"]);
   });
 
-  test("holds in this repository", () => {
+  test("passes in this repository", () => {
     expect(checkLayers(fileURLToPath(new URL("../..", import.meta.url)))).toEqual([]);
   });
 });

@@ -1,12 +1,13 @@
 /**
- * The layering rule (docs/architecture.md): packages stand in wings, and no wing imports a later one. Within a wing imports
- * go one way, always through a declared entry point. What the first two wings and the sdk hold runs in a browser.
+ * Enforces the layering rule in docs/architecture.md. Each package belongs to a layer and must not import from a higher
+ * one. Imports between packages must be acyclic and use declared entry points. The first two layers and the SDK must
+ * run in a browser.
  */
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { builtinModules } from "node:module";
 import { join, relative } from "node:path";
 
-/** Which wings a wing may import, besides itself. */
+/** The other layers that each layer may import. */
 const WINGS: Readonly<Record<string, readonly string[]>> = {
   base: [],
   protocol: ["base"],
@@ -17,18 +18,18 @@ const WINGS: Readonly<Record<string, readonly string[]>> = {
   apps: ["base", "protocol", "node", "fog", "wallet", "devnet"],
 };
 
-/** Packages of a later wing that may import less than it, save by their entries for Node.js. */
+/** Packages with stricter limits than their layer, except in their Node.js entry points. */
 const NARROWER: ReadonlyMap<string, readonly string[]> = new Map([["sdk", ["base", "protocol"]]]);
 
-/** Entries that were released where their code no longer is; they only hand on what moved up. */
+/** Released entry points that only re-export code that has moved to a higher layer. */
 const HANDED_ON: ReadonlySet<string> = new Set([
   "packages/protocol/ledger/src/store/index.ts @mobilecoin-ts/ledger-store",
 ]);
 
-/** In packages that run everywhere, the folder of entries for Node.js alone. */
+/** The directories of Node.js-only entry points in portable packages. */
 const NODE_FOLDERS = ["src/files/"];
 
-/** Built-ins that such packages use where there are any, asked for at run time. */
+/** The built-ins that portable packages may load at run time if they are available. */
 const OPTIONAL_BUILTINS = new Set(["node:crypto", "node:buffer"]);
 
 const SCOPE = "@mobilecoin-ts/";
@@ -37,28 +38,28 @@ const IMPORT =
 const ASKED_FOR = /getBuiltinModule\b(?:\??\.?\(\s*["']([^"']+)["']\s*\))?/g;
 const BUILTINS = new Set(builtinModules);
 
-/** Module specifiers a source file imports or re-exports. */
+/** Returns the module specifiers that a source file imports or re-exports. */
 export function importsOf(source: string): string[] {
   return [...source.matchAll(IMPORT)].map((match) => match[1] ?? match[2] ?? "");
 }
 
-/** Built-ins that a source file asks for at run time; where it does not say which, it may be any. */
+/** Returns the built-ins that a source file loads at run time. A dynamic name is reported as unspecified. */
 export function builtinsAskedFor(source: string): string[] {
-  return [...source.matchAll(ASKED_FOR)].map((match) => match[1] ?? "a built-in that it does not name");
+  return [...source.matchAll(ASKED_FOR)].map((match) => match[1] ?? "an unspecified built-in");
 }
 
 export interface Package {
-  /** Without the scope. */
+  /** The package name without its scope. */
   readonly name: string;
   readonly wing: string;
-  /** From the repository's root, with forward slashes. */
+  /** The directory relative to the repository root, with forward slashes. */
   readonly folder: string;
-  /** Declared entry points, as in package.json. */
+  /** The entry points declared in package.json. */
   readonly entries: readonly string[];
 }
 
 export interface SourceFile {
-  /** Path from the repository's root, with forward slashes. */
+  /** The path relative to the repository root, with forward slashes. */
   readonly path: string;
   readonly source: string;
 }
@@ -66,7 +67,7 @@ export interface SourceFile {
 const runsEverywhere = ({ wing, name }: Package): boolean =>
   wing === "base" || wing === "protocol" || NARROWER.has(name);
 
-/** Every breach of the rule in one file, as a sentence; cycles are for `cyclesIn`. */
+/** Returns a message for each violation in one file. Use `cyclesIn` to find cycles. */
 export function breachesIn(file: SourceFile, packages: readonly Package[]): string[] {
   const own = packages.find(({ folder }) => file.path.startsWith(`${folder}/`));
   if (own === undefined) return [];
@@ -82,7 +83,7 @@ export function breachesIn(file: SourceFile, packages: readonly Package[]): stri
         : importBreach(own, specifier, packages, isForNode);
       if (breach !== undefined) breaches.push(`${file.path} imports ${specifier}, ${breach}`);
     } else if (specifier.startsWith("..") && escapes(inside, specifier) && !(isTest && isTool(specifier))) {
-      breaches.push(`${file.path} reaches out of its package by ${specifier}`);
+      breaches.push(`${file.path} reaches out of its package with ${specifier}`);
     } else if (needsBrowser && isBuiltin(specifier)) {
       breaches.push(`${file.path} uses ${specifier}, but ${own.name} must run in a browser`);
     }
@@ -90,7 +91,7 @@ export function breachesIn(file: SourceFile, packages: readonly Package[]): stri
   for (const name of needsBrowser ? builtinsAskedFor(file.source) : []) {
     if (!OPTIONAL_BUILTINS.has(name)) {
       breaches.push(
-        `${file.path} asks for ${name}, which ${own.name} must do without in a browser and everywhere`,
+        `${file.path} loads ${name} at run time, but ${own.name} must run in a browser without it`,
       );
     }
   }
@@ -105,11 +106,11 @@ function importBreach(
 ): string | undefined {
   const [name = "", ...rest] = specifier.slice(SCOPE.length).split("/");
   const target = packages.find((candidate) => candidate.name === name);
-  if (target === undefined) return "which is no package here";
+  if (target === undefined) return "which is not a package in this repository";
   if (target === own) return "which is the package itself";
   const narrower = isForNode ? undefined : NARROWER.get(own.name);
   const allowed = narrower ?? [...(WINGS[own.wing] ?? []), own.wing];
-  if (!allowed.includes(target.wing)) return `but ${own.name} may not import from the wing ${target.wing}`;
+  if (!allowed.includes(target.wing)) return `but ${own.name} may not import from the ${target.wing} layer`;
   return isExported(rest.join("/"), target.entries) ? undefined : `which ${target.name} does not export`;
 }
 
@@ -124,7 +125,7 @@ function isExported(subpath: string, entries: readonly string[]): boolean {
   );
 }
 
-/** What builds and tests kernels is shared by the packages that have one. */
+/** Returns whether the import is the kernel tooling, which all packages with a kernel share. */
 function isTool(specifier: string): boolean {
   return /^[./]+\/scripts\/kernel\//.test(specifier);
 }
@@ -135,12 +136,13 @@ function escapes(inside: string, specifier: string): boolean {
   return ups > depth;
 }
 
-/** Packages that import each other in a circle, as a sentence; `imports` names for each package those that it imports. */
+/** Returns a message for each import cycle. `imports` maps each package to the packages that it imports. */
 export function cyclesIn(imports: ReadonlyMap<string, ReadonlySet<string>>): string[] {
   const done = new Set<string>();
   const walk = (name: string, path: readonly string[]): string[] => {
     const start = path.indexOf(name);
-    if (start >= 0) return [`${[...path.slice(start), name].join(" imports ")}: imports go one way`];
+    if (start >= 0)
+      return [`${[...path.slice(start), name].join(" imports ")}: import cycles are not allowed`];
     if (done.has(name)) return [];
     const found = [...(imports.get(name) ?? [])].flatMap((next) => walk(next, [...path, name]));
     done.add(name);
@@ -149,7 +151,7 @@ export function cyclesIn(imports: ReadonlyMap<string, ReadonlySet<string>>): str
   return [...imports.keys()].flatMap((name) => walk(name, []));
 }
 
-/** All packages under the repository's root, by the folders they stand in. */
+/** Returns every package in the repository, with the layer given by its directory. */
 export function packagesOf(root: string): Package[] {
   const folders = (folder: string): string[] =>
     readdirSync(join(root, folder), { withFileTypes: true })
@@ -173,7 +175,7 @@ export function packagesOf(root: string): Package[] {
   ];
 }
 
-/** All breaches under the repository's root. */
+/** Returns every violation in the repository. */
 export function checkLayers(root: string): string[] {
   const packages = packagesOf(root);
   const imports = new Map(packages.map(({ name }) => [name, new Set<string>()]));

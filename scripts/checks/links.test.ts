@@ -6,7 +6,7 @@ import { expect, test } from "vitest";
 const root = fileURLToPath(new URL("../..", import.meta.url));
 const PAGES = ["*.md", "docs/**/*.md", "apps/*/*.md", "packages/*/*.md", "packages/*/*/*.md", "bench/*.md"];
 
-/** The anchors that the headings of a page get: of several that are alike, the later ones are numbered. */
+/** Returns the anchors of a page's headings. Duplicate headings get a numeric suffix. */
 function anchorsOf(page: string): ReadonlySet<string> {
   const seen = new Map<string, number>();
   const anchors = [...page.matchAll(/^#+ (.+)$/gm)].map(([, heading = ""]) => {
@@ -21,7 +21,7 @@ function anchorsOf(page: string): ReadonlySet<string> {
   return new Set(anchors);
 }
 
-test("links between pages lead somewhere", () => {
+test("links between pages resolve", () => {
   const pages = globSync(PAGES, { cwd: root });
   expect(pages.length).toBeGreaterThan(20);
   const broken = pages.flatMap((page) => {

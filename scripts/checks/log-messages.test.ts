@@ -5,22 +5,22 @@ import { expect, test } from "vitest";
 
 const root = fileURLToPath(new URL("../..", import.meta.url));
 
-/** Sources of what servers log. */
+/** The source files of the servers' log messages. */
 const SOURCES = ["packages/{fog,node,wallet}/*/src/**/*.ts", "apps/cli/src/**/*.ts"];
 
-/** Of a longer message the manual has the beginning. */
+/** The manual lists only the start of longer messages. */
 const SHOWN_LENGTH = 50;
 
 const CALL = /(?:\.(?:warn|error|fatal)|#insist)\(/g;
 
-/** The constant beginnings of the messages in a source's calls to a log. */
+/** Returns the constant prefixes of the messages that a source file logs. */
 function messagesIn(source: string): string[] {
   return [...source.matchAll(CALL)].flatMap(({ index, 0: { length } }) => {
     const call = source.slice(index + length, endOfCall(source, index + length));
     return (
       [...call.matchAll(/"((?:[^"\\]|\\.)*)"|`([^`$]*)[^`]*`/g)]
         .map(([, text, beginning]) => (text ?? beginning ?? "").trim())
-        // The others are told to whoever gave a command.
+        // Other messages go to the user who ran the command.
         .filter((text) => text.includes(" ") && !text.startsWith("error: "))
     );
   });
@@ -36,7 +36,7 @@ function endOfCall(source: string, start: number): number {
   return end;
 }
 
-test("operators find every message of servers in the manual", () => {
+test("the manual lists every server log message", () => {
   const manual = readFileSync(join(root, "docs/operators/messages.md"), "utf8");
   const messages = globSync(SOURCES, { cwd: root })
     .filter((path) => !/\.test\.ts$|\/testing\//.test(path))

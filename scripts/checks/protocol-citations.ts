@@ -1,26 +1,26 @@
-/** Sources cite the protocol by part and section ("04 section 2.11"): what is cited, and what docs/protocol holds. */
+/** Checks citations of the protocol by part and section, such as "04 section 2.11", against docs/protocol. */
 import { readdirSync, readFileSync } from "node:fs";
 import { join, relative } from "node:path";
 
-const CITATION = /\b(0[1-7]) (?:sections? |§ ?)((?:\d+(?:\.\d+)*)(?:(?:, | and | to )[1-9]\d*(?:\.\d+)*)*)/g;
+const CITATION = /\b(0\d) (?:sections? |§ ?)((?:\d+(?:\.\d+)*)(?:(?:, | and | to )[1-9]\d*(?:\.\d+)*)*)/g;
 const FOLDERS = ["apps", "bench", "conformance", "docs", "integration", "packages", "scripts", "simulations"];
 const LEFT_OUT = /(^|\/)(node_modules|gen|generated|dist)(\/|$)/;
 
-/** The sections that a text cites, as `part section` ("04 2.11"), each as often as it is. */
+/** Returns the sections that `text` cites as `part section`, such as "04 2.11", including duplicates. */
 export function citedSections(text: string): string[] {
-  // A comment breaks a citation over its lines.
+  // A citation can span several lines of a comment.
   const joined = text.replace(/\s*\n\s*(?:\*|\/\/)?\s*/g, " ");
   return [...joined.matchAll(CITATION)].flatMap(([, part, sections = ""]) =>
     (sections.match(/\d+(?:\.\d+)*/g) ?? []).map((section) => `${part} ${section}`),
   );
 }
 
-/** The sections of a part, from its headings. */
+/** Returns the section numbers in a part's headings. */
 export function sectionsOf(markdown: string): string[] {
   return [...markdown.matchAll(/^#+ (\d+(?:\.\d+)*)[. ]/gm)].map((match) => match[1] ?? "");
 }
 
-/** Every citation under the repository's root of a section that the protocol's pages do not have. */
+/** Returns every citation in the repository of a part or section that docs/protocol does not contain. */
 export function brokenCitations(root: string): string[] {
   const folder = join(root, "docs/protocol");
   const known = new Set(

@@ -3,7 +3,7 @@ import { fileURLToPath } from "node:url";
 import { promisify } from "node:util";
 import { expect, test } from "vitest";
 
-test("the reference of the SDK is as the code is", async () => {
+test("the SDK reference is up to date", async () => {
   const program = fileURLToPath(new URL("../reference/main.ts", import.meta.url));
   const { stderr } = await promisify(execFile)(process.execPath, [program, "--check"]).catch(
     (error) => error,

@@ -2,7 +2,7 @@ import { readFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import { describe, expect, test } from "vitest";
 
-// docs/rules.md leads from each rule to its code and its test: both have to know the rule's refusal.
+// docs/rules.md links each rule to its code and its test. Both must mention the rule's error code.
 
 const root = new URL("../../", import.meta.url);
 const read = (path: string) => readFileSync(fileURLToPath(new URL(path, root)), "utf8");
@@ -25,14 +25,14 @@ const rows: Row[] = [
   test,
 }));
 
-/** The codes of an area in a file of error codes. */
+/** Returns an area's codes from an error code file. */
 function codesOf(area: string): string[] {
   const text = read("packages/protocol/transaction/src/tx/error-codes.ts");
   const start = text.indexOf(`  ${area}:`);
   return [...text.slice(start, text.indexOf(";", start)).matchAll(/"(\w+)"/g)].map((match) => match[1] ?? "");
 }
 
-describe("the page of rules", () => {
+describe("the rules page", () => {
   test.each(rows)("$rule", ({ codes, source, test: tests }) => {
     for (const code of codes) {
       expect(read(source)).toContain(`"${code}"`);
@@ -40,7 +40,7 @@ describe("the page of rules", () => {
     }
   });
 
-  test.each(["validation", "inputRule", "feeMap", "mint"])("leaves out no rule of the area %s", (area) => {
+  test.each(["validation", "inputRule", "feeMap", "mint"])("lists every %s rule", (area) => {
     const listed = new Set(rows.flatMap(({ codes }) => codes));
     expect(codesOf(area).length).toBeGreaterThan(2);
     expect(codesOf(area).filter((code) => !listed.has(code))).toEqual([]);

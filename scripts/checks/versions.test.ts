@@ -9,7 +9,7 @@ const textOf = (path: string) => readFileSync(new URL(path, root), "utf8").repla
 interface Manifest {
   readonly version: string;
   readonly engines: { readonly node: string };
-  /** Of the repository. */
+  /** The repository's manifest. */
   readonly devEngines: { readonly runtime: { readonly version: string } };
   readonly browserslist: readonly string[];
   readonly devDependencies?: Readonly<Record<string, string>>;
@@ -17,7 +17,7 @@ interface Manifest {
 
 const manifest = (folder: string): Manifest => JSON.parse(textOf(`${folder}package.json`));
 
-test("programs state the version of their packages", () => {
+test("programs report their package's version", () => {
   const { version } = manifest("");
   for (const path of ["apps/cli/src/program.ts", "packages/node/service/src/admin/build-info.ts"]) {
     expect(textOf(path)).toContain(`const VERSION = "${version}";`);
@@ -27,7 +27,7 @@ test("programs state the version of their packages", () => {
   }
 });
 
-test("the oldest engines that are named are those that are needed", () => {
+test("the documented minimum engine versions match the manifest", () => {
   const { engines, devEngines, browserslist, devDependencies } = manifest("");
   const toInstall = /^>=([\d.]+)$/.exec(engines.node)?.[1];
   const toStart = /^>=(\d+)$/.exec(devEngines.runtime.version)?.[1];

@@ -1,9 +1,9 @@
 import binaryen from "assemblyscript/binaryen";
 
 /**
- * Lets a kernel say in which order it calculates. The optimizer moves what is used once to where it is used, so that many
- * values wait at once for few registers. It moves nothing past the call of a function that it does not know: a kernel marks
- * values with calls of `compiler.inOrder`, which gives back its argument, and here, after the optimizer, the calls are left out.
+ * Removes the markers that fix a kernel's evaluation order. The optimizer moves single-use values to their point of
+ * use, which increases register pressure, but it never moves code across a call to an unknown function. Kernels
+ * therefore wrap values in `compiler.inOrder`, an identity function, and this removes those calls after optimization.
  */
 export function withoutMarks(code: Uint8Array): Uint8Array {
   const marked = binaryen.readBinary(code);

@@ -1,6 +1,6 @@
 import binaryen from "assemblyscript/binaryen";
 
-/** The part of binaryen its type declarations leave out. */
+/** The parts of binaryen that its type declarations omit. */
 interface Expressions {
   readonly Block: {
     getNumChildren(e: number): number;
@@ -47,7 +47,7 @@ interface Expressions {
 
 const expressions = binaryen as object as Expressions;
 
-/** Puts a call of `log_decision` around each condition in the expression. */
+/** Wraps each condition in the expression in a call to `log_decision`. */
 function reportDecisions(module: binaryen.Module, expression: number, ids: { next: number }): void {
   const reported = (condition: number): number =>
     module.call("log_decision", [module.i32.const(ids.next++), condition], binaryen.i32);
@@ -81,7 +81,7 @@ function reportDecisions(module: binaryen.Module, expression: number, ids: { nex
         expressions.Select.setCondition(e, reported(expressions.Select.getCondition(e)));
         break;
       case binaryen.SwitchId:
-        throw new Error("a br_table in the kernel: report it");
+        throw new Error("the kernel contains a br_table, which the tracer does not support yet");
       case binaryen.LocalSetId:
         visit(expressions.LocalSet.getValue(e));
         break;
@@ -139,29 +139,29 @@ function reportDecisions(module: binaryen.Module, expression: number, ids: { nex
   visit(expression);
 }
 
-/** A kernel that reports what it does. */
+/** A kernel instrumented to report its execution. */
 export interface TracedKernel {
-  /** All of its memory, until that grows. */
+  /** A view of the kernel's memory, valid until the memory grows. */
   readonly memory: Uint8Array;
-  /** Value of an exported global. */
+  /** Returns the value of an exported global. */
   global(name: string): number;
   call(name: string, ...values: number[]): number;
-  /** Number and hash of all events while `run` runs. */
+  /** Returns the count and hash of all events that occur during `run`. */
   trace(run: () => void): { events: number; hash: number };
 }
 
 export interface TraceOptions {
-  /** What the module asks of others, beside the reports. */
+  /** The module's imports, apart from the tracing functions. */
   readonly imports?: Record<string, Record<string, (...values: number[]) => number | undefined>>;
-  /** What is told of an address; itself unless given. */
+  /** Maps an address to the value that is recorded. Defaults to the identity function. */
   readonly place?: (address: number) => number;
 }
 
 /**
- * Rewrites a kernel so that it reports every condition it decides by (if, br_if, select), every loop entered, every function
- * entered and left, every address read and written.
+ * Instruments a kernel to report every condition (if, br_if, select), loop entry, function entry and exit, and memory
+ * address read or written.
  *
- * @throws Error where a decision would go unreported
+ * @throws Error if any condition cannot be instrumented.
  */
 export function tracedKernel(code: Uint8Array, options: TraceOptions = {}): TracedKernel {
   const { place = (address) => address } = options;
@@ -180,9 +180,10 @@ export function tracedKernel(code: Uint8Array, options: TraceOptions = {}): Trac
     const info = binaryen.getFunctionInfo(module.getFunctionByIndex(i));
     if (info.module === "") reportDecisions(module, info.body, ids);
   }
-  if (ids.next !== conditions) throw new Error(`${ids.next} of ${conditions} decisions are reported`);
+  if (ids.next !== conditions)
+    throw new Error(`only ${ids.next} of ${conditions} conditions were instrumented`);
   module.runPasses(["instrument-memory", "log-execution"]);
-  if (module.validate() === 0) throw new Error("the rewritten kernel is not valid");
+  if (module.validate() === 0) throw new Error("the instrumented kernel is invalid");
 
   let events = 0;
   let hash = 0;

@@ -1,6 +1,6 @@
 /**
- * The SDK for browsers. Bundlers differ in how they find the program of a worker, or do not: so it stands in the module that starts it.
- * Pages without a bundler get all in one file.
+ * Packages the SDK for browsers. Bundlers resolve worker scripts inconsistently or not at all, so the worker is inlined
+ * in the module that starts it. Pages without a bundler get a single file.
  */
 import { readFileSync } from "node:fs";
 import { dirname, join } from "node:path";
@@ -8,7 +8,7 @@ import { build, type Plugin } from "esbuild";
 import { rolldown } from "rolldown";
 import { DISPOSE_SYMBOLS } from "./dispose-symbols.ts";
 
-/** The module that starts the worker, from the root. */
+/** The module that starts the worker, relative to the root. */
 export const WORKER_STARTER = "packages/wallet/sdk/src/worker/start-worker.ts";
 const PAGE_ENTRY = "packages/wallet/sdk/src/worker/index.ts";
 const ADDRESS = /new URL\("(\.[^"]+)", import\.meta\.url\)/;
@@ -26,20 +26,20 @@ async function bundleWorker(entry: string, target: string | string[]): Promise<s
   return output[0].code;
 }
 
-/** The module at `path` with the program in it that it starts. */
+/** Returns the source of the module at `path` with its worker inlined. */
 export async function withWorkerInside(path: string, target: string | string[]): Promise<string> {
   const source = readFileSync(path, "utf8");
   const [address, program] = ADDRESS.exec(source) ?? [];
-  if (address === undefined || program === undefined) throw new Error(`${path} starts no worker`);
+  if (address === undefined || program === undefined) throw new Error(`${path} does not start a worker`);
   const parts = (await bundleWorker(join(dirname(path), program), target)).match(PARTS) ?? [];
   const texts = parts.map((part) => `() => ${JSON.stringify(part)}`);
   return `const PROGRAM = [${texts}];\n${PROGRAM_URL}${source.replace(address, "await programUrl()")}`;
 }
 
-/** So long that a slow phone reads one in the time between two frames. */
+/** Splits the worker into chunks that a slow phone can parse between two frames. */
 const PARTS = /[\s\S]{1,150000}/gu;
 
-/** Puts the program together part by part, and lets the page go on in between. */
+/** Code that assembles the worker chunk by chunk, yielding to the page in between. */
 const PROGRAM_URL = `let url;
 async function programUrl() {
   const parts = [];
@@ -51,7 +51,7 @@ async function programUrl() {
 }
 `;
 
-/** Bundles sources as packages have them: with the worker's program in the module that starts it. */
+/** Returns a plugin that inlines the worker in the module that starts it, as the published packages do. */
 export function workerInside(target: string | string[]): Plugin {
   return {
     name: "worker-inside",
@@ -64,7 +64,7 @@ export function workerInside(target: string | string[]): Plugin {
   };
 }
 
-/** A program for pages in one file. */
+/** Bundles an entry point into a single file for browsers. */
 export async function bundleForPages(entry: string, target: string[]): Promise<Uint8Array> {
   const { outputFiles } = await build({
     bundle: true,
@@ -82,7 +82,7 @@ export async function bundleForPages(entry: string, target: string[]): Promise<U
   return outputFiles[0]!.contents;
 }
 
-/** All that a page needs of the SDK, in one file. */
+/** Bundles the browser SDK into a single file. */
 export function pageFile(root: string, target: string[]): Promise<Uint8Array> {
   return bundleForPages(join(root, PAGE_ENTRY), target);
 }

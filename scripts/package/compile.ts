@@ -1,4 +1,4 @@
-/** From TypeScript sources to JavaScript and declarations. */
+/** Compiles the TypeScript sources to JavaScript and declarations. */
 import { spawnSync } from "node:child_process";
 import {
   existsSync,
@@ -18,30 +18,30 @@ import { VERSION_CHECK_FILE, versionCheck } from "./node-version.ts";
 import { builtPath as builtPathInPackage, pathTo } from "./published.ts";
 import { entriesOf, oldestEngines, readManifest, SCOPE, type WorkspacePackage } from "./workspace.ts";
 
-/** Files by path, `PACKAGE/PATH-IN-SRC` with forward slashes; `node-22.js` belongs to all packages. */
+/** The built files, keyed by `PACKAGE/PATH-IN-SRC` with forward slashes. `node-22.js` is shared by all packages. */
 export interface Build {
   /** JavaScript and declarations. */
   readonly modules: ReadonlyMap<string, string>;
-  /** To be published as they are: data, and programs of enclaves, which are measured by their bytes. */
+  /** The files to publish unchanged: data files, and enclaves, whose measurements depend on their exact bytes. */
   readonly verbatim: ReadonlyMap<string, Uint8Array>;
 }
 
-/** From the root, without its ending. */
+/** The polyfill's path relative to the root, without its extension. */
 const LACKING_IN_NODE_22 = "scripts/package/node-22";
 
-/** For pages without a bundler. */
+/** The bundle for pages without a bundler. */
 const PAGE_FILE = "sdk/browser.js";
 
 const NOT_PUBLISHED = /\/(?:kernel|testing)\/|\.test\.ts$/;
 
-/** What is opened by its address: a file or folder of data, or the program of a thread or process. */
+/** Matches files referenced by URL: data files and directories, and the entry points of threads and processes. */
 const ADDRESS = /new URL\("(\.[^"]+)", import\.meta\.url\)/g;
 const ENCLAVE_PROGRAM = /^enclaveMain\(/m;
 
 /**
- * Compiles what the packages' entries and commands lead to. Types are not checked: that is the type check's.
+ * Compiles everything reachable from the packages' entry points and commands, without type checking.
  *
- * @param folder where this may work
+ * @param folder A scratch directory.
  */
 export async function compileWorkspace(
   root: string,
@@ -78,7 +78,7 @@ export async function compileWorkspace(
   const builtPath = (path: string): string => {
     if (path.startsWith(LACKING_IN_NODE_22)) return posix.basename(path);
     const own = packages.find((candidate) => path.startsWith(`${candidate.folder}/src/`));
-    if (own === undefined) throw new Error(`${path} belongs to no package`);
+    if (own === undefined) throw new Error(`${path} does not belong to a package`);
     return own.name + path.slice(`${own.folder}/src`.length);
   };
   const modules = new Map<string, string>();
@@ -97,7 +97,7 @@ export async function compileWorkspace(
     data.map((path) => [builtPath(path), readFileSync(join(root, path))]),
   );
   for (const path of programs.filter(isEnclave)) {
-    // From its sources, so that it is measured alike in the checkout and where the package is installed.
+    // Bundle from the sources so that the checkout and the installed package have the same measurement.
     const { file } = await bundleEnclave(join(root, path), { folder: join(folder, "enclaves") });
     verbatim.set(builtPath(path).replace(/ts$/, "js"), readFileSync(file));
   }
@@ -125,7 +125,7 @@ function addVersionChecks(
   }
 }
 
-/** Files that sources of the packages address, from the root. */
+/** Returns the files that the packages' sources reference by URL, relative to the root. */
 function addressedFiles(root: string, packages: readonly WorkspacePackage[]): string[] {
   return packages.flatMap(({ folder }) =>
     globSync(`${folder}/src/**/*.ts`, { cwd: root })
@@ -136,29 +136,29 @@ function addressedFiles(root: string, packages: readonly WorkspacePackage[]): st
           posix.join(posix.dirname(path), file),
         ),
       )
-      // What is beside the checkout is looked for, and may be absent.
+      // Files outside the package are optional and may not exist.
       .filter((path) => path.startsWith(`${folder}/src/`) && existsSync(join(root, path)))
       .flatMap((path) => filesIn(root, path)),
   );
 }
 
-/** The file itself, or all files of a folder. */
+/** Returns the file itself, or every file in a directory. */
 function filesIn(root: string, path: string): string[] {
   if (!statSync(join(root, path)).isDirectory()) return [path];
   return readdirSync(join(root, path)).flatMap((name) => filesIn(root, posix.join(path, name)));
 }
 
 interface Compilation {
-  /** Sources by the specifiers that import them. */
+  /** The source files by import specifier. */
   readonly entries: ReadonlyMap<string, string>;
-  /** Other sources to begin from. */
+  /** Additional root source files. */
   readonly programs: readonly string[];
   readonly output: string;
 }
 
 /**
- * Newer syntax than the oldest engines have is written in older. Built-in functions are held to ES2024 by tsconfig.json, but for
- * those of `node-22.ts`.
+ * Compiles a source file, lowering syntax that the oldest engines lack. tsconfig.json limits built-ins to ES2024, apart
+ * from those in `node-22.ts`.
  */
 async function javaScriptOf(
   source: string,
@@ -177,7 +177,10 @@ async function javaScriptOf(
   return code;
 }
 
-/** What is built, for servers to tell; `GIT_COMMIT` where this is no checkout, undefined where nobody says. */
+/**
+ * Returns the commit that servers report. `GIT_COMMIT` overrides git, for builds outside a checkout. Returns undefined
+ * if neither is available.
+ */
 function commitOf(root: string): string | undefined {
   const { GIT_COMMIT } = process.env;
   if (GIT_COMMIT) return GIT_COMMIT;
@@ -199,7 +202,7 @@ function writeDeclarations(root: string, { entries, programs, output }: Compilat
       emitDeclarationOnly: true,
       rootDir: root,
       outDir: output,
-      // Else they are found in `node_modules`, of which the compiler writes nothing.
+      // Otherwise they resolve through `node_modules`, for which the compiler emits nothing.
       paths: Object.fromEntries([...entries].map(([specifier, path]) => [specifier, [join(root, path)]])),
     },
     files: [...entries.values(), ...programs].map((path) => join(root, path)),
@@ -211,5 +214,5 @@ function writeDeclarations(root: string, { entries, programs, output }: Compilat
     cwd: root,
     encoding: "utf8",
   });
-  if (status !== 0) throw new Error(`the sources do not compile:\n${stdout}${stderr}`);
+  if (status !== 0) throw new Error(`failed to compile the sources:\n${stdout}${stderr}`);
 }

@@ -5,11 +5,11 @@ import { readManifest, readWorkspace } from "./workspace.ts";
 
 const root = fileURLToPath(new URL("../..", import.meta.url));
 
-test("the repository's manifest names the commands and libraries of all packages", () => {
+test("the root manifest lists the commands and dependencies of all packages", () => {
   const manifest = readManifest(root);
   const { bin, "react-native": reactNative, dependencies, devDependencies } = manifest;
   expect(
     { bin, "react-native": reactNative, dependencies, devDependencies },
-    "`npm run package` brings it up to date",
+    "run `npm run package` to update it",
   ).toEqual(partsOfAll(manifest, readWorkspace(root)));
 });

@@ -1,33 +1,36 @@
 /**
- * Manifests of what is published. That of the one package is the repository's own, because npm reads it as it is when somebody
- * installs from git; which commands and libraries it names follows from the workspace.
+ * The manifests of the published packages. The combined package uses the root manifest, because npm reads that file
+ * directly for installs from git. Its commands and dependencies are derived from the workspace.
  */
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { BUILT_FOLDER, builtPath } from "./published.ts";
 import { type Manifest, readManifest, readWorkspace, SCOPE, type WorkspacePackage } from "./workspace.ts";
 
-/** In the repository and in the one package: programs that start the commands, built or from their sources. */
+/**
+ * The directory of command launchers, which run the sources in the repository and the build in the combined package.
+ */
 export const COMMANDS_FOLDER = "bin";
 
-/** Declarations name types of Node.js. */
+/** The published declarations reference Node.js types. */
 const NODE_TYPES = "@types/node";
 
 type Entries = Readonly<Record<string, string>>;
 type Parts = Required<Pick<Manifest, "bin" | "react-native" | "dependencies" | "devDependencies">>;
 
 /**
- * What the one package has to name: the commands of all packages, what React Native has in place of other files, and the libraries
- * that they ask for.
+ * Returns the manifest fields that the combined package needs: the commands, React Native overrides and dependencies of
+ * all packages.
  *
- * @throws Error where two packages ask for different versions of a library
+ * @throws Error if two packages require different versions of a dependency.
  */
 export function partsOfAll(root: Manifest, packages: readonly WorkspacePackage[]): Parts {
   const tools = { ...root.devDependencies, ...root.dependencies };
   const wanted = new Map<string, string>();
   const want = (name: string, range: string): void => {
     const other = wanted.get(name) ?? range;
-    if (other !== range) throw new Error(`packages ask for ${name} ${other} and ${range}: one range for all`);
+    if (other !== range)
+      throw new Error(`packages require both ${name} ${other} and ${range}: use the same range everywhere`);
     wanted.set(name, range);
   };
   for (const { manifest } of packages) {
@@ -47,7 +50,7 @@ export function partsOfAll(root: Manifest, packages: readonly WorkspacePackage[]
   };
 }
 
-/** `folder`: where the built files of the package are among those of what is packed. */
+/** Returns a package's React Native overrides. `folder` is its location within the built files. */
 function builtReplacements({ manifest }: WorkspacePackage, folder = ""): Entries | undefined {
   const built = (source: string): string => `./${BUILT_FOLDER}/${folder}${builtPath(source)}`;
   const replacements = manifest["react-native"];
@@ -60,7 +63,7 @@ function builtReplacements({ manifest }: WorkspacePackage, folder = ""): Entries
 const inOrder = (entries: Iterable<readonly [string, string]>): Entries =>
   Object.fromEntries([...entries].sort(([a], [b]) => (a < b ? -1 : 1)));
 
-/** Brings the repository's manifest up to date, and what the lockfile repeats of it. @returns whether they were not */
+/** Updates the root manifest and its entry in the lockfile. Returns whether anything changed. */
 export function updateRootManifest(root: string): boolean {
   const manifest = readManifest(root);
   const parts = partsOfAll(manifest, readWorkspace(root));
@@ -76,7 +79,7 @@ export function updateRootManifest(root: string): boolean {
   return true;
 }
 
-/** The manifest of the one package as it is packed: without what concerns the repository. */
+/** Returns the combined package's manifest without the repository-only fields. */
 export function packedRootManifest(root: Manifest): object {
   const { name, version, description, license, type, engines, sideEffects, bin, exports, dependencies } =
     root;
@@ -86,7 +89,7 @@ export function packedRootManifest(root: Manifest): object {
   };
 }
 
-/** The manifest of a scoped package as it is packed: its entries lead to built files. */
+/** Returns a scoped package's manifest with its entry points mapped to built files. */
 export function packedManifest(
   own: WorkspacePackage,
   root: Manifest,

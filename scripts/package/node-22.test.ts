@@ -1,14 +1,14 @@
 import { describe, expect, test } from "vitest";
 import { portable } from "./node-22.ts";
 
-/** What an error says of itself and of those that it joins. */
+/** Describes an error and the errors that it suppresses. */
 function told(error: unknown): unknown {
   if (error instanceof SuppressedError)
     return { error: told(error.error), suppressed: told(error.suppressed) };
   return error instanceof Error ? error.name : error;
 }
 
-/** Everything that a stack does, as it does it. */
+/** Exercises every operation of a stack and records the results. */
 async function trace(
   Stack: AsyncDisposableStackConstructor | DisposableStackConstructor,
 ): Promise<unknown[]> {
@@ -46,12 +46,12 @@ async function trace(
   return done;
 }
 
-describe("stacks for Node.js 22", () => {
-  test("do as the native one does", async () => {
+describe("disposable stack polyfills for Node.js 22", () => {
+  test("match the native DisposableStack", async () => {
     expect(await trace(portable.DisposableStack)).toEqual(await trace(DisposableStack));
   });
 
-  test("do as the native one does, asynchronously", async () => {
+  test("match the native AsyncDisposableStack", async () => {
     const done = await trace(portable.AsyncDisposableStack);
     expect(done).toEqual(await trace(AsyncDisposableStack));
     expect(done).toContainEqual(["end", { error: "used", suppressed: "first to fail" }]);

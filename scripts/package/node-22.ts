@@ -1,11 +1,11 @@
 /**
- * What Node.js 22 lacks of what the sources use: the classes of explicit resource management. `using` itself the compiler
- * writes in older syntax. Built files that name one of the classes import it from here; where there is a native one, it is that.
+ * Polyfills the explicit resource management classes, which Node.js 22 lacks. The compiler lowers `using` itself. Built
+ * files import these classes from here, and get the native ones if they exist.
  */
 
 type Step = () => unknown;
 
-/** What is to be done at the end, last first. */
+/** The cleanup callbacks, which run in reverse order. */
 class Steps {
   #steps: Step[] | undefined = [];
 
@@ -22,14 +22,14 @@ class Steps {
     return value;
   }
 
-  /** By the first of the methods that the value has. */
+  /** Registers a value for disposal with the first of `methods` that it has. */
   protected useBy<T>(value: T, methods: readonly symbol[]): T {
     const steps = this.#open();
     if (value === null || value === undefined) return value;
     const found = methods
       .map((method) => Reflect.get(Object(value), method))
       .find((method) => method != null);
-    if (typeof found !== "function") throw new TypeError("the value cannot be disposed of");
+    if (typeof found !== "function") throw new TypeError("the value is not disposable");
     steps.push(() => found.call(value));
     return value;
   }
@@ -40,7 +40,7 @@ class Steps {
     return next;
   }
 
-  /** Leaves none, so that a second end does nothing. */
+  /** Removes and returns all callbacks, so that disposing again does nothing. */
   protected takeAll(): Step[] {
     const steps = this.#steps ?? [];
     this.#steps = undefined;
@@ -48,7 +48,7 @@ class Steps {
   }
 
   #open(): Step[] {
-    if (this.#steps === undefined) throw new ReferenceError("the stack was disposed of already");
+    if (this.#steps === undefined) throw new ReferenceError("the stack is already disposed");
     return this.#steps;
   }
 }
@@ -93,7 +93,7 @@ class AsyncStack extends Steps implements AsyncDisposableStack {
   }
 }
 
-/** All steps, also where some fail. */
+/** Runs every callback, even if some throw. */
 function end(steps: Step[]): void {
   const failures = new Failures();
   for (let step = steps.pop(); step !== undefined; step = steps.pop()) {
@@ -118,7 +118,7 @@ async function endAsync(steps: Step[]): Promise<void> {
   failures.throwAny();
 }
 
-/** Joined as `using` joins them: each holds those before it. */
+/** Chains errors as `using` does, with each error suppressing the earlier ones. */
 class Failures {
   #joined: { readonly error: unknown } | undefined;
 
@@ -145,7 +145,7 @@ class PortableSuppressedError extends Error {
   }
 }
 
-/** For tests beside the native ones. */
+/** The polyfills, exported so that tests can compare them with the native classes. */
 export const portable = { DisposableStack: SyncStack, AsyncDisposableStack: AsyncStack };
 
 const native: Partial<

@@ -27,7 +27,7 @@ const build = {
   ]),
 };
 
-test("in the one package, packages import each other by its entries", () => {
+test("packages in the combined package import each other through its entry points", () => {
   const files = filesOfAll("/", build, [wire, ledger]);
   expect(files.get("wire/index.js")).toBe('export * from "./codec.js";\n');
   expect(files.get("ledger/store/index.js")).toContain('from "../../entries/wire.js"');
@@ -35,7 +35,7 @@ test("in the one package, packages import each other by its entries", () => {
   expect(files.get("entries/ledger/store.d.ts")).toBe(files.get("entries/ledger/store.js"));
 });
 
-test("a package for itself imports others as its sources do", () => {
+test("a scoped package keeps the import specifiers of its sources", () => {
   const files = filesOfOne(build, ledger);
   expect([...files.keys()].sort()).toEqual([
     "enclave/main.js",
@@ -47,7 +47,7 @@ test("a package for itself imports others as its sources do", () => {
   expect(files.get("store/index.js")).toContain('from "@mobilecoin-ts/wire"');
 });
 
-test("files bring along what older engines and compilers lack; programs are found as they are built", () => {
+test("files import polyfills and type libraries, and reference built entry points", () => {
   const files = filesOfOne(build, ledger);
   expect(files.get("store/index.js")).toMatch(/^import { AsyncDisposableStack } from "\.\.\/node-22\.js";\n/);
   expect(files.get("store/index.d.ts")).toMatch(
@@ -68,7 +68,7 @@ test("modules that use the dispose symbols define them first, for WebKit", () =>
   expect(files.get("user.js")).toBe(`#!/usr/bin/env node\n${DISPOSE_SYMBOLS}\n__knownSymbol("dispose");\n`);
 });
 
-test("programs of enclaves stay byte for byte: they are measured", () => {
+test("enclaves are published unchanged because they are measured", () => {
   for (const [path, files] of [
     ["ledger/enclave/main.js", filesOfAll("/", build, [wire, ledger])],
     ["enclave/main.js", filesOfOne(build, ledger)],

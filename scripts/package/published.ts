@@ -1,4 +1,4 @@
-/** Built files as a package holds them: with links that hold there, and with what older engines and compilers lack. */
+/** Prepares built files for publishing by rewriting imports and adding what older engines and compilers lack. */
 import { isBuiltin } from "node:module";
 import { posix } from "node:path";
 import type { Build } from "./compile.ts";
@@ -6,20 +6,20 @@ import { DISPOSE_SYMBOLS } from "./dispose-symbols.ts";
 import { withLateBuiltins } from "./node-version.ts";
 import { entriesOf, SCOPE, type WorkspacePackage } from "./workspace.ts";
 
-/** What a package holds, by path from the folder of its built files. */
+/** A package's files, by path relative to its build directory. */
 export type PackageFiles = ReadonlyMap<string, string | Uint8Array>;
 
-/** Folder of the built files in a package. */
+/** The directory of the built files in a package. */
 export const BUILT_FOLDER = "lib";
 
-/** In the one package, the folder among the built files that holds nothing but what users may import. */
+/** The combined package's directory of public entry points, within the built files. */
 const ENTRIES_FOLDER = "entries";
 
-/** The compiler writes links in double quotes, and in declarations as the sources have them. */
+/** Matches import specifiers. The compiler emits double quotes, and declarations keep the quotes of the sources. */
 const LINK = /(\bfrom |^import |\bimport\()"([^"\n]+)"/gm;
 const PROGRAM = /(\bnew URL\("\.[^"\n]+)\.ts(?=", import\.meta\.url\))/g;
 
-/** Classes that `node-22.ts` has, and what it is built as. */
+/** Matches the classes that `node-22.ts` provides. */
 const LACKING = /\b(?:AsyncDisposableStack|DisposableStack|SuppressedError)\b/g;
 const LACKING_FILE = "node-22.js";
 /** A direct use of the symbols, or the helper that esbuild generates for `using`. */
@@ -27,11 +27,13 @@ const USES_DISPOSE_SYMBOLS = /\bSymbol\.(?:asyncDispose|dispose)\b|__knownSymbol
 const DISPOSABLE_LIBRARY = '/// <reference lib="esnext.disposable" />\n';
 const DISPOSABLE_TYPES = /\b(?:Async)?Disposable(?:Stack)?\b|\bSymbol\.(?:asyncDispose|dispose)\b/;
 const NODE_TYPES = '/// <reference types="node" />\n';
-/** What lmdb declares for ES modules is an error to strict compilers; what it declares for CommonJS is not. */
+/** Matches imports from lmdb. Its ES module declarations fail under strict compilers, but its CommonJS ones do not. */
 const LMDB_TYPES = /^import (?:type )?\{([^}]*)\} from "lmdb";$/gm;
 const GLOBALS_OF_NODE = /\bNodeJS\.|\bBuffer\b/;
 
-/** `./src/store/index.ts`, from a package's folder, is built as `store/index.js`. */
+/**
+ * Maps a package-relative source path to its built path. For example, `./src/store/index.ts` becomes `store/index.js`.
+ */
 export function builtPath(source: string): string {
   return posix
     .normalize(source)
@@ -39,7 +41,7 @@ export function builtPath(source: string): string {
     .replace(/\.ts$/, ".js");
 }
 
-/** One package that holds all; they import each other by its entries. */
+/** Returns the files of the combined package, in which packages import each other through its entry points. */
 export function filesOfAll(
   root: string,
   { modules, verbatim }: Build,
@@ -65,7 +67,7 @@ export function filesOfAll(
   return files;
 }
 
-/** A package for itself. */
+/** Returns the files of one scoped package. */
 export function filesOfOne({ modules, verbatim }: Build, { name }: WorkspacePackage): PackageFiles {
   const files = new Map<string, string | Uint8Array>();
   for (const [path, text] of modules) {

@@ -1,9 +1,9 @@
-/** The packages of the workspace, as their own manifests tell of them. */
+/** Reads the workspace's packages from their manifests. */
 import { globSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { packagesOf } from "../checks/layers.ts";
 
-/** What is read here of a package.json. */
+/** The package.json fields that these scripts use. */
 export interface Manifest {
   readonly name: string;
   readonly version: string;
@@ -13,21 +13,21 @@ export interface Manifest {
   readonly type: "module";
   readonly sideEffects?: boolean;
   readonly engines: { readonly node: string };
-  /** Of the repository: the oldest browsers that the packages are for. */
+  /** The oldest supported browsers. Only the root manifest has this field. */
   readonly browserslist?: readonly string[];
-  /** In the checkout, entries and commands lead to TypeScript sources. */
+  /** The entry points. In the checkout, entry points and commands refer to TypeScript sources. */
   readonly exports?: Readonly<Record<string, string>>;
   readonly bin?: Readonly<Record<string, string>>;
-  /** Files that the bundler of React Native takes in place of others. */
+  /** The file overrides for the React Native bundler. */
   readonly "react-native"?: Readonly<Record<string, string>>;
   readonly dependencies?: Readonly<Record<string, string>>;
   readonly devDependencies?: Readonly<Record<string, string>>;
 }
 
 export interface WorkspacePackage {
-  /** Without the scope. */
+  /** The package name without its scope. */
   readonly name: string;
-  /** From the repository's root, with forward slashes. */
+  /** The directory relative to the repository root, with forward slashes. */
   readonly folder: string;
   readonly manifest: Manifest;
 }
@@ -38,7 +38,9 @@ export function readManifest(folder: string): Manifest {
   return JSON.parse(readFileSync(join(folder, "package.json"), "utf8"));
 }
 
-/** The packages under the repository's root that others can install, by name: web apps are built to pages. */
+/**
+ * Returns the publishable packages, sorted by name. The web apps are private because they are built as static pages.
+ */
 export function readWorkspace(root: string): WorkspacePackage[] {
   return packagesOf(root)
     .map(({ name, folder }) => ({ name, folder, manifest: readManifest(join(root, folder)) }))
@@ -46,17 +48,17 @@ export function readWorkspace(root: string): WorkspacePackage[] {
     .sort((a, b) => (a.name < b.name ? -1 : 1));
 }
 
-/** The oldest engines that the packages are for, as esbuild names them: `node22.16`, `chrome119`. */
+/** Returns the oldest supported engines as esbuild targets, such as `node22.16` and `chrome119`. */
 export function oldestEngines(manifest: Manifest): string[] {
   return [`node${manifest.engines.node.replace(">=", "")}`, ...oldestBrowsers(manifest)];
 }
 
-/** Those of `oldestEngines` that run pages. */
+/** Returns only the browsers from `oldestEngines`. */
 export function oldestBrowsers({ browserslist = [] }: Manifest): string[] {
   return browserslist.map((browser) => browser.replace(" ", ""));
 }
 
-/** Sources of a package's entries, from its folder, by the entries' names: `.`, `./store`, `./gen/ledger_pb`. */
+/** Maps a package's entry points, such as `.`, `./store` and `./gen/ledger_pb`, to package-relative source paths. */
 export function entriesOf(root: string, { folder, manifest }: WorkspacePackage): ReadonlyMap<string, string> {
   return new Map(
     Object.entries(manifest.exports ?? {}).flatMap(([entry, source]) => {

@@ -1,12 +1,12 @@
-/** The page that lists every error, from the interfaces that say what `data` holds for each code. */
+/** Generates the error reference from the interfaces that define each code's `data`. */
 import { Comment, type DeclarationReflection, type ProjectReflection, ReflectionKind } from "typedoc";
 
 const ERRORS = [
-  { name: "SdkError", data: "SdkErrorData", intro: "Whatever a wallet, a store or a network fails with." },
+  { name: "SdkError", data: "SdkErrorData", intro: "Thrown by wallets, stores and networks." },
   {
     name: "AccountError",
     data: "AccountErrorData",
-    intro: "Phrases, codes, addresses and key files that cannot be read.",
+    intro: "Thrown for invalid mnemonics, printable codes, addresses and key files.",
   },
 ];
 
@@ -14,20 +14,20 @@ export function errorPage(project: ProjectReflection): string {
   const tables = ERRORS.map(({ name, data, intro }) => {
     const [found] = project.getReflectionsByKind(ReflectionKind.Interface).filter((one) => one.name === data);
     const codes = (found as DeclarationReflection | undefined)?.children ?? [];
-    if (codes.length === 0) throw new Error(`${data} is exported by none of the entries`);
+    if (codes.length === 0) throw new Error(`no entry point exports ${data}`);
     const rows = codes.map((code) => `| ${rowOf(code).join(" | ")} |`);
     return `## ${name}\n\n${intro}\n\n| \`code\` | What happened | What to do | \`retryable\` | \`data\` |\n|---|---|---|---|---|\n${rows.join("\n")}\n`;
   });
   return `# Errors
 
-What fails throws an error whose \`code\` says why. \`message\` says it in words, and what to do. \`retryable\` is true only where the same call may
-succeed later and pays nobody twice. After \`error.is("RateLimited")\`, \`error.data\` has that code's type. A
-[\`ServiceFailure\`](sdk.md#servicefailure) names the server.
+Every error has a \`code\` that identifies the cause, and a \`message\` that explains the problem and the fix. \`retryable\` is true only if the same call may
+succeed later and cannot pay twice. \`error.is("RateLimited")\` narrows \`error.data\` to that code's type. A
+[\`ServiceFailure\`](sdk.md#servicefailure) identifies the server.
 
 ${tables.join("\n")}`;
 }
 
-/** @throws Error where a code does not say what to do */
+/** Returns the table cells for an error code. @throws Error if the code has no remedy tag. */
 function rowOf({ name, comment, type }: DeclarationReflection): string[] {
   const tag = (wanted: `@${string}`) => {
     const found = comment?.getTag(wanted);

@@ -1,6 +1,6 @@
 /**
- * `npm run reference`: writes the reference of what app developers use into `docs/sdk/api`, from the code. With `--check` it only says
- * whether what is there is as the code is.
+ * `npm run reference` generates the SDK reference in `docs/sdk/api`. With `--check`, it only reports whether the
+ * reference is up to date.
  */
 import { globSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -15,7 +15,7 @@ import { ReferenceTheme, sourcesOfTypes } from "./theme.ts";
 const root = fileURLToPath(new URL("../..", import.meta.url));
 const folder = join(root, "docs/sdk/api");
 
-/** By their modules' names, as TypeDoc has them. */
+/** The documented entry points, by TypeDoc module name. */
 const ENTRIES: ReadonlyMap<string, { readonly name: string; readonly path: string; readonly intro: string }> =
   new Map([
     [
@@ -27,7 +27,7 @@ const ENTRIES: ReadonlyMap<string, { readonly name: string; readonly path: strin
       {
         name: "sdk-files",
         path: "packages/wallet/sdk/src/files/index.ts",
-        intro: "what takes Node.js: stores in files, ledgers of one's own",
+        intro: "Node.js-only features: file stores and local ledgers",
       },
     ],
     [
@@ -35,7 +35,7 @@ const ENTRIES: ReadonlyMap<string, { readonly name: string; readonly path: strin
       {
         name: "sdk-worker",
         path: "packages/wallet/sdk/src/worker/index.ts",
-        intro: "a page's wallet in a worker",
+        intro: "a browser wallet that runs in a worker",
       },
     ],
     [
@@ -43,7 +43,7 @@ const ENTRIES: ReadonlyMap<string, { readonly name: string; readonly path: strin
       {
         name: "account",
         path: "packages/protocol/account/src/index.ts",
-        intro: "keys, phrases, addresses, printable codes",
+        intro: "keys, mnemonics, addresses, printable codes",
       },
     ],
   ]);
@@ -52,7 +52,7 @@ const options: TypeDocOptions & PluginOptions = {
   plugin: ["typedoc-plugin-markdown"],
   entryPoints: [...ENTRIES.values()].map(({ path }) => join(root, path)),
   tsconfig: fileURLToPath(new URL("tsconfig.json", import.meta.url)),
-  // `npm test` has them checked.
+  // `npm test` runs the type check.
   skipErrorChecking: true,
   readme: "none",
   excludePrivate: true,
@@ -76,7 +76,7 @@ const options: TypeDocOptions & PluginOptions = {
   },
 };
 
-/** Reads the code. @throws Error where that cannot be */
+/** Parses the sources. @throws Error if TypeDoc cannot convert them. */
 async function readCode(): Promise<{ readonly app: Application; readonly project: ProjectReflection }> {
   const app = await Application.bootstrapWithPlugins(options);
   app.converter.on(Converter.EVENT_CREATE_DECLARATION, (context, reflection) => {
@@ -85,7 +85,7 @@ async function readCode(): Promise<{ readonly app: Application; readonly project
       sourcesOfTypes.set(reflection, declaration.slice("export ".length));
   });
   const project = await app.convert();
-  if (project === undefined) throw new Error("the code cannot be read");
+  if (project === undefined) throw new Error("TypeDoc failed to convert the sources");
   for (const module of project.children ?? []) module.name = ENTRIES.get(module.name)?.name ?? module.name;
   return { app, project };
 }
@@ -102,7 +102,7 @@ async function write(output: string): Promise<void> {
   );
   writeFileSync(
     join(output, "README.md"),
-    `# Reference\n\nMade from the code by \`npm run reference\`.\n\n| Entry | What it has |\n|---|---|\n${rows.join("\n")}\n| [Errors](errors.md) | every error, and what to do |\n`,
+    `# Reference\n\nGenerated from the code by \`npm run reference\`.\n\n| Entry point | Contents |\n|---|---|\n${rows.join("\n")}\n| [Errors](errors.md) | every error and how to handle it |\n`,
   );
 }
 
@@ -126,9 +126,7 @@ if (!values.check) {
     (page) => is.get(page) !== should.get(page),
   );
   if (stale.length > 0) {
-    process.stderr.write(
-      `${stale.join(", ")} in docs/sdk/api are not as the code is: run \`npm run reference\`\n`,
-    );
+    process.stderr.write(`${stale.join(", ")} in docs/sdk/api are out of date: run \`npm run reference\`\n`);
     process.exitCode = 1;
   }
 }

@@ -1,4 +1,4 @@
-/** How the reference looks: declarations as TypeScript writes them, and of their comments what a signature does not say. */
+/** The reference's theme. It shows declarations as TypeScript, followed by their comments. */
 import {
   type Comment,
   type DeclarationReflection,
@@ -8,14 +8,14 @@ import {
 } from "typedoc";
 import { type MarkdownPageEvent, MarkdownTheme, MarkdownThemeContext } from "typedoc-plugin-markdown";
 
-/** Parameters that are taken apart where they are declared have no name of their own. */
+/** TypeDoc's name for destructured parameters. */
 const UNNAMED = "__namedParameters";
 
-const TAG_TITLES: Readonly<Record<string, string>> = { "@throws": "Throws", "@returns": "Gives" };
+const TAG_TITLES: Readonly<Record<string, string>> = { "@throws": "Throws", "@returns": "Returns" };
 
 const LONGEST_LINE = 100;
 
-/** Type aliases as they are written, with what their comments say of the members of a union. */
+/** The source text of type aliases, which preserves the comments on union members. */
 export const sourcesOfTypes = new WeakMap<Reflection, string>();
 
 export class ReferenceTheme extends MarkdownTheme {

@@ -1,4 +1,5 @@
-// Runs tests and reports to a file: REPORT PROJECT NAME-PATTERN [FILTER...]; an empty pattern is every name. A process of its own, because a test can end the one it runs in.
+// Runs tests and writes a report file. Usage: REPORT PROJECT NAME-PATTERN [FILTER...]. An empty pattern matches every
+// name. This is a separate process because a test can kill the process that it runs in.
 import { relative } from "node:path";
 import { stripVTControlCharacters } from "node:util";
 import { type Reporter, type SerializedError, startVitest } from "vitest/node";
@@ -28,7 +29,7 @@ const reporter: Reporter = {
   onTestModuleStart: ({ relativeModuleId: file }) => tell(report, { kind: "begun", file }),
   onTestModuleEnd: (module) => {
     const file = module.relativeModuleId;
-    // The others were left out, which is not to be skipped. Vitest matches names joined by spaces.
+    // Do not report filtered-out tests as skipped. Vitest matches the pattern against names joined by spaces.
     const asked = new RegExp(testNamePattern);
     const tests = [...module.children.allTests()]
       .filter(({ fullName }) => asked.test(fullName.replaceAll(" > ", " ")))
@@ -52,7 +53,7 @@ const reporter: Reporter = {
   onTestRunEnd: (_, strays) => {
     for (const error of strays) {
       const { VITEST_TEST_PATH: path, VITEST_TEST_NAME: name } = error;
-      const where = typeof path === "string" ? relative("", path) : "no file in particular";
+      const where = typeof path === "string" ? relative("", path) : "unknown file";
       const test = typeof name === "string" ? ` > ${name}` : "";
       tell(report, { kind: "stray", failure: failed(`${where}${test}, outside of any test`, [error]) });
     }

@@ -1,4 +1,5 @@
-// Before every test file: lists as long as a property's `maxLength` says, where fast-check would stop at ten elements.
+// Runs before every test file. Lets arrays grow to a property's `maxLength`, instead of fast-check's default of ten
+// elements.
 import fc from "fast-check";
 
 fc.configureGlobal({ ...fc.readConfigureGlobal(), defaultSizeToMaxWhenMaxSpecified: true });

@@ -1,12 +1,12 @@
 import { appendFileSync, existsSync, readFileSync } from "node:fs";
 
-/** What went wrong, and where: a test, a file's preparation, or something that no test waited for. */
+/** A failure in a test, in a file's setup, or in code that no test awaited. */
 export interface Failure {
   readonly where: string;
   readonly reason: string;
 }
 
-/** What a run of tests tells, one a line, as it comes: a run that is cut off has told of all before. */
+/** A test run event. Events are appended one per line as they occur, so an interrupted run still leaves a report. */
 export type TestEvent =
   | { readonly kind: "begun"; readonly file: string }
   | {
@@ -16,14 +16,14 @@ export type TestEvent =
       readonly skipped: readonly string[];
       readonly failures: readonly Failure[];
     }
-  /** Thrown or rejected outside of any test. */
+  /** An error thrown or rejected outside any test. */
   | { readonly kind: "stray"; readonly failure: Failure };
 
 export interface TestReport {
   readonly passed: number;
   readonly skipped: readonly string[];
   readonly failures: readonly Failure[];
-  /** Files that had begun and not ended when the run did. */
+  /** The files that had started but not finished when the run ended. */
   readonly underWay: readonly string[];
 }
 

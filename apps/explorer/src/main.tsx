@@ -26,7 +26,7 @@ function App() {
   );
 }
 
-// The start page has an address of its own, as all places have.
+// Redirect the root to the home page's canonical URL.
 if (route.value.parts.length === 0) go("/blocks", { replace: true });
 
 await beginWithNewest();

@@ -22,7 +22,7 @@ const unreachable = new ApiFailure("Unreachable", "no answer");
 const noApi = new ApiFailure("NoApi", "a web page");
 const nothing = () => undefined;
 
-/** A page as it stands in the explorer. */
+/** Wraps a page in the explorer's navigation and sample data. */
 function scene(page: ComponentChildren, props: Omit<SampleExplorerProps, "children"> = {}) {
   return () => (
     <SampleExplorer {...props}>
@@ -44,7 +44,7 @@ function fileScene(file: Uint8Array | "sample" | undefined, position?: number) {
   };
 }
 
-/** With one bit changed, in the memo of the last output. */
+/** Returns the sample block with one bit flipped in the last output's memo. */
 function changedBlock(): Uint8Array {
   const { bytes } = sampleBlock();
   bytes[910] = bytes[910]! ^ 4;

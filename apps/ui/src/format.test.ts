@@ -2,7 +2,7 @@ import { afterEach, beforeEach, describe, expect, test, vi } from "vitest";
 import { amount, date, day, exactDecimal, figure, list, number, percent, relativeTime } from "./format.ts";
 import { chooseLanguage } from "./words.ts";
 
-/** Formats are made anew when the language changes. */
+/** Formatters are recreated when the language changes. */
 function beginInEnglish(): void {
   chooseLanguage("de");
   chooseLanguage("en");
@@ -32,13 +32,13 @@ describe("amounts", () => {
     expect(figure(value, decimals)).toBe(text);
   });
 
-  test("are written as the chosen language does", () => {
+  test("follow the conventions of the selected language", () => {
     chooseLanguage("de");
     expect(figure(1_234_560_000n, 6)).toBe("1.234,56");
     expect(number(1_276_883n)).toBe("1.276.883");
   });
 
-  test("have a sign where that is asked for, but nothing is neither more nor less", () => {
+  test("have a sign on request, except for zero", () => {
     expect(figure(5n, 0, "always")).toBe("+5");
     expect(figure(-5n, 0, "always")).toBe("−5");
     expect(figure(0n, 0, "always")).toBe("0");
@@ -48,7 +48,7 @@ describe("amounts", () => {
     expect(amount(12_500_000_000_000n, MOB)).toBe("12.5\u00a0MOB");
   });
 
-  test("are moved by their decimals exactly", () => {
+  test("are scaled by their decimals exactly", () => {
     expect(exactDecimal(LARGEST, 12)).toBe("18446744.073709551615");
     expect(exactDecimal(-7n, 3)).toBe("-0.007");
     expect(exactDecimal(42n, 0)).toBe("42");
@@ -68,11 +68,11 @@ describe("times", () => {
     [26 * 60 * MINUTE, "yesterday"],
     [40 * 24 * 60 * MINUTE, "last month"],
     [800 * 24 * 60 * MINUTE, "2 years ago"],
-  ])("%d ms before is %s", (before, text) => {
+  ])("formats %d ms ago as %s", (before, text) => {
     expect(relativeTime(now - before, now)).toBe(text);
   });
 
-  test("days go from midnight to midnight", () => {
+  test("days start at midnight", () => {
     expect(day(now, now)).toBe("Today");
     expect(day(now - 31 * MINUTE, now)).toBe("Yesterday");
     expect(day(new Date(2026, 2, 1), now)).toBe("March 1");
@@ -83,7 +83,7 @@ describe("times", () => {
   });
 });
 
-test("times are written as the browser's user prefers, in the chosen language", () => {
+test("formats times in the selected language with the browser's regional preference", () => {
   vi.stubGlobal("navigator", { languages: ["de-AT", "en-GB"] });
   chooseLanguage("de");
   expect(date(new Date(2026, 0, 1))).toBe("1. Jänner 2026");
@@ -91,7 +91,7 @@ test("times are written as the browser's user prefers, in the chosen language", 
   expect(date(new Date(2026, 0, 1))).toBe("1 January 2026");
 });
 
-test("lists and parts are written as the chosen language does", () => {
+test("formats lists and percentages in the selected language", () => {
   expect(list(["a", "b", "c"])).toBe("a, b, and c");
   expect(list(["a", "b"], "or")).toBe("a or b");
   expect(percent(0.256)).toBe("26%");

@@ -1,48 +1,50 @@
-/** Numbers, amounts, times and lists as the chosen language writes them. Each is read anew when the language changes. */
+/**
+ * Formats numbers, amounts, times and lists in the selected language. Components that use them update when it changes.
+ */
 import { dateFormat, numberFormat, relativeTimeFormat } from "./kept-formats.ts";
 import { locale } from "./words.ts";
 
-/** What an amount is in. */
+/** A token's display format. */
 export interface Token {
   readonly symbol: string;
-  /** Digits after the point of one whole. */
+  /** The number of decimal places. */
   readonly decimals: number;
 }
 
-/** Whether an amount above zero has a plus. */
+/** Whether positive amounts have a plus sign. */
 export type Sign = "none" | "always";
 
-/** `1,276,883`; of a fraction, up to three digits. */
+/** Formats a number such as `1,276,883`, with up to three decimal places. */
 export function number(value: number | bigint): string {
   return numberFormat().format(value);
 }
 
-/** @param value 1 is the whole */
+/** Formats a fraction as a percentage, where 1 is 100%. */
 export function percent(value: number, digits = 0): string {
   return numberFormat({ style: "percent", maximumFractionDigits: digits }).format(value);
 }
 
 /**
- * An amount to its last digit that is not zero, without the unit.
+ * Formats an exact amount without trailing zeros or a unit.
  *
- * @param value in the token's smallest unit
- * @param sign `always` writes a plus, too
+ * @param value The amount in the token's smallest unit.
+ * @param sign Use `always` to add a plus sign to positive amounts.
  */
 export function figure(value: bigint, decimals: number, sign: Sign = "none"): string {
   const format = numberFormat({
     maximumFractionDigits: decimals,
     signDisplay: sign === "always" ? "exceptZero" : "auto",
   });
-  // Figures and signs have one width, so a true minus does not dance where a hyphen would.
+  // Unlike a hyphen, a true minus sign is as wide as a digit, which keeps columns aligned.
   return format.format(exactDecimal(value, decimals)).replace("-", "−");
 }
 
-/** An amount with its unit, on one line: `12.5 MOB`. @param value in the token's smallest unit */
+/** Formats a value in the token's smallest unit as a non-breaking amount with a symbol, such as `12.5 MOB`. */
 export function amount(value: bigint, token: Token, sign: Sign = "none"): string {
   return `${figure(value, token.decimals, sign)}\u00a0${token.symbol}`;
 }
 
-/** `value` moved by `decimals` places, exactly. */
+/** Returns `value / 10 ** decimals` as an exact decimal string. */
 export function exactDecimal(value: bigint, decimals: number): `${number}` {
   const digits = (value < 0n ? -value : value).toString().padStart(decimals + 1, "0");
   const whole = digits.slice(0, digits.length - decimals);
@@ -50,25 +52,25 @@ export function exactDecimal(value: bigint, decimals: number): `${number}` {
   return `${value < 0n ? "-" : ""}${whole}${rest === "" ? "" : `.${rest}`}` as `${number}`;
 }
 
-/** A moment: a date, or milliseconds since 1970. */
+/** A `Date` or a Unix timestamp in milliseconds. */
 export type Moment = Date | number;
 
-/** `12 March 2026` */
+/** Formats a date, such as `12 March 2026`. */
 export function date(moment: Moment): string {
   return dateFormat({ dateStyle: "long" }).format(moment);
 }
 
-/** `14:05` */
+/** Formats a time of day, such as `14:05`. */
 export function time(moment: Moment): string {
   return dateFormat({ timeStyle: "short" }).format(moment);
 }
 
-/** `12 March 2026 at 14:05:09`, with the zone. */
+/** Formats a date and time, such as `12 March 2026 at 14:05:09`, followed by the time zone. */
 export function exactTime(moment: Moment): string {
   return dateFormat({ dateStyle: "long", timeStyle: "long" }).format(moment);
 }
 
-/** The heading of a day's activity: `Today`, `Yesterday`, `12 March`, `12 March 2025`. */
+/** Formats a day heading, such as `Today`, `Yesterday`, `12 March` or `12 March 2025`. */
 export function day(moment: Moment, now: Moment = Date.now()): string {
   const then = new Date(moment);
   const today = new Date(now);
@@ -81,13 +83,13 @@ export function day(moment: Moment, now: Moment = Date.now()): string {
   return dateFormat({ day: "numeric", month: "long", year }).format(then);
 }
 
-/** `5 minutes ago`, `in 2 days`; less than a minute is `now`. */
+/** Formats a relative time, such as `5 minutes ago` or `in 2 days`. Anything under a minute is `now`. */
 export function relativeTime(moment: Moment, now: Moment = Date.now()): string {
   const [value, unit] = distance(Number(moment) - Number(now));
   return relativeTimeFormat().format(value, unit);
 }
 
-/** `a, b and c` */
+/** Formats a list, such as `a, b and c`. */
 export function list(items: readonly string[], kind: "and" | "or" = "and"): string {
   const type = kind === "and" ? "conjunction" : "disjunction";
   return new Intl.ListFormat(locale.value, { type }).format(items);

@@ -8,12 +8,12 @@ afterEach(() => {
   vi.useRealTimers();
 });
 
-test("a press counts once it was held long enough, once", () => {
+test("fires once after a press is held long enough", () => {
   const onHeld = vi.fn();
   const hold = new Hold(onHeld);
   hold.press();
   vi.advanceTimersByTime(500);
-  // A key that is held repeats, which must not begin anew.
+  // Key repeat must not restart the timer.
   hold.press();
   vi.advanceTimersByTime(399);
   expect(onHeld).not.toHaveBeenCalled();
@@ -21,7 +21,7 @@ test("a press counts once it was held long enough, once", () => {
   expect(onHeld).toHaveBeenCalledOnce();
 });
 
-test("a press that ends early counts for nothing", () => {
+test("ignores a press that is released early", () => {
   const onHeld = vi.fn();
   const hold = new Hold(onHeld);
   for (let press = 0; press < 3; press++) {

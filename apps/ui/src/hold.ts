@@ -1,10 +1,10 @@
-/** How long a press takes that cannot be made by mistake, in milliseconds. */
+/** How long a press must be held to count as deliberate, in milliseconds. */
 const HOLD_MS = 900;
 
-/** How long a first press waits for the second, of those who cannot hold, in milliseconds. */
+/** The time allowed for the second press of a double-press confirmation, in milliseconds. */
 export const SECOND_PRESS_MS = 10_000;
 
-/** Times a press: `onHeld` is called once if nobody lets go for `HOLD_MS`. */
+/** Times a press, and calls `onHeld` once if it lasts for `HOLD_MS`. */
 export class Hold {
   readonly #onHeld: () => void;
   #timer: ReturnType<typeof setTimeout> | undefined;
@@ -13,7 +13,7 @@ export class Hold {
     this.#onHeld = onHeld;
   }
 
-  /** Does nothing while pressed already: a key that is held repeats. */
+  /** Starts the timer. Does nothing if it is already running, because held keys repeat. */
   press(): void {
     this.#timer ??= setTimeout(() => {
       this.#timer = undefined;

@@ -1,4 +1,4 @@
-/** Line icons on a grid of 24, drawn with a line of 1.5. */
+/** Outline icons on a 24-unit grid, with a stroke width of 1.5. */
 export const ICON_PATHS = {
   home: "M4 10.5 12 4l8 6.5V19a1 1 0 0 1-1 1h-4.5v-6h-5v6H5a1 1 0 0 1-1-1z",
   pay: "M6.5 17.5 17.5 6.5M8.5 6.5h9v9",

@@ -9,11 +9,11 @@ test.each([
   ["山田", "山"],
   ["…", "·"],
   ["", "·"],
-])("%j begins with %s", (name, initial) => {
+])("the initial of %j is %s", (name, initial) => {
   expect(initialOf(name)).toBe(initial);
 });
 
-test("a person keeps one tone, and people differ", () => {
+test("assigns a stable color that varies between contacts", () => {
   const names = ["Alice", "Bob", "Carol", "Dave", "Erin", "Frank", "Grace", "Heidi"];
   expect(names.map(toneOf)).toEqual(names.map(toneOf));
   expect(new Set(names.map(toneOf)).size).toBeGreaterThan(3);

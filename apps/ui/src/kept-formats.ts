@@ -1,4 +1,4 @@
-/** Formats of the platform in the chosen language. They are kept: making one takes a hundred times as long as using it. */
+/** Cached `Intl` formatters for the selected language. Creating one takes about a hundred times as long as using it. */
 import { locale } from "./words.ts";
 
 const numbers = new Map<string, Intl.NumberFormat>();

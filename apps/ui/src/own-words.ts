@@ -1,6 +1,6 @@
 import { defineWords } from "./words.ts";
 
-/** What components say by themselves. */
+/** The built-in strings of the components. */
 export const own = defineWords({
   en: {
     back: "Back",

@@ -1,6 +1,6 @@
-/** What a user chose for this browser. It holds before anything is unlocked, so it stands in the open; none of it is secret. */
+/** Browser-level preferences. They are stored unencrypted because they apply before unlocking, and none is secret. */
 
-/** What was kept under `name`; undefined where nothing was, or where the browser keeps nothing. */
+/** Returns the stored preference, or undefined if it is not set or storage is unavailable. */
 export function keptPreference(name: string): string | undefined {
   try {
     return globalThis.localStorage?.getItem(name) ?? undefined;
@@ -9,12 +9,12 @@ export function keptPreference(name: string): string | undefined {
   }
 }
 
-/** Keeps `value` under `name`; undefined forgets it. A browser that keeps nothing is no error. */
+/** Stores a preference, or removes it if `value` is undefined. Storage errors are ignored. */
 export function keepPreference(name: string, value: string | undefined): void {
   try {
     if (value === undefined) globalThis.localStorage?.removeItem(name);
     else globalThis.localStorage?.setItem(name, value);
   } catch {
-    // The choice holds until the page is closed.
+    // The preference lasts only until the page is closed.
   }
 }

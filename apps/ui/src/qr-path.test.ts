@@ -2,17 +2,17 @@ import decodeQR from "qr/decode.js";
 import { expect, test } from "vitest";
 import { qrPath } from "./qr-path.ts";
 
-test("the path draws a code that readers understand", () => {
+test("produces a path that a QR scanner can decode", () => {
   const text =
     "mob:///b58/4fPeJSRhLhCSyBXCCqSZ1fkMZmYXkXYZnHFhqHDB4bFS9A2vVnvwdcvXT6iYtgqpoNYXfFAfyVFTcMvZ7hYk";
   expect(decodeQR(drawn(qrPath(text), 4))).toBe(text);
 });
 
-test("a text that no code can hold is refused", () => {
+test("rejects text that is too long for a QR code", () => {
   expect(() => qrPath("a".repeat(2954))).toThrow();
 });
 
-/** An image as a camera would see it, with `scale` pixels a module. */
+/** Rasterizes the code at `scale` pixels per module. */
 function drawn({ size, path }: ReturnType<typeof qrPath>, scale: number) {
   const width = size * scale;
   const data = new Uint8Array(width * width * 4).fill(255);

@@ -1,8 +1,8 @@
 import { encodeQR } from "qr";
 
-/** A QR code as one path of an SVG. */
+/** A QR code as a single SVG path. */
 export interface QrPath {
-  /** Modules on a side, with the four of white that a reader needs around it. */
+  /** The number of modules per side, including the four-module quiet zone. */
   readonly size: number;
   readonly path: string;
 }
@@ -10,12 +10,12 @@ export interface QrPath {
 const BORDER = 4;
 
 /**
- * Which of the eight patterns lies over the modules. Looking for the best takes a phone a tenth of a second; what is encoded here looks like
- * chance, for which all are alike, and readers know each of them.
+ * The QR mask pattern. Choosing the best of the eight takes about 100 ms on a phone. The encoded data is effectively
+ * random, so any mask works equally well, and scanners support all of them.
  */
 const MASK = 0;
 
-/** @throws Error if `text` is longer than a QR code can be: 2,953 bytes */
+/** Encodes `text` as a QR code. @throws Error if `text` exceeds the maximum of 2,953 bytes. */
 export function qrPath(text: string): QrPath {
   const rows = encodeQR(text, "raw", { ecc: "low", border: BORDER, mask: MASK });
   let path = "";

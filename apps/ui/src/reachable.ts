@@ -1,4 +1,4 @@
-/** A `ref` for what may scroll: where it does, the keyboard gets there. */
+/** A `ref` callback that makes an element keyboard-focusable while it is scrollable. */
 export function reachable(element: HTMLElement | null): (() => void) | undefined {
   if (element === null) return;
   const observer = new ResizeObserver(() => {

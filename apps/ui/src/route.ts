@@ -1,16 +1,16 @@
-/** Pages of an app by the part of its address after `#`, which any static host serves. */
+/** Hash-based routing, which works on any static host. */
 import { type ReadonlySignal, signal } from "@preact/signals";
 
-/** The page that is open, as its address names it. */
+/** A parsed route. */
 export interface Route {
-  /** With a leading slash, as `go` takes it: `/people/7`. */
+  /** The path with a leading slash, as accepted by `go`, such as `/people/7`. */
   readonly path: string;
-  /** Decoded, without empty ones: `["people", "7"]`; none at the start page. */
+  /** The decoded, non-empty path segments, such as `["people", "7"]`. Empty on the home page. */
   readonly parts: readonly string[];
   readonly query: ReadonlyMap<string, string>;
 }
 
-/** @param hash of an address, with or without `#`; what cannot be decoded stays as it is */
+/** Parses a URL hash, with or without its `#`. Segments that cannot be decoded are left unchanged. */
 export function readRoute(hash: string): Route {
   const [path = "", query = ""] = hash.replace(/^#?\/?/, "").split(/\?(.*)/s);
   const parts = path.split("/").filter((part) => part !== "");
@@ -31,19 +31,19 @@ function decoded(part: string): string {
 
 const current = signal(readRoute(globalThis.location?.hash ?? ""));
 
-/** Where the user is. */
+/** The current route. */
 export const route: ReadonlySignal<Route> = current;
 
-/** The address of a page of this app, for a link. Other addresses stay as they are. */
+/** Returns the link URL for an app route. Other URLs are returned unchanged. */
 export function addressOf(to: string): string {
   return to.startsWith("/") ? `#${to}` : to;
 }
 
 /**
- * Opens a page of this app.
+ * Navigates to an app route.
  *
- * @param path such as `/pay?to=…`; parts of it that hold any text go through `encodeURIComponent`
- * @param options with `replace`, the way back leads past the page that was left
+ * @param path A route such as `/pay?to=…`. Encode arbitrary text with `encodeURIComponent`.
+ * @param options Set `replace` to replace the current history entry.
  */
 export function go(path: string, { replace = false }: { readonly replace?: boolean } = {}): void {
   if (!replace) location.hash = path;
@@ -53,11 +53,11 @@ export function go(path: string, { replace = false }: { readonly replace?: boole
   }
 }
 
-/** A page in the browser's history. */
+/** A browser history entry. */
 interface Visit {
-  /** How far the window was scrolled when it was left, in px. */
+  /** The scroll position when the user left the page, in pixels. */
   scrolled: number;
-  /** Path of the page before it, if that was of this app. */
+  /** The previous page's path, if it belongs to this app. */
   readonly before: string | undefined;
 }
 
@@ -66,21 +66,23 @@ let here: Visit = { scrolled: 0, before: undefined };
 let isReplacing = false;
 let arrival: Visit | undefined;
 
-/** The page that was opened since this was last asked: its heading takes the focus, and it is scrolled to where it was. */
+/**
+ * Returns and clears the latest navigation, so that the new page can focus its heading and restore its scroll position.
+ */
 export function takeArrival(): { readonly scrolled: number } | undefined {
   const was = arrival;
   arrival = undefined;
   return was;
 }
 
-/** Goes back in the browser's history if that leads to `path`, so that all is there as it was left. */
+/** Navigates back if the previous history entry is `path`, which restores that page's state. Returns whether it did. */
 export function wentBackTo(path: string): boolean {
   if (here.before !== path) return false;
   history.back();
   return true;
 }
 
-/** What the browser's history names the page that is open. */
+/** Returns the ID of the current history entry, assigning one if needed. */
 function nameOfVisit(): string {
   const kept: unknown = history.state;
   if (typeof kept === "string") return kept;
@@ -90,7 +92,7 @@ function nameOfVisit(): string {
 }
 
 if (globalThis.document !== undefined) {
-  // Pages are drawn after the browser would scroll.
+  // Pages render too late for the browser's own scroll restoration.
   history.scrollRestoration = "manual";
   visits.set(nameOfVisit(), here);
   addEventListener("hashchange", () => {

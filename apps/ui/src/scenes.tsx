@@ -45,7 +45,7 @@ const places = [
   { path: "/settings", name: "Settings", icon: "settings" },
 ] as const;
 
-/** Everything that one can do with the components that do more than their elements. */
+/** A playground for the interactive components. */
 function Trial() {
   const confirmed = useSignal(0);
   const isOpen = useSignal(false);
@@ -66,7 +66,7 @@ function Trial() {
   );
 }
 
-/** The components by themselves, in all their states. */
+/** A story for each component, covering all of its states. */
 export const scenes = {
   "ui/buttons": () => (
     <Page title="Buttons">
@@ -78,7 +78,7 @@ export const scenes = {
         </Button>
         <Button kind="danger">Remove this account</Button>
         <LinkButton to="/pay" icon="pay">
-          Leads elsewhere
+          External link
         </LinkButton>
       </Section>
       <Section title="States">
@@ -120,7 +120,7 @@ export const scenes = {
         onInput={nothing}
         error="This is more than you have: 40 MOB. Nothing was sent."
       />
-      <Field label="Passphrase" type="password" value="correct horse" onInput={nothing} />
+      <Field label="Password" type="password" value="correct horse" onInput={nothing} />
       <Field label="Locked" disabled value="cannot be changed" onInput={nothing} />
       <TextArea label="Note" optional value="For the tickets" onInput={nothing} hint="Only you see it." />
       <Select
@@ -133,17 +133,17 @@ export const scenes = {
         ]}
       />
       <Choice
-        label="Colours"
+        label="Theme"
         value="light"
         onChange={nothing}
         options={[
-          { value: "system", label: "As the device" },
+          { value: "system", label: "System" },
           { value: "light", label: "Light" },
           { value: "dark", label: "Dark" },
         ]}
       />
-      <Switch checked onChange={nothing} hint="You type your passphrase again after that.">
-        Lock when nothing happens for five minutes
+      <Switch checked onChange={nothing} hint="You will need your password to unlock.">
+        Lock after five minutes of inactivity
       </Switch>
       <Switch checked={false} onChange={nothing}>
         Ask before every payment
@@ -173,7 +173,7 @@ export const scenes = {
         <Row
           leading={<Initial name={LONG_NAME} />}
           title={LONG_NAME}
-          detail="A note that goes on for longer than one line of a phone has room for"
+          detail="A note that is too long to fit on one line of a phone screen"
           trailing={<Money sign="always" value={-123_456_789_012_345_678n} token={MOB} />}
           trailingDetail="12:40"
           onClick={nothing}
@@ -199,14 +199,14 @@ export const scenes = {
       <Facts
         facts={[
           { name: "Fee", value: <Money value={400_000_000n} token={MOB} /> },
-          { name: "Together", value: <Money value={123_456_789_012_345_678n} token={MOB} /> },
+          { name: "Total", value: <Money value={123_456_789_012_345_678n} token={MOB} /> },
         ]}
       />
       <Facts
         isText
         facts={[
-          { name: "fog.example.com", value: "That somebody wants to pay one of its users" },
-          { name: "Everybody", value: "That somebody paid somebody" },
+          { name: "fog.example.com", value: "Sees that one of its users is being paid" },
+          { name: "Public", value: "Sees that a payment took place" },
           { name: "Id", value: <Code value="9f8e7d6c5b4a39281706f5e4d3c2b1a0" /> },
         ]}
       />
@@ -214,20 +214,20 @@ export const scenes = {
   ),
   "ui/notices": () => (
     <Page title="Notices">
-      <Notice title="Nothing is kept by others">Your keys never leave this browser.</Notice>
+      <Notice title="Stored only on this device">Your keys never leave this browser.</Notice>
       <Notice tone="good" title="Received">
         12.5 MOB from Alice.
       </Notice>
       <Notice tone="lagging" title="Behind">
-        This balance is true at block 1,276,883, <When time={Date.now() - 12 * MINUTE} />.
+        This balance is as of block 1,276,883, <When time={Date.now() - 12 * MINUTE} />.
       </Notice>
       <Notice tone="failed" title="Not sent" action={<Button>Try again</Button>}>
-        The network refused the payment. Nothing left your account.
+        The network rejected the payment. No funds left your account.
       </Notice>
-      <Empty action={<LinkButton to="/receive">Receive the first</LinkButton>}>No payments yet.</Empty>
-      <Steps names={["Passphrase", "Phrase", "Done"]} current={1} />
+      <Empty action={<LinkButton to="/receive">Receive a payment</LinkButton>}>No payments yet.</Empty>
+      <Steps names={["Password", "Recovery phrase", "Done"]} current={1} />
       <div>
-        <Seal>Recognised by a memo that only she could sign.</Seal>
+        <Seal>The sender was verified by a signed memo.</Seal>
         <Fold title="What was compared" trailing="3 checks">
           Contents, id and signatures.
         </Fold>
@@ -265,7 +265,10 @@ export const scenes = {
   "ui/nav": () => (
     <>
       <Nav places={places} head={<strong>MobileCoin</strong>} />
-      <Page title="Home" aside={<Section title="Details">Beside it from 1200 px on.</Section>}>
+      <Page
+        title="Home"
+        aside={<Section title="Details">Shown beside the page at 1200 px and wider.</Section>}
+      >
         <p>One main column.</p>
       </Page>
     </>
@@ -275,15 +278,15 @@ export const scenes = {
       <Sheet
         open
         onClose={nothing}
-        title="Who learns what"
+        title="Privacy"
         actions={
           <>
             <Button onClick={nothing}>Not now</Button>
-            <Button kind="main">Go on</Button>
+            <Button kind="main">Continue</Button>
           </>
         }
       >
-        <p>The recipient learns the amount and, if you let them, that it comes from you.</p>
+        <p>The recipient sees the amount, and your address if you choose to share it.</p>
       </Sheet>
     </Page>
   ),

@@ -11,7 +11,7 @@ const chosen = signal<Theme>(kept === "light" || kept === "dark" ? kept : "syste
 /** The user's choice. */
 export const theme: ReadonlySignal<Theme> = chosen;
 
-/** Changes the colours at once, and keeps the choice in this browser. */
+/** Applies a theme immediately and saves it in this browser. */
 export function chooseTheme(value: Theme): void {
   chosen.value = value;
   keepPreference(KEPT, value === "system" ? undefined : value);

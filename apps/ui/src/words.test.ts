@@ -4,7 +4,7 @@ import { chooseLanguage, defineWords, firstLanguage } from "./words.ts";
 
 afterEach(() => chooseLanguage("en"));
 
-test("words follow the chosen language, also in groups and as functions", () => {
+test("strings follow the selected language, including groups and functions", () => {
   const words = defineWords({
     en: { title: "People", group: { add: "Add" }, count: (people: number) => `${people} people` },
     de: { title: "Leute", group: { add: "Hinzufügen" }, count: (people) => `${people} Leute` },
@@ -18,14 +18,14 @@ test("words follow the chosen language, also in groups and as functions", () => 
   expect(seen).toEqual(["People, Add, 2 people", "Leute, Hinzufügen, 2 Leute"]);
 });
 
-test("the first language is the first that the user reads and there are words in", () => {
+test("selects the user's first supported language", () => {
   expect(firstLanguage(["fr-CH", "de-CH", "en"])).toBe("de");
   expect(firstLanguage(["EN-GB", "de"])).toBe("en");
   expect(firstLanguage(["", "ja"])).toBe("en");
   expect(firstLanguage([])).toBe("en");
 });
 
-test("a language that lacks a word is a type error", () => {
+test("a missing translation is a type error", () => {
   // @ts-expect-error: `title` is missing
   defineWords({ en: { title: "People" }, de: {} });
   // @ts-expect-error: English has no `name`

@@ -1,28 +1,31 @@
 import { computed, effect, type ReadonlySignal, signal } from "@preact/signals";
 import { keepPreference, keptPreference } from "./preferences.ts";
 
-/** Those that there are words in. */
+/** The supported languages. */
 export const LANGUAGES = ["en", "de"] as const;
 export type Language = (typeof LANGUAGES)[number];
 
 const KEPT = "language";
 const chosen = signal<Language>(firstLanguage([keptPreference(KEPT) ?? "", ...(navigator.languages ?? [])]));
 
-/** The language of everything on the page. */
+/** The selected language. */
 export const language: ReadonlySignal<Language> = chosen;
 
-/** How numbers and times are written in it: `en-GB` where the browser's user prefers that to other English. */
+/**
+ * The locale for numbers and times. It uses the browser's regional variant of the language if there is one, such as
+ * `en-GB`.
+ */
 export const locale: ReadonlySignal<string> = computed(
   () => navigator.languages?.find((tag) => languageOf(tag) === chosen.value) ?? chosen.value,
 );
 
-/** Changes every word on the page at once, and keeps the choice in this browser. */
+/** Switches the language immediately and saves it in this browser. */
 export function chooseLanguage(value: Language): void {
   chosen.value = value;
   keepPreference(KEPT, value);
 }
 
-/** The first of `wanted` (tags such as `de-AT`) that there are words in; else English. */
+/** Returns the first supported language in `wanted`, a list of tags such as `de-AT`. Defaults to English. */
 export function firstLanguage(wanted: readonly string[]): Language {
   return wanted.map(languageOf).find((name) => name !== undefined) ?? "en";
 }
@@ -31,7 +34,7 @@ function languageOf(tag: string): Language | undefined {
   return LANGUAGES.find((name) => name === tag.toLowerCase().split("-")[0]);
 }
 
-/** The same words in another language: every key, functions of the same values, and nothing more. */
+/** A translation of `Words`, with exactly the same keys and function parameters. */
 export type Translated<Words> = {
   readonly [Key in keyof Words]: Words[Key] extends string
     ? string
@@ -41,10 +44,10 @@ export type Translated<Words> = {
 };
 
 /**
- * Words of a folder. What comes back reads like one language's words and is always the chosen one's: a component that reads
- * `words.title` is drawn anew when the language changes.
+ * Defines a directory's localized strings. The returned object always resolves to the selected language, so a component
+ * that reads `words.title` re-renders when the language changes.
  *
- * A word is a string, a function of values, or a group of words. `de` has every key that `en` has.
+ * Each entry is a string, a function or a nested group. `de` must have every key that `en` has.
  */
 export function defineWords<const Words extends object>(languages: {
   readonly en: Words;

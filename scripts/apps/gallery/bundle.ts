@@ -1,4 +1,4 @@
-/** The gallery's files: every scene of the apps, in one page. */
+/** Bundles every story of the apps into one gallery page. */
 import { globSync, readFileSync } from "node:fs";
 import { basename, join } from "node:path";
 import { build } from "esbuild";
@@ -7,7 +7,7 @@ import { PAGE_POLICY_META } from "../policy.ts";
 
 const root = join(import.meta.dirname, "../../..");
 
-/** Files by name, as a server gives them. */
+/** Returns the gallery's files by name. */
 export async function bundleGallery(): Promise<ReadonlyMap<string, Uint8Array | string>> {
   const target = oldestBrowsers(readManifest(root));
   const sources = globSync("apps/*/src/**/scenes.tsx", { cwd: root }).sort();
@@ -27,7 +27,7 @@ export async function bundleGallery(): Promise<ReadonlyMap<string, Uint8Array | 
   });
   return new Map<string, Uint8Array | string>([
     ...outputFiles.map(({ path, contents }) => [basename(path), contents] as const),
-    // Scenes are held to the policy of the apps.
+    // Stories run under the same content security policy as the apps.
     ["frame.html", page("frame.html").replace('<meta charset="utf-8" />', `$&${PAGE_POLICY_META}`)],
     ["index.html", page("index.html")],
   ]);

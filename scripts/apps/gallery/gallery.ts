@@ -1,4 +1,4 @@
-/** All scenes of the apps in headless Chromium, each in several views at once. */
+/** Renders the apps' stories in headless Chromium, each in several views at once. */
 import { createServer, type Server } from "node:http";
 import type { AddressInfo } from "node:net";
 import { extname } from "node:path";
@@ -17,9 +17,9 @@ const TYPES: Readonly<Record<string, string>> = {
   ".woff2": "font/woff2",
 };
 
-/** In px, of the gallery's own page. */
+/** The width of the gallery page, in pixels. */
 const WIDTH = 1280;
-/** In px, of a scene; what is below is not in its picture. */
+/** The maximum height of a story, in pixels. Screenshots are cropped to it. */
 const HIGHEST = 3200;
 
 interface ViewFrame {
@@ -33,9 +33,9 @@ export class Gallery implements AsyncDisposable {
   readonly #browser: Browser;
   readonly #page: Page;
   readonly #frames: readonly ViewFrame[];
-  /** What pages complained about since that was last asked. */
+  /** The page errors logged since the last call to `findings`. */
   readonly #complaints: string[];
-  /** Frames of the scene that shows, and how high it is in each. */
+  /** The frames that show the current story, with its height in each. */
   #shown: readonly (ViewFrame & { readonly height: number })[] = [];
 
   private constructor(
@@ -68,7 +68,7 @@ export class Gallery implements AsyncDisposable {
     });
     await new Promise<void>((resolve) => server.listen(0, "127.0.0.1", resolve));
 
-    // Half of a movement is neither readable nor what it should look like.
+    // Disable animations so that screenshots do not capture them halfway.
     const page = await browser.newPage({ viewport: { width: WIDTH, height: 800 }, reducedMotion: "reduce" });
     page.setDefaultTimeout(0);
     const complaints: string[] = [];
@@ -91,9 +91,9 @@ export class Gallery implements AsyncDisposable {
     return new Gallery(server, browser, page, frames, names, complaints);
   }
 
-  /** Draws a scene in all views that are for it. */
+  /** Renders a story in every view that applies to it. */
   async show(name: string): Promise<void> {
-    // It is as high as its window at least, which must not be as high as the scene before.
+    // A story is at least as tall as its frame, so reset the heights left by the previous story.
     await this.#page.evaluate(
       sizeFrames,
       this.#frames.map(({ view }) => view.height),
@@ -110,12 +110,12 @@ export class Gallery implements AsyncDisposable {
     );
   }
 
-  /** The first view of the scene that shows, to use it as people do. */
+  /** The first view of the current story, for interaction tests. */
   get frame(): Frame {
     return this.#frames[0]!.frame;
   }
 
-  /** What is wrong with the scene that shows: what axe finds serious, what is too wide, and what the page complained of. */
+  /** Returns the current story's problems: serious axe violations, horizontal overflow and page errors. */
   async findings(): Promise<string[]> {
     const found = this.#complaints.splice(0);
     for (const { view, frame } of this.#shown) {
@@ -132,14 +132,14 @@ export class Gallery implements AsyncDisposable {
     return [...new Set(found)];
   }
 
-  /** Pictures of the scene that shows, by the names that views give them. Views of one picture stand side by side. */
+  /** Returns screenshots of the current story by name. Views that share a name appear side by side. */
   async pictures(): Promise<ReadonlyMap<string, Uint8Array>> {
     const boxes = await this.#page.evaluate(
       sizeFrames,
       this.#shown.map(({ height }) => height),
     );
     const bottom = Math.max(...boxes.map(({ y, height }) => y + height));
-    // All of it is in sight, so that what waits for that is drawn.
+    // Fit everything in the viewport so that lazily rendered content appears.
     await this.#page.setViewportSize({ width: WIDTH, height: bottom });
     const pictures = new Map<string, Uint8Array>();
     for (const name of new Set(this.#shown.map(({ view }) => view.picture))) {

@@ -1,4 +1,4 @@
-/** Functions that run in the gallery's own page, one by one: each has all that it needs in it. */
+/** Functions that are serialized and run in the gallery page. Each must be self-contained. */
 import type { View } from "./views.ts";
 
 export function placeFrames(views: readonly View[]): void {
@@ -16,7 +16,7 @@ export function placeFrames(views: readonly View[]): void {
   }
 }
 
-/** Gives the first frames their heights, in px, and places them in rows. @returns where each stands */
+/** Sets the heights of the first frames in pixels, arranges them in rows, and returns their bounding boxes. */
 export function sizeFrames(heights: readonly number[]) {
   const GAP = 16;
   const frames = [...document.querySelectorAll("iframe")].slice(0, heights.length);

@@ -1,17 +1,17 @@
-/** The ways in which scenes are looked at. */
+/** The viewports and settings in which stories are rendered. */
 import type { Look } from "@mobilecoin-ts/ui/gallery";
 import type { Language } from "@mobilecoin-ts/ui/words";
 
 export interface View extends Look {
   readonly name: string;
   readonly width: number;
-  /** What the window holds; a scene may be higher. */
+  /** The viewport height. A story can be taller. */
   readonly height: number;
-  /** The picture that it is in; in none where it is only checked. */
+  /** The screenshot that includes this view. Omit it for views that are only checked. */
   readonly picture?: string;
-  /** What axe looks for: all, or only what it has not seen in another view; nothing where it is left out. */
+  /** The axe rules to run: all of them, or only those that no other view covers. Omit it to skip axe. */
   readonly rules?: "all" | "contrast" | "structure";
-  /** It shows only scenes whose name begins so. */
+  /** Restricts the view to stories whose names have this prefix. */
   readonly only?: string;
 }
 
@@ -19,7 +19,7 @@ const PHONE = { width: 360, height: 740 };
 const NARROW = { width: 320, height: 640 };
 const DESKTOP = { width: 1280, height: 800 };
 
-/** For pictures: those of phones stand side by side. */
+/** Returns the views for screenshots. Phone views appear side by side. */
 export function pictureViews(language: Language, second: Language): readonly View[] {
   return [
     { name: "phone", picture: "phone", ...PHONE, language, theme: "light", rules: "all" },
@@ -31,7 +31,7 @@ export function pictureViews(language: Language, second: Language): readonly Vie
   ];
 }
 
-/** The fewest that find what is wrong: long words on a narrow phone, and all that screens are made of in the other colours. */
+/** The minimal views for checks: long words on a narrow phone, and the shared components in the dark theme. */
 export const CHECKS: readonly View[] = [
   { name: "320 px, de", ...NARROW, language: "de", theme: "light", rules: "all" },
   { name: "desktop, dark", ...DESKTOP, language: "en", theme: "dark", rules: "all", only: "ui/" },

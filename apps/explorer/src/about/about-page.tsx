@@ -20,13 +20,13 @@ import { Hidden } from "./hidden.tsx";
 import { words } from "./words.ts";
 
 export interface AboutPageProps {
-  /** Where these pages read from when nobody says otherwise. */
+  /** The default API URL. */
   readonly servedAddress: string;
-  /** Reads from there from now on. */
+  /** Switches the explorer to the API at `address`. */
   readonly onAddress: (address: string) => void;
 }
 
-/** What nobody can see, and how to read the same without these pages. */
+/** Explains which data is private and how to query the API directly. */
 export function AboutPage(props: AboutPageProps) {
   return (
     <Page title={words.title}>

@@ -2,7 +2,7 @@ import { Link, Section } from "@mobilecoin-ts/ui";
 import { words } from "./words.ts";
 import "./about.css";
 
-/** What a chain like this one keeps to those concerned, and how. */
+/** Explains which data the chain keeps private, and how. */
 export function Hidden() {
   const things = [
     [words.amounts, words.amountsWhy],

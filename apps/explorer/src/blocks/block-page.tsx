@@ -8,7 +8,7 @@ import { markedField } from "./marked-field.ts";
 import { useVerification } from "./use-verification.ts";
 import { words } from "./words.ts";
 
-/** `/blocks/7`, and below it each field. */
+/** The page for a block (`/blocks/7`) and for the links to its fields. */
 export function BlockPage({ index, field }: { readonly index: string; readonly field: readonly string[] }) {
   const answer = useAnswer(`/blocks/${index}`, responses.block);
   const verification = useVerification(answer.state === "here" ? answer.value : undefined);

@@ -5,7 +5,7 @@ import { ShortCode } from "../components/short-code.tsx";
 import { words } from "./words.ts";
 import "./block-table.css";
 
-/** Blocks in rows, with what is special about each. */
+/** Renders a table of blocks, noting any mints, burns and mint configurations. */
 export function BlockTable({ blocks }: { readonly blocks: readonly Api.BlockSummary[] }) {
   const hasSpecial = blocks.some((block) => specialOf(block) !== "");
   return (

@@ -17,13 +17,13 @@ const SHOWN_AT_FIRST = 50;
 export interface BlockViewProps {
   readonly block: Api.Block;
   readonly verification: Verification;
-  /** The field that the address leads to. */
+  /** The field that the current URL links to. */
   readonly marked?: string | undefined;
-  /** Whether the block is the chain's, so that its parts have addresses; those of files have none. */
+  /** Whether the block comes from the chain, which gives its fields permalinks. Blocks from files have none. */
   readonly isOnChain: boolean;
 }
 
-/** All there is to a block, and what was verified of it. */
+/** Renders a block's details and its verification result. */
 export function BlockView({ block, verification, marked, isOnChain }: BlockViewProps) {
   const { header } = block;
   const wrong =
@@ -98,7 +98,7 @@ function HeaderPart({ block, isOnChain }: { readonly block: Api.Block; readonly 
   );
 }
 
-/** The block as nodes publish it, under the name it has in archives. */
+/** Renders a download link for the block's archive file, using the standard archive file name. */
 function ArchiveLink({ index }: { readonly index: string }) {
   const { api } = useExplorer();
   return (
@@ -113,7 +113,7 @@ function ArchiveLink({ index }: { readonly index: string }) {
   );
 }
 
-/** The position that an address leads to, so that it is among those shown; counted from 1. */
+/** Returns the 1-based position of the linked item in `list` so that it can be shown, or 0 if none is linked. */
 function reaching(marked: string | undefined, list: string): number {
   const [, found, position = 0] = /^(\w+)\[(\d+)\]/.exec(marked ?? "") ?? [];
   return found === list ? Number(position) + 1 : 0;
@@ -159,7 +159,7 @@ function KeyImagesPart({ keyImages, marked }: Pick<Api.Block, "keyImages"> & Pic
   );
 }
 
-/** Each signature as a source has it; whether it holds is said above, where this page has checked it. */
+/** Lists the signatures that each source reports. The verification section shows whether they are valid. */
 function SignersPart({ block }: { readonly block: Api.Block }) {
   const { signatures, isComplete, violations } = block;
   return (

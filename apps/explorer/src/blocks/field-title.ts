@@ -3,12 +3,12 @@ import { words } from "./words.ts";
 
 type FieldWords = typeof words.fields;
 
-/** The name of a field alone, where it is clear what it belongs to. */
+/** Returns a field's display name without its parents, for use when the context is clear. */
 export function lastTitle(field: string): string {
   return fieldTitle(field.split(".").at(-1) ?? field);
 }
 
-/** A field's name for people: `outputs[1].memo` is `Output 2: Memo`. */
+/** Returns a field's display name. For example, `outputs[1].memo` becomes `Output 2: Memo`. */
 export function fieldTitle(field: string): string {
   const parts = field.split(".").map((part) => {
     const [, name = part, position] = /^(\w+)(?:\[(\d+)\])?$/.exec(part) ?? [];
@@ -18,7 +18,7 @@ export function fieldTitle(field: string): string {
   return parts.join(": ");
 }
 
-/** Several of them, in a sentence. */
+/** Returns the display names of several fields as a list for use in a sentence. */
 export function fieldTitles(fields: readonly string[]): string {
   return list(fields.map(fieldTitle));
 }

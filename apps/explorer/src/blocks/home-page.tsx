@@ -17,7 +17,7 @@ import "./home-page.css";
 
 const NEWEST = `/blocks?limit=${ROWS_AT_FIRST}`;
 
-/** What the chain is now, and the newest blocks as they are made. */
+/** Shows the chain status and a live list of the latest blocks. */
 export function HomePage() {
   const status = useAnswer("/status", responses.status);
   const newest = useAnswer(NEWEST, responses.blockPage);
@@ -88,7 +88,7 @@ function ChainNow({ status }: { readonly status: Api.Status }) {
   );
 }
 
-/** The index of the last of so many blocks. */
+/** Returns the formatted index of the last block in a chain of `blockCount` blocks. */
 function lastOf(blockCount: string): string {
   return number(BigInt(blockCount) - 1n);
 }

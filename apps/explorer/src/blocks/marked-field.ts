@@ -3,7 +3,7 @@ import { fieldAt } from "../components/field-place.ts";
 
 const KEY_DIGITS = 64;
 
-/** The field of a block that an address leads to; outputs and key images may be named by their keys there. */
+/** Returns the block field that a URL links to. The URL can identify outputs and key images by key or by position. */
 export function markedField(
   block: Pick<Api.Block, "outputs" | "keyImages">,
   parts: readonly string[],

@@ -9,7 +9,7 @@ import { Signers } from "../tokens/signers.tsx";
 import { TokenAmount, useToken } from "../tokens/token-amount.tsx";
 import { words } from "./words.ts";
 
-/** New coins, with what everybody may know of them. */
+/** Lists a block's mints and their public details. */
 export function MintsPart({ mints }: Pick<Api.Block, "mints">) {
   const { marked } = useContext(FactsContext);
   if (mints.length === 0) return null;
@@ -72,7 +72,7 @@ function SignaturesFact({
   );
 }
 
-/** Coins that nobody can spend any more. */
+/** Lists a block's burns. */
 export function BurnsPart({ burns }: Pick<Api.Block, "burns">) {
   if (burns.length === 0) return null;
   return (
@@ -103,7 +103,7 @@ export function BurnsPart({ burns }: Pick<Api.Block, "burns">) {
   );
 }
 
-/** Who may mint from a block on. */
+/** Lists the mint configurations that take effect in a block. */
 export function MintConfigsPart({ configs }: { readonly configs: readonly Api.MintConfigTx[] }) {
   const { marked } = useContext(FactsContext);
   if (configs.length === 0) return null;

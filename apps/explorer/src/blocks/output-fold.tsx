@@ -9,11 +9,11 @@ import { words } from "./words.ts";
 
 export interface OutputFoldProps {
   readonly output: Api.Output;
-  /** Among the outputs of its block. */
+  /** The output's position within its block. */
   readonly position: number;
 }
 
-/** An output in a line: its number and key. It unfolds into all that everybody sees of it. */
+/** Renders an output's index and public key as a row that expands to show all of its public fields. */
 export function OutputFold({ output, position }: OutputFoldProps) {
   const { marked, wrong } = useContext(FactsContext);
   const place = `outputs[${position}]`;

@@ -3,7 +3,7 @@ import { useSignal } from "@preact/signals";
 import { words } from "./words.ts";
 import "./search-box.css";
 
-/** Takes whatever people copy from anywhere: a block's number, a key, a hash. */
+/** Renders a search box that accepts a block number, key or hash. */
 export function SearchBox({ text = "" }: { readonly text?: string }) {
   const query = useSignal(text);
   return (

@@ -10,11 +10,11 @@ import { words } from "./words.ts";
 
 export interface SearchPageProps {
   readonly text: string;
-  /** Only such things: the address says what it is. */
+  /** Restricts the results to one kind, for URLs that specify it. */
   readonly kind?: Api.SearchResult["kind"] | undefined;
 }
 
-/** Leads to what was looked for; a list only where it is several things. */
+/** Redirects to the search result, or lists the results if there are several. */
 export function SearchPage({ text, kind }: SearchPageProps) {
   const path = `/search?q=${encodeURIComponent(text)}`;
   const answer = useAnswer(path, responses.search);
@@ -59,7 +59,9 @@ function Redirect({ to }: { readonly to: string }) {
   return <Waiting />;
 }
 
-/** Parts of a block are looked for by their key there: this page does not know their place. */
+/**
+ * Returns a result's URL. Outputs and key images are linked by key because their position in the block is unknown here.
+ */
 function placeOf(result: Api.SearchResult, key: string): string {
   const block = fieldAddress(result.blockIndex);
   switch (result.kind) {

@@ -5,7 +5,7 @@ import { type Explorer, useExplorer } from "../source/explorer.ts";
 import type { Verification } from "../verification/verification.tsx";
 import type { BlockReport } from "../verify/report.ts";
 
-/** Verifies a block of the chain in this page: from its archive file, not from what the server says of it. */
+/** Verifies a block in the browser from its archive file, without trusting the server's description of it. */
 export function useVerification(block: Api.Block | undefined): Verification {
   const explorer = useExplorer();
   const verification = useSignal<Verification>({ state: "checking" });
@@ -32,14 +32,18 @@ export function useVerification(block: Api.Block | undefined): Verification {
   return verification.value;
 }
 
-/** With the block before it, and what other nodes say of themselves. @throws ApiFailure, or what the worker failed of */
+/**
+ * Verifies a block against its parent and the metadata from other nodes.
+ *
+ * @throws ApiFailure if a request fails, or the worker's error if verification cannot run.
+ */
 async function verifyBlock({ api, verifier }: Explorer, block: Api.Block): Promise<BlockReport> {
   const { index } = block.header;
   const archive = `/blocks/${index}/archive`;
   const sources = [...new Set(block.metadata.map(({ source }) => source))];
   const [bytes, parentFile, ...copies] = await Promise.all([
     api.bytes(archive),
-    // Without it, the link to it stays open.
+    // If the parent is unavailable, the parent link is reported as unchecked.
     index === "0" ? undefined : api.bytes(`/blocks/${BigInt(index) - 1n}/archive`).catch(() => undefined),
     ...sources.map(async (source) => ({
       source,

@@ -7,15 +7,15 @@ import { words } from "./words.ts";
 
 export interface AnsweredProps<T> {
   readonly answer: Answer<T>;
-  /** What was asked for, to ask again. */
+  /** The request path, used for retries. */
   readonly path: string;
-  /** Said where the chain has no such thing. */
+  /** The message to show if the resource does not exist. */
   readonly missing?: string | undefined;
   readonly shape?: WaitingProps["shape"];
   readonly children: (value: T) => ComponentChildren;
 }
 
-/** Draws an answer as soon as it is there, and says why it is not, or not new. */
+/** Renders an API response once it arrives, or a notice if the request failed or the data is stale. */
 export function Answered<T>({ answer, path, missing, shape, children }: AnsweredProps<T>) {
   if (answer.state === "waiting") return <Waiting shape={shape} count={shape === "balance" ? 1 : 8} />;
   if (answer.state === "failed") {

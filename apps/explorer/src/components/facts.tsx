@@ -4,13 +4,13 @@ import { useContext, useEffect, useRef } from "preact/hooks";
 import { fieldAddress } from "./field-place.ts";
 import "./facts.css";
 
-/** Where facts stand, so that each knows its own address. */
+/** The context that lets each fact build its own permalink. */
 export interface FactsPlace {
-  /** Undefined for a block of a file: only the chain's have addresses. */
+  /** The block's index, or undefined for a block from a file, which has no permalinks. */
   readonly blockIndex: string | undefined;
-  /** The field that the address in use leads to. */
+  /** The field that the current URL links to. */
   readonly marked: string | undefined;
-  /** Fields that a check found wrong. */
+  /** The fields that failed verification. */
   readonly wrong: readonly string[];
 }
 
@@ -20,16 +20,16 @@ export const FactsContext = createContext<FactsPlace>({
   wrong: [],
 });
 
-/** Facts about one thing, each with its name. */
+/** Renders a list of labelled values. */
 export function Facts({ children }: { readonly children: ComponentChildren }) {
   return <dl class="datum-list">{children}</dl>;
 }
 
 export interface FactProps {
   readonly name: string;
-  /** As the API names it; its name then is a link to itself. */
+  /** The field's path in the API. If set, the label is a permalink to the field. */
   readonly field?: string | undefined;
-  /** What it is good for, in a few words below it. */
+  /** A short explanation, shown below the value. */
   readonly detail?: string | undefined;
   readonly children: ComponentChildren;
 }

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { fieldAddress, fieldAt, isWithin } from "./field-place.ts";
 
-test("a field's address leads back to it", () => {
+test("a field's URL parses back to the same field", () => {
   for (const field of ["header.parentId", "outputs[1].maskedAmount.value", "keyImages[0]", "mints[2]"]) {
     const address = fieldAddress("12", field);
     expect(fieldAt(address.split("/").slice(3))).toBe(field);
@@ -11,7 +11,7 @@ test("a field's address leads back to it", () => {
   expect(fieldAt([])).toBeUndefined();
 });
 
-test("an output holds its fields, and not those of another whose number begins alike", () => {
+test("an output contains its own fields, but not those of an output whose index has the same prefix", () => {
   expect(isWithin("outputs[1].memo", "outputs[1]")).toBe(true);
   expect(isWithin("outputs[1]", "outputs[1]")).toBe(true);
   expect(isWithin("outputs[12]", "outputs[1]")).toBe(false);

@@ -1,12 +1,12 @@
-/** Every field of a block has an address of its own: `outputs[1].memo` of block 7 is `/blocks/7/outputs/1/memo`. */
+/** Every block field has a permalink. For example, `outputs[1].memo` of block 7 is `/blocks/7/outputs/1/memo`. */
 
-/** @param field as the API names it; none is the block itself */
+/** Returns the permalink for `field`, given as its API path. Omit `field` to link to the block itself. */
 export function fieldAddress(blockIndex: string, field = ""): string {
   const parts = field.split(/[.[\]]+/).filter((part) => part !== "");
   return ["/blocks", blockIndex, ...parts.map(encodeURIComponent)].join("/");
 }
 
-/** The field that the parts of an address after the block's index lead to. */
+/** Returns the field identified by the URL segments that follow the block index. */
 export function fieldAt(parts: readonly string[]): string | undefined {
   if (parts.length === 0) return undefined;
   return parts.reduce((field, part) => {
@@ -15,7 +15,7 @@ export function fieldAt(parts: readonly string[]): string | undefined {
   }, "");
 }
 
-/** Whether `field` is `place`, or stands in it. */
+/** Returns whether `field` is `place` or is nested inside it. */
 export function isWithin(field: string | undefined, place: string): boolean {
   return field?.startsWith(place) === true && /^($|[.[])/.test(field.slice(place.length));
 }

@@ -4,15 +4,15 @@ import type { ComponentChildren } from "preact";
 
 export interface FirstOnesProps<Item> {
   readonly items: readonly Item[];
-  /** Shown at first. */
+  /** The number of items shown initially. */
   readonly count: number;
-  /** That are there in any case, as an address leads to the last of them. */
+  /** The minimum number of items to show, so that a linked item is visible. */
   readonly atLeast?: number | undefined;
   readonly more: (left: number) => string;
   readonly children: (item: Item, position: number) => ComponentChildren;
 }
 
-/** A list that shows its first items, and the others when they are wanted. */
+/** Renders the first items of a list, with a button that reveals the rest. */
 export function FirstOnes<Item>({ items, count, atLeast = 0, more, children }: FirstOnesProps<Item>) {
   const isWhole = useSignal(false);
   const shown = isWhole.value ? items.length : Math.max(count, atLeast);

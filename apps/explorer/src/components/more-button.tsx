@@ -5,12 +5,12 @@ import { ApiFailure } from "../source/explorer-api.ts";
 import { words } from "./words.ts";
 
 export interface MoreButtonProps {
-  /** Adds what comes next to the list. */
+  /** Appends the next page to the list. */
   readonly onMore: () => Promise<void>;
   readonly children: ComponentChildren;
 }
 
-/** Below a list that goes on. */
+/** Renders the "load more" button of a paginated list. */
 export function MoreButton({ onMore, children }: MoreButtonProps) {
   const isAsking = useSignal(false);
   return (

@@ -1,4 +1,4 @@
-/** Both ends of a key or hash, to tell it from others in a row. */
+/** Abbreviates a key or hash to its first and last characters. */
 export function ShortCode({ value }: { readonly value: string }) {
   if (value.length <= 20) return <code class="short-code">{value}</code>;
   return (

@@ -6,26 +6,26 @@ import { words } from "./words.ts";
 import "./steps-drawing.css";
 
 export interface StepsDrawingProps {
-  /** What is drawn, for those who listen; the table says the rest. */
+  /** The chart's label for screen readers. The table provides the data. */
   readonly label: string;
-  /** In order. */
+  /** The steps, in ascending order. */
   readonly steps: readonly Step[];
-  /** The last place, where the last value still holds. */
+  /** The end of the x-axis. The last value extends to this position. */
   readonly to: bigint;
   readonly valueText: (value: bigint) => string;
   readonly placeText: (at: bigint) => string;
-  /** Where a step holds, if that is more than the place where it begins. */
+  /** Formats the range that a step covers. Defaults to `placeText`. */
   readonly spanText?: ((at: bigint) => string) | undefined;
-  /** Says how high the drawing goes. */
+  /** Whether to show the chart's maximum value. */
   readonly hasHeight?: boolean | undefined;
-  /** The same values as a `Table`. */
+  /** A `Table` of the charted values. */
   readonly table: ComponentChildren;
 }
 
 const WIDTH = 1_000;
 const HEIGHT = 200;
 
-/** A value over the blocks of a chain. Whoever points at it reads the value there; the table behind it has them all. */
+/** Renders a step chart of a value by block. Hovering shows the value at that block, and a table lists all values. */
 export function StepsDrawing(props: StepsDrawingProps) {
   const { label, steps, to, valueText, placeText, spanText = placeText, hasHeight = false, table } = props;
   const pointed = useSignal<number | undefined>(undefined);

@@ -6,16 +6,18 @@ import "./unfolding.css";
 
 export interface UnfoldingProps {
   readonly title: ComponentChildren;
-  /** A number before it, in second ink. */
+  /** A number shown before the title, in the secondary text color. */
   readonly leading?: string | undefined;
   readonly trailing?: ComponentChildren;
-  /** The address in use leads here. */
+  /** Whether the current URL links to this row. */
   readonly isOpen: boolean;
   readonly isWrong?: boolean | undefined;
   readonly children: ComponentChildren;
 }
 
-/** A row of a dense list that unfolds. What is inside is only made when it is wanted: a block may have hundreds. */
+/**
+ * Renders an expandable row. The contents are rendered only when expanded, because a block can have hundreds of rows.
+ */
 export function Unfolding({ title, leading, trailing, isOpen, isWrong = false, children }: UnfoldingProps) {
   const isWanted = useSignal(isOpen || isWrong);
   useEffect(() => {

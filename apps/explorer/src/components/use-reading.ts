@@ -1,9 +1,10 @@
 import { useEffect, useRef } from "preact/hooks";
 
 /**
- * Tells when somebody reads what the properties are put on: its head has left the window, the pointer is on it, or the focus.
+ * Returns props that detect whether the user is reading an element: its top is scrolled out of view, it is hovered, or
+ * it has focus.
  *
- * @param onChange called with every change
+ * @param onChange Called on every change.
  */
 export function useReading(onChange: (isRead: boolean) => void) {
   const element = useRef<HTMLDivElement>(null);

@@ -3,21 +3,21 @@ import { defineWords } from "@mobilecoin-ts/ui";
 export const words = defineWords({
   en: {
     offline: "You are offline",
-    offlineDetail: "What is already here stays readable. The rest comes when you are connected again.",
-    unreachable: "The explorer's server does not answer",
+    offlineDetail: "Data that has already loaded is still available. The rest will load when you reconnect.",
+    unreachable: "Cannot reach the explorer server",
     unreachableDetail:
-      "This page asks again by itself. An archive file on your device can be verified without it.",
-    noApi: "There is no explorer at this address",
+      "This page will keep retrying. You can verify an archive file on your device without the server.",
+    noApi: "No explorer API at this URL",
     noApiDetail: (address: string) =>
-      `${address} answers with something else. Set another address under About.`,
-    refused: "The explorer's server refused",
+      `${address} returned an unexpected response. You can change the URL on the About page.`,
+    refused: "The explorer server returned an error",
     old: "This may be out of date",
-    oldDetail: "The server does not answer just now. What you see is what it said last.",
-    again: "Ask again",
-    noMore: "The server does not answer just now. Try again.",
-    toAbout: "Set the address",
+    oldDetail: "The server is not responding. Showing the last data received.",
+    again: "Retry",
+    noMore: "The server is not responding. Try again.",
+    toAbout: "Change API URL",
     toFile: "Verify a file",
-    asTable: "The same as a table",
+    asTable: "View as table",
     upTo: (value: string) => `up to ${value}`,
   },
   de: {

@@ -16,7 +16,7 @@ export interface FilePageProps {
   readonly onSample: () => void;
 }
 
-/** Verifies archive files on the device, with no server at all. */
+/** Verifies archive files locally, without a server. */
 export function FilePage({ archive, onFile, onSample }: FilePageProps) {
   return (
     <Page title={words.title} wide>
@@ -104,7 +104,7 @@ function Archive({ archive }: { readonly archive: OpenedArchive }) {
   );
 }
 
-/** Not a false block, but none: or one of which not even that much is left. */
+/** Reports that no block could be decoded from the file, as opposed to a block that failed verification. */
 function NoBlock({ report }: { readonly report: BlockReport }) {
   const [file] = report.checks;
   const refusal = file?.subject === "file" ? file.refusal : undefined;
@@ -124,7 +124,7 @@ interface FileRowsProps {
   readonly onChoose: (position: number) => void;
 }
 
-/** False blocks come first: they are what one looks for. */
+/** Lists the blocks in a file. Invalid blocks come first because they matter most. */
 function FileRows({ rows, current, onChoose }: FileRowsProps) {
   const shown = useSignal(SHOWN_AT_FIRST);
   const places = rows.map((row, position) => ({ ...row, position }));

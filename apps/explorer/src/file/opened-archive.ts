@@ -5,7 +5,7 @@ import type { OpenedFile, Verifier } from "../verify/verifier.ts";
 
 export type ArchiveState = "reading" | "checking" | "done" | "notRead" | "notStarted";
 
-/** A file from the user's device, and how far it is verified. */
+/** A file from the user's device and its verification progress. */
 export class OpenedArchive implements Disposable {
   readonly name: string;
   readonly #verifier: Verifier;
@@ -25,7 +25,7 @@ export class OpenedArchive implements Disposable {
     return this.#state;
   }
 
-  /** In the order of the file, as they are checked. */
+  /** The results so far, in file order. */
   get rows(): ReadonlySignal<readonly FileRow[]> {
     return this.#rows;
   }
@@ -34,12 +34,12 @@ export class OpenedArchive implements Disposable {
     return this.#blockCount;
   }
 
-  /** The one that the user looks at. */
+  /** The selected block. */
   get block(): ReadonlySignal<VerifiedBlock | undefined> {
     return this.#block;
   }
 
-  /** Its place in the file. */
+  /** The selected block's position in the file. */
   get position(): ReadonlySignal<number | undefined> {
     return this.#position;
   }
@@ -64,7 +64,7 @@ export class OpenedArchive implements Disposable {
     }
   }
 
-  /** A block that comes with these pages, with the signatures of all nodes. */
+  /** Opens the bundled sample block, which includes the signatures of all nodes. */
   async openSample(): Promise<void> {
     try {
       const { sampleBlock } = await import("../verify/sample-block.ts");
@@ -76,7 +76,7 @@ export class OpenedArchive implements Disposable {
     }
   }
 
-  /** Verifies a block once more, down to the fields that are wrong. */
+  /** Selects a block and verifies it again in detail to identify any invalid fields. */
   async show(position: number): Promise<void> {
     this.#position.value = position;
     const block = await this.#file?.block(position);

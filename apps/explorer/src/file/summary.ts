@@ -1,7 +1,7 @@
 import type { FileRow } from "../verify/check-file.ts";
 import { words } from "./words.ts";
 
-/** `9 blocks verified, 1 block false`, what is wrong first. */
+/** Returns a summary such as `1 block invalid, 9 blocks verified`, with invalid blocks first. */
 export function summaryOfRows(rows: readonly FileRow[]): string {
   const count = (wanted: FileRow["verdict"]) => rows.filter(({ verdict }) => verdict === wanted).length;
   if (count("verified") === rows.length) return words.all(rows.length);

@@ -14,11 +14,11 @@ import { SignedBlocks } from "./signed-blocks.tsx";
 import { words } from "./words.ts";
 import "./network-page.css";
 
-/** Two are no ring. */
+/** The minimum number of nodes needed to draw a ring. */
 const FEWEST_DRAWN = 3;
 const SIGNED = "/network/signatures?limit=25";
 
-/** Who makes the blocks, whom each node listens to, which programs they run, and what they signed. */
+/** Shows the consensus nodes with their quorum sets, enclaves and block signatures. */
 export function NetworkPage() {
   const network = useAnswer("/network", responses.network);
   const signed = useAnswer(SIGNED, responses.signedBlockPage);

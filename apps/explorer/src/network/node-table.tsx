@@ -4,7 +4,7 @@ import { ShortCode } from "../components/short-code.tsx";
 import { nodeNumbers } from "./quorum.ts";
 import { words } from "./words.ts";
 
-/** The nodes with all that the graph says, and how far each is. */
+/** Renders a table of the nodes, with their quorum sets and sync progress. */
 export function NodeTable({ nodes }: { readonly nodes: readonly Api.NetworkNode[] }) {
   const numbers = nodeNumbers(nodes);
   return (
@@ -61,12 +61,12 @@ function stateOf({ isReachable, progress, heardAt }: Api.NetworkNode) {
   if (progress?.isBehind) return <span class="node-lagging">{words.behind}</span>;
   const { phase = null, lastSlot = null } = progress ?? {};
   if (phase === null || lastSlot === null || !(phase in words.phases)) return words.reachable;
-  // What is decided is the last slot; all else is said about the one after it.
+  // The externalize phase refers to the last slot. All other phases refer to the next one.
   const slot = BigInt(lastSlot) + (phase === "externalize" ? 0n : 1n);
   return words.phases[phase as keyof typeof words.phases](number(slot));
 }
 
-/** `3 of 2, 4, 5`: nodes by their numbers. Most listen to all others. */
+/** Formats a quorum set using node numbers, as in `3 of 2, 4, 5`. The common case of all other nodes is abbreviated. */
 function quorumText(
   { threshold, members }: Api.QuorumSet,
   node: string,

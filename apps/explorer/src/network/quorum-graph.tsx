@@ -9,11 +9,13 @@ const NODE_RADIUS = 15;
 
 export interface QuorumGraphProps {
   readonly nodes: readonly Api.NetworkNode[];
-  /** Under the pointer. */
+  /** The hovered node. */
   readonly pointed: Signal<string | undefined>;
 }
 
-/** The nodes on a ring. Lines only lead from the one under the pointer: all at once would be a ball of wool. */
+/**
+ * Draws the nodes in a ring. Only the hovered node's edges are drawn, because showing all of them would be unreadable.
+ */
 export function QuorumGraph({ nodes, pointed }: QuorumGraphProps) {
   const points = ringPoints(nodes.length, SIZE / 2, SIZE / 2 - NODE_RADIUS - 1);
   const places = new Map(nodes.map(({ node }, i) => [node, points[i]!]));
@@ -42,7 +44,7 @@ export function QuorumGraph({ nodes, pointed }: QuorumGraphProps) {
                 pointed.value = node;
               }}
               onPointerLeave={({ pointerType }) => {
-                // A finger has to be lifted to see what was under it.
+                // Keep the selection on touch screens, where the user must lift their finger to see the node.
                 if (pointerType === "mouse") pointed.value = undefined;
               }}
             >

@@ -1,12 +1,12 @@
 import type * as Api from "@mobilecoin-ts/explorer-api/types";
 
-/** All nodes in a quorum set, those of sets within it too, each once. */
+/** Returns the distinct nodes in a quorum set, including those in nested sets. */
 export function nodesIn({ members }: Api.QuorumSet): readonly string[] {
   const nodes = members.flatMap((member) => (member.kind === "node" ? [member.node] : nodesIn(member.set)));
   return [...new Set(nodes)];
 }
 
-/** Nodes that sign blocks under one measurement of their program. */
+/** Groups the nodes by enclave measurement. */
 export function programsOf(nodes: readonly Api.NetworkNode[]): ReadonlyMap<string, readonly string[]> {
   const programs = new Map<string, string[]>();
   for (const { node, evidence } of nodes) {
@@ -18,7 +18,7 @@ export function programsOf(nodes: readonly Api.NetworkNode[]): ReadonlyMap<strin
   return programs;
 }
 
-/** Names are long: drawings and tables call nodes by their place, from 1 on. */
+/** Numbers the nodes from 1. Charts and tables use these numbers because node names are long. */
 export function nodeNumbers(nodes: readonly Api.NetworkNode[]): ReadonlyMap<string, number> {
   return new Map(nodes.map(({ node }, i) => [node, i + 1]));
 }

@@ -1,10 +1,10 @@
-/** A place in a drawing, from its upper left. */
+/** A position in a drawing, relative to its top left corner. */
 export interface Point {
   readonly x: number;
   readonly y: number;
 }
 
-/** `count` points at even distances on a ring, from the top on as a clock goes. */
+/** Returns `count` evenly spaced points on a circle, clockwise from the top. */
 export function ringPoints(count: number, centre: number, radius: number): readonly Point[] {
   return Array.from({ length: count }, (_, i) => {
     const angle = (2 * Math.PI * i) / count - Math.PI / 2;

@@ -10,13 +10,13 @@ import { words } from "./words.ts";
 
 export interface SignedBlocksProps {
   readonly nodes: readonly Api.NetworkNode[];
-  /** The newest page. */
+  /** The most recent page. */
   readonly first: Api.SignedBlockPage;
 }
 
 type Signature = Api.SignedBlock["signatures"][number];
 
-/** A row a block, a column a signer: a dot where it signed. */
+/** Renders a grid with a row for each block, a column for each signer, and a dot for each signature. */
 export function SignedBlocks({ nodes, first }: SignedBlocksProps) {
   const { api } = useExplorer();
   const blocks = useSignal(first.blocks);
@@ -71,24 +71,24 @@ export function SignedBlocks({ nodes, first }: SignedBlocksProps) {
   );
 }
 
-/** The node, where evidence names it; else the archive that has its signatures. */
+/** Returns the signer's node name if attestation evidence identifies it, and otherwise its archive source. */
 function nameOf({ node, source }: Signature): string {
   return node ?? source;
 }
 
-/** Known nodes by their numbers, then the others. */
+/** Returns the signers: known nodes in numeric order, then the rest. */
 function signersOf(
   blocks: readonly Api.SignedBlock[],
   numbers: ReadonlyMap<string, number>,
 ): readonly string[] {
   const signers = new Set(blocks.flatMap(({ signatures }) => signatures.map(nameOf)));
-  // A node that signed nothing shows too, unless it may be one of those that are not known by name.
+  // Include nodes that signed nothing, unless they could be among the unidentified signers.
   if (signers.size > 0 && [...signers].every((signer) => numbers.has(signer))) return [...numbers.keys()];
   const rank = (signer: string) => numbers.get(signer) ?? Number.POSITIVE_INFINITY;
   return [...signers].sort((a, b) => rank(a) - rank(b) || (a < b ? -1 : 1));
 }
 
-/** The last part of an archive's address tells it from the others. */
+/** Abbreviates an archive URL using its last path segment, which distinguishes it from the others. */
 function shortName(source: string): string {
   return (
     source

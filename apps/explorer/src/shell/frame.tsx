@@ -18,7 +18,7 @@ import { useFileDrop } from "./use-file-drop.ts";
 import { words } from "./words.ts";
 import "./frame.css";
 
-/** The places of the explorer, and the page that the address leads to. Files may be dropped on every page. */
+/** Renders the navigation and the page for the current URL. Files can be dropped on any page. */
 export function Frame(about: AboutPageProps) {
   const { verifier, answers } = useExplorer();
   useEffect(() => {

@@ -2,7 +2,7 @@ import { Nav } from "@mobilecoin-ts/ui";
 import { words } from "./words.ts";
 import "./places.css";
 
-/** The five places of the explorer. */
+/** Renders the explorer's main navigation. */
 export function Places() {
   return (
     <Nav

@@ -1,7 +1,7 @@
 import { type ReadonlySignal, useSignal } from "@preact/signals";
 import { useEffect, useRef } from "preact/hooks";
 
-/** Takes files that are dropped anywhere on the page. Tells whether one is held above it. */
+/** Accepts files dropped anywhere on the page. Returns a signal that is true while a file is being dragged over it. */
 export function useFileDrop(onFile: (file: File) => void): ReadonlySignal<boolean> {
   const isOver = useSignal(false);
   const take = useRef(onFile);
@@ -21,7 +21,7 @@ export function useFileDrop(onFile: (file: File) => void): ReadonlySignal<boolea
     );
     addEventListener(
       "dragleave",
-      // Also when it moves from one element to the next; only outside there is none.
+      // This event also fires between elements. `relatedTarget` is null only when the drag leaves the window.
       ({ relatedTarget }) => {
         if (relatedTarget === null) isOver.value = false;
       },

@@ -7,10 +7,10 @@ export const words = defineWords({
     network: "Network",
     verify: "Verify",
     about: "About",
-    noPage: "There is no such page.",
-    toBlocks: "See the newest blocks",
+    noPage: "This page does not exist.",
+    toBlocks: "View latest blocks",
     title: "Not found",
-    drop: "Drop it here to verify it",
+    drop: "Drop the file to verify it",
   },
   de: {
     blocks: "Blöcke",

@@ -3,7 +3,7 @@ import { expect, test } from "vitest";
 import { Answers } from "./answers.ts";
 import { ApiFailure, type ExplorerApi } from "./explorer-api.ts";
 
-/** Answers with what is next in line. */
+/** A fake API that returns queued responses in order. */
 function api(...line: readonly unknown[]): ExplorerApi & { asked: number } {
   return {
     asked: 0,
@@ -20,7 +20,7 @@ function api(...line: readonly unknown[]): ExplorerApi & { asked: number } {
 
 const missing = new ApiFailure("NotFound", "there is none");
 
-test("nothing is asked before somebody looks, and once for all who do", async () => {
+test("sends no request until a path is watched, then shares one request among watchers", async () => {
   const source = api("first");
   const answers = new Answers(source);
   const answer = answers.at("/status", responses.status);
@@ -31,7 +31,7 @@ test("nothing is asked before somebody looks, and once for all who do", async ()
   for (const end of leave) end();
 });
 
-test("what was there stays when asking again fails", async () => {
+test("keeps the previous value if a refresh fails", async () => {
   const answers = new Answers(api("first", missing, "third"));
   const answer = answers.at("/status", responses.status);
   const leave = answers.watch("/status");

@@ -3,17 +3,17 @@ import { type ReadonlySignal, type Signal, signal } from "@preact/signals";
 import type { ZodMiniType } from "zod/mini";
 import { ApiFailure, type ExplorerApi } from "./explorer-api.ts";
 
-/** What is known of a thing that was asked for. */
+/** The state of an API request. */
 export type Answer<T> =
   | { readonly state: "waiting" }
-  /** With a failure it is what was so before: asking again did not work. */
+  /** If `failure` is set, a refresh failed and `value` is stale. */
   | { readonly state: "here"; readonly value: T; readonly failure?: ApiFailure }
   | { readonly state: "failed"; readonly failure: ApiFailure };
 
 interface Asked {
   readonly answer: Signal<Answer<unknown>>;
   readonly ask: () => Promise<unknown>;
-  /** How many views show it. */
+  /** The number of views that display this response. */
   watchers: number;
   isAsking: boolean;
   failures: number;
@@ -25,8 +25,8 @@ const FIRST_PAUSE_MS = 2_000;
 const LONGEST_PAUSE_MS = 60_000;
 
 /**
- * Answers of the API, each asked for once however many views show it, and kept for the way back. What fails is asked for again as
- * long as somebody looks at it, at growing distances.
+ * A cache of API responses. Views share one request per path, and responses stay cached for back navigation. Failed
+ * requests are retried with exponential backoff while they are being watched.
  */
 export class Answers {
   readonly #api: ExplorerApi;
@@ -37,7 +37,7 @@ export class Answers {
     this.#api = api;
   }
 
-  /** The answer at `path`; nothing is asked before somebody watches it. */
+  /** Returns a signal for the response at `path`. No request is sent until `watch` is called. */
   at<T>(path: string, schema: ZodMiniType<T, T>): ReadonlySignal<Answer<T>> {
     let asked = this.#asked.get(path);
     if (asked === undefined) {
@@ -46,14 +46,14 @@ export class Answers {
       asked = { answer, ask, watchers: 0, isAsking: false, failures: 0, timer: undefined };
       this.#asked.set(path, asked);
     }
-    // The schema has looked at every value in it.
+    // Every value in the signal has been validated against the schema.
     return asked.answer as Signal<Answer<T>>;
   }
 
   /**
-   * Asks for what `at` was called for, and again when it fails.
+   * Fetches a path previously passed to `at`, and retries on failure.
    *
-   * @returns ends it
+   * @returns A function that stops watching.
    */
   watch(path: string): () => void {
     const asked = this.#asked.get(path);
@@ -69,13 +69,13 @@ export class Answers {
     };
   }
 
-  /** Asks again now: the user wants to know, a block has come, or the connection is back. */
+  /** Refetches `path` immediately, for example after a manual retry, a new block or a reconnect. */
   renew(path: string): void {
     const asked = this.#asked.get(path);
     if (asked !== undefined) void this.#ask(asked);
   }
 
-  /** Asks again for all that did not come: the connection is back. */
+  /** Retries all failed requests that are being watched. Call this when the connection is restored. */
   renewFailed(): void {
     for (const asked of this.#watched) if (asked.failures > 0) void this.#ask(asked);
   }

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { readAddress, servedAddress } from "./api-address.ts";
 
-test("addresses are taken as people write them", () => {
+test("normalizes API URLs entered by the user", () => {
   for (const text of ["https://explorer.test", " explorer.test/ ", "https://explorer.test/api/v1/#/x"]) {
     expect(readAddress(text)).toBe("https://explorer.test/api/v1");
   }

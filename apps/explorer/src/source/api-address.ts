@@ -1,16 +1,16 @@
-/** Where the API is: beside these pages, unless the user said otherwise. */
+/** The API URL. It is relative to the app's own URL unless the user overrides it. */
 
 const KEPT = "explorer-api";
 
-/** `../api/v1` from where the pages are. */
+/** Returns the default API URL, which is `../api/v1` relative to `page`. */
 export function servedAddress(page: string): string {
   return new URL("../api/v1", page).href;
 }
 
 /**
- * The address that a user means: with or without a scheme, `/api/v1` or a slash at its end.
+ * Normalizes an API URL entered by the user. The scheme, the `/api/v1` suffix and a trailing slash are optional.
  *
- * @returns undefined where the text is no address
+ * @returns The URL, or undefined if `text` is not a valid HTTP or HTTPS URL.
  */
 export function readAddress(text: string): string | undefined {
   const trimmed = text.trim();
@@ -30,12 +30,12 @@ export function keptAddress(): string | undefined {
   }
 }
 
-/** Undefined forgets it. */
+/** Saves the API URL override, or clears it if `address` is undefined. */
 export function keepAddress(address: string | undefined): void {
   try {
     if (address === undefined) localStorage.removeItem(KEPT);
     else localStorage.setItem(KEPT, address);
   } catch {
-    // A browser that keeps nothing has it until the page is closed.
+    // If storage is unavailable, the setting lasts only until the page is closed.
   }
 }

@@ -3,15 +3,15 @@ import type { BlockSummary } from "@mobilecoin-ts/explorer-api/types";
 import { CodedError } from "@mobilecoin-ts/runtime";
 import { validate, type ZodMiniType } from "zod/mini";
 
-/** Why there is no answer. */
+/** The reason that a request failed. */
 export type ApiFailureCode =
-  /** No connection, or none in time. */
+  /** The connection failed or timed out. */
   | "Unreachable"
   /** The chain has no such block, output or token. */
   | "NotFound"
-  /** What answers there is no API of an explorer, or of another version. */
+  /** The server is not an explorer API, or its version is incompatible. */
   | "NoApi"
-  /** It says what it dislikes, or that it failed. */
+  /** The server rejected the request or reported an internal error. */
   | "Refused";
 
 export class ApiFailure extends CodedError<ApiFailureCode> {
@@ -20,39 +20,39 @@ export class ApiFailure extends CodedError<ApiFailureCode> {
   }
 }
 
-/** Where the explorer reads from. */
+/** The explorer's data source. */
 export interface ExplorerApi {
-  /** Below which it answers, without a slash at the end. */
+  /** The base URL, without a trailing slash. */
   readonly address: string;
-  /** @param path as `/blocks/7` @throws ApiFailure */
+  /** Fetches and validates the JSON at `path`, such as `/blocks/7`. @throws ApiFailure */
   get<T>(path: string, schema: ZodMiniType<T, T>): Promise<T>;
-  /** A file. @throws ApiFailure */
+  /** Downloads a file. @throws ApiFailure */
   bytes(path: string): Promise<Uint8Array>;
   /**
-   * Tells of each new block, in order, from the one after `after` on; comes back by itself after a pause.
+   * Reports each block that follows `after`, in order, and reconnects automatically.
    *
-   * @returns ends it
+   * @returns An unsubscribe function.
    */
   listen(after: string, listener: LiveListener): () => void;
 }
 
 export interface LiveListener {
   readonly onBlock: (block: BlockSummary) => void;
-  /** Whether new blocks would be heard of now. */
+  /** Called when the live connection opens or drops. */
   readonly onChange: (isLive: boolean) => void;
 }
 
 const ANSWER_WITHIN_MS = 20_000;
 const LISTEN_AGAIN_MS = 10_000;
 
-/** An explorer's API over HTTP, at any address that lets pages read it. */
+/** Creates an HTTP client for an explorer API. A server on another origin must allow CORS requests. */
 export function httpApi(address: string): ExplorerApi {
   async function answer(path: string): Promise<Response> {
     let response: Response;
     try {
       response = await fetch(`${address}${path}`, { signal: AbortSignal.timeout(ANSWER_WITHIN_MS) });
     } catch (cause) {
-      throw new ApiFailure("Unreachable", `${address} does not answer`, cause);
+      throw new ApiFailure("Unreachable", `cannot reach ${address}`, cause);
     }
     if (response.ok) return response;
     throw await refusal(address, response);
@@ -62,14 +62,14 @@ export function httpApi(address: string): ExplorerApi {
     async get(path, schema) {
       const value = await jsonOf(await answer(path));
       if (validate(schema, value)) return value;
-      throw new ApiFailure("NoApi", `${address}${path} answers with something else`);
+      throw new ApiFailure("NoApi", `unexpected response from ${address}${path}`);
     },
     async bytes(path) {
       try {
         return new Uint8Array(await (await answer(path)).arrayBuffer());
       } catch (cause) {
         if (cause instanceof ApiFailure) throw cause;
-        throw new ApiFailure("Unreachable", `${address} broke off`, cause);
+        throw new ApiFailure("Unreachable", `the download from ${address} was interrupted`, cause);
       }
     },
     listen(after, { onBlock, onChange }) {
@@ -81,7 +81,7 @@ export function httpApi(address: string): ExplorerApi {
         events.addEventListener("open", () => onChange(true));
         events.addEventListener("error", () => {
           onChange(false);
-          // After a pause browsers come back by themselves, after a refusal they do not.
+          // Browsers reconnect automatically after a dropped connection, but not after an error response.
           if (events.readyState === EventSource.CLOSED) timer = setTimeout(open, LISTEN_AGAIN_MS);
         });
         events.addEventListener("block", ({ data }) => {
@@ -108,13 +108,13 @@ async function jsonOf(response: Response): Promise<unknown> {
   }
 }
 
-/** Web servers say 404 with a page of theirs; only the API says it with a reason. */
+/** Converts an error response to an `ApiFailure`. A JSON error body distinguishes the API's 404 from a web server's. */
 async function refusal(address: string, response: Response): Promise<ApiFailure> {
   const body = await jsonOf(response);
   const reason = validate(responses.error, body) ? body.error.message : undefined;
   if (reason === undefined && response.status < 500) {
-    return new ApiFailure("NoApi", `${address} is no API of an explorer (${response.status})`);
+    return new ApiFailure("NoApi", `${address} is not an explorer API (HTTP ${response.status})`);
   }
   const code = response.status === 404 ? "NotFound" : "Refused";
-  return new ApiFailure(code, reason ?? `${address} fails (${response.status})`);
+  return new ApiFailure(code, reason ?? `request to ${address} failed (HTTP ${response.status})`);
 }

@@ -5,7 +5,7 @@ import type { Verifier } from "../verify/verifier.ts";
 import { type Answer, Answers } from "./answers.ts";
 import type { ExplorerApi } from "./explorer-api.ts";
 
-/** What all views read from. */
+/** The services shared by all views. */
 export interface Explorer {
   readonly api: ExplorerApi;
   readonly answers: Answers;
@@ -20,11 +20,11 @@ export function makeExplorer(api: ExplorerApi, verifier: Verifier): Explorer {
 
 export function useExplorer(): Explorer {
   const explorer = useContext(ExplorerContext);
-  if (explorer === undefined) throw new Error("a view stands outside the explorer");
+  if (explorer === undefined) throw new Error("useExplorer must be called inside an ExplorerContext");
   return explorer;
 }
 
-/** The API's answer at `path`, for as long as the view is there. */
+/** Returns the API response at `path`, and watches it while the component is mounted. */
 export function useAnswer<T>(path: string, schema: ZodMiniType<T, T>): Answer<T> {
   const { answers } = useExplorer();
   const answer = useMemo(() => answers.at(path, schema), [answers, path, schema]);

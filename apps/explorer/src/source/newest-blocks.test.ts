@@ -8,7 +8,7 @@ function block(index: number): BlockSummary {
   return { index: `${index}`, id: "00", version: 3, time: null, ...counts };
 }
 
-/** A chain that tells of new blocks when the test says so. */
+/** A fake chain that emits new blocks on demand. */
 function chain() {
   let listener: LiveListener | undefined;
   const newest = { blocks: [block(90), block(89)], next: "89" };
@@ -34,7 +34,7 @@ function chain() {
 const first = { blocks: [block(3), block(2)], next: "2" };
 const shown = ({ rows }: NewestBlocks) => rows.value.map(({ index }) => Number(index));
 
-test("new blocks come on top, and wait while somebody reads", () => {
+test("prepends new blocks, and holds them back while the user is reading", () => {
   const { api, tell, isHeard } = chain();
   const newest = new NewestBlocks(api, first);
   tell(4);
@@ -50,7 +50,7 @@ test("new blocks come on top, and wait while somebody reads", () => {
   expect(isHeard()).toBe(false);
 });
 
-test("older blocks are added below; after a gap the list begins anew", async () => {
+test("appends older blocks, and reloads the list after a gap", async () => {
   const { api, tell } = chain();
   const newest = new NewestBlocks(api, first);
   await newest.more();

@@ -4,10 +4,10 @@ import { computed, type ReadonlySignal, signal } from "@preact/signals";
 import { ApiFailure, type ExplorerApi } from "./explorer-api.ts";
 
 export const ROWS_AT_FIRST = 25;
-/** Rows that stay when new ones come. Whoever asked for more keeps them. */
+/** The maximum number of rows kept as new blocks arrive, unless the user has loaded more. */
 const MAX_LIVE_ROWS = 200;
 
-/** The newest blocks, growing at their head. While somebody reads them nothing moves: new ones wait to be asked for. */
+/** A live list of the latest blocks. While the user is reading, new blocks are queued so that the rows do not move. */
 export class NewestBlocks implements Disposable {
   readonly #api: ExplorerApi;
   readonly #rows = signal<readonly BlockSummary[]>([]);
@@ -17,7 +17,7 @@ export class NewestBlocks implements Disposable {
   readonly #end: () => void;
   #isRead = false;
 
-  /** @param first the newest page */
+  /** @param first The most recent page. */
   constructor(api: ExplorerApi, first: BlockPage) {
     this.#api = api;
     this.#rows.value = first.blocks;
@@ -30,22 +30,22 @@ export class NewestBlocks implements Disposable {
     });
   }
 
-  /** Newest first. */
+  /** The visible blocks, newest first. */
   get rows(): ReadonlySignal<readonly BlockSummary[]> {
     return this.#rows;
   }
 
-  /** Newer ones that are not shown yet, newest first. */
+  /** The queued blocks that are not yet visible, newest first. */
   get waiting(): ReadonlySignal<readonly BlockSummary[]> {
     return this.#waiting;
   }
 
-  /** Of the newest block, whether it is shown or waits. */
+  /** The index of the latest block, whether visible or queued. */
   readonly newestIndex: ReadonlySignal<string | undefined> = computed(
     () => (this.#waiting.value[0] ?? this.#rows.value[0])?.index,
   );
 
-  /** Whether new blocks are heard of as they come; undefined until that is known. */
+  /** Whether the live connection is open, or undefined until the first attempt finishes. */
   get isLive(): ReadonlySignal<boolean | undefined> {
     return this.#isLive;
   }
@@ -54,7 +54,7 @@ export class NewestBlocks implements Disposable {
     return this.#hasMore;
   }
 
-  /** Whether somebody reads the rows, so that they must not move. */
+  /** Whether the user is reading the rows, in which case they must not move. */
   set isRead(isRead: boolean) {
     this.#isRead = isRead;
     if (!isRead) this.showWaiting();
@@ -66,7 +66,7 @@ export class NewestBlocks implements Disposable {
     this.#waiting.value = [];
   }
 
-  /** Older ones, at the end. @throws ApiFailure */
+  /** Appends a page of older blocks. @throws ApiFailure */
   async more(): Promise<void> {
     const last = this.#rows.value.at(-1);
     if (last === undefined) return;
@@ -97,7 +97,7 @@ export class NewestBlocks implements Disposable {
     if (!this.#isRead) this.showWaiting();
   }
 
-  /** After a long pause, blocks between are not told: the list begins anew. */
+  /** Reloads the list. After a long disconnection, the server does not replay the missed blocks. */
   async #reload(): Promise<void> {
     try {
       const { blocks, next } = await this.#api.get(`/blocks?limit=${ROWS_AT_FIRST}`, responses.blockPage);
@@ -106,7 +106,7 @@ export class NewestBlocks implements Disposable {
       this.#hasMore.value = next !== null;
     } catch (error) {
       if (!(error instanceof ApiFailure)) throw error;
-      // The next block tries again.
+      // The next block triggers a retry.
     }
   }
 

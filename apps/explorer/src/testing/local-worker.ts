@@ -2,7 +2,7 @@ import type { WorkerPort } from "../verify/verifier.ts";
 import type { Answer, Request } from "../verify/worker/messages.ts";
 import { VerificationServer } from "../verify/worker/serve.ts";
 
-/** The worker's program in this thread; messages are copied as between threads. */
+/** Runs the verification worker in the current thread, cloning messages as a real worker would. */
 export async function startLocalWorker(): Promise<WorkerPort> {
   const listeners: ((event: { readonly data: Answer }) => void)[] = [];
   const server = new VerificationServer((answer) => {

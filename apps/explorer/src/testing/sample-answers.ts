@@ -4,14 +4,14 @@ import type * as Api from "@mobilecoin-ts/explorer-api/types";
 import { decodeArchiveBlock } from "@mobilecoin-ts/ledger";
 import { sampleBlock } from "../verify/sample-block.ts";
 
-/** What an explorer of the main network might answer. The block is real, the rest has its measures. */
+/** Sample API responses for the main network. The block is real, and the rest is synthetic data of realistic size. */
 
 const NEWEST = 1_276_883n;
 const HOSTS = 10;
 const MEASUREMENT = "207c9705bf640fdb960034595433ee1ff914f9154fbe4bc7fc8a97e912961e5c";
 const SIGNER_OF_PROGRAM = "2c1a561c4ab64cbc04bfa445cdf7bed9b2ad6f6b04d38d3137f3622b29fdb30e";
 
-/** Digits without a meaning, always the same for the same number. */
+/** Returns deterministic pseudorandom hex digits for `seed`. */
 function hexOf(seed: number): Api.Hex {
   let state = seed * 2_654_435_761 + 1;
   return Array.from({ length: 64 }, () => {
@@ -85,7 +85,7 @@ export const block: Api.Block = {
 
 const governors: Api.SignerSet = { threshold: 2, keys: [hexOf(31), hexOf(32), hexOf(33)], sets: [] };
 
-/** Mints, burns and rules in one. */
+/** A block that contains a mint, a burn and a mint configuration. */
 export const mintingBlock: Api.Block = {
   ...block,
   outputs: block.outputs.map((output, i) => ({
@@ -197,7 +197,7 @@ export const tokens: Api.TokenList = {
 
 export const token = eUSD;
 
-/** Grows by mints, and shrinks now and then. */
+/** A supply that grows through mints, with occasional burns. */
 export const tokenSeries: Api.TokenSeries = {
   points: Array.from({ length: 60 }, (_, i) => {
     const minted = BigInt(i + 1) * 82_691_383_333n;

@@ -2,7 +2,7 @@ import { AccountKey } from "@mobilecoin-ts/account";
 import { type BlockData, MerkleTree, makeBlock, sampleLedger, signBlock } from "@mobilecoin-ts/ledger";
 import { txOutMerkleLeaf } from "@mobilecoin-ts/transaction";
 
-/** Four blocks from an origin on, linked and signed as a network makes them. */
+/** Returns four linked and signed blocks, starting with an origin block. */
 export function sampleChain(): BlockData[] {
   const recipients = [AccountKey.random().defaultSubaddress];
   const tree = new MerkleTree();

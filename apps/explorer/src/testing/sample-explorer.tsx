@@ -8,10 +8,10 @@ import { Verifier } from "../verify/verifier.ts";
 import { startLocalWorker } from "./local-worker.ts";
 import * as sample from "./sample-answers.ts";
 
-/** Answers by path: a value, a failure, or none yet. */
+/** The responses by path. Each is a value, a failure or `WAITING`. */
 type SampleAnswers = Readonly<Record<string, unknown>>;
 
-/** Never comes. */
+/** A response that never arrives. */
 export const WAITING = new Promise<never>(() => {});
 
 const ANSWERS: SampleAnswers = {
@@ -30,15 +30,15 @@ const ANSWERS: SampleAnswers = {
 };
 
 export interface SampleExplorerProps {
-  /** In place of the usual ones. */
+  /** Overrides for the default responses. */
   readonly answers?: SampleAnswers;
-  /** Blocks that are heard of later. */
+  /** The blocks to emit as live events. */
   readonly live?: readonly BlockSummary[];
   readonly isLive?: boolean;
   readonly children: ComponentChildren;
 }
 
-/** An explorer that needs no server: what is asked is looked up. */
+/** Provides an explorer that serves canned responses and needs no server. */
 export function SampleExplorer({ answers = {}, live = [], isLive = true, children }: SampleExplorerProps) {
   const explorer = useRef<Explorer>(undefined);
   explorer.current ??= makeExplorer(
@@ -52,7 +52,7 @@ function sampleApi(answers: SampleAnswers, live: readonly BlockSummary[], isLive
   const find = async (path: string) => {
     const found = await answers[path.replace(/\?.*/, "")];
     if (found instanceof ApiFailure) throw found;
-    if (found === undefined) throw new ApiFailure("NotFound", `there is no ${path}`);
+    if (found === undefined) throw new ApiFailure("NotFound", `not found: ${path}`);
     return found;
   };
   return {
@@ -61,7 +61,7 @@ function sampleApi(answers: SampleAnswers, live: readonly BlockSummary[], isLive
     bytes: async (path) => {
       const found = await find(path);
       if (found instanceof Uint8Array) return found;
-      throw new ApiFailure("NoApi", `${path} is no file`);
+      throw new ApiFailure("NoApi", `${path} is not a file`);
     },
     listen: (_after, { onBlock, onChange }) => {
       onChange(isLive);

@@ -4,7 +4,7 @@ import { StepsDrawing } from "../components/steps-drawing.tsx";
 import { useToken } from "./token-amount.tsx";
 import { words } from "./words.ts";
 
-/** Fees by token, in spans of blocks. */
+/** Charts the fees for each token by block range. */
 export function FeesDrawing({ spans }: Api.ChainSeries) {
   const known = spans.flatMap(({ fees }) => fees ?? []);
   const tokenIds = [...new Set(known.map(({ tokenId }) => tokenId))].sort((a, b) =>

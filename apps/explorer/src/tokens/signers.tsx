@@ -2,7 +2,7 @@ import type * as Api from "@mobilecoin-ts/explorer-api/types";
 import { Code } from "@mobilecoin-ts/ui";
 import { words } from "./words.ts";
 
-/** Keys, and sets of keys, of which so many have to sign. */
+/** Renders a multisig signer set: its threshold, keys and nested sets. */
 export function Signers({ set }: { readonly set: Api.SignerSet }) {
   const { threshold, keys, sets } = set;
   return (

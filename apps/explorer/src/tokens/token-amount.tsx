@@ -14,7 +14,7 @@ export interface TokenAmountProps {
   readonly size?: "text" | "large" | undefined;
 }
 
-/** An amount as its token is written. */
+/** Renders an amount in its token's display format. */
 export function TokenAmount({ amount, size }: TokenAmountProps) {
   return <Money value={BigInt(amount.value)} token={useToken(amount.tokenId)} size={size} />;
 }

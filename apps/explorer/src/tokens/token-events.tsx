@@ -10,11 +10,11 @@ import { words } from "./words.ts";
 
 export interface TokenEventsProps {
   readonly tokenId: string;
-  /** The newest page. */
+  /** The most recent page. */
   readonly first: Api.TokenHistory;
 }
 
-/** Mints and burns, newest first; older ones come when they are asked for. */
+/** Lists mints and burns, newest first, and loads older ones on demand. */
 export function TokenEvents({ tokenId, first }: TokenEventsProps) {
   const { api } = useExplorer();
   const events = useSignal(first.events);

@@ -13,7 +13,7 @@ import { TokenEvents } from "./token-events.tsx";
 import { words } from "./words.ts";
 import "./token-page.css";
 
-/** One token: what there is of it, how that came, and who may make more. */
+/** Shows a token's supply, history and minting rules. */
 export function TokenPage({ tokenId }: { readonly tokenId: string }) {
   const token = useToken(tokenId);
   const path = `/tokens/${tokenId}`;
@@ -110,7 +110,7 @@ interface MintingPartProps {
   readonly minting: Api.ActiveMinting;
 }
 
-/** Limits as lines that fill up. */
+/** Renders mint limits as progress bars. */
 function MintingPart({ tokenId, minting }: MintingPartProps) {
   const { sinceBlock, totalMintLimit, minted, configs } = minting;
   return (

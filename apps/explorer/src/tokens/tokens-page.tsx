@@ -11,7 +11,7 @@ import { words } from "./words.ts";
 
 const SERIES = "/series?points=200";
 
-/** Supply of all tokens, and how fees and rules of the chain went. */
+/** Shows the supply of every token and the history of fees and block versions. */
 export function TokensPage() {
   const tokens = useAnswer("/tokens", responses.tokenList);
   const series = useAnswer(SERIES, responses.chainSeries);

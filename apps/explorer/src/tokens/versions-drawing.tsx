@@ -8,7 +8,7 @@ export interface VersionsDrawingProps extends Api.BlockVersions {
   readonly lastBlock: string;
 }
 
-/** From which block on each version holds. */
+/** Charts the block at which each block version took effect. */
 export function VersionsDrawing({ versions, lastBlock }: VersionsDrawingProps) {
   return (
     <>

@@ -11,7 +11,7 @@ const OUTCOME_ICONS: Readonly<Record<Outcome, IconName>> = {
   open: "info",
 };
 
-/** One check in a line; it unfolds into what was done, what was compared and what stays open. */
+/** Renders one check as a row that expands to show the method, the compared values and anything left unverified. */
 export function CheckRow({ check }: { readonly check: Check }) {
   const { subject, outcome, compared, reason } = check;
   return (
@@ -56,7 +56,7 @@ export function CheckRow({ check }: { readonly check: Check }) {
   );
 }
 
-/** Ports only take room. */
+/** Strips the port from a node's address to save space. */
 function hostOf(node: string): string {
   return node.replace(/:\d+$/, "");
 }

@@ -7,7 +7,7 @@ export interface ComparedProps {
   readonly found: string;
 }
 
-/** Two values below each other, with the places marked in which they differ; one, where they are the same. */
+/** Shows two values one above the other with their differences highlighted, or a single value if they match. */
 export function Compared({ name, stated, found }: ComparedProps) {
   const values =
     stated === found
@@ -35,7 +35,10 @@ export function Compared({ name, stated, found }: ComparedProps) {
 
 const GROUP = 4;
 
-/** `text` in groups, those marked that are others in `other`. Numbers are one group: their digits do not stand for places. */
+/**
+ * Splits `text` into groups and highlights those that differ from `other`. Numbers stay whole because their digits do
+ * not line up.
+ */
 function differing(text: string, other: string): ComponentChildren {
   const groups = text.length < 32 ? [text] : (text.match(/.{1,4}/gs) ?? []);
   return groups.map((group, i) => {

@@ -1,7 +1,7 @@
 import type { BlockReport, Check } from "../verify/report.ts";
 import { words } from "./words.ts";
 
-/** What was found to hold, in a few words: `contents, id, 10 signatures`. */
+/** Summarizes the checks that passed, for example `contents, ID, 10 signatures`. */
 export function summaryOf({ checks }: BlockReport): string {
   const holding = (subject: Check["subject"]) =>
     checks.filter((check) => check.subject === subject && check.outcome === "holds").length;

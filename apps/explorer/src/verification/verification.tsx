@@ -7,13 +7,13 @@ import { summaryOf } from "./summary.ts";
 import { words } from "./words.ts";
 import "./verification.css";
 
-/** Where the verification of a block stands. */
+/** The state of a block's verification. */
 export type Verification =
   | { readonly state: "checking" }
   | { readonly state: "failed"; readonly again: () => void }
   | { readonly state: "done"; readonly report: BlockReport };
 
-/** The line at the top of each block: what was verified in this page. Each check unfolds into what was compared. */
+/** Renders the verification summary at the top of a block. Each check expands to show the compared values. */
 export function VerificationLine({ verification }: { readonly verification: Verification }) {
   if (verification.state === "checking") {
     return (
@@ -70,7 +70,7 @@ function isUnread({ checks }: BlockReport): boolean {
   return checks.some(({ subject, outcome }) => subject === "file" && outcome === "open");
 }
 
-/** Two of them say where to look; the others are below. */
+/** Returns the first two invalid fields for the summary. The details list the rest. */
 function topFields(fields: readonly WrongField[]): string[] {
   return fields.length === 0 ? ["file"] : fields.slice(0, 2).map(({ field }) => field);
 }

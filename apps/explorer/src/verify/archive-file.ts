@@ -10,7 +10,7 @@ import { f, message, WireError } from "@mobilecoin-ts/wire";
 import { fieldName } from "./field-names.ts";
 import type { FileCheck, WrongField } from "./report.ts";
 
-/** An archive block has the fields of `BlockData`, one level down. Nothing but lengths is checked. */
+/** The codec for an archive block, which wraps the fields of `BlockData`. It validates only lengths. */
 const archiveBlockCodec = message<{ readonly data: BlockData | undefined }>("ArchiveBlock", {
   data: f.message(1, blockDataCodec, { optional: true }),
 });
@@ -19,15 +19,15 @@ const mergedFileCodec = message<{ readonly blocks: readonly Uint8Array[] }>("Arc
   blocks: f.repeatedBytes(1),
 });
 
-/** A file of one block, as far as it can be read. */
+/** The result of decoding a single-block file. */
 export interface ReadFile {
   readonly data: BlockData | undefined;
   readonly check: FileCheck;
-  /** The field that cannot be read, where the bytes say which. */
+  /** The field that failed to decode, if known. */
   readonly wrongField: WrongField | undefined;
 }
 
-/** Reads an archive block without asking whether it is true: that is for the other checks to say. */
+/** Decodes an archive block without validating it. Validation is left to the other checks. */
 export function readArchiveBlock(bytes: Uint8Array): ReadFile {
   const check = { subject: "file", compared: [], byteLength: bytes.length } as const;
   try {
@@ -52,7 +52,10 @@ export function readArchiveBlock(bytes: Uint8Array): ReadFile {
   }
 }
 
-/** What nodes refuse in a block that reads: a key that is no point, a quorum that can never be met. */
+/**
+ * Returns the error that a node's strict decoding would raise, such as an invalid curve point or an unsatisfiable
+ * quorum set.
+ */
 export function strictRefusal(
   bytes: Uint8Array,
 ): { readonly refusal: string; readonly field: string | undefined } | undefined {
@@ -70,12 +73,12 @@ export function strictRefusal(
   }
 }
 
-/** How deep a block's id stands in the messages of a file: the begin of an archive block, and of a merged file. */
+/** The nesting depth of the first block ID in a single-block file and in a merged file. */
 const ID_DEPTH = { single: 4, merged: 5 } as const;
 
 /**
- * The bytes of each archive block in a file, which may be a merged one. A damaged file of one block is given as it is, so that the
- * damage can be named.
+ * Splits a single-block or merged file into archive blocks. A corrupted file is returned unchanged so that the
+ * corruption can be reported.
  */
 export function splitArchiveFile(bytes: Uint8Array): readonly Uint8Array[] {
   if (nesting(bytes) !== ID_DEPTH.merged) return [bytes];
@@ -87,7 +90,7 @@ export function splitArchiveFile(bytes: Uint8Array): readonly Uint8Array[] {
   }
 }
 
-/** How many messages begin one in the other at the start, each as field 1: down to the 32 bytes of the first block's id. */
+/** Counts the nested field-1 messages at the start of the file, down to the first block's 32-byte ID. */
 function nesting(bytes: Uint8Array): number {
   let depth = 0;
   let at = 0;

@@ -1,7 +1,7 @@
 import { bytesToHex } from "@mobilecoin-ts/crypto";
 import type { WrongField } from "./report.ts";
 
-/** A value of a record that can be written to, where it stands. */
+/** A mutable scalar in a record, with its path. */
 interface Leaf {
   readonly path: string;
   readonly bits: number;
@@ -12,8 +12,9 @@ interface Leaf {
 type Holder = { [key: string]: unknown };
 
 /**
- * Damage that is one bit can be undone: the field in which flipping a bit makes the record hold again. Only the record that was
- * hashed and signed does, so there is no doubt about it. Undefined where it takes more than a bit, or more than `maxTries` tries.
+ * Locates a single-bit corruption by flipping each bit until `holds` accepts the record. Only the original record
+ * matches its hash, so the result is unambiguous. Returns undefined if more than one bit changed or the search would
+ * need more than `maxTries` attempts.
  */
 export function changedBit<T extends object>(
   record: T,

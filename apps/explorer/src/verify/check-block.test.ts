@@ -27,7 +27,7 @@ function outcomes(checks: readonly Check[]): string[] {
   return checks.map(({ subject, outcome }) => `${subject} ${outcome}`);
 }
 
-test("a block of the main network is verified by itself and the signatures of all nodes", () => {
+test("verifies a main network block on its own, with the signatures of all nodes", () => {
   const report = checkBlock(sample);
   expect(report.verdict).toBe("verified");
   expect(outcomes(report.checks)).toEqual([
@@ -42,12 +42,12 @@ test("a block of the main network is verified by itself and the signatures of al
   ]);
 });
 
-test("without any signature a block is verified in part: anybody could have made it", () => {
+test("reports an unsigned block as partially verified", () => {
   const report = checkBlock({ bytes: encodeArchiveBlock({ ...data, signature: undefined }) });
   expect(report.verdict).toBe("partly");
 });
 
-/** The file with one bit changed in the bytes of a field. */
+/** Returns the file with one bit flipped in a field's bytes. */
 function changedIn(field: Uint8Array): Uint8Array {
   const at = bytesToHex(sample.bytes).indexOf(bytesToHex(field)) / 2;
   const bytes = sample.bytes.slice();
@@ -69,7 +69,7 @@ test.each<readonly [string, Uint8Array]>([
   ["outputs[0].targetKey", output.targetKey],
   ["outputs[0].publicKey", output.publicKey],
   ["outputs[0].memo", output.eMemo!],
-])("a changed bit in %s is found there", (field, value) => {
+])("locates a flipped bit in %s", (field, value) => {
   const report = checkBlock({ bytes: changedIn(value) });
   expect(report.verdict).toBe("false");
   expect(report.wrongFields[0]).toMatchObject({ field, right: bytesToHex(value) });
@@ -83,13 +83,13 @@ test.each<readonly [string, Partial<BlockData["block"]>]>([
     "header.rootElement.to",
     { rootElement: { ...block.rootElement, range: { from: 0n, to: block.rootElement.range.to ^ 1n } } },
   ],
-])("a changed bit in the number %s is found there", (field, change) => {
+])("locates a flipped bit in the numeric field %s", (field, change) => {
   const report = checkBlock({ bytes: encodeArchiveBlock({ ...data, block: { ...block, ...change } }) });
   expect(report.verdict).toBe("false");
   expect(report.wrongFields[0]?.field).toBe(field);
 });
 
-test("the first block of a chain has version 0", () => {
+test("requires the origin block to have version 0", () => {
   const { block: origin, contents } = makeOriginBlock(data.contents.outputs);
   const nobody = { signature: undefined, metadata: undefined };
   const check = (version: number) =>
@@ -103,20 +103,20 @@ test("the first block of a chain has version 0", () => {
   });
 });
 
-test("a changed bit in a signature or its key is found there", () => {
+test("locates a flipped bit in a signature or its key", () => {
   for (const value of [data.signature!.signature, data.signature!.signer]) {
     const report = checkBlock({ bytes: changedIn(value) });
     expect(report).toMatchObject({ verdict: "false", wrongFields: [{ field: "signature" }] });
   }
 });
 
-test("a file that breaks off is named as such, with the field where it does", () => {
+test("reports a truncated file and the field where it ends", () => {
   const report = checkBlock({ bytes: sample.bytes.subarray(0, 60) });
   expect(report.verdict).toBe("false");
   expect(outcomes(report.checks)).toEqual(["file false"]);
 });
 
-test("evidence tells which program signed, and that a simulated enclave proves nothing", async () => {
+test("identifies the signing enclave from evidence, and treats a simulated enclave as inconclusive", async () => {
   const time = new Date(Number(data.signature!.signedAt) * 1_000);
   const authority = await createDevelopmentRoot({ now: time });
   const seed = new Uint8Array(32).fill(7);

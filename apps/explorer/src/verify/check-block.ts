@@ -9,33 +9,36 @@ import { shownCheck, signaturesShown } from "./shown-check.ts";
 import { metadataCheck, type SignatureElsewhere, signatureChecks } from "./signature-checks.ts";
 import { wrongFields } from "./wrong-fields.ts";
 
-/** The same block as another node published it, with that node's signature and metadata. */
+/** Another node's copy of the block, with that node's signature and metadata. */
 interface ArchiveCopy {
-  /** Who gave it: an archive's URL. */
+  /** The URL of the archive that served the copy. */
   readonly source: string;
   readonly bytes: Uint8Array;
 }
 
 export interface BlockToCheck extends Before {
-  /** An archive file of one block. */
+  /** A single-block archive file. */
   readonly bytes: Uint8Array;
   readonly copies?: readonly ArchiveCopy[];
-  /** What a server says of the block: its signatures are checked, too, and the rest against the file. */
+  /**
+   * The server's description of the block. Its signatures are verified, and its other fields are compared with the
+   * file.
+   */
   readonly shown?: Block | undefined;
-  /** Signatures that others have of it. */
+  /** Signatures of the block from other sources. */
   readonly signatures?: readonly SignatureElsewhere[];
 }
 
-/** What was checked, before errors are looked for more closely. */
+/** The check results, before invalid fields are located. */
 export interface Checks {
-  /** Undefined where the file cannot be read. */
+  /** The decoded block, or undefined if the file cannot be decoded. */
   readonly data: BlockData | undefined;
   readonly checks: readonly Check[];
-  /** What reading refused, as far as it names a field. */
+  /** The fields named by decoding errors. */
   readonly refused: readonly WrongField[];
 }
 
-/** Checks everything that an archive block says against its own hashes and signatures. */
+/** Checks an archive block against its own hashes and signatures. */
 export function checksOf({ bytes, copies = [], shown, signatures = [], ...before }: BlockToCheck): Checks {
   const { data, check: file, wrongField } = readArchiveBlock(bytes);
   if (data === undefined) {
@@ -57,7 +60,7 @@ export function checksOf({ bytes, copies = [], shown, signatures = [], ...before
     ]),
     ...distinctNodes(nodes).flatMap((node) => nodeChecks(block, node)),
   ];
-  // Hashes and signatures tell their own; nodes also refuse what was hashed and signed, yet makes no sense.
+  // Nodes also reject malformed data that is correctly hashed and signed, so decode strictly if all else passed.
   const strict = checks.some(({ outcome }) => outcome === "false") ? undefined : strictRefusal(bytes);
   if (strict === undefined) return { data, checks: [file, ...checks], refused: [] };
   const refusedFile = { ...file, outcome: "false", refusal: strict.refusal } as const;
@@ -68,7 +71,7 @@ export function checksOf({ bytes, copies = [], shown, signatures = [], ...before
   };
 }
 
-/** Without those that say what another has said: archives have each other's files. */
+/** Removes copies with missing or duplicate metadata. Duplicates occur because archives mirror each other's files. */
 function distinctNodes(nodes: readonly BlockData[]): BlockData[] {
   const seen = new Set<string>();
   return nodes.filter(({ metadata }) => {
@@ -79,7 +82,7 @@ function distinctNodes(nodes: readonly BlockData[]): BlockData[] {
   });
 }
 
-/** What one node says of itself beside the block. */
+/** Checks one node's metadata and attestation evidence. */
 function nodeChecks(block: BlockData["block"], { signature, metadata }: BlockData): Check[] {
   if (metadata === undefined) return [];
   const evidence = metadata.contents.attestationEvidence;
@@ -89,7 +92,7 @@ function nodeChecks(block: BlockData["block"], { signature, metadata }: BlockDat
   ];
 }
 
-/** The same with a verdict, and the fields that are wrong. */
+/** Checks a block and returns a report with the verdict and any invalid fields. */
 export function checkBlock(block: BlockToCheck): BlockReport {
   return reportOf(checksOf(block));
 }

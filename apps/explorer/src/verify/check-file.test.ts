@@ -15,14 +15,14 @@ function verdicts(bytes: Uint8Array): string[] {
   return [...new ArchiveFile(bytes).rows()].map(({ index, verdict }) => `${index} ${verdict}`);
 }
 
-test("a merged file is a chain: parents, counts and roots are checked, too", () => {
+test("checks parents, output counts and Merkle roots across a merged file", () => {
   const file = new ArchiveFile(encodeArchiveBlocks(blocks));
   expect([...file.rows()].map(({ verdict }) => verdict)).toEqual(["partly", "verified", "verified"]);
   const outcomes = file.block(2).report.checks.map(({ outcome }) => outcome);
   expect(outcomes).toEqual(Array(outcomes.length).fill("holds"));
 });
 
-test("a block that is no child of the one before is false, and so is a root of other outputs", () => {
+test("rejects a block with the wrong parent or the wrong Merkle root", () => {
   const [origin, first, second] = blocks as [BlockData, BlockData, BlockData];
   const file = new ArchiveFile(encodeArchiveBlocks([origin, second]));
   expect([...file.rows()].map(({ verdict }) => verdict)).toEqual(["partly", "false"]);
@@ -36,7 +36,7 @@ test("a block that is no child of the one before is false, and so is a root of o
   expect(forgedFile.block(1).report.wrongFields).toMatchObject([{ field: "header.rootElement.hash" }]);
 });
 
-test("a block that spends again what a block before has spent, or repeats an output, is false", () => {
+test("rejects a block that repeats an earlier key image or output", () => {
   const [origin, first, second] = blocks as [BlockData, BlockData, BlockData];
   const [keyImage] = first.contents.keyImages;
   const [output] = first.contents.outputs;
@@ -59,11 +59,11 @@ test("a block that spends again what a block before has spent, or repeats an out
     { field: "keyImages[0]" },
     { field: `outputs[${contents.outputs.length - 1}].publicKey` },
   ]);
-  // Alone it may well be right.
+  // The block may be valid when checked on its own.
   expect(verdicts(encodeArchiveBlock(forged))).toEqual(["2 verified"]);
 });
 
-test("a file of one block, and one that is none", () => {
+test("handles a single-block file and a file that is not an archive", () => {
   expect(verdicts(encodeArchiveBlock(blocks[1]!))).toEqual(["1 verified"]);
   expect(verdicts(new TextEncoder().encode("<!doctype html><title>Not found</title>"))).toEqual([
     "undefined false",

@@ -7,9 +7,9 @@ import { repeatedKeys, type SeenKeys } from "./repeated-keys.ts";
 import { type Verdict, verdictOf } from "./report.ts";
 import { type VerifiedBlock, verifyBlock } from "./verified-block.ts";
 
-/** A block of a file in a row. */
+/** The summary of one block in a file. */
 export interface FileRow {
-  /** Undefined where the block cannot be read. */
+  /** The block's index, or undefined if the block cannot be decoded. */
   readonly index: string | undefined;
   readonly verdict: Verdict;
   readonly outputCount: number;
@@ -21,8 +21,8 @@ interface Entry {
 }
 
 /**
- * An archive file: one block, or a merged one with a chain of them, in which each block is checked against those before. In a file
- * that begins at the origin the tree of outputs grows along, so that root elements can be checked, too.
+ * A single-block or merged archive file. Each block is checked against those before it. If the file starts at the
+ * origin block, the output Merkle tree is rebuilt so that root elements can also be checked.
  */
 export class ArchiveFile {
   readonly #entries: Entry[] = [];
@@ -39,12 +39,12 @@ export class ArchiveFile {
     return this.#blocks.length;
   }
 
-  /** Checks the blocks in order, each when it is asked for. */
+  /** Checks the blocks lazily, in order. */
   *rows(): Generator<FileRow> {
     for (const bytes of this.#blocks) yield this.#row(bytes);
   }
 
-  /** All that was checked of a block that `rows` has passed. */
+  /** Returns the full report for a block that `rows` has already yielded. */
   block(position: number): VerifiedBlock {
     const { bytes, before } = this.#entries[position]!;
     return verifyBlock({ bytes, ...before });
@@ -65,7 +65,7 @@ export class ArchiveFile {
     }
     const { block, contents } = data;
     if (block.index === 0n) this.#tree = new MerkleTree();
-    // After outputs that are not the chain's, no later root could be the chain's either.
+    // Invalid contents would make every later root mismatch, so stop building the tree.
     if (checks.some(({ subject, outcome }) => subject === "contents" && outcome === "false")) {
       this.#tree = undefined;
     }

@@ -18,7 +18,7 @@ import {
 import { bytesToHex, equalBytes } from "@mobilecoin-ts/crypto";
 import type { EvidenceCheck, Program } from "./report.ts";
 
-/** Refusals that say: at this time. */
+/** The error codes that depend on the verification time. */
 const ABOUT_DATES: readonly string[] = [
   "CertificateNotYetValid",
   "CertificateExpired",
@@ -30,17 +30,19 @@ const ABOUT_DATES: readonly string[] = [
   "QeIdentityExpired",
 ];
 
-/** Refusals of a genuine processor, because of the state it is in: they come when all signatures hold. */
+/**
+ * The error codes for a genuine processor in a vulnerable state. They occur only after all signatures have verified.
+ */
 const ABOUT_PLATFORM: readonly string[] = ["Advisories", "QuoteStatus"];
 
 const ADVISORY = /INTEL-[A-Z]+-\d+/g;
 
 /**
- * Whether a genuine processor ran the program that the evidence tells of. Which program that is stands in the report: a page knows
- * of none that it must be, so that is for people to compare.
+ * Checks that a genuine processor ran the enclave described by the evidence. The explorer has no expected measurement,
+ * so the report includes the measurement for the user to compare.
  *
- * @param signer the key that signed the block.
- * @param time when the block was made, in Unix seconds, if a node wrote it.
+ * @param signer The key that signed the block.
+ * @param time The block's timestamp in Unix seconds, if a node recorded one.
  */
 export function evidenceCheck(
   evidence: AttestationEvidence,
@@ -110,12 +112,12 @@ function judgeIas(report: VerificationReport): Judged {
   if ("refusal" in read) return refused(read.refusal, undefined);
   const body = read.value;
   const identities = [itself(body, report.httpBody)];
-  // The reference accepts a chain that ends one short of the root, and such reports stand in blocks.
+  // The reference accepts certificate chains that omit the root, and real blocks contain such reports.
   const verified = attempt(() => verifyIasReport(report, { identities, allowDebug: true, strict: false }));
   return "refusal" in verified ? refused(verified.refusal, body) : accepted(verified.value);
 }
 
-/** The program itself, for a verifier that wants to know whom to believe; it puts up with all advisories of a statement. */
+/** Returns a trusted identity that matches the enclave itself and allows every advisory listed in `statement`. */
 function itself(body: ReportBody, statement: string): TrustedIdentity {
   const advisories = [...new Set(statement.match(ADVISORY))];
   return {

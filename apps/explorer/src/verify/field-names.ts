@@ -1,4 +1,4 @@
-/** Names that the explorer's API gives to fields of records and protobuf messages. */
+/** Maps record and protobuf field names to their names in the explorer API. */
 const NAMES: Readonly<Record<string, string>> = {
   block: "header",
   cumulativeTxOutCount: "cumulativeOutputCount",
@@ -11,10 +11,13 @@ const NAMES: Readonly<Record<string, string>> = {
   mintTxs: "mints",
 };
 
-/** Levels of records that the API does without. */
+/** The nesting levels that the API omits. */
 const LEFT_OUT = ["ArchiveBlock", "data", "contents", "blockContents", "range", "prefix", "mintConfigTx"];
 
-/** The API's name for a path in a refusal or a record: `block_contents.outputs[1].e_memo` is `outputs[1].memo`. */
+/**
+ * Converts an error or record path to its API name. For example, `block_contents.outputs[1].e_memo` becomes
+ * `outputs[1].memo`.
+ */
 export function fieldName(path: string): string {
   return path
     .split(".")

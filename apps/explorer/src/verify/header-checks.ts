@@ -11,17 +11,20 @@ import {
 import { repeatedKeys } from "./repeated-keys.ts";
 import type { Comparison, HeaderCheck, Outcome, RepeatedKey, UniqueCheck } from "./report.ts";
 
-/** What is known of the chain before a block. */
+/** The known state of the chain before a block. */
 export interface Before {
-  /** The header of the block before. */
+  /** The previous block's header. */
   readonly parent?: Block | undefined;
-  /** The tree of all outputs before the block: how many they are, and its root hash (32 bytes). */
+  /** The leaf count and 32-byte root hash of the Merkle tree of all earlier outputs. */
   readonly tree?: { readonly leafCount: bigint; readonly root: Uint8Array } | undefined;
-  /** Keys of the block that it has twice, or a block before it has. Only the block is looked at unless given. */
+  /**
+   * The block's keys that are duplicated within it or in an earlier block. By default, only the block itself is
+   * searched.
+   */
   readonly repeated?: readonly RepeatedKey[] | undefined;
 }
 
-/** What one block shows of itself, and what the chain before it adds (03 sections 2.3, 2.4 and 2.7). */
+/** Checks a block's header against its contents and the preceding chain (03 sections 2.3, 2.4 and 2.7). */
 export function headerChecks(
   block: Block,
   contents: BlockContents,
@@ -62,7 +65,7 @@ export function agrees({ stated, found }: Comparison): boolean {
   return stated === found;
 }
 
-/** Holds where all agree; `reason` leaves it open all the same. */
+/** Builds a check that fails if any comparison differs. Otherwise it passes, or is inconclusive if `reason` is set. */
 function compared(
   subject: HeaderCheck["subject"],
   comparisons: readonly Comparison[],
@@ -73,7 +76,7 @@ function compared(
   return { subject, outcome, compared: comparisons, ...(reason === undefined ? {} : { reason }) };
 }
 
-/** The parent's id is computed anew: what its header says of itself proves nothing. */
+/** Checks the link to the parent. The parent's ID is recomputed because the ID in its header cannot be trusted. */
 function parentCheck(block: Block, parent: Block | undefined): HeaderCheck {
   if (block.index === 0n) {
     return compared("parent", [
@@ -101,7 +104,10 @@ function countCheck(block: Block, { outputs }: BlockContents, parent: Block | un
   return compared("outputCount", count < own ? [numbers(field, count, own)] : [], "noParent");
 }
 
-/** The range of the root is that of the outputs before, which the block's own count tells; its hash takes all of them. */
+/**
+ * Checks the root element. Its range follows from the block's own output count, but its hash requires all earlier
+ * outputs.
+ */
 function rootCheck(block: Block, contents: BlockContents, tree: Before["tree"]): HeaderCheck {
   const { range, hash } = block.rootElement;
   const isEmpty =

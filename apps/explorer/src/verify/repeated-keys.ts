@@ -2,10 +2,10 @@ import { bytesToHex } from "@mobilecoin-ts/crypto";
 import type { BlockContents } from "@mobilecoin-ts/ledger";
 import type { RepeatedKey } from "./report.ts";
 
-/** Key images and public keys of outputs, each with the index of the block that has it first. */
+/** Maps each key image and output public key to the index of the first block that contains it. */
 export type SeenKeys = Map<string, string>;
 
-/** Keys of a block that stand in it twice, or in what was seen before. All of them count as seen from then on. */
+/** Returns the block's keys that are duplicated within it or already in `seen`, and adds the new keys to `seen`. */
 export function repeatedKeys(contents: BlockContents, blockIndex: bigint, seen: SeenKeys): RepeatedKey[] {
   const keys = [
     ...contents.keyImages.map((key, i) => ({ field: `keyImages[${i}]`, key: `image ${bytesToHex(key)}` })),

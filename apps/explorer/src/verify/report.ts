@@ -1,12 +1,12 @@
 /**
- * What the verification of a block tells a page. Bytes are hex in lower case and numbers decimal, as the explorer's API writes
- * them, and fields go by their names there: `header.parentId`, `outputs[2].targetKey`.
+ * The result types of block verification. As in the explorer API, bytes are lowercase hex, numbers are decimal, and
+ * fields have paths such as `header.parentId` and `outputs[2].targetKey`.
  */
 
-/** `open`: neither shown nor refuted by what is at hand; `reason` says what is missing. */
+/** The outcome of a check. `open` means that the available data is inconclusive, and `reason` explains why. */
 export type Outcome = "holds" | "false" | "open";
 
-/** What a block says at a place, beside what was computed or is known from elsewhere. */
+/** A field's value in the block, paired with the computed or independently known value. */
 export interface Comparison {
   readonly field: string;
   readonly stated: string;
@@ -20,64 +20,64 @@ interface CheckOf<Subject extends string> {
   readonly reason?: Reason;
 }
 
-/** Why a check is false or open, where what was compared does not say it. */
+/** The reason that a check failed or was inconclusive, if the comparisons do not explain it. */
 type Reason =
-  /** The block before is not at hand. */
+  /** The previous block is not available. */
   | "noParent"
-  /** The hash of the tree takes all outputs before this block. */
+  /** Computing the Merkle root requires all earlier outputs. */
   | "needsAllOutputs"
-  /** What stands once here may stand in a block that is not at hand. */
+  /** A key that is unique here could still appear in a block that is not available. */
   | "needsAllBlocks"
-  /** Blocks of generated ledgers, and the first of a chain, have an empty root element. */
+  /** The root element is empty, as it is in origin blocks and generated ledgers. */
   | "saysNothing"
-  /** Bytes that no known field accounts for, or fields in an order that no node writes. */
+  /** The file has unknown fields or a non-canonical field order. */
   | "unknownBytes"
-  /** Enclaves run by people without the hardware: anybody can make such evidence. */
+  /** The enclave was simulated, so anyone could have created the evidence. */
   | "simulated"
-  /** The processor's state was known to be open to attacks. */
+  /** The processor had known vulnerabilities. */
   | "weakPlatform"
-  /** What the evidence rests on was out of date when the block was made. */
+  /** The attestation collateral was out of date when the block was created. */
   | "staleStatements"
   | "missing";
 
-/** The file can be read, down to the last byte and as strictly as nodes read it. */
+/** Checks that the whole file decodes under the strict rules that nodes use. */
 export interface FileCheck extends CheckOf<"file"> {
   readonly byteLength: number;
-  /** What was refused, for people who know the format. */
+  /** The technical decoding error. */
   readonly refusal?: string;
 }
 
 export interface SignatureCheck extends CheckOf<"signature"> {
-  /** Undefined for the signature in the file itself. */
+  /** The signature's source, or undefined for the signature in the file itself. */
   readonly source: string | undefined;
   readonly signer: string;
   readonly signature: string;
-  /** What is signed: a hash over the header. */
+  /** The signed hash of the header. */
   readonly digest: string;
-  /** Unix seconds, written beside the signature and signed by nobody. */
+  /** The signing time in Unix seconds. The signature does not cover it. */
   readonly signedAt: string;
 }
 
-/** What a node says of itself, signed by the node. */
+/** Checks a node's signed metadata. */
 export interface MetadataCheck extends CheckOf<"metadata"> {
   readonly node: string;
   readonly nodeKey: string;
   readonly digest: string;
 }
 
-/** Which program signs blocks for a node, and who vouches for it. */
+/** Checks the attestation evidence for the enclave that signs a node's blocks. */
 export interface EvidenceCheck extends CheckOf<"evidence"> {
   readonly kind: "dcap" | "epid";
   readonly program: Program | undefined;
-  /** The block-signing key that the program stands by, and whether it signed this block. */
+  /** The block-signing key that the enclave attests to. `isSigner` is true if it signed this block. */
   readonly signer: string | undefined;
   readonly isSigner: boolean;
-  /** State of the processor's security, and the advisories it was subject to. */
+  /** The processor's security status. `advisories` lists the advisories that applied to it. */
   readonly platform: string | undefined;
   readonly advisories: readonly string[];
-  /** The time by which its dates were judged, in Unix seconds; undefined where no node wrote one. */
+  /** The time used for expiry checks, in Unix seconds, or undefined if no node recorded one. */
   readonly judgedAt: string | undefined;
-  /** At which step it was refused, what was found there and what was wanted. */
+  /** The verification error, with the failed step and the expected and actual values. */
   readonly refusal?: string;
 }
 
@@ -89,10 +89,10 @@ export interface Program {
   readonly isDebug: boolean;
 }
 
-/** A key image or an output's public key, which the whole chain may have once. */
+/** A duplicated key image or output public key. Each may appear only once in the chain. */
 export interface RepeatedKey {
   readonly field: string;
-  /** The block that has it already. */
+  /** The index of the block that already contains the key. */
   readonly blockIndex: string;
 }
 
@@ -105,12 +105,12 @@ export type HeaderCheck = CheckOf<"contents" | "id" | "parent" | "outputCount" |
 export type Check = FileCheck | HeaderCheck | UniqueCheck | SignatureCheck | MetadataCheck | EvidenceCheck;
 
 /**
- * `verified`: nothing is false, contents and id hold, and somebody signed it. `partly`: nothing is false, and something of that is
- * missing.
+ * The overall result. `verified` means that no check failed, the file, contents and ID are valid, and the block is
+ * signed. `partly` means that no check failed but one of those conditions is unconfirmed.
  */
 export type Verdict = "verified" | "false" | "partly";
 
-/** A field that is wrong, and what it must be where that is known. */
+/** An invalid field, with its correct value if known. */
 export interface WrongField {
   readonly field: string;
   readonly stated?: string;
@@ -120,11 +120,14 @@ export interface WrongField {
 export interface BlockReport {
   readonly verdict: Verdict;
   readonly checks: readonly Check[];
-  /** Where the error is, as far as it can be told; empty unless the verdict is `false`. */
+  /** The invalid fields that could be identified. Empty unless the verdict is `false`. */
   readonly wrongFields: readonly WrongField[];
 }
 
-/** False where anything is; verified where a signature stands for contents and id that hold. */
+/**
+ * Returns `false` if any check failed, `verified` if the file, contents and ID are valid and signed, and otherwise
+ * `partly`.
+ */
 export function verdictOf(checks: readonly Check[]): Verdict {
   if (checks.some(({ outcome }) => outcome === "false")) return "false";
   const holds = (...subjects: Check["subject"][]) =>

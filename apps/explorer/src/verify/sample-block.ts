@@ -1,7 +1,7 @@
 import { hexToBytes } from "@mobilecoin-ts/crypto";
 import type { SignatureElsewhere } from "./signature-checks.ts";
 
-/** Block 1,276,883 of the main network as one of its nodes published it, for people who have no file at hand. */
+/** Main network block 1,276,883 as published by one of its nodes. It is a sample for users who have no archive file. */
 const ARCHIVE_BLOCK =
   "0ac8090aa4010a220a2049e067da8f443131e23aa1f8d110e2a47e89af9d641d5fd85c62b6952dc290a310021a220a206295" +
   "6d0a0e4e36874edd5a25c48c77f0f7ec29ffecf32aebb28ce9d406de916920d3f74d28d8cee901322b0a0510ffffff011222" +

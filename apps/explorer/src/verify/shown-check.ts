@@ -5,17 +5,17 @@ import type { BlockData } from "@mobilecoin-ts/ledger";
 import type { Comparison, HeaderCheck } from "./report.ts";
 import type { SignatureElsewhere } from "./signature-checks.ts";
 
-/** Differences that are told; the first says enough. */
+/** The maximum number of differences to report. */
 const MAX_DIFFERENCES = 5;
 
-/** Whether what a server says of a block is what its archive file holds. */
+/** Checks that the server's description of a block matches its archive file. */
 export function shownCheck(data: BlockData, shown: Block): HeaderCheck {
   const compared = differences("", describeBlock(data), shown).slice(0, MAX_DIFFERENCES);
   return { subject: "shown", outcome: compared.length === 0 ? "holds" : "false", compared };
 }
 
 function differences(path: string, found: unknown, stated: unknown): Comparison[] {
-  // Whose outputs are fees takes a key that servers may have.
+  // Identifying fee outputs requires a view key that only the server may have.
   if (path.endsWith(".purpose")) return [];
   if (typeof found !== "object" || found === null || typeof stated !== "object" || stated === null) {
     return found === stated ? [] : [{ field: path, stated: `${stated}`, found: `${found}` }];
@@ -29,7 +29,7 @@ function differences(path: string, found: unknown, stated: unknown): Comparison[
   });
 }
 
-/** Signatures as a server tells them. */
+/** Returns the signatures that the server reports. */
 export function signaturesShown({ signatures }: Block): SignatureElsewhere[] {
   return signatures.map(({ source, node, signer, signature, signedAt }) => ({
     source: node ?? source,

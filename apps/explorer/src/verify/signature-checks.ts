@@ -10,13 +10,13 @@ import {
 } from "@mobilecoin-ts/ledger";
 import type { MetadataCheck, SignatureCheck } from "./report.ts";
 
-/** A signature that somebody else has of the same block. */
+/** A signature of the block from another source. */
 export interface SignatureElsewhere extends BlockSignature {
-  /** Who gave it: an archive's URL. */
+  /** The URL of the archive that provided the signature. */
   readonly source: string;
 }
 
-/** Each signature once: that of the file, then those that others have (03 section 2.5). */
+/** Checks each distinct signature, starting with the one in the file (03 section 2.5). */
 export function signatureChecks(
   block: Block,
   own: BlockSignature | undefined,
@@ -43,7 +43,7 @@ export function signatureChecks(
   });
 }
 
-/** What a node says of itself must be about this block, and signed by the node (03 section 2.6). */
+/** Checks that a node's metadata refers to this block and is signed by the node (03 section 2.6). */
 export function metadataCheck(block: Block, metadata: BlockMetadata): MetadataCheck {
   const { contents, nodeKey } = metadata;
   const isAboutBlock = equalBytes(contents.blockId, block.id);

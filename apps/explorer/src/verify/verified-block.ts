@@ -4,10 +4,10 @@ import type { BlockData } from "@mobilecoin-ts/ledger";
 import { type BlockToCheck, checksOf, reportOf } from "./check-block.ts";
 import type { BlockReport } from "./report.ts";
 
-/** What was verified, and the block itself for people to look at. */
+/** A verification report and the block to display. */
 export interface VerifiedBlock {
   readonly report: BlockReport;
-  /** As the explorer's API would tell it; undefined where the file cannot be read. */
+  /** The block in the explorer API's format, or undefined if the file cannot be decoded. */
   readonly block: Block | undefined;
 }
 
@@ -16,7 +16,7 @@ export function verifyBlock(block: BlockToCheck): VerifiedBlock {
   return { report: reportOf(checks), block: checks.data && shownFromFile(checks.data) };
 }
 
-/** A file knows nothing of what others say of its block. */
+/** Converts a block from a file to the API format. Data from other sources is left empty. */
 function shownFromFile(data: BlockData): Block {
   return {
     ...describeBlock(data),

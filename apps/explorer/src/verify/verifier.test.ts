@@ -4,7 +4,7 @@ import type { FileRow } from "./check-file.ts";
 import { sampleBlock } from "./sample-block.ts";
 import { Verifier } from "./verifier.ts";
 
-test("a page has a block verified, and a file whose blocks it opens one by one", async () => {
+test("verifies a block, and opens the blocks of a file one at a time", async () => {
   const verifier = new Verifier(startLocalWorker);
   const sample = sampleBlock();
   const { report, block } = await verifier.block(sample);
@@ -20,7 +20,7 @@ test("a page has a block verified, and a file whose blocks it opens one by one",
   await expect(file.block(0)).rejects.toThrow("closed");
 });
 
-test("a worker that does not start is a failure of each request", async () => {
+test("rejects every request if the worker fails to start", async () => {
   const verifier = new Verifier(() => Promise.reject(new Error("blocked by a policy")));
   await expect(verifier.block(sampleBlock())).rejects.toThrow("blocked by a policy");
 });

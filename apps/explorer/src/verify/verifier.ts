@@ -2,17 +2,17 @@ import type { FileRow } from "./check-file.ts";
 import type { VerifiedBlock } from "./verified-block.ts";
 import type { Answer, AskedBlock, Request } from "./worker/messages.ts";
 
-/** What the verifier needs of a worker. */
+/** The subset of the `Worker` interface that the verifier uses. */
 export interface WorkerPort {
-  /** @param transfer is the worker's from then on */
+  /** @param transfer The buffers whose ownership passes to the worker. */
   postMessage(message: Request, transfer: ArrayBuffer[]): void;
   addEventListener(type: "message", listener: (event: { readonly data: Answer }) => void): void;
 }
 
 export interface OpenedFile {
-  /** Blocks that it has by its own account. */
+  /** The number of blocks that the file claims to contain. */
   readonly blockCount: number;
-  /** All that was checked of a block whose row has come. */
+  /** Returns the full report for a block whose row has already been delivered. */
   block(position: number): Promise<VerifiedBlock>;
   close(): void;
 }
@@ -20,12 +20,12 @@ export interface OpenedFile {
 type Listener = (answer: Answer) => void;
 type Asked = Request extends infer One ? (One extends Request ? Omit<One, "id"> : never) : never;
 
-/** Files may be large, and the page has no more use for them. */
+/** Returns the buffers to transfer instead of copying. Files can be large, and the page no longer needs them. */
 function transferred(asked: Asked): ArrayBuffer[] {
   return asked.ask === "file" && asked.bytes.buffer instanceof ArrayBuffer ? [asked.bytes.buffer] : [];
 }
 
-/** Verifies blocks in a worker, which is started with the first. */
+/** Verifies blocks in a worker that starts on the first request. */
 export class Verifier {
   readonly #start: () => Promise<WorkerPort>;
   readonly #listeners = new Map<number, Listener>();
@@ -41,9 +41,9 @@ export class Verifier {
   }
 
   /**
-   * Opens an archive file and verifies its blocks in order. The bytes are the verifier's from then on.
+   * Opens an archive file and verifies its blocks in order. Takes ownership of `bytes`.
    *
-   * @param onRows gets them as they come; `isLast` with the last
+   * @param onRows Receives each batch of results. `isLast` is true for the final batch.
    */
   file(bytes: Uint8Array, onRows: (rows: readonly FileRow[], isLast: boolean) => void): Promise<OpenedFile> {
     return new Promise((resolve, reject) => {

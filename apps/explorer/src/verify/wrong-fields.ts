@@ -15,10 +15,13 @@ import { agrees } from "./header-checks.ts";
 import type { Check, WrongField } from "./report.ts";
 
 const HEADER_TRIES = 2_000;
-/** Bytes hashed in search of a changed bit in the contents: about three seconds, enough for a dozen outputs. */
+/**
+ * The hashing budget for locating a flipped bit in the contents. It takes about three seconds and covers a dozen
+ * outputs.
+ */
 const MAX_HASHED_BYTES = 60_000_000;
 
-/** Where the errors of a block are, as closely as its own hashes tell; the checks that are false have found that there are any. */
+/** Locates the invalid fields of a block that failed a check, as precisely as its hashes allow. */
 export function wrongFields({ block, contents }: BlockData, checks: readonly Check[]): WrongField[] {
   const wrong = (...subjects: Check["subject"][]) =>
     checks.filter(({ subject, outcome }) => outcome === "false" && subjects.includes(subject));
@@ -37,14 +40,14 @@ export function wrongFields({ block, contents }: BlockData, checks: readonly Che
   for (const check of checks) {
     if (check.subject === "unique") found.push(...check.repeated.map(({ field }) => ({ field })));
   }
-  // A header that was changed is not what anybody signed.
+  // A modified header invalidates every signature, so blame the signatures only if the header is intact.
   if (header === undefined) {
     found.push(...wrong("signature", "metadata", "evidence").map(({ subject }) => ({ field: subject })));
   }
   return found;
 }
 
-/** The one field with which, put right, the id holds; the whole header where it is more than one. */
+/** Returns the single field whose correction makes the ID valid, or the whole header if there is no such field. */
 function wrongHeaderField(block: Block, contents: BlockContents): WrongField {
   const contentsHash = blockContentsHash(contents);
   if (isBlockIdValid({ ...block, contentsHash })) {

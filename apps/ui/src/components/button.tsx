@@ -5,29 +5,32 @@ import { addressOf } from "../route.ts";
 import { Icon } from "./icon.tsx";
 import "./button.css";
 
-/** `main` is the one thing that a screen is for; `quiet` has no edge; `danger` destroys or gives away. */
+/**
+ * A button style: `main` is the screen's primary action, `quiet` has no border, and `danger` is destructive or reveals
+ * secrets.
+ */
 export type ButtonKind = "main" | "plain" | "quiet" | "danger";
 
 interface Look {
   readonly children?: ComponentChildren;
   readonly kind?: ButtonKind | undefined;
   readonly icon?: IconName | undefined;
-  /** As wide as what it stands in. */
+  /** Whether the button fills the width of its container. */
   readonly full?: boolean | undefined;
-  /** What it does, where it has an icon and no words, or too few. */
+  /** The accessible name, for buttons whose text is missing or insufficient. */
   readonly label?: string | undefined;
 }
 
 export interface ButtonProps extends Look {
-  /** `submit` sends the form that it stands in. */
+  /** Set to `submit` to submit the enclosing form. */
   readonly type?: "button" | "submit" | undefined;
   readonly onClick?: ((event: MouseEvent) => void) | undefined;
-  /** What it does is under way: it shows that, and cannot be pressed again. */
+  /** Whether the action is in progress. A busy button shows a loading state and ignores clicks. */
   readonly busy?: boolean | undefined;
   readonly disabled?: boolean | undefined;
 }
 
-/** Does something here. What leads elsewhere is a `LinkButton`; what cannot be undone, a `HoldButton`. */
+/** Renders an action button. Use `LinkButton` for navigation and `HoldButton` for irreversible actions. */
 export function Button({ type = "button", onClick, busy = false, disabled, ...look }: ButtonProps) {
   return (
     <button
@@ -39,7 +42,7 @@ export function Button({ type = "button", onClick, busy = false, disabled, ...lo
       aria-label={look.label}
       title={look.children === undefined ? look.label : undefined}
       onClick={(event) => {
-        // Not `disabled`, which would take the focus away.
+        // Setting `disabled` instead would make the button lose focus.
         if (busy) event.preventDefault();
         else onClick?.(event);
       }}
@@ -51,13 +54,13 @@ export function Button({ type = "button", onClick, busy = false, disabled, ...lo
 }
 
 export interface LinkButtonProps extends Look {
-  /** A page of this app (`/pay`), or any address. */
+  /** An app route such as `/pay`, or any URL. */
   readonly to: string;
-  /** Saves what is there under this name. */
+  /** Downloads the target with this file name. */
   readonly download?: string | undefined;
 }
 
-/** Looks as a button and leads elsewhere. */
+/** Renders a link styled as a button. */
 export function LinkButton({ to, download, ...look }: LinkButtonProps) {
   return (
     <a class={classOf(look)} href={addressOf(to)} download={download} aria-label={look.label}>

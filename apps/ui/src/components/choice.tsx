@@ -5,16 +5,16 @@ import "./choice.css";
 
 export interface ChoiceProps<Value extends string> {
   readonly label: string;
-  /** The label is only for those who listen: what stands around says it already. */
+  /** Shows the label to screen readers only, for use when the context makes it redundant. */
   readonly hideLabel?: boolean | undefined;
   readonly value: Value;
-  /** Two to four, of a word or two. */
+  /** Two to four options with short labels. */
   readonly options: readonly Option<Value>[];
   readonly onChange: (value: Value) => void;
   readonly hint?: ComponentChildren;
 }
 
-/** One of a few, all in sight. */
+/** Renders a segmented control that shows all of its options. */
 export function Choice<Value extends string>(props: ChoiceProps<Value>) {
   const { label, hideLabel, value, options, onChange, hint } = props;
   const name = useId();

@@ -5,17 +5,17 @@ import { CopyButton } from "./copy-button.tsx";
 import "./code.css";
 
 export interface CodeProps {
-  /** A key, an address, an id: any text without meaning in its letters. */
+  /** An opaque string, such as a key, address or ID. */
   readonly value: string;
-  /** What it is, for those who listen: `Address`. */
+  /** The label for screen readers, such as `Address`. */
   readonly label?: string | undefined;
-  /** Shows only both ends at first. */
+  /** Whether to show only the start and end until expanded. */
   readonly folded?: boolean | undefined;
-  /** With a button that copies it; on unless it is said not to be. */
+  /** Whether to show a copy button. Defaults to true. */
   readonly copy?: boolean | undefined;
 }
 
-/** A code in groups of four, broken only between them. */
+/** Renders a code in groups of four characters, wrapping only between groups. */
 export function Code({ value, label, folded = false, copy = true }: CodeProps) {
   const whole = useSignal(false);
   const ends = folded ? codeEnds(value) : undefined;
@@ -39,7 +39,7 @@ export function Code({ value, label, folded = false, copy = true }: CodeProps) {
   );
 }
 
-/** Space between groups is drawn, not written: who selects and copies gets the code alone. */
+/** Renders the groups with CSS spacing, so that copied text contains no spaces. */
 function grouped(groups: readonly string[]) {
   return groups.map((group, index) => (
     <span key={index} class="code-group">

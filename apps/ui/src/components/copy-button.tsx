@@ -6,15 +6,15 @@ import { announce, toast } from "./toast.tsx";
 
 export interface CopyButtonProps {
   readonly text: string;
-  /** What is copied, for those who listen: `Address`. */
+  /** The name of the copied value for screen readers, such as `Address`. */
   readonly label?: string | undefined;
-  /** Without words it is a round one with an icon. */
+  /** The button text. If omitted, the button shows only an icon. */
   readonly children?: ComponentChildren;
   readonly kind?: ButtonKind | undefined;
   readonly full?: boolean | undefined;
 }
 
-/** Copies, and says so where the eye is: on the button. */
+/** Copies text to the clipboard and shows a confirmation on the button. */
 export function CopyButton({ text, label, children, kind, full }: CopyButtonProps) {
   const copied = useSignal(false);
   const copy = async () => {

@@ -2,13 +2,13 @@ import type { ComponentChildren } from "preact";
 import "./empty.css";
 
 export interface EmptyProps {
-  /** One sentence: `No payments yet.` */
+  /** A single sentence, such as `No payments yet.` */
   readonly children: ComponentChildren;
-  /** The `Button` or `LinkButton` that ends it. */
+  /** A `Button` or `LinkButton` that helps the user add the first item. */
   readonly action?: ComponentChildren;
 }
 
-/** In place of a list that has nothing in it. */
+/** Renders the empty state of a list. */
 export function Empty({ children, action }: EmptyProps) {
   return (
     <div class="empty">

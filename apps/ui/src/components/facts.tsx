@@ -8,13 +8,13 @@ export interface Fact {
 }
 
 export interface FactsProps {
-  /** Those that are undefined are left out. */
+  /** The rows to show. Undefined entries are skipped. */
   readonly facts: readonly (Fact | undefined)[];
-  /** What follows is text rather than an amount: it stands beside its name, not at the edge. */
+  /** Whether the values are text, which is aligned next to its label instead of to the right. */
   readonly isText?: boolean | undefined;
 }
 
-/** What is known of something: names and values, one pair a line. */
+/** Renders label-value pairs, one per line. */
 export function Facts({ facts, isText }: FactsProps) {
   return (
     <dl class={`facts${isText ? " facts-text" : ""}`}>

@@ -6,24 +6,24 @@ import "./field.css";
 
 interface Common {
   readonly label: string;
-  /** The label is only for those who listen: what the field shows says it already. */
+  /** Shows the label to screen readers only, for use when the field is self-explanatory. */
   readonly hideLabel?: boolean | undefined;
   readonly value: string;
-  /** Is given the text after each change. */
+  /** Called with the new text after each change. */
   readonly onInput: (value: string) => void;
-  /** Helps before anything is wrong. */
+  /** The help text shown while there is no error. */
   readonly hint?: ComponentChildren;
-  /** What is wrong and what to do; it takes the place of the hint. */
+  /** The error message and how to fix it. It replaces the hint. */
   readonly error?: ComponentChildren;
   readonly name?: string | undefined;
   readonly placeholder?: string | undefined;
-  /** Says that it may stay empty. */
+  /** Whether to mark the field as optional. */
   readonly optional?: boolean | undefined;
   readonly disabled?: boolean | undefined;
   readonly readOnly?: boolean | undefined;
   readonly autoFocus?: boolean | undefined;
   readonly maxLength?: number | undefined;
-  /** Off for codes, names and phrases. */
+  /** Set to false for codes, names and recovery phrases. */
   readonly spellcheck?: boolean | undefined;
   readonly autocomplete?: string | undefined;
   readonly onBlur?: (() => void) | undefined;
@@ -33,14 +33,14 @@ interface Common {
 
 export interface FieldProps extends Common {
   readonly type?: "text" | "password" | "search" | "url" | "email" | "date" | undefined;
-  /** `decimal` brings up the figures for an amount. */
+  /** Use `decimal` to show a numeric keypad for amounts. */
   readonly inputMode?: "text" | "decimal" | "numeric" | "search" | "url" | undefined;
-  /** Stands in the field, behind the text: a unit, or a button. */
+  /** A unit or button shown inside the field, after the text. */
   readonly suffix?: ComponentChildren;
   readonly inputRef?: Ref<HTMLInputElement> | undefined;
 }
 
-/** One line of text with its label. */
+/** Renders a labelled single-line input. */
 export function Field(props: FieldProps) {
   const {
     label,
@@ -60,7 +60,7 @@ export function Field(props: FieldProps) {
       <div class="field-box">
         <input
           {...input}
-          // Preact types inputs by kind; what is set here, all of these have.
+          // Preact types each input kind separately, but these props are valid for all of them.
           type={type as "text"}
           {...tied(id, hint, error)}
           ref={inputRef ?? null}
@@ -74,12 +74,12 @@ export function Field(props: FieldProps) {
 }
 
 export interface TextAreaProps extends Common {
-  /** Lines that show at first; it grows with its text. */
+  /** The initial number of rows. The field grows with its content. */
   readonly rows?: number | undefined;
   readonly inputRef?: Ref<HTMLTextAreaElement> | undefined;
 }
 
-/** Several lines of text. */
+/** Renders a labelled multiline input. */
 export function TextArea({
   label,
   hideLabel,
@@ -109,7 +109,7 @@ export function TextArea({
   );
 }
 
-/** One of those that a `Select` or a `Choice` offers. */
+/** An option of a `Select` or `Choice`. */
 export interface Option<Value extends string = string> {
   readonly value: Value;
   readonly label: string;
@@ -126,7 +126,7 @@ export interface SelectProps<Value extends string> {
   readonly disabled?: boolean | undefined;
 }
 
-/** One of many. For two to four, a `Choice` shows them all. */
+/** Renders a dropdown. For two to four options, use `Choice` instead. */
 export function Select<Value extends string>(props: SelectProps<Value>) {
   const { label, hideLabel, value, options, onChange, hint, error, disabled } = props;
   const id = useId();
@@ -187,7 +187,7 @@ function isThere(text: ComponentChildren): boolean {
   return text !== undefined && text !== null && text !== false && text !== "";
 }
 
-/** Ties what stands around an input to it, for those who listen. */
+/** Returns the ARIA attributes that associate an input with its hint or error. */
 function tied(id: string, hint: ComponentChildren, error: ComponentChildren) {
   const wrong = isThere(error);
   return {

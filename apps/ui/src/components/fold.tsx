@@ -4,14 +4,14 @@ import "./fold.css";
 
 export interface FoldProps {
   readonly title: ComponentChildren;
-  /** At the end of the line, in sight while it is folded. */
+  /** Content at the end of the summary line, which stays visible when collapsed. */
   readonly trailing?: ComponentChildren;
   readonly children: ComponentChildren;
-  /** Unfolded at first. */
+  /** Whether the section is initially expanded. */
   readonly open?: boolean | undefined;
 }
 
-/** What few need, one press away. */
+/** Renders a collapsible section for rarely needed details. */
 export function Fold({ title, trailing, children, open }: FoldProps) {
   return (
     <details class="fold" open={open}>

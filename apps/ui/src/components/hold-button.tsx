@@ -6,7 +6,7 @@ import { own } from "../own-words.ts";
 import "./hold-button.css";
 
 export interface HoldButtonProps {
-  /** What it does: `Hold to pay 12 MOB`. */
+  /** The button text, such as `Hold to pay 12 MOB`. */
   readonly children: ComponentChildren;
   readonly onConfirm: () => void;
   readonly kind?: "main" | "danger" | undefined;
@@ -15,8 +15,8 @@ export interface HoldButtonProps {
 }
 
 /**
- * Confirms what cannot be undone: held for 0.9 s by pointer, Enter or Space. Who cannot hold, as with a screen reader,
- * presses twice.
+ * Confirms an irreversible action when held for 0.9 s with the pointer, Enter or Space. Users who cannot hold, such as
+ * screen reader users, press twice instead.
  */
 export function HoldButton({ children, onConfirm, kind = "main", busy = false, disabled }: HoldButtonProps) {
   const held = useSignal(false);
@@ -65,13 +65,13 @@ export function HoldButton({ children, onConfirm, kind = "main", busy = false, d
         press();
       }}
       onKeyUp={(event) => {
-        // Some browsers make a click of a space bar that comes up.
+        // Some browsers fire a click when the space bar is released.
         if (event.key === " ") event.preventDefault();
         letGo();
       }}
       onBlur={letGo}
       onClick={(event) => {
-        // Only a click that no pointer made comes from who cannot hold.
+        // Only clicks without a pointer come from assistive technology.
         if (event.detail !== 0 || busy) return;
         if (pressedOnce.value) onConfirm();
         pressedOnce.value = !pressedOnce.value;

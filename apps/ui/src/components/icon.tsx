@@ -2,11 +2,11 @@ import { ICON_PATHS, type IconName } from "../icon-paths.ts";
 
 export interface IconProps {
   readonly name: IconName;
-  /** In px; 20 stands well beside text. */
+  /** The size in pixels. Defaults to 20, which suits body text. */
   readonly size?: number | undefined;
 }
 
-/** A picture beside words, which say the same: those who listen do not hear of it. */
+/** Renders a decorative icon that is hidden from screen readers. */
 export function Icon({ name, size = 20 }: IconProps) {
   return (
     <svg class="icon" width={size} height={size} viewBox="0 0 24 24" aria-hidden="true">

@@ -3,12 +3,12 @@ import "./initial.css";
 
 export interface InitialProps {
   readonly name: string;
-  /** Keeps the tone when the name changes: an id or an address. */
+  /** A stable ID or address that keeps the color the same if the name changes. */
   readonly id?: string | undefined;
   readonly size?: "row" | "large" | undefined;
 }
 
-/** A plain letter for a person, beside the name. */
+/** Renders a letter avatar for a contact. */
 export function Initial({ name, id = name, size = "row" }: InitialProps) {
   return (
     <span class={`initial initial-${size}`} data-tone={toneOf(id)} aria-hidden="true">

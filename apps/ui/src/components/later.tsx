@@ -2,12 +2,12 @@ import type { ComponentChildren } from "preact";
 import { useEffect, useState } from "preact/hooks";
 
 export interface LaterProps {
-  /** How many frames after the page around it. */
+  /** The number of animation frames to wait. Defaults to 1. */
   readonly frames?: number | undefined;
   readonly children: ComponentChildren;
 }
 
-/** Parts of a long page that are drawn after the beginning is in sight, so that a slow phone answers to touches in between. */
+/** Defers rendering part of a long page, so that slow phones stay responsive while it loads. */
 export function Later({ frames = 1, children }: LaterProps) {
   const [isTime, setIsTime] = useState(false);
   useEffect(() => {

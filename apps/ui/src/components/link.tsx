@@ -2,15 +2,15 @@ import type { ComponentChildren } from "preact";
 import { addressOf } from "../route.ts";
 
 export interface LinkProps {
-  /** A page of this app (`/people/7`), or any address. */
+  /** An app route such as `/people/7`, or any URL. */
   readonly to: string;
   readonly children: ComponentChildren;
-  /** For those who listen, where the words alone do not say where it leads. */
+  /** The label for screen readers, if the link text does not describe the destination. */
   readonly label?: string | undefined;
   readonly class?: string | undefined;
 }
 
-/** A link; to other places than this app it opens a new tab, which learns nothing of where it was opened. */
+/** Renders a link. External links open in a new tab without an opener or referrer. */
 export function Link({ to, children, label, class: name = "link" }: LinkProps) {
   const away = /^https?:/.test(to) ? { target: "_blank", rel: "noopener noreferrer" } : {};
   return (

@@ -3,13 +3,13 @@ import { addressOf } from "../route.ts";
 import "./list.css";
 
 export interface ListProps {
-  /** What is listed, for those who listen, where no heading says it. */
+  /** The label for screen readers, if the list has no heading. */
   readonly label?: string | undefined;
-  /** `Row`s. */
+  /** The `Row` elements. */
   readonly children: ComponentChildren;
 }
 
-/** Things of one kind below each other. */
+/** Renders a vertical list. */
 export function List({ label, children }: ListProps) {
   return (
     <ul class="list" aria-label={label}>
@@ -20,25 +20,25 @@ export function List({ label, children }: ListProps) {
 
 export interface RowProps {
   readonly title: ComponentChildren;
-  /** The second line, in second ink. */
+  /** The second line, in the secondary text color. */
   readonly detail?: ComponentChildren;
   /** An `Initial` or an `Icon`. */
   readonly leading?: ComponentChildren;
-  /** An amount or a state, at the right. */
+  /** An amount or status, shown on the right. */
   readonly trailing?: ComponentChildren;
-  /** Below `trailing`, in second ink. */
+  /** Secondary text shown below `trailing`. */
   readonly trailingDetail?: ComponentChildren;
-  /** The row leads to this page, */
+  /** The route that the row links to. */
   readonly to?: string | undefined;
-  /** or does this. */
+  /** The click handler, used if `to` is not set. */
   readonly onClick?: (() => void) | undefined;
-  /** It is the one whose details are in sight. */
+  /** Whether this is the selected row. */
   readonly current?: boolean | undefined;
-  /** A `Button` of its own, behind the row. */
+  /** A separate `Button` at the end of the row. */
   readonly action?: ComponentChildren;
 }
 
-/** One row of a `List`. Long titles take a second line; amounts stay whole. */
+/** Renders one row of a `List`. Long titles wrap to a second line, but amounts never wrap. */
 export function Row(props: RowProps) {
   const { title, detail, leading, trailing, trailingDetail, to, onClick, current, action } = props;
   const inside = (

@@ -2,16 +2,16 @@ import { figure, type Sign, type Token } from "../format.ts";
 import "./money.css";
 
 export interface MoneyProps {
-  /** In the token's smallest unit. */
+  /** The amount in the token's smallest unit. */
   readonly value: bigint;
   readonly token: Token;
-  /** `always` writes a plus, too, and green where money came in. */
+  /** Use `always` to show positive amounts in green with a plus sign. */
   readonly sign?: Sign | undefined;
-  /** `balance` stands alone on its line. It and `large` get smaller where their digits need that. */
+  /** The display size. `balance` takes its own line. Both `balance` and `large` shrink to fit long amounts. */
   readonly size?: "text" | "large" | "balance" | undefined;
 }
 
-/** An amount to its last digit that is not zero. It is never broken. */
+/** Renders an exact amount on one line, without trailing zeros. */
 export function Money({ value, token, sign = "none", size = "text" }: MoneyProps) {
   const text = figure(value, token.decimals, sign);
   const tone = sign === "always" && value > 0n ? " money-in" : "";

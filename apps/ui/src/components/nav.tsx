@@ -5,29 +5,32 @@ import { addressOf, route } from "../route.ts";
 import { Icon } from "./icon.tsx";
 import "./nav.css";
 
-/** One of the parts of an app that are always in reach. */
+/** A top-level navigation item. */
 export interface Place {
-  /** As `/people`; the start page is `/`. Pages below it belong to it. */
+  /** The item's route, such as `/people`, or `/` for the home page. It also covers nested routes. */
   readonly path: string;
-  /** Other paths whose pages belong to it, as `/history` to the start page. */
+  /** Other routes that highlight this item, such as `/history` for the home page. */
   readonly also?: readonly string[] | undefined;
-  /** One word. */
+  /** A one-word label. */
   readonly name: string;
   readonly icon: IconName;
-  /** Something there waits for the user; says what, for those who listen. */
+  /** If set, shows a notification dot. Screen readers announce this text. */
   readonly mark?: string | undefined;
 }
 
 export interface NavProps {
-  /** Up to five. */
+  /** Up to five navigation items. */
   readonly places: readonly Place[];
-  /** Above the places on a desktop, not there on phones: the app's name, or the account. */
+  /** The desktop-only header, such as the app or account name. */
   readonly head?: ComponentChildren;
-  /** Below them on a desktop. */
+  /** The desktop-only footer. */
   readonly foot?: ComponentChildren;
 }
 
-/** The places of an app: a bar at the bottom of phones, a column at the left of desktops. Pages leave room for it by themselves. */
+/**
+ * Renders the app's navigation as a bottom bar on phones and a sidebar on desktops. Pages leave room for it
+ * automatically.
+ */
 export function Nav({ places, head, foot }: NavProps) {
   const here = `/${route.value.parts[0] ?? ""}`;
   return (

@@ -3,17 +3,17 @@ import type { IconName } from "../icon-paths.ts";
 import { Icon } from "./icon.tsx";
 import "./notice.css";
 
-/** How good or bad the news is. */
+/** The severity of a notice. */
 export type Tone = "plain" | "good" | "lagging" | "failed";
 
 export interface NoticeProps {
-  /** `lagging` is behind or waits; `failed` did not happen. */
+  /** Use `lagging` for delays and `failed` for errors. */
   readonly tone?: Tone | undefined;
-  /** What happened, in a few words: colour alone says nothing. */
+  /** A short summary, so that the meaning does not depend on color alone. */
   readonly title: string;
-  /** Whether money moved, and what to do. */
+  /** The details, including whether any funds moved and what to do next. */
   readonly children?: ComponentChildren;
-  /** A `Button` that does it. */
+  /** A `Button` for the suggested action. */
   readonly action?: ComponentChildren;
 }
 
@@ -24,7 +24,7 @@ const ICONS: Readonly<Record<Tone, IconName>> = {
   failed: "warning",
 };
 
-/** Says something about the page it stands on. Those who listen hear it when it appears. */
+/** Renders an inline notice that screen readers announce when it appears. */
 export function Notice({ tone = "plain", title, children, action }: NoticeProps) {
   return (
     <div class={`notice notice-${tone}`} role={tone === "failed" ? "alert" : "status"}>

@@ -6,25 +6,25 @@ import { Icon } from "./icon.tsx";
 import "./page.css";
 
 export interface PageProps {
-  /** Its heading, and the title of the browser's tab. */
+  /** The page heading and browser tab title. */
   readonly title: string;
-  /** The heading is only for those who listen: what comes first on the page says where one is. */
+  /** Shows the heading to screen readers only, for pages whose content identifies them. */
   readonly hideTitle?: boolean | undefined;
-  /** The page one level up, as `/people`; none on the five places. */
+  /** The parent route, such as `/people`. Omit it on top-level pages. */
   readonly back?: string | undefined;
-  /** Stands beside the heading: a quiet button or two. */
+  /** One or two quiet buttons shown next to the heading. */
   readonly actions?: ComponentChildren;
   readonly children: ComponentChildren;
-  /** Details beside the main column, where there is room: from 1200 px on. Below, they follow it. */
+  /** Secondary content, shown beside the main column at 1200 px and wider, and below it otherwise. */
   readonly aside?: ComponentChildren;
-  /** For tables: wider than text. */
+  /** Whether to use the wider layout for tables. */
   readonly wide?: boolean | undefined;
 }
 
-/** What the app is called, as its HTML says. */
+/** The app's name, taken from the initial document title. */
 const appName = globalThis.document?.title ?? "";
 
-/** One page: heading, way back, one main column. When the user opens it, its heading takes the focus. */
+/** Renders a page with a heading, a back link and a main column. The heading receives focus after navigation. */
 export function Page({ title, hideTitle, back, actions, children, aside, wide }: PageProps) {
   const heading = useRef<HTMLHeadingElement>(null);
   useLayoutEffect(() => {
@@ -62,12 +62,12 @@ export function Page({ title, hideTitle, back, actions, children, aside, wide }:
   );
 }
 
-/** Not one that opens a new tab. */
+/** Returns whether a click has none of the modifier keys that open a new tab or window. */
 function isPlain({ ctrlKey, metaKey, shiftKey }: MouseEvent): boolean {
   return !ctrlKey && !metaKey && !shiftKey;
 }
 
-/** Long pages take some frames until they are as long as they were. */
+/** Restores the scroll position, retrying for several frames while a long page finishes rendering. */
 function scrollBackTo(top: number, frames = 20): void {
   scrollTo(0, top);
   if (scrollY < top - 1 && frames > 0) requestAnimationFrame(() => scrollBackTo(top, frames - 1));

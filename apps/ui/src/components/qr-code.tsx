@@ -4,13 +4,15 @@ import { qrPath } from "../qr-path.ts";
 import "./qr-code.css";
 
 export interface QrCodeProps {
-  /** Up to 2,953 bytes; the shorter, the easier to read. */
+  /** The text to encode, up to 2,953 bytes. Shorter values scan more easily. */
   readonly value: string;
-  /** What it holds, for those who do not see it: `Your address`. */
+  /** The label for screen readers, such as `Your address`. */
   readonly label: string;
 }
 
-/** As large as there is room, black on white in both themes: readers need that. */
+/**
+ * Renders a QR code that fills the available space. It is black on white in both themes because scanners require it.
+ */
 export function QrCode({ value, label }: QrCodeProps) {
   const { size, path } = useMemo(() => qrPath(value), [value]);
   return (

@@ -4,15 +4,15 @@ import { Icon } from "./icon.tsx";
 import "./seal.css";
 
 export interface SealProps {
-  /** A word or two, `Verified` unless said otherwise. */
+  /** A short label. Defaults to `Verified`. */
   readonly label?: string | undefined;
-  /** What was checked, and how: unfolds below. Leave it out in a row that is a link. */
+  /** Expandable details of what was verified and how. Omit them inside a row that is a link. */
   readonly children?: ComponentChildren;
-  /** Only the mark; the label is for those who listen or point at it. */
+  /** Shows only the icon. The label remains available as a tooltip and to screen readers. */
   readonly small?: boolean | undefined;
 }
 
-/** Something was checked, not just said. */
+/** Renders a badge that marks something as verified. */
 export function Seal({ label = own.verified, children, small = false }: SealProps) {
   const mark = (
     <span class="seal-mark" title={small ? label : undefined}>

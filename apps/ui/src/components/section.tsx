@@ -4,12 +4,12 @@ import "./section.css";
 
 export interface SectionProps {
   readonly title?: string | undefined;
-  /** Stands at the end of the heading's line: a quiet button or a link. */
+  /** A quiet button or link shown at the end of the heading line. */
   readonly action?: ComponentChildren;
   readonly children: ComponentChildren;
 }
 
-/** A part of a page under its own heading. */
+/** Renders a page section with an optional heading. */
 export function Section({ title, action, children }: SectionProps) {
   const id = useId();
   return (

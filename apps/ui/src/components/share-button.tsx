@@ -11,7 +11,7 @@ export interface ShareButtonProps {
   readonly full?: boolean | undefined;
 }
 
-/** Hands something to another app, by the platform's own sheet. Where there is none, there is no button. */
+/** Opens the platform's share sheet. Renders nothing if sharing is not supported. */
 export function ShareButton({ title, text, url, children, kind, full }: ShareButtonProps) {
   const data: ShareData = {
     ...(title !== undefined && { title }),
@@ -24,7 +24,7 @@ export function ShareButton({ title, text, url, children, kind, full }: ShareBut
       kind={kind}
       icon="share"
       full={full}
-      // Who closes the sheet shares nothing, which is no error.
+      // Dismissing the share sheet rejects the promise, but is not an error.
       onClick={() => navigator.share(data).catch(() => undefined)}
     >
       {children ?? own.share}

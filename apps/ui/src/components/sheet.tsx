@@ -7,17 +7,20 @@ import "./sheet.css";
 
 export interface SheetProps {
   readonly open: boolean;
-  /** Is called when the user closes it: by Esc, the cross, or beside it. */
+  /** Called when the user presses Esc, clicks the close button or clicks the backdrop. */
   readonly onClose: () => void;
   readonly title: string;
   readonly children: ComponentChildren;
-  /** Buttons at its end, always in sight; the main one last. */
+  /** The footer buttons, which are always visible. Put the primary action last. */
   readonly actions?: ComponentChildren;
-  /** Where it stands on a desktop; on phones it comes from below. `right` is for details of what stays in sight. */
+  /**
+   * The position on desktops. Use `right` for details of content that should stay visible. Phones always use a bottom
+   * sheet.
+   */
   readonly side?: "centre" | "right" | undefined;
 }
 
-/** A choice or details above the page. The focus returns to where it was. */
+/** Renders a modal dialog. Focus is restored when it closes. */
 export function Sheet({ open, onClose, title, children, actions, side = "centre" }: SheetProps) {
   const dialog = useRef<HTMLDialogElement>(null);
   const id = useId();
@@ -28,18 +31,18 @@ export function Sheet({ open, onClose, title, children, actions, side = "centre"
     return () => element.close();
   }, [open]);
   return (
-    // biome-ignore lint/a11y/useKeyWithClickEvents: Esc closes it, and the cross
+    // biome-ignore lint/a11y/useKeyWithClickEvents: keyboard users have Esc and the close button
     <dialog
       ref={dialog}
       class={`sheet sheet-${side}`}
       aria-labelledby={id}
       onCancel={(event) => {
         if (event.target !== dialog.current) return;
-        // It is open for as long as `open` says so.
+        // The `open` prop controls whether the dialog closes.
         event.preventDefault();
         onClose();
       }}
-      // A browser closes it at the second Esc, whatever was said to the first.
+      // Browsers close the dialog on a second Esc even if the first was cancelled.
       onClose={({ currentTarget }) => open && currentTarget.isConnected && onClose()}
       onClick={(event) => event.target === dialog.current && onClose()}
     >

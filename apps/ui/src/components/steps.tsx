@@ -2,13 +2,13 @@ import { own } from "../own-words.ts";
 import "./steps.css";
 
 export interface StepsProps {
-  /** Names of all steps, in order. */
+  /** The names of all steps, in order. */
   readonly names: readonly string[];
-  /** Index of the one that the user is at. */
+  /** The index of the current step. */
   readonly current: number;
 }
 
-/** How far one is in a task of several pages. */
+/** Renders the progress through a multistep flow. */
 export function Steps({ names, current }: StepsProps) {
   return (
     <div class="steps">

@@ -3,16 +3,16 @@ import { useId } from "preact/hooks";
 import "./switch.css";
 
 export interface SwitchProps {
-  /** A sentence that is true while it is on: `Lock after five minutes`. */
+  /** The label, describing the enabled state, such as `Lock after five minutes`. */
   readonly children: ComponentChildren;
   readonly checked: boolean;
   readonly onChange: (checked: boolean) => void;
-  /** What follows from it. */
+  /** An explanation of the setting's effect. */
   readonly hint?: ComponentChildren;
   readonly disabled?: boolean | undefined;
 }
 
-/** Something that is on or off, and changes at once. */
+/** Renders an on/off setting that takes effect immediately. */
 export function Switch({ children, checked, onChange, hint, disabled }: SwitchProps) {
   const id = useId();
   return (

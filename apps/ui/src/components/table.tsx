@@ -2,26 +2,26 @@ import type { ComponentChildren } from "preact";
 import { reachable } from "../reachable.ts";
 import "./table.css";
 
-/** A column of a `Table`: its heading, and what it shows of an item. */
+/** A `Table` column, with its heading and cell renderer. */
 export interface Column<Item> {
   readonly title: string;
   readonly cell: (item: Item) => ComponentChildren;
-  /** Figures: at the right, below each other. */
+  /** Whether the column is numeric and therefore right-aligned. */
   readonly figures?: boolean | undefined;
-  /** Takes the room that others leave. */
+  /** Whether the column takes the remaining width. */
   readonly wide?: boolean | undefined;
 }
 
 export interface TableProps<Item> {
-  /** What is listed, for those who listen. */
+  /** The label for screen readers. */
   readonly label: string;
-  /** The first one names the row. */
+  /** The columns. The first one identifies the row. */
   readonly columns: readonly Column<Item>[];
   readonly items: readonly Item[];
   readonly keyOf: (item: Item) => string | number;
 }
 
-/** A dense table whose columns are as wide as what is in them. On phones each row becomes a heading with small pairs. */
+/** Renders a compact table with content-sized columns. On phones, each row becomes a heading with label-value pairs. */
 export function Table<Item>({ label, columns, items, keyOf }: TableProps<Item>) {
   return (
     <div ref={reachable} class="table">

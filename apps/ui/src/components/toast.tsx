@@ -5,13 +5,13 @@ import "./toast.css";
 
 interface Message {
   readonly text: string;
-  /** Shown, not only heard. */
+  /** Whether the message is visible as well as announced. */
   readonly seen: boolean;
   readonly action?: ToastAction | undefined;
 }
 
 export interface ToastAction {
-  /** `Undo` */
+  /** The button text, such as `Undo`. */
   readonly label: string;
   readonly onClick: () => void;
 }
@@ -21,24 +21,24 @@ const message = signal<Message | undefined>(undefined);
 let place: HTMLElement | undefined;
 let timer: ReturnType<typeof setTimeout> | undefined;
 
-/** Says something to those who listen, which others see where it happens. */
+/** Announces text to screen readers without displaying it. */
 export function announce(text: string): void {
   say({ text, seen: false });
 }
 
-/** Shows a sentence for six seconds, for what has no better place. Nothing that one must read: that is a `Notice`. */
+/** Shows a brief message for six seconds. Use `Notice` for anything that the user must read. */
 export function toast(text: string, action?: ToastAction): void {
   say({ text, seen: true, action });
 }
 
 function say(next: Message): void {
   place ??= makePlace();
-  // What is behind a dialog is neither seen nor heard.
+  // Content behind a modal dialog is hidden from both sighted and screen reader users.
   const front = [...document.querySelectorAll("dialog[open]")].at(-1) ?? document.body;
   if (place.parentElement !== front) front.append(place);
   message.value = undefined;
   clearTimeout(timer);
-  // A live region speaks of what changes after it is there.
+  // A live region announces only changes made after it is in the document.
   timer = setTimeout(() => {
     message.value = next;
     timer = setTimeout(() => {

@@ -2,12 +2,12 @@ import { own } from "../own-words.ts";
 import "./waiting.css";
 
 export interface WaitingProps {
-  /** What comes: rows of a list, lines of text, or a balance. */
+  /** The kind of content being loaded: list rows, lines of text or a balance. */
   readonly shape?: "rows" | "text" | "balance" | undefined;
   readonly count?: number | undefined;
 }
 
-/** The shape of what comes. It shows only after 300 ms: what is there sooner does not flicker. */
+/** Renders a loading skeleton. It appears after 300 ms so that fast loads do not flicker. */
 export function Waiting({ shape = "rows", count = shape === "balance" ? 1 : 3 }: WaitingProps) {
   return (
     <div class={`waiting waiting-${shape}`} role="status">

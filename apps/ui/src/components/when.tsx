@@ -6,12 +6,12 @@ export interface WhenProps {
   readonly time: Moment;
 }
 
-/** Ticks while any relative time is in sight. */
+/** The current time, updated while any relative time is mounted. */
 const now = signal(Date.now());
 let shown = 0;
 let timer: ReturnType<typeof setInterval> | undefined;
 
-/** How long ago, as it becomes longer; the exact time shows to who points at it. */
+/** Renders a live relative time, with the exact time as a tooltip. */
 export function When({ time }: WhenProps) {
   useEffect(() => {
     if (shown++ === 0) {

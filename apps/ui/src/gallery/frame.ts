@@ -1,22 +1,22 @@
-/** What runs in each frame of the gallery: it draws one scene at a time. */
+/** The script for a gallery frame, which renders one story at a time. */
 import { type ComponentChild, render } from "preact";
 import { chooseLanguage, chooseTheme, type Language, type Theme } from "../index.ts";
 
-/** Scenes by name: the folder, then the state, as `home/empty`. */
+/** Stories by name. A name is a directory followed by a state, such as `home/empty`. */
 export type Scenes = Readonly<Record<string, () => ComponentChild>>;
 
-/** How a frame shows its scenes. */
+/** A frame's display settings. */
 export interface Look {
   readonly language: Language;
   readonly theme: Theme;
 }
 
-/** What the gallery asks of a frame. */
+/** The interface that the gallery uses to control a frame. */
 export interface GalleryFrame {
   readonly names: readonly string[];
-  /** Draws a scene in place of the one before; resolves to its height in px once it stands. */
+  /** Replaces the current story, and resolves to the new story's height in pixels once it has rendered. */
   show(name: string, look: Look): Promise<number>;
-  /** By how many px the scene is wider than the frame. */
+  /** Returns the story's horizontal overflow, in pixels. */
   overhang(): number;
 }
 
@@ -24,7 +24,7 @@ declare global {
   var gallery: GalleryFrame | undefined;
 }
 
-/** Makes `globalThis.gallery`, by which the gallery draws these scenes. */
+/** Installs `globalThis.gallery`, which the gallery uses to render these stories. */
 export function startGallery(scenes: Scenes): void {
   const place = document.createElement("div");
   place.id = "app";
@@ -37,7 +37,7 @@ export function startGallery(scenes: Scenes): void {
       chooseTheme(theme);
       scrollTo(0, 0);
       const Scene = scenes[name];
-      if (Scene === undefined) throw new Error(`no scene ${name}`);
+      if (Scene === undefined) throw new Error(`unknown story: ${name}`);
       render(Scene(), place);
       await settled();
       return document.documentElement.scrollHeight;
@@ -46,7 +46,7 @@ export function startGallery(scenes: Scenes): void {
   };
 }
 
-/** Effects ran, what they changed is drawn, and letters are there. */
+/** Waits for effects to run, their updates to render and fonts to load. */
 async function settled(): Promise<void> {
   for (let round = 0; round < 3; round++) await new Promise((resolve) => setTimeout(resolve, 10));
   await document.fonts.ready;

@@ -2,24 +2,26 @@ import { type ReadonlySignal, signal } from "@preact/signals";
 
 const ready = signal(false);
 
-/** Whether a newer version of the app is here: it is used when the app is opened next. */
+/** Whether an update has been downloaded. It is applied the next time the app opens. */
 export const isNewerReady: ReadonlySignal<boolean> = ready;
 
-/** Until then the page has what it needs itself. */
+/** The delay before registering the service worker, so that it does not compete with the page load. */
 const KEEP_AFTER_MS = 2_000;
 
-/** A version that does not answer is taken another time: nobody shall wait for it. */
+/**
+ * How long to wait for a new version to activate. After that, the update is postponed so that startup is not blocked.
+ */
 const ANSWER_LIMIT_MS = 3_000;
 
-/** Between looks for a newer version while the app stays open. */
+/** The interval between update checks while the app is open. */
 const LOOK_AGAIN_MS = 6 * 60 * 60 * 1000;
 
 /**
- * Begins with the newest version that this browser has loaded; to be awaited before anything is shown, as it may load the page anew.
- * Has the browser keep the app, too, so that it opens without a connection.
+ * Switches to the latest downloaded version, and registers the service worker so that the app works offline. Await this
+ * before rendering, because it may reload the page.
  */
 export async function beginWithNewest(): Promise<void> {
-  // Absent in pages that came without encryption, and in private windows of some browsers.
+  // Service workers are unavailable on insecure pages and in some browsers' private windows.
   const { serviceWorker } = navigator;
   if (serviceWorker === undefined) return;
   const registered = await serviceWorker.getRegistration();
@@ -49,7 +51,7 @@ async function keep(container: ServiceWorkerContainer): Promise<void> {
   try {
     registration = await container.register(address, { updateViaCache: "none" });
   } catch {
-    // Without a connection, or where the user's browser keeps nothing: the app runs all the same.
+    // Registration fails when offline or if storage is disabled. The app works without it.
     return;
   }
   const look = () => {

@@ -1,9 +1,12 @@
 /**
- * Keeps an app usable without a connection, and whole: a page gets all of its files from one version. The next version is loaded
- * beside it, and takes over when a page that is alone asks for it.
+ * Makes an app work offline, and ensures that a page loads all of its files from one version. The next version is
+ * downloaded in the background and activates at a page's request, if no other page is open.
  */
 
-/** Files of this version by their path in the app's folder, each with the hash that it must have; the page itself is "". */
+/**
+ * This version's files, as paths relative to the app directory with their integrity hashes. The page itself has the
+ * path "".
+ */
 declare const APP_FILES: readonly (readonly [path: string, hash: string])[];
 
 interface LastingEvent extends Event {
@@ -15,7 +18,7 @@ interface FetchEvent extends LastingEvent {
   respondWith(answer: Promise<Response>): void;
 }
 
-/** What is used here of the scope of a service worker. */
+/** The subset of the service worker's global scope that this module uses. */
 interface Scope {
   readonly registration: ServiceWorkerRegistration;
   readonly clients: {
@@ -32,7 +35,7 @@ interface Scope {
 const own = globalThis as unknown as Scope;
 const folder = own.registration.scope;
 
-/** No other version has the same files; apps that are hosted beside each other share the browser's store. */
+/** A cache name unique to this app and version. Apps on the same origin share cache storage. */
 const cacheName = `${folder} ${APP_FILES.map(([, hash]) => hash).join(" ")}`;
 const addresses = new Set(APP_FILES.map(([path]) => new URL(path, folder).href));
 
@@ -45,15 +48,18 @@ own.addEventListener("fetch", (event) => {
     event.respondWith(fileAt(address, event.request));
 });
 
-/** Fails where a file is not of this version: then the version before stays, until the browser tries again. */
+/**
+ * Caches this version's files. Rejects if a file is missing or fails its integrity check, which keeps the previous
+ * version active until the browser retries.
+ */
 async function install(): Promise<void> {
   const kept = await caches.open(cacheName);
   await Promise.all(
     APP_FILES.map(async ([path, integrity]) => {
-      // What has the hash in its name, the page has just loaded.
+      // Files with hashed names can come from the HTTP cache, because the page has just loaded them.
       const cache = path.startsWith("files/") ? "default" : "no-cache";
       const file = await fetch(new URL(path, folder), { integrity, cache });
-      if (!file.ok) throw new Error(`${path} cannot be loaded (${file.status})`);
+      if (!file.ok) throw new Error(`failed to load ${path} (HTTP ${file.status})`);
       await kept.put(new URL(path, folder), file);
     }),
   );
@@ -66,11 +72,14 @@ async function removeOthers(): Promise<void> {
 
 async function fileAt(address: string, request: Request): Promise<Response> {
   const cache = await caches.open(cacheName);
-  // Browsers may empty it when they need the space.
+  // The browser may evict the cache to free space.
   return (await cache.match(address)) ?? fetch(request);
 }
 
-/** A page asks this version to take over: told whether it does, which it must not while other pages run the one before. */
+/**
+ * Handles a page's request to activate this version, and replies with the decision. Declines while other pages are
+ * open.
+ */
 async function answer({ ports: [port] }: MessageEvent): Promise<void> {
   const pages = await own.clients.matchAll({ includeUncontrolled: true });
   const isAlone = pages.filter(({ url }) => url.startsWith(folder)).length < 2;

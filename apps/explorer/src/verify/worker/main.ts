@@ -1,4 +1,4 @@
-/** The worker in which blocks are verified. */
+/** The entry point of the block verification worker. */
 import type { Answer, Request } from "./messages.ts";
 import { VerificationServer } from "./serve.ts";
 

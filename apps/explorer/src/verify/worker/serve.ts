@@ -4,10 +4,10 @@ import { ArchiveFile, type FileRow } from "../check-file.ts";
 import { type VerifiedBlock, verifyBlock } from "../verified-block.ts";
 import type { Answer, AskedBlock, Request } from "./messages.ts";
 
-/** Rows that are told at once: some tens of milliseconds' work. */
+/** The number of rows per batch, which takes a few tens of milliseconds to verify. */
 const ROWS_AT_ONCE = 25;
 
-/** Answers a page's requests, each by itself. */
+/** Handles the page's requests independently of each other. */
 export class VerificationServer {
   readonly #files = new Map<number, ArchiveFile>();
   readonly #tell: (answer: Answer) => void;
@@ -50,7 +50,7 @@ export class VerificationServer {
       if (rows.length < ROWS_AT_ONCE) continue;
       this.#tell({ id, kind: "rows", rows, isLast: false });
       rows = [];
-      // Lets other requests in, also the one that closes the file.
+      // Yield so that other requests can run, including one that closes the file.
       await new Promise((resolve) => setTimeout(resolve));
       if (!this.#files.has(id)) return;
     }
