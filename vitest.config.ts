@@ -17,13 +17,13 @@ const END_TO_END = [
 ];
 
 // Timeouts catch hangs and do not measure speed. A busy machine can be ten times slower than an idle one.
-const HANGS_AFTER_MS = 300_000;
+const TIMEOUT_MS = 300_000;
 
 /** Tests that reload modules, which requires Vite's module runner. */
 const FRESH_MODULES = ["packages/base/curve/src/{kernel,oracle,rfc9496}.test.ts"];
 
 /** The slowest test files. They start first so that none of them runs alone at the end. */
-const DEAREST = [
+const SLOWEST = [
   "integration/operators/network.test.ts",
   "integration/installed-package.test.ts",
   "integration/apps/first-minutes.test.ts",
@@ -32,21 +32,21 @@ const DEAREST = [
   "packages/protocol/scp/src/simulator/simulation.test.ts",
 ];
 
-class DearestFirst extends BaseSequencer {
+class SlowestFirst extends BaseSequencer {
   override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
     const rank = ({ moduleId }: TestSpecification): number => {
-      const found = DEAREST.findIndex((path) => moduleId.endsWith(path));
-      return found < 0 ? DEAREST.length : found;
+      const found = SLOWEST.findIndex((path) => moduleId.endsWith(path));
+      return found < 0 ? SLOWEST.length : found;
     };
     return (await super.sort(files)).sort((a, b) => rank(a) - rank(b));
   }
 }
 
 const common = {
-  testTimeout: HANGS_AFTER_MS,
-  hookTimeout: HANGS_AFTER_MS,
+  testTimeout: TIMEOUT_MS,
+  hookTimeout: TIMEOUT_MS,
   // Time out before the test does, so that the error names the pending assertion.
-  expect: { poll: { timeout: 0.8 * HANGS_AFTER_MS } },
+  expect: { poll: { timeout: 0.8 * TIMEOUT_MS } },
   pool: "threads",
   maxWorkers: "100%",
   // Reloading all packages for every file would take as much CPU time as the tests themselves.
@@ -60,7 +60,7 @@ const common = {
 
 export default defineConfig({
   test: {
-    sequence: { sequencer: DearestFirst },
+    sequence: { sequencer: SlowestFirst },
     projects: [
       {
         test: {

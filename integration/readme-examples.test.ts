@@ -27,7 +27,7 @@ const recipes: Page = {
   ),
 };
 const readmes: readonly Page[] = packagesOf(root)
-  .filter(({ wing }) => wing !== "apps")
+  .filter(({ layer }) => layer !== "apps")
   .map(({ name, folder: own }) => ({ name, examples: examplesOf(join(own, "README.md")) }));
 const pages = [...readmes, recipes];
 

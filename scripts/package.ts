@@ -18,10 +18,10 @@ import {
 } from "./package/manifests.ts";
 import {
   BUILT_FOLDER,
-  filesOfAll,
-  filesOfOne,
+  combinedPackageFiles,
   namesNodeTypes,
   type PackageFiles,
+  scopedPackageFiles,
 } from "./package/published.ts";
 import { readManifest, readWorkspace } from "./package/workspace.ts";
 
@@ -36,7 +36,7 @@ if (!options.prepare && updateRootManifest(root)) {
 }
 const packages = readWorkspace(root);
 const built = await compileWorkspace(root, packages, staging);
-const all = filesOfAll(root, built, packages);
+const all = combinedPackageFiles(root, built, packages);
 if (options.prepare) {
   writeFiles(join(root, BUILT_FOLDER), all);
 } else {
@@ -45,7 +45,7 @@ if (options.prepare) {
   cpSync(join(root, COMMANDS_FOLDER), join(folder, COMMANDS_FOLDER), { recursive: true });
   const folders = [folder];
   for (const own of packages) {
-    const files = filesOfOne(built, own);
+    const files = scopedPackageFiles(built, own);
     const packed = packedManifest(own, manifest, { namesNodeTypes: namesNodeTypes(files) });
     folders.push(stage(join("each", own.name), join(root, own.folder), files, packed));
   }

@@ -185,8 +185,8 @@ function manifestHash() {
           .map((entry) => `${folder}/${entry.name}`)
           .sort()
       : [];
-  const wings = folders("packages");
-  for (const folder of [...wings, ...wings.flatMap(folders), ...folders("apps")]) {
+  const layers = folders("packages");
+  for (const folder of [...layers, ...layers.flatMap(folders), ...folders("apps")]) {
     manifests.push(`${folder}/package.json`);
   }
   for (const manifest of manifests) {

@@ -98,8 +98,9 @@ function runTests(only: readonly string[]): void {
   if (!isWhole && passed + skipped.length + failures.length === 0) {
     failures.push({ where: "the test run", reason: "no tests match the given file and name" });
   }
-  if (status === 0 || (status !== null && report.underWay.length === 0 && report.failures.length > 0)) return;
-  const files = report.underWay.join(", ") || "none; see the output above";
+  if (status === 0 || (status !== null && report.unfinished.length === 0 && report.failures.length > 0))
+    return;
+  const files = report.unfinished.join(", ") || "none; see the output above";
   failures.push({
     where: "the test run",
     reason: `exited with ${signal ?? status}; files still running: ${files}`,

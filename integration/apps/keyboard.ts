@@ -1,7 +1,7 @@
 import type { Page } from "playwright-core";
 
 /** An upper bound on the number of tab stops on a page. */
-const MOST_STOPS = 80;
+const MAX_TAB_STOPS = 80;
 
 /** Simulates a keyboard-only user who navigates by the accessible name of the focused element. */
 export class Keyboard {
@@ -14,7 +14,7 @@ export class Keyboard {
   /** Presses Tab until the element with this name has focus. */
   async goTo(name: string): Promise<void> {
     const stops: string[] = [];
-    while (stops.length < MOST_STOPS) {
+    while (stops.length < MAX_TAB_STOPS) {
       const focused = await this.#focused();
       if (focused === name) return;
       stops.push(focused);

@@ -5,7 +5,7 @@ import { storeChecks } from "@mobilecoin-ts/sdk/testing";
 /** Runs the checks on an IndexedDB store, and returns the failures with their reasons. */
 export async function failedStoreChecks(): Promise<readonly string[]> {
   const failed: string[] = [];
-  for (const [index, { name, run }] of [...storeChecks, givesWay].entries()) {
+  for (const [index, { name, run }] of [...storeChecks, yieldsToUpgrade].entries()) {
     try {
       await run(() => indexedDbStore(`store-${index}`));
     } catch (error) {
@@ -33,7 +33,7 @@ function openSealed(onDamage: (damage: { readonly kind: string }) => void): Seal
   return new SealedStore({ store: indexedDbStore("sealed"), secret: new Uint8Array(32), onDamage });
 }
 
-const givesWay = {
+const yieldsToUpgrade = {
   name: "yields to a newer version of the app and requests a reload",
   async run() {
     const store = indexedDbStore("upgraded");

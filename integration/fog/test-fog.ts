@@ -154,7 +154,7 @@ export class TestFog implements ScenarioActions, AsyncDisposable {
     const { credits, spends } = BLOCKS[index]!;
     const made = credits.map(([account, value]) => this.#credit(this.#accounts[account]!, value));
     this.#keyImages[index] = made.map(({ keyImage }) => keyImage);
-    const outputs = [...made.map(({ txOut }) => txOut), outputToNobody()];
+    const outputs = [...made.map(({ txOut }) => txOut), decoyOutput()];
     const signed = (parts: ReturnType<typeof makeOriginBlock>): BlockData => ({
       ...parts,
       signature: signBlock(parts.block, SIGNER, 1_700_000_000n + BigInt(index)),
@@ -237,7 +237,7 @@ export class TestFog implements ScenarioActions, AsyncDisposable {
   }
 }
 
-function outputToNobody(): TxOut {
+function decoyOutput(): TxOut {
   return createTxOut({
     blockVersion: VERSION,
     amount: { value: 1n, tokenId: 0n },

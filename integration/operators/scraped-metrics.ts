@@ -1,4 +1,4 @@
-import { REFERENCE_METRICS, type ReferenceMetric, USUAL_BUCKETS } from "./reference-metrics.ts";
+import { DEFAULT_BUCKETS, REFERENCE_METRICS, type ReferenceMetric } from "./reference-metrics.ts";
 
 interface Sample {
   readonly name: string;
@@ -39,7 +39,7 @@ export class ScrapedMetrics {
       .flatMap((metric) => this.#difference(metric));
   }
 
-  #difference({ name, type, labels, op, buckets = USUAL_BUCKETS }: ReferenceMetric): string[] {
+  #difference({ name, type, labels, op, buckets = DEFAULT_BUCKETS }: ReferenceMetric): string[] {
     const title = op === undefined ? name : `${name} ${op}`;
     if (this.#types.get(name) !== type)
       return [`${title}: expected a ${type}, got ${this.#types.get(name) ?? "no metric"}`];

@@ -9,7 +9,7 @@ import { oldestBrowsers, readManifest } from "../package/workspace.ts";
 const FOLDER = "files";
 
 /** Matches the SDK's default worker, which these apps replace with their own. */
-const WORKER_OF_SDK = /[/\\]sdk[/\\]src[/\\]worker[/\\]start-worker\.ts$/;
+const SDK_WORKER = /[/\\]sdk[/\\]src[/\\]worker[/\\]start-worker\.ts$/;
 const STARTER = /[/\\]start-worker\.ts$/;
 
 /** Matches the worker's entry point in a module that starts a worker. */
@@ -122,7 +122,7 @@ export class Bundler {
       load: {
         filter: { id: STARTER },
         handler: async (path) => {
-          if (WORKER_OF_SDK.test(path)) {
+          if (SDK_WORKER.test(path)) {
             return 'export const startWorker = () => Promise.reject(new Error("this app provides its own worker"));';
           }
           const source = readFileSync(path, "utf8");

@@ -8,20 +8,20 @@ const ICONS = [
   { file: "wallet/static/icon-192.png", size: 192 },
   { file: "wallet/static/icon-512.png", size: 512 },
   // Platforms apply their own mask to these, so the background extends to the edges.
-  { file: "wallet/static/icon-cut.png", size: 512, isCut: true },
-  { file: "wallet/static/apple-touch-icon.png", size: 180, isCut: true },
-  { file: "explorer/static/apple-touch-icon.png", size: 180, isCut: true },
+  { file: "wallet/static/icon-cut.png", size: 512, isMaskable: true },
+  { file: "wallet/static/apple-touch-icon.png", size: 180, isMaskable: true },
+  { file: "explorer/static/apple-touch-icon.png", size: 180, isMaskable: true },
 ];
 
 const executablePath = findChromium();
 if (executablePath === undefined) throw new Error("no Chromium found: set CHROMIUM_PATH");
 const browser = await chromium.launch({ executablePath, args: ["--no-sandbox"] });
 const page = await browser.newPage();
-for (const { file, size, isCut = false } of ICONS) {
+for (const { file, size, isMaskable = false } of ICONS) {
   const target = join(import.meta.dirname, "../../apps", file);
   const drawing = readFileSync(join(dirname(target), "icon.svg"), "utf8");
   await page.setViewportSize({ width: size, height: size });
-  const svg = isCut ? drawing.replace(/ rx="\d+"/, "") : drawing;
+  const svg = isMaskable ? drawing.replace(/ rx="\d+"/, "") : drawing;
   await page.setContent(`<style>body { margin: 0 } svg { display: block }</style>${svg}`);
   writeFileSync(target, await page.screenshot({ omitBackground: true }));
 }

@@ -1,11 +1,11 @@
 import { fileURLToPath } from "node:url";
 import { describe, expect, test } from "vitest";
-import { checkEnclaveImports, enclaveBreaches } from "./enclave-imports.ts";
+import { checkEnclaveImports, enclaveViolations } from "./enclave-imports.ts";
 
 const MAIN = "packages/node/consensus/src/enclave/main.ts";
 
 function breaches(files: Record<string, string>): string[] {
-  return enclaveBreaches([MAIN], (path) => files[path] ?? "");
+  return enclaveViolations([MAIN], (path) => files[path] ?? "");
 }
 
 describe("enclave imports", () => {

@@ -6,12 +6,12 @@
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { isBuiltin } from "node:module";
 import { join, posix, relative } from "node:path";
-import { builtinsAskedFor, importsOf, packagesOf } from "./layers.ts";
+import { importsOf, packagesOf, runtimeBuiltins } from "./layers.ts";
 
 const SCOPE = "@mobilecoin-ts/";
 
 /** The directories in a package's `src` that contain host code. */
-const HOST_FOLDERS = ["node", "server", "enclave-host"] as const;
+const HOST_DIRECTORIES = ["node", "server", "enclave-host"] as const;
 
 const ALLOWED_BUILTINS: ReadonlySet<string> = new Set(["node:crypto"]);
 
@@ -45,12 +45,12 @@ const ALLOWED_LIBRARIES = ["@noble/", "@scure/", "cborg"] as const;
 /**
  * Returns every violation reachable from `entries`. Paths are relative to the root, and `read` returns a file's source.
  */
-export function enclaveBreaches(entries: readonly string[], read: (path: string) => string): string[] {
+export function enclaveViolations(entries: readonly string[], read: (path: string) => string): string[] {
   const breaches: string[] = [];
   const seen = new Set(entries);
   for (const path of seen) {
     const source = read(path);
-    for (const specifier of [...importsOf(source), ...builtinsAskedFor(source)]) {
+    for (const specifier of [...importsOf(source), ...runtimeBuiltins(source)]) {
       if (!specifier.startsWith(".")) {
         if (!isAllowed(specifier)) breaches.push(`${path} is in an enclave and imports ${specifier}`);
         continue;
@@ -71,7 +71,7 @@ function isAllowed(specifier: string): boolean {
 }
 
 function isHostFile(path: string): boolean {
-  return HOST_FOLDERS.some((host) => path.includes(`/src/${host}/`));
+  return HOST_DIRECTORIES.some((host) => path.includes(`/src/${host}/`));
 }
 
 /** Returns every violation in the repository. */
@@ -82,5 +82,5 @@ export function checkEnclaveImports(root: string): string[] {
     .flatMap((folder) => readdirSync(folder, { recursive: true, withFileTypes: true }))
     .filter((entry) => entry.isFile() && entry.name.endsWith(".ts") && !entry.name.endsWith(".test.ts"))
     .map((entry) => relative(root, join(entry.parentPath, entry.name)).replaceAll("\\", "/"));
-  return enclaveBreaches(entries, (path) => readFileSync(join(root, path), "utf8"));
+  return enclaveViolations(entries, (path) => readFileSync(join(root, path), "utf8"));
 }

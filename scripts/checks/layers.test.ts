@@ -1,11 +1,11 @@
 import { fileURLToPath } from "node:url";
 import { describe, expect, test } from "vitest";
-import { breachesIn, builtinsAskedFor, checkLayers, cyclesIn, importsOf, type Package } from "./layers.ts";
+import { checkLayers, cyclesIn, importsOf, type Package, runtimeBuiltins, violationsIn } from "./layers.ts";
 
 const made = (folder: string, ...entries: string[]): Package => {
   const parts = folder.split("/");
-  const wing = parts[0] === "apps" ? "apps" : (parts[1] ?? "");
-  return { name: parts.at(-1) ?? "", wing, folder, entries: [".", ...entries] };
+  const layer = parts[0] === "apps" ? "apps" : (parts[1] ?? "");
+  return { name: parts.at(-1) ?? "", layer, folder, entries: [".", ...entries] };
 };
 const PACKAGES = [
   made("packages/base/crypto"),
@@ -18,7 +18,7 @@ const PACKAGES = [
   made("packages/devnet"),
   made("apps/cli"),
 ];
-const breaches = (path: string, source: string): string[] => breachesIn({ path, source }, PACKAGES);
+const breaches = (path: string, source: string): string[] => violationsIn({ path, source }, PACKAGES);
 
 describe("layering check", () => {
   test("finds static, side-effect, re-exporting and dynamic imports", () => {
@@ -28,10 +28,10 @@ describe("layering check", () => {
 
   test("finds built-ins loaded at run time", () => {
     const source = `globalThis.process?.getBuiltinModule?.("node:fs"); process.getBuiltinModule('node:crypto')`;
-    expect(builtinsAskedFor(source)).toEqual(["node:fs", "node:crypto"]);
+    expect(runtimeBuiltins(source)).toEqual(["node:fs", "node:crypto"]);
     const unnamed = "an unspecified built-in";
-    expect(builtinsAskedFor("process.getBuiltinModule(name)")).toEqual([unnamed]);
-    expect(builtinsAskedFor("const { getBuiltinModule: ask } = process;")).toEqual([unnamed]);
+    expect(runtimeBuiltins("process.getBuiltinModule(name)")).toEqual([unnamed]);
+    expect(runtimeBuiltins("const { getBuiltinModule: ask } = process;")).toEqual([unnamed]);
   });
 
   test.each([

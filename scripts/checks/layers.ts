@@ -8,7 +8,7 @@ import { builtinModules } from "node:module";
 import { join, relative } from "node:path";
 
 /** The other layers that each layer may import. */
-const WINGS: Readonly<Record<string, readonly string[]>> = {
+const LAYERS: Readonly<Record<string, readonly string[]>> = {
   base: [],
   protocol: ["base"],
   node: ["base", "protocol"],
@@ -19,15 +19,15 @@ const WINGS: Readonly<Record<string, readonly string[]>> = {
 };
 
 /** Packages with stricter limits than their layer, except in their Node.js entry points. */
-const NARROWER: ReadonlyMap<string, readonly string[]> = new Map([["sdk", ["base", "protocol"]]]);
+const RESTRICTED_PACKAGES: ReadonlyMap<string, readonly string[]> = new Map([["sdk", ["base", "protocol"]]]);
 
 /** Released entry points that only re-export code that has moved to a higher layer. */
-const HANDED_ON: ReadonlySet<string> = new Set([
+const REEXPORTS: ReadonlySet<string> = new Set([
   "packages/protocol/ledger/src/store/index.ts @mobilecoin-ts/ledger-store",
 ]);
 
 /** The directories of Node.js-only entry points in portable packages. */
-const NODE_FOLDERS = ["src/files/"];
+const NODE_DIRECTORIES = ["src/files/"];
 
 /** The built-ins that portable packages may load at run time if they are available. */
 const OPTIONAL_BUILTINS = new Set(["node:crypto", "node:buffer"]);
@@ -35,7 +35,7 @@ const OPTIONAL_BUILTINS = new Set(["node:crypto", "node:buffer"]);
 const SCOPE = "@mobilecoin-ts/";
 const IMPORT =
   /(?:^|\n)\s*(?:import|export)\s(?:[^"';]*?\sfrom\s*)?["']([^"']+)["']|import\(\s*["']([^"']+)["']\s*\)/g;
-const ASKED_FOR = /getBuiltinModule\b(?:\??\.?\(\s*["']([^"']+)["']\s*\))?/g;
+const RUNTIME_BUILTIN = /getBuiltinModule\b(?:\??\.?\(\s*["']([^"']+)["']\s*\))?/g;
 const BUILTINS = new Set(builtinModules);
 
 /** Returns the module specifiers that a source file imports or re-exports. */
@@ -44,14 +44,14 @@ export function importsOf(source: string): string[] {
 }
 
 /** Returns the built-ins that a source file loads at run time. A dynamic name is reported as unspecified. */
-export function builtinsAskedFor(source: string): string[] {
-  return [...source.matchAll(ASKED_FOR)].map((match) => match[1] ?? "an unspecified built-in");
+export function runtimeBuiltins(source: string): string[] {
+  return [...source.matchAll(RUNTIME_BUILTIN)].map((match) => match[1] ?? "an unspecified built-in");
 }
 
 export interface Package {
   /** The package name without its scope. */
   readonly name: string;
-  readonly wing: string;
+  readonly layer: string;
   /** The directory relative to the repository root, with forward slashes. */
   readonly folder: string;
   /** The entry points declared in package.json. */
@@ -64,23 +64,23 @@ export interface SourceFile {
   readonly source: string;
 }
 
-const runsEverywhere = ({ wing, name }: Package): boolean =>
-  wing === "base" || wing === "protocol" || NARROWER.has(name);
+const isPortable = ({ layer, name }: Package): boolean =>
+  layer === "base" || layer === "protocol" || RESTRICTED_PACKAGES.has(name);
 
 /** Returns a message for each violation in one file. Use `cyclesIn` to find cycles. */
-export function breachesIn(file: SourceFile, packages: readonly Package[]): string[] {
+export function violationsIn(file: SourceFile, packages: readonly Package[]): string[] {
   const own = packages.find(({ folder }) => file.path.startsWith(`${folder}/`));
   if (own === undefined) return [];
   const inside = file.path.slice(own.folder.length + 1);
   const isTest = inside.endsWith(".test.ts") || inside.includes("/testing/") || !inside.startsWith("src/");
-  const isForNode = NODE_FOLDERS.some((folder) => inside.startsWith(folder));
-  const needsBrowser = runsEverywhere(own) && !isTest && !isForNode;
+  const isForNode = NODE_DIRECTORIES.some((folder) => inside.startsWith(folder));
+  const needsBrowser = isPortable(own) && !isTest && !isForNode;
   const breaches: string[] = [];
   for (const specifier of importsOf(file.source)) {
     if (specifier.startsWith(SCOPE)) {
-      const breach = HANDED_ON.has(`${file.path} ${specifier}`)
+      const breach = REEXPORTS.has(`${file.path} ${specifier}`)
         ? undefined
-        : importBreach(own, specifier, packages, isForNode);
+        : importViolation(own, specifier, packages, isForNode);
       if (breach !== undefined) breaches.push(`${file.path} imports ${specifier}, ${breach}`);
     } else if (specifier.startsWith("..") && escapes(inside, specifier) && !(isTest && isTool(specifier))) {
       breaches.push(`${file.path} reaches out of its package with ${specifier}`);
@@ -88,7 +88,7 @@ export function breachesIn(file: SourceFile, packages: readonly Package[]): stri
       breaches.push(`${file.path} uses ${specifier}, but ${own.name} must run in a browser`);
     }
   }
-  for (const name of needsBrowser ? builtinsAskedFor(file.source) : []) {
+  for (const name of needsBrowser ? runtimeBuiltins(file.source) : []) {
     if (!OPTIONAL_BUILTINS.has(name)) {
       breaches.push(
         `${file.path} loads ${name} at run time, but ${own.name} must run in a browser without it`,
@@ -98,7 +98,7 @@ export function breachesIn(file: SourceFile, packages: readonly Package[]): stri
   return breaches;
 }
 
-function importBreach(
+function importViolation(
   own: Package,
   specifier: string,
   packages: readonly Package[],
@@ -108,9 +108,9 @@ function importBreach(
   const target = packages.find((candidate) => candidate.name === name);
   if (target === undefined) return "which is not a package in this repository";
   if (target === own) return "which is the package itself";
-  const narrower = isForNode ? undefined : NARROWER.get(own.name);
-  const allowed = narrower ?? [...(WINGS[own.wing] ?? []), own.wing];
-  if (!allowed.includes(target.wing)) return `but ${own.name} may not import from the ${target.wing} layer`;
+  const narrower = isForNode ? undefined : RESTRICTED_PACKAGES.get(own.name);
+  const allowed = narrower ?? [...(LAYERS[own.layer] ?? []), own.layer];
+  if (!allowed.includes(target.layer)) return `but ${own.name} may not import from the ${target.layer} layer`;
   return isExported(rest.join("/"), target.entries) ? undefined : `which ${target.name} does not export`;
 }
 
@@ -157,19 +157,19 @@ export function packagesOf(root: string): Package[] {
     readdirSync(join(root, folder), { withFileTypes: true })
       .filter((entry) => entry.isDirectory() && entry.name !== "node_modules")
       .map((entry) => `${folder}/${entry.name}`);
-  const read = (folder: string, wing: string): Package[] => {
+  const read = (folder: string, layer: string): Package[] => {
     const manifest = join(root, folder, "package.json");
     if (!existsSync(manifest)) return [];
     const { name, exports = {} }: { name: string; exports?: Record<string, string> } = JSON.parse(
       readFileSync(manifest, "utf8"),
     );
-    return [{ name: name.slice(SCOPE.length), wing, folder, entries: Object.keys(exports) }];
+    return [{ name: name.slice(SCOPE.length), layer, folder, entries: Object.keys(exports) }];
   };
   return [
     ...folders("packages").flatMap((folder) => {
-      const wing = folder.split("/")[1] ?? "";
-      const own = read(folder, wing);
-      return own.length > 0 ? own : folders(folder).flatMap((inner) => read(inner, wing));
+      const layer = folder.split("/")[1] ?? "";
+      const own = read(folder, layer);
+      return own.length > 0 ? own : folders(folder).flatMap((inner) => read(inner, layer));
     }),
     ...folders("apps").flatMap((folder) => read(folder, "apps")),
   ];
@@ -187,10 +187,10 @@ export function checkLayers(root: string): string[] {
       .flatMap((path) => {
         const source = readFileSync(join(root, path), "utf8");
         for (const specifier of path.endsWith(".test.ts") ? [] : importsOf(source)) {
-          if (!specifier.startsWith(SCOPE) || HANDED_ON.has(`${path} ${specifier}`)) continue;
+          if (!specifier.startsWith(SCOPE) || REEXPORTS.has(`${path} ${specifier}`)) continue;
           imports.get(own.name)?.add(specifier.slice(SCOPE.length).split("/")[0] ?? "");
         }
-        return breachesIn({ path, source }, packages);
+        return violationsIn({ path, source }, packages);
       }),
   );
   return [...breaches, ...cyclesIn(imports)];

@@ -4,7 +4,7 @@ import { join, relative } from "node:path";
 
 const CITATION = /\b(0\d) (?:sections? |§ ?)((?:\d+(?:\.\d+)*)(?:(?:, | and | to )[1-9]\d*(?:\.\d+)*)*)/g;
 const FOLDERS = ["apps", "bench", "conformance", "docs", "integration", "packages", "scripts", "simulations"];
-const LEFT_OUT = /(^|\/)(node_modules|gen|generated|dist)(\/|$)/;
+const EXCLUDED = /(^|\/)(node_modules|gen|generated|dist)(\/|$)/;
 
 /** Returns the sections that `text` cites as `part section`, such as "04 2.11", including duplicates. */
 export function citedSections(text: string): string[] {
@@ -36,7 +36,7 @@ export function brokenCitations(root: string): string[] {
     readdirSync(join(root, name), { recursive: true, withFileTypes: true })
       .filter((entry) => entry.isFile() && /\.(ts|md|mjs)$/.test(entry.name))
       .map((entry) => relative(root, join(entry.parentPath, entry.name)).replaceAll("\\", "/"))
-      .filter((path) => !LEFT_OUT.test(path))
+      .filter((path) => !EXCLUDED.test(path))
       .flatMap((path) =>
         citedSections(readFileSync(join(root, path), "utf8"))
           .filter((section) => !known.has(section))

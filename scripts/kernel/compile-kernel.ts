@@ -109,6 +109,6 @@ async function compile({ packageRoot, flags = [] }: KernelOptions, form: KernelF
     throw new Error(`failed to compile the kernel in ${packageRoot}\n${stderr.toString()}`);
   }
   // Like the compiler, this module is slow to load.
-  const { withoutMarks } = await import("./in-order.ts");
-  return Buffer.from(withoutMarks(binary));
+  const { removeOrderMarkers } = await import("./in-order.ts");
+  return Buffer.from(removeOrderMarkers(binary));
 }

@@ -5,7 +5,7 @@ import binaryen from "assemblyscript/binaryen";
  * use, which increases register pressure, but it never moves code across a call to an unknown function. Kernels
  * therefore wrap values in `compiler.inOrder`, an identity function, and this removes those calls after optimization.
  */
-export function withoutMarks(code: Uint8Array): Uint8Array {
+export function removeOrderMarkers(code: Uint8Array): Uint8Array {
   const marked = binaryen.readBinary(code);
   const text = marked.emitText();
   marked.dispose();

@@ -27,7 +27,7 @@ export interface Build {
 }
 
 /** The polyfill's path relative to the root, without its extension. */
-const LACKING_IN_NODE_22 = "scripts/package/node-22";
+const NODE_22_POLYFILL = "scripts/package/node-22";
 
 /** The bundle for pages without a bundler. */
 const PAGE_FILE = "sdk/browser.js";
@@ -70,13 +70,13 @@ export async function compileWorkspace(
       ...commands,
       ...replacements,
       ...programs.filter((path) => !isEnclave(path)),
-      `${LACKING_IN_NODE_22}.ts`,
+      `${NODE_22_POLYFILL}.ts`,
     ],
     output,
   });
 
   const builtPath = (path: string): string => {
-    if (path.startsWith(LACKING_IN_NODE_22)) return posix.basename(path);
+    if (path.startsWith(NODE_22_POLYFILL)) return posix.basename(path);
     const own = packages.find((candidate) => path.startsWith(`${candidate.folder}/src/`));
     if (own === undefined) throw new Error(`${path} does not belong to a package`);
     return own.name + path.slice(`${own.folder}/src`.length);

@@ -1,6 +1,6 @@
 import { fileURLToPath } from "node:url";
 import { expect, test } from "vitest";
-import { partsOfAll } from "./manifests.ts";
+import { combinedManifestFields } from "./manifests.ts";
 import { readManifest, readWorkspace } from "./workspace.ts";
 
 const root = fileURLToPath(new URL("../..", import.meta.url));
@@ -11,5 +11,5 @@ test("the root manifest lists the commands and dependencies of all packages", ()
   expect(
     { bin, "react-native": reactNative, dependencies, devDependencies },
     "run `npm run package` to update it",
-  ).toEqual(partsOfAll(manifest, readWorkspace(root)));
+  ).toEqual(combinedManifestFields(manifest, readWorkspace(root)));
 });

@@ -24,7 +24,7 @@ type Parts = Required<Pick<Manifest, "bin" | "react-native" | "dependencies" | "
  *
  * @throws Error if two packages require different versions of a dependency.
  */
-export function partsOfAll(root: Manifest, packages: readonly WorkspacePackage[]): Parts {
+export function combinedManifestFields(root: Manifest, packages: readonly WorkspacePackage[]): Parts {
   const tools = { ...root.devDependencies, ...root.dependencies };
   const wanted = new Map<string, string>();
   const want = (name: string, range: string): void => {
@@ -66,7 +66,7 @@ const inOrder = (entries: Iterable<readonly [string, string]>): Entries =>
 /** Updates the root manifest and its entry in the lockfile. Returns whether anything changed. */
 export function updateRootManifest(root: string): boolean {
   const manifest = readManifest(root);
-  const parts = partsOfAll(manifest, readWorkspace(root));
+  const parts = combinedManifestFields(manifest, readWorkspace(root));
   const updated = { ...manifest, ...parts };
   if (JSON.stringify(updated) === JSON.stringify(manifest)) return false;
   writeJson(join(root, "package.json"), updated);

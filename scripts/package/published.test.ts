@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { DISPOSE_SYMBOLS } from "./dispose-symbols.ts";
-import { filesOfAll, filesOfOne } from "./published.ts";
+import { combinedPackageFiles, scopedPackageFiles } from "./published.ts";
 import type { WorkspacePackage } from "./workspace.ts";
 
 function packageOf(name: string, exports: Readonly<Record<string, string>>): WorkspacePackage {
@@ -28,7 +28,7 @@ const build = {
 };
 
 test("packages in the combined package import each other through its entry points", () => {
-  const files = filesOfAll("/", build, [wire, ledger]);
+  const files = combinedPackageFiles("/", build, [wire, ledger]);
   expect(files.get("wire/index.js")).toBe('export * from "./codec.js";\n');
   expect(files.get("ledger/store/index.js")).toContain('from "../../entries/wire.js"');
   expect(files.get("entries/ledger/store.js")).toBe('export * from "../../ledger/store/index.js";\n');
@@ -36,7 +36,7 @@ test("packages in the combined package import each other through its entry point
 });
 
 test("a scoped package keeps the import specifiers of its sources", () => {
-  const files = filesOfOne(build, ledger);
+  const files = scopedPackageFiles(build, ledger);
   expect([...files.keys()].sort()).toEqual([
     "enclave/main.js",
     "index.js",
@@ -48,7 +48,7 @@ test("a scoped package keeps the import specifiers of its sources", () => {
 });
 
 test("files import polyfills and type libraries, and reference built entry points", () => {
-  const files = filesOfOne(build, ledger);
+  const files = scopedPackageFiles(build, ledger);
   expect(files.get("store/index.js")).toMatch(/^import { AsyncDisposableStack } from "\.\.\/node-22\.js";\n/);
   expect(files.get("store/index.d.ts")).toMatch(
     /^\/\/\/ <reference lib="esnext.disposable" \/>\n\/\/\/ <reference types="node" \/>\n/,
@@ -62,7 +62,7 @@ test("modules that use the dispose symbols define them first, for WebKit", () =>
     ["wire/resource.js", "export const resource = { [Symbol.asyncDispose]() {} };\n"],
     ["wire/user.js", '#!/usr/bin/env node\n__knownSymbol("dispose");\n'],
   ]);
-  const files = filesOfOne({ modules, verbatim: new Map() }, wire);
+  const files = scopedPackageFiles({ modules, verbatim: new Map() }, wire);
   expect(files.get("index.js")).toBe(modules.get("wire/index.js"));
   expect(files.get("resource.js")).toBe(`${DISPOSE_SYMBOLS}\n${modules.get("wire/resource.js")}`);
   expect(files.get("user.js")).toBe(`#!/usr/bin/env node\n${DISPOSE_SYMBOLS}\n__knownSymbol("dispose");\n`);
@@ -70,8 +70,8 @@ test("modules that use the dispose symbols define them first, for WebKit", () =>
 
 test("enclaves are published unchanged because they are measured", () => {
   for (const [path, files] of [
-    ["ledger/enclave/main.js", filesOfAll("/", build, [wire, ledger])],
-    ["enclave/main.js", filesOfOne(build, ledger)],
+    ["ledger/enclave/main.js", combinedPackageFiles("/", build, [wire, ledger])],
+    ["enclave/main.js", scopedPackageFiles(build, ledger)],
   ] as const) {
     expect(files.get(path)).toBe(build.verbatim.get("ledger/enclave/main.js"));
   }

@@ -20,8 +20,8 @@ const LINK = /(\bfrom |^import |\bimport\()"([^"\n]+)"/gm;
 const PROGRAM = /(\bnew URL\("\.[^"\n]+)\.ts(?=", import\.meta\.url\))/g;
 
 /** Matches the classes that `node-22.ts` provides. */
-const LACKING = /\b(?:AsyncDisposableStack|DisposableStack|SuppressedError)\b/g;
-const LACKING_FILE = "node-22.js";
+const POLYFILLED_CLASSES = /\b(?:AsyncDisposableStack|DisposableStack|SuppressedError)\b/g;
+const POLYFILL_FILE = "node-22.js";
 /** A direct use of the symbols, or the helper that esbuild generates for `using`. */
 const USES_DISPOSE_SYMBOLS = /\bSymbol\.(?:asyncDispose|dispose)\b|__knownSymbol\("dispose"\)/;
 const DISPOSABLE_LIBRARY = '/// <reference lib="esnext.disposable" />\n';
@@ -42,7 +42,7 @@ export function builtPath(source: string): string {
 }
 
 /** Returns the files of the combined package, in which packages import each other through its entry points. */
-export function filesOfAll(
+export function combinedPackageFiles(
   root: string,
   { modules, verbatim }: Build,
   packages: readonly WorkspacePackage[],
@@ -68,7 +68,7 @@ export function filesOfAll(
 }
 
 /** Returns the files of one scoped package. */
-export function filesOfOne({ modules, verbatim }: Build, { name }: WorkspacePackage): PackageFiles {
+export function scopedPackageFiles({ modules, verbatim }: Build, { name }: WorkspacePackage): PackageFiles {
   const files = new Map<string, string | Uint8Array>();
   for (const [path, text] of modules) {
     if (!path.startsWith(`${name}/`)) continue;
@@ -77,8 +77,8 @@ export function filesOfOne({ modules, verbatim }: Build, { name }: WorkspacePack
       inside,
       published(inside, text, (specifier) => specifier),
     );
-    if (path.endsWith(".js") && text.match(LACKING) !== null) {
-      files.set(LACKING_FILE, modules.get(LACKING_FILE) ?? "");
+    if (path.endsWith(".js") && text.match(POLYFILLED_CLASSES) !== null) {
+      files.set(POLYFILL_FILE, modules.get(POLYFILL_FILE) ?? "");
     }
   }
   for (const [path, bytes] of verbatim) {
@@ -114,10 +114,10 @@ function publishedDeclaration(text: string): string {
 
 function publishedScript(path: string, text: string): string {
   const script = withLateBuiltins(text.replace(PROGRAM, "$1.js"));
-  const lacking = new Set(path === LACKING_FILE ? [] : text.match(LACKING));
+  const lacking = new Set(path === POLYFILL_FILE ? [] : text.match(POLYFILLED_CLASSES));
   let prelude = "";
   if (lacking.size > 0)
-    prelude += `import { ${[...lacking].join(", ")} } from "${pathTo(LACKING_FILE, path)}";\n`;
+    prelude += `import { ${[...lacking].join(", ")} } from "${pathTo(POLYFILL_FILE, path)}";\n`;
   if (USES_DISPOSE_SYMBOLS.test(text)) prelude += `${DISPOSE_SYMBOLS}\n`;
   return script.replace(/^(?:#!.*\n)?/, (start) => start + prelude);
 }

@@ -24,7 +24,7 @@ export interface TestReport {
   readonly skipped: readonly string[];
   readonly failures: readonly Failure[];
   /** The files that had started but not finished when the run ended. */
-  readonly underWay: readonly string[];
+  readonly unfinished: readonly string[];
 }
 
 export function tell(report: string, event: TestEvent): void {
@@ -43,7 +43,7 @@ export function readReport(path: string): TestReport {
       if (event.kind === "begun") return [];
       return event.kind === "ended" ? event.failures : [event.failure];
     }),
-    underWay: events.flatMap((event) =>
+    unfinished: events.flatMap((event) =>
       event.kind === "begun" && !files.has(event.file) ? [event.file] : [],
     ),
   };

@@ -3,7 +3,7 @@ import { beginWithNewest } from "@mobilecoin-ts/ui/newest-version";
 import { signal } from "@preact/signals";
 import { render } from "preact";
 import { Frame } from "./shell/frame.tsx";
-import { keepAddress, keptAddress, servedAddress } from "./source/api-address.ts";
+import { servedAddress, storeApiUrl, storedApiUrl } from "./source/api-address.ts";
 import { ExplorerContext, makeExplorer } from "./source/explorer.ts";
 import { httpApi } from "./source/explorer-api.ts";
 import { Verifier } from "./verify/verifier.ts";
@@ -11,10 +11,10 @@ import { startWorker } from "./verify/worker/start-worker.ts";
 
 const served = servedAddress(document.baseURI);
 const verifier = new Verifier(startWorker);
-const explorer = signal(makeExplorer(httpApi(keptAddress() ?? served), verifier));
+const explorer = signal(makeExplorer(httpApi(storedApiUrl() ?? served), verifier));
 
 function readFrom(address: string): void {
-  keepAddress(address === served ? undefined : address);
+  storeApiUrl(address === served ? undefined : address);
   explorer.value = makeExplorer(httpApi(address), verifier);
 }
 

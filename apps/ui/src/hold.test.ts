@@ -27,7 +27,7 @@ test("ignores a press that is released early", () => {
   for (let press = 0; press < 3; press++) {
     hold.press();
     vi.advanceTimersByTime(600);
-    hold.letGo();
+    hold.release();
   }
   vi.advanceTimersByTime(2000);
   expect(onHeld).not.toHaveBeenCalled();

@@ -21,7 +21,7 @@ export class Hold {
     }, HOLD_MS);
   }
 
-  letGo(): void {
+  release(): void {
     clearTimeout(this.#timer);
     this.#timer = undefined;
   }

@@ -83,7 +83,7 @@ export function wentBackTo(path: string): boolean {
 }
 
 /** Returns the ID of the current history entry, assigning one if needed. */
-function nameOfVisit(): string {
+function currentVisitId(): string {
   const kept: unknown = history.state;
   if (typeof kept === "string") return kept;
   const name = `${performance.timeOrigin + performance.now()}`;
@@ -94,12 +94,12 @@ function nameOfVisit(): string {
 if (globalThis.document !== undefined) {
   // Pages render too late for the browser's own scroll restoration.
   history.scrollRestoration = "manual";
-  visits.set(nameOfVisit(), here);
+  visits.set(currentVisitId(), here);
   addEventListener("hashchange", () => {
     here.scrolled = scrollY;
     const before = isReplacing ? here.before : current.peek().path;
     isReplacing = false;
-    const name = nameOfVisit();
+    const name = currentVisitId();
     here = visits.get(name) ?? { scrolled: 0, before };
     visits.set(name, here);
     arrival = here;

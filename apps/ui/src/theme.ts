@@ -4,8 +4,8 @@ import { keepPreference, keptPreference } from "./preferences.ts";
 /** `system` follows the device. */
 export type Theme = "system" | "light" | "dark";
 
-const KEPT = "theme";
-const kept = keptPreference(KEPT);
+const STORAGE_KEY = "theme";
+const kept = keptPreference(STORAGE_KEY);
 const chosen = signal<Theme>(kept === "light" || kept === "dark" ? kept : "system");
 
 /** The user's choice. */
@@ -14,7 +14,7 @@ export const theme: ReadonlySignal<Theme> = chosen;
 /** Applies a theme immediately and saves it in this browser. */
 export function chooseTheme(value: Theme): void {
   chosen.value = value;
-  keepPreference(KEPT, value === "system" ? undefined : value);
+  keepPreference(STORAGE_KEY, value === "system" ? undefined : value);
 }
 
 if (globalThis.document !== undefined)

@@ -5,8 +5,10 @@ import { keepPreference, keptPreference } from "./preferences.ts";
 export const LANGUAGES = ["en", "de"] as const;
 export type Language = (typeof LANGUAGES)[number];
 
-const KEPT = "language";
-const chosen = signal<Language>(firstLanguage([keptPreference(KEPT) ?? "", ...(navigator.languages ?? [])]));
+const STORAGE_KEY = "language";
+const chosen = signal<Language>(
+  firstLanguage([keptPreference(STORAGE_KEY) ?? "", ...(navigator.languages ?? [])]),
+);
 
 /** The selected language. */
 export const language: ReadonlySignal<Language> = chosen;
@@ -22,7 +24,7 @@ export const locale: ReadonlySignal<string> = computed(
 /** Switches the language immediately and saves it in this browser. */
 export function chooseLanguage(value: Language): void {
   chosen.value = value;
-  keepPreference(KEPT, value);
+  keepPreference(STORAGE_KEY, value);
 }
 
 /** Returns the first supported language in `wanted`, a list of tags such as `de-AT`. Defaults to English. */

@@ -20,7 +20,7 @@ const TYPES: Readonly<Record<string, string>> = {
 /** The width of the gallery page, in pixels. */
 const WIDTH = 1280;
 /** The maximum height of a story, in pixels. Screenshots are cropped to it. */
-const HIGHEST = 3200;
+const MAX_HEIGHT = 3200;
 
 interface ViewFrame {
   readonly view: View;
@@ -105,7 +105,7 @@ export class Gallery implements AsyncDisposable {
           name,
           view,
         ] as const);
-        return { view, frame, height: Math.min(height ?? 0, HIGHEST) };
+        return { view, frame, height: Math.min(height ?? 0, MAX_HEIGHT) };
       }),
     );
   }

@@ -12,7 +12,7 @@ import { OutputFold } from "./output-fold.tsx";
 import { words } from "./words.ts";
 import "./block-view.css";
 
-const SHOWN_AT_FIRST = 50;
+const INITIAL_VISIBLE_COUNT = 50;
 
 export interface BlockViewProps {
   readonly block: Api.Block;
@@ -125,7 +125,7 @@ function OutputsPart({ outputs, marked }: Pick<Api.Block, "outputs"> & Pick<Bloc
       <p class="quiet">{outputs.length === 0 ? words.noOutputs : words.outputsDetail}</p>
       <FirstOnes
         items={outputs}
-        count={SHOWN_AT_FIRST}
+        count={INITIAL_VISIBLE_COUNT}
         atLeast={reaching(marked, "outputs")}
         more={words.more}
       >
@@ -141,7 +141,7 @@ function KeyImagesPart({ keyImages, marked }: Pick<Api.Block, "keyImages"> & Pic
       <p class="quiet">{keyImages.length === 0 ? words.noKeyImages : words.keyImagesDetail}</p>
       <FirstOnes
         items={keyImages}
-        count={SHOWN_AT_FIRST}
+        count={INITIAL_VISIBLE_COUNT}
         atLeast={reaching(marked, "keyImages")}
         more={words.more}
       >

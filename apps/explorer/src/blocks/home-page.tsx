@@ -9,13 +9,13 @@ import { fieldAddress } from "../components/field-place.ts";
 import { MoreButton } from "../components/more-button.tsx";
 import { useReading } from "../components/use-reading.ts";
 import { useAnswer, useExplorer } from "../source/explorer.ts";
-import { NewestBlocks, ROWS_AT_FIRST } from "../source/newest-blocks.ts";
+import { INITIAL_ROW_COUNT, NewestBlocks } from "../source/newest-blocks.ts";
 import { BlockTable } from "./block-table.tsx";
 import { SearchBox } from "./search-box.tsx";
 import { words } from "./words.ts";
 import "./home-page.css";
 
-const NEWEST = `/blocks?limit=${ROWS_AT_FIRST}`;
+const NEWEST = `/blocks?limit=${INITIAL_ROW_COUNT}`;
 
 /** Shows the chain status and a live list of the latest blocks. */
 export function HomePage() {
@@ -30,7 +30,7 @@ export function HomePage() {
       <HiddenInShort />
       {status.state !== "failed" && (
         <Answered answer={newest} path={NEWEST}>
-          {(page) => <BlocksAsTheyCome page={page} />}
+          {(page) => <LiveBlocks page={page} />}
         </Answered>
       )}
     </Page>
@@ -97,7 +97,7 @@ function chainName(chainId: string): string {
   return chainId in words.chains ? words.chains[chainId as keyof typeof words.chains] : chainId;
 }
 
-function BlocksAsTheyCome({ page }: { readonly page: Api.BlockPage }) {
+function LiveBlocks({ page }: { readonly page: Api.BlockPage }) {
   const { api, answers } = useExplorer();
   const newest = useMemo(() => new NewestBlocks(api, page), [api, page]);
   useEffect(() => () => newest[Symbol.dispose](), [newest]);

@@ -12,20 +12,20 @@ export interface MoreButtonProps {
 
 /** Renders the "load more" button of a paginated list. */
 export function MoreButton({ onMore, children }: MoreButtonProps) {
-  const isAsking = useSignal(false);
+  const isLoading = useSignal(false);
   return (
     <div>
       <Button
-        busy={isAsking.value}
+        busy={isLoading.value}
         onClick={async () => {
-          isAsking.value = true;
+          isLoading.value = true;
           try {
             await onMore();
           } catch (error) {
             if (!(error instanceof ApiFailure)) throw error;
             toast(words.noMore);
           } finally {
-            isAsking.value = false;
+            isLoading.value = false;
           }
         }}
       >

@@ -116,7 +116,7 @@ function NoBlock({ report }: { readonly report: BlockReport }) {
   );
 }
 
-const SHOWN_AT_FIRST = 100;
+const INITIAL_VISIBLE_COUNT = 100;
 
 interface FileRowsProps {
   readonly rows: readonly FileRow[];
@@ -126,7 +126,7 @@ interface FileRowsProps {
 
 /** Lists the blocks in a file. Invalid blocks come first because they matter most. */
 function FileRows({ rows, current, onChoose }: FileRowsProps) {
-  const shown = useSignal(SHOWN_AT_FIRST);
+  const shown = useSignal(INITIAL_VISIBLE_COUNT);
   const places = rows.map((row, position) => ({ ...row, position }));
   const ordered = [
     ...places.filter(({ verdict }) => verdict === "false"),
@@ -165,10 +165,10 @@ function FileRows({ rows, current, onChoose }: FileRowsProps) {
         <Button
           kind="quiet"
           onClick={() => {
-            shown.value += 10 * SHOWN_AT_FIRST;
+            shown.value += 10 * INITIAL_VISIBLE_COUNT;
           }}
         >
-          {words.more(Math.min(left, 10 * SHOWN_AT_FIRST))}
+          {words.more(Math.min(left, 10 * INITIAL_VISIBLE_COUNT))}
         </Button>
       )}
     </>

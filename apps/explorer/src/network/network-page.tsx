@@ -15,7 +15,7 @@ import { words } from "./words.ts";
 import "./network-page.css";
 
 /** The minimum number of nodes needed to draw a ring. */
-const FEWEST_DRAWN = 3;
+const MIN_GRAPH_NODES = 3;
 const SIGNED = "/network/signatures?limit=25";
 
 /** Shows the consensus nodes with their quorum sets, enclaves and block signatures. */
@@ -47,7 +47,7 @@ function NodesPart({ nodes }: { readonly nodes: readonly Api.NetworkNode[] }) {
     <>
       <p>{words.detail(nodes.length)}</p>
       <div class="network-nodes">
-        {nodes.length >= FEWEST_DRAWN && <QuorumGraph nodes={nodes} pointed={pointed} />}
+        {nodes.length >= MIN_GRAPH_NODES && <QuorumGraph nodes={nodes} pointed={pointed} />}
         <ProgramsPart nodes={nodes} />
       </div>
       <Section title={words.nodes}>

@@ -15,14 +15,14 @@ interface Asked {
   readonly ask: () => Promise<unknown>;
   /** The number of views that display this response. */
   watchers: number;
-  isAsking: boolean;
+  isLoading: boolean;
   failures: number;
   timer: ReturnType<typeof setTimeout> | undefined;
 }
 
-const KEPT_ANSWERS = 200;
-const FIRST_PAUSE_MS = 2_000;
-const LONGEST_PAUSE_MS = 60_000;
+const CACHE_CAPACITY = 200;
+const INITIAL_BACKOFF_MS = 2_000;
+const MAX_BACKOFF_MS = 60_000;
 
 /**
  * A cache of API responses. Views share one request per path, and responses stay cached for back navigation. Failed
@@ -30,7 +30,7 @@ const LONGEST_PAUSE_MS = 60_000;
  */
 export class Answers {
   readonly #api: ExplorerApi;
-  readonly #asked = new LruMap<Asked>(KEPT_ANSWERS);
+  readonly #asked = new LruMap<Asked>(CACHE_CAPACITY);
   readonly #watched = new Set<Asked>();
 
   constructor(api: ExplorerApi) {
@@ -43,7 +43,7 @@ export class Answers {
     if (asked === undefined) {
       const answer = signal<Answer<unknown>>({ state: "waiting" });
       const ask = () => this.#api.get(path, schema);
-      asked = { answer, ask, watchers: 0, isAsking: false, failures: 0, timer: undefined };
+      asked = { answer, ask, watchers: 0, isLoading: false, failures: 0, timer: undefined };
       this.#asked.set(path, asked);
     }
     // Every value in the signal has been validated against the schema.
@@ -81,9 +81,9 @@ export class Answers {
   }
 
   async #ask(asked: Asked): Promise<void> {
-    if (asked.isAsking) return;
+    if (asked.isLoading) return;
     clearTimeout(asked.timer);
-    asked.isAsking = true;
+    asked.isLoading = true;
     try {
       asked.answer.value = { state: "here", value: await asked.ask() };
       asked.failures = 0;
@@ -92,12 +92,12 @@ export class Answers {
       const before = asked.answer.peek();
       asked.answer.value = before.state === "here" ? { ...before, failure } : { state: "failed", failure };
       if (failure.retryable && asked.watchers > 0) {
-        const pause = Math.min(FIRST_PAUSE_MS * 2 ** asked.failures, LONGEST_PAUSE_MS);
+        const pause = Math.min(INITIAL_BACKOFF_MS * 2 ** asked.failures, MAX_BACKOFF_MS);
         asked.failures += 1;
         asked.timer = setTimeout(() => void this.#ask(asked), pause);
       }
     } finally {
-      asked.isAsking = false;
+      asked.isLoading = false;
     }
   }
 }

@@ -1,6 +1,6 @@
 /** The API URL. It is relative to the app's own URL unless the user overrides it. */
 
-const KEPT = "explorer-api";
+const STORAGE_KEY = "explorer-api";
 
 /** Returns the default API URL, which is `../api/v1` relative to `page`. */
 export function servedAddress(page: string): string {
@@ -22,19 +22,19 @@ export function readAddress(text: string): string | undefined {
   return `${origin}${path.endsWith("/api/v1") ? path : `${path}/api/v1`}`;
 }
 
-export function keptAddress(): string | undefined {
+export function storedApiUrl(): string | undefined {
   try {
-    return localStorage.getItem(KEPT) ?? undefined;
+    return localStorage.getItem(STORAGE_KEY) ?? undefined;
   } catch {
     return undefined;
   }
 }
 
 /** Saves the API URL override, or clears it if `address` is undefined. */
-export function keepAddress(address: string | undefined): void {
+export function storeApiUrl(address: string | undefined): void {
   try {
-    if (address === undefined) localStorage.removeItem(KEPT);
-    else localStorage.setItem(KEPT, address);
+    if (address === undefined) localStorage.removeItem(STORAGE_KEY);
+    else localStorage.setItem(STORAGE_KEY, address);
   } catch {
     // If storage is unavailable, the setting lasts only until the page is closed.
   }

@@ -42,15 +42,15 @@ export interface LiveListener {
   readonly onChange: (isLive: boolean) => void;
 }
 
-const ANSWER_WITHIN_MS = 20_000;
-const LISTEN_AGAIN_MS = 10_000;
+const REQUEST_TIMEOUT_MS = 20_000;
+const RECONNECT_DELAY_MS = 10_000;
 
 /** Creates an HTTP client for an explorer API. A server on another origin must allow CORS requests. */
 export function httpApi(address: string): ExplorerApi {
   async function answer(path: string): Promise<Response> {
     let response: Response;
     try {
-      response = await fetch(`${address}${path}`, { signal: AbortSignal.timeout(ANSWER_WITHIN_MS) });
+      response = await fetch(`${address}${path}`, { signal: AbortSignal.timeout(REQUEST_TIMEOUT_MS) });
     } catch (cause) {
       throw new ApiFailure("Unreachable", `cannot reach ${address}`, cause);
     }
@@ -82,7 +82,7 @@ export function httpApi(address: string): ExplorerApi {
         events.addEventListener("error", () => {
           onChange(false);
           // Browsers reconnect automatically after a dropped connection, but not after an error response.
-          if (events.readyState === EventSource.CLOSED) timer = setTimeout(open, LISTEN_AGAIN_MS);
+          if (events.readyState === EventSource.CLOSED) timer = setTimeout(open, RECONNECT_DELAY_MS);
         });
         events.addEventListener("block", ({ data }) => {
           const block: unknown = JSON.parse(data);

@@ -3,7 +3,7 @@ import type { BlockPage, BlockSummary } from "@mobilecoin-ts/explorer-api/types"
 import { computed, type ReadonlySignal, signal } from "@preact/signals";
 import { ApiFailure, type ExplorerApi } from "./explorer-api.ts";
 
-export const ROWS_AT_FIRST = 25;
+export const INITIAL_ROW_COUNT = 25;
 /** The maximum number of rows kept as new blocks arrive, unless the user has loaded more. */
 const MAX_LIVE_ROWS = 200;
 
@@ -71,7 +71,7 @@ export class NewestBlocks implements Disposable {
     const last = this.#rows.value.at(-1);
     if (last === undefined) return;
     const page = await this.#api.get(
-      `/blocks?before=${last.index}&limit=${2 * ROWS_AT_FIRST}`,
+      `/blocks?before=${last.index}&limit=${2 * INITIAL_ROW_COUNT}`,
       responses.blockPage,
     );
     this.#rows.value = [
@@ -100,7 +100,7 @@ export class NewestBlocks implements Disposable {
   /** Reloads the list. After a long disconnection, the server does not replay the missed blocks. */
   async #reload(): Promise<void> {
     try {
-      const { blocks, next } = await this.#api.get(`/blocks?limit=${ROWS_AT_FIRST}`, responses.blockPage);
+      const { blocks, next } = await this.#api.get(`/blocks?limit=${INITIAL_ROW_COUNT}`, responses.blockPage);
       this.#waiting.value = [];
       this.#rows.value = blocks;
       this.#hasMore.value = next !== null;

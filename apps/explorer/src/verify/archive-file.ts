@@ -56,7 +56,7 @@ export function readArchiveBlock(bytes: Uint8Array): ReadFile {
  * Returns the error that a node's strict decoding would raise, such as an invalid curve point or an unsatisfiable
  * quorum set.
  */
-export function strictRefusal(
+export function strictDecodeError(
   bytes: Uint8Array,
 ): { readonly refusal: string; readonly field: string | undefined } | undefined {
   try {

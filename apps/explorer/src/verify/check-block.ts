@@ -1,12 +1,12 @@
 import { bytesToHex } from "@mobilecoin-ts/crypto";
 import type { Block } from "@mobilecoin-ts/explorer-api/types";
 import type { BlockData } from "@mobilecoin-ts/ledger";
-import { readArchiveBlock, strictRefusal } from "./archive-file.ts";
+import { readArchiveBlock, strictDecodeError } from "./archive-file.ts";
 import { evidenceCheck } from "./evidence-check.ts";
 import { type Before, headerChecks } from "./header-checks.ts";
 import { type BlockReport, type Check, verdictOf, type WrongField } from "./report.ts";
 import { shownCheck, signaturesShown } from "./shown-check.ts";
-import { metadataCheck, type SignatureElsewhere, signatureChecks } from "./signature-checks.ts";
+import { type ExternalSignature, metadataCheck, signatureChecks } from "./signature-checks.ts";
 import { wrongFields } from "./wrong-fields.ts";
 
 /** Another node's copy of the block, with that node's signature and metadata. */
@@ -26,7 +26,7 @@ export interface BlockToCheck extends Before {
    */
   readonly shown?: Block | undefined;
   /** Signatures of the block from other sources. */
-  readonly signatures?: readonly SignatureElsewhere[];
+  readonly signatures?: readonly ExternalSignature[];
 }
 
 /** The check results, before invalid fields are located. */
@@ -61,7 +61,7 @@ export function checksOf({ bytes, copies = [], shown, signatures = [], ...before
     ...distinctNodes(nodes).flatMap((node) => nodeChecks(block, node)),
   ];
   // Nodes also reject malformed data that is correctly hashed and signed, so decode strictly if all else passed.
-  const strict = checks.some(({ outcome }) => outcome === "false") ? undefined : strictRefusal(bytes);
+  const strict = checks.some(({ outcome }) => outcome === "false") ? undefined : strictDecodeError(bytes);
   if (strict === undefined) return { data, checks: [file, ...checks], refused: [] };
   const refusedFile = { ...file, outcome: "false", refusal: strict.refusal } as const;
   return {

@@ -19,7 +19,7 @@ import { bytesToHex, equalBytes } from "@mobilecoin-ts/crypto";
 import type { EvidenceCheck, Program } from "./report.ts";
 
 /** The error codes that depend on the verification time. */
-const ABOUT_DATES: readonly string[] = [
+const DATE_ERRORS: readonly string[] = [
   "CertificateNotYetValid",
   "CertificateExpired",
   "CrlNotYetValid",
@@ -33,7 +33,7 @@ const ABOUT_DATES: readonly string[] = [
 /**
  * The error codes for a genuine processor in a vulnerable state. They occur only after all signatures have verified.
  */
-const ABOUT_PLATFORM: readonly string[] = ["Advisories", "QuoteStatus"];
+const PLATFORM_ERRORS: readonly string[] = ["Advisories", "QuoteStatus"];
 
 const ADVISORY = /INTEL-[A-Z]+-\d+/g;
 
@@ -96,7 +96,7 @@ function judgeDcap(evidence: DcapEvidence, time: bigint | undefined): Judged {
   }
   const dated = verify(time === undefined ? undefined : new Date(Number(time) * 1_000));
   if (!("refusal" in dated)) return accepted(dated.value);
-  if (!ABOUT_DATES.includes(dated.refusal.code)) return refused(dated.refusal, body);
+  if (!DATE_ERRORS.includes(dated.refusal.code)) return refused(dated.refusal, body);
   const undated = verify(undefined);
   if ("refusal" in undated) return refused(undated.refusal, body);
   return {
@@ -150,7 +150,7 @@ function accepted(verified: VerifiedEvidence): Judged {
 }
 
 function refused(error: AttestationError, body: ReportBody | undefined): Judged {
-  const isWeak = ABOUT_PLATFORM.includes(error.code);
+  const isWeak = PLATFORM_ERRORS.includes(error.code);
   return {
     outcome: isWeak ? "open" : "false",
     ...(isWeak ? { reason: "weakPlatform" } : {}),

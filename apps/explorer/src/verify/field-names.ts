@@ -12,7 +12,15 @@ const NAMES: Readonly<Record<string, string>> = {
 };
 
 /** The nesting levels that the API omits. */
-const LEFT_OUT = ["ArchiveBlock", "data", "contents", "blockContents", "range", "prefix", "mintConfigTx"];
+const OMITTED_LEVELS = [
+  "ArchiveBlock",
+  "data",
+  "contents",
+  "blockContents",
+  "range",
+  "prefix",
+  "mintConfigTx",
+];
 
 /**
  * Converts an error or record path to its API name. For example, `block_contents.outputs[1].e_memo` becomes
@@ -22,7 +30,7 @@ export function fieldName(path: string): string {
   return path
     .split(".")
     .map((part) => part.replace(/_([a-z])/g, (_, letter: string) => letter.toUpperCase()))
-    .filter((part) => !LEFT_OUT.includes(part))
+    .filter((part) => !OMITTED_LEVELS.includes(part))
     .map((part) => part.replace(/^\w+/, (name) => NAMES[name] ?? name))
     .join(".");
 }

@@ -71,8 +71,8 @@ function compared(
   comparisons: readonly Comparison[],
   reason?: HeaderCheck["reason"],
 ): HeaderCheck {
-  const whereAllAgree: Outcome = reason === undefined ? "holds" : "open";
-  const outcome = comparisons.every(agrees) ? whereAllAgree : "false";
+  const outcomeIfEqual: Outcome = reason === undefined ? "holds" : "open";
+  const outcome = comparisons.every(agrees) ? outcomeIfEqual : "false";
   return { subject, outcome, compared: comparisons, ...(reason === undefined ? {} : { reason }) };
 }
 

@@ -1,5 +1,5 @@
 import { hexToBytes } from "@mobilecoin-ts/crypto";
-import type { SignatureElsewhere } from "./signature-checks.ts";
+import type { ExternalSignature } from "./signature-checks.ts";
 
 /** Main network block 1,276,883 as published by one of its nodes. It is a sample for users who have no archive file. */
 const ARCHIVE_BLOCK =
@@ -73,7 +73,7 @@ const SIGNED_AT = 1676336546n;
 
 export function sampleBlock(): {
   readonly bytes: Uint8Array;
-  readonly signatures: readonly SignatureElsewhere[];
+  readonly signatures: readonly ExternalSignature[];
 } {
   const signatures = OTHER_NODES.map(([signer, signature], i) => ({
     source: `node ${i + 2}`,

@@ -3,7 +3,7 @@ import { describeBlock } from "@mobilecoin-ts/explorer-api/block";
 import type { Block } from "@mobilecoin-ts/explorer-api/types";
 import type { BlockData } from "@mobilecoin-ts/ledger";
 import type { Comparison, HeaderCheck } from "./report.ts";
-import type { SignatureElsewhere } from "./signature-checks.ts";
+import type { ExternalSignature } from "./signature-checks.ts";
 
 /** The maximum number of differences to report. */
 const MAX_DIFFERENCES = 5;
@@ -30,7 +30,7 @@ function differences(path: string, found: unknown, stated: unknown): Comparison[
 }
 
 /** Returns the signatures that the server reports. */
-export function signaturesShown({ signatures }: Block): SignatureElsewhere[] {
+export function signaturesShown({ signatures }: Block): ExternalSignature[] {
   return signatures.map(({ source, node, signer, signature, signedAt }) => ({
     source: node ?? source,
     signer: hexToBytes(signer),

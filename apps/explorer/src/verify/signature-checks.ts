@@ -11,7 +11,7 @@ import {
 import type { MetadataCheck, SignatureCheck } from "./report.ts";
 
 /** A signature of the block from another source. */
-export interface SignatureElsewhere extends BlockSignature {
+export interface ExternalSignature extends BlockSignature {
   /** The URL of the archive that provided the signature. */
   readonly source: string;
 }
@@ -20,7 +20,7 @@ export interface SignatureElsewhere extends BlockSignature {
 export function signatureChecks(
   block: Block,
   own: BlockSignature | undefined,
-  elsewhere: readonly SignatureElsewhere[],
+  elsewhere: readonly ExternalSignature[],
 ): SignatureCheck[] {
   const digest = bytesToHex(blockSigningDigest(block));
   const seen = new Set<string>();

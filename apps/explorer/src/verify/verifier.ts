@@ -1,6 +1,6 @@
 import type { FileRow } from "./check-file.ts";
 import type { VerifiedBlock } from "./verified-block.ts";
-import type { Answer, AskedBlock, Request } from "./worker/messages.ts";
+import type { Answer, BlockRequest, Request } from "./worker/messages.ts";
 
 /** The subset of the `Worker` interface that the verifier uses. */
 export interface WorkerPort {
@@ -36,7 +36,7 @@ export class Verifier {
     this.#start = start;
   }
 
-  block(block: AskedBlock): Promise<VerifiedBlock> {
+  block(block: BlockRequest): Promise<VerifiedBlock> {
     return this.#verified({ ask: "block", block });
   }
 

@@ -163,7 +163,7 @@ interface FrameProps extends Pick<Common, "label" | "hideLabel" | "hint" | "erro
 }
 
 function Frame({ id, label, hideLabel, hint, error, optional, children }: FrameProps) {
-  const wrong = isThere(error);
+  const wrong = isPresent(error);
   return (
     <div class="field" data-wrong={wrong || undefined}>
       <label class={hideLabel ? "heard" : "field-label"} for={id}>
@@ -174,7 +174,7 @@ function Frame({ id, label, hideLabel, hint, error, optional, children }: FrameP
       <div class="field-error" id={`${id}-error`} aria-live="polite">
         {wrong && error}
       </div>
-      {isThere(hint) && !wrong && (
+      {isPresent(hint) && !wrong && (
         <div class="field-hint" id={`${id}-hint`}>
           {hint}
         </div>
@@ -183,16 +183,16 @@ function Frame({ id, label, hideLabel, hint, error, optional, children }: FrameP
   );
 }
 
-function isThere(text: ComponentChildren): boolean {
+function isPresent(text: ComponentChildren): boolean {
   return text !== undefined && text !== null && text !== false && text !== "";
 }
 
 /** Returns the ARIA attributes that associate an input with its hint or error. */
 function tied(id: string, hint: ComponentChildren, error: ComponentChildren) {
-  const wrong = isThere(error);
+  const wrong = isPresent(error);
   return {
     id,
     "aria-invalid": wrong || undefined,
-    "aria-describedby": wrong ? `${id}-error` : isThere(hint) ? `${id}-hint` : undefined,
+    "aria-describedby": wrong ? `${id}-error` : isPresent(hint) ? `${id}-hint` : undefined,
   };
 }

@@ -28,7 +28,7 @@ export function HoldButton({ children, onConfirm, kind = "main", busy = false, d
     held.value = false;
     confirm.current();
   });
-  useEffect(() => () => hold.current?.letGo(), []);
+  useEffect(() => () => hold.current?.release(), []);
   useEffect(() => {
     if (!pressedOnce.value) return;
     const timer = setTimeout(() => {
@@ -42,9 +42,9 @@ export function HoldButton({ children, onConfirm, kind = "main", busy = false, d
     held.value = true;
     hold.current?.press();
   };
-  const letGo = () => {
+  const release = () => {
     held.value = false;
-    hold.current?.letGo();
+    hold.current?.release();
   };
   return (
     <button
@@ -55,9 +55,9 @@ export function HoldButton({ children, onConfirm, kind = "main", busy = false, d
       aria-disabled={busy || undefined}
       aria-busy={busy || undefined}
       onPointerDown={(event) => event.button === 0 && press()}
-      onPointerUp={letGo}
-      onPointerLeave={letGo}
-      onPointerCancel={letGo}
+      onPointerUp={release}
+      onPointerLeave={release}
+      onPointerCancel={release}
       onContextMenu={(event) => event.preventDefault()}
       onKeyDown={(event) => {
         if (event.key !== "Enter" && event.key !== " ") return;
@@ -67,9 +67,9 @@ export function HoldButton({ children, onConfirm, kind = "main", busy = false, d
       onKeyUp={(event) => {
         // Some browsers fire a click when the space bar is released.
         if (event.key === " ") event.preventDefault();
-        letGo();
+        release();
       }}
-      onBlur={letGo}
+      onBlur={release}
       onClick={(event) => {
         // Only clicks without a pointer come from assistive technology.
         if (event.detail !== 0 || busy) return;

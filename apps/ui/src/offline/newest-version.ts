@@ -6,15 +6,15 @@ const ready = signal(false);
 export const isNewerReady: ReadonlySignal<boolean> = ready;
 
 /** The delay before registering the service worker, so that it does not compete with the page load. */
-const KEEP_AFTER_MS = 2_000;
+const REGISTER_DELAY_MS = 2_000;
 
 /**
  * How long to wait for a new version to activate. After that, the update is postponed so that startup is not blocked.
  */
-const ANSWER_LIMIT_MS = 3_000;
+const ACTIVATION_TIMEOUT_MS = 3_000;
 
 /** The interval between update checks while the app is open. */
-const LOOK_AGAIN_MS = 6 * 60 * 60 * 1000;
+const UPDATE_INTERVAL_MS = 6 * 60 * 60 * 1000;
 
 /**
  * Switches to the latest downloaded version, and registers the service worker so that the app works offline. Await this
@@ -26,21 +26,21 @@ export async function beginWithNewest(): Promise<void> {
   if (serviceWorker === undefined) return;
   const registered = await serviceWorker.getRegistration();
   const next = registered?.waiting;
-  if (next && serviceWorker.controller !== null && (await takesOver(next))) {
+  if (next && serviceWorker.controller !== null && (await requestActivation(next))) {
     location.reload();
     await new Promise(() => {});
   }
-  setTimeout(() => void keep(serviceWorker), KEEP_AFTER_MS);
+  setTimeout(() => void keep(serviceWorker), REGISTER_DELAY_MS);
 }
 
-function takesOver(next: ServiceWorker): Promise<boolean> {
+function requestActivation(next: ServiceWorker): Promise<boolean> {
   return new Promise((resolve) => {
     const { port1, port2 } = new MessageChannel();
     next.addEventListener("statechange", () => resolve(true), { once: true });
     port1.onmessage = ({ data }) => {
       if (data !== true) resolve(false);
     };
-    setTimeout(() => resolve(false), ANSWER_LIMIT_MS);
+    setTimeout(() => resolve(false), ACTIVATION_TIMEOUT_MS);
     next.postMessage(undefined, [port2]);
   });
 }
@@ -61,5 +61,5 @@ async function keep(container: ServiceWorkerContainer): Promise<void> {
     registration.installing?.addEventListener("statechange", look);
   });
   look();
-  setInterval(() => void registration.update().catch(() => undefined), LOOK_AGAIN_MS);
+  setInterval(() => void registration.update().catch(() => undefined), UPDATE_INTERVAL_MS);
 }

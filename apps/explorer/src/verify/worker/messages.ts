@@ -3,14 +3,14 @@ import type { FileRow } from "../check-file.ts";
 import type { VerifiedBlock } from "../verified-block.ts";
 
 /** A block submitted for verification. */
-export interface AskedBlock extends Pick<BlockToCheck, "bytes" | "copies" | "shown" | "signatures"> {
+export interface BlockRequest extends Pick<BlockToCheck, "bytes" | "copies" | "shown" | "signatures"> {
   /** The previous block's archive file. */
   readonly parentFile?: Uint8Array | undefined;
 }
 
 /** A request to the worker. Every response echoes its `id`. */
 export type Request = { readonly id: number } & (
-  | { readonly ask: "block"; readonly block: AskedBlock }
+  | { readonly ask: "block"; readonly block: BlockRequest }
   /** The file stays open under the request's ID until it is closed. */
   | { readonly ask: "file"; readonly bytes: Uint8Array }
   | { readonly ask: "fileBlock"; readonly file: number; readonly position: number }

@@ -2,10 +2,10 @@ import { reasonOf } from "@mobilecoin-ts/runtime";
 import { readArchiveBlock } from "../archive-file.ts";
 import { ArchiveFile, type FileRow } from "../check-file.ts";
 import { type VerifiedBlock, verifyBlock } from "../verified-block.ts";
-import type { Answer, AskedBlock, Request } from "./messages.ts";
+import type { Answer, BlockRequest, Request } from "./messages.ts";
 
 /** The number of rows per batch, which takes a few tens of milliseconds to verify. */
-const ROWS_AT_ONCE = 25;
+const ROWS_PER_BATCH = 25;
 
 /** Handles the page's requests independently of each other. */
 export class VerificationServer {
@@ -47,7 +47,7 @@ export class VerificationServer {
     let rows: FileRow[] = [];
     for (const row of file.rows()) {
       rows.push(row);
-      if (rows.length < ROWS_AT_ONCE) continue;
+      if (rows.length < ROWS_PER_BATCH) continue;
       this.#tell({ id, kind: "rows", rows, isLast: false });
       rows = [];
       // Yield so that other requests can run, including one that closes the file.
@@ -58,7 +58,7 @@ export class VerificationServer {
   }
 }
 
-function verifiedBlock({ parentFile, ...block }: AskedBlock): VerifiedBlock {
+function verifiedBlock({ parentFile, ...block }: BlockRequest): VerifiedBlock {
   const parent = parentFile && readArchiveBlock(parentFile).data?.block;
   return verifyBlock({ ...block, parent });
 }
