@@ -11,6 +11,7 @@ import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { parseArgs } from "node:util";
 import { checkEnclaveImports } from "./checks/enclave-imports.ts";
+import { checkImportCycles } from "./checks/import-cycles.ts";
 import { checkLayers } from "./checks/layers.ts";
 import { type Failure, readReport } from "./test-run/report.ts";
 
@@ -41,6 +42,7 @@ if (!conformanceOnly && !options.e2e && isWhole) {
   check("lint and format", () => tool("@biomejs/biome/bin/biome", ["check", "--error-on-warnings", "."]));
   check("unused code", () => tool("knip/bin/knip.js", []));
   check("layering", () => checkLayers(root).join("\n"));
+  check("import cycles", () => checkImportCycles(root).join("\n"));
   check("enclave imports", () => checkEnclaveImports(root).join("\n"));
 }
 runTests(conformanceOnly && filters.length === 0 ? ["conformance"] : filters);

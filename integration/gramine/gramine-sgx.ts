@@ -56,7 +56,7 @@ function reportBody(): Uint8Array {
 
 /** Requests a quote from a child process, because file reads are synchronous. */
 function quote(): Buffer {
-  const ask = fileURLToPath(new URL("./ask-for-quote.ts", import.meta.url));
+  const ask = fileURLToPath(new URL("./request-quote.ts", import.meta.url));
   return execFileSync(process.execPath, [ask, settings.quotingUrl], { input: reportBody() });
 }
 

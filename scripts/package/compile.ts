@@ -1,4 +1,5 @@
 /** Compiles the TypeScript sources to JavaScript and declarations. */
+
 import { spawnSync } from "node:child_process";
 import {
   existsSync,
@@ -14,17 +15,10 @@ import { join, posix } from "node:path";
 import { bundleEnclave } from "@mobilecoin-ts/enclave";
 import { transform } from "esbuild";
 import { pageFile, WORKER_STARTER, withWorkerInside } from "./browser.ts";
+import type { Build } from "./build.ts";
 import { VERSION_CHECK_FILE, versionCheck } from "./node-version.ts";
 import { builtPath as builtPathInPackage, pathTo } from "./published.ts";
 import { entriesOf, oldestEngines, readManifest, SCOPE, type WorkspacePackage } from "./workspace.ts";
-
-/** The built files, keyed by `PACKAGE/PATH-IN-SRC` with forward slashes. `node-22.js` is shared by all packages. */
-export interface Build {
-  /** JavaScript and declarations. */
-  readonly modules: ReadonlyMap<string, string>;
-  /** The files to publish unchanged: data files, and enclaves, whose measurements depend on their exact bytes. */
-  readonly verbatim: ReadonlyMap<string, Uint8Array>;
-}
 
 /** The polyfill's path relative to the root, without its extension. */
 const NODE_22_POLYFILL = "scripts/package/node-22";

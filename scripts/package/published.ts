@@ -1,7 +1,7 @@
 /** Prepares built files for publishing by rewriting imports and adding what older engines and compilers lack. */
 import { isBuiltin } from "node:module";
 import { posix } from "node:path";
-import type { Build } from "./compile.ts";
+import type { Build } from "./build.ts";
 import { DISPOSE_SYMBOLS } from "./dispose-symbols.ts";
 import { withLateBuiltins } from "./node-version.ts";
 import { entriesOf, SCOPE, type WorkspacePackage } from "./workspace.ts";

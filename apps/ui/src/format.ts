@@ -1,7 +1,7 @@
 /**
  * Formats numbers, amounts, times and lists in the selected language. Components that use them update when it changes.
  */
-import { dateFormat, numberFormat, relativeTimeFormat } from "./kept-formats.ts";
+import { dateFormat, numberFormat, relativeTimeFormat } from "./format-cache.ts";
 import { locale } from "./words.ts";
 
 /** A token's display format. */

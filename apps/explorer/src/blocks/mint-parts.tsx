@@ -1,9 +1,9 @@
 import type * as Api from "@mobilecoin-ts/explorer-api/types";
 import { Code, Link, number, Section } from "@mobilecoin-ts/ui";
 import { useContext } from "preact/hooks";
+import { Unfolding } from "../components/expandable-row.tsx";
 import { Fact, Facts, FactsContext } from "../components/facts.tsx";
 import { isWithin } from "../components/field-place.ts";
-import { Unfolding } from "../components/unfolding.tsx";
 import { tokenTitle } from "../tokens/known-tokens.ts";
 import { Signers } from "../tokens/signers.tsx";
 import { TokenAmount, useToken } from "../tokens/token-amount.tsx";

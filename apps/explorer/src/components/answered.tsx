@@ -1,8 +1,8 @@
 import { Button, Empty, LinkButton, Notice, Waiting, type WaitingProps } from "@mobilecoin-ts/ui";
 import type { ComponentChildren } from "preact";
-import type { Answer } from "../source/answers.ts";
 import { useExplorer } from "../source/explorer.ts";
 import type { ApiFailure } from "../source/explorer-api.ts";
+import type { Answer } from "../source/response-cache.ts";
 import { words } from "./words.ts";
 
 export interface AnsweredProps<T> {

@@ -2,8 +2,8 @@ import { createContext } from "preact";
 import { useContext, useEffect, useMemo } from "preact/hooks";
 import type { ZodMiniType } from "zod/mini";
 import type { Verifier } from "../verify/verifier.ts";
-import { type Answer, Answers } from "./answers.ts";
 import type { ExplorerApi } from "./explorer-api.ts";
+import { type Answer, Answers } from "./response-cache.ts";
 
 /** The services shared by all views. */
 export interface Explorer {

@@ -1,7 +1,7 @@
 import { responses } from "@mobilecoin-ts/explorer-api/schemas";
 import { expect, test } from "vitest";
 import { validate } from "zod/mini";
-import { block, mintingBlock, search } from "../testing/sample-answers.ts";
+import { block, mintingBlock, search } from "../testing/sample-responses.ts";
 
 test("a response is accepted only if every member matches its schema", () => {
   expect(validate(responses.block, block)).toBe(true);

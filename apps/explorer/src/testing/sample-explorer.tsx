@@ -6,7 +6,7 @@ import { ApiFailure, type ExplorerApi } from "../source/explorer-api.ts";
 import { sampleBlock } from "../verify/sample-block.ts";
 import { Verifier } from "../verify/verifier.ts";
 import { startLocalWorker } from "./local-worker.ts";
-import * as sample from "./sample-answers.ts";
+import * as sample from "./sample-responses.ts";
 
 /** The responses by path. Each is a value, a failure or `WAITING`. */
 type SampleAnswers = Readonly<Record<string, unknown>>;

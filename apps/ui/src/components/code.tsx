@@ -1,6 +1,6 @@
 import { useSignal } from "@preact/signals";
 import { codeEnds, codeGroups } from "../code-groups.ts";
-import { own } from "../own-words.ts";
+import { own } from "../component-strings.ts";
 import { CopyButton } from "./copy-button.tsx";
 import "./code.css";
 

@@ -1,6 +1,6 @@
 import { useSignal } from "@preact/signals";
 import type { ComponentChildren } from "preact";
-import { own } from "../own-words.ts";
+import { own } from "../component-strings.ts";
 import { Button, type ButtonKind } from "./button.tsx";
 import { announce, toast } from "./toast.tsx";
 

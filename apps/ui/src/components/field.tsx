@@ -1,6 +1,6 @@
 import type { ComponentChildren, Ref } from "preact";
 import { useId } from "preact/hooks";
-import { own } from "../own-words.ts";
+import { own } from "../component-strings.ts";
 import { Icon } from "./icon.tsx";
 import "./field.css";
 

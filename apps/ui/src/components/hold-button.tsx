@@ -1,8 +1,8 @@
 import { useSignal } from "@preact/signals";
 import type { ComponentChildren } from "preact";
 import { useEffect, useRef } from "preact/hooks";
+import { own } from "../component-strings.ts";
 import { Hold, SECOND_PRESS_MS } from "../hold.ts";
-import { own } from "../own-words.ts";
 import "./hold-button.css";
 
 export interface HoldButtonProps {

@@ -1,6 +1,6 @@
 import type { ComponentChildren } from "preact";
+import { own } from "../component-strings.ts";
 import type { IconName } from "../icon-paths.ts";
-import { own } from "../own-words.ts";
 import { addressOf, route } from "../route.ts";
 import { Icon } from "./icon.tsx";
 import "./nav.css";

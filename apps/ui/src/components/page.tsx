@@ -1,6 +1,6 @@
 import type { ComponentChildren } from "preact";
 import { useLayoutEffect, useRef } from "preact/hooks";
-import { own } from "../own-words.ts";
+import { own } from "../component-strings.ts";
 import { addressOf, takeArrival, wentBackTo } from "../route.ts";
 import { Icon } from "./icon.tsx";
 import "./page.css";

@@ -1,5 +1,5 @@
 import { useMemo } from "preact/hooks";
-import { own } from "../own-words.ts";
+import { own } from "../component-strings.ts";
 import { qrPath } from "../qr-path.ts";
 import "./qr-code.css";
 

@@ -1,5 +1,5 @@
 import type { ComponentChildren } from "preact";
-import { own } from "../own-words.ts";
+import { own } from "../component-strings.ts";
 import { Icon } from "./icon.tsx";
 import "./seal.css";
 

@@ -1,5 +1,5 @@
 import type { ComponentChildren } from "preact";
-import { own } from "../own-words.ts";
+import { own } from "../component-strings.ts";
 import { Button, type ButtonKind } from "./button.tsx";
 
 export interface ShareButtonProps {

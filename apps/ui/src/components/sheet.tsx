@@ -1,6 +1,6 @@
 import type { ComponentChildren } from "preact";
 import { useEffect, useId, useRef } from "preact/hooks";
-import { own } from "../own-words.ts";
+import { own } from "../component-strings.ts";
 import { reachable } from "../reachable.ts";
 import { Button } from "./button.tsx";
 import "./sheet.css";

@@ -1,4 +1,4 @@
-import { own } from "../own-words.ts";
+import { own } from "../component-strings.ts";
 import "./steps.css";
 
 export interface StepsProps {

@@ -1,4 +1,4 @@
-import { own } from "../own-words.ts";
+import { own } from "../component-strings.ts";
 import "./waiting.css";
 
 export interface WaitingProps {

@@ -2,7 +2,7 @@ import { Icon } from "@mobilecoin-ts/ui";
 import { useSignal } from "@preact/signals";
 import type { ComponentChildren } from "preact";
 import { useEffect } from "preact/hooks";
-import "./unfolding.css";
+import "./expandable-row.css";
 
 export interface UnfoldingProps {
   readonly title: ComponentChildren;

@@ -1,7 +1,7 @@
 import { responses } from "@mobilecoin-ts/explorer-api/schemas";
 import { expect, test } from "vitest";
-import { Answers } from "./answers.ts";
 import { ApiFailure, type ExplorerApi } from "./explorer-api.ts";
+import { Answers } from "./response-cache.ts";
 
 /** A fake API that returns queued responses in order. */
 function api(...line: readonly unknown[]): ExplorerApi & { asked: number } {

@@ -1,4 +1,4 @@
-import { LruMap } from "@mobilecoin-ts/runtime";
+import { growingPause, LruMap } from "@mobilecoin-ts/runtime";
 import { type ReadonlySignal, type Signal, signal } from "@preact/signals";
 import type { ZodMiniType } from "zod/mini";
 import { ApiFailure, type ExplorerApi } from "./explorer-api.ts";
@@ -92,7 +92,7 @@ export class Answers {
       const before = asked.answer.peek();
       asked.answer.value = before.state === "here" ? { ...before, failure } : { state: "failed", failure };
       if (failure.retryable && asked.watchers > 0) {
-        const pause = Math.min(INITIAL_BACKOFF_MS * 2 ** asked.failures, MAX_BACKOFF_MS);
+        const pause = growingPause(asked.failures + 1, INITIAL_BACKOFF_MS, MAX_BACKOFF_MS);
         asked.failures += 1;
         asked.timer = setTimeout(() => void this.#ask(asked), pause);
       }
