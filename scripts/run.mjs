@@ -43,6 +43,7 @@ const entries = {
   "bench:wallet-service": ["bench/wallet-service/main.ts"],
   reference: ["scripts/reference/main.ts"],
   apps: ["scripts/apps/main.ts"],
+  docs: ["node_modules/vitepress/bin/vitepress.js"],
   setup: [],
   deployment: ["deploy/write.ts"],
   package: ["scripts/package.ts"],

@@ -1,0 +1,43 @@
+/** The documentation site. `npm run docs` serves it, and `npm run docs -- build` writes it to dist/docs. */
+import { defineConfig } from "vitepress";
+import { escapeVueSyntax, githubSlug, renderDiagrams, rewriteLinks } from "./markdown.ts";
+import { PAGES, sitePath } from "./pages.ts";
+import { sidebar } from "./sidebar.ts";
+
+export default defineConfig({
+  title: "mobilecoin-ts",
+  description: "MobileCoin in TypeScript: ledger, consensus, Fog, SDK and wallets.",
+  base: process.env.DOCS_BASE ?? "/",
+  outDir: "dist/docs",
+  cacheDir: ".state/docs-cache",
+  srcExclude: ["dist/**", "lib/**", "devnet-data/**"],
+  rewrites: Object.fromEntries(
+    PAGES.map((page) => [page, sitePath(page)]).filter(([from, to]) => from !== to),
+  ),
+  ignoreDeadLinks: "localhostLinks",
+  markdown: {
+    // GitHub treats `{…}` as text, not as attributes.
+    attrs: { disable: true },
+    anchor: { slugify: githubSlug },
+    config: (md) => md.use(rewriteLinks).use(renderDiagrams).use(escapeVueSyntax),
+  },
+  themeConfig: {
+    nav: [
+      { text: "Overview", link: "/docs/overview" },
+      { text: "SDK", link: "/packages/wallet/sdk/" },
+      { text: "Operators", link: "/docs/operators/" },
+      { text: "Protocol", link: "/docs/protocol/" },
+    ],
+    sidebar,
+    outline: [2, 3],
+    search: { provider: "local" },
+  },
+  vite: {
+    // Mermaid and the search index are large, but they load on demand.
+    build: { chunkSizeWarningLimit: 4096 },
+    // VitePress uses an esbuild version that does not know the target in tsconfig.json.
+    esbuild: { tsconfigRaw: "{}" },
+    // By default, Vite would scan the web apps' HTML files for dependencies.
+    optimizeDeps: { entries: [".vitepress/theme/index.ts"] },
+  },
+});

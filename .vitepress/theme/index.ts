@@ -1,0 +1,26 @@
+import { type Theme, useData } from "vitepress";
+import DefaultTheme from "vitepress/theme";
+import { defineComponent, h, onMounted, ref, watch } from "vue";
+
+let diagramCount = 0;
+
+/** Draws a diagram in the browser. Mermaid is bundled with the site, and loads only on pages that use it. */
+const MermaidDiagram = defineComponent({
+  props: { source: { type: String, required: true } },
+  setup(props) {
+    const { isDark } = useData();
+    const svg = ref("");
+    async function draw(): Promise<void> {
+      const { default: mermaid } = await import("mermaid");
+      mermaid.initialize({ startOnLoad: false, theme: isDark.value ? "dark" : "neutral" });
+      svg.value = (await mermaid.render(`diagram-${diagramCount++}`, decodeURIComponent(props.source))).svg;
+    }
+    onMounted(() => watch([isDark, () => props.source], draw, { immediate: true }));
+    return () => h("div", { class: "diagram", innerHTML: svg.value });
+  },
+});
+
+export default {
+  extends: DefaultTheme,
+  enhanceApp: ({ app }) => void app.component("MermaidDiagram", MermaidDiagram),
+} satisfies Theme;
