@@ -239,7 +239,7 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: Nodes or archives are not responding to the wallet service {{ $labels.instance }}
+          summary: The wallet service {{ $labels.instance }} is getting no response from nodes or archives
           runbook_url: "{{ with $externalLabels.manual }}{{ . }}{{ else }}docs/operators{{ end }}/alerts.md#networkdoesnotanswer"
       - alert: WrongApiKeys
         expr: rate(wallet_service_calls_total{outcome="refused"}[5m]) > 0.1

@@ -72,7 +72,7 @@ export const fogAlerts: AlertGroup = {
       lasting: "2m",
       severity: "critical",
       summary: "{{ $labels.instance }} is {{ $value }} blocks behind, so users see payments late",
-      todo: "If ingest is up to date, the view server is waiting for blocks to be scanned with a published key that no server is using. Its log identifies the key. See [Recover from a lost key](tasks/07-lost-key.md).",
+      todo: "If ingest is up to date, a published key is not active on any ingest server, and the view server is waiting for blocks to be scanned with that key. The view server's log identifies the key. See [Recover from a lost key](tasks/07-lost-key.md).",
       example: {
         [ledger('instance="a"')]: "100+1x30",
         [view("highest_processed_block_count", ',instance="v"')]: "90x30",

@@ -169,7 +169,7 @@ export const walletAlerts: AlertGroup = {
       when: "increase(wallet_service_network_failures_total[10m]) > 10",
       lasting: "5m",
       severity: "warning",
-      summary: "Nodes or archives are not responding to the wallet service {{ $labels.instance }}",
+      summary: "The wallet service {{ $labels.instance }} is getting no response from nodes or archives",
       todo: "Check that they are reachable from the service's machine, and add more of them with `--peer` and `--tx-source-url`.",
       example: { 'wallet_service_network_failures_total{instance="s"}': "0+5x40" },
     },

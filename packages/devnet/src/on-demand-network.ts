@@ -36,7 +36,7 @@ export class OnDemandNetwork implements LedgerAccess {
   #ledger: Promise<NetworkAccess>;
   /** The network that this process runs. */
   #own: Devnet | undefined;
-  /** The control token of the externally hosted network for which the ledger was opened. */
+  /** The control token of the network whose ledger is open, if another process runs that network. */
   #foreign: string | undefined;
   #joining: Promise<NetworkAccess> | undefined;
 
@@ -93,8 +93,8 @@ export class OnDemandNetwork implements LedgerAccess {
   }
 
   /**
-   * Proposes a transaction. Throws the same errors as `NetworkAccess.propose`, including if the network cannot be
-   * started.
+   * Proposes a transaction. Throws the same errors as `NetworkAccess.propose`. A failure to start the network is also
+   * reported as one of those errors.
    */
   async propose(tx: Tx, options?: ProposeOptions): Promise<ProposeOutcome> {
     const end = performance.now() + TIMEOUT_MS;

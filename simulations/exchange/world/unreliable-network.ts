@@ -34,7 +34,7 @@ const ODDS = {
   /** A node restarts with fewer blocks. */
   restarts: 15,
   feeChanges: 12,
-  /** A response of the wallet service does not reach the exchange. */
+  /** A wallet service response is lost before it reaches the exchange. */
   apiResponseLost: 6,
 };
 

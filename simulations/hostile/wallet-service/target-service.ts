@@ -1,7 +1,7 @@
 import * as z from "zod";
 import { freePorts, TargetProcess } from "../target-process.ts";
 
-/** A service that needs a larger JavaScript heap crashes, which fails the run. */
+/** The service's JavaScript heap limit, in MiB. Exceeding it crashes the service and fails the run. */
 const MAX_HEAP_MIB = 256;
 
 export interface ServicePorts {

@@ -9,7 +9,7 @@ import type { Session } from "./session.ts";
 
 const MAX_SEND_ATTEMPTS = 4;
 
-/** Pays an intent and waits for the outcome. Returns the error code if it fails. */
+/** Makes the payment that an intent describes and waits for the outcome. Returns the error code if it fails. */
 export async function payAndConfirm(
   session: Session,
   invoices: Invoices,

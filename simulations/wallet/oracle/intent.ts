@@ -15,7 +15,9 @@ export type Terms =
   | { readonly kind: "offer"; readonly keyImage: string; readonly gives: Amount; readonly wants: Amount };
 
 export interface Intent {
-  /** The idempotency key, or a unique label for an operation without one. Intents with equal keys have different terms. */
+  /**
+   * The idempotency key, or a unique label if the operation has none. If two intents share a key, their terms differ.
+   */
   readonly key: string;
   readonly terms: Terms;
 }

@@ -22,7 +22,7 @@ export function networkOption(): Option {
 }
 
 /**
- * Returns the trusted network with the options applied. @throws CliError for an invalid SIGSTRUCT; the errors of
+ * Returns the trusted network with the options applied. @throws CliError for an invalid SIGSTRUCT; any error from
  * `networkNamed`.
  */
 export async function trustedNetwork(options: TrustedNetworkOptions): Promise<Network> {

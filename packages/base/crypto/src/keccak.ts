@@ -63,8 +63,8 @@ export const memory: Uint8Array = kernel.memory.subarray(0, BLOCKS_END);
  * the Keccak-f[1600] permutation (FIPS 202). Hashing a transaction takes about a thousand permutations, and 64-bit
  * integers make them ten times faster than JavaScript's 32-bit arithmetic.
  *
- * It first fills in the two framing bytes of each STROBE operation, which depend on the operation's position in its
- * block. Until then, those bytes hold twice the length of the operation's data, plus one for meta-AD.
+ * Before absorbing, the kernel fills in each STROBE operation's two framing bytes, which depend on the operation's
+ * position in its block. On entry, those bytes must hold `2 * dataLength`, plus 1 if the operation is meta-AD.
  *
  * @param operation The address of the first unframed operation.
  * @param end The address at which the last operation ends.

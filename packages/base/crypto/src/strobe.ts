@@ -118,7 +118,7 @@ export const MAX_PIECE: number = BLOCKS_END - BLOCKS_ADDRESS - BLOCK_LENGTH;
 /** The overhead of a message in bytes: two framing bytes for each of its two operations, plus its length. */
 const FRAME_LENGTH = 8;
 
-/** Writes the content length before the content, both as part of the message and as a header for the kernel. */
+/** Writes the length ahead of the content twice: once as part of the message, and once as a header for the kernel. */
 function setLength(view: DataView, contentStart: number, length: number): void {
   view.setUint32(contentStart - 6, length, true);
   view.setUint16(contentStart - 2, 2 * length, true);

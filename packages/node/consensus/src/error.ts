@@ -13,7 +13,7 @@ type EnclaveErrorCode =
   | "FeeMapDigestMismatch"
   /** A transaction or transaction list cannot be decoded. */
   | "Serialization"
-  /** The data from the host was not encrypted for this purpose by this run of the enclave. */
+  /** The host supplied data that this enclave instance did not encrypt, or encrypted for a different purpose. */
   | "CacheCipher"
   /** The sealed data was not sealed by this enclave. */
   | "IntelSealing"

@@ -7,7 +7,7 @@ export type FogErrorCode =
   | "Url"
   /** No response has been fetched from the server at the report URL. */
   | "NoMatchingReportResponse"
-  /** The reports are not validly signed under the authority that the address endorses. */
+  /** The reports' signature chain does not verify against the address's Fog authority. */
   | "Authority"
   /** The server has no report with the address's report id. */
   | "NoMatchingReportId"

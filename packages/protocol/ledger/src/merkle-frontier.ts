@@ -57,7 +57,7 @@ export class MerkleFrontier {
     return full;
   }
 
-  /** Returns the nodes that further leaves will change, from the bottom up to the root. */
+  /** Returns the nodes that will change when more leaves are appended, ordered from the lowest level to the root. */
   growingNodes(): MerkleNode[] {
     const nodes: MerkleNode[] = [];
     let hash: Uint8Array | undefined;

@@ -3,8 +3,9 @@ import * as scp from "@mobilecoin-ts/scp";
 import { type Codec, mapped, type NodeId } from "@mobilecoin-ts/wire";
 
 /**
- * A `@mobilecoin-ts/scp` quorum set in the form used by block metadata and validator sets: `innerSet` replaces `set`,
- * and an empty member is undefined. That package defines its hash, encoding and rules.
+ * A quorum set as it appears in block metadata and validator sets. Unlike the type in `@mobilecoin-ts/scp`, it uses
+ * `innerSet` instead of `set`, and represents an empty member as undefined. The SCP package defines its hash, encoding
+ * and rules.
  */
 export interface QuorumSet {
   /** The number of members that must agree, as a u32. */

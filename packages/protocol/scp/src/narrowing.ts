@@ -3,10 +3,10 @@ import type { CounterRange, Message } from "./message.ts";
 import { type Compare, compareSequences, hasValue, intersection, type ValueSet } from "./value-set.ts";
 
 /**
- * A predicate whose state narrows with every message that it accepts (04 section 2.2).
+ * A stateful predicate. Each message that satisfies it narrows its state (04 section 2.2).
  *
- * A state consists of parts. A message accepts a state if and only if it accepts one of its parts, and the narrowed
- * state consists of the accepted parts. This property is what keeps searches bounded.
+ * A state consists of parts. A message supports a state if and only if it supports at least one part, and the narrowed
+ * state consists of the supported parts. This property keeps searches bounded.
  */
 export interface Narrow<V, State, Part = State> {
   /** Returns the remaining state, or undefined if the message supports none of it. */

@@ -8,7 +8,10 @@ import type { Findings } from "./findings.ts";
 
 const DAY_MS = 86_400_000;
 const RENEW_DAYS = 30;
-/** With less free space than this, databases fail within hours. Less than ten times this triggers a warning. */
+/**
+ * The minimum free disk space, below which databases fail within hours. A warning is reported below ten times this
+ * amount.
+ */
 const MIN_FREE_BYTES = 1_000_000_000;
 const PRIVATE_KEY = /-----BEGIN [A-Z ]*PRIVATE KEY-----/;
 /** Larger files cannot be keys or certificates. */

@@ -36,7 +36,7 @@ const DEFINITE_FAILURES: ReadonlySet<string> = new Set([
   "IdempotencyKeyReused",
 ]);
 
-/** A payment that a node accepted or the ledger holds. */
+/** A payment that has been accepted by a node or is already in the ledger. */
 interface SendResult {
   readonly payment: Payment;
   /** Undefined if the command did not wait for confirmation. */

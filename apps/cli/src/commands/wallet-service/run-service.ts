@@ -41,7 +41,7 @@ export interface WalletServiceOptions extends NetworkSourceOptions, ServiceNetwo
   readonly log: string;
 }
 
-/** Runs the wallet service until it is interrupted. @throws CliError for invalid options; the errors of `startWalletService`. */
+/** Runs the wallet service until it is interrupted. @throws CliError for invalid options; any error from `startWalletService`. */
 export async function runWalletService(options: WalletServiceOptions, terminal: Terminal): Promise<void> {
   const {
     walletDb,

@@ -18,7 +18,7 @@ export function impliedNetwork({ chainId, peer }: ServiceNetworkOptions): string
     ?.chainId;
 }
 
-/** Returns the network to connect to. @throws CliError if `--chain-id` contradicts it; the errors of `networkNamed`. */
+/** Returns the network to connect to. @throws CliError if `--chain-id` contradicts it; any error from `networkNamed`. */
 export async function serviceNetwork(name: string, options: ServiceNetworkOptions): Promise<Network> {
   const network = await networkNamed(name);
   const chainId = options.chainId || network.chainId;

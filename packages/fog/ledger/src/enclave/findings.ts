@@ -57,8 +57,8 @@ EMPTY_RESULT[RESULT.timestampCode] = 1;
 EMPTY_RESULT[RESULT.code - 1] = 0x2d;
 
 /**
- * Encodes the `results` field of a `CheckKeyImagesResponse`. It avoids the codec, whose handling of numbers would leak
- * their size.
+ * Encodes the `results` field of a `CheckKeyImagesResponse`. It bypasses the regular codec, which would leak the
+ * magnitude of the numbers that it encodes.
  */
 export function encodeResults(keyImages: readonly Uint8Array[], findings: Uint8Array): Uint8Array {
   const results = new Uint8Array(keyImages.length * RESULT_LENGTH);

@@ -10,8 +10,8 @@ import type { Admit } from "./admission.ts";
 import { readingLedger } from "./ledger-failure.ts";
 
 /**
- * The maximum total size of the outputs in a response. It is four times the default client limit, so clients can raise
- * theirs.
+ * The maximum total size of the outputs in a response. It is four times the default client limit, which leaves room for
+ * clients that configure a higher limit.
  */
 const MAX_ANSWER_BYTES = 16 * 1024 * 1024;
 

@@ -39,8 +39,8 @@ export interface ShardedService<Query, Part> {
   answer(query: Query): Part;
   readonly part: Codec<Part>;
   /**
-   * Combines all shard results into the client's response. Neither its length nor its execution may depend on what any
-   * shard found.
+   * Combines all shard results into the client's response. The response length and the execution path must not depend
+   * on what any shard found.
    */
   collate(query: Query, parts: readonly ShardPart<Part>[]): Uint8Array;
 }

@@ -28,7 +28,7 @@ export interface HeldTx {
 export type RememberedTx = Omit<WellFormedTxContext, "highestIndices">;
 
 interface SettledTx extends HeldTx {
-  /** The cache's block counter at the time the transaction was settled. */
+  /** The value of the cache's block counter when the transaction was settled. */
   readonly after: number;
 }
 

@@ -37,7 +37,7 @@ export function startOptionsAt(
   return { mode: { kind }, root: authority.root, ...simulated };
 }
 
-/** Returns the quoting provider for the `ReportCache` of an enclave that runs at `site`. */
+/** Returns the quoting provider for an enclave's `ReportCache`: Gramine or simulated, depending on `site`. */
 export function quotingAt(site: EnclaveSite, enclave: { quote(): Promise<Uint8Array> }): QuotingProvider {
   return site.kind === "gramine"
     ? new GramineQuotingProvider({ enclave, collateral: new PcsCollateralProvider(site.collateral) })

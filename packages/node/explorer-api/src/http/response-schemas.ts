@@ -129,7 +129,7 @@ export const mintConfigTx = named("MintConfigTx", "Replaces a token's mint confi
 
 export const burnMemo = named("BurnMemo", "The decrypted memo of a burn", {
   kind: nullable(text, "The memo type, usually `burnRedemption`; null for an unknown type"),
-  payload: described(hex, "2 bytes of type and 64 bytes of data"),
+  payload: described(hex, "A 2-byte memo type followed by 64 bytes of data"),
   text: nullable(text, "The data, if it is text"),
 });
 
@@ -307,7 +307,7 @@ export const nodeProgress = named("NodeProgress", "The state that a node last re
   minimumFees: z.nullable(z.array(amount)),
 });
 
-export const networkNode = named("NetworkNode", "A node. Values that no source reports are null", {
+export const networkNode = named("NetworkNode", "A network node. A field is null if no source reports it", {
   node: nodeAddress,
   name: z.nullable(text),
   nodeKey: nullable(hex, "The node's Ed25519 message-signing key"),

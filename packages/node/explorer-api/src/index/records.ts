@@ -69,7 +69,7 @@ const EVENT_KINDS = ["mint", "burn", "mintConfig"] as const;
 interface StoredEvent extends Numbered<Omit<TokenEventRow, "minted" | "burned" | "configBlock">, "kind"> {
   readonly minted: Uint8Array;
   readonly burned: Uint8Array;
-  /** The block index plus one, or 0 if there is no configuration. */
+  /** `configBlock` plus one, or 0 if the token has no configuration. */
   readonly configBlockCount: bigint;
 }
 

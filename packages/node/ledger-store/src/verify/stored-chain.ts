@@ -72,8 +72,8 @@ export class StoredChain {
   }
 
   /**
-   * Verifies the state that the next block will change: the nodes on the edge of the tree and the output count. Throws
-   * `Corrupt`.
+   * Verifies the output count and the Merkle tree nodes that appending the next block will change. Throws `Corrupt` on
+   * a mismatch.
    */
   verifyEnd(): void {
     if (this.#next === 0n) return;

@@ -26,7 +26,7 @@ export class S3Destination implements ArchiveDestination {
   readonly #store: RetryingStore;
   /** Whether the access key has successfully read a file here. */
   #mayRead = false;
-  /** Whether a file was treated as missing although the key may simply lack permission to read it. */
+  /** Whether a file was treated as missing even though the access key may only lack permission to read it. */
   #hasAmbiguousDenial = false;
 
   /** @param url a URL returned by `archiveAddress`. */

@@ -194,8 +194,8 @@ export class WatcherDb implements AsyncDisposable {
   }
 
   /**
-   * Stores the evidence that a node returned and clears its queue. The other queued signers are recorded as having no
-   * obtainable evidence (03 section 2.13.3).
+   * Stores the evidence that a node returned and clears the node's polling queue. Any other queued signers are marked
+   * as having no evidence available (03 section 2.13.3).
    */
   recordShown(sourceUrl: string, signer: Uint8Array, bytes: Uint8Array): void {
     this.#root.transactionSync(() => {

@@ -5,7 +5,7 @@ export interface ObservedWatcher {
   readonly db: Pick<WatcherDb, "urls" | "lastSynced">;
   /** The last error of each failing source, by URL. */
   readonly failures: ReadonlyMap<string, string>;
-  /** Returns the block count of the accompanying ledger, if there is one. */
+  /** Returns the block count of the watcher's local ledger, if there is one. */
   readonly ledgerBlockCount: (() => bigint) | undefined;
 }
 
@@ -30,7 +30,7 @@ export function observeWatcher(registry: MetricsRegistry, watcher: ObservedWatch
   if (ledgerBlockCount !== undefined) {
     registry.gauge({
       name: "watcher_gauge",
-      help: "Number of blocks in the watcher's accompanying ledger",
+      help: "Number of blocks in the watcher's local ledger",
       labels: ["op"],
       collect: (gauge) => gauge.set({ op: "ledger_block_height" }, Number(ledgerBlockCount())),
     });

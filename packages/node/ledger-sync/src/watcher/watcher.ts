@@ -30,7 +30,7 @@ export interface WatcherOptions {
   readonly unixTime?: () => bigint;
   readonly log?: Logger;
   readonly metrics?: MetricsRegistry;
-  /** Returns the block count of the accompanying ledger. Used only for metrics. */
+  /** Returns the block count of the watcher's local ledger. Used only for metrics. */
   readonly ledgerBlockCount?: () => bigint;
   readonly onViolation?: (violation: Violation) => void;
 }

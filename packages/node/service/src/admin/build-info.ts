@@ -20,8 +20,8 @@ export interface BuildInfo {
 }
 
 /**
- * Returns build information, filling in defaults for the current architecture and SGX simulation mode. A published
- * package knows its commit.
+ * Returns build information, filling in defaults for the current architecture and SGX simulation mode. Published
+ * packages include the commit that they were built from.
  */
 export function buildInfo(known: Partial<BuildInfo> = {}): BuildInfo {
   return {

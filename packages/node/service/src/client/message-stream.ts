@@ -26,8 +26,9 @@ interface StreamTimes {
   readonly answerMs: number;
   /** The maximum lifetime of a stream. It must be shorter than the server's one-minute request timeout. */
   readonly lifeMs: number;
-  /** The delay before reopening after a failure, and after the server has returned UNIMPLEMENTED. */
+  /** The delay before reopening a stream after a failure. */
   readonly afterFailureMs: number;
+  /** The delay before reopening a stream after the server has returned UNIMPLEMENTED. */
   readonly afterUnknownMs: number;
 }
 

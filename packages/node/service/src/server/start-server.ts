@@ -58,7 +58,10 @@ export interface ServerOptions {
   readonly messageStreams?: ReadonlyMap<string, MessageStreamHandler>;
   /** The maximum request message size. Larger messages fail with RESOURCE_EXHAUSTED. Defaults to 4 MiB. */
   readonly maxRequestBytes?: number;
-  /** The maximum total size of pending requests, in bytes. Above it, the connection that holds the most is closed. */
+  /**
+   * The maximum total size of pending requests, in bytes. If it is exceeded, the server closes the connection that uses
+   * the most memory.
+   */
   readonly maxRequestMemory?: number;
   /** The maximum number of connections. Further connections are dropped immediately. */
   readonly maxConnections?: number;

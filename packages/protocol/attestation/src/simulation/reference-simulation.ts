@@ -24,8 +24,9 @@ export interface ReferenceSimulationOptions {
 }
 
 /**
- * Returns the only root that simulation builds of the reference trust (05 section 2.14). Its key is derived from a
- * publicly known seed. Each build has its own certificate, with the same name and key.
+ * Returns the root authority for the reference implementation's simulation builds, which trust no other root (05
+ * section 2.14). Its key is derived from a publicly known seed. Each build has its own certificate, with the same name
+ * and key.
  */
 export function referenceSimulationAuthority(options: ReferenceSimulationOptions): DevelopmentAuthority {
   const { now, seed = new Uint8Array(32) } = options;

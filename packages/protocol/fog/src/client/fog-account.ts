@@ -22,7 +22,7 @@ import {
 import { decodeStoredAccount, encodeStoredAccount } from "./stored-account.ts";
 import { TxOutSearch } from "./tx-out-search.ts";
 
-/** The change subaddress of the network's first wallets. */
+/** The legacy change subaddress, which early wallets used. */
 const FORMER_CHANGE_SUBADDRESS = 1n;
 
 /** The batch sizes. They match the servers' limits, because each request costs a round trip. */

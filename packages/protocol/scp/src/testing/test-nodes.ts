@@ -26,7 +26,7 @@ export const say = (n: number, quorumSet: QuorumSet, topic: Topic<number>): Mess
   topic,
 });
 
-/** Rules under which positive numbers are valid and a ballot contains the first three. */
+/** Test rules that treat positive numbers as valid and combine values by taking the first three. */
 export const numberRules: ValueRules<number> = {
   compare: (a, b) => a - b,
   isValid: (value) => value > 0,

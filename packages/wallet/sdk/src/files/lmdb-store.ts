@@ -39,7 +39,7 @@ interface Opened {
   readonly records: Omit<Environment, "openDB">;
 }
 
-/** Opens the record table in a directory. Throws LedgerError or the errors of `lmdb`. */
+/** Opens the record table in a directory. Throws LedgerError or any error from `lmdb`. */
 export async function openRecords(
   directory: string,
   { readOnly }: { readonly readOnly: boolean },

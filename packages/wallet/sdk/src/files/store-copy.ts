@@ -12,7 +12,7 @@ export interface StoredRecord {
 const BATCH_SIZE = 1_000;
 
 /**
- * Yields a consistent snapshot of all records in an `lmdbStore` directory, which may be in use. Throws the errors of
+ * Yields a consistent snapshot of all records in an `lmdbStore` directory, which may be in use. Throws the same errors as
  * `lmdb`.
  */
 export async function* readLmdbStore(directory: string): AsyncGenerator<StoredRecord> {

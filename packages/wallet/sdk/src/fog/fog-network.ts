@@ -54,7 +54,7 @@ export class FogNetwork implements FogAccess {
   /**
    * Returns the network's fees, block version and ledger size.
    *
-   * @throws SdkError `FogUnavailable`, or the errors of `ConsensusConnection.lastBlockInfo`.
+   * @throws SdkError `FogUnavailable`, or any error from `ConsensusConnection.lastBlockInfo`.
    */
   async networkState(options?: CallOptions): Promise<NetworkState> {
     const [standing, { blockIndex, blockVersion, minimumFees }] = await Promise.all([

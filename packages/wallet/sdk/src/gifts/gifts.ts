@@ -127,7 +127,7 @@ export class Gifts {
   /**
    * Returns the amount and the state of a gift. Over Fog, the server learns which output was requested.
    *
-   * @throws SdkError `InvalidGift`, and the errors of `OpenWallet.sync`. AccountError if the code is malformed.
+   * @throws SdkError `InvalidGift`, and any error from `OpenWallet.sync`. AccountError if the code is malformed.
    * @example
    * ```ts
    * const status = await wallet.gifts.inspect(giftCode);
@@ -150,7 +150,7 @@ export class Gifts {
    * Claims a gift or a legacy transfer code, and returns the payment. The fee is deducted from the gift. The call is
    * idempotent.
    *
-   * @throws SdkError `GiftUnavailable`, and the errors of `inspect` and `OpenWallet.pay`.
+   * @throws SdkError `GiftUnavailable`, and any error from `inspect` and `OpenWallet.pay`.
    * @example
    * ```ts
    * const claim = await wallet.gifts.claim(giftCode, { note: "From Bob" });

@@ -101,7 +101,7 @@ export class Drafter {
   /**
    * Stores a new transaction for an intent, unless the ledger or the journal shows that none is needed.
    *
-   * @throws SdkError `IdempotencyKeyReused`, `IdempotencyKeyContested`, and the errors of planning and building.
+   * @throws SdkError `IdempotencyKeyReused`, `IdempotencyKeyContested`, and any planning or build error.
    */
   async draft(intent: Intent, request: DraftRequest, signal?: AbortSignal): Promise<Draft> {
     const job: Job = { intent, request, signal, isStoring: false };

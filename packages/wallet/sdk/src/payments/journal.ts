@@ -88,7 +88,7 @@ export class Journal {
    * Applies an event atomically across processes, and returns the resulting record.
    *
    * @param payment The id of a stored payment, or the id and terms of one that may not be stored yet.
-   * @throws SdkError `UnknownPayment`, and the errors of `transition`.
+   * @throws SdkError `UnknownPayment`, and any error from `transition`.
    */
   apply(payment: string | NamedTerms, event: PaymentEvent): Promise<PaymentRecord> {
     const id = typeof payment === "string" ? payment : payment.id;

@@ -174,7 +174,7 @@ export class Pipeline {
     return record;
   }
 
-  /** Discards a payment. Throws the errors of `Journal.apply`. */
+  /** Discards a payment. Throws the same errors as `Journal.apply`. */
   async discard(id: string): Promise<PaymentRecord> {
     await this.drafter.distrustIfInherited(await this.journal.read(id));
     return this.journal.apply(id, { type: "discarded" });

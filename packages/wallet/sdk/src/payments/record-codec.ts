@@ -200,7 +200,10 @@ function stateOf(stored: StoredRecord, outputs: readonly RecordedOutput[]): Paym
   return state === "pending" ? { kind: state, sender } : { kind: oneOf(PLAIN_STATES, state) };
 }
 
-/** Version 1 did not record outputs, but derived their keys from the terms. Nor did it record who had seen a transaction. */
+/**
+ * Migrates a version 1 record. That version derived output keys from the terms instead of storing the outputs, and did
+ * not record who had seen a transaction.
+ */
 function migrate(account: AccountKeys, payment: NamedTerms, stored: StoredRecord) {
   const { v1Attempts, v1IsSent, v1Unsigned } = stored;
   const { purpose } = payment.terms;

@@ -9,7 +9,7 @@ import { liveAttempts, type PaymentRecord } from "./state.ts";
 /** Payments by key image or public key. */
 class HolderIndex {
   readonly #records = new Map<string, PaymentRecord>();
-  /** The first bytes of the keys, so that few outputs of a large account have to be converted to hex. */
+  /** The key prefixes. Checking them first avoids hex-encoding most of the outputs in a large account. */
   readonly #prefixes = new Set<number>();
 
   add(key: Uint8Array, record: PaymentRecord): void {

@@ -44,7 +44,7 @@ export class Settler {
     if (errors.length > 0) throw errors[0];
   }
 
-  /** Settles one payment, which need not be stored yet. Throws the errors of the network and of the store. */
+  /** Settles one payment, which need not be stored yet. Propagates network and store errors. */
   async settle(
     record: PaymentRecord,
     options: SettleOptions,

@@ -41,7 +41,7 @@ const CHANGED = new Error("the record was modified concurrently");
  * kinds, ids or wallets. Rolling a record back to an older version is not detected.
  *
  * A damaged record is quarantined under another name and then treated as absent, so that it is rebuilt from the
- * network. Methods throw the errors of the underlying store.
+ * network. Methods propagate errors from the underlying store.
  */
 export class SealedStore {
   readonly #store: Store;

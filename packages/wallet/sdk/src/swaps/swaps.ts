@@ -137,7 +137,7 @@ export class Swaps {
    * Accepts an offer: pays the requested amount and receives the offered amount, less the fee. The call is idempotent.
    *
    * @param options.fill The amount to take from an offer that allows partial fills. Defaults to the full amount.
-   * @throws SdkError `InvalidOffer`, `OfferUnavailable`, and the errors of `OpenWallet.pay`. `InsufficientFunds` is
+   * @throws SdkError `InvalidOffer`, `OfferUnavailable`, and any error from `OpenWallet.pay`. `InsufficientFunds` is
    * also thrown if the outputs that could pay are members of the offer's ring.
    * @example
    * ```ts
@@ -181,7 +181,7 @@ export class Swaps {
   /**
    * Cancels one of the account's offers by sending the offered output back to the account, and returns that payment.
    *
-   * @throws SdkError `InvalidOffer`, `OfferUnavailable` if the offer was already taken, and the errors of
+   * @throws SdkError `InvalidOffer`, `OfferUnavailable` if the offer was already taken, and any error from
    * `OpenWallet.pay`.
    * @example
    * ```ts

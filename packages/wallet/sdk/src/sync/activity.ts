@@ -14,7 +14,7 @@ import { readMemo, type UnverifiedTxOut, type WalletTxOut } from "./wallet-tx-ou
 export interface Counterparty {
   /** The short address hash, 16 bytes. */
   readonly addressHash: Uint8Array;
-  /** The name of the contact with this address. For a sender, the memo's MAC proves the match. */
+  /** The name of the contact with this address. If the contact is the sender, the memo's MAC authenticates them. */
   readonly contact: string | undefined;
 }
 

@@ -34,7 +34,7 @@ export class LedgerBinding {
   /**
    * Checks the stored binding, if there is one. After one success, this makes no more requests.
    *
-   * @throws SdkError `StoredState` if the network has another ledger; the errors of the network and the store.
+   * @throws SdkError `StoredState` if the network has another ledger; any network or store error.
    */
   async check(signal: AbortSignal | undefined): Promise<void> {
     const { records, rebinds, landmark } = this.#options;

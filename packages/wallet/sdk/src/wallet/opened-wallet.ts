@@ -341,7 +341,7 @@ export class OpenWallet implements AsyncDisposable {
    * Yields the merges that are needed before an amount can be paid in one transaction. Each is made only when it is
    * approved. Skipping an approval or leaving the loop stops the process, and a later call continues it.
    *
-   * @throws SdkError `InsufficientFunds`, including if the fees would consume the amount, and the errors of `pay`.
+   * @throws SdkError `InsufficientFunds`, including if the fees would consume the amount, and any error from `pay`.
    * @example
    * ```ts
    * for await (const step of wallet.merge({ amount: parseTokenAmount("500") })) {
@@ -374,7 +374,7 @@ export class OpenWallet implements AsyncDisposable {
    * can check it with `verifyReserve`.
    *
    * @param publicKey The output's public key, 32 bytes.
-   * @throws SdkError `UnknownOutput`, and the errors of `sync`.
+   * @throws SdkError `UnknownOutput`, and any error from `sync`.
    */
   proveReserve(publicKey: Uint8Array): Promise<Uint8Array> {
     return proveReserve(this.#core, publicKey);
@@ -410,9 +410,9 @@ export class OpenWallet implements AsyncDisposable {
   }
 
   /**
-   * Builds and stores a payment for an offline signer. Its inputs are reserved until it is made, expires or is
-   * discarded, unless the wallet has `softReservations`. Recipients do not learn who paid, because sender memos require
-   * the spend key.
+   * Builds and stores a payment for an offline signer. Unless the wallet uses `softReservations`, the inputs are
+   * reserved until the payment is confirmed, expires or is discarded. Recipients do not learn who paid, because sender
+   * memos require the spend key.
    *
    * @throws SdkError `SpendKeyNeeded` if too few outputs are known to be unspent (see `keyImageRequest`), and the
    * errors of `pay`.

@@ -18,7 +18,7 @@ export interface WarmUpOptions {
  * Performs the slowest steps of the first payment in advance. It fetches the fees, fetches and verifies the key of the
  * account's Fog service, and precomputes the tables for range proofs. It does not reveal that a payment is planned.
  *
- * @throws SdkError `FogKeyUnavailable`, or the errors of `PaymentAccess.networkState`.
+ * @throws SdkError `FogKeyUnavailable`, or any error from `PaymentAccess.networkState`.
  */
 export async function warmUp({ address, access, random }: WarmUpOptions): Promise<void> {
   const { blockCount } = await access.networkState();

@@ -118,7 +118,7 @@ async function serveWallet(
         await wallet.close();
         stop();
         await store?.close();
-        // The page stops listening after this reply, so the errors of interrupted payments have to be sent first.
+        // The page stops listening after this reply, so errors from interrupted payments have to be sent first.
         await new Promise((resolve) => setTimeout(resolve));
       },
     },

@@ -265,7 +265,7 @@ export interface ServiceAccount {
   /**
    * Claims a gift code or a legacy transfer code, minus the fee. The call is safe to repeat.
    *
-   * @throws SdkError `InvalidGift`, `GiftUnavailable`, and the errors of `pay`.
+   * @throws SdkError `InvalidGift`, `GiftUnavailable`, and any error from `pay`.
    */
   claimGift(code: string, options?: ClaimOptions): Promise<TransactionLog>;
   /** Stores a transaction that was built outside the engine, and returns its log, which `submit` takes. */

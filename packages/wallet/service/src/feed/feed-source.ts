@@ -19,7 +19,7 @@ export interface FeedSource {
   read(after: string | undefined, limit: number): readonly FeedItem[];
   /** Returns the cursor after which only new events follow, or undefined if the feed is empty. */
   last(): string | undefined;
-  /** Resolves when there is an event after the cursor. @throws The signal's reason, and the errors of `read`. */
+  /** Resolves when there is an event after the cursor. @throws The signal's reason, and any error from `read`. */
   next(after: string | undefined, signal: AbortSignal): Promise<void>;
 }
 

@@ -82,12 +82,12 @@ export class ApiKeys {
     return { key, secret };
   }
 
-  /** Replaces a key's settings. @throws WalletServiceError `ApiKeyNotFound`, and the errors of `create`. */
+  /** Replaces a key's settings. @throws WalletServiceError `ApiKeyNotFound`, and any error from `create`. */
   async change(id: string, settings: ApiKeySettings): Promise<ApiKey> {
     return this.#replace(id, (key) => ({ ...key, maxFees: undefined, ...settings }));
   }
 
-  /** Revokes a key. @throws WalletServiceError `ApiKeyNotFound`, and the errors of `create`. */
+  /** Revokes a key. @throws WalletServiceError `ApiKeyNotFound`, and any error from `create`. */
   async revoke(id: string): Promise<ApiKey> {
     return this.#replace(id, (key) => ({ ...key, revokedAt: key.revokedAt ?? this.#clock.now() }));
   }

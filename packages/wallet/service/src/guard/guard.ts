@@ -175,14 +175,14 @@ export class Guard implements Disposable {
     return created;
   }
 
-  /** Replaces a key's settings. @throws WalletServiceError `ApiKeyNotFound`, and the errors of `createKey`. */
+  /** Replaces a key's settings. @throws WalletServiceError `ApiKeyNotFound`, and any error from `createKey`. */
   async changeKey(by: ApiKey, id: string, settings: ApiKeySettings): Promise<ApiKey> {
     const changed = await this.#keys.change(id, settings);
     await this.#note(by, "key_changed", id);
     return changed;
   }
 
-  /** Revokes a key permanently. @throws WalletServiceError `ApiKeyNotFound`, and the errors of `createKey`. */
+  /** Revokes a key permanently. @throws WalletServiceError `ApiKeyNotFound`, and any error from `createKey`. */
   async revokeKey(by: ApiKey, id: string): Promise<ApiKey> {
     const revoked = await this.#keys.revoke(id);
     await this.#note(by, "key_revoked", id);

@@ -16,7 +16,7 @@ import type { PayoutGuard } from "./payout-guard.ts";
 
 /**
  * The only path through which the APIs move funds or reveal a transaction that could move them. Every method takes the caller's API key,
- * and otherwise works like the engine's method of the same name. They throw the errors of `PayoutGuard.run` too.
+ * and otherwise works like the engine's method of the same name. They also throw any error from `PayoutGuard.run`.
  */
 export class PaymentService {
   readonly #engine: WalletEngine;

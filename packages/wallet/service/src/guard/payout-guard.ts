@@ -48,7 +48,7 @@ export class PayoutGuard {
    *
    * @param idempotencyKey The key under which the payment is stored. `request` has the caller's, which approvals refer to.
    * @throws WalletServiceError `PayeeNotAllowed`, `LimitExceeded`, `ApprovalNeeded`, `ApprovalRefused`, `NotSynced`, and
-   * the errors of `step`.
+   * any error from `step`.
    */
   async run<T>(
     key: ApiKey,

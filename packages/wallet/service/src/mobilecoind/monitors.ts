@@ -90,7 +90,7 @@ export class Monitors {
   }
 
   /**
-   * Removes a monitor. The account is removed with its last monitor, unless another API added it. Throws the errors of
+   * Removes a monitor. The account is removed with its last monitor, unless another API added it. Throws the same errors as
    * `get`.
    */
   remove(id: Uint8Array): Promise<void> {

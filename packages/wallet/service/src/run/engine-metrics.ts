@@ -11,7 +11,7 @@ export function observeEngine(engine: WalletEngine, metrics: MetricsRegistry, lo
   const gauge = (name: string, help: string, value: () => number) =>
     metrics.gauge({ name: `${PREFIX}_${name}`, help, collect: (one) => one.set(value()) });
   const pending = new Set(engine.transactionLogs({ status: "pending" }).map(({ id }) => id));
-  gauge("network_blocks", "Number of blocks that the network has", () => Number(engine.heights.network));
+  gauge("network_blocks", "Number of blocks on the network", () => Number(engine.heights.network));
   gauge("local_blocks", "Number of blocks that are available to this service", () =>
     Number(engine.heights.local),
   );
@@ -19,10 +19,14 @@ export function observeEngine(engine: WalletEngine, metrics: MetricsRegistry, lo
   gauge("synced_blocks", "Number of blocks that every account has scanned", () =>
     Number(status().syncedBlockCount),
   );
-  gauge("blocks_behind", "Number of the network's blocks that some account has not scanned", () =>
+  gauge("blocks_behind", "Number of network blocks that at least one account has not scanned", () =>
     Number(status().blocksBehind),
   );
-  gauge("lag_seconds", "Seconds for which a known block has remained unscanned", () => status().lagSeconds);
+  gauge(
+    "lag_seconds",
+    "Time that a known block has been waiting to be scanned, in seconds",
+    () => status().lagSeconds,
+  );
   gauge("ready", "1 if the service is keeping up with the network, otherwise 0", () =>
     Number(status().isReady),
   );

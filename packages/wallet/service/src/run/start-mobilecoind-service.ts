@@ -46,7 +46,7 @@ export interface MobilecoindService extends AsyncDisposable {
  * Serves only mobilecoind's API. As in the reference's mobilecoind, a database without a password opens immediately,
  * and any other opens once a client supplies its password.
  *
- * @throws WalletServiceError `InUse`, and the errors of `openEngine`; ServiceError `Listen`, `AccessPolicy`
+ * @throws WalletServiceError `InUse`, and any error from `openEngine`; ServiceError `Listen`, `AccessPolicy`
  */
 export async function startMobilecoindService(
   options: MobilecoindServiceOptions,

@@ -28,7 +28,7 @@ export interface WalletService extends AsyncDisposable {
 /**
  * Starts the whole wallet service: its engine, all its APIs with their guard, feeds, webhooks and metrics.
  *
- * @throws WalletServiceError `InUse` if another process holds the directory, and the errors of `openEngine`;
+ * @throws WalletServiceError `InUse` if another process holds the directory, and any error from `openEngine`;
  * ServiceError `Listen`, `AccessPolicy`
  */
 export async function startWalletService(options: WalletServiceOptions): Promise<WalletService> {

@@ -66,7 +66,7 @@ export class Relays {
     return this.#heard.has(issuer);
   }
 
-  /** Records whether the peer already had a message that was relayed from this issuer. */
+  /** Records whether the peer already had this issuer's message when it was relayed. */
   learn(issuer: string, hadIt: boolean): void {
     if (hadIt) this.#heard.add(issuer);
     else this.#heard.delete(issuer);

@@ -22,7 +22,7 @@ export interface SignerCheckOptions {
   readonly dialled: ReadonlySet<string>;
   readonly quorumSet: QuorumSet;
   readonly network: Pick<NetworkStateTracker, "highestBlockIndexByPeer" | "isBehind" | "isBlockingAndQuorum">;
-  /** The time that the network can be ahead before the problem is reported, in milliseconds. */
+  /** How long the network may stay ahead of this node before the problem is reported, in milliseconds. */
   readonly graceMs: number;
   readonly log: NodeLog;
   readonly metrics: NodeMetrics;

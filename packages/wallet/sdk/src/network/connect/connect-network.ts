@@ -59,7 +59,7 @@ export function connectNetwork(network: Network, options: ConnectOptions = {}): 
  * A wallet's connection to a network with Fog. Create one with `connectNetwork`. Failed reads are retried, on another
  * server if there is one. Transactions are proposed only once, because only the payer knows when to propose them again.
  *
- * Methods throw the errors of `serviceError` and `FogNetwork`.
+ * Methods throw the same errors as `serviceError` and `FogNetwork`.
  */
 export class NetworkConnection implements FogAccess, AsyncDisposable {
   readonly network: Network;

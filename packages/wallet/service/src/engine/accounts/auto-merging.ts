@@ -33,7 +33,7 @@ export class AutoMerging {
     this.#logs = logs;
   }
 
-  /** Merges an account's outputs if that is needed. Throws the errors of `OpenWallet.pay`. */
+  /** Merges an account's outputs if that is needed. Throws the same errors as `OpenWallet.pay`. */
   async run(account: ManagedAccount, signal: AbortSignal): Promise<void> {
     // Merging would move funds out of the customers' subaddresses.
     const isAllowed = account.kind === "full" && account.isInStep && !account.requiresSpendSubaddress;

@@ -12,7 +12,7 @@ export interface WalletOrder {
  * Converts an order to the arguments of an SDK payment.
  *
  * @param publicKeyOf Returns the public key of the output with an id.
- * @throws WalletServiceError `InvalidArgument`, and the errors of `publicKeyOf`.
+ * @throws WalletServiceError `InvalidArgument`, and any error from `publicKeyOf`.
  */
 export function walletOrderOf(
   order: ServiceOrder,

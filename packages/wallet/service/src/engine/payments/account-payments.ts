@@ -194,7 +194,7 @@ export class AccountPayments {
     });
   }
 
-  /** @throws WalletServiceError `SpendSubaddressRequired`, `InvalidArgument`, and the errors of `walletOrderOf`. */
+  /** @throws WalletServiceError `SpendSubaddressRequired`, `InvalidArgument`, and any error from `walletOrderOf`. */
   async #walletOrder(order: ServiceOrder) {
     const {
       spendSubaddress,

@@ -28,7 +28,7 @@ const ALREADY_LANDED: ReadonlySet<string> = new Set([
  * Submits a signed transaction that a caller supplies, wherever it was built, and returns its log. Returns undefined if it
  * belongs to none of the accounts: it is then relayed to a node and not tracked.
  *
- * @throws WalletServiceError `InvalidArgument`, and the errors of `ServiceAccount.submit`.
+ * @throws WalletServiceError `InvalidArgument`, and any error from `ServiceAccount.submit`.
  */
 export async function submitTransaction(
   engine: WalletEngine,

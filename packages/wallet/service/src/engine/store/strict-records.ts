@@ -27,7 +27,7 @@ export class StrictRecords implements EngineRecords {
     return content;
   }
 
-  /** Updates a record like `SealedStore.update`. Throws the errors of `get`. */
+  /** Updates a record like `SealedStore.update`. Throws the same errors as `get`. */
   async update(
     kind: string,
     id: string,

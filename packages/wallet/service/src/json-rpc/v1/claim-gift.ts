@@ -23,7 +23,7 @@ import { giftLabel, statusOfGift } from "./gift-status.ts";
  * Pays a gift, less the fee, to `address` and returns the id of the new output. By default, it assigns a new address of
  * `account`. Callers credit a customer when this succeeds, so it fails once the ledger shows the gift as claimed.
  *
- * @throws SdkError `GiftUnavailable`, `InsufficientFunds`, and the errors of `ServiceAccount.claimGift`
+ * @throws SdkError `GiftUnavailable`, `InsufficientFunds`, and any error from `ServiceAccount.claimGift`
  */
 export async function claimGift(
   engine: WalletEngine,

@@ -36,7 +36,7 @@ const paymentParameters = {
   idempotencyKey,
 };
 
-/** Returns the order for v1 parameters, and throws the errors of `orderOf`. */
+/** Converts v1 parameters to an order. Throws the same errors as `orderOf`. */
 export function orderOfV1(
   engine: WalletEngine,
   { fee, ...params }: Parameters<typeof orderOf>[1] & { readonly fee: bigint | undefined },

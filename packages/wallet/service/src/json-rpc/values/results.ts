@@ -66,7 +66,7 @@ export function formatAddress(address: PublicAddress): string {
   return encodePrintable({ kind: "publicAddress", address });
 }
 
-/** Writes null for undefined. */
+/** Makes a result nullable, so that undefined is serialized as null. */
 export function nullable<T>({ schema, write }: Result<T>): Result<T | undefined> {
   return { schema: schema.nullable(), write: (value) => (value === undefined ? null : write(value)) };
 }

@@ -39,7 +39,7 @@ export interface ProposalOrder {
 /**
  * Builds a transaction, selecting its inputs from `utxos`.
  *
- * @throws ConnectError INTERNAL `TxBuild`; TransactionError for an invalid offer; the errors of `chooseUtxos` and
+ * @throws ConnectError INTERNAL `TxBuild`; TransactionError for an invalid offer; any error from `chooseUtxos` and
  * `buildProposal`.
  */
 export async function buildFromSome(
@@ -72,7 +72,7 @@ export async function buildFromSome(
 /**
  * Builds and signs a transaction that spends all of `inputs`. The remainder is returned as one change output per token.
  *
- * @throws SdkError `FogKeyUnavailable`; TransactionError; the errors of `ringsOf`.
+ * @throws SdkError `FogKeyUnavailable`; TransactionError; any error from `ringsOf`.
  */
 export async function buildProposal(
   engine: WalletEngine,

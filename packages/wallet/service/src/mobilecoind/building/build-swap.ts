@@ -22,7 +22,7 @@ export interface SwapOrder {
   readonly terms: NetworkTerms;
 }
 
-/** Signs an offer of one output in exchange for an amount of another token. Throws the errors of `buildProposal`. */
+/** Signs an offer of one output in exchange for an amount of another token. Throws the same errors as `buildProposal`. */
 export async function buildSwap(engine: WalletEngine, order: SwapOrder): Promise<SignedContingentInput> {
   const { account, input, asked, changeSubaddress, minPartialFill, tombstoneBlock, terms } = order;
   const reserved = reservedSubaddresses(account, { changeIndex: changeSubaddress });

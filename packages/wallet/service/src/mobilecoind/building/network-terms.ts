@@ -19,7 +19,7 @@ export interface NetworkTerms {
  *
  * @param fee The fee in smallest units, or 0 for the network's minimum.
  * @param tombstone The tombstone block, or 0 for 50 blocks from now.
- * @throws ConnectError INTERNAL `TxBuild` if the token cannot pay fees; the errors of `networkState`.
+ * @throws ConnectError INTERNAL `TxBuild` if the token cannot pay fees; any error from `networkState`.
  */
 export async function networkTerms(
   engine: WalletEngine,

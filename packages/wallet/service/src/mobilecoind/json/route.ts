@@ -71,7 +71,9 @@ export function posted<Body, Result>(
   };
 }
 
-/** Encodes a result. The codecs of messages write an absent one as empty, and all of them produce JSON values. */
+/**
+ * Encodes a result as JSON. Every message codec produces a JSON value, and encodes a missing message as an empty one.
+ */
 function encode(schema: z.ZodType, result: unknown): Json {
   return schema.encode(result) as Json;
 }
