@@ -79,7 +79,7 @@ describe("mobilecoin attest", () => {
     ]) {
       const { status, out, err } = await attest("verify", at("evidence.bin"), ...whom);
       expect({ status, err }).toEqual({ status: 0, err: "" });
-      expect(out).toContain("a simulated enclave of the development root");
+      expect(out).toContain("a simulated enclave under the development root");
     }
   });
 
@@ -95,7 +95,11 @@ describe("mobilecoin attest", () => {
   });
 
   test.each([
-    ["under Intel's root", () => ["verify", at("evidence.bin"), "--mr-enclave", mrEnclave], "did not prove"],
+    [
+      "under Intel's root",
+      () => ["verify", at("evidence.bin"), "--mr-enclave", mrEnclave],
+      "as a trusted enclave",
+    ],
     [
       "from a different enclave",
       () => [
@@ -106,16 +110,24 @@ describe("mobilecoin attest", () => {
         "--root",
         at("development-root.pem"),
       ],
-      "did not prove",
+      "as a trusted enclave",
     ],
     [
       "later",
       () => ["verify", at("evidence.bin"), ...trust(), "--at", "2100-01-01T00:00:00Z"],
-      "did not prove",
+      "as a trusted enclave",
     ],
-    ["without a trusted identity", () => ["verify", at("evidence.bin")], "nobody to trust was named"],
-    ["in an unknown format", () => ["inspect", at("identities.json")], "cannot be read as evidence"],
-    ["from an unknown service", () => ["verify", "http://localhost/", ...trust()], "names no service"],
+    [
+      "without a trusted identity",
+      () => ["verify", at("evidence.bin")],
+      "no trusted enclave identity was specified",
+    ],
+    ["in an unknown format", () => ["inspect", at("identities.json")], "cannot read attestation evidence"],
+    [
+      "from an unknown service",
+      () => ["verify", "http://localhost/", ...trust()],
+      "is not the URI of a service",
+    ],
     [
       "with a damaged root",
       () => ["verify", at("evidence.bin"), "--mr-enclave", mrEnclave, "--root", at("evidence.bin")],
@@ -124,9 +136,13 @@ describe("mobilecoin attest", () => {
     [
       "with an invalid measurement",
       () => ["verify", at("evidence.bin"), "--mr-enclave", "12"],
-      "is no measurement",
+      "is not a valid measurement",
     ],
-    ["with an invalid time", () => ["verify", at("evidence.bin"), ...trust(), "--at", "noon"], "is no time"],
+    [
+      "with an invalid time",
+      () => ["verify", at("evidence.bin"), ...trust(), "--at", "noon"],
+      "is not a valid time",
+    ],
   ])("rejects evidence %s", async (_, words, message) => {
     const { status, out, err } = await attest(...words());
     expect({ status, out }).toEqual({ status: 1, out: "" });

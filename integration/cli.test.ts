@@ -12,7 +12,7 @@ beforeAll(async () => {
   folder = mkdtempSync(join(tmpdir(), "cli-"));
   const made = await mobilecoin(["devnet", "--no-fog", ...dataDir()], commands("account new alice", "exit"));
   expect(made).toMatchObject({ status: 0, err: "" });
-  expect(made.out).toMatch(/network made in .* 3 validators \(dense3\), \d+ blocks?\./);
+  expect(made.out).toMatch(/network created in .* 3 validators \(dense3\), \d+ blocks?\./);
   expect(made.out).toMatch(/devnet-3 +62 500 000 MOB/);
 });
 
@@ -66,8 +66,8 @@ describe("mobilecoin", () => {
       commands('send --from "devnet-0', "account import carol", "account balance devnet-0"),
     );
     expect(session.status).toBe(1);
-    expect(session.err).toMatch(/quotation mark " is left open/);
-    expect(session.err).toMatch(/the prompt cannot ask for a phrase/);
+    expect(session.err).toMatch(/unclosed quotation mark: "/);
+    expect(session.err).toMatch(/the devnet prompt cannot ask for a recovery phrase/);
     expect(session.out).toContain("The network has stopped");
     const nothing = ["send", "--from", "devnet-0", "--to", "devnet-1", "--amount", "0", ...dataDir()];
     expect(await mobilecoinHere(nothing)).toMatchObject({ status: 1, out: "" });
@@ -76,7 +76,7 @@ describe("mobilecoin", () => {
   test("stops cleanly on a signal while waiting for input", async () => {
     await using network = startMobilecoin(["devnet", "--no-fog", ...dataDir()]);
     network.write("account list\n");
-    await network.says(/their phrase is public/);
+    await network.says(/their recovery phrase is public/);
     network.kill("SIGINT");
     expect(await network.ended).toMatchObject({ status: 0, err: "" });
     expect(existsSync(join(folder, "net/node.json"))).toBe(false);
@@ -135,7 +135,7 @@ describe("mobilecoin", () => {
       "a bad recipient",
       ["send", "--from", "alice", "--to", "xyz", "--amount", "1"],
       1,
-      /neither an account here nor a valid code/,
+      /neither a local account nor a valid code/,
     ],
     [
       "an excessive amount",
@@ -143,7 +143,7 @@ describe("mobilecoin", () => {
       1,
       /InsufficientFunds/,
     ],
-    ["a bad name", ["account", "new", "../evil"], 1, /not usable as a name/],
+    ["a bad name", ["account", "new", "../evil"], 1, /not a valid account name/],
     ["a missing ledger", ["ledger", "verify", "/nowhere/at/all"], 1, /./],
     ["a block beyond the end", ["ledger", "show", "999999"], 1, /there is no block 999999/],
   ])("explains %s and changes nothing", async (_, words, status, message) => {
@@ -205,7 +205,7 @@ describe("mobilecoin", () => {
     expect(paid).toMatchObject({ status: 0 });
     const second = await mobilecoin(["devnet", "--no-fog", ...dataDir()]);
     expect(second).toMatchObject({ status: 1 });
-    expect(second.err).toContain("running already");
+    expect(second.err).toContain("is already running");
     network.kill("SIGINT");
     expect(await network.ended).toMatchObject({
       status: 0,

@@ -122,7 +122,7 @@ describe("mobilecoin consensus-node", () => {
       await using second = start();
       expect(await second.ended).toMatchObject({
         status: 1,
-        err: expect.stringContaining("takes one writer"),
+        err: expect.stringContaining("is in use by another writer"),
       });
     }
     await using again = start();

@@ -26,7 +26,7 @@ test("wallets query key images through a router and a store that run as separate
   const start = async (command: string, scheme: string, ...more: readonly string[]) => {
     const listen = ["--client-listen-uri", `insecure-${scheme}://127.0.0.1:0/`];
     const running = startMobilecoin([command, ...options, ...listen, ...more]);
-    const [, uri = ""] = await running.says(/ at (insecure-\S+) \(Ctrl-C ends\)/);
+    const [, uri = ""] = await running.says(/ at (insecure-\S+) \(Ctrl-C to stop\)/);
     return { ...running, uri };
   };
   const storeName = ["--client-responder-id", "store.test:443"];

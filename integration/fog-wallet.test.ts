@@ -170,7 +170,7 @@ describe("accounts with Fog", () => {
 
   test("fall back to the full ledger while Fog is not running", async () => {
     await devnet.close();
-    const err = "Fog is not running: the whole ledger is read instead\n";
+    const err = "Fog is not running: scanning the whole ledger instead\n";
     expect(await told(...BALANCE)).toEqual({ out: "999 989.4996 MOB\n", err });
   });
 });

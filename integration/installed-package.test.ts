@@ -102,7 +102,7 @@ describe("the examples", () => {
       });
     }
     await using takings = till("takings");
-    expect((await takings.ended).out).toContain("There are 1.9996 MOB.");
+    expect((await takings.ended).out).toContain("Balance: 1.9996 MOB\n");
   });
 });
 

@@ -104,7 +104,7 @@ describe("ledger readers", () => {
     const { status, out, err } = await mobilecoin(...words, "--help");
     expect([status, err]).toEqual([0, ""]);
     expect(out).toContain(`Usage: mobilecoin ${words.join(" ")} [options]`);
-    expect(out).toMatch(/Examples:|The configuration/);
+    expect(out).toMatch(/Examples:|Configuration \(/);
   });
 
   test("ledger-distribution publishes single and merged files that verify", async () => {
@@ -141,7 +141,9 @@ describe("ledger readers", () => {
       ...sourcesOf(urlOf(published)),
     );
     expect(alone).toMatchObject({ status: 1, out: "" });
-    expect(alone.err).toMatch(/not in step[\s\S]*NoSafeBlocks[\s\S]*run the same command again/);
+    expect(alone.err).toMatch(
+      /could not sync the ledger[\s\S]*NoSafeBlocks[\s\S]*run the same command again/,
+    );
   });
 
   test("the watcher finds no violations in honest archives with real evidence", async () => {
@@ -150,10 +152,10 @@ describe("ledger readers", () => {
     const synced = await mobilecoin("watcher", "sync", ...db);
     expect(synced).toMatchObject({ status: 0, err: "" });
     expect(synced.out).toContain("12 blocks read");
-    expect(synced.out).toContain("No rule is broken");
+    expect(synced.out).toContain("No rule violations found.");
     const verified = await mobilecoin("watcher", "verify", ...db);
     expect(verified).toMatchObject({ status: 0 });
-    expect(verified.out).toContain("3 signers, each vouched for");
+    expect(verified.out).toContain("All 3 signers are attested by a trusted enclave");
   });
 
   test("the watcher follows new blocks, reports its health, and stops on request", async () => {
@@ -232,7 +234,7 @@ describe("ledger readers", () => {
     const intel = writeWatcherConfig("intel.toml", [urlOf(published)], TRUST.split("\n")[0]!);
     const verified = await mobilecoin("watcher", "verify", "--sources-path", intel, ...db);
     expect(verified).toMatchObject({ status: 3 });
-    expect(verified.out).toContain("1 of 1 signers are not vouched for");
+    expect(verified.out).toContain("1 of 1 signers are not attested by a trusted enclave");
   });
 
   test("the light client accepts a quorum and rejects anything less", async () => {
@@ -253,13 +255,13 @@ describe("ledger readers", () => {
       ...sourcesOf(...archives.slice(1), urlOf(join(folder, "nowhere"))),
     );
     expect(few).toMatchObject({ status: 1, out: "" });
-    expect(few.err).toMatch(/nowhere\/ does not have it[\s\S]*NotAQuorum/);
+    expect(few.err).toMatch(/nowhere\/ does not have the block[\s\S]*NotAQuorum/);
     const { publicKey } = devnet.store.blockContents(3n).outputs[0]!;
     const txOut = (key: Uint8Array) =>
       verify("verify-tx-out", "--public-key", bytesToHex(key), ...sourcesOf(...archives));
-    expect((await txOut(publicKey)).out).toContain("The output stands in block 3");
+    expect((await txOut(publicKey)).out).toContain("The output is in block 3");
     expect((await txOut(devnet.store.blockContents(2n).outputs[0]!.publicKey)).err).toContain(
-      "holds no output",
+      "contains no output",
     );
   });
 

@@ -102,8 +102,8 @@ describe("the operator manual's first hour and tasks", () => {
   });
 
   test.each<[string, () => Readonly<Record<string, string>>, string, RegExp]>([
-    ["a missing file", () => ({ "--network": at("none.toml") }), "--network", /there is no file/],
-    ["an invalid key", () => ({ "--msg-signer-key": "abc" }), "--msg-signer-key", /not base64/],
+    ["a missing file", () => ({ "--network": at("none.toml") }), "--network", /the file .* does not exist/],
+    ["an invalid key", () => ({ "--msg-signer-key": "abc" }), "--msg-signer-key", /must be a base64-encoded/],
     [
       "another node's key",
       () => ({ "--msg-signer-key": keyOf("node1") }),
@@ -114,7 +114,7 @@ describe("the operator manual's first hour and tasks", () => {
       "an unsatisfiable quorum set",
       () => ({ "--network": altered("node3/network.toml", "threshold = 1", "threshold = 3") }),
       "--network",
-      /could never be met/,
+      /can never be met/,
     ],
     [
       "an unknown node in the quorum set",
@@ -122,19 +122,19 @@ describe("the operator manual's first hour and tasks", () => {
         "--network": altered("node3/network.toml", 'args = "localhost:4701"', 'args = "localhost:1"'),
       }),
       "--network",
-      /names localhost:1, whose key is unknown/,
+      /no key is known for quorum set member localhost:1;/,
     ],
     [
       "an unreachable peer",
       () => ({ "--network": altered("node3/network.toml", /4701/g, "4709") }),
       "insecure-mcp://localhost:4709/",
-      /does not answer/,
+      /is not responding/,
     ],
     [
       "a mismatched chain id",
       () => ({ "--chain-id": "other" }),
       "insecure-mcp://localhost:4701/",
-      /another network/,
+      /belongs to a network other than/,
     ],
     [
       "a mismatched minimum fee",
@@ -146,7 +146,7 @@ describe("the operator manual's first hour and tasks", () => {
       "unsigned governors",
       () => ({ "--tokens": altered("tokens.json", /,\s*"governors_signature": "\w+"/, "") }),
       "--tokens",
-      /without the minting trust root's signature/,
+      /not signed by the minting trust root/,
     ],
     [
       "a mismatched block version",
@@ -158,13 +158,13 @@ describe("the operator manual's first hour and tasks", () => {
       "a port in use",
       () => ({ "--client-listen-uri": "insecure-mc://127.0.0.1:4711/" }),
       "--client-listen-uri",
-      /another program listens on port 4711/,
+      /another process is listening on port 4711/,
     ],
     [
       "a ledger in use",
       () => ({ "--ledger-path": at("node1/ledger") }),
       "--ledger-path",
-      /another process writes/,
+      /another process is writing/,
     ],
     [
       "a ledger in the reference's format",
@@ -194,7 +194,7 @@ describe("the operator manual's first hour and tasks", () => {
       const { status, findings } = await doctor({ "--sealed-block-signing-key": at("open-key") });
       expect(status).toBe(0);
       expect(findings).toEqual([
-        expect.objectContaining({ kind: "warning", what: expect.stringContaining("others can read") }),
+        expect.objectContaining({ kind: "warning", what: expect.stringContaining("other users can read") }),
       ]);
     },
   );
