@@ -145,7 +145,7 @@ describe("mobilecoin", () => {
     ],
     ["a bad name", ["account", "new", "../evil"], 1, /not a valid account name/],
     ["a missing ledger", ["ledger", "verify", "/nowhere/at/all"], 1, /./],
-    ["a block beyond the end", ["ledger", "show", "999999"], 1, /there is no block 999999/],
+    ["a block beyond the end", ["ledger", "show", "999999"], 1, /block 999999 not found/],
   ])("explains %s and changes nothing", async (_, words, status, message) => {
     const takesFolder = words.length > 1;
     const outcome = await mobilecoinHere([...words, ...(takesFolder ? dataDir() : [])]);
