@@ -5,8 +5,8 @@ import { AccountError } from "./error.ts";
 const CHECKSUM_LENGTH = 4;
 
 /**
- * The maximum length of a code that is decoded. Base58 decoding takes quadratic time, and real codes are far shorter.
- * (The reference has no limit, but its published codes are under 255 characters.)
+ * The maximum length of a code that the decoder accepts. Base58 decoding takes quadratic time, and real codes are far
+ * shorter. (The reference has no limit, but its published codes are under 255 characters.)
  */
 export const MAX_CODE_LENGTH = 16_384;
 

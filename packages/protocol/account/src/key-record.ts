@@ -153,8 +153,8 @@ function lettersOf(name: string): string {
 }
 
 /**
- * Throws if a field looks like a misspelled `account_index`. Ignoring it would silently load a different account from
- * the phrase.
+ * Throws if a field looks like a misspelled `account_index`. Ignoring such a field would silently derive the wrong
+ * account from the phrase.
  */
 function rejectMisspelledIndex(names: Iterable<string>): void {
   // Exports also contain the account's id and name, which must not count as misspellings.

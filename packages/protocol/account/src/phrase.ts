@@ -4,8 +4,8 @@ import { wordlist } from "@scure/bip39/wordlists/english.js";
 import { AccountError } from "./error.ts";
 
 /**
- * The maximum input length, in characters. A 24-word phrase with numbers, punctuation and line breaks has a few
- * hundred.
+ * The maximum input length, in characters. A 24-word phrase with numbers, punctuation and line breaks is only a few
+ * hundred characters long.
  */
 const MAX_PHRASE_LENGTH = 10_000;
 
@@ -72,7 +72,8 @@ function readingsOf(text: string): readonly (readonly string[])[] {
   const bare = withoutLabels(joined);
   const readings = [joined, parted, bare].map(wordsOf);
   const noted = wordsOf(withoutNotes(bare));
-  // Any other length could be the remainder of a longer phrase that has mistakes.
+  // Use the reading without notes only if it has 12 or 24 words. At any other length, it could be a fragment of a
+  // longer phrase that has mistakes.
   return noted.length === 12 || noted.length === 24 ? [...readings, noted] : readings;
 }
 
@@ -154,7 +155,7 @@ function explain(words: readonly string[]): AccountError {
   );
 }
 
-/** Returns suggestions for an incorrect word. If some of them produce a valid checksum, returns only those. */
+/** Returns suggestions for an incorrect word. If some suggestions produce a valid checksum, returns only those. */
 function likelyWords(words: readonly string[], at: number): readonly string[] {
   const near = nearestNames(words[at]!, wordlist, 10);
   const matching = near.filter((word) => entropyOf(words.with(at, word)) !== undefined);

@@ -33,8 +33,8 @@ export class ViewAccountKey {
   }
 
   /**
-   * Returns the address of a subaddress, without Fog fields. Signing the Fog authority key requires the spend private
-   * key, so for a Fog account the result differs from the address that the full account key returns.
+   * Returns the address of a subaddress, without Fog fields, because signing the Fog authority key requires the spend
+   * private key. For a Fog account, the result therefore differs from the address that the full account key returns.
    */
   subaddress(index: bigint): PublicAddress {
     const { viewPublicKey, spendPublicKey } = this.subaddressPoints(index);

@@ -51,7 +51,7 @@ export type ConversionErrorCode =
 export type VerificationErrorCode =
   /** A quote, report or SIGSTRUCT is shorter than its declared length. */
   | "InputLength"
-  /** The quote has an unsupported version. The next two codes cover its key type and vendor. */
+  /** The quote has an unsupported version. The next two codes report an unsupported key type and vendor. */
   | "Version"
   | "AttestationKeyType"
   | "QeVendorId"
@@ -107,7 +107,7 @@ export type VerificationErrorCode =
   | "BadSignature"
   | "Parse"
   | "QuoteStatus"
-  /** A list of trusted identities is malformed. The next code means that it has no entry for the enclave. */
+  /** A list of trusted identities is malformed. The next code means that the list has no entry for the enclave. */
   | "InvalidIdentities"
   | "NoIdentitiesFound"
   /** This code and the next four apply to SIGSTRUCT parsing (05 section 2.13). */

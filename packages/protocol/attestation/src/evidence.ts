@@ -160,7 +160,7 @@ const wrappedDcapCodec = message<{ readonly dcapEvidence: DcapEvidence | undefin
 
 /**
  * Encodes either kind of evidence in the format that handshake responders send and watchers store: an IAS report is
- * unwrapped, and DCAP evidence is wrapped in field 4.
+ * encoded without a wrapper, and DCAP evidence is wrapped in field 4.
  */
 export function encodeEvidence(evidence: AttestationEvidence): Uint8Array {
   return evidence.case === "dcapEvidence"

@@ -19,7 +19,7 @@ export type FogErrorCode =
   | "Rpc"
   /** A server's response violates the protocol or contradicts an earlier one. */
   | "BadAnswer"
-  /** A server does not yet have data that another one reported. Retry shortly. */
+  /** A server does not yet have data that another server reported. Retry shortly. */
   | "Behind"
   /** The stored account state is damaged, belongs to another account or was written by a later version. */
   | "StoredState";

@@ -26,7 +26,7 @@ export interface FogReportList {
   readonly signature: Uint8Array;
 }
 
-// The evidence is hashed under its original field name, from when there was only one kind.
+// The evidence is hashed under its original field name, which dates from when there was only one kind of evidence.
 const reportDigestible: Digestible<FogReport> = d.struct<FogReport>("Report", [
   ["fog_report_id", d.str, { neverOmit: true }],
   ["report", d.option(attestationEvidenceDigestible), { key: "evidence" }],

@@ -127,7 +127,7 @@ export class ArchiveFetcher {
     throw new LedgerError("archive", "NoBlocks", `there are no blocks at ${names}; check the address`);
   }
 
-  /** Tries each archive, leaving those that recently failed until last, and returns the first result. */
+  /** Tries each archive and returns the first result. Archives that recently failed are tried last. */
   async #ask<T>(
     work: (archive: ArchiveReader) => Promise<T | undefined>,
     { signal }: { readonly signal?: AbortSignal },

@@ -4,8 +4,8 @@ import { archiveFault, connectionFault } from "./archive-fault.ts";
 import { LedgerError } from "./error.ts";
 
 /**
- * Opens the file at a URL and returns its bytes as a stream, or undefined if it does not exist. Any failure to
- * determine that must be thrown.
+ * Opens the file at a URL and returns its bytes as a stream, or undefined if the file does not exist. It must throw if
+ * it cannot determine whether the file exists.
  */
 export type OpenArchiveFile = (
   url: URL,

@@ -85,8 +85,8 @@ class ByteQueue {
 }
 
 /**
- * A merged archive file that is being downloaded. Each block is available as soon as it arrives, so the first one is
- * quick even for a large file on a slow link.
+ * A merged archive file that is being downloaded. Each block is available as soon as it arrives, so the first block can
+ * be read quickly even from a large file on a slow link.
  */
 export class MergedFile {
   readonly #first: bigint;

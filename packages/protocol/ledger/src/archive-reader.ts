@@ -20,7 +20,8 @@ export interface ReadBlockOptions {
 /** The number of consecutive failures after which an archive's merged files are no longer requested. */
 const MAX_MERGED_FAILURES = 2;
 /**
- * The maximum number of merged files kept per archive. Their blocks may have been fetched elsewhere in the meantime.
+ * The maximum number of merged files kept per archive. A limit is needed because a file's remaining blocks may have
+ * been fetched from another source in the meantime.
  */
 const MAX_MERGED_FILES = 2;
 

@@ -3,7 +3,10 @@ import { ed25519PublicCodec } from "@mobilecoin-ts/transaction";
 import { type Codec, f, fixedBytes, message } from "@mobilecoin-ts/wire";
 import { type Block, blockSigningDigest } from "./block.ts";
 
-/** An enclave's signature of a block (03 section 2.5). It proves possession of a key; evidence ties the key to an enclave. */
+/**
+ * An enclave's signature of a block (03 section 2.5). The signature proves only possession of a key. Attestation
+ * evidence ties that key to an enclave.
+ */
 export interface BlockSignature {
   /** Ed25519, 64 bytes. */
   readonly signature: Uint8Array;

@@ -3,7 +3,9 @@ import { blockVersion, createTxOut, fakeFogHint, TOTAL_MOB, UNITS_PER_MOB } from
 import { makeOriginBlock } from "./block.ts";
 import type { BlockData } from "./block-data.ts";
 
-/** With fewer outputs, rings could not be filled and each value would exceed the maximum amount. */
+/**
+ * The minimum number of outputs. With fewer, rings could not be filled and each value would exceed the maximum amount.
+ */
 const MIN_OUTPUTS = 16;
 
 /**

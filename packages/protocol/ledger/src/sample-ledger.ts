@@ -80,7 +80,7 @@ function sampleChildBlock(
   return { block: makeChildBlock(previous, blockVersion, contents), contents };
 }
 
-/** Returns the reference's test node with this number, from which its key is derived. */
+/** Returns the reference's test node with the given number. The node's key is derived from that number. */
 export function testQuorumNode(number: number): QuorumNode {
   const seed = new Uint8Array(32);
   new DataView(seed.buffer).setUint32(0, number);

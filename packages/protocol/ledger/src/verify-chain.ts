@@ -54,8 +54,8 @@ export interface ChainHistory {
   /** Returns whether an earlier block has an output with this 32-byte public key. */
   isOutputBefore(publicKey: Uint8Array, block: Block): boolean;
   /**
-   * Returns the first duplicate among all queried values. Implement it if the other two methods always return false and
-   * defer their checks.
+   * Returns the first duplicate among all queried values. Implement this method if `isSpentBefore` and `isOutputBefore`
+   * defer their checks and always return false.
    */
   firstRepetition?(): Promise<Repetition | undefined>;
 }
@@ -297,7 +297,7 @@ export async function verifyChain(
     if (!(error instanceof LedgerError)) throw error;
     fault = error;
   }
-  // A deferred duplicate occurred before whatever ended the chain, so report it first.
+  // A duplicate found by a deferred check precedes whatever ended the chain, so report it first.
   const repetition = await history.firstRepetition?.();
   if (repetition !== undefined) throw repeated(repetition);
   if (fault !== undefined) throw fault;

@@ -40,8 +40,8 @@ export function aborts<V>(p: Ballot<V> | undefined, c: Ballot<V>, compare: Compa
 }
 
 /**
- * Returns `b` updated to the values of `h`. The counter is incremented if the values change, and is at least that of
- * `h`.
+ * Returns `b` with the values of `h`. The counter of `b` is incremented if the values change, and is then raised to at
+ * least the counter of `h`.
  */
 export function movedOnto<V>(b: Ballot<V>, h: Ballot<V>, compare: Compare<V>): Ballot<V> {
   const counter = compatible(b, h, compare) ? b.counter : incremented(b.counter);

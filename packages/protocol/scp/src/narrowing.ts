@@ -64,7 +64,7 @@ export function ballotsIn<V>(
     },
     parts: (state) =>
       state.filter((ballot, i) => state.findIndex((other) => compatible(ballot, other, compare)) === i),
-    // Counters do not matter here, because both sides always support the lower one.
+    // Counters do not matter here, because both sides always support the lower of the two counters.
     accepts: (message, ballot) => stated(message).some((theirs) => compatible(theirs, ballot, compare)),
   };
 }

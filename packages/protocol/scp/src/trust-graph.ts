@@ -50,10 +50,10 @@ export class TrustGraph<V> {
    * Finds the first quorum that contains the local node. The search is greedy, follows the configured order, and never
    * backtracks over a successful choice (04 section 2.2). The local node's own messages are not tested.
    *
-   * A naive search takes exponential time if subsearches fail late. This one starts a subsearch only if some part of
-   * the state can complete it, which does not change the result. If it still exceeds `maxSteps`, it searches only the
-   * first part that a quorum supports. The result is still a quorum, but possibly not the one that the reference would
-   * eventually find.
+   * A naive search takes exponential time if subsearches fail late. This search starts a subsearch only if some part
+   * of the state can complete it, which does not change the result. If the search still exceeds `maxSteps`, it
+   * considers only the first part that a quorum supports. The result is still a quorum, but possibly not the one that
+   * the reference would eventually find.
    */
   quorum<State, Part>(
     narrow: Narrow<V, State, Part>,
@@ -98,7 +98,7 @@ export class TrustGraph<V> {
       }
       return supporters;
     });
-    // No node accepts a state without parts, but that still satisfies an empty quorum set.
+    // A state without parts has no supporters. Return one empty faction, which can still satisfy an empty quorum set.
     if (factions.length === 0) return [new Uint8Array(this.#keys.length)];
     if (factions.length === 1) return factions;
     return [...new Map(factions.map((faction) => [faction.join(""), faction])).values()];
@@ -192,8 +192,8 @@ class QuorumSearch {
   readonly #found: Uint8Array;
   readonly #order: number[] = [];
   /**
-   * For each faction, the number of found nodes that are not in `#holding`. While it is zero, `#holding` does not need
-   * to be recomputed.
+   * For each faction, the number of found nodes that are not in `#holding`. While that number is zero, `#holding` does
+   * not need to be recomputed.
    */
   readonly #outsiders: number[];
   #stepsLeft = Number.POSITIVE_INFINITY;
@@ -321,8 +321,8 @@ class QuorumSearch {
 
   /**
    * Returns the largest subset of a faction whose nodes satisfy each other's quorum sets, treating the nodes found so
-   * far as satisfied. Any search that ends with this faction in its state finds a subset of it. With a single faction,
-   * a greedy search succeeds for a member if and only if the member is in this set.
+   * far as satisfied. Any search that ends with this faction in its state finds only nodes from the returned set. With
+   * a single faction, a greedy search succeeds for a member if and only if the member is in the returned set.
    */
   #largestHolding(faction: Uint8Array): Uint8Array {
     const holding = faction.slice();

@@ -13,7 +13,7 @@ export function textOf(content: Uint8Array): string | undefined {
   }
 }
 
-/** Normalizes line endings to LF, because some PEM parsers do not accept the others. */
+/** Normalizes line endings to LF, because some PEM parsers do not accept other line endings. */
 export function withLineFeeds(text: string): string {
   return text.replace(/\r\n?/g, "\n");
 }

@@ -27,8 +27,8 @@ export async function readAttestationEvidence(file: string): Promise<Attestation
 }
 
 /**
- * Decodes unwrapped DCAP evidence, or returns undefined. An IAS report's first field has the same format, but its chain
- * never decodes as complete collateral.
+ * Decodes DCAP evidence that has no wrapper, or returns undefined for other content. An IAS report cannot be mistaken
+ * for it: the report's first field has the same format, but its chain never decodes as complete collateral.
  */
 function bareDcapEvidence(bytes: Uint8Array): AttestationEvidence | undefined {
   try {

@@ -13,8 +13,8 @@ const INTEL_COMMON_NAME = "CN=Intel SGX Root CA";
 /**
  * Reads a root of trust from a file that contains one PEM or DER certificate. Intel's root is recognized by its exact
  * bytes. Any other certificate is a development root, which is trusted instead of Intel's and is never accepted for a
- * chain with real funds. Throws `InvalidTrust` if the file has no certificate or one that merely uses Intel's name, and
- * the system error if the file cannot be read.
+ * chain with real funds. Throws `InvalidTrust` if the file has no certificate, or if the certificate uses Intel's name
+ * but is not Intel's root. Throws the system error if the file cannot be read.
  */
 export async function readAttestationRoot(file: string): Promise<AttestationRoot> {
   const certificate = onlyCertificateOf(await readFile(file));
@@ -36,8 +36,8 @@ export async function readAttestationRoot(file: string): Promise<AttestationRoot
 }
 
 /**
- * Returns the file's certificate, or undefined unless there is exactly one. If the file is a quote's chain, its first
- * certificate is not the intended root.
+ * Returns the file's certificate, or undefined unless it contains exactly one. A file with several certificates could
+ * be a quote's chain, whose first certificate is not the intended root.
  */
 function onlyCertificateOf(content: Uint8Array): X509Certificate | undefined {
   const text = textOf(content);

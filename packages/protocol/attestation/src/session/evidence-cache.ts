@@ -50,7 +50,7 @@ export class EvidenceCache {
     this.#customIdentity = customIdentity.slice();
   }
 
-  /** Returns a report for the host to get quoted, and the contents that its report data commits to. */
+  /** Returns a report for the host to submit for quoting, and the contents that its report data commits to. */
   newReport(): { readonly report: Uint8Array; readonly contents: EnclaveReportDataContents } {
     const { platform, identityKey } = this.#options;
     const nonce = this.#unusedNonce();

@@ -14,8 +14,8 @@ export function prologueOf(responderId: string): Uint8Array {
 }
 
 /**
- * Reads a handshake message by calling `act`, and translates its errors. A bad tag usually means that the two sides use
- * different responder ids, so the error includes the local one.
+ * Reads a handshake message by calling `act`, and translates its errors. An invalid authentication tag usually means
+ * that the two sides use different responder ids, so the error includes the local responder id.
  */
 export function readHandshake<T>(
   code: Extract<SessionErrorCode, "HandshakeRead" | "HandshakeWrite">,

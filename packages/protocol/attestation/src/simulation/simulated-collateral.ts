@@ -9,7 +9,7 @@ export type SimulationProfile =
   | "outOfDate"
   /** The TCB info and QE identity expired a month ago. */
   | "expired"
-  /** The TCB info and the certificate name different processor families. */
+  /** The TCB info and the certificate specify different processor families. */
   | "wrongFmspc"
   /** The platform's certificate is revoked. */
   | "revokedPck";

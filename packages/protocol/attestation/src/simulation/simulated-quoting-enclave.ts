@@ -141,8 +141,8 @@ export class SimulatedQuotingEnclave {
   }
 
   /**
-   * Returns the issuer of platform certificates. This is an intermediate authority, as in Intel's hierarchy, if the
-   * root allows one, and otherwise the root.
+   * Returns the issuer of platform certificates. If the root allows intermediate authorities, the issuer is an
+   * intermediate authority, as in Intel's hierarchy. Otherwise it is the root itself.
    */
   #platformIssuer(dates: Pick<CertificateContents, "notBefore" | "notAfter">): PlatformIssuer {
     const authority = this.#authority;

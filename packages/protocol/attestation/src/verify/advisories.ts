@@ -22,8 +22,8 @@ export function isTcbStatus(text: string): text is TcbStatus {
 }
 
 /**
- * Returns the worst status and the advisories that an identity allows, given those mitigated by its operators'
- * configuration or by its program.
+ * Returns the worst TCB status and the advisories that an identity allows, based on the advisories that its operators'
+ * configuration or its program mitigates.
  */
 export function allowedAdvisories(
   configAdvisories: readonly string[],

@@ -123,7 +123,9 @@ export function requireCrlDates(step: string, { crls }: VerifiedChain, time: Dat
   }
 }
 
-/** Returns whether a certificate may issue others, given the number of authorities between it and the leaf. */
+/**
+ * Returns whether a certificate may issue other certificates, given the number of authorities between it and the leaf.
+ */
 function mayIssue(issuer: Certificate, authoritiesBelow: number): boolean {
   return (
     issuer.isAuthority &&
@@ -132,7 +134,7 @@ function mayIssue(issuer: Certificate, authoritiesBelow: number): boolean {
   );
 }
 
-/** Returns whether an object names this issuer and has a valid signature from it. */
+/** Returns whether an object specifies this issuer and has a valid signature from it. */
 export function isSignedBy(
   { issuer: name, algorithm, signed, signature }: SignedObject,
   issuer: Certificate,

@@ -50,14 +50,14 @@ const REFERENCE_SIMULATION =
   "C=US, ST=CA, L=Santa Clara, O=Intel Corporation, CN=Simulation Intel SGX Attestation Report Signing CA";
 
 /**
- * Servers renew collateral every 18 hours, and Intel renews its lists monthly. One week tolerates a holiday outage
- * while limiting an attacker's window.
+ * The default grace period for an expired revocation list. Servers renew collateral every 18 hours, and Intel renews
+ * its lists monthly. One week is long enough to cover a holiday outage, while still limiting an attacker's window.
  */
 const DEFAULT_CRL_GRACE = 7 * 24 * 3600 * 1000;
 
 const TCB_INFO_VERSION = 3;
 const QE_IDENTITY_VERSION = 2;
-/** The expected id, which must be checked because the same key signs collateral for other technologies. */
+/** The expected TCB info id. It must be checked, because the same key signs collateral for other technologies. */
 const TCB_INFO_ID = "SGX";
 const QE_IDENTITY_ID = "QE";
 
@@ -180,8 +180,8 @@ class ChainChecks {
   }
 
   /**
-   * Verifies the chain of a collateral signer and returns its certificate. In strict mode, it must be issued directly
-   * by the root and must not be a platform certificate.
+   * Verifies the chain of a collateral signer and returns the signer's certificate. In strict mode, that certificate
+   * must be issued directly by the root and must not be a platform certificate.
    */
   signer(step: string, ders: readonly Uint8Array[]): Certificate {
     const chain = ders.map((der) => parseCertificate(der, step));

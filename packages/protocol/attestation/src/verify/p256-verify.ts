@@ -4,8 +4,8 @@ import { p256 } from "@noble/curves/nist.js";
 import { sha256 } from "@noble/hashes/sha2.js";
 
 /**
- * Returns whether `r ‖ s` (64 bytes) is a valid signature of a message's SHA-256 hash for an uncompressed P-256 point
- * (65 bytes).
+ * Returns whether `r ‖ s` (64 bytes) is a valid signature of a message's SHA-256 hash. The public key is an
+ * uncompressed P-256 point (65 bytes).
  */
 export type VerifyP256 = (point: Uint8Array, message: Uint8Array, signature: Uint8Array) => boolean;
 

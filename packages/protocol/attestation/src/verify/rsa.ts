@@ -9,7 +9,7 @@ export interface RsaPublicKey {
 
 export type RsaHash = "SHA-256" | "SHA-384" | "SHA-512";
 
-/** The limits on keys. Smaller keys are too weak, and larger ones could be used to waste CPU time. */
+/** The limits on key size. Smaller keys are too weak, and larger ones could be used to waste CPU time. */
 const MIN_BITS = 2048;
 const MAX_BITS = 8192;
 const MAX_EXPONENT = 0xffff_ffffn;

@@ -20,7 +20,10 @@ export interface MrEnclaveIdentity extends MitigatedAdvisories {
   readonly mrEnclave: Uint8Array;
 }
 
-/** An identity that trusts every program with a given 32-byte signer, product id and minimum security version. */
+/**
+ * An identity that trusts every program that has the given 32-byte signer and product id, and at least the minimum
+ * security version.
+ */
 export interface MrSignerIdentity extends MitigatedAdvisories {
   readonly kind: "mrSigner";
   readonly mrSigner: Uint8Array;

@@ -41,13 +41,15 @@ export interface FogAccountOptions {
   /** Resets the stored `recoveredBlockCount` to 0, because the scan starts over. Adopted outputs are kept. */
   readonly restartsRecovery?: boolean;
   /**
-   * Called with all subaddresses that have ever been paid, before a balance is reported. Return true after calling
-   * `searchFor` with more subaddresses, and their payments are found first.
+   * Called before a balance is reported, with all subaddresses that have ever received a payment. To search more
+   * subaddresses, call `searchFor` and return true. Their payments are then found before the balance is reported.
    */
   readonly onPaid?: (subaddressIndices: ReadonlySet<bigint>) => boolean;
-  /** Selects outputs that are not money. They are reported as `markers`, and their key images are never queried. */
+  /**
+   * Selects outputs that do not count as funds. They are reported as `markers`, and their key images are never queried.
+   */
   readonly isMarker?: MarkerTest;
-  /** Returns true for outputs that the caller has kept since `prune`, so that they are not added a second time. */
+  /** Returns true for outputs that `prune` removed and that the caller now stores, so that they are not added again. */
   readonly isPruned?: (publicKey: Uint8Array) => boolean;
   /** Called for server or record problems that do not fail the call. */
   readonly onProblem?: (problem: FogError) => void;
@@ -72,7 +74,7 @@ export interface FogSnapshot {
   readonly txOuts: readonly ReceivedTxOut[];
   /** The outputs in these blocks that `isMarker` selected. */
   readonly markers: readonly Pick<ReceivedTxOut, "publicKey" | "blockIndex">[];
-  /** The outputs in these blocks that the view key opens and that belong to no known subaddress. */
+  /** The outputs in these blocks that match the view key but belong to no known subaddress. */
   readonly unclaimed: readonly UnclaimedTxOut[];
   /** The block count of the last scan whose outputs are included; 0 if none was passed to `adopt`. */
   readonly recoveredBlockCount: BlockCount;
@@ -172,8 +174,8 @@ export class FogAccount {
   }
 
   /**
-   * Adds outputs that Fog has no records of. Snapshots include them once `sync` has learned which of them are spent.
-   * Their subaddresses are recognized from now on, but not searched for.
+   * Adds outputs that Fog has no records of. Snapshots include these outputs once `sync` has determined which of them
+   * are spent. Their subaddresses are recognized from now on, but Fog view is not queried for them.
    */
   adopt({ records, subaddresses, blockCount }: RecoveredOutputs): void {
     for (const index of subaddresses) {
@@ -187,7 +189,7 @@ export class FogAccount {
 
   /**
    * Removes the current snapshot's spent outputs and markers from the snapshot and from the stored state. The caller
-   * keeps them instead, and must provide `isPruned`.
+   * becomes responsible for storing them, and must provide `isPruned`.
    */
   prune(): void {
     const { blockCount, txOuts, markers } = this.#snapshot;
@@ -233,8 +235,8 @@ export class FogAccount {
   }
 
   /**
-   * Serializes the account's state, to resume in another process. It contains no keys but reveals what the account
-   * received, so store it securely.
+   * Serializes the account's state so that another process can resume from it. The state contains no keys but reveals
+   * what the account received, so store it securely.
    */
   store(): Uint8Array {
     const stored = {

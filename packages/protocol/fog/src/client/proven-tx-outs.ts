@@ -23,7 +23,10 @@ export interface ProvenTxOut {
   readonly proof: TxOutMembershipProof;
 }
 
-/** The retry limit. A server proves outputs one at a time, so a new block can leave the proofs with different roots. */
+/**
+ * The retry limit. A server generates proofs one at a time, so the proofs can have different roots if a new block
+ * arrives during a request.
+ */
 const MAX_ATTEMPTS = 5;
 
 /** Implements `LedgerClient.provenTxOuts`. */

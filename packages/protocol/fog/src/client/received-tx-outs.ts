@@ -33,7 +33,7 @@ export interface ReceivedTxOut extends RecoveredTxOut {
   readonly spent: Spending | undefined;
 }
 
-/** An output that the view key opens and that belongs to no known subaddress. */
+/** An output that matches the view key but belongs to no known subaddress. */
 export interface UnclaimedTxOut extends Omit<ReceivedTxOut, "subaddressIndex" | "keyImage" | "spent"> {
   /** The spend public key of its subaddress, 32 bytes. */
   readonly spendPublicKey: Uint8Array;
@@ -100,7 +100,10 @@ export class ReceivedTxOuts {
     for (const { record, ...known } of stored) this.add(record, known);
   }
 
-  /** Adds a record unless it is a duplicate or does not belong to the account. Any sender can cause such records. */
+  /**
+   * Adds a record unless it is a duplicate or does not belong to the account. Both cases are expected, because any
+   * sender can cause Fog to store such a record.
+   */
   add(record: TxOutRecord, known: Partial<Omit<RecordedTxOut, "record">> = {}): void {
     const publicKey = bytesToHex(record.publicKey);
     const opened = this.#entries.has(publicKey) ? undefined : (known.opened ?? this.#open(record));

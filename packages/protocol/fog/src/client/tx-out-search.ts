@@ -58,8 +58,8 @@ export interface TxOutSearchOptions {
 }
 
 /**
- * Finds the records of outputs paid to an account (06 section 2.18). An observer learns their number only to within a
- * factor of two, and cannot distinguish one from none.
+ * Finds the records of outputs paid to an account (06 section 2.18). An observer learns the number of records only to
+ * within a factor of two, and cannot distinguish one record from none.
  */
 export class TxOutSearch {
   readonly #options: TxOutSearchOptions;
@@ -159,8 +159,8 @@ export class TxOutSearch {
   }
 
   /**
-   * Sends one query. Every query requests new events, because a server may read events before it counts blocks, and an
-   * invocation or missed block added in between would otherwise be overlooked.
+   * Sends one query. Every query also requests new events, because a server may read its events before it counts its
+   * blocks. An invocation or missed block that was added between those two steps would otherwise be overlooked.
    */
   async #query(searchKeys: readonly Uint8Array[], options: CallOptions): Promise<ViewReply> {
     const query = { searchKeys, lastEventId: this.#lastEventId, startBlock: this.#blockCount };
@@ -175,9 +175,10 @@ export class TxOutSearch {
   }
 
   /**
-   * Drops the blocks before the first RNG record from a range that starts at the origin block. Some operators report
-   * the blocks from before their Fog existed that way, and they cannot contain payments to it. Any other range is
-   * kept whole: an ingress key can be published, paid to and lost before it has an RNG record.
+   * Trims a missed range that starts at the origin block, so that it starts at the first RNG record. Some operators
+   * report all blocks that predate their Fog service as missed, but those blocks cannot contain payments to its users.
+   * Any other range is returned unchanged, because an ingress key can be published, used for payments and lost before
+   * it has an RNG record.
    */
   #sinceFogStarted(range: BlockRange): BlockRange {
     const starts = [...this.#invocations.values()].map(({ record }) => record.startBlock);

@@ -116,7 +116,7 @@ export class UserRng {
     if (!isComplete) problems.push(new FogError("BadAnswer", "Fog view did not look up all search keys"));
     const isEmpty = rest.length > 0 && rest.every(({ kind }) => kind === "notFound");
     // Part of the last block can belong to this invocation even though the server attributes that block to the next
-    // one.
+    // invocation.
     const isAfterEnd =
       lastBlock !== undefined && reply.blockCount > greater(lastBlock + 1n, this.#source.startBlock);
     if (isEmpty && isAfterEnd) this.#isOver = true;

@@ -139,7 +139,10 @@ export class Host {
     if (this.#inbox.length === 1) this.#later(5 * this.#options.random.unit(), () => this.#readInbox());
   }
 
-  /** Relays a statement once to all peers except its issuer and its deliverer (04 section 2.8). */
+  /**
+   * Relays a statement once to all peers except the node that issued it and the node that delivered it (04 section
+   * 2.8).
+   */
   #relay(from: number, message: Message<number>): void {
     const { compare } = this.#options.config.rules;
     const sender = nodeKey(message.sender);
@@ -239,7 +242,8 @@ export class Host {
   }
 
   /**
-   * Accepts a past slot's values once a blocking set reports the same ones, since at least one of its nodes is honest.
+   * Accepts a past slot's values once every node in a blocking set reports the same values. This is safe because at
+   * least one node in a blocking set is honest.
    */
   #learn(from: number, slotIndex: bigint, values: readonly number[]): void {
     const { quorumSet, rules } = this.#options.config;

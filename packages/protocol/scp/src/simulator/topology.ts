@@ -11,7 +11,10 @@ export interface Topology {
   readonly quorumSets: readonly QuorumSet[];
   /** The peers to which each node sends statements. If the network is not a full mesh, `relays` is set. */
   readonly peers: readonly (readonly number[])[];
-  /** Whether nodes relay statements to all peers except the issuer and the deliverer (04 section 2.8). */
+  /**
+   * Whether nodes relay each statement to all peers except the node that issued it and the node that delivered it (04
+   * section 2.8).
+   */
   readonly relays: boolean;
   /** The Byzantine nodes. Any two quorums still share an honest node, even if the Byzantine nodes agree with both. */
   readonly liars: ReadonlySet<number>;
@@ -20,7 +23,8 @@ export interface Topology {
 }
 
 /**
- * Returns a random topology. Large networks are rare, because one costs as much to simulate as a hundred small ones.
+ * Returns a random topology. Large networks are generated rarely, because simulating a large network costs as much as
+ * simulating a hundred small ones.
  */
 export function randomTopology(random: SeededRandom): Topology {
   const dice = random.unit();
@@ -80,7 +84,8 @@ function mesh(random: SeededRandom, size: number, kind: "twoThirds" | "majority"
   const quorumSize = Math.min(quorum, size);
   const spare = size - quorumSize;
   const liars = random.integer(0, Math.min(spare, 2 * quorumSize - size - 1));
-  // Occasionally make one node too many dead, to check that the network stays safe when it cannot make progress.
+  // Occasionally mark one more node as dead than the network tolerates, to check that it stays safe when it cannot make
+  // progress.
   const tooMany = size > 1 && random.chance(0.04) ? 1 : 0;
   const dead = tooMany === 1 ? spare - liars + 1 : random.integer(0, spare - liars);
   const order = random.shuffled(nodes.map((_, i) => i));

@@ -8,7 +8,7 @@ export interface ValueRules<V> {
   readonly compare: Compare<V>;
   /**
    * Returns whether a value can be externalized. Within a slot, a rejected value may be checked again, but an accepted
-   * one is not.
+   * value is never rechecked.
    */
   isValid(value: V): boolean;
   /**

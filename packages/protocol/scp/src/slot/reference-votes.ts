@@ -77,8 +77,8 @@ export class ReferenceVotes<V> implements Votes<V> {
   #blockedCommits(): readonly BallotRange<V>[] {
     const compare = this.#compare;
     const ranges: BallotRange<V>[] = [];
-    // One node represents all nodes that accept the same values, and the reference does not specify which. Use the last
-    // one in configured order that a blocking set agrees with, so that an accepted range is never missed.
+    // A single node represents all nodes that accept the same values, and the reference does not specify which node.
+    // Use the last node in configured order that a blocking set agrees with, so that an accepted range is never missed.
     for (const message of this.#heard.ofPeers.toReversed()) {
       const values = committedValues(message);
       if (values === undefined || rangeOf(ranges, values, compare) !== undefined) continue;

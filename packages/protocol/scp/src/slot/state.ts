@@ -34,18 +34,21 @@ export interface BallotState<V> {
   /** The highest ballot accepted as prepared that is incompatible with `p`. */
   readonly pp: Ballot<V> | undefined;
   /**
-   * The highest ballot confirmed as prepared. In "commit" it is the highest accepted as committed, and in "externalize"
-   * the highest confirmed as committed.
+   * The highest ballot confirmed as prepared. In the "commit" phase, it is the highest ballot accepted as committed. In
+   * the "externalize" phase, it is the highest ballot confirmed as committed.
    */
   readonly h: Ballot<V> | undefined;
   /**
-   * The lowest ballot that the node has voted to commit. In "commit" it is the lowest accepted as committed, and in
-   * "externalize" the lowest confirmed as committed.
+   * The lowest ballot that the node has voted to commit. In the "commit" phase, it is the lowest ballot accepted as
+   * committed. In the "externalize" phase, it is the lowest ballot confirmed as committed.
    */
   readonly c: Ballot<V> | undefined;
   /** The number of ballot timeouts. */
   readonly ballotTimeouts: number;
-  /** The highest ballot announced to peers as accepted prepared for each list of values, in ascending order. */
+  /**
+   * For each list of values, the highest ballot that the node has accepted as prepared and announced to peers. The
+   * ballots are in ascending order.
+   */
   readonly told: readonly Ballot<V>[];
 }
 

@@ -43,8 +43,8 @@ export function clampedPrepared<V>(
 const MAX_ANNOUNCED = 32;
 
 /**
- * Returns `told` updated with a new statement. It holds the highest ballot announced as accepted prepared for each list
- * of values.
+ * Returns `told` updated with a new statement. For each list of values, the result holds the highest ballot that the
+ * node has accepted as prepared and announced.
  */
 export function updateAnnounced<V>(
   told: readonly Ballot<V>[],

@@ -19,10 +19,12 @@ type StatedBallots<V> = (message: Message<V>) => readonly Ballot<V>[];
 type StatedCounters<V> = (message: Message<V>, values: readonly V[]) => CounterRange | undefined;
 
 /**
- * Strict federated voting, one statement at a time. A quorum or blocking set supports a ballot only if each of its
- * nodes has made that exact statement. The reference uses a single greedy search that narrows at each node, so a
- * Byzantine node early in the search can narrow it to a useless result, or make a counter that no other node has
- * reached appear to be shared. Strict voting is equally safe and less prone to stalls, and is used for wedged slots.
+ * Strict federated voting, which counts one statement at a time. A quorum or blocking set supports a ballot only if
+ * each of its nodes has made that exact statement.
+ *
+ * The reference instead uses a single greedy search that narrows at each node. A Byzantine node early in that search
+ * can narrow it to a useless result, or make a counter appear to be shared although no other node has reached it.
+ * Strict voting is equally safe and less prone to stalls, and is used for wedged slots.
  */
 export class StrictVotes<V> implements Votes<V> {
   readonly #heard: HeardMessages<V>;
@@ -38,8 +40,8 @@ export class StrictVotes<V> implements Votes<V> {
   }
 
   /**
-   * Includes ballots already announced as accepted. The reference forgets them once the supporting nodes move on to
-   * other statements.
+   * Returns the ballots accepted as prepared, including those already announced as accepted. The reference forgets
+   * announced ballots once the supporting nodes move on to other statements.
    */
   acceptedPrepared(own: BallotState<V>): readonly Ballot<V>[] {
     const compare = this.#compare;
@@ -87,14 +89,18 @@ export class StrictVotes<V> implements Votes<V> {
   }
 
   /**
-   * Falls back to the clamped P, which is what peers were told and remains true. This recovers from a Byzantine node
-   * that gets an infinite counter accepted and then retracts it, leaving a P that can never be reached.
+   * Returns the clamped P as the fallback. That ballot was announced to peers, and the announcement remains true. This
+   * lets the slot recover if a Byzantine node gets an infinite counter accepted and then retracts it, leaving a P that
+   * can never be reached.
    */
   fallbackPrepared(own: BallotState<V>): Prepared<V> {
     return clampedPrepared(own, this.#compare);
   }
 
-  /** Returns the ballots at each counter, up to their own, that a quorum also states. */
+  /**
+   * Returns the ballots that a quorum also states. The candidates are each of `ballots` and the compatible ballots with
+   * lower counters that other nodes state.
+   */
   #inQuorum(stated: StatedBallots<V>, ballots: readonly Ballot<V>[]): readonly Ballot<V>[] {
     const compare = this.#compare;
     const theirs = this.#heard.all.flatMap(stated);

@@ -29,10 +29,10 @@ export interface Votes<V> {
 export type Prepared<V> = Pick<PreparePayload<V>, "p" | "pp">;
 
 /**
- * The number of ballot timeouts (about 44 seconds in total) after which a slot is considered wedged. The reference's
- * rules have states that no message or timer can leave (see the README). A wedged slot counts votes strictly and no
- * longer stalls on an unreachable P. Both changes stay within the protocol and contradict no earlier statement. Until
- * then, a slot behaves exactly like the reference.
+ * The number of ballot timeouts (about 44 seconds in total) after which a slot is considered wedged. Under the
+ * reference's rules, a slot can reach states from which no message or timer can advance it (see the README). A wedged
+ * slot counts votes strictly and no longer stalls on an unreachable P. Both changes stay within the protocol and
+ * contradict no earlier statement. Until it is wedged, a slot behaves exactly like the reference.
  */
 const WEDGED_AFTER_TIMEOUTS = 8;
 

@@ -13,18 +13,24 @@ import { matchViewKey } from "../tx-out/view-key-match.ts";
 import type { BuilderErrorCodes } from "./error-codes.ts";
 import type { TxOutSummaryUnblindingData } from "./unblinding-data.ts";
 
-/** Subaddresses below this index are searched if an output opens with the view key but matches no known subaddress. */
+/**
+ * The subaddress search limit. If an output matches the view key but no known subaddress, the subaddresses below this
+ * index are searched.
+ */
 const SEARCHED_SUBADDRESSES = 10_000n;
 
 /** The keys that identify the signing account's own outputs. A `ViewAccountKey` satisfies this interface. */
 export interface SigningAccount {
   readonly viewPrivateKey: Scalar;
   /**
-   * The account's spend public key. Without it ownership cannot be proved, so every output, including change, is reported as
-   * leaving the account.
+   * The account's spend public key. Without it, ownership cannot be proved, so every output, including change, is
+   * reported as leaving the account.
    */
   readonly spendPublicKey?: Point | undefined;
-  /** Subaddress indices to recognize in addition to change, gift code and the first 10,000. */
+  /**
+   * The subaddress indices to recognize in addition to the change subaddress, the gift code subaddress and the first
+   * 10,000 subaddresses.
+   */
   readonly subaddresses?: readonly bigint[] | undefined;
 }
 
@@ -57,7 +63,7 @@ export class OutputVerifier {
   verify(output: TxOutSummary, data: TxOutSummaryUnblindingData): VerifiedOutput {
     const opened = this.#open(output);
     if (opened !== undefined) {
-      // Anyone who has the view key can create an output that opens with that key but is spendable with their own spend
+      // Anyone who has the view key can create an output that matches that key but is spendable with their own spend
       // key. Only the spend key embedded in the target key shows who can spend the output.
       const subaddress = this.#subaddresses?.find(opened.spendKey);
       if (subaddress !== undefined) return { kind: "own", subaddress, amount: opened.amount };
@@ -78,7 +84,7 @@ export class OutputVerifier {
     return { kind: "address", address, amount: opened.amount };
   }
 
-  /** Returns the amount and the recipient's spend public key if the output opens with the view key. */
+  /** Returns the amount and the recipient's spend public key if the output matches the view key. */
   #open(output: TxOutSummary): { readonly amount: Amount; readonly spendKey: Point } | undefined {
     decodeKeyOf(output.publicKey, "public_key");
     requireMaskedAmount(output);

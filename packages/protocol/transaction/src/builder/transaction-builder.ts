@@ -126,7 +126,7 @@ export class TransactionBuilder {
    * @returns The amount paid to each partial fill output, in the order of the input rules.
    * @throws TransactionError in area `sci`: `FeatureNotSupportedAtBlockVersion`, `MissingProofs`, `MissingRules`,
    * `MissingPartialFillChange`, `RevealedTxOut`, `ZeroPartialFillChange`, `MinPartialFillValueExceedsPartialChange`,
-   * `TokenIdMismatch`, `ChangeLimitExceeded`, followed by the errors of `addPresignedInput`.
+   * `TokenIdMismatch` or `ChangeLimitExceeded`. After these checks, it throws the same errors as `addPresignedInput`.
    */
   addPresignedPartialFillInput(sci: SignedContingentInput, change: Amount): readonly Amount[] {
     const fill = fillPartially(sci, change, this.#blockVersion);

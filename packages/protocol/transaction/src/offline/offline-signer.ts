@@ -89,8 +89,8 @@ export function signableRings({ rings }: TxSignRequest): readonly SignableInputR
 /**
  * Signs a transaction without checking who it pays. Call `reviewSignRequest` or `reportOfRequest` first.
  *
- * @throws TransactionError `PresignedRing` (area `offlineSigner`) if the request includes a swap offer, which makes the
- * reference panic. Also throws the errors of `signTx`.
+ * @throws TransactionError `PresignedRing` (area `offlineSigner`) if the request includes a swap offer. (The reference
+ * panics in this case.) Also throws the same errors as `signTx`.
  */
 export function signTransaction(
   account: AccountKey,

@@ -28,7 +28,10 @@ import type { TxOut } from "../tx-out/tx-out.ts";
 import { signableRings } from "./offline-signer.ts";
 import type { OutputDisclosure, TxSignRequest } from "./signer-messages.ts";
 
-/** A wallet that is restored from its recovery phrase scans the subaddresses below this index. */
+/**
+ * The subaddress scan limit. A wallet that is restored from its recovery phrase scans the subaddresses below this
+ * index.
+ */
 const SCANNED_SUBADDRESSES = 100n;
 
 /** An output of a signing request. The amount is always verified against the transaction. */
@@ -37,8 +40,9 @@ export type ReviewedOutput = { readonly amount: Amount } & (
       readonly kind: "own";
       readonly subaddress: bigint;
       /**
-       * Set if wallets do not scan the subaddress by default, the caller did not name it, and the transaction pays it more than it
-       * spends from it. The owner cannot find these funds without the index.
+       * Set if all of the following hold: wallets do not scan the subaddress by default, the caller did not specify it,
+       * and the transaction pays more to the subaddress than it spends from it. The owner cannot find these funds
+       * without the subaddress index.
        */
       readonly isUnusual?: true;
     }
@@ -129,7 +133,7 @@ function ownInputsOf({ rings }: TxSignRequest): SubaddressAmount[] {
  * Callers should also display the outputs that `reviewSignRequest` marks with `isUnusual`.
  *
  * @throws TransactionError `InvalidField` (area `offlineSigner`) if a ring does not match its input, or if the request
- * has `output_secrets`, which do not identify recipients. Also throws the errors of `makeSigningData` and
+ * has `output_secrets`, which do not identify recipients. Also throws the same errors as `makeSigningData` and
  * `verifyTxSummary`.
  */
 export function reportOfRequest(
@@ -182,8 +186,8 @@ function requireConsistent(
   requireSameCount("outputs", txPrefix.outputs.length, disclosed.length);
   requireSameCount("inputs", txPrefix.inputs.length, rings.length);
   for (const [index, { inputRules }] of txPrefix.inputs.entries()) {
-    // Input rules on one of the account's own inputs would make those funds, and the outputs that the rules list,
-    // appear to belong to a swap.
+    // If one of the account's own inputs had input rules, its funds and the outputs listed in those rules would appear
+    // to belong to a swap.
     if ((rings[index]?.kind === "presigned") !== (inputRules !== undefined)) {
       throw invalidField(
         `rings[${index}]`,

@@ -10,8 +10,9 @@ const MAX_U64 = (1n << 64n) - 1n;
 const GENERATOR_CACHE_SIZE = 64;
 
 /**
- * The maximum number of generators that get a table of precomputed multiples. A generator gets one on its second use.
- * The random ids from scanning other accounts' outputs never repeat, so they never take a slot.
+ * The maximum number of generators that get a table of precomputed multiples. A generator's table is built on its
+ * second use. The random token ids produced by scanning other accounts' outputs never repeat, so they never occupy a
+ * slot.
  */
 const TABLE_CACHE_SIZE = 4;
 

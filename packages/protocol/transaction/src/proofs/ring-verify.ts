@@ -131,7 +131,7 @@ export function verifyRings(rings: readonly VerifyRingOptions[]): (TransactionEr
 /**
  * Verifies a single ring signature.
  *
- * @throws TransactionError with the error that `verifyRings` returns for this signature.
+ * @throws TransactionError The same error that `verifyRings` returns for this signature.
  */
 export function verifyRing(options: VerifyRingOptions): void {
   const [rejection] = verifyRings([options]);

@@ -11,7 +11,8 @@ export const TOTAL_MOB = 250_000_000n;
 export const DEFAULT_MINIMUM_FEE = 400_000_000n;
 
 /**
- * The base-2 logarithm of the smallest allowed minimum fee. Every minimum fee must be a positive multiple of that fee.
+ * The base-2 logarithm of the smallest allowed minimum fee. Every minimum fee must be a positive multiple of that
+ * smallest fee.
  */
 export const SMALLEST_MINIMUM_FEE_LOG2 = 7;
 

@@ -15,8 +15,8 @@ import {
 export interface RevealedTxOut {
   readonly txOut: TxOut;
   /**
-   * The 32-byte secret that unmasks only the amount. Decoding accepts any length, but reading the amount rejects a
-   * wrong one.
+   * The 32-byte secret that unmasks only the amount. Decoding accepts any length, but reading the amount fails if the
+   * length is wrong.
    */
   readonly amountSharedSecret: Uint8Array;
 }

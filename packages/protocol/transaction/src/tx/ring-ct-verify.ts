@@ -233,7 +233,7 @@ export function verifyRingCtBatch(
       prepared.set(index, prepare(statement));
     });
     for (const step of prepared.get(index)?.rangeSteps ?? []) {
-      // Proofs that follow a token without commitments are never verified.
+      // If a token has no commitments, the proofs for the tokens after it are never verified.
       if (step.kind === "error") break;
       owners.push(index);
       ranges.push(step.statement);

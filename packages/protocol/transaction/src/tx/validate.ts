@@ -23,8 +23,8 @@ export interface ValidationContext {
   readonly blockIndex: bigint;
   readonly blockVersion: BlockVersion;
   /**
-   * One proof from the node's own ledger per ring member, in input and ring order. Each is the current proof for the
-   * TxOut at the `highestIndex` of that member's proof.
+   * One proof from the node's own ledger per ring member, in input and ring order. Each entry is the ledger's current
+   * proof for the TxOut whose index is the `highestIndex` in that member's membership proof.
    */
   readonly rootProofs: readonly TxOutMembershipProof[];
   /** The minimum fee for the transaction's fee token, in the token's smallest unit. */
@@ -105,8 +105,8 @@ function validateRingSize(ring: readonly TxOut[]): void {
 }
 
 /**
- * Checks rule 4: no output appears twice among the ring members. An input with rules was signed by a party who could
- * not know the rest of the transaction, so its ring may overlap other rings, at every block version (MCIP 57).
+ * Checks rule 4: no output appears twice among the ring members. The ring of an input with rules may overlap other
+ * rings, because its signer could not know the rest of the transaction. This applies at every block version (MCIP 57).
  */
 function validateDistinctRingElements(inputs: readonly TxIn[]): void {
   const shared = inputs.filter(({ inputRules }) => inputRules === undefined).flatMap(({ ring }) => ring);
