@@ -48,7 +48,7 @@ function threadTimes(pids: readonly number[]): ThreadTimes {
  */
 function placeOf({ nodes }: Profile, position: number): Place {
   if (position === 0) return "main";
-  return nodes.some(({ callFrame }) => callFrame.functionName === "answerCall") ? "enclave" : "workers";
+  return nodes.some(({ callFrame }) => callFrame.functionName === "handleCall") ? "enclave" : "workers";
 }
 
 /** Measures each node thread's CPU time per payment under load. */

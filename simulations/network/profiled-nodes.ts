@@ -28,7 +28,7 @@ const PARTS: Parts = [
   ["forming of blocks", /^formBlock /],
   ["ledger", /\/(ledger\/src\/store|lmdb)\//],
   ["consensus", /\/(scp\/src|consensus\/src\/(messages|document|node\/worker))/],
-  ["enclave calls", /^(answerCall|postMessage) |\/enclave\/src\/host\//],
+  ["enclave calls", /^(handleCall|postMessage) |\/enclave\/src\/host\//],
   ["RPC", /\/(@connectrpc|@bufbuild)\/|\/service\/src\/|node:(internal\/)?(http2|net|stream|streams)/],
 ];
 
