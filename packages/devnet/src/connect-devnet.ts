@@ -16,7 +16,8 @@ export interface DevnetConnection extends AsyncDisposable {
 
 /**
  * Connects to the network in a data directory. If the network is not running, reads go directly to the ledgers on disk,
- * and the first proposal starts it. One process then hosts it for every process that proposes in the meantime.
+ * and the first proposal starts the network. A single process then hosts the network for all processes that propose
+ * transactions in the meantime.
  *
  * @throws DevnetError `NotADevnet` if the directory does not contain a network.
  */

@@ -66,7 +66,8 @@ const MAX_NAMES = 3;
  */
 export function requireDevnetFolder(dataDir: string): void {
   if (!existsSync(dataDir) || existsSync(join(dataDir, MARK_FILE))) return;
-  // Networks from the first release have no marker file. If one was killed at startup, it left only `node.json`.
+  // Networks from the first release have no marker file. If such a network was killed at startup, only `node.json`
+  // remains.
   if (isNodeFile(dataDir) || isNetworkFile(dataDir)) return;
   const foreign = namesIn(dataDir).filter((name) => !isOurs(dataDir, name));
   if (foreign.length === 0) return;

@@ -48,8 +48,8 @@ export class Devnet implements AsyncDisposable {
   readonly faucet: Faucet | undefined;
   readonly #nodes: RunningNodes;
   /**
-   * The nodes, the directory lock and the control server. The server closes last, because no other process takes over
-   * the directory while it responds.
+   * The nodes, the directory lock and the control server. The server closes last, because other processes do not claim
+   * the directory as long as the server responds.
    */
   readonly #parts: AsyncDisposableStack;
   #plan: NetworkPlan;

@@ -23,7 +23,7 @@ import type { NetworkPlan, NodePlan } from "./plan-types.ts";
 import { replaceFile } from "./replace-file.ts";
 import { topologyOf } from "./topology.ts";
 
-/** The chain id of a local network, so that `main` and `test` clients do not mistake it for theirs. */
+/** The chain id of a local network, so that `main` and `test` clients do not mistake it for their own network. */
 export const DEVNET_CHAIN_ID = "local";
 
 /** The version of the data directory's layout. Directories that specify none have version 1 (docs/stored-data.md). */

@@ -93,8 +93,8 @@ export class OnDemandNetwork implements LedgerAccess {
   }
 
   /**
-   * Proposes a transaction. Throws the same errors as `NetworkAccess.propose`. A failure to start the network is also
-   * reported as one of those errors.
+   * Proposes a transaction. Throws the same errors as `NetworkAccess.propose`, and reports a failure to start the
+   * network as one of those errors.
    */
   async propose(tx: Tx, options?: ProposeOptions): Promise<ProposeOutcome> {
     const end = performance.now() + TIMEOUT_MS;
@@ -166,7 +166,10 @@ export class OnDemandNetwork implements LedgerAccess {
     return NetworkAccess.open(readNetworkPlan(this.#dataDir));
   }
 
-  /** Switches to a new access. The old one is closed first, because LMDB can open a file only once per process. */
+  /**
+   * Switches to a new `NetworkAccess`. The old instance is closed first, because LMDB can open a file only once per
+   * process.
+   */
   async #replace(open: () => Promise<NetworkAccess>): Promise<NetworkAccess> {
     const before = await this.#ledger;
     this.#ledger = before.close().then(open);

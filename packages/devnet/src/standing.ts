@@ -23,7 +23,7 @@ export function standingsOf(
   const reached = (from: number, to: number): boolean =>
     all[to]?.runs === true && all[from]?.cutOff === all[to]?.cutOff;
 
-  // A node without a quorum cannot count toward another's, so remove such nodes until the set is stable.
+  // A node without a quorum cannot count toward another node's quorum, so remove such nodes until the set is stable.
   const able = new Set(all.filter((node) => node.runs).map(({ i }) => i));
   for (let before = -1; before !== able.size; ) {
     before = able.size;

@@ -14,10 +14,12 @@ export class CliError extends Error {
   }
 }
 
-/** The line limit. More lines would scroll the first and most useful ones out of view. */
+/**
+ * The maximum number of lines in an error report. More lines would scroll the first and most useful ones out of view.
+ */
 const MAX_LINES = 24;
 
-/** The bullet for each error of an aggregate. */
+/** The bullet that precedes each error in an `AggregateError`. */
 const ITEM = "- ";
 
 interface Line {

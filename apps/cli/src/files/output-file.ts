@@ -14,7 +14,7 @@ import { basename, dirname, join } from "node:path";
 import type { Command } from "commander";
 import { CliError } from "../core/cli-error.ts";
 
-/** Larger files cannot be earlier output of a command, so they are not inspected. */
+/** The maximum size of an existing file to inspect. A larger file cannot be earlier output of a command. */
 const MAX_RESULT_BYTES = 64n * 1024n * 1024n;
 
 /** The rule that decides which existing files a command may overwrite. */
@@ -24,8 +24,8 @@ export interface OutputRule {
   /** The one input that the command may update in place. */
   readonly updates?: string;
   /**
-   * Returns whether the content is earlier output of the command that can be replaced without losing data. Throwing
-   * counts as false.
+   * Returns whether the content is earlier output of the command that can be replaced without losing data. An exception
+   * is treated as false.
    */
   readonly isOwn?: (content: Uint8Array) => boolean;
   /** Whether the user allows replacing any file. Present only for commands that have `--overwrite`. */
@@ -105,7 +105,10 @@ function isRenameForbidden(error: unknown): boolean {
   return code === "EACCES" || code === "EPERM" || code === "EBUSY" || code === "EROFS";
 }
 
-/** Returns undefined if the path is missing or inaccessible. The write then reports the reason. */
+/**
+ * Returns a file's metadata, or undefined if the path is missing or inaccessible. The subsequent write reports the
+ * reason.
+ */
 function statOf(path: string): BigIntStats | undefined {
   try {
     return statSync(path, { bigint: true });
@@ -122,7 +125,10 @@ function isStream(path: string, target: BigIntStats): boolean {
   return !target.isFile() && !target.isDirectory();
 }
 
-/** Compares by inode, because links and case-insensitive file systems give one file many names. */
+/**
+ * Returns whether a path refers to the target file. Compares inodes, because links and case-insensitive file systems
+ * give one file many names.
+ */
 function isSameFile(target: BigIntStats, path: string): boolean {
   const other = statOf(path);
   return other !== undefined && other.dev === target.dev && other.ino === target.ino;

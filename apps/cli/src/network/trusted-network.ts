@@ -11,8 +11,8 @@ export interface TrustedNetworkOptions {
 }
 
 /**
- * Returns `--network`, which replaces the trusted enclaves that are compiled into the reference programs. It does not
- * use `MC_NETWORK`, which is the peer file of a consensus node that may share the environment.
+ * Returns `--network`, which replaces the trusted enclaves that are compiled into the reference programs. The option
+ * does not read `MC_NETWORK`, because a consensus node in the same environment may use that variable for its peer file.
  */
 export function networkOption(): Option {
   return new Option(

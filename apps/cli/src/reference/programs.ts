@@ -2,7 +2,10 @@
 export interface ReferenceProgram {
   /** The equivalent command, with words separated by spaces. */
   readonly command: string;
-  /** The variables to set, unless already set, for defaults in which the reference program differs from the command. */
+  /**
+   * The environment variables that reproduce the reference program's defaults if they differ from the command's.
+   * Variables that are already set are left unchanged.
+   */
   readonly environment?: Readonly<Record<string, string>>;
 }
 

@@ -23,7 +23,9 @@ export function allowedOriginOption(): Option {
     .default([]);
 }
 
-/** Skips blank entries, which an empty variable or a trailing comma produces. */
+/**
+ * Collects the values of a list option. Skips blank entries, which result from an empty variable or a trailing comma.
+ */
 function collectSettings(text: string, before: readonly string[]): readonly string[] {
   return collectList((entry) => entry.trim())(text, before).filter((entry) => entry !== "");
 }

@@ -63,8 +63,8 @@ export function shardingOption(): Option {
 }
 
 /**
- * Returns the router's credentials for its stores. Stores are assumed to share its secret unless their URIs have
- * credentials.
+ * Returns the credentials that the router sends to its stores. A store is assumed to share the router's secret unless
+ * the store's URI contains credentials.
  */
 export function routerCredentials(options: TokenOptions): { readonly storeCredentials?: ClientCredentials } {
   const secret = tokenSecretOf(options);

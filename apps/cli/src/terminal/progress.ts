@@ -4,7 +4,7 @@
 export class Progress {
   readonly #stream: NodeJS.WriteStream;
   readonly #interval: number;
-  /** Starts at the current time, so that fast work prints nothing. */
+  /** The time of the last display. It is initialized to the current time, so that fast work prints nothing. */
   #shownAt = performance.now();
   #open = false;
 
@@ -25,7 +25,7 @@ export class Progress {
     }
   }
 
-  /** Clears the line, so that results start on a clean one. */
+  /** Clears the progress line, so that results start on an empty line. */
   done(): void {
     if (this.#open) this.#stream.write("\r\x1b[K");
     this.#open = false;

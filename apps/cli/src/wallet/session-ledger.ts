@@ -8,7 +8,7 @@ import type { LedgerAccess } from "@mobilecoin-ts/sdk";
 export function sessionLedger(ledger: LedgerAccess, canSubmit: boolean): LedgerAccess & AsyncDisposable {
   const submissions: Promise<unknown>[] = [];
   const submit = <T>(call: () => Promise<T>): Promise<T> => {
-    // A plain error leaves the outcome open, so the wallet keeps the payment pending.
+    // A plain error does not mark the payment as failed, so the wallet keeps it pending.
     if (!canSubmit) return Promise.reject(new Error("this command does not submit payments"));
     const result = call();
     submissions.push(result);

@@ -47,8 +47,8 @@ interface WalletSessionOptions extends FogOptions {
 }
 
 /**
- * Opens and syncs the persistent wallet of a named account, runs `use`, and saves the wallet. The wallet syncs through Fog if the
- * account has it. Pending payments from other calls are reported on standard error.
+ * Opens and syncs the persistent wallet of a named account, runs `use`, and saves the wallet. The wallet syncs through
+ * Fog if the account uses Fog. Pending payments from other calls are reported on standard error.
  */
 export async function withWallet<T>(
   context: CommandContext,
@@ -176,6 +176,6 @@ export function contactsOf(store: AccountStore): ReadonlyMap<string, PublicAddre
       .list()
       .map((noted) => [`${name}/${noted.name ?? noted.index}`, key.subaddress(noted.index)] as const),
   ]);
-  // The last name for an address wins, so reverse the list to let the funded accounts keep theirs.
+  // The last name for an address wins, so reverse the list to let the funded accounts keep their names.
   return new Map(contacts.reverse());
 }

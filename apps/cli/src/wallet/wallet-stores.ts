@@ -17,9 +17,9 @@ const WALLETS = "wallets";
 const STORE_NAME = /^[0-9a-f]{32}-[0-9a-f]{32}$/;
 
 /**
- * Returns the directory of an account's wallet store, or undefined if the ledger is empty. The name identifies the ledger by its
- * first output, so a devnet that was reset never reuses the outputs and payments of its predecessor. It identifies the account by its
- * address, because an account name can be reassigned to other keys.
+ * Returns the directory of an account's wallet store, or undefined if the ledger is empty. The directory name
+ * identifies the ledger by its first output, so a devnet that was reset never reuses the outputs and payments of its
+ * predecessor. The name identifies the account by its address, because an account name can be reassigned to other keys.
  */
 export async function walletStoreDirectory(
   dataDir: string,

@@ -126,7 +126,8 @@ export class IngestCluster {
 }
 
 /**
- * Waits until a server is active. A previously active server resumes automatically and rejects commands until it has.
+ * Waits until a server is active. A previously active server resumes automatically, and rejects commands until it has
+ * resumed.
  */
 async function activated(server: IngestServer): Promise<void> {
   while (!server.isActive) {

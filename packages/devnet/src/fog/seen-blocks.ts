@@ -46,7 +46,8 @@ export class SeenBlocks implements AsyncDisposable {
   async until(blockIndex: bigint, options: { readonly signal?: AbortSignal } = {}): Promise<void> {
     while (!this.#fog.holdsBlocksBack) {
       await this.#syncs.run(() => this.#source.sync(options));
-      // This account has no outputs, so only Fog view bounds what it sees; others wait for Fog ledger too.
+      // This account has no outputs, so its view is limited only by Fog view. Other accounts also wait for Fog ledger,
+      // so check both.
       const { outputs, heights } = this.#source;
       if (outputs.blockCount > blockIndex && heights.ledger > blockIndex) return;
       await sleep(POLL_INTERVAL_MS, options.signal);

@@ -19,7 +19,10 @@ import { clientResponderId } from "../network-plan.ts";
 import type { NodePlan } from "../plan-types.ts";
 import { governorKeyFile } from "../tokens-file.ts";
 
-/** The amount per mint and the total limit per configuration, in the token's smallest unit. They last for years. */
+/**
+ * The amount per mint and the total limit per configuration, in the token's smallest unit. These amounts are enough for
+ * years of use.
+ */
 const AMOUNT = 10n ** 15n;
 const LIMIT = 10n ** 18n;
 
@@ -27,10 +30,11 @@ const LIMIT = 10n ** 18n;
 const POLL_INTERVAL_MS = 20;
 
 /**
- * Mints a local network's token to a non-Fog address, using the governor's key. If no mint configuration allows that,
- * this installs one, replacing any existing configuration.
+ * Mints a local network's token to a non-Fog address, using the governor's key. If no mint configuration allows the
+ * mint, this function installs a new configuration, replacing any existing one.
  *
- * @throws DevnetError `NoToken` if the network has no governor for the token or its block version does not support it.
+ * @throws DevnetError `NoToken` if the network has no governor for the token, or if the network's block version does
+ * not support the token.
  */
 export async function mintTokens(
   node: NodePlan,
@@ -83,7 +87,7 @@ async function putInBlock(
 ): Promise<string | undefined> {
   for (;;) {
     const answer = await client.propose(transaction);
-    // Each transaction has a fresh random nonce, so a used nonce means that this one is in a block.
+    // Each transaction has a fresh random nonce, so a used nonce means that this transaction is already in a block.
     if (answer.kind === "refused") return answer.reason === "NonceAlreadyUsed" ? undefined : answer.reason;
     await sleep(POLL_INTERVAL_MS);
   }

@@ -30,7 +30,7 @@ export class TestNetwork implements AsyncDisposable {
   /** The network description to pass to wallets. */
   readonly network: Network;
   /**
-   * The URL of the network description. Apps under test pass it to `localNetwork({ url })`. The same server has
+   * The URL of the network description. Apps under test pass it to `localNetwork({ url })`. The same server also serves
    * `/faucet`.
    */
   readonly url: string;

@@ -177,8 +177,8 @@ function findSubaddress(
 }
 
 /**
- * Returns whether the input is complete. A full-length phrase with a typo counts, so that the parser can report the
- * error.
+ * Returns whether the input is complete. A full-length phrase with a typo counts as complete, so that the parser can
+ * report the error.
  */
 function isCompleteSecret(text: string): boolean {
   if ((text.match(/\p{L}+/gu)?.length ?? 0) >= MAX_WORDS) return true;

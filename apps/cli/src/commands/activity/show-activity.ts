@@ -41,7 +41,7 @@ function recipientsOf(entry: ActivityEntry & { readonly kind: "sent" }): string 
   return `to ${nameOf(entry, "recipient")}${others}`;
 }
 
-/** Formats the fee. Some wallets send payments without memos, and those do not record their fee. */
+/** Formats the fee. Some wallets send payments without memos, so the fee of those payments is not recorded. */
 function feeOf({ fee, tokenId }: ActivityEntry & { readonly kind: "sent" }): string {
   return fee === 0n ? "fee included" : `fee ${formatTokenAmount(fee, tokenId)}`;
 }

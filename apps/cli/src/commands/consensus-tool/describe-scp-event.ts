@@ -58,8 +58,8 @@ function describe(values: readonly ConsensusValue[]): string {
 }
 
 /**
- * Abbreviates value keys, which have the form `kind:hex`. Mint keys share a prefix, so they use their last digits, from
- * the signature.
+ * Abbreviates value keys, which have the form `kind:hex`. Mint keys share a prefix, so they are abbreviated to their
+ * last digits, which come from the signature.
  */
 function describeKeys(keys: readonly string[]): string {
   const named = keys.slice(0, NAMED_VALUES).map((key) => {

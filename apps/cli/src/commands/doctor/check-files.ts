@@ -14,7 +14,7 @@ const RENEW_DAYS = 30;
  */
 const MIN_FREE_BYTES = 1_000_000_000;
 const PRIVATE_KEY = /-----BEGIN [A-Z ]*PRIVATE KEY-----/;
-/** Larger files cannot be keys or certificates. */
+/** The maximum size of a PEM file. A larger file cannot be a key or a certificate. */
 const MAX_PEM_BYTES = 1_000_000;
 
 /** Checks a file that a server reads. If `mayBeMissing` is true, the server creates the file on first start. */
@@ -52,7 +52,7 @@ function checkPrivacy(findings: Findings, about: string, path: string, { mode }:
   );
 }
 
-/** Checks a directory that a server writes to, and creates if it is missing. */
+/** Checks a directory that a server writes to. The server creates the directory if it is missing. */
 export function checkDirectory(findings: Findings, about: string, folder: string): void {
   let existing = folder;
   while (!existsSync(existing) && dirname(existing) !== existing) existing = dirname(existing);

@@ -16,11 +16,11 @@ import type { Findings } from "./findings.ts";
 
 const TIME_LIMIT_MS = 5_000;
 /**
- * Clock skew of minutes causes evidence and signatures to be rejected. Skew of seconds already shows that a clock is
- * not synchronized.
+ * The maximum tolerated clock skew. A skew of several minutes causes evidence and signatures to be rejected, and a skew
+ * of several seconds already shows that a clock is not synchronized.
  */
 const MAX_CLOCK_DIFFERENCE_MS = 10_000;
-/** A healthy node can briefly be this many blocks behind. */
+/** The number of blocks by which a healthy node can briefly lag. */
 const MAX_BEHIND = 2n;
 
 /** The settings that all nodes in a network must share, as comparable strings. */

@@ -18,7 +18,8 @@ interface CleanupOptions extends DatabaseOptions {
 }
 
 /**
- * Adds `mobilecoin fog-sql-recovery-db-cleanup`, which reduces the search keys that wallets query (06 section 2.11.4).
+ * Adds `mobilecoin fog-sql-recovery-db-cleanup`, which reduces the number of search keys that wallets query (06 section
+ * 2.11.4).
  */
 export function addCleanupCommand(program: Command, { terminal }: CommandContext): void {
   const command = program

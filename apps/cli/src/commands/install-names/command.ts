@@ -7,7 +7,7 @@ import { examples } from "../../options/shared-options.ts";
 import { REFERENCE_PROGRAMS } from "../../reference/programs.ts";
 import { printLine, type Terminal } from "../../terminal/terminal.ts";
 
-/** The marker in every file that this command creates, which distinguishes them from other files. */
+/** The marker that identifies the files created by this command. */
 const MARK = "Made by: mobilecoin install-names";
 const IS_WINDOWS = process.platform === "win32";
 

@@ -157,8 +157,8 @@ function addFetchBlocks(lightClient: Command, terminal: Terminal): void {
 }
 
 /**
- * Returns whether a file contains copies of one block. Archive files differ: they contain a range of blocks or a bare
- * block.
+ * Returns whether a file contains copies of one block. Archive files do not qualify, because they contain either a
+ * range of blocks or a bare block.
  */
 function isFetchedBlock(content: Uint8Array): boolean {
   const isJson = content[0] === "[".charCodeAt(0);

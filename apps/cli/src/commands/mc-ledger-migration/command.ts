@@ -4,7 +4,10 @@ import type { CommandContext } from "../../core/command-context.ts";
 import { withEnvironment } from "../../options/environment.ts";
 import { printLine } from "../../terminal/terminal.ts";
 
-/** Adds `mc-ledger-migration`. An unreadable ledger fails with advice, such as to run `mobilecoin ledger convert`. */
+/**
+ * Adds `mc-ledger-migration`, which checks that a ledger is readable. If it is not, the error suggests a fix, such as
+ * running `mobilecoin ledger convert`.
+ */
 export function addLedgerMigrationCommand(program: Command, { terminal }: CommandContext): void {
   withEnvironment(program.command("mc-ledger-migration"), { "--ledger-db": "MC_LEDGER_DB" })
     .description(

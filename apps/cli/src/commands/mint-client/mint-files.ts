@@ -50,7 +50,7 @@ export function readSignature(text: string): Uint8Array {
 /** A description of the transaction files that a command produces. */
 export interface MintFileMaker {
   readonly kind: MintTransaction["kind"];
-  /** The signatures that the new file will contain regardless. */
+  /** The signatures that the new file will always contain. */
   readonly signatures: readonly Uint8Array[];
   /** The private keys that sign the new transaction and may have signed earlier ones. */
   readonly signingKeys: readonly Uint8Array[];
@@ -72,7 +72,7 @@ export function isEarlierResult(content: Uint8Array, maker: MintFileMaker): bool
   );
 }
 
-/** Returns whether a tokens file has governors signed by this key. */
+/** Returns whether the list of governors in a tokens file was signed with this key. */
 export function isSignedBy(content: Uint8Array, signingKey: Uint8Array): boolean {
   const { governors, governorsSignature } = parseTokensConfig(decodeText(content));
   return (

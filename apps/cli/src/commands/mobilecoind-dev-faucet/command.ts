@@ -120,7 +120,10 @@ class Faucet {
   /** The minimum fees, by token id. */
   readonly #fees: ReadonlyMap<bigint, bigint>;
   readonly #amounts: ReadonlyMap<bigint, bigint>;
-  /** The outputs of exactly the payout amount, by token id. `#taken` holds the keys of outputs that were used. */
+  /**
+   * The outputs that are worth exactly the payout amount, by token id. `#taken` holds the keys of outputs that have
+   * been used.
+   */
   readonly #ready = new Map<bigint, UnspentTxOut[]>();
   readonly #taken = new Set<string>();
   #isActive: boolean;

@@ -28,7 +28,7 @@ export interface SendOptions extends SharedOptions, FogOptions {
 
 const MOB = 0n;
 
-/** Error codes with which a submitted payment ends without paying anyone. */
+/** The error codes which mean that a submitted payment has failed without paying anyone. */
 const DEFINITE_FAILURES: ReadonlySet<string> = new Set([
   "TombstonePassed",
   "SpentByAnotherPayment",
@@ -99,7 +99,10 @@ function retryReporter(terminal: Terminal): (reason: unknown) => void {
   };
 }
 
-/** Transaction details are omitted if the payment was found in the ledger but is not in this wallet's store. */
+/**
+ * Returns the result for JSON output. Transaction details are omitted if the payment was found in the ledger but is not
+ * in this wallet's store.
+ */
 async function resultJson(
   wallet: OpenWallet,
   { payment, blockIndex, alreadyPaid }: SendResult,

@@ -25,7 +25,7 @@ import { confirm, isInteractive } from "./confirm.ts";
 import { describeSignRequest } from "./describe-sign-request.ts";
 import { isResponseWith, readSignRequest, readSyncRequest } from "./signer-requests.ts";
 
-/** How many account indices are tried to explain a request for another account. */
+/** The number of account indices to try when diagnosing a request that belongs to another account. */
 const SIBLING_ACCOUNTS = 20;
 
 /** The options that the offline signer's commands share. */

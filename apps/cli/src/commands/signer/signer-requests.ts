@@ -31,8 +31,9 @@ import {
 import { WireError } from "@mobilecoin-ts/wire";
 import { CliError } from "../../core/cli-error.ts";
 
-// The signer reads its own request files, and the results of the wallet service and full-service. A response is wrapped like its request:
-// a JSON-RPC message yields the JSON-RPC request to send next, a result yields that request's params, and a bare value yields a bare value.
+// The signer reads its own request files, as well as results from the wallet service and full-service. The response
+// format follows the request format. For a JSON-RPC message, the signer writes the JSON-RPC request to send next. For a
+// result, it writes only the params of that next request. For a bare value, it writes a bare value.
 
 /** A request, and the function that writes the response in the matching format. */
 export interface SignerRequest<Request, Response> {
@@ -72,7 +73,8 @@ export function readSignRequest(json: string, name: string): SignerRequest<TxSig
     name: `unsigned_tx_proposal in ${name}`,
   });
   return {
-    // The account id is only copied to the response, which takes it from the file instead.
+    // Use a placeholder account id. The signer only copies the id to its response, and `formatResponse` uses the id
+    // from the file instead.
     request: txSignRequest(proposal.unsigned, new Uint8Array(32)),
     formatResponse(response) {
       const signed = signedProposal(proposal, response, name);
@@ -83,7 +85,11 @@ export function readSignRequest(json: string, name: string): SignerRequest<TxSig
   };
 }
 
-/** Returns whether a file is a response of the signer that has one of these fields. @throws DocumentError, CliError */
+/**
+ * Returns whether a file is a signer response that has one of these fields.
+ *
+ * @throws DocumentError, CliError
+ */
 export function isResponseWith(json: string, fields: readonly string[]): boolean {
   const { body } = unwrap(json, "the output file");
   return fields.some((field) => body.has(field));
@@ -122,7 +128,10 @@ function protobuf<T>(decode: (bytes: Uint8Array) => T): Shape<T> {
   };
 }
 
-/** An object that is copied to the response unchanged. The summary is verified against the transaction and does not use these. */
+/**
+ * The schema of an object that is copied to the response unchanged. The summary is verified against the transaction and
+ * does not use such objects.
+ */
 const verbatim: Shape<Fields> = { read: mapOf, write: (fields) => fields };
 
 const inputOutput = struct<{ readonly txOut: TxOut }>({

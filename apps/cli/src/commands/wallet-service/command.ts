@@ -151,7 +151,8 @@ MC_API_KEY sets the API key that has all scopes. For restricted keys, see: mobil
       return runWalletService(network === undefined ? given : { ...given, network }, terminal);
     });
   requireOptionIf(command, "--network", () => lacksNetwork(command.opts()));
-  // Falling back to a default for one of these would silently open another wallet or ledger.
+  // These variables are exempt, because falling back to their defaults would silently open a different wallet or
+  // ledger.
   ignoreBlankVariables(command, ["MC_WALLET_DB", "MC_LEDGER_DB", "MC_PASSPHRASE_FILE"]);
   addMaintenanceCommands(command, terminal);
   addWalletServiceKeyCommands(command, terminal);

@@ -15,10 +15,12 @@ const NEW_VARIABLE = "MC_CHANGED_PASSWORD";
 export type Passphrases = readonly [string, ...string[]];
 
 /**
- * Reads the passphrase of a wallet service from a file, the environment or the terminal. It is never an argument, which other users of
- * the machine could read. Returns the normalized passphrase, followed by the form that release 9ddaf5b encrypted stores with.
+ * Reads the wallet service's passphrase from a file, the environment or the terminal. The passphrase is never accepted
+ * as an argument, because other users of the machine could read it there. Returns the normalized passphrase, followed
+ * by the form that release 9ddaf5b used to encrypt stores.
  *
- * @throws CliError if there is no passphrase, or if a file or the terminal supplies an empty one for a new store.
+ * @throws CliError if there is no passphrase, or if a file or the terminal supplies an empty passphrase for a new
+ * store.
  */
 export async function readPassphrases(
   directory: string,

@@ -148,7 +148,10 @@ export function conflictOf(options: WalletServiceOptions): string | undefined {
   return undefined;
 }
 
-/** full-service loads `.env` from its working directory. Ignoring that silently could start the service without its API key. */
+/**
+ * Warns about settings in a `.env` file that are not loaded. full-service loads that file from its working directory,
+ * so silently ignoring it could start the service without its API key.
+ */
 export function warnAboutEnvFile({ err }: Terminal): void {
   if (statSync(".env", { throwIfNoEntry: false })?.isFile() !== true) return;
   const ignored = Object.keys(parseEnv(readTextFile(".env"))).filter(

@@ -10,7 +10,10 @@ export interface ServiceNetworkOptions {
   readonly fogIngestEnclaveCss?: string;
 }
 
-/** full-service has its network compiled in, so its start scripts name only a chain id or peers. Returns the network that they imply. */
+/**
+ * Returns the network that a chain id or a list of peers implies. full-service has its network compiled in, so its
+ * start scripts specify only those options.
+ */
 export function impliedNetwork({ chainId, peer }: ServiceNetworkOptions): string | undefined {
   if (chainId) return ["main", "test", "local"].includes(chainId) ? chainId : undefined;
   const domains = new Set(peer.map(domainOf));
@@ -34,7 +37,10 @@ export async function serviceNetwork(name: string, options: ServiceNetworkOption
   return withOverrides(network, { ...options, chainId });
 }
 
-/** Returns the chain id to report in offline mode. A devnet describes itself over HTTP, so it is not consulted. */
+/**
+ * Returns the chain id to report in offline mode. A devnet is not queried, because fetching its description requires an
+ * HTTP request.
+ */
 export async function offlineChainId({ network, chainId }: ServiceNetworkOptions): Promise<string> {
   if (chainId) return chainId;
   if (network === "local") return network;

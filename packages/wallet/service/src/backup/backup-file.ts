@@ -11,7 +11,7 @@ import { WalletServiceError } from "../engine/error.ts";
 const HEAD = utf8("mobilecoin wallet-service backup 1\n");
 const LENGTHS = 8;
 const DIGEST_LENGTH = 32;
-/** No store has a longer record, so a larger length indicates damage. */
+/** The maximum record length. No store has a longer record, so a larger length indicates corruption. */
 const MAX_LENGTH = 64 * 1024 * 1024;
 
 /** Writes records to a file and returns their count. The file appears only once it is complete and durable. */
@@ -46,8 +46,9 @@ export async function writeBackupFile(path: string, records: AsyncIterable<Store
 }
 
 /**
- * Yields the records of a backup. The last one is yielded only if the checksum matches. @throws WalletServiceError
- * `BackupDamaged`
+ * Yields the records of a backup. The last record is yielded only if the checksum matches.
+ *
+ * @throws WalletServiceError `BackupDamaged`
  */
 export async function* readBackupFile(path: string): AsyncGenerator<StoredRecord> {
   const file = openSync(path, "r");

@@ -18,8 +18,9 @@ export async function backUpWalletService(directory: string, file: string): Prom
 }
 
 /**
- * Restores a backup into a directory that has no wallet yet. A service can start from it immediately, however old it
- * is: the service catches up from the ledger, and does not repeat payments that were made under an idempotency key.
+ * Restores a backup into a directory that has no wallet yet. A service can start from the restored directory
+ * immediately, regardless of the backup's age: the service catches up from the ledger, and does not repeat payments
+ * that were sent with an idempotency key.
  *
  * @throws WalletServiceError `BackupDamaged`, `FolderTaken`, `InUse`
  */

@@ -13,8 +13,9 @@ export function storeDirectoryOf(directory: string): string {
 }
 
 /**
- * Locks the directory for one service. The operating system releases the lock when the process exits. @throws
- * WalletServiceError `InUse`
+ * Locks the directory for one service. The operating system releases the lock when the process exits.
+ *
+ * @throws WalletServiceError `InUse`
  */
 export function lockDirectory(directory: string): FileLock {
   const lock = lockOf(directory);

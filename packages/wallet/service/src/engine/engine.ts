@@ -74,15 +74,16 @@ export interface WalletEngine extends AsyncDisposable {
   /** Returns the matching logs, most recently submitted first. Unsubmitted logs come last. */
   transactionLogs(filter?: LogFilter): readonly TransactionLog[];
   /**
-   * Returns a log's transaction, or undefined if it is not signed yet. @throws WalletServiceError
-   * `TransactionLogNotFound`
+   * Returns a log's transaction, or undefined if it is not signed yet.
+   *
+   * @throws WalletServiceError `TransactionLogNotFound`
    */
   transaction(logId: string): Promise<Tx | undefined>;
   /** Read access to all blocks and outputs, regardless of their owner. */
   readonly ledger: LedgerReads;
   /**
-   * The engine's network connection, for transactions that a caller builds or supplies. The engine does not track
-   * those.
+   * The engine's network connection, for transactions that a caller builds or supplies. The engine does not track these
+   * transactions.
    */
   readonly network: PaymentAccess;
   /**
@@ -103,8 +104,8 @@ export interface WalletEngine extends AsyncDisposable {
   /** The cursor after which only future deposits follow; undefined while the feed is empty. */
   readonly lastDepositCursor: DepositCursor | undefined;
   /**
-   * Returns the outputs that may be either deposits or change, in ledger order. One that turns out to be a deposit moves to
-   * the feed.
+   * Returns the outputs that may be either deposits or change, in ledger order. An output that turns out to be a
+   * deposit moves to the deposit feed.
    *
    * @throws WalletServiceError `UnknownCursor`
    */
@@ -268,11 +269,15 @@ export interface ServiceAccount {
    * @throws SdkError `InvalidGift`, `GiftUnavailable`, and any error from `pay`.
    */
   claimGift(code: string, options?: ClaimOptions): Promise<TransactionLog>;
-  /** Stores a transaction that was built outside the engine, and returns its log, which `submit` takes. */
+  /** Stores a transaction that was built outside the engine, and returns its log. Pass the log's id to `submit`. */
   register(transaction: FinishedTransaction): Promise<TransactionLog>;
   /** Returns the transaction of a log with its inputs and outputs. @throws WalletServiceError `TransactionLogNotFound` */
   describe(logId: string): Promise<BuiltTransaction>;
-  /** Returns what the transaction of a log takes out of the account. @throws WalletServiceError `TransactionLogNotFound` */
+  /**
+   * Returns the funds that a logged transaction moves out of the account.
+   *
+   * @throws WalletServiceError `TransactionLogNotFound`
+   */
   outflowOf(logId: string): Outflow;
   /** Returns whether the owner of an address wrote the sender memo of a received output. @throws WalletServiceError `ViewOnly` */
   isSenderOf(txo: Txo, address: PublicAddress): boolean;

@@ -33,7 +33,7 @@ export interface LedgerBlock {
 
 /** Ledger queries. Over Fog, the Fog servers see what is requested. */
 export interface LedgerReads {
-  /** Set if there is no ledger, so that `block` and `blockOfTxOut` throw `BlockNotFound`. */
+  /** True if there is no ledger, in which case `block` and `blockOfTxOut` throw `BlockNotFound`. */
   readonly isOverFog?: boolean;
   /** @throws WalletServiceError `BlockNotFound` */
   block(index: BlockIndex): Promise<LedgerBlock>;

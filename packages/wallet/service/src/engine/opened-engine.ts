@@ -58,7 +58,10 @@ const STATE_INTERVAL_MS = 2_000;
 /** The number of blocks by which a healthy Fog can trail consensus on a busy network. */
 const USUAL_FOG_LAG = 2n;
 
-/** `migrated` accounts come from other wallet software, whose database may contain the same keys twice. */
+/**
+ * How an account was added. `migrated` accounts come from other wallet software, whose database may contain the same
+ * keys twice.
+ */
 type AccountOrigin = "created" | "imported" | "migrated";
 
 export interface OpenedEngineOptions {
@@ -136,7 +139,8 @@ export class OpenedEngine implements WalletEngine {
     const network: bigint = this.#monitor.networkBlockCount;
     const known = network > this.#local ? network : this.#local;
     if (!this.#isOverFog || this.#accounts.size === 0) return { local: this.#local, network: known };
-    // Over Fog, `#local` is the height of consensus. Only the accounts show how far Fog itself is.
+    // Over Fog, `#local` is the consensus height. Only the accounts' progress shows how many blocks Fog itself has
+    // served.
     let served = 0n;
     for (const { scannedBlockCount } of this.#accounts.values())
       if (scannedBlockCount > served) served = scannedBlockCount;
@@ -323,7 +327,7 @@ export class OpenedEngine implements WalletEngine {
       try {
         // Persist first, because a new account's keys exist nowhere else.
         await this.#table.flush();
-        // A removed account leaves its synced state behind, and that may start at a later block.
+        // A removed account leaves its synced state behind, and that state may start at a later block.
         return await this.#open(record, position, options.nextSubaddressIndex, !isNew);
       } catch (error) {
         // An account that cannot be opened would prevent the next start.

@@ -1,16 +1,21 @@
 import type { Clock } from "@mobilecoin-ts/runtime";
 import type { EngineHeights, SyncState, SyncStatus } from "./engine.ts";
 
-/** The service stays ready while it reaches each new block within this time. */
+/** The maximum time that the service may take to catch up with a new block and still count as ready. */
 const MAX_LAG_MS = 5_000;
 
-/** A service that is more blocks behind than this is not ready, however recently it learned of them. */
+/**
+ * The maximum number of blocks by which a ready service may lag, regardless of how recently it learned of those blocks.
+ */
 const MAX_BLOCKS_BEHIND = 10n;
 
 /** The network counts as unreachable after this long without a response. */
 const MAX_SILENCE_MS = 15_000;
 
-/** A reported height counts for this long, so that a lagging node cannot hide a block and a wrong height expires. */
+/**
+ * How long a reported height is remembered. Remembering heights prevents a lagging node from hiding a block, and the
+ * time limit lets an incorrect height expire.
+ */
 const HEIGHT_MEMORY_MS = 10_000;
 
 export interface SyncProgress {
@@ -24,7 +29,10 @@ export interface SyncProgress {
 export class SyncMonitor {
   readonly #clock: Clock;
   #respondedAt: number;
-  /** The recent reports that no later one has reached. The highest and oldest is first. */
+  /**
+   * The recent height reports that are higher than every later report. The first entry is both the highest and the
+   * oldest.
+   */
   #reports: readonly { readonly blockCount: bigint; readonly at: number }[] = [];
   #hasCaughtUp = false;
   /** The network height that the service is working towards, and when that height was first seen. */

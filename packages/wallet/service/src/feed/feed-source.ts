@@ -13,8 +13,9 @@ export interface FeedSource {
   /** The name of the event type, such as `deposit`. */
   readonly name: string;
   /**
-   * Returns the events after a cursor, or the first events if there is no cursor. @throws WalletServiceError
-   * `UnknownCursor`
+   * Returns the events after a cursor, or the first events if there is no cursor.
+   *
+   * @throws WalletServiceError `UnknownCursor`
    */
   read(after: string | undefined, limit: number): readonly FeedItem[];
   /** Returns the cursor after which only new events follow, or undefined if the feed is empty. */
@@ -37,7 +38,8 @@ export interface Follower {
 const PAGE = 100;
 
 /**
- * Yields all past and future events after a cursor, until the signal aborts. @throws The errors of `FeedSource.next`.
+ * Yields all past and future events after a cursor, until the signal aborts. Throws the same errors as
+ * `FeedSource.next`.
  */
 export async function* follow(
   source: FeedSource,

@@ -37,7 +37,7 @@ export class Feeds {
   readonly #guard: Guard;
   readonly #logger: Logger;
   readonly #closing = new AbortController();
-  /** Followers only listen, so one that sends more than a heartbeat is disconnected. */
+  /** The WebSocket server. Clients only listen, so a client that sends more than a heartbeat is disconnected. */
   readonly #sockets = new WebSocketServer({ noServer: true, maxPayload: 1024, perMessageDeflate: false });
 
   constructor({ guard, sources, logger = silentLogger }: FeedsOptions) {

@@ -2,10 +2,12 @@ import { WalletServiceError } from "../engine/error.ts";
 import type { FeedSource } from "./feed-source.ts";
 
 /**
- * Returns the cursor from which a reader continues: its own, or undefined to start at the first event. If its own cannot
- * be resumed exactly, `redeliver` opts in to receiving all events again under the same ids.
+ * Returns the cursor from which a reader continues, or undefined to start at the first event. This is normally the
+ * reader's own cursor. If the feed cannot resume exactly from that cursor, `redeliver` opts in to receiving all events
+ * again with the same ids.
  *
- * @throws WalletServiceError `UnknownCursor`. With `redeliver`, only if the cursor is malformed or the service is still catching up.
+ * @throws WalletServiceError `UnknownCursor`. With `redeliver`, this is thrown only if the cursor is malformed or the
+ * service is still catching up.
  */
 export function startingCursor(
   source: FeedSource,

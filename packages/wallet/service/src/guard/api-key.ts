@@ -33,7 +33,10 @@ export interface ApiKeySettings {
    * address.
    */
   readonly allowedAddresses: readonly string[] | undefined;
-  /** The highest fee of a transaction, by token id. For a key with any payout rule, the default is ten times the network's minimum. */
+  /**
+   * The maximum transaction fee, by token id. For a key with any payout rule, the default is ten times the network's
+   * minimum fee.
+   */
   readonly maxFees?: ReadonlyMap<bigint, bigint> | undefined;
 }
 

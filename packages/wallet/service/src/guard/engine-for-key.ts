@@ -105,7 +105,8 @@ function accountForKey(account: ServiceAccount, payments: PaymentService, key: A
       return { name: secrets.name, accountKey: undefined, viewAccountKey: secrets.viewAccountKey };
     },
     async acceptKeyImages(txos) {
-      // A key image cannot be verified, and a wrong one makes a payment look failed, which would free its amount.
+      // A key image cannot be verified. An incorrect key image makes a payment appear to have failed, so its amount
+      // would no longer count against the limit.
       requireUnrestricted(key, "supply key images");
       await account.acceptKeyImages(txos);
     },

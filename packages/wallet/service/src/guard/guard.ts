@@ -137,10 +137,9 @@ export class Guard implements Disposable {
 
   /**
    * Works like `identify`, for an API that moves money without the engine that `admit` returns. Keys with payout rules
-   * may only read.
+   * may only read. Throws the same `WalletServiceError`s as `admit`.
    *
    * @deprecated Use `admit`, whose engine enforces the key's rules.
-   * @throws WalletServiceError The errors of `admit`.
    */
   async admitOwner(call: GuardedCall): Promise<ApiKey> {
     const key = await this.identify(call);

@@ -12,7 +12,7 @@ const unrestricted = (scope: Scope): MethodAccess => ({ scope, needsUnrestricted
 
 /** The access rule of every method. A method that is missing here cannot be called. */
 export const METHOD_ACCESS = {
-  // JSON-RPC. A name has the same rule in both versions.
+  // JSON-RPC. A method has the same rule in both API versions.
   assign_address_for_account: scope("build"),
   build_and_submit_transaction: scope("submit"),
   build_burn_transaction: scope("build"),

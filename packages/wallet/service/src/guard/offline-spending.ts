@@ -14,7 +14,7 @@ const CHECKPOINT_INTERVAL_MS = 10_000;
 
 /** Blocks that were added while this store was not in use. */
 interface Gap extends BlockRange {
-  /** When the service noticed it, in milliseconds since the Unix epoch. */
+  /** When the service detected the gap, in milliseconds since the Unix epoch. */
   readonly foundAt: number;
 }
 
@@ -29,8 +29,9 @@ interface Options {
 }
 
 /**
- * Keeps daily limits valid across a restore. A backup does not record the payments that followed it, but the ledger does:
- * any unlogged spending from today, in blocks that were added while this store was not in use, counts against every key.
+ * Keeps daily limits valid across a restore. A backup does not record the payments that were sent after it, but the
+ * ledger does. Any of today's unlogged spending therefore counts against every key, if it is in blocks that were added
+ * while this store was not in use.
  */
 export class OfflineSpending implements Disposable {
   readonly #options: Options;
@@ -66,7 +67,7 @@ export class OfflineSpending implements Disposable {
     spending.#openFrom = (await spending.#checkpoint.get()) ?? fallback;
     spending.#gaps = (await spending.#storedGaps.get()) ?? [];
     spending.#unwatch = engine.watch((event) => {
-      // A failure is reported to the next payment that has a limit, which repeats the work.
+      // Ignore failures here. The next payment that is subject to a limit repeats the work and reports the error.
       if (event.type === "blocks") spending.#advance(event.blockCount).catch(() => {});
     });
     return spending;

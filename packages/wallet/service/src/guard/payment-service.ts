@@ -15,8 +15,9 @@ import { type ApiKey, requireUnrestricted } from "./api-key.ts";
 import type { PayoutGuard } from "./payout-guard.ts";
 
 /**
- * The only path through which the APIs move funds or reveal a transaction that could move them. Every method takes the caller's API key,
- * and otherwise works like the engine's method of the same name. They also throw any error from `PayoutGuard.run`.
+ * The only path through which the APIs move funds or reveal a transaction that could move them. Every method takes the
+ * caller's API key, and otherwise works like the engine method of the same name. The methods also throw any error from
+ * `PayoutGuard.run`.
  */
 export class PaymentService {
   readonly #engine: WalletEngine;
@@ -31,7 +32,7 @@ export class PaymentService {
     const built = await this.#order(key, accountId, order, (checked) =>
       this.#engine.account(accountId).build(checked),
     );
-    // The idempotency key may name a transaction that another API key built.
+    // The idempotency key may refer to a transaction that another API key built.
     return this.#withLog(key, built.log, async () => built);
   }
 
@@ -63,7 +64,7 @@ export class PaymentService {
     return this.#withLog(key, log, () => this.#engine.account(accountId).submit(logId, options));
   }
 
-  /** A claim spends only the gift, so no limit applies. */
+  /** Claims a gift. A claim spends only the gift, so no limit applies. */
   claimGift(_key: ApiKey, accountId: string, code: string, options?: ClaimOptions): Promise<TransactionLog> {
     return this.#engine.account(accountId).claimGift(code, options);
   }
@@ -101,7 +102,10 @@ export class PaymentService {
     );
   }
 
-  /** Anyone who has a signed transaction can send it, so reading one before it is submitted amounts to building it. */
+  /**
+   * Reads a stored transaction. Anyone who has a signed transaction can send it, so reading an unsubmitted transaction
+   * is treated like building it.
+   */
   async #reveal<T>(key: ApiKey, logId: string, read: () => Promise<T>): Promise<T> {
     const log = this.#engine.transactionLog(logId);
     if (log.status === "signed" && !key.scopes.includes("build") && !key.scopes.includes("submit")) {
@@ -113,7 +117,10 @@ export class PaymentService {
     return log.status === "signed" ? this.#withLog(key, log, read) : read();
   }
 
-  /** Runs a step for a stored transaction. If it has not been submitted yet, it counts against the key first. */
+  /**
+   * Runs a step for a stored transaction. If the transaction has not been submitted yet, it is first counted against
+   * the key's limits.
+   */
   #withLog<T>(
     key: ApiKey,
     { id, accountId, idempotencyKey, status }: TransactionLog,

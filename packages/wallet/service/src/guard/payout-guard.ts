@@ -44,11 +44,13 @@ export class PayoutGuard {
   }
 
   /**
-   * Runs a step of a payment. `step` must pass each transaction to `authorize` before that transaction can reach anyone.
+   * Runs a step of a payment. `step` must pass each transaction to `authorize` before that transaction can reach
+   * anyone.
    *
-   * @param idempotencyKey The key under which the payment is stored. `request` has the caller's, which approvals refer to.
-   * @throws WalletServiceError `PayeeNotAllowed`, `LimitExceeded`, `ApprovalNeeded`, `ApprovalRefused`, `NotSynced`, and
-   * any error from `step`.
+   * @param idempotencyKey The key under which the payment is stored. `request` contains the caller's idempotency key,
+   * which is the one that approvals refer to.
+   * @throws WalletServiceError `PayeeNotAllowed`, `LimitExceeded`, `ApprovalNeeded`, `ApprovalRefused`, `NotSynced`,
+   * and any error from `step`.
    */
   async run<T>(
     key: ApiKey,
@@ -108,7 +110,8 @@ export class PayoutGuard {
   async #discountFailed(): Promise<boolean> {
     const failed = [...this.#log.payouts.allCounted].filter(({ payout }) => {
       const logs = this.#logsOf(payout);
-      // Without a log, the service may have stopped while building it, or its account may have been removed.
+      // A missing log does not prove failure: the service may have stopped while building the payment, or the account
+      // may have been removed.
       const hasFailed = logs.length > 0 && logs.every(({ status }) => status === "failed");
       return hasFailed && !this.#callsInProgress.has(nameOf(payout));
     });
@@ -158,7 +161,7 @@ export class PayoutGuard {
       requireWithinLimits(key, payout, (tokenId) => this.#log.spentToday(key.id, tokenId, payout));
     } catch (error) {
       if (!(error instanceof WalletServiceError)) throw error;
-      // A log shows a failure shortly before the event that frees its amount arrives.
+      // A log can show a failure shortly before the arrival of the event that releases the payment's amount.
       if (error.code === "LimitExceeded" && (await this.#discountFailed()))
         return this.#requireRules(key, payout, minimumFees);
       await this.#log.add({ by: key.id, action: "payout_refused", refusal: error.code, payout });

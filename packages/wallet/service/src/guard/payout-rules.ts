@@ -36,7 +36,7 @@ export function requireWithinLimits(
   }
 }
 
-/** How many times the network's minimum fee a key with payout rules may pay by default. */
+/** The default maximum fee for a key with payout rules, as a multiple of the network's minimum fee. */
 const DEFAULT_FEE_FACTOR = 10n;
 
 /** @throws WalletServiceError `LimitExceeded` */

@@ -39,7 +39,8 @@ export class PayoutTracker {
     }
     if (action === "outflow_found" && payout !== undefined) {
       this.#count({ by: EVERY_KEY, at, payout, approval: undefined });
-      // That spending may have used an approval. Only an idempotency key would keep it from paying again.
+      // The unlogged spending may have used an approval. Only an idempotency key would prevent that approval from being
+      // paid again, so expire the approvals that have none.
       for (const one of this.#approvals.values()) {
         const isAtRisk = one.payout.accountId === payout.accountId && one.payout.idempotencyKey === undefined;
         if (isAtRisk && one.status === "approved") this.#decide(one.id, { status: "expired" });
@@ -111,8 +112,8 @@ export class PayoutTracker {
   }
 
   /**
-   * The counted payouts of all API keys. A payment can count for several, because one key may submit what another
-   * built.
+   * The counted payouts of all API keys. A payment can count against several keys, because one key may submit a
+   * transaction that another key built.
    */
   get allCounted(): readonly CountedPayout[] {
     return [...this.#counted.values()].filter(({ by }) => by !== EVERY_KEY);
@@ -131,7 +132,10 @@ export class PayoutTracker {
     return Array.from(this.#approvals.values(), (approval) => withExpiry(approval, now));
   }
 
-  /** Returns an unused approval that covers a payment, or otherwise the latest request that would. */
+  /**
+   * Returns an unused approval that covers a payment. If none has been granted, returns the latest approval request
+   * that would cover the payment.
+   */
   approvalFor(by: string, payout: Payout, now: number): Approval | undefined {
     const matching = this.approvals(now).filter(
       (one) =>
@@ -149,7 +153,7 @@ function withExpiry(approval: Approval, now: number): Approval {
   return isOpen && now >= approval.expiresAt ? { ...approval, status: "expired" } : approval;
 }
 
-/** Returns the number of the UTC day of a time in milliseconds since the Unix epoch. */
+/** Returns the UTC day number for a timestamp in milliseconds since the Unix epoch. */
 export function dayOf(at: number): number {
   return Math.floor(at / DAY_MS);
 }

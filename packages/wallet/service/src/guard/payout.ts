@@ -42,7 +42,7 @@ const UNKNOWN = "unknown";
 export interface PayoutRequest extends Pick<ServiceOrder, "memo" | "isGift"> {
   readonly accountId: string;
   readonly idempotencyKey?: string | undefined;
-  /** Whether the request names a stored transaction instead of describing a payment. */
+  /** Whether the request refers to a stored transaction instead of describing a payment. */
   readonly isStored?: boolean;
 }
 
@@ -85,14 +85,17 @@ export function hasSameTerms(a: Payout, b: Payout): boolean {
   return a.redemptionMemo === b.redemptionMemo && payeesText(a) === payeesText(b);
 }
 
-/** Returns a stored transaction's payout with the details that only the request which built it, `counted`, had. */
+/**
+ * Returns a stored transaction's payout, adding the details that were known only to the request that built it.
+ * `counted` is that request's payout.
+ */
 export function withDetailsOf(counted: Payout, stored: Payout): Payout {
   const isGift = counted.payees.some(({ address }) => address === GIFT);
   const payees = isGift ? stored.payees.map(({ amount }) => ({ address: GIFT, amount })) : stored.payees;
   return { ...stored, payees, redemptionMemo: counted.redemptionMemo };
 }
 
-/** Returns whether `payout` takes no more of any token than `other`. */
+/** Returns whether `payout` spends no more of any token than `other` does. */
 export function isAtMost(payout: Payout, other: Payout): boolean {
   const limits = valuesOf(other);
   return [...valuesOf(payout)].every(([tokenId, value]) => value <= (limits.get(tokenId) ?? 0n));

@@ -10,8 +10,9 @@ export interface BlockRange {
 }
 
 /**
- * Returns what an account spent in a range of blocks without having submitted it through this store, by token. Blocks from before the UTC day of
- * `now` add nothing. Returns undefined if there is no such spending on any day.
+ * Returns the amounts, by token, that an account spent in a range of blocks through transactions that this store did
+ * not submit. Blocks from before the UTC day of `now` do not add to the totals. Returns undefined if there is no such
+ * spending on any day.
  */
 export function unloggedSpending(
   engine: WalletEngine,
@@ -47,8 +48,9 @@ export function unloggedSpending(
 }
 
 /**
- * Returns whether a log explains its inputs. It must have landed, or a later payment may have spent them. This store must also have
- * submitted it before then, or the key that did submit it has not been charged.
+ * Returns whether a log accounts for the spending of its inputs. The transaction must have landed; otherwise, a later
+ * payment may have spent the inputs. This store must also have submitted the transaction before it landed; otherwise,
+ * the API key that submitted it has not been charged.
  */
 function wasChargedAndLanded(engine: WalletEngine, log: TransactionLog): boolean {
   const { status, outputs, change, submittedBlockIndex, finalizedBlockIndex } = log;
@@ -61,8 +63,9 @@ function wasChargedAndLanded(engine: WalletEngine, log: TransactionLog): boolean
 }
 
 /**
- * Returns the value of the outputs that are certain to be change. Payers do not know the reserved subaddresses. On any other,
- * they can forge a change memo, so those count only if all such memos add up to the inputs.
+ * Returns the value of the outputs that are certain to be change. Outputs on reserved subaddresses always count,
+ * because payers do not know those subaddresses. On any other subaddress, a payer can forge a change memo, so those
+ * outputs count only if all such memos add up to the inputs.
  */
 function changeAmong(outputs: readonly Txo[], spent: bigint): bigint {
   const isReserved = ({ subaddressIndex = 0n }: Txo) => subaddressIndex >= FIRST_RESERVED_SUBADDRESS;
@@ -71,7 +74,9 @@ function changeAmong(outputs: readonly Txo[], spent: bigint): bigint {
   return totalOf(stated === spent ? change : change.filter(isReserved));
 }
 
-/** Returns what a change or merge memo says that its transaction spent besides this output. */
+/**
+ * Returns the amount that a transaction spent apart from this output, according to the output's change or merge memo.
+ */
 function outlayOf({ txOut, sharedSecret }: Txo): bigint | undefined {
   try {
     const memo = sharedSecret && parseMemo(decryptMemo(txOut.eMemo, sharedSecret));

@@ -37,7 +37,7 @@ interface CallOptions {
 }
 
 const MAX_BATCH = 1000;
-/** Syncing a view-only account takes five elements for each output. */
+/** The maximum number of JSON elements in a request. Syncing a view-only account requires five elements per output. */
 const MAX_ELEMENTS = 1_000_000;
 
 interface RequestResponse {
@@ -164,7 +164,7 @@ function misplacedKeyError(): RpcError {
   );
 }
 
-/** A document that a method could not read is the caller's mistake. */
+/** Reports a document that a method could not parse as an invalid request, because it is the caller's mistake. */
 function asInvalidRequest(error: unknown): unknown {
   return error instanceof DocumentError ? new RpcError("InvalidRequest", error.message) : error;
 }

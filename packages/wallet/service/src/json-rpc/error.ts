@@ -16,7 +16,7 @@ export type RpcErrorCode =
   | "GiftCodeNotFound"
   /** The service cannot do this, for example because no hardware wallet is connected or the ledger lacks the data. */
   | "Unavailable"
-  /** The service failed unexpectedly. Its log has the location. */
+  /** The service failed unexpectedly. The service log shows where the failure occurred. */
   | "Internal";
 
 /** The JSON-RPC error codes and their names. */

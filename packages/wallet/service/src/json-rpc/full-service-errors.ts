@@ -8,7 +8,7 @@ export interface FullServiceError {
   readonly details: string;
 }
 
-/** Returns the error for a variant that has a string argument, which its text repeats. */
+/** Returns the error for a variant that has a string argument. The argument is repeated in the error's details. */
 export function variant(name: string, label: string, argument: ErrorData[string] = ""): FullServiceError {
   return { serverError: `${name}(${JSON.stringify(`${argument}`)})`, details: `${label}: ${argument}` };
 }

@@ -75,7 +75,10 @@ export function method<Fields extends Parameters, Written extends Results>(
   const takesKey = names.includes(IDEMPOTENCY_KEY);
   const movesMoney = scope === "submit" || name.startsWith("build_");
 
-  /** Moves the idempotency key to its standard name. A caller relies on it to pay once, so it is never ignored. */
+  /**
+   * Moves the idempotency key to its standard parameter name. The key is never ignored, because callers rely on it to
+   * avoid paying twice.
+   */
   function withIdempotencyKey(members: ReadonlyMap<string, unknown>): ReadonlyMap<string, unknown> {
     const key = takesKey || movesMoney ? idempotencyKeyOf(members) : undefined;
     if (key === undefined) return members;

@@ -79,6 +79,7 @@ export function startJsonRpc(options: JsonRpcOptions): Promise<HttpServer> {
 function hostExemption(guard: CallGuard): (request: RequestHead) => boolean {
   const authenticate = guard.authenticate?.bind(guard);
   if (authenticate !== undefined) return () => requiresKey({ authenticate });
-  // This guard may ignore the key. Browsers send `Origin` with every POST, so a call without one does not come from a web page.
+  // A guard without `authenticate` may ignore the API key. Browsers send `Origin` with every POST, so a call without
+  // that header does not come from a web page.
   return (request) => callerOf(request).apiKey !== undefined && request.headers.origin === undefined;
 }

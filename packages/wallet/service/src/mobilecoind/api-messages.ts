@@ -14,8 +14,8 @@ import { BlockSchema } from "@mobilecoin-ts/wire/gen/blockchain_pb";
 import * as Api from "@mobilecoin-ts/wire/gen/external_pb";
 
 /**
- * Converts between internal records and API messages. If both have the same encoding (02 section 2.22), one is decoded
- * from the bytes of the other.
+ * Converts between internal records and API messages. If a record and a message have the same encoding (02 section
+ * 2.22), the conversion encodes one and decodes the bytes as the other.
  */
 
 export function accountKeyToApi(account: AccountKey): Api.AccountKey {

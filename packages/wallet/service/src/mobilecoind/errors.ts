@@ -25,7 +25,7 @@ export function outlayExists(): ConnectError {
   );
 }
 
-/** The reference's names and texts for errors of the engine. Its clients match on both. */
+/** The reference's error names and messages for engine errors. The reference's clients match on both. */
 const REFERENCE_NAMES: Partial<Record<string, string>> = {
   InsufficientFunds: "InsufficientFunds: Insufficient funds",
   WouldNeedDefragmentation: "InsufficientFundsFragmentedUtxos: Insufficient funds due to UTXO fragmentation",
@@ -42,7 +42,7 @@ const STATUSES: Partial<Record<string, Code>> = {
   RateLimited: Code.ResourceExhausted,
 };
 
-/** Converts errors that have a code. As in the reference, they are INTERNAL, except for those about the API key. */
+/** Converts coded errors to gRPC errors. As in the reference, their status is INTERNAL, except for API key errors. */
 export const statuses: Interceptor = (next) => async (request) => {
   try {
     return await next(request);

@@ -15,8 +15,9 @@ import type { Outlay } from "./tx-proposal.ts";
 export const REDEMPTION_MEMO_LENGTH = 64;
 
 /**
- * Returns the subaddress that a payment's memos name unless the client chooses one. As in the reference, that is the default
- * one, except within the account: the deposit feed needs the real source to distinguish a merge from a transfer.
+ * Returns the subaddress that a payment's memos identify as the sender if the client does not choose one. As in the
+ * reference, this is the default subaddress. Payments within the account use the real source instead, because the
+ * deposit feed needs it to distinguish a merge from a transfer.
  */
 export function defaultSender(account: AccountKey, source: bigint, outlays: readonly Outlay[]): bigint {
   const isInternal = outlays.some(({ receiver }) => isAddressOf({ keys: account }, receiver));

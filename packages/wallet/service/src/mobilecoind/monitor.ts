@@ -37,7 +37,10 @@ export interface MonitorRange extends Pick<Monitor, "firstSubaddress" | "numSuba
   readonly address: PublicAddress;
 }
 
-/** In this digest, the last field has an older name than it does elsewhere. */
+/**
+ * The digest format of an address in a monitor id. In this digest, the last field has an older name than it does
+ * elsewhere.
+ */
 const hashedAddress = d.struct<PublicAddress>("PublicAddress", [
   ["view_public_key", d.ristretto],
   ["spend_public_key", d.ristretto],

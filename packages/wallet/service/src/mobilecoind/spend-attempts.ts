@@ -32,8 +32,8 @@ const RECORDS = "mobilecoind";
 const ATTEMPTS = "spend-attempts";
 
 /**
- * Reports which outputs a submitted transaction is spending. The engine's pending payments are the source. Only attempts
- * without a transaction are stored here: those from a migrated mobilecoind database or from release 9ddaf5b.
+ * Reports which outputs a submitted transaction is spending, based on the engine's pending payments. This class stores
+ * only the attempts that have no transaction, which come from a migrated mobilecoind database or from release 9ddaf5b.
  */
 export class SpendAttempts {
   readonly #engine: WalletEngine;

@@ -117,7 +117,7 @@ export function txProposalFromApi(message: Api.TxProposal | undefined): TxPropos
   };
 }
 
-/** Returns the transaction of a proposal with the outputs that its outlays name. */
+/** Returns a proposal's transaction and the outputs that correspond to its outlays. */
 export function paymentOf({ tx, outlays }: TxProposal): Pick<FinishedTransaction, "tx" | "payees"> {
   const payees = outlays.map(
     ({ amount, receiver, txOutIndex, confirmationNumber = new Uint8Array(KEY_LENGTH) }) => ({

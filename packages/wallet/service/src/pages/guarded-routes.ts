@@ -34,7 +34,7 @@ export type GuardedRoute = (c: HttpContext, authorized: Authorized) => Promise<s
 
 export type GuardedRoutes = Readonly<Partial<Record<RouteName, GuardedRoute>>>;
 
-/** The largest bodies are lists of allowed addresses. */
+/** The request body limits. The largest bodies are lists of allowed addresses. */
 const BODY_LIMITS = { maxBytes: 8 * 1024 * 1024, maxElements: 100_000 };
 
 /**

@@ -1,7 +1,10 @@
 import type { IncomingMessage } from "node:http";
 import { isIdempotencyKeyName } from "../json-rpc/values/idempotency-key.ts";
 
-/** Returns whether a request has an idempotency key in a header or in its query. No route supports that, and ignoring it could pay twice. */
+/**
+ * Returns whether a request has an idempotency key in a header or in its query. No route reads the key from there, and
+ * ignoring it could cause a duplicate payment.
+ */
 export function hasIdempotencyKeyOutsideBody({ headers, url = "" }: IncomingMessage): boolean {
   if (Object.keys(headers).some(isIdempotencyKeyName)) return true;
   const query = url.indexOf("?");

@@ -90,7 +90,7 @@ const transactionLog = members({
   ...{ value_map: mapOf("decimal"), fee_amount: amount, submitted_block_index: maybe("decimal") },
   ...{ tombstone_block_index: maybe("decimal"), finalized_block_index: maybe("decimal") },
   ...{ status: "text", sent_time: "null", comment: "text" },
-  // This field is an addition of this service.
+  // This service adds this field to full-service's format.
   idempotency_key: "text",
 });
 
@@ -171,7 +171,7 @@ const blocks: Members = {
   watcher_infos: listOf(watcherInfo),
 };
 
-/** An addition of this service. */
+/** The sync status, which this service adds to full-service's format. */
 const syncStatus = members({ state: "text", blocks_behind: "decimal", lag_seconds: "decimal" });
 
 const networkStatus = members({

@@ -125,7 +125,7 @@ export class AccountTxos {
     this.#count(txo, "add");
   }
 
-  /** Adds an amount to the total that was paid to others, or removes it. */
+  /** Adds an amount to the total paid to others, or subtracts it from that total. */
   countSecreted(amount: Amount, change: "add" | "remove"): void {
     this.#all.sheet[change]("secreted", amount);
   }

@@ -51,7 +51,7 @@ export class AccountWallet {
   #needsSync = true;
   /** The block count at the end of the last `sync`. */
   #settledCount: BlockCount | undefined;
-  /** Counts calls of `lookAt`, so that a sync notices one that happens while it runs. */
+  /** The number of `lookAt` calls, which lets a sync detect a call that happens while the sync is running. */
   #lookups = 0;
   /** The callers' comments on payments in progress, by idempotency key. */
   readonly #comments = new Map<string, string>();
@@ -99,7 +99,7 @@ export class AccountWallet {
 
   /** Whether a sync has work to do even without a new block: new subaddresses over Fog, outdated logs or unsettled payments. */
   get needsSync(): boolean {
-    // A payment syncs the wallet too, but settles only itself.
+    // Sending a payment also syncs the wallet, but settles only that payment.
     return this.#needsSync || this.#outdated.size > 0 || this.#settledCount !== this.blockCount;
   }
 
@@ -110,7 +110,7 @@ export class AccountWallet {
     this.#needsSync = true;
   }
 
-  /** Scans the new blocks. @throws SdkError The errors of `OpenWallet.sync`. */
+  /** Scans the new blocks. Throws the same `SdkError`s as `OpenWallet.sync`. */
   sync(): Promise<void> {
     return this.#syncs.run(async () => {
       if (this.#closing.signal.aborted) return;
@@ -143,7 +143,7 @@ export class AccountWallet {
       });
       this.#outdated.delete(payment.id);
       const isSubmitted = now.status === "pending" || now.status === "succeeded";
-      // If other software built the transaction, only its log records the payees.
+      // If other software built the transaction, the payees are recorded only in the existing log.
       const isBuiltHere = built !== undefined && payment.purpose !== "adopted";
       const isKnown = known !== undefined && (payment.purpose === "adopted" || now.outputs.length === 0);
       const { id, inputs, outputs, change } = isKnown && !isBuiltHere ? known : now;
@@ -205,7 +205,10 @@ export class AccountWallet {
     return find()!;
   }
 
-  /** Marks failed logs as outdated if their payees were paid after all, by a retry that followed this store's backup. */
+  /**
+   * Marks failed logs as outdated if their payees were in fact paid by a retry that was sent after this store was
+   * backed up.
+   */
   async #recheckFailures(): Promise<void> {
     const { logs, ledger } = this.#context;
     this.#hasUnexplainedSpend = false;
@@ -258,7 +261,8 @@ export class AccountWallet {
 }
 
 /**
- * Returns the SDK's form of an account. A Fog address cannot be derived from view keys alone, so it is passed along.
+ * Returns an account in the form that the SDK uses. The address is included because a Fog address cannot be derived
+ * from view keys alone.
  */
 function walletAccountOf(keys: AccountKeys, address: PublicAddress): OpenWalletOptions["account"] {
   if (keys instanceof AccountKey || address.fogReportUrl === "") return keys;

@@ -22,7 +22,8 @@ export function requireVisibleToFog(owner: AddressOwner): void {
 }
 
 /**
- * Checks that no existing account has the same keys. Both would find the same outputs, and count them twice.
+ * Checks that no existing account has the same keys. Two such accounts would find the same outputs, which would then be
+ * counted twice.
  *
  * @throws WalletServiceError `AccountExists`, with the existing account's id in `data.id`
  */

@@ -62,7 +62,10 @@ function emptySums(): TokenSums {
   return { sums, spendable: new SortedValues() };
 }
 
-/** Unverified outputs count toward `maxSpendable`, as in full-service: an unsigned transaction can spend them. */
+/**
+ * Returns whether a category counts toward `maxSpendable`. As in full-service, unverified outputs count, because an
+ * unsigned transaction can spend them.
+ */
 function isSpendable(category: BalanceCategory): boolean {
   return category === "unspent" || category === "unverified";
 }

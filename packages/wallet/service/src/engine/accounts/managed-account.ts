@@ -31,7 +31,7 @@ import { accountIdOf } from "./txo-id.ts";
 
 const U64_LIMIT = 1n << 64n;
 
-/** The most subaddresses that a wallet over Fog accepts in one range. */
+/** The maximum number of subaddresses that a Fog wallet accepts in one range. */
 const MAX_FOG_RANGE = 1000n;
 
 export interface ManagedAccountContext extends PaymentsContext {
@@ -129,7 +129,10 @@ export class ManagedAccount implements ServiceAccount {
     return this.#opened.blockCount + 0n;
   }
 
-  /** Like `nextBlockIndex`, but a new account over Fog is not behind on the blocks before its first one. */
+  /**
+   * The number of blocks that count as scanned. This equals `nextBlockIndex`, except that a new account that syncs
+   * through Fog counts the blocks before its first block as scanned.
+   */
   get scannedBlockCount(): BlockIndex {
     return this.nextBlockIndex === 0n ? this.firstBlockIndex : this.nextBlockIndex;
   }
@@ -309,7 +312,10 @@ function walletOwner(
   };
 }
 
-/** Returns the subaddresses below `next`. For an account with Fog, each range is small enough for a wallet over Fog. */
+/**
+ * Returns the ranges of subaddresses below `next`. For a Fog account, each range is small enough for a wallet that
+ * syncs through Fog.
+ */
 function assignedRanges({ fogReportUrl }: PublicAddress, next: bigint): readonly Subaddresses[] {
   const size = fogReportUrl === "" ? next : MAX_FOG_RANGE;
   const ranges: Subaddresses[] = [];

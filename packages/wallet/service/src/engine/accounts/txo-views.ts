@@ -38,8 +38,9 @@ export function receivedTxo(
 }
 
 /**
- * Parses the memo of an output that this service built. The SDK hides a destination memo outside the change subaddress, where
- * any sender could forge one, but that is where the change of a `spend_subaddress` payment goes.
+ * Parses the memo of an output that this service built. The SDK hides destination memos outside the change subaddress,
+ * because any sender could forge them there. However, a `spend_subaddress` payment sends its change outside the change
+ * subaddress, so this function reads the memo directly.
  */
 function ownMemo(payload: Uint8Array): Memo | undefined {
   try {

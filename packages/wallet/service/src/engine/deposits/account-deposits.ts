@@ -59,7 +59,7 @@ export class AccountDeposits {
     if (previous?.state !== found.state) {
       if (previous !== undefined) for (const funds of this.#fundsOf(previous)) funds.invalidate();
       for (const funds of this.#fundsOf(found)) funds.add(txo);
-      // An ordinary new block cannot change a verdict, but an output that was unknown until now can.
+      // An ordinary new block cannot change a classification, but a previously unknown output can.
       if (previous !== undefined || spentIn !== undefined) this.#hasNewFacts = true;
     }
     const wasSpent = previous?.state === "owned" && previous.output.spentIn !== undefined;
@@ -72,7 +72,10 @@ export class AccountDeposits {
     if (!wasPlaced && found.state !== "unclaimed" && mayBeDeposit(found.output)) this.#arrivals.push(txo);
   }
 
-  /** Returns the outputs that are new since the last call, and the uncertain ones if new facts may decide them. */
+  /**
+   * Returns the outputs that are new since the last call. Also returns the uncertain outputs if new facts may resolve
+   * them.
+   */
   takeArrivals(): readonly OwnTxo[] {
     const arrivals = this.#hasNewFacts ? [...this.#arrivals, ...this.#parked] : this.#arrivals;
     if (this.#hasNewFacts) this.#parked.clear();
@@ -155,7 +158,7 @@ function fundsKey(tokenId: bigint, scope: FundsScope): string {
   return `${tokenId} ${scope}`;
 }
 
-/** Keeps ordinary change out of the queue. */
+/** Returns whether an output may be a deposit. This keeps ordinary change out of the classification queue. */
 function mayBeDeposit({ subaddressIndex, memo }: UnverifiedTxOut): boolean {
   if (subaddressIndex === CHANGE_SUBADDRESS) return memo?.kind === "giftCodeSender";
   return subaddressIndex < FIRST_RESERVED_SUBADDRESS;

@@ -1,4 +1,7 @@
-/** Decides which outputs are deposits. docs/wallet-service/deposits.md has the rules, and docs/adr/0014 the argument. */
+/**
+ * Decides which outputs are deposits. See docs/wallet-service/deposits.md for the rules, and docs/adr/0014 for the
+ * rationale.
+ */
 import {
   CHANGE_SUBADDRESS,
   DEFAULT_SUBADDRESS,
@@ -27,9 +30,12 @@ export interface BlockFacts {
   readonly orphaned: bigint;
   /** Whether the account may have received funds in blocks that were not scanned. */
   readonly hasUnscannedPast: boolean;
-  /** Returns the hash by which memos name one of the account's addresses. */
+  /** Returns the hash that identifies one of the account's addresses in memos. */
   readonly addressHash: (subaddressIndex: bigint) => Uint8Array;
-  /** Returns whether the receiving address itself wrote an output's sender memo; undefined with view keys only. */
+  /**
+   * Returns whether the receiving address itself wrote an output's sender memo, or undefined if the account has only
+   * view keys.
+   */
   readonly isSelfAuthenticated: (output: UnverifiedTxOut) => boolean | undefined;
 }
 
@@ -43,7 +49,10 @@ interface ReadOutput {
 interface Accounting {
   /** The value of the inputs that memos on the change subaddress do not explain. */
   readonly unexplained: bigint;
-  /** The most that a transaction without such a memo can have spent, including funds with unknown key images. */
+  /**
+   * The maximum that a transaction without a memo on the change subaddress can have spent, including funds with unknown
+   * key images.
+   */
   readonly room: bigint;
   /** Outputs on ordinary subaddresses with a change memo that matches some of the inputs. */
   readonly claims: readonly ReadOutput[];
@@ -104,7 +113,10 @@ export class BlockClassifier {
     return this.#unknown > 0n ? "unknownSpends" : "ambiguous";
   }
 
-  /** Other wallets claim gifts to the change subaddress. That is a deposit unless the account funded the gift. */
+  /**
+   * Classifies an output on a reserved subaddress. Other wallets claim gifts to the change subaddress, and such a claim
+   * is a deposit unless the account funded the gift.
+   */
   #classifyReserved({ subaddressIndex, value, memo }: ReadOutput): Verdict {
     if (subaddressIndex !== CHANGE_SUBADDRESS || memo?.kind !== "giftCodeSender") return "internal";
     const gift = value + memo.fee;
@@ -115,7 +127,10 @@ export class BlockClassifier {
     return this.#facts.unverified(GIFT_CODE_SUBADDRESS) >= gift ? "unknownSpends" : "deposit";
   }
 
-  /** Any payer can write a change memo, so it counts only if the account's inputs add up to what it states. */
+  /**
+   * Classifies an output that has a change memo. Any payer can write a change memo, so the memo is trusted only if the
+   * account's inputs add up to the stated total.
+   */
   #classifyClaim(cost: bigint): Verdict {
     const { room, isBalanced } = this.#account();
     if (cost <= room && this.#isSumOfInputs(cost)) return isBalanced ? "internal" : this.#uncertain;
@@ -148,13 +163,19 @@ export class BlockClassifier {
     return value >= remaining || hasOtherChange ? "deposit" : this.#uncertain;
   }
 
-  /** Returns whether a change memo is consistent with an address having paid this output to itself. Offline signers write no sender memos. */
+  /**
+   * Returns whether a change memo is consistent with an address having paid this output to itself. The change memo is
+   * used because offline signers write no sender memos.
+   */
   #recordsPaymentToSelf(change: ReadOutput, output: ReadOutput): boolean {
     const payer = change.subaddressIndex === CHANGE_SUBADDRESS ? DEFAULT_SUBADDRESS : change.subaddressIndex;
     return payer === output.subaddressIndex && this.#mayHavePaid(change, output);
   }
 
-  /** Returns whether a change memo is consistent with `output` being one of its payees. It names only the last of them. */
+  /**
+   * Returns whether a change memo is consistent with `output` being one of its payees. The memo identifies only the
+   * last payee.
+   */
   #mayHavePaid({ memo }: ReadOutput, { subaddressIndex, value }: ReadOutput): boolean {
     if (memo === undefined || !("recipientHash" in memo)) return false;
     const paid = memo.totalOutlay - memo.fee;
@@ -171,7 +192,8 @@ export class BlockClassifier {
     const costs = reserved.map(trustedCost);
     // If the memos state more than was spent, some inputs are unknown and the memos rule nothing out.
     let unexplained = sum(costs) > this.#spent ? this.#spent : this.#spent - sum(costs);
-    // Every transaction needs an input, so there is none left for a transaction whose change went elsewhere.
+    // Every transaction needs an input. If the known change outputs account for all inputs, no input remains for a
+    // transaction whose change went elsewhere.
     const changeCount = reserved.filter(
       (output) => isUnmarkedChange(output) || (claimedCost(output) ?? 0n) > 0n,
     ).length;
@@ -209,7 +231,10 @@ export class BlockClassifier {
   }
 }
 
-/** Reads the raw memo, because the wallet hides change memos that are not on the change subaddress. */
+/**
+ * Extracts the fields that classification needs. Parses the raw memo, because the wallet hides change memos that are
+ * not on the change subaddress.
+ */
 function readOutput({ subaddressIndex, amount: { value }, memo, memoPayload }: UnverifiedTxOut): ReadOutput {
   try {
     return { subaddressIndex, value, memo: memo ?? parseMemo(memoPayload) };

@@ -1,10 +1,12 @@
-/** The formats of deposit cursors. A cursor identifies a set of deposits, so it means the same in every store. */
+/** The formats of deposit cursors. A cursor identifies a set of deposits, so it has the same meaning in every store. */
 import type { DepositRecord } from "./deposit-record.ts";
 
 /** The deposits that a reader has received. */
 export interface ReceivedSet {
   readonly count: number;
-  /** The sum of their `weightOf`, modulo 2^128. It does not depend on their order. */
+  /**
+   * The sum of the deposits' weights (see `weightOf`), modulo 2^128. It does not depend on the order of the deposits.
+   */
   readonly digest: bigint;
 }
 
@@ -17,7 +19,7 @@ export interface LegacyMark {
 
 export type Mark = ReceivedSet | LegacyMark;
 
-/** Names a reordering of the first `length` rows that starts with the deposits of `origin`. */
+/** Identifies a reordering of the first `length` rows in which the deposits of `origin` come first. */
 export interface Detour {
   readonly origin: Mark;
   readonly length: number;
@@ -54,7 +56,7 @@ export function formatCursor(mark: Mark, detour?: Detour): string {
   return detour === undefined ? text : `${text}~${formatCursor(detour.origin)}~${detour.length}`;
 }
 
-/** Returns undefined if the string is not a cursor. */
+/** Parses a cursor. Returns undefined if the string is not a cursor. */
 export function parseCursor(cursor: string): ParsedCursor | undefined {
   const [, own = cursor, originText, length] = WITH_DETOUR.exec(cursor) ?? [];
   const mark = parseMark(own);

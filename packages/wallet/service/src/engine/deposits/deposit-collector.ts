@@ -8,7 +8,7 @@ import type { DepositFeed } from "./deposit-feed.ts";
 
 interface Arrival {
   readonly account: ManagedAccount;
-  /** A rescan replaces the account's tracker, and reports all outputs again. */
+  /** The account's deposit tracker. A rescan replaces the tracker and reports all outputs again. */
   readonly tracker: AccountDeposits;
   readonly txo: OwnTxo;
 }
@@ -22,7 +22,10 @@ export class DepositCollector {
   readonly #queue = new TaskQueue();
   /** Outputs of blocks that some synced account has not scanned yet. */
   #waiting: readonly Arrival[] = [];
-  /** Outputs of blocks that the feed has already passed, for example after an import. The next one is last. */
+  /**
+   * Outputs from blocks that the feed has already passed, for example after an import. The next output to process is at
+   * the end of the array.
+   */
   #late: Arrival[] = [];
 
   constructor(feed: DepositFeed) {

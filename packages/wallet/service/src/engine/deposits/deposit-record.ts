@@ -15,7 +15,10 @@ export interface DepositRecord {
   readonly receivedAt: bigint | undefined;
   /** The output's position in the ledger. Undefined in records that release 9ddaf5b wrote. */
   readonly globalIndex: bigint | undefined;
-  /** Whether the account appears to have made the transaction. Release 9ddaf5b omitted those that it had made itself. */
+  /**
+   * Whether the account appears to have sent the transaction. Release 9ddaf5b omitted deposits from transactions that
+   * it had built itself.
+   */
   readonly isOwnTransfer: boolean;
 }
 

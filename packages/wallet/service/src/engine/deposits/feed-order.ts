@@ -16,10 +16,13 @@ import { hasKeyPrefix, lengthsToTry, reorder } from "./reorder.ts";
 /** The number of rows between cached digests of the feed. */
 const CHECKPOINT_INTERVAL = 32;
 
-/** The most cursors from differently ordered feeds whose positions are cached. */
+/** The maximum number of cached positions for cursors from differently ordered feeds. */
 const MAX_CACHED_PLACES = 16;
 
-/** A reader's position: it has received the first `count` rows, in the feed's own order or in that of a detour. */
+/**
+ * A reader's position. The reader has received the first `count` rows, in either the feed's own order or the order of a
+ * `Detour`.
+ */
 interface Place extends ReceivedSet {
   readonly detour?: Detour & { readonly order: readonly number[] };
 }
@@ -29,13 +32,16 @@ export interface FeedEntry {
   readonly cursor: DepositCursor;
 }
 
-/** The sequence of published deposits. It issues cursors, and resumes those of any feed of the same ledger. */
+/**
+ * The sequence of published deposits. It issues cursors, and can resume from cursors issued by any feed of the same
+ * ledger.
+ */
 export class FeedOrder {
   readonly #isSynced: () => boolean;
   readonly #rows: DepositRecord[] = [];
   readonly #checkpoints: bigint[] = [0n];
   #digest = 0n;
-  /** The position of a cursor, or the feed length at which it was not found. */
+  /** Maps each cursor to its position or, if the search failed, to the feed length at the time of the search. */
   readonly #places = new LruMap<Place | number>(MAX_CACHED_PLACES);
 
   /** @param isSynced Returns whether the feed has every deposit that the service can currently find. */
@@ -95,7 +101,8 @@ export class FeedOrder {
     if (own !== undefined) return own;
     const cached = this.#places.get(cursor);
     if (typeof cached === "object") return cached;
-    // A count that matches by chance would misplace a legacy cursor, so it is placed only in a complete feed.
+    // A count that matches by chance would resolve a legacy cursor to the wrong position, so legacy cursors are
+    // resolved only when the feed is complete.
     if (cached !== this.length && ("digest" in mark || this.#isSynced())) {
       const place = (detour && this.#onDetour(mark, detour)) ?? this.#search(mark);
       this.#places.set(cursor, place ?? this.length);

@@ -1,9 +1,12 @@
-/** Finds the deposits of a cursor in a feed that has them in a different order than the feed that issued it. */
+/**
+ * Finds the deposits that a cursor identifies when this feed orders them differently from the feed that issued the
+ * cursor.
+ */
 import { bytesToHex } from "@mobilecoin-ts/crypto";
 import { type LegacyMark, type Mark, type ReceivedSet, toDigest, weightOf } from "./cursor.ts";
 import type { DepositRecord } from "./deposit-record.ts";
 
-/** The most earlier states of the feed that are searched. Each search takes linear time. */
+/** The maximum number of earlier feed states to search. Each search takes linear time. */
 const MAX_EARLIER_STATES = 4;
 
 /**
@@ -23,7 +26,10 @@ export function reorder(rows: readonly DepositRecord[], mark: Mark): readonly nu
   return [...received, ...positions.filter((position) => !isReceived.has(position))];
 }
 
-/** Returns the feed lengths at which to try `reorder`: the current one, then those before the latest late deposits. */
+/**
+ * Returns the feed lengths at which to try `reorder`: first the current length, then the lengths just before the most
+ * recent late deposits.
+ */
 export function lengthsToTry(rows: readonly DepositRecord[]): readonly number[] {
   const lengths = [rows.length];
   for (let i = rows.length - 1; i > 0 && lengths.length <= MAX_EARLIER_STATES; i--) {
@@ -36,7 +42,10 @@ export function hasKeyPrefix({ publicKey }: DepositRecord, { keyPrefix }: Legacy
   return bytesToHex(publicKey.subarray(0, 8)) === keyPrefix;
 }
 
-/** Looks for a reader that has all deposits up to some point in the ledger, except for at most two. */
+/**
+ * Tries to match a cursor whose reader has received all deposits up to some point in the ledger, with at most two
+ * exceptions.
+ */
 function findSet(rows: readonly DepositRecord[], sorted: readonly number[], { count, digest }: ReceivedSet) {
   const positions = sorted.slice(0, count + 2);
   const weights = positions.map((position) => weightOf(rows[position]!));
@@ -56,7 +65,10 @@ function findSet(rows: readonly DepositRecord[], sorted: readonly number[], { co
   return undefined;
 }
 
-/** Looks for a reader that has all deposits between two points in the ledger, because its service had a later first block. */
+/**
+ * Tries to match a cursor whose reader has received all deposits between two points in the ledger. This happens if the
+ * reader's service started scanning at a later block.
+ */
 function findRange(
   rows: readonly DepositRecord[],
   sorted: readonly number[],
@@ -72,8 +84,9 @@ function findRange(
 }
 
 /**
- * Accepts a cursor of release 9ddaf5b if its count matches the ledger without the account's own transfers, which that release
- * omitted. A count that includes them is rejected, because it could equally stand for deposits that this feed lacks.
+ * Accepts a cursor from release 9ddaf5b if its count matches the ledger without the account's own transfers, which that
+ * release omitted. A count that includes those transfers is rejected, because the difference could equally be due to
+ * deposits that are missing from this feed.
  */
 function findLegacy(rows: readonly DepositRecord[], sorted: readonly number[], mark: LegacyMark) {
   const last = sorted.findIndex((position) => hasKeyPrefix(rows[position]!, mark));
@@ -82,7 +95,10 @@ function findLegacy(rows: readonly DepositRecord[], sorted: readonly number[], m
   return listed.length === mark.count ? listed : undefined;
 }
 
-/** Records of release 9ddaf5b have no global index, and keep their order within a block. */
+/**
+ * Compares deposits by their position in the ledger. Records from release 9ddaf5b have no global index, so they keep
+ * their existing order within a block.
+ */
 function compareInLedger(a: DepositRecord, b: DepositRecord): number {
   return Number(a.blockIndex - b.blockIndex) || Number((a.globalIndex ?? -1n) - (b.globalIndex ?? -1n));
 }

@@ -4,7 +4,7 @@ import { WalletServiceError } from "../error.ts";
 import type { DepositFeed } from "./deposit-feed.ts";
 import { depositOf, depositRecordOf } from "./deposit-record.ts";
 
-/** The output's position in the ledger. */
+/** The format of a cursor for uncertain deposits. The number is the output's position in the ledger. */
 const CURSOR = /^uncertain-(\d{1,20})$/;
 
 /** Implements `WalletEngine.uncertainDeposits`. */

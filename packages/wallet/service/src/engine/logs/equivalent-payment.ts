@@ -4,15 +4,17 @@ import type { LedgerReads } from "../ledger-reads.ts";
 import type { LogRecord } from "./log-record.ts";
 
 /**
- * Returns the block in which another transaction created all payee outputs of a log, if there is one. Transactions that were
- * built under one idempotency key share those outputs, so a saved one can fail although its payees were paid. Over Fog, this cannot be checked.
+ * Returns the block in which another transaction created all of a log's payee outputs, if there is such a block.
+ * Transactions built with the same idempotency key share those outputs, so a saved transaction can fail even though its
+ * payees were paid. This check is not possible over Fog.
  */
 export async function blockOfEquivalentPayment(
   ledger: LedgerReads,
   { id, outputs }: LogRecord,
 ): Promise<BlockIndex | undefined> {
   if (ledger.isOverFog) return undefined;
-  // A log that is not named after one of its outputs is a duplicate, and the other log reports the payment.
+  // If a log's id is not the public key of one of its outputs, the log is a duplicate, and the original log reports the
+  // payment.
   const named = outputs.find(({ txOut }) => bytesToHex(txOut.publicKey) === id);
   const blockIndex = named && (await ledger.blockOfTxOut(named.txOut.publicKey));
   if (blockIndex === undefined) return undefined;

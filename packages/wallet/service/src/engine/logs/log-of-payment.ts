@@ -81,7 +81,7 @@ function positionOf(paid: readonly PaidOutput[], { txOut }: BuiltOutput): number
   return paid.findIndex(({ publicKey }) => equalBytes(publicKey, txOut.publicKey));
 }
 
-/** Opens an output with the account's view key. Returns undefined if it was made for another key. */
+/** Decrypts an output with the account's view key. Returns undefined if the output was created for a different key. */
 export function openWithViewKey({ keys }: AddressOwner, { maskedAmount, publicKey }: TxOut) {
   if (maskedAmount === undefined) return undefined;
   const sharedSecret = recoverSharedSecret(keys.viewPrivateKey, Point.decode(publicKey));
@@ -167,7 +167,10 @@ function statusOf({ status }: Payment): TransactionStatus {
   }
 }
 
-/** Returns whether the account's view key opens payments to an address. Lookalike addresses pass too, so limits use `openOwnOutput`. */
+/**
+ * Returns whether the account's view key can decrypt payments to an address. Lookalike addresses also pass this test,
+ * so spending limits use `openOwnOutput` instead.
+ */
 export function isAddressOf({ keys }: Pick<AddressOwner, "keys">, address: PublicAddress): boolean {
   const spendPublicKey = Point.tryDecode(address.spendPublicKey);
   if (spendPublicKey === undefined) return false;

@@ -11,7 +11,7 @@ export interface CreatedOutput {
   readonly output: LogOutput;
 }
 
-/** The statuses in the order in which they take precedence among logs with the same payee outputs, lowest first. */
+/** The log statuses in ascending order of precedence, for choosing among logs with the same payee outputs. */
 const PROGRESS: readonly string[] = ["failed", "built", "signed", "pending", "succeeded"];
 
 /** The transaction logs of all accounts. */
@@ -24,7 +24,10 @@ export class TransactionLogs {
   readonly #submitted: number[] = [];
   readonly #unsubmitted = new Set<number>();
   readonly #pending = new Set<number>();
-  /** The positions of the logs that are named by their hash because another has their id, by their output keys. */
+  /**
+   * The positions of duplicate logs, indexed by their output keys. A duplicate uses its transaction hash as its id,
+   * because another log already has the usual id.
+   */
   readonly #duplicates = new Map<string, Set<number>>();
   /** The created outputs, by id and by public key in hex. */
   readonly #createdOutputs = new Map<string, CreatedOutput>();
@@ -38,7 +41,10 @@ export class TransactionLogs {
     return new TransactionLogs(await PagedTable.open(records, "transaction logs", logRecordCodec));
   }
 
-  /** Returns the log that callers see: of all transactions with the same payee outputs, the one that got furthest. */
+  /**
+   * Returns the log that callers see. If several transactions have the same payee outputs, this is the log of the
+   * transaction that progressed furthest.
+   */
   find(id: string): LogRecord | undefined {
     const log = this.stored(id);
     const group = log && this.#groupOf(log);
@@ -50,7 +56,10 @@ export class TransactionLogs {
     return this.#at(this.#byId.get(id));
   }
 
-  /** Returns undefined unless other logs have the same payee outputs. The group has the id that is named after those. */
+  /**
+   * Returns the group of logs that have the same payee outputs as this log, or undefined if there are no others. The
+   * group's id is derived from those outputs.
+   */
   #groupOf(log: LogRecord): { readonly id: string; readonly leader: LogRecord } | undefined {
     if (this.#duplicates.size === 0) return undefined;
     const outputs = outputKeysOf(log);
@@ -85,7 +94,8 @@ export class TransactionLogs {
     const known = this.#byKey.get(keyOf(log.accountId, log.idempotencyKey));
     const holder = this.#byId.get(log.id);
     const other = holder === known ? undefined : this.#at(holder);
-    // An id is a payee's output key. A registered transaction yields it to the payment that can create that output again.
+    // A log's id is the public key of a payee output. If a registered transaction holds that id, reassign the id to the
+    // payment that can recreate the output.
     if (holder !== undefined && other !== undefined && isKeyOfTransaction(other.idempotencyKey)) {
       this.#replace(holder, { ...other, id: hashInKey(other.idempotencyKey) });
     }

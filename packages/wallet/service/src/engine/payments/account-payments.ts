@@ -76,7 +76,7 @@ export class AccountPayments {
   async submit(logId: string, { comment, signal }: SubmitOptions = {}): Promise<TransactionLog> {
     const { idempotencyKey, status } = this.#log(logId);
     const shown = () => transactionLogOf(required(this.#context.logs.find(logId), logId));
-    // Another transaction may have paid the same outputs, or may still do so, which the SDK does not know.
+    // The SDK does not know that another transaction may have created the same payee outputs, or may still create them.
     const isSettled =
       status === "failed"
         ? shown().status !== "failed"
@@ -89,7 +89,7 @@ export class AccountPayments {
         { data: { id: logId } },
       );
     }
-    // The SDK's record is void if a transaction that this store does not have paid the same outputs.
+    // The SDK's record is invalid if a transaction that is missing from this store created the same payee outputs.
     if (
       status === "succeeded" &&
       (await this.#account.opened.wallet.payment(idempotencyKey))?.status.state === "void"
@@ -270,7 +270,8 @@ export class AccountPayments {
   /** Runs a step of a payment and returns its log. @throws WalletServiceError `NotSynced` if lag may explain missing funds. */
   async #logged(...step: Parameters<AccountWallet["logOf"]>): Promise<TransactionLog> {
     for (let isRetry = false; ; isRetry = true) {
-      // Coin selection sees at least these blocks. A sync that finishes after it must not make its error look final.
+      // Coin selection sees at least this many blocks. Read the count first, so that a sync that finishes after coin
+      // selection cannot make an insufficient funds error look final.
       const scanned = this.#account.nextBlockIndex;
       try {
         return transactionLogOf(await this.#account.opened.logOf(...step));

@@ -1,6 +1,6 @@
 import { WalletServiceError } from "../error.ts";
 
-/** Returns the error that replaces `cause`, a lack of funds, while an account is behind the network. */
+/** Returns the error that replaces an insufficient funds error (`cause`) while an account is behind the network. */
 export function notSynced(scanned: bigint, network: bigint, cause: unknown): WalletServiceError {
   return new WalletServiceError(
     "NotSynced",

@@ -22,7 +22,10 @@ export interface Movement {
   readonly fee: Amount;
 }
 
-/** Opens an output if the account can spend it. The view key alone also opens outputs that belong to lookalike addresses. */
+/**
+ * Decrypts an output if the account can spend it. The view key alone is not a sufficient test, because it also decrypts
+ * outputs that belong to lookalike addresses.
+ */
 export function openOwnOutput(spender: Spender, txOut: TxOut): BuiltOutput | undefined {
   const opened = openWithViewKey(spender, txOut);
   if (opened === undefined) return undefined;
@@ -33,9 +36,13 @@ export function openOwnOutput(spender: Spender, txOut: TxOut): BuiltOutput | und
   return index === undefined ? undefined : { ...opened, txOut, recipient: addressOf(spender, index) };
 }
 
-/** Returns everything that a transaction takes out of the account. Value that no output explains has no address. */
+/**
+ * Returns all funds that a transaction moves out of the account. Any value that the known outputs do not account for is
+ * listed without an address.
+ */
 export function outflowOf(spender: Spender, { inputs, payees, change, fee }: Movement): Outflow {
-  // An address with the account's keys but without its Fog would hide the output from a service that uses Fog.
+  // Compare the whole address. Paying an address that has the account's keys but not its Fog settings would hide the
+  // output from a service that uses Fog.
   const isOwn = (txOut: TxOut, to: PublicAddress) => {
     const own = openOwnOutput(spender, txOut);
     return own !== undefined && addressesEqual(own.recipient, to);

@@ -2,7 +2,10 @@ import { bytesToHex } from "@mobilecoin-ts/crypto";
 import { systemRandom } from "@mobilecoin-ts/curve";
 import { type Tx, txHash } from "@mobilecoin-ts/transaction";
 
-/** Returns a key for a request that has none. The SDK recognizes this form, and reports no error that invites a second payment. */
+/**
+ * Generates an idempotency key for a request that has none. The SDK recognizes this key format, and never reports an
+ * error that would prompt the caller to pay a second time.
+ */
 export function generatedKey(): string {
   return `generated-${bytesToHex(systemRandom(16))}`;
 }
@@ -16,7 +19,7 @@ export function isKeyOfTransaction(key: string): boolean {
   return /^transaction-[0-9a-f]{64}$/.test(key);
 }
 
-/** Returns the id that the SDK gives to the claim of the gift with this key image. */
+/** Returns the payment id that the SDK assigns when it claims the gift with this key image. */
 export function keyOfClaim(keyImage: Uint8Array): string {
   return `claimGift ${bytesToHex(keyImage)}`;
 }
@@ -25,7 +28,7 @@ export function isKeyOfClaim(key: string): boolean {
   return /^claimGift [0-9a-f]{64}$/.test(key);
 }
 
-/** Returns the transaction hash, in hex, in a result of `keyOfTransaction`. */
+/** Extracts the transaction hash, in hex, from a key that `keyOfTransaction` returned. */
 export function hashInKey(key: string): string {
   return key.slice(-64);
 }

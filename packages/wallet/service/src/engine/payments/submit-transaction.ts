@@ -15,10 +15,10 @@ export interface Submission extends Pick<FinishedTransaction, "tx" | "payees"> {
   readonly comment?: string | undefined;
 }
 
-/** The waits before a relayed transaction is proposed again, in milliseconds (docs/protocol, 03 section 2.16.8). */
+/** The delays before a relayed transaction is proposed again, in milliseconds (docs/protocol, 03 section 2.16.8). */
 const RELAY_DELAYS_MS = [50, 500, 500, 750, 1000];
 
-/** The rejections of a transaction that is already in the ledger. */
+/** The rejection codes for a transaction that is already in the ledger. */
 const ALREADY_LANDED: ReadonlySet<string> = new Set([
   "ContainsSpentKeyImage",
   "ContainsExistingOutputPublicKey",

@@ -16,7 +16,10 @@ const NONCE_LENGTH = 12;
 /** The base-2 logarithm of the scrypt cost. Each guess takes half a second and 128 MiB. */
 const COST_LOG2 = 17;
 
-/** The service never writes a higher cost, which would need more memory than most machines have. */
+/**
+ * The maximum scrypt cost, as a base-2 logarithm. The service never writes a higher cost, which would need more memory
+ * than most machines have.
+ */
 const MAX_COST_LOG2 = 22;
 
 /** The store's master key, encrypted under a key that is derived from the passphrase. */

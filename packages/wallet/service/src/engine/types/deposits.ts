@@ -24,7 +24,10 @@ export type UncertaintyReason =
   /** The account spent funds in the same block, and the ledger does not show whether this output is the change. */
   | "ambiguous";
 
-/** An output that may be either a deposit or the account's own change. Its cursor only pages through such outputs. */
+/**
+ * An output that may be either a deposit or the account's own change. Its cursor is valid only for paging through
+ * uncertain deposits.
+ */
 export interface UncertainDeposit extends Deposit {
   readonly reason: UncertaintyReason;
 }

@@ -36,7 +36,7 @@ export interface Outflow {
   readonly fee: Amount;
 }
 
-/** Called for each transaction before it is stored or sent. It throws to prevent that. */
+/** Called for each transaction before it is stored or sent. The callback rejects the transaction by throwing. */
 export type Authorize = (outflow: Outflow) => Promise<void>;
 
 /** A signed transaction that did not come from `ServiceAccount.build`. */

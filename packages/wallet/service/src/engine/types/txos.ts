@@ -3,7 +3,10 @@ import type { Page } from "./page.ts";
 
 export type TxoStatus = "created" | "orphaned" | "pending" | "secreted" | "spent" | "unspent" | "unverified";
 
-/** The totals in smallest units for full-service's output statuses. `maxSpendable` is the most that one payment can send after its fee. */
+/**
+ * The balance for each of full-service's output statuses, in smallest units. `maxSpendable` is the maximum that one
+ * payment can send after its fee.
+ */
 export type TokenBalance = Readonly<
   Record<"maxSpendable" | "unverified" | "unspent" | "pending" | "spent" | "secreted" | "orphaned", bigint>
 >;

@@ -23,9 +23,9 @@ export interface DeliveryOptions {
 }
 
 /**
- * Delivers events to one receiver in order, and sends the next one only after the previous one is acknowledged.
- * Progress is stored after each acknowledgment. If the service stops before that, it sends the event again with the
- * same id.
+ * Delivers events to one receiver in order, and sends each event only after the previous one is acknowledged. Progress
+ * is stored after each acknowledgment. If the service stops before the progress is stored, it sends the event again
+ * with the same id.
  */
 export class Delivery {
   readonly webhook: StoredWebhook;

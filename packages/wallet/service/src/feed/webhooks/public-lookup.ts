@@ -22,8 +22,8 @@ export function isPrivateAddress(address: string): boolean {
 }
 
 /**
- * Resolves names with the system resolver, and rejects those that resolve to a private address. The connection uses the
- * same addresses that were checked. The error of `privateAddress` is passed to the callback.
+ * Resolves host names with the system resolver, and rejects names that resolve to a private address by passing the
+ * `privateAddress` error to the callback. The connection uses the same addresses that were checked.
  */
 export const publicLookup: LookupFunction = (hostname, options, callback) => {
   systemLookup(hostname, { ...options, all: true }, (error, addresses) => {

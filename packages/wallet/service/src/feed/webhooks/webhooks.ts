@@ -105,8 +105,9 @@ export class Webhooks implements AsyncDisposable {
   }
 
   /**
-   * Retries immediately, even if the webhook was stopped. No event is skipped. @throws WalletServiceError
-   * `WebhookNotFound`
+   * Retries immediately, even if the webhook was stopped. No event is skipped.
+   *
+   * @throws WalletServiceError `WebhookNotFound`
    */
   async resume(id: string): Promise<void> {
     const delivery = this.#deliveryOf(id);

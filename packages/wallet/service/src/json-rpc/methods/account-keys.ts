@@ -14,7 +14,10 @@ import { fogInfoOf, fogInfoParameter } from "./fog-info.ts";
 
 /** Every account has subaddresses 0 and 1, as in full-service. */
 const MIN_NEXT_SUBADDRESS = 2n;
-/** An import derives every earlier subaddress, and blocks other imports while it does. */
+/**
+ * The maximum `next_subaddress_index` of an import. An import derives every earlier subaddress, and blocks other
+ * imports in the meantime.
+ */
 const MAX_NEXT_SUBADDRESS = 10_000_000n;
 
 const creation = {

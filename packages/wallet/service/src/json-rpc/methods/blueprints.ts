@@ -86,7 +86,10 @@ const blueprintModel = model(
   }),
 );
 
-/** The service stores the transaction, so a returned blueprint is used only to identify it. */
+/**
+ * The schema of a blueprint that a caller sends back. The service stores the transaction, so the blueprint is used only
+ * to identify that transaction.
+ */
 const blueprintParameter = take.object(
   { payloadTxoContexts: take.listOf(take.object({ txOutPublicKey: take.bytes32 }), 16) },
   blueprintModel.schema,

@@ -45,7 +45,10 @@ export function knownBlocks({ heights: { network, local }, accounts, syncStatus 
   };
 }
 
-/** This is a separate member of the result, because full-service's clients compare the members of its own objects exactly. */
+/**
+ * The sync status. It is a separate member of the result, because full-service's clients require full-service's own
+ * objects to have exactly the expected members.
+ */
 const syncStatusModel = model(
   "SyncStatus",
   {

@@ -55,7 +55,7 @@ const receiptParameter = take.object(
   receiptModel.schema,
 );
 
-/** The status of a receipt, under full-service's names. */
+/** The status of a receipt, using full-service's status names. */
 const statusSchema = z.xor([
   z.enum(["TransactionSuccess", "TransactionPending", "InvalidConfirmation", "FailedAmountDecryption"]),
   z.object({ AmountMismatch: z.string() }),
@@ -88,14 +88,14 @@ export function checkReceiptAt(
   return isUnscanned ? pending : { receiptTransactionStatus: status, txo };
 }
 
-/** Checks the amount before the confirmation number, as full-service does. */
+/** Returns the status of a receipt. Checks the amount before the confirmation number, as full-service does. */
 function statusOf(receipt: Receipt, txo: Txo, viewPrivateKey: Scalar): ReceiptStatus {
   const confirmation = confirmationNumber(
     recoverSharedSecret(viewPrivateKey, Point.decode(receipt.publicKey)),
   );
   const checked = checkReceipt({ ...receipt, confirmation }, viewPrivateKey);
   if (!checked.valid) return "FailedAmountDecryption";
-  // The holder of any gift code of the account can take an output on the gift subaddress back.
+  // Anyone who holds one of the account's gift codes can reclaim an output on the gift subaddress.
   if (txo.subaddressIndex === GIFT_CODE_SUBADDRESS) return "InvalidConfirmation";
   if (!receiptMatchesTxOut(receipt, txo.txOut)) {
     return { AmountMismatch: `Expected: ${checked.amount.value}, Got: ${txo.amount.value}` };

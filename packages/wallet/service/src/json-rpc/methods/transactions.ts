@@ -49,7 +49,10 @@ export async function buildSigned({ account, order }: AccountOrder): Promise<Sig
   );
 }
 
-/** Pays. The proposal is undefined if the idempotency key was paid elsewhere or before a restore. */
+/**
+ * Builds and submits a payment. The proposal is undefined if the payment with this idempotency key was sent elsewhere
+ * or before a restore.
+ */
 export async function buildAndSubmit(
   { account, order }: AccountOrder,
   comment: string | undefined,
@@ -102,7 +105,7 @@ export const transactionMethods = [
   }),
 ];
 
-/** Like full-service, this returns the log only if the caller names its account. */
+/** Submits a transaction proposal. As in full-service, the log is returned only if the caller specifies the account. */
 async function submit(
   engine: WalletEngine,
   { txProposal: { txProto: tx, payloadTxos }, ...options }: ValuesOf<typeof submitParameters>,

@@ -9,7 +9,10 @@ import { z } from "zod";
 import type { AccountSecrets, ServiceAccount } from "../../engine/engine.ts";
 import { bool, decimal, hex, model, nullable, serialized, text, wrappedHex } from "../values/results.ts";
 
-/** A recovery phrase in standard form. It is stored as it was typed, which other wallets may not accept. */
+/**
+ * Serializes a recovery phrase in standard form. The phrase is stored as it was typed, and other wallets may not accept
+ * that form.
+ */
 export const recoveryPhrase = serialized(z.string(), (phrase: string) =>
   mnemonicFromEntropy(mnemonicEntropy(phrase)),
 );

@@ -92,7 +92,7 @@ export const unsignedTxProposalModel = model(
   }),
 );
 
-/** Sixteen rings with their proofs take about 500 KB. */
+/** The maximum size of a transaction. Sixteen rings with their proofs take about 500 KB. */
 const MAX_TX_BYTES = 4 * 1024 * 1024;
 const MAX_OUTPUTS = 16;
 

@@ -32,7 +32,7 @@ const memoSchema = z.xor([
   }),
 ]);
 
-/** Memo types that full-service does not know are reported as `Unused`. */
+/** Serializes a memo. Memo types that full-service does not know are reported as `Unused`. */
 const memoModel = serialized(
   memoSchema.meta({ title: "Memo" }),
   (memo: Memo | undefined): z.output<typeof memoSchema> => {

@@ -5,7 +5,7 @@ import type { JsonRpcApi } from "../api.ts";
 import { helpText, openRpcDocument } from "../description.ts";
 import { formatJsonLine } from "../values/json.ts";
 
-/** Enough for the key images of 100,000 outputs. */
+/** The maximum size of a request body, which is enough for the key images of 100,000 outputs. */
 const MAX_BODY_BYTES = 32 * 1024 * 1024;
 
 /** Adds the routes of one API version: calls by POST, and its help and OpenRPC document by GET. */

@@ -14,7 +14,7 @@ import { txProposalV1Model, txProposalV1Parameter } from "./tx-proposal-v1.ts";
 
 const NO_BYTES = new Uint8Array(0);
 
-/** Anyone who reads this object can claim the gift. */
+/** Serializes a gift code. Anyone who reads this object can claim the gift. */
 const giftCodeModel = model(
   "GiftCode",
   { object: text, giftCodeB58: text, rootEntropy: hex, bip39Entropy: hex, valuePmob: decimal, memo: text },

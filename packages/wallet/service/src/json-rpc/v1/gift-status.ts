@@ -10,7 +10,8 @@ import type { TxOut } from "@mobilecoin-ts/transaction";
 import type { LedgerReads } from "../../engine/ledger-reads.ts";
 import { openUnspentTxOut, type UnspentTxOut } from "../../mobilecoind/unspent-tx-out.ts";
 
-// A v1 gift code is a transfer code: it contains the keys of a one-time account and names that account's only output.
+// A v1 gift code is a transfer code: it contains the keys of a one-time account and identifies that account's only
+// output.
 
 export type GiftCodeStatus =
   | { readonly state: "GiftCodeSubmittedPending"; readonly output: undefined }
@@ -37,7 +38,7 @@ export function openGift(payload: TransferPayload, outputs: readonly TxOut[]): U
   );
 }
 
-/** Looks up a gift in the ledger, and throws the error of `openGift`. */
+/** Looks up a gift in the ledger. Throws the same errors as `openGift`. */
 export async function statusOfGift(ledger: LedgerReads, payload: TransferPayload): Promise<GiftCodeStatus> {
   const blockIndex = await ledger.blockOfTxOut(payload.txOutPublicKey);
   if (blockIndex === undefined) return { state: "GiftCodeSubmittedPending", output: undefined };

@@ -41,7 +41,9 @@ export const accountV1Model = model(
   }),
 );
 
-/** v1 reports the two statuses that it lacks as unspent. */
+/**
+ * Converts an output status to its v1 name. v1 has no `unverified` or `created` status, so it reports both as unspent.
+ */
 const txoStatusV1 = (status: TxoStatus) =>
   `txo_status_${status === "unverified" || status === "created" ? "unspent" : status}`;
 

@@ -1,6 +1,6 @@
 import * as take from "../values/parameters.ts";
 
-/** Unlike v2, which returns everything by default, v1 returns pages of this size. */
+/** The default page size in v1. By contrast, v2 returns all items by default. */
 const DEFAULT_PAGE_SIZE = 100;
 
 export const pageParameters = {

@@ -104,7 +104,8 @@ export const paymentMethodsV1 = [
         { ...terms, accountId, inputTxoIds: [txoId] },
         payees,
       );
-      // The sender memo decides whether the new outputs are deposits. They are not if they stay on the same address.
+      // The sender memo determines whether the new outputs are deposits. Outputs that stay on the same address are not
+      // deposits.
       const senderSubaddress =
         subaddressIndex < FIRST_RESERVED_SUBADDRESS ? subaddressIndex : DEFAULT_SUBADDRESS;
       return build({ account, order: { ...order, memo: { kind: "history", senderSubaddress } } });

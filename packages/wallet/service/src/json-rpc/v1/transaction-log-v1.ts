@@ -44,7 +44,7 @@ export type TransactionLogV1 = WrittenBy<typeof logFields>;
 
 export const transactionLogV1Model = model("TransactionLogV1", logFields, (log: TransactionLogV1) => log);
 
-/** Fields that have the same value in every log of full-service. */
+/** The fields that have the same value in every full-service log. */
 const CONSTANT_FIELDS = {
   object: "transaction_log",
   isSentRecovered: undefined,
@@ -132,7 +132,8 @@ function receivedLog(txo: Txo, accountId: string, assignedAddressId: string | un
 /** Returns the output with this id, or undefined if no account has received or created it. */
 export function findTxoById(engine: WalletEngine, id: string): Txo | undefined {
   const txo = unless("TxoNotFound", () => engine.txo({ id }));
-  // The engine also finds outputs that it created by their public key, which is the id of their transaction log.
+  // Check the id, because the engine also looks up created outputs by public key, which is the id of their transaction
+  // log.
   return txo?.id === id ? txo : undefined;
 }
 

@@ -2,7 +2,7 @@ import { z } from "zod";
 
 const published = new WeakMap<z.core.$ZodType, z.ZodType>();
 
-/** Returns `schema`, which `jsonSchemaOf` from now on describes as `replacement`. */
+/** Registers `replacement` as the schema that `jsonSchemaOf` publishes for `schema`, and returns `schema`. */
 export function documentedAs<Schema extends z.ZodType>(schema: Schema, replacement: z.ZodType): Schema {
   published.set(schema, replacement);
   return schema;

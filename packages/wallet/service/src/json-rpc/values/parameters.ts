@@ -7,7 +7,8 @@ import { variant } from "../full-service-errors.ts";
 import { jsonName } from "./json.ts";
 import { documentedAs } from "./json-schema.ts";
 
-// Zod schemas for request parameters. Each message continues the parameter's path, and none quotes the value, which may be a secret.
+// Zod schemas for request parameters. Each error message is worded to follow the parameter's path. No message quotes
+// the value, which may be a secret.
 
 /** The schema of a parameter that is parsed into a `T`. */
 export type Parameter<T> = z.ZodType<T>;

@@ -2,10 +2,16 @@ import type { Logger } from "@mobilecoin-ts/service";
 
 const WINDOW_MS = 10 * 60_000;
 const MAX_NAMES_PER_WINDOW = 10;
-/** Any other name could be a misplaced secret, such as a key in hex or a recovery phrase. */
+/**
+ * The parameter names that are safe to log. Any other name could be a misplaced secret, such as a key in hex or a
+ * recovery phrase.
+ */
 const LOGGABLE_NAME = /^(?![0-9a-f]{16})[\w.-]{1,40}$/i;
 
-/** Logs the names of one method's unknown parameters: each name once, and at most ten names, every ten minutes. */
+/**
+ * Logs the names of one method's unknown parameters. In each ten-minute period, it logs each name once, and at most ten
+ * names in total.
+ */
 export class UnknownParameterLog {
   readonly #method: string;
   readonly #known: ReadonlySet<string>;

@@ -15,7 +15,10 @@ import type { ForeignAccount } from "../source-wallet.ts";
 import { readTransactions } from "./read-transactions.ts";
 import { Row } from "./row.ts";
 
-/** A sanity limit. full-service assigns addresses one at a time, and would need weeks to exceed it. */
+/**
+ * A sanity limit on the number of addresses. full-service assigns addresses one at a time, and would need weeks to
+ * exceed this limit.
+ */
 const MAX_ADDRESSES = 10_000_000n;
 
 /** Reads an account with its addresses and transactions. @param row A row of the `accounts` table. */

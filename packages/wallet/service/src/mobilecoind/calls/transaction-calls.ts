@@ -136,7 +136,7 @@ export function transactionCalls(daemon: Daemon) {
         .filter(({ attempt }) => attempt === undefined || attempt.tombstone <= engine.heights.local);
       const inputs = chooseUtxosToMerge(free, terms.fee);
       const receiver = account.subaddress(subaddressIndex);
-      // The memo marks the output as a merge, so no service with these keys lists it as a deposit.
+      // The memo marks the output as a merge, so a service with these keys does not list it as a deposit.
       const memoBuilder = new DefragmentationMemoBuilder();
       const order = { account, terms, tokenId, memoBuilder, changeSubaddress: subaddressIndex };
       const proposal = await spendAll(engine, order, inputs, receiver);

@@ -21,7 +21,7 @@ import { ledgerRoutes } from "./routes/ledger-routes.ts";
 import { monitorRoutes } from "./routes/monitor-routes.ts";
 import { paymentRoutes } from "./routes/payment-routes.ts";
 
-/** A proposal with 16 inputs needs about a fifth of this. */
+/** The request body limits. A proposal with 16 inputs needs about a fifth of these limits. */
 const BODY_LIMITS = { maxBytes: 4 * 1024 * 1024, maxElements: 400_000 };
 
 const ROUTES: readonly Route[] = [
@@ -102,7 +102,12 @@ async function isProtectedByKey(
     );
 }
 
-/** mobilecoind's API has no idempotency keys, and a caller who relied on one could pay twice. @throws HttpError `InvalidField` */
+/**
+ * Rejects a request that has an idempotency key. mobilecoind's API does not support such keys, so a caller that relied
+ * on one could pay twice.
+ *
+ * @throws HttpError `InvalidField`
+ */
 function rejectIdempotencyKey(request: IncomingMessage, body: unknown): void {
   if (!hasIdempotencyKeyOutsideBody(request) && !hasIdempotencyKey(body)) return;
   throw new HttpError(

@@ -5,7 +5,8 @@ import * as Daemon from "@mobilecoin-ts/wire/gen/mobilecoind_api_pb";
 import { z } from "zod";
 import { dataJson, hex, messageJson, orElse, u64Text } from "./message-shape.ts";
 
-// Field names, omitted fields and the integers that are strings follow the reference (03 section 2.17).
+// The field names, the omitted fields and the choice of which integers are strings all follow the reference (03 section
+// 2.17).
 
 export const keyJson = dataJson(Api.CompressedRistrettoSchema);
 export const keyImageJson = dataJson(Api.KeyImageSchema);
@@ -51,7 +52,7 @@ const maskedAmountJson: z.ZodType<Api.TxOut["maskedAmount"]> = z.codec(
   },
 );
 
-/** An empty string means that the output has no memo. */
+/** The codec for an encrypted memo. An empty string means that the output has no memo. */
 const memoJson = z.codec(hex, z.custom<Api.EncryptedMemo | undefined>(), {
   decode: (data) => (data.length === 0 ? undefined : create(Api.EncryptedMemoSchema, { data })),
   encode: (memo) => memo?.data ?? new Uint8Array(0),

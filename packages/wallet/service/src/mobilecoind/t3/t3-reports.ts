@@ -29,7 +29,10 @@ export interface T3ReportOptions {
   readonly logger?: Logger;
 }
 
-/** The outputs of a source that have been handled: all before `block`, and the first `outputs` of that block. */
+/**
+ * The reporting progress of a source. All outputs before `block` have been handled, as have the first `outputs` outputs
+ * of that block.
+ */
 interface Progress {
   readonly block: BlockIndex;
   readonly outputs: number;

@@ -17,7 +17,7 @@ const inputChoice = z.object({
   change_subaddress: u64Text.nullish(),
 });
 
-/** Returns the paying subaddress, which the path names, and the caller's choice of inputs and change. */
+/** Returns the paying subaddress from the path, and the caller's choice of inputs and change. */
 function senderOf(values: PathValues, choice: z.output<typeof inputChoice>) {
   return {
     senderMonitorId: values.bytes("monitor"),
