@@ -22,7 +22,7 @@ export interface ConnectLedgerOptions extends ConnectOptions {
  *
  * @param ledger A directory that another process keeps synced (`mobilecoin ledger-sync`), or an open ledger that this
  * process syncs (`followLedger` in the ledger-sync package). The caller must close an open ledger.
- * @throws The errors of `LedgerStore.open` (LedgerError) and `connectNetwork`.
+ * @throws The same errors as `LedgerStore.open` (LedgerError) and `connectNetwork`.
  * @example
  * ```ts
  * import { openWallet, testnet } from "mobilecoin-ts/sdk";
@@ -58,7 +58,8 @@ export class LedgerConnection extends StoreAccess implements AsyncDisposable {
   }
 
   /**
-   * Returns the network's fees and block version, and the ledger's size. Throws like `NetworkConnection.lastBlockInfo`.
+   * Returns the network's fees and block version, and the ledger's size. Throws the same errors as
+   * `NetworkConnection.lastBlockInfo`.
    */
   async networkState(): Promise<NetworkState> {
     const { blockIndex, blockVersion, minimumFees } = await this.#nodes.lastBlockInfo();

@@ -53,7 +53,9 @@ export async function openRecords(
 
 class LmdbStore implements Store {
   readonly #directory: string;
-  /** LMDB has its own lock, but waiting for it blocks the thread for as long as other writers are busy. */
+  /**
+   * Serializes writes. LMDB has its own lock, but waiting for that lock blocks the thread while other writers are busy.
+   */
   readonly #lock: DirectoryLock;
   #opened: Promise<Opened> | undefined;
 

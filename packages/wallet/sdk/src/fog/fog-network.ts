@@ -21,7 +21,8 @@ export interface FogNetworkOptions extends FogServices {
   /** The source of Fog keys for payments, including the key of the account's own Fog service. */
   readonly reports: Pick<ReportSource, "resolverFor">;
   /**
-   * Receives non-fatal problems with Fog's responses or records. After one, a payment may be missing from the wallet.
+   * Called for non-fatal problems with Fog's responses or records. After such a problem, a payment may be missing from
+   * the wallet.
    */
   readonly onProblem?: (problem: FogError) => void;
   readonly clock?: Clock;
@@ -41,7 +42,7 @@ export class FogNetwork implements FogAccess {
   /**
    * Returns a source that finds the account's outputs through Fog.
    *
-   * @throws FogError `StoredState`, or the RangeError of `Wallet.addressAt`.
+   * @throws FogError `StoredState`, or the same RangeError as `Wallet.addressAt`.
    */
   openAccount(options: AccountSourceOptions): AccountSource {
     return new FogSource(this.#options, options);
@@ -73,7 +74,7 @@ export class FogNetwork implements FogAccess {
   /**
    * Fetches outputs and their membership proofs by global index.
    *
-   * @throws SdkError `FogUnavailable`, including if Fog ledger does not catch up with Fog view.
+   * @throws SdkError `FogUnavailable`, which includes the case that Fog ledger does not catch up with Fog view.
    */
   provenTxOuts(indices: readonly bigint[], options?: CallOptions): Promise<readonly ProvenTxOut[]> {
     const { clock = systemClock } = this.#options;
@@ -90,12 +91,12 @@ export class FogNetwork implements FogAccess {
     });
   }
 
-  /** Proposes a transaction. Throws like `ConsensusConnection.propose`. */
+  /** Proposes a transaction. Throws the same errors as `ConsensusConnection.propose`. */
   propose(tx: Tx, options: ProposeOptions = {}): Promise<ProposeOutcome> {
     return this.#options.consensus.propose(tx, options);
   }
 
-  /** Fetches the Fog keys for the addresses. Throws like `ReportSource.resolverFor`. */
+  /** Fetches the Fog keys for the addresses. Throws the same errors as `ReportSource.resolverFor`. */
   fogResolver(
     addresses: readonly PublicAddress[],
     tombstoneBlock: bigint,

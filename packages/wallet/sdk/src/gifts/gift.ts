@@ -36,7 +36,7 @@ export class Gift implements Amount {
   }
 
   /**
-   * The code to share with the recipient. Anyone who has it can claim the gift, so it is a getter, which is not logged
+   * The code to share with the recipient. Anyone who has it can claim the gift. It is a getter so that it is not logged
    * by accident.
    *
    * @throws SdkError `SpendKeyNeeded`.

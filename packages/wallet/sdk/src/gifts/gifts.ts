@@ -59,8 +59,8 @@ export class Gifts {
    * Anyone who has both a gift code and the account's view key can compute the account's spend key, even after the gift
    * is claimed or cancelled. Do not create gifts from an account whose view key you have shared.
    *
-   * @throws SdkError The errors of `OpenWallet.pay` and `Payment.confirmed`, or `UnknownOutput` over Fog if a wallet
-   * without Fog funded this gift and `recover` has not run since. TransactionError if the note is too long.
+   * @throws SdkError The same errors as `OpenWallet.pay` and `Payment.confirmed`. Over Fog, also `UnknownOutput` if a
+   * wallet without Fog funded this gift and `recover` has not run since. TransactionError if the note is too long.
    * @example
    * ```ts
    * const gift = await wallet.gifts.create(parseTokenAmount("5"), {
@@ -108,7 +108,7 @@ export class Gifts {
   }
 
   /**
-   * Syncs the wallet and returns every gift that the account has created, with its state. Throws like
+   * Syncs the wallet and returns every gift that the account has created, with its state. Throws the same errors as
    * `OpenWallet.sync`.
    *
    * @example
@@ -181,7 +181,8 @@ export class Gifts {
   }
 
   /**
-   * Cancels one of the account's unclaimed gifts, and returns the payment that refunds it. Throws like `claim`.
+   * Cancels one of the account's unclaimed gifts, and returns the payment that refunds it. Throws the same errors as
+   * `claim`.
    *
    * @example
    * ```ts

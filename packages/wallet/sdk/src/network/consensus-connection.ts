@@ -99,8 +99,8 @@ export class ConsensusConnection {
   }
 
   /**
-   * Establishes an attested channel if there is none, and returns the enclave's verified evidence. Throws like
-   * `propose`.
+   * Establishes an attested channel if there is none, and returns the enclave's verified evidence. Throws the same
+   * errors as `propose`.
    */
   attest({ signal }: Pick<ProposeOptions, "signal"> = {}): Promise<VerifiedEvidence> {
     return this.#connection.attest(signal);

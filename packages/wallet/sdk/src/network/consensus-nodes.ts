@@ -21,7 +21,7 @@ export class ConsensusNodes {
     return this.#nodes.preferred.lastBlockInfo();
   }
 
-  /** Establishes an attested channel to the preferred node if there is none. Throws like `propose`. */
+  /** Establishes an attested channel to the preferred node if there is none. Throws the same errors as `propose`. */
   async attest(): Promise<void> {
     await this.#nodes.preferred.attest();
   }
@@ -30,8 +30,8 @@ export class ConsensusNodes {
    * Proposes a transaction to the preferred node, and fails over to the next one if a node does not respond or lacks
    * blocks that the transaction depends on. A repeated proposal starts with a different node.
    *
-   * @throws SdkError `NodeUnavailable`. If a node's response was lost, the error is that node's, because it may have
-   * accepted the transaction. Otherwise it is that of the last unreachable node.
+   * @throws SdkError `NodeUnavailable`. If a node's response was lost, the error comes from that node, because it may
+   * have accepted the transaction. Otherwise, the error comes from the last unreachable node.
    */
   async propose(tx: Tx, { attempt = 0, signal }: ProposeOptions = {}): Promise<ProposeOutcome> {
     let lost: SdkError | undefined;

@@ -24,7 +24,10 @@ export interface NetworkState extends LedgerHeights {
   readonly blockVersion: number;
   /** The minimum fee of each fee token in its smallest unit, by token id. */
   readonly minimumFees: ReadonlyMap<bigint, bigint>;
-  /** Set if no node reported `minimumFees`. Transactions then omit the fee map digest, because nodes reject one that differs from theirs. */
+  /**
+   * Set if no node reported `minimumFees`. Transactions then omit the fee map digest, because a node rejects a digest
+   * that differs from its own.
+   */
   readonly areFeesAssumed?: boolean;
 }
 

@@ -6,7 +6,7 @@ import { MAX_FILE_LENGTH, parseNetwork } from "./network-file.ts";
 /** The default URL of a devnet's network description. */
 export const LOCAL_NETWORK = "http://127.0.0.1:3100/network.json";
 
-/** Another process may be listening on the port and never respond. */
+/** The request timeout. It is needed because another process may be listening on the port and never respond. */
 const TIMEOUT_MS = 5_000;
 
 /** An absolute HTTP URL, or a path that a browser resolves against the page. */

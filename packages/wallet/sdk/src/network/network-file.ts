@@ -29,7 +29,7 @@ export const MAX_FILE_LENGTH = 1_000_000;
 const MAX_TEXT_LENGTH = 1000;
 const MAX_LIST_LENGTH = 1000;
 const MAX_DER_LENGTH = 10_000;
-/** 2^64 - 1 has twenty digits. */
+/** The maximum number of decimal places of a token. The largest amount, 2^64 - 1, has twenty digits. */
 const MAX_DECIMALS = 19;
 const U64_MAX = 0xffff_ffff_ffff_ffffn;
 

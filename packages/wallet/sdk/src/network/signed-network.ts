@@ -17,7 +17,7 @@ import { checked, day, networkShape, readNetworkFile } from "./network-file.ts";
  */
 const CONTEXT = "mobilecoin network file 1\n";
 
-/** A network and the last day (UTC) on which it may replace another. */
+/** A network description and the last day (UTC) on which it may replace an app's current description. */
 interface Replacement {
   readonly network: Network;
   readonly expires: string;

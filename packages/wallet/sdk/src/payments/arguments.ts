@@ -6,7 +6,7 @@ import type { RandomBytes } from "@mobilecoin-ts/curve";
 import type { Amount } from "@mobilecoin-ts/transaction";
 import { SdkError } from "../error.ts";
 
-/** An amount: a number of smallest units, as `parseTokenAmount` returns it, or such a number together with its token. */
+/** An amount: either a number of smallest units, as returned by `parseTokenAmount`, or such a number with its token. */
 export type AmountInput = bigint | Amount;
 
 const U64_LIMIT = 1n << 64n;
@@ -43,7 +43,11 @@ export function positiveAmount(...input: Parameters<typeof amountWithToken>): Am
   return amount;
 }
 
-/** @throws SdkError `InvalidPayment` unless the value is undefined or an unsigned 64-bit integer. */
+/**
+ * Validates an optional integer.
+ *
+ * @throws SdkError `InvalidPayment` unless the value is undefined or an unsigned 64-bit integer.
+ */
 export function optionalU64(value: bigint | undefined, name: string): bigint | undefined {
   return value === undefined || value === null ? undefined : u64(value, name);
 }
@@ -60,13 +64,20 @@ function nonNegative(value: unknown, name: string, hint: string): bigint {
   throw new SdkError("InvalidPayment", `expected ${name} to be a non-negative bigint${hint}, got ${got}`);
 }
 
-/** @throws SdkError `AmountTooLarge`. Payments check this last, so that `InsufficientFunds` takes precedence. */
+/**
+ * Checks that a value fits in an output. Payments check this last, so that `InsufficientFunds` takes precedence.
+ *
+ * @throws SdkError `AmountTooLarge`.
+ */
 export function requireFitsOutput(value: bigint): void {
   if (value >= U64_LIMIT)
     throw new SdkError("AmountTooLarge", "the amount exceeds 2^64 - 1 smallest units; split it");
 }
 
-/** Marks random keys, so that any later process can see that the caller's retry would be a new payment. */
+/**
+ * The prefix of randomly generated idempotency keys. It tells any later process that a retry by the caller would be a
+ * new payment.
+ */
 const GENERATED = "generated-";
 
 export function isGeneratedKey(key: string): boolean {

@@ -39,7 +39,10 @@ export async function examineAttempt(
   return spentIn === undefined ? "outputTaken" : "inputSpent";
 }
 
-/** Fog hints are not compared, because they differ between builds and do not affect who can spend the output. */
+/**
+ * Returns whether two outputs are the same. Fog hints are not compared, because they differ between builds and do not
+ * affect who can spend the output.
+ */
 function isSameOutput(found: TxOut | undefined, expected: TxOut): boolean {
   if (found === undefined) return false;
   return (

@@ -18,11 +18,16 @@ export interface Attempt {
   readonly built: BuiltTransaction;
   /** The legs in the order of the terms, followed by the other outputs. */
   readonly outputs: readonly RecordedOutput[];
-  /** Whether a copy has left the wallet, apart from the proposals of a payment that is still pending. */
+  /**
+   * Whether a copy of the transaction has left the wallet. Proposals do not count while the payment is still pending.
+   */
   readonly isExposed: boolean;
   readonly failure: AttemptFailure | undefined;
   readonly changeSubaddress?: bigint | undefined;
-  /** Whether an offline signer signed it. Signing again is costly, so its inputs stay reserved until it is submitted. */
+  /**
+   * Whether an offline signer signed the transaction. Signing again is costly, so its inputs stay reserved until it is
+   * submitted.
+   */
   readonly isSignedOffline?: boolean;
 }
 
@@ -41,7 +46,10 @@ export function externalAttempt(built: PreparedPayment): Attempt {
   return newAttempt(built, outputs, true);
 }
 
-/** Describes a bare transaction. Only its builder knows the confirmation number, so that is left as zeros. */
+/**
+ * Describes a bare transaction as a `PreparedPayment`. Only the transaction's builder knows the confirmation number, so
+ * that field is filled with zeros.
+ */
 export function preparedPaymentOf(tx: Tx): PreparedPayment {
   const { fee, tombstoneBlock, outputs } = tx.prefix;
   const none = new Uint8Array(32);
@@ -53,7 +61,9 @@ export function prefixOf(built: BuiltTransaction): TxPrefix {
   return "tx" in built ? built.tx.prefix : built.unsigned.txPrefix;
 }
 
-/** Returns the key images that a transaction spends. Those of an unsigned transaction are looked up in `outputs`. */
+/**
+ * Returns the key images that a transaction spends. If the transaction is unsigned, they are looked up in `outputs`.
+ */
 export function spentKeyImages(built: BuiltTransaction, outputs: OwnedOutputs): readonly Uint8Array[] {
   if ("tx" in built) return keyImagesOf(built.tx.signature);
   return built.inputs.flatMap((publicKey) => outputs.findByPublicKey(publicKey)?.keyImage ?? []);

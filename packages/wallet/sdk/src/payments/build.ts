@@ -58,7 +58,7 @@ export async function buildUnsigned(
     if (amount.value < 0n)
       throw insufficientFunds("the proceeds do not cover the fee", cost, [amount.value + fee]);
   }
-  // The account's own Fog finds its change.
+  // Include the account's own address, because its Fog service has to find the change.
   const hinted = [...terms.recipients, account.defaultSubaddress];
   const fogResolver = await fogKeysFor(hinted, network, plan.network.blockCount, tombstoneBlock);
   const { rings, offerProofs } = await ringsOf(inputs, taken, plan.network, network, random, choice?.skipped);
@@ -102,7 +102,8 @@ export async function buildUnsigned(
     );
   }
   if (lock !== undefined && room > 0) {
-    // The fee's token is public, so a mask that repeats between attempts hides the same known amount each time.
+    // The lock uses the fee's token, which is public. A mask that repeats between attempts therefore hides the same
+    // known amount each time.
     const amount = { ...feeAmount, value: 0n };
     builder.addChangeOutput(amount, own, { txPrivateKey: lock.privateKey });
     outputs.push(otherOutput("lock", lock.publicKey, amount));

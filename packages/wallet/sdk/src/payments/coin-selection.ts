@@ -13,9 +13,9 @@ import { sumOf } from "./inputs.ts";
 const TARGET_OUTPUT_COUNT = MAX_INPUTS;
 
 /**
- * The range proof size that consolidation may fill. A proof covers the inputs, the payment and the change, and its cost
- * is rounded up to the next power of two. Extra inputs must fit in a proof that is still fast on a phone, or in the one
- * that is needed anyway.
+ * The range proof size up to which consolidation may add inputs. A proof covers the inputs, the payment and the change,
+ * and its cost is rounded up to the next power of two. Extra inputs must fit either in a proof that is still fast on a
+ * phone, or in the proof that the payment needs anyway.
  */
 const QUICK_PROOF = 8;
 
@@ -24,7 +24,7 @@ const MAX_VALUE = (1n << 64n) - 1n;
 export interface InputChoiceOptions {
   /** The token's unspent outputs that no other payment has reserved, oldest first. */
   readonly free: readonly UnverifiedTxOut[];
-  /** Groups of outputs to add, one group after another, while the outputs so far cannot pay the amount. */
+  /** Groups of additional outputs. They are added one group at a time until the outputs cover the amount. */
   readonly fallbacks?: readonly (readonly UnverifiedTxOut[])[];
   /** The outputs that the payment must spend. */
   readonly fixed: readonly PaymentInput[];
@@ -125,8 +125,8 @@ function worthMerging(
 }
 
 /**
- * Returns the `count` smallest outputs in ascending order, oldest first among equals. It avoids a full sort, because an
- * account may have very many.
+ * Returns the `count` smallest outputs in ascending order, with ties ordered oldest first. It avoids a full sort,
+ * because an account may have a very large number of outputs.
  */
 function smallest(outputs: readonly UnverifiedTxOut[], count: number): readonly UnverifiedTxOut[] {
   const found: UnverifiedTxOut[] = [];
@@ -146,8 +146,8 @@ export function mostInputs(txOutCount: bigint): number {
 }
 
 /**
- * Plans the merges of the largest outputs, `limit` at a time, after which `inputs` outputs (default: `limit`) cover the
- * target. Returns undefined if the fees would leave too little.
+ * Plans merges of the largest outputs, `limit` at a time, until `inputs` outputs (default: `limit`) cover the target.
+ * Returns undefined if too little would remain after fees.
  */
 export function mergingFor(
   values: readonly bigint[],

@@ -38,7 +38,10 @@ export type DraftRequest =
   | { readonly type: "started" | "rebuilt"; readonly sender: string };
 
 export type Draft =
-  /** `network` is the state that the transaction was built for, and is undefined if none had to be built. */
+  /**
+   * `network` is the network state that the transaction was built for. It is undefined if no transaction had to be
+   * built.
+   */
   | { readonly record: PaymentRecord; readonly network?: NetworkState }
   /** The id of a pending payment that has to finish first. */
   | { readonly blocker: string };
@@ -106,13 +109,13 @@ export class Drafter {
   async draft(intent: Intent, request: DraftRequest, signal?: AbortSignal): Promise<Draft> {
     const job: Job = { intent, request, signal, isStoring: false };
     const draft = this.exclusively(() => this.#draft(job), signal);
-    // Once the transaction is being stored, the caller has to learn about it even if it has given up.
+    // Once storing has started, the caller must receive the result even if it has aborted the call.
     return abortable(draft, signal).catch((error: unknown) =>
       job.isStoring ? draft : Promise.reject(error),
     );
   }
 
-  /** Returns the id of a pending payment whose change or inputs may resolve the error of a draft. */
+  /** Returns the id of a pending payment whose change or inputs may resolve the error with which a draft failed. */
   blockerOf(intent: Intent, error: unknown): string | undefined {
     return isAboutFunds(error) && intent.inputs === undefined
       ? this.#options.planner.blockerOf(intent)
@@ -168,7 +171,10 @@ export class Drafter {
     };
   }
 
-  /** Returns undefined if another process reserved one of the inputs while the transaction was being built. */
+  /**
+   * Builds and stores a transaction. Returns undefined if another process reserved one of the inputs while the
+   * transaction was being built.
+   */
   async #store(job: Job, record: PaymentRecord, choice: LockChoice | undefined): Promise<Draft | undefined> {
     const { intent, request, signal } = job;
     const { journal, planner, sync } = this.#options;
@@ -199,7 +205,10 @@ export class Drafter {
     return { record: stored, network: plan.network };
   }
 
-  /** A new transaction must conflict with every live attempt. It spends the inputs of those that do not have its lock. */
+  /**
+   * Returns the inputs that a new transaction must spend in order to conflict with every live attempt. These are the
+   * inputs of the attempts that do not share the new transaction's lock.
+   */
   #inputsToRespend(record: PaymentRecord, choice: LockChoice | undefined): readonly PaymentInput[] {
     const { account, sync } = this.#options;
     const { outputs } = sync.source;

@@ -1,6 +1,6 @@
 import { SdkError } from "../error.ts";
 
-/** Rejections that a payment built a moment later will not get again. */
+/** The rejections that do not recur if the payment is rebuilt a moment later. */
 const TRANSIENT_REJECTIONS: ReadonlySet<string> = new Set([
   "LedgerTxOutIndexOutOfBounds",
   "TombstoneBlockExceeded",

@@ -11,7 +11,10 @@ import type { ProvenTxOut } from "../network/ledger-access.ts";
 import type { AccountKeys } from "../signing/account-keys.ts";
 import type { UnverifiedTxOut, WalletTxOut } from "../sync/wallet-tx-out.ts";
 
-/** An output that a payment spends: the account's, or a gift. Only an unsigned payment can spend one without a key image. */
+/**
+ * An output that a payment spends: one of the account's outputs, or a gift. Only an unsigned payment can spend an
+ * output whose key image is unknown.
+ */
 export type PaymentInput = WalletTxOut | UnverifiedTxOut | GiftOutput;
 
 /** A gift's output, which anyone who has the code can spend. */

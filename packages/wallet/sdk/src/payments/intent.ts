@@ -11,15 +11,18 @@ import type { PaymentRecord } from "./state.ts";
 import { idOfSpending, type NamedTerms, type PaymentPurpose } from "./terms.ts";
 import type { UnsignedPayment } from "./unsigned-payment.ts";
 
-/** A request to move money. The terms determine the outputs, and the other fields only affect how they are paid for. */
+/**
+ * A request to move funds. The terms determine the outputs, and the other fields only affect how those outputs are
+ * funded.
+ */
 export interface Intent extends NamedTerms {
   /** Returns a new memo builder for each transaction. */
   readonly memoBuilder: () => MemoBuilder;
-  /** The subaddress that sender memos name. Defaults to 0. */
+  /** The subaddress that sender memos identify as the sender. Defaults to 0. */
   readonly sender?: bigint | undefined;
   /** Omits the lock output, for a caller that can never retry under the same id. */
   readonly isUnkeyed?: boolean;
-  /** Whether the SDK chose the id. The caller's retry would then be a new payment. */
+  /** Whether the SDK generated the id. If so, a retry by the caller would be a new payment. */
   readonly hasGeneratedId?: boolean;
   /** The fee. Defaults to the network's minimum. */
   readonly fee?: bigint | undefined;
@@ -39,7 +42,10 @@ export interface Intent extends NamedTerms {
   readonly taken?: TakenOffer | undefined;
 }
 
-/** Returns whether the newest transaction of a record, which an earlier call built, respects this intent's options and the reservations. */
+/**
+ * Returns whether a record's newest transaction, which an earlier call built, is compatible with this intent's options
+ * and with the reservations.
+ */
 export function satisfiesIntent(
   { terms, attempts }: PaymentRecord,
   intent: Intent,

@@ -3,13 +3,19 @@ import { SdkError } from "../error.ts";
 import type { WalletRecords } from "../store/wallet-records.ts";
 import { decodeSummary } from "./record-codec.ts";
 
-/** Record kinds: payments by id, and this index. The index has a head with the empty id, and numbered pages. */
+/**
+ * The record kinds for payments, which are stored by id, and for this index. The index consists of a head record, whose
+ * id is empty, and numbered pages.
+ */
 export const PAYMENT = "payment";
 const INDEX = "payment-index";
 
 const PAGE_SIZE = 64;
 
-/** A process that crashes between indexing a payment and storing it leaves an entry behind for this long. */
+/**
+ * How long an orphaned index entry is kept. An entry is orphaned if a process crashes between indexing a payment and
+ * storing it.
+ */
 const ORPHAN_LIFETIME_MS = 24n * 60n * 60n * 1000n;
 
 interface OpenEntry {
@@ -18,7 +24,10 @@ interface OpenEntry {
   readonly revision: number;
   /** Milliseconds since the Unix epoch. */
   readonly since: bigint;
-  /** A payment gets its position in the list only once it is stored, so that a reader's cursor cannot pass it. */
+  /**
+   * Whether the payment has a position in the list. It gets one only after it is stored, so that a reader's cursor
+   * cannot skip it.
+   */
   readonly isListed: boolean;
 }
 
@@ -67,7 +76,10 @@ export class JournalIndex {
     return (await this.#head()).open.map(({ id }) => id);
   }
 
-  /** Returns the ids at the positions from `start` on: at most `limit`, and no more than one page. */
+  /**
+   * Returns the payment ids starting at position `start`. The result has at most `limit` ids and covers at most one
+   * page.
+   */
   async ids(start: number, limit: number): Promise<readonly string[]> {
     const head = await this.#head();
     const page = Math.min(Math.floor(start / PAGE_SIZE), head.pages);
@@ -94,7 +106,7 @@ export class JournalIndex {
     });
   }
 
-  /** Appends the open payments that are stored to the list. */
+  /** Appends the open payments to the list if they have been stored. */
   async listOpen(): Promise<void> {
     const stored = new Set<string>();
     for (const { id, isListed } of (await this.#head()).open) {
@@ -104,7 +116,7 @@ export class JournalIndex {
   }
 
   /**
-   * Lists payments that are no longer open, and removes their open entries unless they are being reopened.
+   * Adds payments that are no longer open to the list, and removes their open entries unless they are being reopened.
    *
    * @param revisions The stored revision of each payment, or undefined if it is not stored.
    */

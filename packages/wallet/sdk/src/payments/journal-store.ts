@@ -45,7 +45,7 @@ export class JournalStore {
     }
   }
 
-  /** Replaces a record if it is still `expected`, and returns whether it was. */
+  /** Replaces a record if it still equals `expected`, and returns whether it was replaced. */
   async #swap(id: string, expected: Uint8Array, record: PaymentRecord): Promise<boolean> {
     const next = encodeRecord(record);
     let isSwapped = false;
@@ -55,14 +55,15 @@ export class JournalStore {
         return isSwapped ? next : current;
       });
     } catch (error) {
-      // A store can fail after it has written. Reporting a failure then would hide a payment that is going to be sent.
+      // A store can fail after the write has succeeded. Reporting a failure in that case would hide a payment that is
+      // going to be sent.
       const stored = await this.#records.get(PAYMENT, id).catch(() => {
         throw isSwapped && record.state.kind === "pending"
           ? outcomeUnknown("the wallet's store failed", error)
           : error;
       });
       if (isSwapped && equalBytes(stored ?? NOTHING, next)) return true;
-      // Another process may already have continued the payment from what was written.
+      // Another process may already have read the written record and continued the payment.
       const mayBeSent =
         isSwapped && record.state.kind === "pending" && !equalBytes(stored ?? NOTHING, expected);
       throw mayBeSent ? outcomeUnknown("the wallet's store failed", error) : error;

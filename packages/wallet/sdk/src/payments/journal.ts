@@ -6,7 +6,9 @@ import { JournalStore } from "./journal-store.ts";
 import { isOpen, newRecord, type PaymentEvent, type PaymentRecord, transition } from "./state.ts";
 import type { NamedTerms } from "./terms.ts";
 
-/** `previous` is undefined unless the payment was open. A listener must not throw. */
+/**
+ * Receives a changed payment record. `previous` is undefined unless the payment was open. A listener must not throw.
+ */
 export type JournalListener = (record: PaymentRecord, previous: PaymentRecord | undefined) => void;
 
 const now = () => BigInt(Math.floor(wallClock.now()));
@@ -18,13 +20,16 @@ const now = () => BigInt(Math.floor(wallClock.now()));
 export class Journal {
   readonly #store: JournalStore | undefined;
   readonly #open = new Map<string, PaymentRecord>();
-  /** The revisions of stored payments that this process saw end unpaid. A retry in another process can revive them. */
+  /**
+   * The revisions of stored payments that ended unpaid, as seen by this process. A retry in another process can revive
+   * these payments.
+   */
   readonly #unpaid = new Map<string, number>();
   readonly #listeners = new Set<JournalListener>();
   /** Keeps a slow read from overwriting the result of a later write in `#open`. */
   readonly #queue = new TaskQueue();
 
-  /** Without `records`, open payments exist only in memory and finished ones are forgotten. */
+  /** Creates a journal. Without `records`, open payments exist only in memory and finished ones are forgotten. */
   constructor(account: AccountKeys, records: WalletRecords | undefined) {
     this.#store = records && new JournalStore(account, records, now);
   }
@@ -44,12 +49,12 @@ export class Journal {
     return this.#queue.run(() => this.#load(id));
   }
 
-  /** @throws SdkError `UnknownPayment`. */
+  /** Returns a payment's record. @throws SdkError `UnknownPayment`. */
   async read(id: string): Promise<PaymentRecord> {
     return (await this.find(id)) ?? unknownPayment();
   }
 
-  /** Returns the stored record, or one in the state `new`. */
+  /** Returns the stored record or, if there is none, a record in the state `new`. */
   async findOrNew(payment: NamedTerms): Promise<PaymentRecord> {
     return (await this.find(payment.id)) ?? newRecord(payment, now());
   }

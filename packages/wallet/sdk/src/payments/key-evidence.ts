@@ -12,13 +12,16 @@ import { amountOf, keyedLeg, openOutput, otherOutput, type RecordedOutput } from
 import type { Verdict } from "./state.ts";
 import { dependsOnKey, keyImageInId, type Leg, legsOf, type NamedTerms } from "./terms.ts";
 
-/** How many later generations are checked for a sign that a lock was taken by an output that the sync cannot see. */
+/**
+ * The number of later lock generations to check. A later lock indicates that the current lock was taken by an output
+ * that the sync cannot see.
+ */
 const LOOKAHEAD = 2;
 
 export type KeyVerdict = Omit<Verdict, "failures">;
 
 export interface KeyQuery {
-  /** The number of generations that were found taken before. */
+  /** The number of generations that earlier checks found to be taken. */
   readonly generation: number;
   /** Whether to ask the network about locks that the account's sync has not found. */
   readonly probes: boolean;
@@ -77,7 +80,8 @@ export class KeyEvidence {
       else if (finding !== undefined && "outputs" in finding) return { paid: finding };
     }
     const skipped: TxOut[] = [];
-    // The search continues past a lock that blocks this wallet, because a better-informed device may have paid later.
+    // Continue past a lock that blocks this wallet, because a device with more information may have paid using a later
+    // generation.
     for (let generation = 0; ; generation++) {
       const publicKey = this.#keys.lockPublicKey(generation);
       let blockIndex = this.#ledger.owned.blockOf(publicKey);
@@ -92,7 +96,10 @@ export class KeyEvidence {
     }
   }
 
-  /** Returns the public keys that release 9ddaf5b would have given change that it sent to any other subaddress. */
+  /**
+   * Returns the public keys that the change output would have in release 9ddaf5b if it was sent to any other
+   * subaddress.
+   */
   #otherLegacyLocks(): readonly Uint8Array[] {
     const spendKeys = this.#payment.terms.purpose === "pay" ? [...this.#ledger.owned.changeSpendKeys()] : [];
     const privateKey = this.#keys.lockKey(0);
@@ -131,7 +138,7 @@ export class KeyEvidence {
       return owned.maySpendIn(blockIndex) || (isRemote && stamp.isAuthentic) ? "contested" : foreign;
     }
     if (stamp?.isAuthentic || owned.maySpendIn(blockIndex)) return "reused";
-    // Another device may have spent outputs that this wallet has not found. A scan of all blocks settles that.
+    // Another device may have spent outputs that this wallet has not found. Only a scan of all blocks rules that out.
     return isVisible && coversAllBlocksThrough(owned.coverage, blockIndex) ? foreign : "contested";
   }
 
@@ -142,7 +149,7 @@ export class KeyEvidence {
     const keyImage = keyImageInId(this.#payment);
     if (keyImage !== undefined && (await this.#ledger.spentIn(keyImage)) !== blockIndex) return undefined;
     if (stamp === undefined) return this.#legacyLegs(occupant);
-    // The fee comes out of some legs, so a forged fee would make any amount look right.
+    // The fee is deducted from some legs, so a forged fee would make any amount look correct.
     if (!stamp.hasSameTerms || !(dependsOnKey(terms) || stamp.isAuthentic)) return undefined;
     const legs = legsOf(this.#account, terms, stamp.fee);
     const keys = this.#keys.legKeys(legs, stamp.variant);
@@ -150,7 +157,10 @@ export class KeyEvidence {
     return found.every((leg) => leg !== undefined) ? found : undefined;
   }
 
-  /** Release 9ddaf5b derived a leg's key from its position, and recorded neither the order nor the fee. */
+  /**
+   * Finds the legs of a payment made by release 9ddaf5b. That release derived a leg's key from its position, and
+   * recorded neither the order nor the fee.
+   */
   async #legacyLegs(occupant: Occupant): Promise<readonly RecordedOutput[] | undefined> {
     const { memo, amount, publicKey } = occupant;
     const { terms } = this.#payment;

@@ -8,10 +8,10 @@ import { OutputLookup } from "../network/output-lookup.ts";
 import type { AccountSource } from "../sync/account-source.ts";
 import type { OwnedOutputs } from "../sync/owned-outputs.ts";
 
-/** Payments that land together share one download of their block. */
+/** The number of blocks to cache, so that payments in the same block share one download. */
 const CACHED_BLOCKS = 4;
 
-/** Returns the output of one block that has this public key. */
+/** Looks up an output by public key within one block. */
 export type BlockContents = (publicKey: Uint8Array) => Promise<TxOut | undefined>;
 
 interface IndexedBlock {
@@ -20,7 +20,7 @@ interface IndexedBlock {
   readonly outputs: ReadonlyMap<string, TxOut>;
 }
 
-/** Answers questions about any output or key image, as of the blocks to which the account is synced. */
+/** Looks up any output or key image, as of the block count to which the account is synced. */
 export class LedgerReader {
   readonly lookup: OutputLookup;
   readonly #source: AccountSource;
@@ -73,7 +73,7 @@ export class LedgerReader {
     if (known !== undefined) return known;
     const globalIndex = await this.lookup.txOutIndex(publicKey);
     if (globalIndex === undefined) return undefined;
-    // The output is usually recent, so the search starts at the newest block and takes growing steps back.
+    // The output is usually recent, so search backwards from the newest block in increasing steps.
     let low = 0n;
     let high = this.owned.blockCount;
     for (let step = 1n; low < high; step *= 2n) {
@@ -87,7 +87,7 @@ export class LedgerReader {
     return undefined;
   }
 
-  /** Returns undefined for a custom source that cannot read blocks. */
+  /** Returns a block, or undefined if the source is a custom one that cannot read blocks. */
   async #block(blockIndex: BlockIndex): Promise<IndexedBlock | undefined> {
     const cached = this.#blocks.get(String(blockIndex));
     if (cached !== undefined) return cached;

@@ -10,10 +10,10 @@ import type { PaymentPlan } from "./planner.ts";
 import { canonicalLeg, type Leg } from "./terms.ts";
 
 export interface LockChoice {
-  /** The outputs of third parties that hold the first locks. Their number is the generation to use. */
+  /** The third-party outputs that occupy the first locks. The length of this list is the generation to use. */
   readonly skipped: readonly TxOut[];
   readonly isLegacyLockFree: boolean;
-  /** Whether the legs need random keys because a third party has used their usual ones. */
+  /** Whether the legs need random keys because a third party has already used their derived keys. */
   readonly hasCollided: boolean;
 }
 
@@ -24,7 +24,7 @@ export interface LockLayout {
   /** The keys of the second lock, if the payment needs one and the transaction has room for it. */
   readonly legacy: { readonly privateKey: Scalar; readonly publicKey: Uint8Array } | undefined;
   readonly legKeys: readonly Scalar[];
-  /** Writes the intent's memos, and the stamp into the memo of the lock. */
+  /** Writes the intent's memos, and adds the stamp to the lock's memo. */
   readonly memoBuilder: MemoBuilder;
 }
 
@@ -34,7 +34,11 @@ interface Payer {
   readonly random: RandomBytes;
 }
 
-/** @param room The number of outputs that can be added after the change. If it is 0, the change serves as the lock. */
+/**
+ * Returns the keys and memos for a transaction that has a lock.
+ *
+ * @param room The number of outputs that can be added after the change. If it is 0, the change serves as the lock.
+ */
 export function lockLayoutOf(
   payer: Payer,
   plan: PaymentPlan,
@@ -74,7 +78,9 @@ export function lockLayoutOf(
   };
 }
 
-/** Returns a string that differs whenever the payees' memos would differ. It is a sample memo for one of them. */
+/**
+ * Returns a string that differs whenever the payees' memos would differ. It is based on a sample memo for one payee.
+ */
 function memoFingerprint(
   { account, signer }: Payer,
   { intent, fee }: PaymentPlan,

@@ -1,6 +1,7 @@
 /**
  * The keys that tie a payment's outputs to its idempotency key. The ledger accepts each output public key once, so an
- * output whose key depends only on the account and the idempotency key works as a lock. docs/adr/0009 has the argument.
+ * output whose key depends only on the account and the idempotency key works as a lock. See docs/adr/0009 for the
+ * reasoning.
  */
 import { AccountKey, CHANGE_SUBADDRESS } from "@mobilecoin-ts/account";
 import { bytesToHex, concat, equalBytes, hkdfSha512, utf8 } from "@mobilecoin-ts/crypto";
@@ -25,7 +26,7 @@ export interface Stamp {
   readonly hasSameTerms: boolean;
   /** Selects the keys of the legs. */
   readonly variant: Uint8Array;
-  /** Meaningful only in a lock that is not also the change. */
+  /** The payment's fee. It is meaningful only in a lock that is not also the change. */
   readonly fee: bigint;
   /** Whether the holder of the spend key wrote this memo. Always false for a view-only wallet. */
   readonly isAuthentic: boolean;
@@ -72,7 +73,10 @@ export class PaymentKeys {
     });
   }
 
-  /** Returns the key that release 9ddaf5b gave a leg. Block version 0 also uses it, because it has no memo for a variant. */
+  /**
+   * Returns the key that release 9ddaf5b used for a leg. Block version 0 also uses this key, because it has no memos in
+   * which to store a variant.
+   */
   legacyLegKey({ recipient, amount }: Leg, position: number): Scalar {
     const terms = utf8(` ${position} ${amount.value} ${amount.tokenId}`);
     return this.#legacyKey(utf8("output"), recipient.viewPublicKey, recipient.spendPublicKey, terms);
@@ -103,7 +107,10 @@ export class PaymentKeys {
     };
   }
 
-  /** A view-only wallet uses its view key instead. That proves nothing, but keeps the bytes pseudorandom. */
+  /**
+   * Computes a MAC with the spend key. A view-only wallet uses its view key instead, which proves nothing but keeps the
+   * bytes pseudorandom.
+   */
   #mac(message: Uint8Array): Uint8Array {
     const account = this.#account;
     const key = account instanceof AccountKey ? account.spendPrivateKey : account.viewPrivateKey;

@@ -35,8 +35,8 @@ export interface MergeStep {
   /** The fee, which is deducted from the merged value. */
   readonly fee: bigint;
   /**
-   * Sends the merge. The wallet tracks it to completion even if the caller requests no further steps. Throws like
-   * `OpenWallet.pay`.
+   * Sends the merge. The wallet tracks it to completion even if the caller requests no further steps. Throws the same
+   * errors as `OpenWallet.pay`.
    */
   readonly approve: () => Promise<Payment>;
 }
@@ -69,7 +69,7 @@ interface MergePlan extends Pick<MergeStep, "stepsLeft" | "tokenId" | "amount" |
   readonly inputs: readonly WalletTxOut[];
 }
 
-/** Waits for pending merges, including those of other processes. One that fails is planned again. */
+/** Waits for pending merges, including those of other processes. A merge that fails is planned again. */
 async function openMergesEnd({ pipeline }: PaymentContext, waiting: WaitOptions): Promise<void> {
   await pipeline.resume();
   for (const { id, terms, state } of [...pipeline.journal.open.values()]) {
@@ -77,7 +77,12 @@ async function openMergesEnd({ pipeline }: PaymentContext, waiting: WaitOptions)
   }
 }
 
-/** @throws SdkError `UnknownToken`, or `InsufficientFunds`, also if merging costs more than it gains. */
+/**
+ * Plans the next merge.
+ *
+ * @throws SdkError `UnknownToken` or `InsufficientFunds`. The latter is also thrown if merging costs more than it
+ * gains.
+ */
 function planMerge(core: PaymentContext, goal: MergeGoal) {
   const { value: amount, tokenId } = amountWithToken(goal.amount, goal.tokenId);
   const { outputs = MAX_INPUTS } = goal;
@@ -107,7 +112,10 @@ function planMerge(core: PaymentContext, goal: MergeGoal) {
   });
 }
 
-/** The merged output and an empty decoy both go to the change subaddress, where such memos are trusted (MCIP 61). */
+/**
+ * Returns the intent for a merge. The merged output and an empty decoy both go to the change subaddress, where their
+ * memos are trusted (MCIP 61).
+ */
 function mergeIntent(
   { random }: PaymentContext,
   { inputs, tokenId, amount, fee }: MergePlan,

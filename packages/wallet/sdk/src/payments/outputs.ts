@@ -25,9 +25,9 @@ export const ROLES = [
 /** An output of a payment's transaction, with its purpose. */
 export interface PaymentOutput {
   /**
-   * `merged` is the result of a merge. `proceeds` is what a claimed gift, a cancelled gift or a cancelled offer brings to
-   * the account. `swapLeg` is either side of a swap. `lock` has no value and enforces the idempotency key. `unknown` is
-   * used for adopted transactions.
+   * `merged` is the result of a merge. `proceeds` is the output that the account receives from a claimed gift, a
+   * cancelled gift or a cancelled offer. `swapLeg` is either side of a swap. `lock` has no value and enforces the
+   * idempotency key. `unknown` is used for adopted transactions.
    */
   readonly role:
     | "payee"
@@ -88,7 +88,7 @@ export function amountOf({ maskedAmount }: TxOut, sharedSecret: Uint8Array): Amo
   }
 }
 
-/** Opens an output with an account's view key. Returns undefined if the output was not made for that key. */
+/** Opens an output with an account's view key. Returns undefined if the output was not created for that key. */
 export function openOutput(txOut: TxOut, viewPrivateKey: Scalar) {
   const sharedSecret = recoverSharedSecret(viewPrivateKey, Point.decode(txOut.publicKey));
   const amount = amountOf(txOut, sharedSecret);

@@ -28,8 +28,9 @@ export interface Payee {
 
 export interface PayOptions {
   /**
-   * Identifies the payment, which is made at most once however often it is retried, on any device. It must not be empty.
-   * Defaults to `generated-` and 32 random hex digits. For a key of that form, the SDK assumes that a retry would be a new payment.
+   * Identifies the payment, which is made at most once no matter how often or on which device it is retried. The key
+   * must not be empty. Defaults to `generated-` followed by 32 random hex digits. For a key of that form, the SDK
+   * assumes that a retry would be a new payment.
    */
   readonly idempotencyKey?: string;
   /** The fee in smallest units. Defaults to the network's minimum. */
@@ -52,8 +53,9 @@ export interface PayOptions {
   /** The first block that can no longer contain the payment. Defaults to 50 blocks ahead. */
   readonly tombstoneBlock?: BlockIndex;
   /**
-   * Called with every transaction that this call builds, including rebuilds, before it is signed or stored. If it throws,
-   * the transaction is dropped. The wallet builds nothing else in the meantime, so it must not wait for another payment.
+   * Called with every transaction that this call builds, including rebuilds, before the transaction is signed or
+   * stored. If the callback throws, the transaction is dropped. The wallet builds nothing else while the callback runs,
+   * so the callback must not wait for another payment.
    */
   readonly authorize?: (
     built: UnsignedPayment,
@@ -142,7 +144,7 @@ function memosOf(
     : historyMemos(account, { sender: from, ...details, paymentRequestId });
 }
 
-/** @throws SdkError `UnknownOutput`, `InvalidPayment` */
+/** Validates and returns the inputs that the caller specified. @throws SdkError `UnknownOutput`, `InvalidPayment` */
 function inputsAmong(
   found: readonly (UnverifiedTxOut | undefined)[],
   tokenId: bigint,

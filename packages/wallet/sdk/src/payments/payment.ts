@@ -98,8 +98,8 @@ export class Payment implements PaymentTerms {
   }
 
   /**
-   * Returns the JSON file that `mobilecoin signer sign-tx` and full-service's signer take to sign an unsigned payment.
-   * Pass their response to `OpenWallet.acceptSigned`.
+   * Returns the JSON file that `mobilecoin signer sign-tx` or full-service's signer needs to sign an unsigned payment.
+   * Pass the signer's response to `OpenWallet.acceptSigned`.
    *
    * @throws SdkError `InvalidPayment` if the payment does not need a signature.
    * @example

@@ -121,7 +121,7 @@ export class Pipeline {
       requireSameTerms({ ...known, terms: concurrent.terms }, intent.terms);
       if (!this.tracker.hasWaiters(submission)) submission.retryWith(intent);
       await this.tracker.accepted(submission, waiting);
-      // A stored transaction that turns out to be stale does not answer this request.
+      // A stored transaction that turns out to be stale does not satisfy this request.
       const isStale = !submission.hasBuilt && submission.failure === undefined && submission.hasEnded;
       if (!isStale || submission.record?.state.kind === "paid") {
         const record = outcomeOf(submission);
@@ -131,7 +131,7 @@ export class Pipeline {
     }
   }
 
-  /** Proposes the stored transaction of a payment as it is. Resolves like `pay`. */
+  /** Proposes a payment's stored transaction unchanged. Resolves under the same conditions as `pay`. */
   async submit(id: string, waiting: WaitOptions): Promise<PaymentRecord> {
     // Another process may have recorded a rejection, which this submission must not erase.
     if (this.tracker.find(id) === undefined) await this.journal.find(id);
@@ -139,14 +139,14 @@ export class Pipeline {
     const submission = running ?? this.tracker.submission(id, "submit");
     await this.tracker.accepted(submission, waiting);
     if (submission.record?.state.kind === "undecided") {
-      // Unlike the other outcomes, this one depends on how much of the ledger the wallet has scanned.
+      // Unlike the other outcomes, `undecided` depends on how much of the ledger the wallet has scanned.
       const { record } = await this.settler.settle(submission.record, {
         canRebuild: false,
         isThorough: true,
       });
       return outcomeOf({ record, failure: undefined });
     }
-    // Another process may have withdrawn the payment that this one was only tracking.
+    // Another process may have withdrawn the payment while this process was only tracking it.
     const wasWithdrawn = submission.failure === undefined && submission.record?.state.kind === "prepared";
     if (running !== undefined && wasWithdrawn) return this.submit(id, waiting);
     const { record } = submission;
@@ -183,7 +183,8 @@ export class Pipeline {
   /**
    * Waits until a payment is paid or can never be paid, whichever process submits it.
    *
-   * @throws SdkError `UnknownPayment`, or `OutcomeUnknown` if the wallet is closed first; the signal's reason.
+   * @throws SdkError `UnknownPayment`, or `OutcomeUnknown` if the wallet is closed first. Throws the signal's reason if
+   * it is aborted.
    */
   async ended(id: string, { signal, pollInterval }: WaitOptions): Promise<PaymentRecord> {
     const { clock, sync } = this.#options;
@@ -217,7 +218,11 @@ export class Pipeline {
     }
   }
 
-  /** @throws SdkError `IdempotencyKeyReused`, `StoredState`. */
+  /**
+   * Returns the journal's record of a payment, which may be in the state `new`.
+   *
+   * @throws SdkError `IdempotencyKeyReused`, `StoredState`.
+   */
   async #known(payment: NamedTerms, signal: AbortSignal | undefined): Promise<PaymentRecord> {
     const record = await this.journal.findOrNew(payment);
     // The stored record may be returned without a sync.
@@ -252,7 +257,7 @@ function hasOutcome(record: PaymentRecord): boolean {
   return record.state.kind === "paid" || failureOf(record) !== undefined;
 }
 
-/** Returns the record of a submission that is pending or paid, and throws the reason otherwise. */
+/** Returns the record of a submission that is pending or paid. Otherwise, throws the reason for its failure. */
 export function outcomeOf({ record, failure }: Pick<Submission, "record" | "failure">): PaymentRecord {
   if (record?.state.kind === "paid") return record;
   if (failure !== undefined || record === undefined) throw failure?.error;
@@ -272,7 +277,9 @@ export function outcomeOf({ record, failure }: Pick<Submission, "record" | "fail
   );
 }
 
-/** Returns the block of a payment that has ended, and throws the reason if it was not paid. */
+/**
+ * Returns the block index of a payment that has ended. If the payment was not paid, throws the reason for its failure.
+ */
 export function blockIndexOf(record: PaymentRecord): BlockIndex {
   if (record.state.kind === "paid") return record.state.blockIndex;
   throw failureOf(record);

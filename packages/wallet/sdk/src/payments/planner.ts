@@ -24,7 +24,7 @@ export interface PaymentPlan {
   readonly tombstoneBlock: bigint;
 }
 
-/** Outputs that back a gift or an offer. Only an intent that names them spends them. */
+/** The outputs that back a gift or an offer. They are spent only by an intent that specifies them explicitly. */
 export interface Earmarks {
   has(output: WalletTxOut): boolean;
   /** Loads the earmarks that other processes have stored. */
@@ -46,13 +46,16 @@ export interface PlanOptions {
   /** Selects at random instead of oldest first, because another device is competing for the same outputs. */
   readonly isContested?: boolean;
   readonly tombstoneDistance?: bigint | undefined;
-  /** The tombstone block of the transaction to replace. Its receipts name that block, so it is kept unless it has passed. */
+  /**
+   * The tombstone block of the transaction to replace. That transaction's receipts contain this block, so it is reused
+   * unless it has passed.
+   */
   readonly expiry?: bigint | undefined;
 }
 
 /** Selects the fee and the inputs of a payment from the account's synced state. */
 export class Planner {
-  /** The block count that consensus last reported. Fog can be behind it without knowing. */
+  /** The block count that consensus last reported. Fog can lag behind this count without being aware of it. */
   consensusHeight = 0n;
   readonly #options: PlannerOptions;
 
@@ -88,7 +91,12 @@ export class Planner {
     return sumOf(unspent) < terms.amount ? undefined : this.pendingHolderOf(unspent, id);
   }
 
-  /** @throws SdkError `UnknownToken`, `FeeTooHigh`, `InsufficientFunds`, `WouldNeedDefragmentation`, `SpentByAnotherPayment`. */
+  /**
+   * Returns the plan for an intent.
+   *
+   * @throws SdkError `UnknownToken`, `FeeTooHigh`, `InsufficientFunds`, `WouldNeedDefragmentation`,
+   * `SpentByAnotherPayment`.
+   */
   async plan(intent: Intent, options: PlanOptions = {}): Promise<PaymentPlan> {
     const { fixed = [], isContested = false, tombstoneDistance = this.#options.tombstoneDistance } = options;
     const { terms, taken } = intent;
@@ -172,7 +180,7 @@ export function minimumFeeOf({ minimumFees }: NetworkState, tokenId: bigint): bi
   throw new SdkError("UnknownToken", message, { data: { tokenId } });
 }
 
-/** @throws SdkError `FeeTooHigh`. */
+/** Checks a fee against the intent's `maxFee`. @throws SdkError `FeeTooHigh`. */
 export function requireAcceptableFee(fee: bigint, { maxFee }: Intent): void {
   if (maxFee === undefined || fee <= maxFee) return;
   const message = `the fee is ${fee}, but maxFee is ${maxFee}; raise maxFee to make the payment`;

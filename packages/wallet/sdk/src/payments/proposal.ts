@@ -12,7 +12,10 @@ export interface Rejection {
 /** The classified result of proposing a transaction. */
 export type Response =
   | { readonly kind: "accepted" }
-  /** The ledger already has one of its inputs or outputs, possibly because this very transaction has landed. */
+  /**
+   * The ledger already has one of the transaction's inputs or outputs, possibly because this same transaction has
+   * landed.
+   */
   | { readonly kind: "inputSpent" | "outputExists" }
   | Rejection
   /** `unreached`: no node received it. `lost`: a node may have accepted it. */

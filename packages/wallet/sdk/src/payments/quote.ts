@@ -21,7 +21,7 @@ export interface Quote {
 /**
  * Returns the quote for an intent.
  *
- * @throws SdkError The errors of `Wallet.prepare`, except `WouldNeedDefragmentation`.
+ * @throws SdkError The same errors as `Wallet.prepare`, except `WouldNeedDefragmentation`.
  */
 export async function quoteOf({ drafter, planner }: Pipeline, intent: Intent): Promise<Quote> {
   const { tokenId, amount } = intent.terms;

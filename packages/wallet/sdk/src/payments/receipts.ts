@@ -17,7 +17,7 @@ import { prefixOf } from "./attempt.ts";
 import { outputsOf, type PaymentRecord } from "./state.ts";
 import { canonicalLeg, type PaymentTerms, payeesOf } from "./terms.ts";
 
-/** The parts of a wallet that verifying a receipt uses. */
+/** The parts of a wallet that are needed to verify a receipt. */
 interface Recipient {
   readonly account: AccountKeys;
   readonly source: AccountSource;
@@ -113,7 +113,8 @@ export async function verifyReceipt(core: Recipient, bytes: Uint8Array): Promise
   const { receipt, amount } = claim;
   const output = outputs.received(receipt.publicKey);
   if (output !== undefined) {
-    // A gift code reveals the spend key of the gift subaddress, so its holder can take such an output back.
+    // A gift code reveals the spend key of the gift subaddress, so anyone who holds a code can take back an output sent
+    // there.
     if (output.subaddressIndex === GIFT_CODE_SUBADDRESS) return { state: "invalid", why: "confirmation" };
     const { value, tokenId } = output.amount;
     if (value !== amount.value || tokenId !== amount.tokenId) return { state: "invalid", why: "amount" };

@@ -13,7 +13,7 @@ import type { PaymentRecord, PaymentState } from "./state.ts";
 import { legsOf, type NamedTerms, type PaymentTerms, PURPOSES } from "./terms.ts";
 import { inputsOf, type UnsignedPayment } from "./unsigned-payment.ts";
 
-/** Release 9ddaf5b wrote version 1, which is converted when it is read. */
+/** The current record version. Release 9ddaf5b wrote version 1, which is converted when it is read. */
 const VERSION = 2;
 
 const FAILURES = ["expired", "inputSpent", "outputTaken"] as const;
@@ -161,7 +161,7 @@ export function encodeRecord({ state, attempts, generation, ...record }: Payment
   });
 }
 
-/** @throws SdkError `StoreTooNew` or `StoreDamaged`. */
+/** Decodes a payment record. @throws SdkError `StoreTooNew` or `StoreDamaged`. */
 export function decodeRecord(account: AccountKeys, bytes: Uint8Array): PaymentRecord {
   const stored = decoding(recordCodec, bytes);
   const { id, createdAt, revision, hasCollided } = stored;
@@ -180,7 +180,7 @@ export function decodeRecord(account: AccountKeys, bytes: Uint8Array): PaymentRe
   };
 }
 
-/** Reads what the journal's index needs from a record. Throws like `decodeRecord`. */
+/** Decodes the fields of a record that the journal's index needs. Throws the same errors as `decodeRecord`. */
 export function decodeSummary(bytes: Uint8Array) {
   const summary = decoding(summaryCodec, bytes);
   const { id, createdAt, revision, paidIn, voidReason, state } = summary;
@@ -238,7 +238,10 @@ function migrate(account: AccountKeys, payment: NamedTerms, stored: StoredRecord
   return { state, attempts, generation: purpose === "adopted" ? undefined : 0 };
 }
 
-/** Version 1 called a discarded payment void even if its transaction had left the wallet. */
+/**
+ * Returns whether a payment that is stored as void may still land. Version 1 marked a discarded payment as void even if
+ * its transaction had left the wallet.
+ */
 function mayStillLand({ version, voidReason }: StoredSummary): boolean {
   return version < VERSION && voidReason === "discarded";
 }

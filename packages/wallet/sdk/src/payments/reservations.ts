@@ -31,8 +31,9 @@ interface Holders {
 }
 
 /**
- * Derives from the journal which outputs are reserved. Pending payments always reserve their inputs exclusively. By default, so do the
- * payments of offline signers. With soft reservations, those and prepared payments only make coin selection prefer other outputs.
+ * Derives from the journal which outputs are reserved. Pending payments always reserve their inputs exclusively. By
+ * default, so do payments for offline signers. With soft reservations, payments for offline signers and prepared
+ * payments only make coin selection prefer other outputs.
  */
 export class Reservations {
   readonly #journal: Journal;

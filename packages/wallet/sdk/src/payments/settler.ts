@@ -8,7 +8,7 @@ import type { LedgerReader } from "./ledger-reader.ts";
 import { isOpen, liveAttempts, type PaymentRecord, transition, type Verdict } from "./state.ts";
 
 export interface SettleOptions {
-  /** Whether the caller would build a new transaction if the present ones have failed. */
+  /** Whether the caller would build a new transaction if the existing transactions have failed. */
   readonly canRebuild: boolean;
   /** Whether to ask the network about output keys that the account's sync has not found. */
   readonly probes?: boolean;
@@ -16,12 +16,12 @@ export interface SettleOptions {
   readonly isThorough?: boolean;
 }
 
-/** Applies what the synced ledger shows about payments to the journal. It is the only source of `paid`. */
+/** Updates payments in the journal based on the synced ledger. Only this class marks a payment as `paid`. */
 export class Settler {
   readonly #account: AccountKeys;
   readonly #ledger: LedgerReader;
   readonly #journal: Journal;
-  /** Open payments are polled far more often than blocks arrive. */
+  /** A cache of verdicts, because open payments are polled far more often than blocks arrive. */
   readonly #verdicts = new WeakMap<
     PaymentRecord,
     { readonly syncState: string; readonly verdict: Verdict }
@@ -51,7 +51,7 @@ export class Settler {
   ): Promise<{ record: PaymentRecord; verdict: Verdict }> {
     const verdict = await this.#cachedVerdict(record, options);
     if (verdict.paid !== undefined && verdict.paid.attemptId === undefined) {
-      // The transaction that landed may be one that another process has stored since.
+      // The transaction that landed may have been stored by another process in the meantime.
       const latest = await this.#journal.find(record.id);
       if (latest !== undefined && latest.revision > record.revision && isOpen(latest))
         return this.settle(latest, options);
@@ -67,7 +67,7 @@ export class Settler {
     const cached = this.#verdicts.get(record);
     if (cached?.syncState === syncState && !options.probes && !options.isThorough) return cached.verdict;
     const verdict = await this.#verdict(record, options);
-    // A lagging server may answer differently about other accounts' key images without a new block.
+    // A lagging server may change its response about other accounts' key images even if there is no new block.
     const keyImages = liveAttempts(record).flatMap(({ built }) => spentKeyImages(built, owned));
     const isStable = keyImages.every((keyImage) => owned.find(keyImage) !== undefined);
     if (isStable) this.#verdicts.set(record, { syncState, verdict });
@@ -80,7 +80,8 @@ export class Settler {
   ): Promise<Verdict> {
     const failures = new Map<string, AttemptFailure>();
     for (const attempt of liveAttempts(record)) {
-      // If a taken output key made a proposed transaction expire, every retry would otherwise do the same.
+      // Probe the output keys of an expired transaction. If it expired because one of those keys was taken, every retry
+      // would otherwise expire too.
       const hasExpired =
         record.state.kind === "pending" && attempt.built.tombstoneBlock <= this.#ledger.owned.blockCount;
       const outcome = await examineAttempt(this.#ledger, attempt, probes || hasExpired);
@@ -94,7 +95,7 @@ export class Settler {
     // An attempt fails as soon as any output takes its lock, so there is nothing to learn about the key before that.
     if (generation === undefined || (isUnaffected && !isThorough)) return { failures };
     const evidence = new KeyEvidence(this.#account, this.#ledger, record);
-    // The largest batches have no room for a second lock, so consensus would not report that it is taken.
+    // The largest batches have no room for a second lock, so consensus would not report that the legacy lock is taken.
     const probesLegacyLock = record.hasCollided || record.terms.recipients.length + 3 > MAX_OUTPUTS;
     const hasCollided = [...failures.values()].includes("outputTaken");
     return {

@@ -1,4 +1,4 @@
-/** The payment state machine. docs/adr/0007 has a diagram and the argument for each transition. */
+/** The payment state machine. See docs/adr/0007 for a diagram and the reasoning behind each transition. */
 import type { BlockIndex, TxOut } from "@mobilecoin-ts/transaction";
 import { SdkError } from "../error.ts";
 import type { Attempt, AttemptFailure } from "./attempt.ts";
@@ -25,7 +25,10 @@ export type PaymentState =
   | { readonly kind: "new" }
   | { readonly kind: "unsigned" }
   | { readonly kind: "prepared" }
-  /** `sender` names the only submission that may have proposed a live attempt. It is undefined if there may be several. */
+  /**
+   * `sender` identifies the only submission that may have proposed a live attempt. It is undefined if there may be
+   * several.
+   */
   | { readonly kind: "pending"; readonly sender: string | undefined }
   | { readonly kind: "refused"; readonly result: string }
   /** Nothing will be proposed any more, but a transaction that left the wallet can still land. */
@@ -37,7 +40,10 @@ export type PaymentState =
 /** Everything that the journal stores about one payment. */
 export interface PaymentRecord extends NamedTerms {
   readonly state: PaymentState;
-  /** Oldest first. Failed attempts are dropped when a new one is added, and a paid record keeps only the one that landed. */
+  /**
+   * The attempts, oldest first. Failed attempts are dropped when a new one is added, and a paid record keeps only the
+   * attempt that landed.
+   */
   readonly attempts: readonly Attempt[];
   /** The first lock generation that is not known to be taken. Undefined if the payment has no lock. */
   readonly generation: number | undefined;
@@ -59,9 +65,9 @@ export interface Verdict {
   };
   /** By attempt id. */
   readonly failures: ReadonlyMap<string, AttemptFailure>;
-  /** Set if an output that did not pay these terms, and that the account may have created, holds the lock. */
+  /** Set if the lock is occupied by an output that the account may have created but that did not pay these terms. */
   readonly key?: "reused" | "contested";
-  /** The outputs of third parties that hold the first locks, one for each generation. */
+  /** The third-party outputs that occupy the first locks, one for each generation. */
   readonly skipped?: readonly TxOut[];
   /** Whether the payment has a legacy lock (see `legacyLockOf`) that is not known to be taken. */
   readonly isLegacyLockFree?: boolean;
@@ -97,7 +103,7 @@ export type PaymentEvent =
       readonly rejectedId?: string | undefined;
     }
   | { readonly type: "discarded" }
-  /** `canRebuild` keeps a pending payment open if a new transaction could still make it. */
+  /** `canRebuild` keeps a pending payment open if a new transaction could still complete it. */
   | {
       readonly type: "observed";
       readonly terms: PaymentTerms;
@@ -175,7 +181,8 @@ function changesOf(record: PaymentRecord, event: PaymentEvent): Changes {
     case "joined":
       return joined(state, event.sender);
     case "withdrawn": {
-      // `refused` promises nothing, so it needs no sole sender, as long as the newest transaction was the rejected one.
+      // The `refused` state makes no guarantee, so any sender may set it, as long as the rejected transaction is the
+      // newest one.
       const isRejected = event.rejectedId !== undefined && event.rejectedId === attempts.at(-1)?.id;
       if (state.kind !== "pending" || (state.sender !== event.sender && !isRejected)) return undefined;
       if (event.result === undefined) return { state: { kind: "prepared" } };
@@ -235,7 +242,7 @@ function observe(
   if (paid !== undefined) {
     const { blockIndex, outputs, attemptId } = paid;
     const attempts = record.attempts.filter(({ id }) => id === attemptId);
-    // Retries may have named other change subaddresses than the transaction that landed.
+    // A retry may have specified a different change subaddress than the transaction that landed used.
     const landed = attempts[0] && { ...record.terms, changeSubaddress: attempts[0].changeSubaddress };
     return {
       state: { kind: "paid", blockIndex, outputs },
@@ -271,9 +278,9 @@ function observe(
   return { ...changes, state: { kind: "void", reason: key === "reused" ? "keyReused" : newest } };
 }
 
-/** @throws SdkError `IdempotencyKeyReused` if the record has different terms. */
+/** Checks that a record has these terms. @throws SdkError `IdempotencyKeyReused` if its terms differ. */
 export function requireSameTerms(record: PaymentRecord, terms: PaymentTerms): void {
-  // The SDK names a swap after the offer's input, and a maker may offer that input again at a different price.
+  // The SDK derives a swap's id from the offer's input, and a maker may offer that input again at a different price.
   const isReplaceable = record.state.kind === "void" && keyImageInId(record) !== undefined;
   if (!isReplaceable && canonicalTerms(record.terms) !== canonicalTerms(terms)) {
     throw record.state.kind === "paid" ? keyReused() : keyStoredWithOtherTerms();

@@ -25,10 +25,13 @@ const READ_TIMEOUT_MS = 30_000;
 /** How long a rejected payment waits for change, in milliseconds. Two such payments may be waiting for each other. */
 const CHANGE_TIMEOUT_MS = 20_000;
 
-/** Bounds the rebuilds that rejections and taken output keys cause, because both can continue indefinitely. */
+/** The maximum number of rebuilds caused by rejections and taken output keys, both of which can recur indefinitely. */
 const MAX_REBUILDS = 10;
 
-/** Looking up output keys costs privacy over Fog, so the sync gets this many proposals to explain a collision first. */
+/**
+ * The number of colliding proposals after which output keys are looked up. Over Fog, a lookup reduces privacy, so the
+ * sync first gets a chance to explain the collision.
+ */
 const COLLISIONS_BEFORE_PROBE = 3;
 
 export interface SubmissionContext {
@@ -42,7 +45,10 @@ export interface SubmissionContext {
   readonly clock: Clock;
 }
 
-/** An intent builds transactions as needed. `submit` sends a stored one, and `resume` continues one that is pending. */
+/**
+ * The task of a submission. An intent builds transactions as needed, `submit` sends a stored transaction, and `resume`
+ * continues a pending payment.
+ */
 export type SubmissionTask = Intent | "submit" | "resume";
 
 /**
@@ -69,7 +75,10 @@ export class Submission {
   #builtFor: NetworkState | undefined;
   /** The last rejection of a live attempt. A payment that a node has seen does not go back to `prepared`. */
   #rejection: string | undefined;
-  /** Whether this submission made the payment pending, and so knows of every proposal from before another one joined. */
+  /**
+   * Whether this submission made the payment pending. If so, it knows about every proposal that was sent before another
+   * submission joined.
+   */
   #isOriginator = false;
   #rebuilds = 0;
   #blockedSince: number | undefined;
@@ -104,7 +113,7 @@ export class Submission {
 
   /** Applies a new revision of the record. */
   update(record: PaymentRecord): void {
-    // Another process's rejection does not end a payment that a node has accepted from this one.
+    // A rejection in another process does not end the payment if a node has accepted it from this process.
     if (record.state.kind === "refused" && this.isAccepted) return;
     if (this.record !== undefined && !this.hasEnded) this.record = record;
   }
@@ -160,7 +169,7 @@ export class Submission {
       if (record !== undefined) {
         this.#rebuilds = MAX_REBUILDS;
         const verdict = { failures: new Map() };
-        // If the store fails here, the next check repeats it.
+        // If the store fails here, the next check applies the event again.
         await this.#apply({ type: "observed", terms: record.terms, verdict, canRebuild: false }).catch(
           () => {},
         );
@@ -198,7 +207,8 @@ export class Submission {
     if (this.intent === undefined) return undefined;
     const draft = await this.#context.drafter.draft(this.intent, { type, sender: this.#sender }, signal);
     if ("blocker" in draft) return draft.blocker;
-    // The journal may have reported the outcome during the draft, and a journal without a store then forgets it.
+    // The journal may have reported the outcome while the draft was being built. A journal without a store forgets the
+    // payment after that.
     if (!this.hasEnded) this.record = draft.record;
     this.#builtFor = draft.network ?? this.#builtFor;
     this.hasBuilt ||= draft.network !== undefined;
@@ -293,14 +303,18 @@ export class Submission {
     );
   }
 
-  /** Fails with `error` if no node is known to have taken the payment. The journal decides whether that is allowed. */
+  /**
+   * Fails with `error` if no node is known to have accepted the payment. The journal decides whether the withdrawal is
+   * allowed.
+   */
   async #withdraw(error: unknown, rejectedId?: string): Promise<void> {
-    // After an acceptance, the caller has returned and would not learn of the failure.
+    // Once a node has accepted the payment, the call has returned, so the caller would not learn of the failure.
     if (this.#mayBeTaken || this.isAccepted || this.hasEnded || !this.#isOriginator) return;
-    // Without a key, the caller's retry would be a second payment if the rejecting node forwarded the transaction.
+    // Without an idempotency key, the caller's retry would be a second payment if the rejecting node forwarded the
+    // transaction.
     const isRetryUnsafe = this.intent?.hasGeneratedId === true && this.#rejection !== undefined;
     if (isRetryUnsafe && error instanceof CodedError && error.retryable) return;
-    // The remedy for a failed rebuild, such as a higher `maxFee`, is a retry as well.
+    // The remedy for a failed rebuild, such as raising `maxFee`, also involves a retry, which would be just as unsafe.
     if (isRetryUnsafe && error instanceof SdkError && error.code !== "Rejected") {
       error = outcomeUnknown(
         `a node rejected the transaction, and rebuilding it failed (${error.code})`,

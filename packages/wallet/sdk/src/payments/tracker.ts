@@ -85,13 +85,13 @@ export class Tracker {
         others === 0 && signal.aborted
           ? submission.cancel(signal.reason, () => this.hasWaiters(submission))
           : undefined;
-      // A closed wallet promises no outcome, so its callers need not wait for a proposal in progress.
+      // A closed wallet does not guarantee an outcome, so its callers do not need to wait for a proposal in progress.
       if (cancelled !== undefined && !this.closing.aborted) await cancelled;
       if (!this.hasWaiters(submission) && this.find(submission.id) === submission) this.#track(submission);
     }
   }
 
-  /** Runs a submission until it ends. Throws like `accepted`. */
+  /** Runs a submission until it ends. Throws the same errors as `accepted`. */
   ended(submission: Submission, options: WaitOptions): Promise<void> {
     return this.#run(submission, () => false, options);
   }

@@ -7,7 +7,8 @@ interface OutputList<T> {
 }
 
 /**
- * Two codecs for the same wire format: one takes serialized outputs, and the other only the fields that scanning needs.
+ * Two codecs for the same wire format. One handles serialized outputs, and the other handles only the fields that
+ * scanning needs.
  */
 const encodedListCodec: Codec<OutputList<Uint8Array>> = message("Outputs", { outputs: f.repeatedBytes(1) });
 const listCodec: Codec<OutputList<ScannableTxOut>> = message("Outputs", {

@@ -59,7 +59,10 @@ export function viewKeysFileOf(keys: AccountKeys, outputs: OwnedOutputs): string
   });
 }
 
-/** Returns the first block that can contain the account's outputs, or undefined unless the wallet has scanned from block 0. */
+/**
+ * Returns the first block that can contain the account's outputs. Returns undefined if the wallet has not scanned from
+ * block 0.
+ */
 function firstBlockOf(outputs: OwnedOutputs): bigint | undefined {
   const { coverage } = outputs;
   let first = 0n;

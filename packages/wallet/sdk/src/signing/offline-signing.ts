@@ -64,7 +64,8 @@ export async function acceptSigned(
     network: await network.networkState(),
   });
   if (newKeyImages.length > 0) {
-    // The signed transaction names its inputs by key image, so the wallet must know these before it stores the transaction.
+    // The signed transaction identifies its inputs by key image, so the wallet must know those key images before it
+    // stores the transaction.
     await sync.addKeyImages(newKeyImages);
   }
   return event === undefined ? payment : pipeline.journal.apply(payment.id, event);

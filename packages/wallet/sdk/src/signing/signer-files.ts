@@ -103,7 +103,10 @@ export function readSignedPayment(
   });
 }
 
-/** Rejects key images that contradict stored ones. Only a signature proves a key image, so either response may be the wrong one. */
+/**
+ * Rejects key images that contradict the stored ones. Only a signature proves a key image, so either the earlier or the
+ * current signer response may be wrong.
+ */
 function requireKnownKeyImages(signed: readonly SyncedTxo[], outputs: OwnedOutputs): void {
   for (const { txOutPublicKey, keyImage } of signed) {
     const known = outputs.findByPublicKey(txOutPublicKey);

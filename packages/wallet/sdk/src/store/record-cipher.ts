@@ -25,7 +25,7 @@ const PROOF_END = 20;
 const NONCE_END = 32;
 const TAG_LENGTH = 16;
 
-/** The length in bytes of each of a name's two parts, which is enough to rule out collisions. */
+/** The length in bytes of each of the two parts of a record name. It is long enough to rule out collisions. */
 const NAME_PART_LENGTH = 16;
 
 const SALT = "mobilecoin-ts wallet store";

@@ -108,11 +108,12 @@ export class RecordParts {
   }
 
   /**
-   * Marks the start of a write that adds or removes parts. Listing a store's names can take long, so orphaned parts are
-   * looked for only if the marker of an interrupted, failed or concurrent write is still there.
+   * Marks the start of a write that adds or removes parts. Listing a store's names can be slow, so the search for
+   * orphaned parts runs only if an interrupted, failed or concurrent write has left its marker in the store.
    *
-   * @param earlier the opened record that the write replaces
-   * @returns a function to call with the new opened record once it is stored; it removes the unused parts
+   * @param earlier The decrypted record that the write replaces.
+   * @returns A function that removes the unused parts. Call it with the new decrypted record once that record is
+   * stored.
    */
   async begin(
     name: string,
@@ -137,7 +138,7 @@ export class RecordParts {
     };
   }
 
-  /** Removes the parts that `write` added for a record that lost against another writer. */
+  /** Removes the parts that `write` added for a record that was not stored because another writer won the race. */
   discard(name: string, opened: Uint8Array | undefined, earlier: Uint8Array | undefined): Promise<void> {
     return this.#remove(namesOf(name, opened), namesOf(name, earlier));
   }

@@ -49,7 +49,7 @@ export class SealedStore {
   readonly #parts: RecordParts;
   readonly #onDamage: (damage: StoreDamage) => void;
   readonly #queue = new TaskQueue();
-  /** For each kind, the sealed record that this object last wrote, or read with `get`. */
+  /** For each kind, the sealed record that this instance most recently wrote or read with `get`. */
   readonly #seen = new Map<string, Uint8Array | undefined>();
 
   /** @throws RangeError if the secret is not 32 bytes long. */
@@ -113,8 +113,8 @@ export class SealedStore {
 
   /**
    * Encrypts the content first and then performs a compare-and-swap, so that the store is locked as briefly as
-   * possible. One of any concurrent writers always succeeds, which guarantees progress. Writers within a process are
-   * queued.
+   * possible. If there are concurrent writers, one of them always succeeds, which guarantees progress. Writers within a
+   * process are queued.
    *
    * @returns False, without changing the record, if it no longer matches `found`.
    */

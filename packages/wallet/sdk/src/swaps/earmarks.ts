@@ -27,7 +27,7 @@ export class GiftsAndOffers implements Earmarks {
   readonly #records: WalletRecords;
   readonly #source: AccountSource;
   readonly #onChange: () => void;
-  /** By key image in hex. Concurrent processes can offer the same output. */
+  /** The offers by hex-encoded key image. Concurrent processes can offer the same output. */
   #offers: ReadonlyMap<string, Offers> = new Map();
 
   /** @param onChange Called when an offer is added or removed. */
@@ -61,7 +61,7 @@ export class GiftsAndOffers implements Earmarks {
   }
 
   async refresh(): Promise<void> {
-    // Tidying the list can wait if the store is full.
+    // If the store is full, cleaning up the list can wait until later.
     if (await this.load()) await this.#store([]).catch(() => {});
   }
 

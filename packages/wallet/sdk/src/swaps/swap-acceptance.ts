@@ -38,7 +38,10 @@ function isInRing({ globalIndex }: Pick<WalletTxOut, "globalIndex">, offer: Sign
   return offer.txOutGlobalIndices.includes(globalIndex);
 }
 
-/** The error that replaces `InsufficientFunds` if the account has the funds but the offer's ring prevents spending them. */
+/**
+ * Returns the error that replaces `InsufficientFunds` if the account has the funds but the offer's ring prevents
+ * spending them.
+ */
 export function shortByRing(
   error: unknown,
   { source }: PaymentContext,

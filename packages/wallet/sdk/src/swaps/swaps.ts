@@ -58,8 +58,8 @@ export class Swaps {
   }
 
   /**
-   * Returns the account's open offers. Their funds are reserved until they are taken, are cancelled or expire. Throws
-   * like `OpenWallet.sync`.
+   * Returns the account's open offers. An offer's funds are reserved until it is taken, is cancelled or expires. Throws
+   * the same errors as `OpenWallet.sync`.
    *
    * @example
    * ```ts
@@ -110,7 +110,7 @@ export class Swaps {
   }
 
   /**
-   * Returns the terms and the state of an offer, which may come from an untrusted source. Throws like
+   * Returns the terms and the state of an offer, which may come from an untrusted source. Throws the same errors as
    * `OpenWallet.sync`.
    *
    * @param options.fill Returns the terms for a partial fill of this amount, as in `accept`.
@@ -156,7 +156,7 @@ export class Swaps {
     await sync();
     const intent = acceptanceIntent(taken, terms, fill);
     const stored = (await pipeline.journal.find(intent.id))?.state.kind;
-    // Only the ledger can end an acceptance that may have been sent.
+    // If the acceptance may already have been sent, only the ledger can decide its outcome.
     const state =
       stored === "pending" || stored === "paid" ? "open" : await offerStateOf(this.#core, taken, terms);
     // If this account took the offer, on any device, the pipeline returns that payment.
@@ -196,7 +196,7 @@ export class Swaps {
     if (own === undefined) {
       throw new SdkError("InvalidOffer", "only the account that made an offer can cancel it");
     }
-    // An offer that has expired needs no cancelling, and its output may back a newer offer by now.
+    // An expired offer does not need to be cancelled, and its output may back a newer offer by now.
     const { tombstoneBlock = Number.POSITIVE_INFINITY } = termsOf(withdrawn);
     await this.#earmarks.refresh();
     if (tombstoneBlock <= source.outputs.blockCount && this.#earmarks.has(own)) throw unavailable("expired");

@@ -9,7 +9,10 @@ export const ACCOUNT_STATE = "account";
 /** The kind of the records that hold the issued subaddresses. Unlike the synced state, they cannot be rebuilt from the network. */
 const ISSUED_SUBADDRESSES = "subaddresses";
 
-/** Returns the record id for both kinds. Wallets over Fog have separate records, so that switching loses nothing. */
+/**
+ * Returns the record id for both record kinds. Wallets over Fog use separate records, so that switching between Fog and
+ * a ledger loses nothing.
+ */
 export function recordIdOf(isOverFog: boolean): string {
   return isOverFog ? "fog" : "";
 }
@@ -18,7 +21,10 @@ export async function loadIssued(records: WalletRecords, id: string): Promise<re
   return decodeRanges(await records.get(ISSUED_SUBADDRESSES, id));
 }
 
-/** Adds subaddresses to the stored ones, unless they equal `saved`, the value that the previous call returned. */
+/**
+ * Adds subaddresses to the stored set. Does nothing if they equal `saved`, which is the value that the previous call
+ * returned.
+ */
 export async function saveIssued(
   records: WalletRecords,
   id: string,

@@ -44,7 +44,8 @@ export interface AccountSource {
   sync(options: SyncOptions): Promise<void>;
   /**
    * Scans blocks for outputs that `sync` cannot find, and returns the block count that it reached. The next `sync`
-   * reports those outputs. It can run at the same time as `sync`. Sources that read all blocks do not have it.
+   * reports those outputs. This method can run concurrently with `sync`. Sources that read all blocks do not implement
+   * it.
    */
   recover?(options: SyncOptions): Promise<BlockCount>;
   /** Returns all outputs of a synced block, with which a wallet checks that a payment reached its payees. */
@@ -56,7 +57,7 @@ export interface AccountSource {
   verify?(txos: readonly SyncedTxo[], signal: AbortSignal | undefined): Promise<void>;
   /**
    * Queries the spends of outputs whose key images were supplied since the last `sync`. A source needs this only if it
-   * does not see them itself.
+   * does not detect those spends itself.
    */
   learnSpent?(): Promise<void>;
   /**

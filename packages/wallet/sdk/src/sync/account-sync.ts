@@ -26,7 +26,7 @@ export interface AccountSyncOptions {
   readonly clock: Clock;
 }
 
-/** `changed` reports that the account's outputs, or the heights of the services, are different. */
+/** An event from the sync. `changed` reports that the account's outputs or the services' block counts have changed. */
 export type SyncEvent =
   | { readonly type: "changed" }
   | { readonly type: "signerFailed"; readonly error: SdkError };
@@ -133,7 +133,8 @@ export class AccountSync {
     const { clock } = this.#options;
     const startedAt = clock.now();
     return (progress) => {
-      // A sync detects its own changes when it ends, but a recovery scan does not change the outputs.
+      // A sync detects its own changes when it ends. A recovery scan does not change the outputs, so mark the state as
+      // unsaved here.
       if (isRecovery) this.#isSaved = false;
       onProgress?.(progress);
       if (clock.now() - Math.max(startedAt, this.#savedAt) < SAVE_INTERVAL_MS) return;

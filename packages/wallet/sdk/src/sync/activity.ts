@@ -66,8 +66,8 @@ interface Turnover {
  * recipient. As a result, the amounts received minus the amounts sent, including fees, equal the balance at every
  * block.
  *
- * @param unverified The outputs that may or may not be spent, oldest first. After the first of them, outflows are
- * reported on the basis of memos alone.
+ * @param unverified The outputs that may or may not be spent, oldest first. After the first unverified output, outflows
+ * are reported based on memos alone.
  */
 export function activityOf(
   account: AccountKeys,

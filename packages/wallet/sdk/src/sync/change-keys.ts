@@ -3,7 +3,10 @@ import { bytesToHex, hexToBytes } from "@mobilecoin-ts/crypto";
 import { hasPaymentTag, isUnusedMemo } from "./lock-output.ts";
 import { readMemo } from "./wallet-tx-out.ts";
 
-/** Any sender can leave the memo unused, so only the first subaddresses with such an output are listed. */
+/**
+ * The maximum number of subaddresses that are listed because they received an output with an unused memo. Any sender
+ * can create such an output, so only the first subaddresses are listed.
+ */
 const MAX_WITH_UNUSED_MEMO = 100;
 
 export interface StoredChangeKeys {

@@ -8,7 +8,7 @@ import { OwnedOutputs } from "./owned-outputs.ts";
 import { EMPTY_STATE, type StoredState } from "./stored-state.ts";
 import { type FoundTxOut, readTxOut, type WalletTxOut } from "./wallet-tx-out.ts";
 
-/** Fog does not store hints. Rings use the ledger's copy of an output. */
+/** A placeholder for the Fog hint, because Fog does not store hints. Rings use the ledger's copy of an output. */
 const NO_HINT = new Uint8Array(ENCRYPTED_FOG_HINT_LENGTH);
 
 /** An account's outputs, as Fog and recovery scans report them. */

@@ -15,12 +15,12 @@ import { GAP_LIMIT, rangeOf, SubaddressBook, type Subaddresses } from "./subaddr
 import { WalletState } from "./wallet-state.ts";
 
 /**
- * The most subaddresses that one `lookAt` call can add, and the total up to which the wallet adds them automatically.
- * Each costs two search keys whenever there are new blocks.
+ * The maximum number of subaddresses that one `lookAt` call can add. It is also the total up to which the wallet adds
+ * subaddresses automatically. Each subaddress costs two search keys whenever there are new blocks.
  */
 const MAX_SUBADDRESSES = 1000n;
 
-/** A recovery scan counts as complete if the server lacks no more than this many of the newest blocks. */
+/** The maximum number of recent blocks that the server may be missing for a recovery scan to count as complete. */
 const MAX_RECOVERY_LAG = 10n;
 
 /** Queries Fog for an account's outputs. */
@@ -32,15 +32,21 @@ export class FogSource implements AccountSource {
   readonly #fog: FogAccount;
   readonly #subaddresses: SubaddressBook;
   readonly #encoder: StateEncoder;
-  /** Undefined for the default of a ledger scan, which a smaller limit for Fog does not reduce. */
+  /**
+   * The gap limit of the recovery scan, or undefined to use the default of a ledger scan. A smaller gap limit for Fog
+   * does not reduce it.
+   */
   readonly #recoveryGapLimit: bigint | undefined;
-  /** The recovery scan checks all of these, even those that Fog view is not queried for. */
+  /**
+   * The subaddresses that were issued over a ledger. The recovery scan checks all of them, even those that Fog view is
+   * not queried for.
+   */
   readonly #issuedOverLedger: readonly IndexRange[];
   /** The state of the recovery scan. Its findings are not used or queried until the scan completes. */
   #scan: WalletState | undefined;
   #isScanComplete = false;
 
-  /** @throws SdkError or FogError `StoredState`, or the RangeError of `lookAt`. */
+  /** @throws SdkError or FogError `StoredState`, or the same RangeError as `lookAt`. */
   constructor(
     { queryView, fogLedger, onProblem }: FogServices & Pick<FogAccountOptions, "onProblem">,
     options: AccountSourceOptions,
@@ -142,7 +148,10 @@ export class FogSource implements AccountSource {
     this.#isScanComplete = false;
   }
 
-  /** Tracks these subaddresses, in order, until the wallet tracks `MAX_SUBADDRESSES`. Reserved ones have no Fog address. */
+  /**
+   * Tracks these subaddresses, in order, until the wallet tracks `MAX_SUBADDRESSES`. Reserved subaddresses have no Fog
+   * address.
+   */
   #trackWithinLimit(ranges: readonly IndexRange[]): void {
     let room = this.#subaddresses.ranges.reduce((left, { from, to }) => left - (to - from), MAX_SUBADDRESSES);
     for (const { from, to } of ranges) {
@@ -163,7 +172,9 @@ export class FogSource implements AccountSource {
     }
   }
 
-  /** Tracks the subaddresses within the gap limit of the paid ones. Returns whether any were added. */
+  /**
+   * Tracks the subaddresses within the gap limit of those that have received a payment. Returns whether any were added.
+   */
   #extendGapLimit(paid: ReadonlySet<bigint>): boolean {
     const isGrown = [...paid].filter((index) => this.#subaddresses.noteUse(index)).length > 0;
     if (isGrown) this.#searchForAll();

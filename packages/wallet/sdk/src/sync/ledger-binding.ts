@@ -18,11 +18,17 @@ interface LedgerBindingOptions {
   readonly network: PaymentAccess;
   /** Whether to replace the stored binding instead of checking it. */
   readonly rebinds: boolean;
-  /** Returns an output that an open payment refers to. It protects the payments of release 9ddaf5b, which stored no binding. */
+  /**
+   * Returns an output that an open payment refers to. Checking this output protects payments from release 9ddaf5b,
+   * which stored no binding.
+   */
   readonly landmark: () => Landmark | undefined;
 }
 
-/** Ties a store to the ledger with which it first synced. Its balances and payment statuses are false on any other. */
+/**
+ * Ties a store to the ledger with which it first synced. The store's balances and payment statuses would be wrong on
+ * any other ledger.
+ */
 export class LedgerBinding {
   readonly #options: LedgerBindingOptions;
   #isBound = false;
@@ -34,7 +40,7 @@ export class LedgerBinding {
   /**
    * Checks the stored binding, if there is one. After one success, this makes no more requests.
    *
-   * @throws SdkError `StoredState` if the network has another ledger; any network or store error.
+   * @throws SdkError `StoredState` if the network has a different ledger. Also throws any network or store error.
    */
   async check(signal: AbortSignal | undefined): Promise<void> {
     const { records, rebinds, landmark } = this.#options;
@@ -46,7 +52,9 @@ export class LedgerBinding {
     this.#isBound = stored !== undefined;
   }
 
-  /** Runs a sync after `check`, and binds the store if the sync succeeds. If binding fails, the next call repeats it. */
+  /**
+   * Runs a sync after `check`, and binds the store if the sync succeeds. If binding fails, the next call retries it.
+   */
   async guard(sync: () => Promise<void>, signal: AbortSignal | undefined): Promise<void> {
     await this.check(signal);
     if (this.#isBound) return sync();

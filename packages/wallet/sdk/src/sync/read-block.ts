@@ -6,7 +6,11 @@ import type { ScannedBlock } from "../network/scanned-block.ts";
 /** The outputs of one block. */
 export type BlockOutputs = Pick<ScannedBlock, "firstTxOutIndex" | "outputs">;
 
-/** Downloads one block from Fog ledger. @throws SdkError `FogUnavailable`, also if the server is behind. */
+/**
+ * Downloads one block from Fog ledger.
+ *
+ * @throws SdkError `FogUnavailable`, which includes the case that the server is behind.
+ */
 export async function readFogBlock(
   ledger: Pick<LedgerClient, "blocks">,
   index: BlockIndex,

@@ -12,8 +12,8 @@ import { decodeStoredState, joinPieces, StateEncoder } from "./stored-state.ts";
 import type { WalletState } from "./wallet-state.ts";
 
 /**
- * Applies the blocks below `to` that Fog ledger has to `scan`, a view-only state. The requests do not depend on what is
- * found, so they do not reveal which blocks contain the account's outputs.
+ * Downloads the blocks below `to` that Fog ledger has, and applies them to `scan`, a view-only state. The requests do
+ * not depend on what is found, so they do not reveal which blocks contain the account's outputs.
  */
 export async function scanFogBlocks(
   ledger: Pick<LedgerClient, "blocks">,

@@ -8,7 +8,7 @@ import { keyImageQueriesFor } from "./unverified-outputs.ts";
 /**
  * Requests the key images of unverified outputs from a signer.
  *
- * @throws SdkError `SignerUnavailable`, `ForeignAnswer`; the signal's reason
+ * @throws SdkError `SignerUnavailable` or `ForeignAnswer`, or the signal's reason.
  */
 export async function askKeyImages(
   signer: TransactionSigner | undefined,

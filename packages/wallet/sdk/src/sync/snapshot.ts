@@ -36,7 +36,7 @@ export interface Balance {
 interface SnapshotOptions {
   readonly blockCount: BlockCount;
   readonly coverage: Coverage;
-  /** Lists spent outputs too, so it is called only on demand. */
+  /** Returns all outputs. The list includes spent outputs, so this function is called only on demand. */
   readonly outputs: () => readonly WalletTxOut[];
   readonly unspent: readonly WalletTxOut[];
   /** The tokens of `outputs`. */

@@ -24,7 +24,10 @@ interface Entries {
 export interface HistoryChunk {
   /** The BLAKE2b-256 hash of `body`. */
   readonly digest: Uint8Array;
-  /** Sorted, signed big-endian 32-bit fingerprints of its public keys, key images and spending blocks. */
+  /**
+   * The sorted fingerprints of the chunk's public keys, key images and spending blocks, as signed big-endian 32-bit
+   * integers.
+   */
   readonly fingerprints: Uint8Array;
   readonly body: Uint8Array;
 }
@@ -48,7 +51,7 @@ const decodedChunks = new WeakMap<HistoryChunk, Entries>();
 
 /**
  * An account's spent outputs and locks. They never change, so they are kept encoded. A lookup decodes only the chunks
- * that contain the fingerprint of its key, which for an unknown key is almost always none.
+ * that contain the key's fingerprint, so looking up an unknown key almost never decodes a chunk.
  */
 export class SpentHistory {
   #chunks: readonly HistoryChunk[];

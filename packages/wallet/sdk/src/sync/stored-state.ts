@@ -171,7 +171,10 @@ export function decodeRanges(bytes: Uint8Array | undefined): readonly IndexRange
   return bytes === undefined ? [] : rangesCodec.decode(bytes).subaddresses.map(exclusive);
 }
 
-/** Returns true if a stored state covers more blocks or has more key images than the state in `pieces`, and must not be replaced by it. */
+/**
+ * Returns true if a stored state covers more blocks or has more key images than the state in `pieces`. In that case,
+ * the stored state must not be replaced.
+ */
 export function coversMore(stored: Uint8Array, pieces: readonly ContentPiece[]): boolean {
   const own = headCodec.decode(pieces[0]!.encode());
   if (versionCodec.decode(stored).version !== own.version) return false;

@@ -45,7 +45,10 @@ export class WalletState extends OwnedOutputs {
   /** The outputs for subaddresses that are not tracked yet, by spend public key. */
   readonly #unclaimed = new Map<string, UnclaimedTxOut[]>();
   readonly #unverified = new UnverifiedOutputs();
-  /** The key images of all blocks since the first unclaimed or unverified output, which may turn out to be spent. */
+  /**
+   * The key images of all blocks since the first unclaimed or unverified output, because such outputs may turn out to
+   * be spent.
+   */
   readonly #keyImages: KeyImageLog;
   readonly #firstBlock: bigint;
   #blockCount: BlockCount;
@@ -63,7 +66,7 @@ export class WalletState extends OwnedOutputs {
    * @param stored The result of an earlier call to `store`, from which to resume.
    * @param firstBlock The first block to apply. Defaults to 0. If `stored` starts at a later block, scanning starts
    * over.
-   * @throws SdkError `StoredState` if `stored` is unusable, or the RangeError of `lookAt`.
+   * @throws SdkError `StoredState` if `stored` is unusable, or the same RangeError as `lookAt`.
    */
   constructor(
     account: AccountKeys,
@@ -94,7 +97,8 @@ export class WalletState extends OwnedOutputs {
     this.#firstPublicKey = known.firstPublicKey;
     this.#firstBlock = startOf(known, start);
     for (const output of known.unclaimed) this.#addUnclaimed(output);
-    // If the spend key is available now, these are verified immediately. Release 9ddaf5b lists locks among them.
+    // If the spend key is available now, these outputs are verified immediately. In states from release 9ddaf5b, they
+    // include locks.
     this.#ownAll(
       known.unverified.filter(({ found, subaddressIndex }) => !this.#takeIfLock(found, subaddressIndex)),
     );
@@ -299,8 +303,9 @@ export class WalletState extends OwnedOutputs {
 }
 
 /**
- * Returns the block at which a state's scan started. Release 9ddaf5b did not store it: if that release skipped block 0,
- * this is the caller's `firstBlock`, or otherwise the earliest block that the state is known to include.
+ * Returns the block at which a state's scan started. Release 9ddaf5b did not store this block. If that release skipped
+ * block 0, the result is the caller's `firstBlock` or, failing that, the earliest block that the state is known to
+ * include.
  */
 function startOf(state: StoredState, firstBlock: bigint): bigint {
   if (state.firstBlock !== undefined) return state.firstBlock;

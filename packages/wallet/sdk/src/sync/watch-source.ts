@@ -69,7 +69,10 @@ export class WatchSource implements AccountSource {
     this.#noteEarlier(spent);
   }
 
-  /** Queries the unspent outputs' key images. Notes the spends in blocks that were read, and returns all spends. */
+  /**
+   * Queries the key images of the unspent outputs. Records the spends that are in blocks already read, and returns all
+   * spends.
+   */
   async #querySpends(signal: AbortSignal | undefined): Promise<ReadonlyMap<string, Spending>> {
     const { blockCount, spent } = await this.#query(
       this.outputs.unspent().map(({ keyImage }) => keyImage),

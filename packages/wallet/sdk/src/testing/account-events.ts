@@ -37,7 +37,7 @@ export type AccountEvent = { readonly tokenId: bigint; readonly value: bigint } 
   | { readonly kind: "swap" | "merge" | "fundGift" | "cancelGift" | "redeemGift" }
 );
 
-/** Returns an arbitrary of all kinds of events. Incoming funds go to the given subaddresses. */
+/** Returns a fast-check arbitrary that generates all kinds of events. Incoming funds go to the given subaddresses. */
 export function accountEvents(subaddresses: readonly bigint[]): fc.Arbitrary<AccountEvent> {
   const common = { tokenId: fc.constantFrom(0n, 1n, 2n), value: fc.bigInt({ min: 0n, max: 40n }) };
   const receive = fc.record({

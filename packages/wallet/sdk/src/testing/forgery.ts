@@ -26,7 +26,9 @@ export function outputTo(
   return createTxOut({ blockVersion: blockVersion(4), amount, recipient, eFogHint, txPrivateKey }).txOut;
 }
 
-/** Returns an output that has this public key and that no view key opens. Creating one needs no secret. */
+/**
+ * Returns an output that has this public key and that no view key opens. Creating such an output requires no secret.
+ */
 export function squatter({ publicKey }: Pick<TxOut, "publicKey">): TxOut {
   return { ...outputTo(AccountKey.random().defaultSubaddress, 1n), publicKey };
 }

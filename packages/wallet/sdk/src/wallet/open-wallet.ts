@@ -20,7 +20,10 @@ export interface OpenWalletOptions {
   readonly account: WalletAccount;
   /** A network description such as `mainnet`, or an existing connection, which the caller must close. */
   readonly network: Network | FogAccess | LedgerAccess;
-  /** Holds the synced state and the payments of one network. Defaults to a store in memory. The caller closes it. */
+  /**
+   * The store for the synced state and the payments of one network. Defaults to an in-memory store. The caller must
+   * close it.
+   */
   readonly store?: Store;
   /** The connection options, used if `network` is a description. */
   readonly connect?: ConnectOptions;
@@ -28,8 +31,9 @@ export interface OpenWalletOptions {
   readonly subaddresses?: Iterable<Subaddresses>;
   readonly gapLimit?: bigint;
   /**
-   * The first block that can contain the account's outputs (default: the one that `account` specifies, the stored one, or 0). Over Fog,
-   * only `recover` uses it. If it is earlier than the stored one, scanning starts over.
+   * The first block that can contain the account's outputs. Defaults to the block that `account` specifies, then to the
+   * stored block, and then to 0. Over Fog, only `recover` uses it. If it is earlier than the stored block, scanning
+   * starts over.
    */
   readonly firstBlock?: bigint;
   /**
@@ -40,9 +44,10 @@ export interface OpenWalletOptions {
   /** The number of blocks after which a payment expires. */
   readonly tombstoneDistance?: bigint;
   /**
-   * Makes prepared and unsigned payments reserve their inputs softly: coin selection prefers other outputs, but uses these if it has to,
-   * and then only one of the two transactions can land. By default, unsigned payments reserve their inputs until they are discarded or
-   * expire, and prepared payments reserve nothing. Use this option if callers may abandon a transaction without discarding it.
+   * Makes prepared and unsigned payments reserve their inputs softly: coin selection prefers other outputs, but uses
+   * the reserved ones if necessary. In that case, only one of the two transactions can land. By default, unsigned
+   * payments reserve their inputs until they are discarded or expire, and prepared payments reserve nothing. Use this
+   * option if callers may abandon a transaction without discarding it.
    */
   readonly softReservations?: boolean;
   /**
@@ -63,7 +68,7 @@ export interface OpenWalletOptions {
  * finish. If there are none, the wallet does not contact the network until a call requires it.
  *
  * @throws AccountError if the recovery phrase is invalid. SdkError `SpendKeyNeeded` if the account is view-only and the
- * network does not serve blocks. The errors of the store and of `connectNetwork`.
+ * network does not serve blocks. Also throws the same errors as the store and `connectNetwork`.
  * @example
  * ```ts
  * import { formatTokenAmount, openWallet, testnet } from "mobilecoin-ts/sdk";

@@ -95,8 +95,8 @@ export interface WalletWatcher {
   /** Receives the current state of one of the account's outputs. */
   output(output: AccountOutput): void;
   /**
-   * Receives a payment whose status changed. `built` is its newest transaction, or undefined if another device made it.
-   * In the initial replay, a prepared transaction that has never left the wallet follows in a second call.
+   * Receives a payment whose status changed. `built` is its newest transaction, or undefined if another device built
+   * it. In the initial replay, a prepared transaction that has never left the wallet is delivered in a second call.
    */
   payment(payment: Payment, built: PreparedPayment | UnsignedPayment | undefined): void;
 }
@@ -114,7 +114,10 @@ export class OpenWallet implements AsyncDisposable {
   readonly #sync: AccountSync;
   #snapshot: Snapshot | undefined;
   readonly #watchers = new Set<WalletWatcher>();
-  /** Pending payments that a watcher has seen. Their exposure is stored only if they return to `prepared`. */
+  /**
+   * The pending payments that a watcher has seen. Their transactions are stored as exposed only if the payments return
+   * to `prepared`.
+   */
   readonly #seenPending = new Set<string>();
   #isClosed = false;
 
@@ -173,7 +176,9 @@ export class OpenWallet implements AsyncDisposable {
     return this.#options.account.subaddress(index);
   }
 
-  /** Tracks these subaddresses from now on, and finds earlier payments to them. Throws like `addressAt`. */
+  /**
+   * Tracks these subaddresses from now on, and finds earlier payments to them. Throws the same errors as `addressAt`.
+   */
   lookAt(subaddresses: Subaddresses): void {
     const { source } = this.#options;
     const { revision } = source.outputs;
@@ -224,8 +229,8 @@ export class OpenWallet implements AsyncDisposable {
   /**
    * Syncs the account, updates the status of open payments, and returns a new snapshot.
    *
-   * @throws SdkError `FogUnavailable` or `NodeUnavailable`. After `SignerUnavailable` the snapshot is up to date, and
-   * `Balance.unverified` has the amount that may be spent.
+   * @throws SdkError `FogUnavailable` or `NodeUnavailable`. If it throws `SignerUnavailable`, the snapshot is still up
+   * to date, and `Balance.unverified` has the amount that may already have been spent.
    * @example
    * ```ts
    * const snapshot = await wallet.sync({ signal: AbortSignal.timeout(30_000) });
@@ -243,7 +248,7 @@ export class OpenWallet implements AsyncDisposable {
    * without Fog, and returns a snapshot in which they are spendable. Progress is saved, so the next call continues
    * where this one stopped, even after a restart. If the wallet reads the ledger itself, this is equivalent to `sync`.
    *
-   * @throws The errors of `sync`, the signal's reason, or an `AbortError` if the wallet is closed.
+   * @throws The same errors as `sync`, the signal's reason, or an `AbortError` if the wallet is closed.
    * @example
    * ```ts
    * if (wallet.snapshot.coverage.kind === "fogOnly") await wallet.recover({ onProgress: console.log });
@@ -292,8 +297,8 @@ export class OpenWallet implements AsyncDisposable {
    * Sends a payment, and resolves when a node has accepted it or it is in the ledger. `payment.confirmed()` waits for
    * the ledger. An idempotency key pays at most once, even across processes and devices.
    *
-   * @throws SdkError `InvalidPayment`, `IdempotencyKeyReused`, `IdempotencyKeyContested`, `FeeTooHigh`, and the errors
-   * of `Wallet.send`.
+   * @throws SdkError `InvalidPayment`, `IdempotencyKeyReused`, `IdempotencyKeyContested`, `FeeTooHigh`, and the same
+   * errors as `Wallet.send`.
    * @example
    * ```ts
    * const payment = await wallet.pay(
@@ -308,7 +313,7 @@ export class OpenWallet implements AsyncDisposable {
   }
 
   /**
-   * Returns the current cost of a payment without sending it. Throws like `pay`.
+   * Returns the current cost of a payment without sending it. Throws the same errors as `pay`.
    *
    * @example
    * ```ts
@@ -338,8 +343,8 @@ export class OpenWallet implements AsyncDisposable {
   }
 
   /**
-   * Yields the merges that are needed before an amount can be paid in one transaction. Each is made only when it is
-   * approved. Skipping an approval or leaving the loop stops the process, and a later call continues it.
+   * Yields the merges that are needed before an amount can be paid in one transaction. Each merge is sent only when it
+   * is approved. Skipping an approval or leaving the loop stops the merging, and a later call resumes it.
    *
    * @throws SdkError `InsufficientFunds`, including if the fees would consume the amount, and any error from `pay`.
    * @example
@@ -358,7 +363,7 @@ export class OpenWallet implements AsyncDisposable {
    * Checks a receipt from a payer. Receipts are untrusted input, so an invalid one returns a status instead of
    * throwing. Payments to a subaddress are recognized only if the wallet tracks it.
    *
-   * @throws SdkError The errors of `sync`.
+   * @throws SdkError The same errors as `sync`.
    * @example
    * ```ts
    * const status = await wallet.verifyReceipt(receiptBytes);
@@ -370,8 +375,8 @@ export class OpenWallet implements AsyncDisposable {
   }
 
   /**
-   * Returns a proof that the account holds an output, and of its amount. The proof cannot spend the output, and anyone
-   * can check it with `verifyReserve`.
+   * Returns a proof that the account holds an output with a particular amount. The proof cannot be used to spend the
+   * output, and anyone can check it with `verifyReserve`.
    *
    * @param publicKey The output's public key, 32 bytes.
    * @throws SdkError `UnknownOutput`, and any error from `sync`.
@@ -381,7 +386,8 @@ export class OpenWallet implements AsyncDisposable {
   }
 
   /**
-   * Creates a payment request. `snapshot.paidRequests()` lists the payments for it. Throws like `addressAt`.
+   * Creates a payment request. `snapshot.paidRequests()` lists the payments for it. Throws the same errors as
+   * `addressAt`.
    *
    * @example
    * ```ts
@@ -396,7 +402,7 @@ export class OpenWallet implements AsyncDisposable {
   /**
    * Builds and stores a payment without submitting it, so that it can be reviewed before `submit`. A repeated call with
    * the same key returns the stored transaction, unless it requests a different fee, change subaddress or memo. Throws
-   * like `pay`.
+   * the same errors as `pay`.
    *
    * @example
    * ```ts
@@ -414,8 +420,8 @@ export class OpenWallet implements AsyncDisposable {
    * reserved until the payment is confirmed, expires or is discarded. Recipients do not learn who paid, because sender
    * memos require the spend key.
    *
-   * @throws SdkError `SpendKeyNeeded` if too few outputs are known to be unspent (see `keyImageRequest`), and the
-   * errors of `pay`.
+   * @throws SdkError `SpendKeyNeeded` if too few outputs are known to be unspent (see `keyImageRequest`), and the same
+   * errors as `pay`.
    * @example
    * ```ts
    * const payment = await wallet.prepareUnsigned({ to: recipient, amount: parseTokenAmount("900") });
@@ -462,8 +468,9 @@ export class OpenWallet implements AsyncDisposable {
   }
 
   /**
-   * Returns the JSON file with which `parseViewKeys` or full-service watches this account. It cannot spend, but it
-   * reveals the balance and the history. After a sync it also includes the first block that a watcher has to scan.
+   * Returns the JSON file that `parseViewKeys` or full-service needs to watch this account. The file cannot be used to
+   * spend, but it reveals the balance and the history. After a sync, it also includes the first block that a watcher
+   * has to scan.
    *
    * Anyone who has both a gift code and the account's view key can compute the account's spend key, even after the gift is claimed or
    * cancelled. Do not share this file if the account has created or will create gifts.
@@ -485,8 +492,8 @@ export class OpenWallet implements AsyncDisposable {
   }
 
   /**
-   * Signs a transaction or computes key images, and returns the file for the view-only wallet. Throws like
-   * `readSignerRequest`.
+   * Signs a transaction or computes key images, and returns the file for the view-only wallet. Throws the same errors
+   * as `readSignerRequest`.
    */
   answerSignerRequest(file: string): string {
     return answerSignerRequest(this.#options.account, file, this.#options.random);
@@ -511,7 +518,7 @@ export class OpenWallet implements AsyncDisposable {
   }
 
   /**
-   * Submits a prepared payment. The call is idempotent. Throws like `pay`.
+   * Submits a prepared payment. The call is idempotent. Throws the same errors as `pay`.
    *
    * @example
    * ```ts
@@ -526,8 +533,9 @@ export class OpenWallet implements AsyncDisposable {
   }
 
   /**
-   * Adds a transaction that other software built for this account to the journal. Once it is submitted, its inputs are
-   * reserved and it is proposed until it lands or never can. Adopting it again under the same id has no effect.
+   * Takes a transaction that other software built for this account, and adds it to the journal. Once it is submitted,
+   * its inputs are reserved, and it is proposed until it lands or can no longer land. Adopting it again under the same
+   * id has no effect.
    *
    * @param isSent Whether it may already have been submitted. If not, `submit` sends it.
    * @throws SdkError `IdempotencyKeyReused` if the id belongs to a different transaction.
@@ -576,8 +584,9 @@ export class OpenWallet implements AsyncDisposable {
 
   /**
    * Calls `listener` synchronously whenever a payment's status or transaction changes, and ignores any error that it
-   * throws. Changes made by other processes are reported when this one next reads the payment, unless the payment had
-   * already ended when this process first read it: only `payments` lists those. Returns an unsubscribe function.
+   * throws. Changes made by other processes are reported when this process next reads the payment. A payment that had
+   * already ended when this process first read it is not reported, and appears only in `payments`. Returns an
+   * unsubscribe function.
    *
    * @example
    * ```ts
@@ -608,8 +617,8 @@ export class OpenWallet implements AsyncDisposable {
   }
 
   /**
-   * Does the slow part of the first payment in advance, for example while the user is typing. Optional. Throws like
-   * `quote`.
+   * Performs the slow part of the first payment in advance, for example while the user is typing. Calling it is
+   * optional. Throws the same errors as `quote`.
    */
   async warmUp(): Promise<void> {
     const { access, random } = this.#options;
@@ -665,7 +674,7 @@ export class OpenWallet implements AsyncDisposable {
 
   #paymentOf(record: PaymentRecord): Payment {
     const { changeSubaddress } = record.terms;
-    // Another process may have chosen a subaddress that this one does not track yet.
+    // Another process may have chosen a subaddress that this process does not track yet.
     if (changeSubaddress !== undefined) this.lookAt(changeSubaddress);
     return new Payment(record, this.#core);
   }
@@ -689,7 +698,7 @@ export class OpenWallet implements AsyncDisposable {
     const isPrivate = record.state.kind === "prepared" && record.attempts.at(-1)?.isExposed === false;
     watcher.payment(this.#paymentOf(record), isPrivate ? undefined : this.#exposeToWatchers(record));
     if (!isPrivate) return;
-    // Another process may have discarded the payment since this one read it, so the store decides.
+    // Another process may have discarded the payment since this process read it, so use the stored state.
     this.#pipeline.journal
       .apply(record.id, { type: "exported" })
       .then((stored) => {
@@ -737,7 +746,10 @@ export class OpenWallet implements AsyncDisposable {
   }
 }
 
-/** Runs an application's listener. If its error reached the pipeline, a stored payment would be reported as failed. */
+/**
+ * Runs an application's listener and ignores its errors. If such an error reached the pipeline, a stored payment would
+ * be reported as failed.
+ */
 function isolated(listener: () => void): void {
   try {
     listener();

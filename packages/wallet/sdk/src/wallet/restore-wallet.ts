@@ -21,7 +21,7 @@ export interface RestoreOptions
 export async function restoreWallet(options: RestoreOptions): Promise<OpenWallet> {
   const { records, access, account } = options;
   const isOverFog = "openAccount" in access && account instanceof AccountKey;
-  // The state is read even if it is discarded, so that the next save replaces it whatever it covers.
+  // Read the state even if it will be discarded, so that the next save replaces it regardless of how much it covers.
   const [own, overFog, overLedger] = await Promise.all([
     records.get(ACCOUNT_STATE, recordIdOf(isOverFog)),
     loadIssued(records, recordIdOf(true)),

@@ -32,8 +32,8 @@ export interface WalletOptions {
    */
   readonly subaddresses?: Iterable<Subaddresses>;
   /**
-   * The number of subaddresses tracked automatically, from the start and after each one that was paid. The default is
-   * 100. Over Fog it is 0, because each costs two search keys whenever there are new blocks.
+   * The number of subaddresses tracked automatically, from index 0 and after each one that was paid. The default is
+   * 100. Over Fog, the default is 0, because each subaddress costs two search keys whenever there are new blocks.
    */
   readonly gapLimit?: bigint;
   /** The result of an earlier call to `store`. */
@@ -55,7 +55,7 @@ export class Wallet {
   readonly #submitted = new WeakMap<Tx, Submission>();
   #paymentCount = 0;
 
-  /** @throws The RangeError of `addressAt`. `StoredState` as an SdkError or, over Fog, as a FogError. */
+  /** @throws The same RangeError as `addressAt`. `StoredState` as an SdkError or, over Fog, as a FogError. */
   constructor(options: WalletOptions) {
     const { account, ledger, subaddresses = [], gapLimit, stored } = options;
     this.#account = account;
@@ -149,10 +149,10 @@ export class Wallet {
 
   /**
    * Proposes a prepared payment until a node has accepted it or it is in the ledger. Its inputs stay reserved until it
-   * lands or never can. Submitting it again does not pay again.
+   * lands or can no longer land. Submitting it again does not pay twice.
    *
    * @throws SdkError `Rejected` with the node's `result` in `data`, `NodeUnavailable` if no node was reached, and the
-   * errors of `SubmittedPayment.confirmed`.
+   * same errors as `SubmittedPayment.confirmed`.
    */
   async submit(payment: PreparedPayment, options: WaitOptions = {}): Promise<SubmittedPayment> {
     let submission = this.#submitted.get(payment.tx);
@@ -170,8 +170,8 @@ export class Wallet {
 
   /**
    * Prepares and submits a payment, and rebuilds it if the fee changes or another payment spends its inputs first.
-   * Concurrent calls use different inputs or wait for change. Each call is a new payment. Throws like `prepare` and
-   * `submit`.
+   * Concurrent calls use different inputs or wait for change. Each call is a new payment. Throws the same errors as
+   * `prepare` and `submit`.
    */
   async send(payment: PaymentOptions, options: WaitOptions = {}): Promise<SubmittedPayment> {
     const intent = this.#intentOf(payment);

@@ -47,7 +47,7 @@ type Outcome =
  */
 type Message =
   | { readonly kind: "call"; readonly call: number; readonly id: number; readonly args: readonly Packed[] }
-  /** `receiver` is the state after the call of the object whose method was called, if that object has `toJSON`. */
+  /** If the call was a method call on an object that has `toJSON`, `receiver` is that object's state after the call. */
   | (Outcome & { readonly call: number; readonly receiver: PackedObject | undefined })
   | { readonly kind: "abort"; readonly id: number; readonly reason: Packed }
   | { readonly kind: "forget" | "release"; readonly id: number };

@@ -32,12 +32,14 @@ type AnyFunction = (...args: never) => unknown;
 type Value = undefined | null | boolean | number | bigint | string | Uint8Array | Date | Error | AbortSignal;
 
 /**
- * The type in which a page passes an argument. For objects with methods, such as payments, it passes the copy that it
- * received.
+ * The type of an argument as a page passes it to the worker. For objects with methods, such as payments, the page
+ * passes the copy that it received.
  */
 type ToWorker<T> = T extends Value | AnyFunction ? T : { [Name in keyof T]: T[Name] };
 
-/** The type in which a page receives a value from the worker. Functions and methods return promises, except `toJSON`. */
+/**
+ * The type of a value as a page receives it from the worker. Functions and methods return promises, except `toJSON`.
+ */
 export type FromWorker<T> = T extends Value
   ? T
   : T extends Snapshot
@@ -59,6 +61,6 @@ export type PageWallet = FromWorker<Omit<OpenWallet, typeof Symbol.asyncDispose>
      * Runs the account package's `encodePrintable` in the worker, so that the page does not need to load cryptography.
      */
     readonly encodePrintable: (...content: Parameters<typeof encodePrintable>) => Promise<string>;
-    /** Decodes a pasted or scanned code. Throws like the account package's `readPrintable`. */
+    /** Decodes a pasted or scanned code. Throws the same errors as the account package's `readPrintable`. */
     readonly readCode: (text: string) => Promise<ReadCode>;
   };

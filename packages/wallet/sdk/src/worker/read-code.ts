@@ -15,7 +15,7 @@ export type ReadCode =
   /** An empty code, or one that a newer version created. */
   | { readonly kind: "unknown" };
 
-/** Decodes a printable code. Throws like `readPrintable`. */
+/** Decodes a printable code. Throws the same errors as `readPrintable`. */
 export function readCode(text: string): ReadCode {
   const content = readPrintable(text);
   switch (content.kind) {

@@ -168,7 +168,10 @@ export class NetworkConnection implements FogAccess, AsyncDisposable {
     }
   }
 
-  /** Returns a node with an attested session. If there is none, the error reports that nothing was proposed. */
+  /**
+   * Returns a node with an attested session. If no such node is available, throws an error that reports that nothing
+   * was proposed.
+   */
   async #attestedNode(options: ReadOptions): Promise<Endpoint<ConsensusConnection>> {
     try {
       return await this.#nodes.read(async (node, endpoint) => {

@@ -16,7 +16,7 @@ export interface EnclaveProof {
   readonly mrSigner: Uint8Array;
   readonly productId: number;
   readonly securityVersion: number;
-  /** The trusted identity that it matched. */
+  /** The trusted identity that the enclave matched. */
   readonly identity: TrustedIdentity;
   /** The platform's TCB status according to Intel. `identity` permits this status. */
   readonly tcbStatus: TcbStatus;

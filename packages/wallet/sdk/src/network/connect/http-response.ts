@@ -71,7 +71,8 @@ export async function refusalOf(response: Response): Promise<ConnectError> {
   const { status } = response;
   const headers = new Headers(response.headers);
   const rpcStatus = statusIn(await readBody(response, MAX_ERROR_BYTES).catch(() => new Uint8Array(0)));
-  // Browsers hide the status of a redirect. The server may have processed the request, so the code must not imply a rejection.
+  // Browsers hide the status of a redirect. The server may have processed the request, so the error code must not imply
+  // a rejection.
   if (response.type === "opaqueredirect" || (status >= 300 && status < 400)) {
     const reason = "the server responded with a redirect, which is never followed (check the service URI)";
     return new ConnectError(reason, Code.Unavailable, headers);

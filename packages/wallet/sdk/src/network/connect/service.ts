@@ -59,7 +59,7 @@ export class Service<Client> {
   /**
    * Performs a read and retries it if that may help, on another server if possible.
    *
-   * @throws The errors of `serviceError`, or the signal's reason.
+   * @throws The error that `serviceError` returns, or the signal's reason.
    */
   read<T>(
     ask: (client: Client, endpoint: Endpoint<Client>) => Promise<T>,
