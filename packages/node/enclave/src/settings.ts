@@ -57,7 +57,11 @@ export function encodeFailure({ code, message: text, data }: RemoteFailure): Uin
   return failureCodec.encode({ code, message: text, data: entries });
 }
 
-/** @throws WireError */
+/**
+ * Decodes a failure that the enclave reported.
+ *
+ * @throws WireError
+ */
 export function decodeFailure(bytes: Uint8Array): RemoteFailure {
   const { code, message: text, data } = failureCodec.decode(bytes);
   return { code, message: text, data: Object.fromEntries(data.map(({ key, value }) => [key, value])) };

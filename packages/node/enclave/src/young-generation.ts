@@ -1,7 +1,7 @@
 /**
- * The size of V8's young generation in each enclave thread, in MB. By default, V8 grows it to 200 MB under load without
- * getting faster. The objects that a call allocates are short-lived, so this size is enough to collect them before they
- * are promoted.
+ * The size of V8's young generation in each enclave thread, in MB. By default, V8 grows it to 200 MB under load, which
+ * does not improve performance. The objects that a call allocates are short-lived, so with this size they are still
+ * collected before they are promoted.
  */
 const YOUNG_GENERATION_MB = 24;
 

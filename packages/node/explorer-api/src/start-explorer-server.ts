@@ -6,7 +6,7 @@ export interface ExplorerServerOptions {
   readonly host: string;
   /** The port to listen on, or 0 for any free port. */
   readonly port: number;
-  /** Tried in order, until one returns true. */
+  /** The request handlers, which are tried in order until one returns true. */
   readonly handlers: readonly RequestHandler[];
   readonly metrics: MetricsRegistry;
   readonly logger?: Logger;
@@ -24,7 +24,7 @@ export async function startExplorerServer(options: ExplorerServerOptions): Promi
   for (const handler of handlers) app.use(nodeRoute(handler));
   app.get("/health", (c) => sendText(c, 200, "SERVING\n"));
   app.get("/metrics", async (c) => {
-    // Unlike the chain's data, metrics are not for web pages of other origins.
+    // Unlike chain data, metrics must not be readable by cross-origin web pages.
     c.env.outgoing.removeHeader("access-control-allow-origin");
     const { status, type, body } = metricsAnswer(await metrics.text());
     return send(c, status, type, body);

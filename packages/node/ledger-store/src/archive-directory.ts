@@ -19,7 +19,10 @@ import { mergedArchiveOf } from "./merged-archive.ts";
 export interface ExportArchiveOptions {
   /** The sizes of the merged files to write, in blocks. Sizes 0 and 1 are ignored. */
   readonly mergeBuckets?: readonly bigint[];
-  /** Set this if the same ledger was just exported to the directory. It skips reading and comparing the newest file. */
+  /**
+   * Set this if the same ledger was just exported to the directory. The export then skips reading and comparing the
+   * newest file.
+   */
   readonly isContinued?: boolean;
   readonly signal?: AbortSignal;
   readonly onProgress?: (progress: {
@@ -138,7 +141,7 @@ export async function* readArchiveFiles(paths: readonly string[]): AsyncGenerato
 }
 
 /**
- * Decodes a single-block or merged archive file. The two encodings never coincide, because a merged file nests its
+ * Decodes a single-block or merged archive file. The two formats cannot be confused, because a merged file nests its
  * blocks one level deeper.
  */
 function decodeArchiveFile(bytes: Uint8Array, path: string): BlockData[] {

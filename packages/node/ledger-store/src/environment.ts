@@ -12,7 +12,7 @@ export type Environment = RootDatabase<Uint8Array, Uint8Array>;
 export interface EnvironmentOptions {
   readonly readOnly: boolean;
   readonly maxTables: number;
-  /** The name of a table that identifies the environment as belonging to the caller. */
+  /** The name of the table whose presence shows that the environment belongs to the caller. */
   readonly mark: string;
 }
 
@@ -27,10 +27,10 @@ export function hasEnvironment(directory: string): boolean {
 }
 
 /**
- * Opens the environment in a directory. It must be empty or belong to the caller.
+ * Opens the environment in a directory. The environment must be empty or belong to the caller.
  *
- * @throws LedgerError area `store`: `ForeignDatabase` if it contains another application's tables, `CannotLock` if a
- * process in another container uses it with the same process id, or `IO`.
+ * @throws LedgerError area `store`: `ForeignDatabase` if it contains another application's tables, `CannotLock` if it
+ * is in use by a process in another container that has the same process id, or `IO`.
  */
 export function openEnvironment(
   directory: string,
@@ -73,14 +73,14 @@ function openWithReaderSlot(directory: string, options: RootDatabaseOptionsWithP
     root.get(Uint8Array.of(0));
     return root;
   } catch (cause) {
-    // If it cannot get a slot, the library retries for ten seconds and then reads from a transaction that does not
-    // exist.
+    // If the library cannot get a reader slot, it retries for ten seconds and then reads from a transaction that does
+    // not exist.
     const hasNoReaderSlot = cause instanceof TypeError || String(cause).includes("No transaction to renew");
     if (!hasNoReaderSlot) {
       const reason = `cannot open the database in ${directory}; check that you have read and write permission`;
       throw new LedgerError("store", "IO", reason, { cause, data: { folder: directory } });
     }
-    // The library has set a timer to end that transaction, which would crash the process.
+    // Clear the timer that the library set to end that transaction, because it would crash the process.
     for (const timer of timers) clearTimeout(timer);
     throw new LedgerError(
       "store",

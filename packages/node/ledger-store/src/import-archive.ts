@@ -44,8 +44,8 @@ export interface ImportArchiveOptions {
 }
 
 /**
- * Appends all blocks that the archives have and the ledger lacks. Each block is validated on its own and against the
- * append rules (03 section 2.10). The import starts at the end of the ledger, so it can be interrupted and resumed.
+ * Appends all blocks from the archives that are missing from the ledger. Each block is validated on its own and against
+ * the append rules (03 section 2.10). The import starts at the end of the ledger, so it can be interrupted and resumed.
  *
  * @returns the number of blocks appended.
  * @throws LedgerError area `archive` or `store` for the first block that is invalid, missing or unavailable. Earlier

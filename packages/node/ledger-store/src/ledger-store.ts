@@ -51,8 +51,8 @@ const VERSION_KEY = utf8("version");
 
 export interface OpenLedgerOptions {
   /**
-   * Opens an existing ledger read-only, which works while another process appends to it. Otherwise, no other writer may
-   * have it open.
+   * Opens an existing ledger read-only, which works even while another process appends to it. Without this option, the
+   * ledger is opened for writing, and no other writer may have it open.
    */
   readonly readOnly?: boolean;
   /** Creates an empty ledger if none exists. */
@@ -212,8 +212,9 @@ export class LedgerStore {
   }
 
   /**
-   * Returns a block's outputs in their stored encoding, for callers that only forward them. @throws LedgerError
-   * `NotFound`.
+   * Returns a block's outputs in their stored encoding, for callers that only forward them.
+   *
+   * @throws LedgerError `NotFound`.
    */
   encodedTxOutsOfBlock(index: bigint): Uint8Array[] {
     const { firstTxOutIndex, txOutCount } = this.#txOutsOfBlock(index);
@@ -299,8 +300,9 @@ export class LedgerStore {
   }
 
   /**
-   * Returns membership proofs from a single snapshot, in the requested order. @throws LedgerError
-   * `TxOutIndexOutOfBounds`.
+   * Returns membership proofs from a single snapshot, in the requested order.
+   *
+   * @throws LedgerError `TxOutIndexOutOfBounds`.
    */
   membershipProofs(txOutIndices: readonly bigint[]): TxOutMembershipProof[] {
     return this.#txOuts.proofs(txOutIndices);
@@ -316,8 +318,9 @@ export class LedgerStore {
   }
 
   /**
-   * Returns the root of the Merkle tree over all TxOuts. @throws LedgerError `NoOutputs` (area `merkle`) if the ledger
-   * is empty.
+   * Returns the root of the Merkle tree over all TxOuts.
+   *
+   * @throws LedgerError `NoOutputs` (area `merkle`) if the ledger is empty.
    */
   rootElement(): TxOutMembershipElement {
     return this.#txOuts.rootElement();

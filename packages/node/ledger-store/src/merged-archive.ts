@@ -4,9 +4,9 @@ import type { BlockIndex } from "@mobilecoin-ts/transaction";
 import type { LedgerStore } from "./ledger-store.ts";
 
 /**
- * Returns the merged archive file for `size` blocks starting at `first`. Encodes one block at a time and yields in
- * between, so that the publishing process stays responsive. This works because concatenating protobuf messages merges
- * them.
+ * Returns the merged archive file for `size` blocks starting at `first`. Encodes one block at a time and yields to the
+ * event loop between blocks, so that the publishing process stays responsive. Blocks can be encoded separately because
+ * concatenating protobuf messages merges them.
  *
  * @throws LedgerError `NotFound` if any of the blocks is missing from the ledger.
  */

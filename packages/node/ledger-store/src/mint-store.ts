@@ -127,7 +127,8 @@ export class MintStore {
 
   /**
    * Charges `total` to the first configuration that equals the selected one, as the reference does. If a transaction
-   * lists the same configuration twice and the first is exhausted, the second is selected but the first is updated.
+   * lists the same configuration twice and the first copy is exhausted, the second copy is selected but the first copy
+   * is updated.
    */
   #updateTotalMinted(tokenId: bigint, active: ActiveMintConfigs, chosen: MintConfig, total: bigint): void {
     const position = active.configs.findIndex(({ mintConfig }) => sameConfig(mintConfig, chosen));
@@ -140,8 +141,8 @@ export class MintStore {
         { data: { tokenId, total, minted: before.totalMinted } },
       );
     }
-    // The limits were checked during selection, and charging an equal configuration instead adds no more than was
-    // checked.
+    // The limits were checked when the configuration was selected. Charging an equal configuration instead cannot add
+    // more than the amount that was checked.
     const configs = active.configs.with(position, { ...before, totalMinted: total });
     this.#writeActive(tokenId, { ...active, configs });
   }

@@ -25,7 +25,7 @@ const PAGE_FLAGS = { branch: 0x01, leaf: 0x02, overflow: 0x04 };
 const NODE_FLAGS = { big: 0x01, table: 0x02 };
 const NODE_HEADER = 8;
 
-/** LMDB never builds deeper trees, so a greater depth indicates a cycle. */
+/** The maximum tree depth. LMDB never builds deeper trees, so a greater depth indicates a cycle. */
 const MAX_DEPTH = 32;
 
 interface Entry {
@@ -95,8 +95,9 @@ export class OldDataFile implements Disposable {
   }
 
   /**
-   * Yields the entries of a table in key order, or nothing if the table does not exist. @throws LedgerError `Corrupt`
-   * (area `store`)
+   * Yields the entries of a table in key order, or nothing if the table does not exist.
+   *
+   * @throws LedgerError `Corrupt` (area `store`)
    */
   *table(name: string): Generator<readonly [key: Uint8Array, value: Uint8Array]> {
     const wanted = Buffer.from(utf8(name));

@@ -65,8 +65,8 @@ export class LedgerTables {
   }
 
   get(name: TableName, key: Uint8Array): Uint8Array | undefined {
-    // Check before the read because LMDB can crash on overwritten pages, and after it because a write may have raced
-    // with it.
+    // Check before the read, because LMDB can crash on overwritten pages. Check again afterward, because a write may
+    // have raced with the read.
     this.#unlocked?.requireUnchanged();
     const value = this.#tables.get(name)!.get(key);
     this.#unlocked?.requireUnchanged();

@@ -14,8 +14,8 @@ export function hasReaderTable(root: Pick<RootDatabase, "readerList">): boolean 
 }
 
 /**
- * Guards reads that run without LMDB's locks. These are only safe while there is no writer, as with a copy, a backup or
- * a stopped node.
+ * Guards reads that run without LMDB's locks. Such reads are safe only while the ledger has no writer, for example if
+ * it is a copy, a backup or the ledger of a stopped node.
  */
 export class UnlockedReadGuard {
   readonly #directory: string;

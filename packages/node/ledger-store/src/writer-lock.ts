@@ -50,7 +50,7 @@ export class WriterLock {
   }
 
   /**
-   * Returns whether any process holds the lock on a directory, if it is visible to this process. Only requires read
+   * Returns whether any process holds the lock on a directory, as far as this process can detect. Requires only read
    * access to the lock file.
    */
   static isTaken(directory: string): boolean {

@@ -37,8 +37,9 @@ export class GrpcFrameReader {
   }
 
   /**
-   * Adds a chunk of a single-message body. @throws ConnectError RESOURCE_EXHAUSTED if the message exceeds the size
-   * limit.
+   * Adds a chunk of a single-message body.
+   *
+   * @throws ConnectError RESOURCE_EXHAUSTED if the message exceeds the size limit.
    */
   add(chunk: Uint8Array): void {
     if (this.#take(chunk, 0) < chunk.length) this.#hasMore = true;
@@ -90,8 +91,9 @@ export class GrpcFrameReader {
   }
 
   /**
-   * Returns the message after the body has ended. @throws ConnectError if the body is not exactly one uncompressed
-   * message.
+   * Returns the message after the body has ended.
+   *
+   * @throws ConnectError if the body is not exactly one uncompressed message.
    */
   end(): Uint8Array {
     if (this.#length === 0) {

@@ -13,8 +13,8 @@ import type { Http2Session } from "node:http2";
 export function holdNativeSession(session: Http2Session): boolean {
   const key = Object.getOwnPropertySymbols(session).find(({ description }) => description === "kHandle");
   const held: unknown = key === undefined ? undefined : Reflect.get(session, key);
-  // "close" fires in the iteration in which the session ends, or later. The second iteration covers writes that finish
-  // in the first.
+  // "close" fires in the event loop iteration in which the session ends, or later. Wait two more iterations: the second
+  // one covers writes that finish during the first.
   session.once("close", () => setImmediate(() => setImmediate(() => void held)));
   return held !== undefined;
 }

@@ -75,7 +75,7 @@ export class KeepAlive {
   }
 }
 
-/** The number of pings that a server accepts at any interval after it has sent data. */
+/** The number of pings that a server accepts after it has sent data, regardless of the interval between them. */
 const PINGS_AFTER_DATA = 2;
 /** The minimum interval between further pings: the server default of 5 minutes, plus a margin for network delay. */
 const MIN_PING_INTERVAL_MS = 5 * 60_000 + 20_000;

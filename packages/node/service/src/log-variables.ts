@@ -3,7 +3,7 @@ import { hostname } from "node:os";
 import { type DestinationStream, type LoggerOptions, pino } from "pino";
 import { ServiceError } from "./error.ts";
 
-/** Longer messages may not fit in a UDP packet. */
+/** The maximum length of a message logged over UDP. Longer messages may not fit in a packet. */
 const MAX_PACKET_MESSAGE = 60_000;
 const CUT = "... <trimmed>";
 

@@ -42,7 +42,7 @@ const SECRET_FIELDS = [
   "viewPrivateKey",
 ];
 
-/** The maximum number of child loggers that follow filter changes. */
+/** The maximum number of child loggers that are updated when the filter changes. */
 const MAX_CHILDREN = 10_000;
 
 /** The filter shared by a logger and its descendants. */

@@ -188,7 +188,7 @@ export function peerOf(uri: string, key: Uint8Array, hearsUs = true): ServiceUri
 /**
  * Returns the usual quorum set threshold for a node that trusts `others` peers equally: two thirds of them, rounded up.
  * With two peers the threshold is 1, because a three-node network cannot tolerate a Byzantine node but should tolerate
- * an offline one.
+ * one node being offline.
  */
 export function usualThreshold(others: number): number {
   return others === 2 ? 1 : Math.ceil((others * 2) / 3);

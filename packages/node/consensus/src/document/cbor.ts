@@ -281,8 +281,8 @@ class CborReader {
   }
 
   /**
-   * Returns a function that reports whether another element follows. No memory is allocated up front based on the
-   * untrusted length.
+   * Returns a function that reports whether another element follows. The declared length is untrusted, so it is not
+   * used to preallocate memory.
    */
   #counter(info: number): () => boolean {
     if (info === INDEFINITE) {

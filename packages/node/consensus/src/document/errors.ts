@@ -12,8 +12,8 @@ export function withConsensusErrors<T>(run: () => T): T {
 }
 
 /**
- * Runs a function that validates a file's content, and prefixes any `ConsensusError` with the file name, if there is
- * one.
+ * Runs a function that validates a file's content. If `name` is defined, it is prepended to the message of any
+ * `ConsensusError`.
  */
 export function withFileName<T>(name: string | undefined, run: () => T): T {
   try {

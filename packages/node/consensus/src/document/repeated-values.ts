@@ -1,8 +1,8 @@
 import type { Document } from "@mobilecoin-ts/documents";
 
 /**
- * The limits on the number and total size of cached values per key. They fit the ids and quorum sets of two dozen
- * nodes, or two full ballots.
+ * The limits on the number and total size of cached values per key. They leave room for the ids and quorum sets of two
+ * dozen nodes, or for two full ballots.
  */
 const MAX_VALUES = 64;
 const MAX_BYTES = 64 * 1024;

@@ -2,7 +2,7 @@ import { type Codec, f, message } from "@mobilecoin-ts/wire";
 
 /** The information about a proposed transaction that the enclave reveals to the host (04 section 2.14.2). */
 export interface TxContext {
-  /** The transaction, encrypted with a key that lasts for this run of the enclave. */
+  /** The transaction, encrypted with a key that exists only for this run of the enclave. */
   readonly locallyEncryptedTx: Uint8Array;
   /** The transaction hash (32 bytes). */
   readonly txHash: Uint8Array;

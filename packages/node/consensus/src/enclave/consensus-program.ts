@@ -64,8 +64,8 @@ export class ConsensusProgram {
   /** The proposed transactions, which have not been validated yet. */
   readonly #proposed: TxPark<ProposedTx>;
   /**
-   * The well-formed transactions. Their key encrypts nothing else, so anything it decrypts does not need to be verified
-   * again.
+   * The well-formed transactions. Their encryption key is used for nothing else, so a transaction that decrypts with
+   * this key does not need to be verified again.
    */
   readonly #wellFormed: TxPark<ProvenTxBytes>;
   #started: Started | undefined;
@@ -161,7 +161,11 @@ export class ConsensusProgram {
     return { fee: this.#required.config.fees.get(tokenId) };
   }
 
-  /** @throws ConsensusError `Serialization`, `FeeMapDigestMismatch`; AttestationError */
+  /**
+   * Decrypts a transaction that a client proposed and returns its context.
+   *
+   * @throws ConsensusError `Serialization`, `FeeMapDigestMismatch`; AttestationError
+   */
   clientTxPropose(message: AttestedMessage): TxContext {
     const { endpoint, config } = this.#required;
     const received = receiveTx(endpoint.clientDecrypt(message));
@@ -169,13 +173,21 @@ export class ConsensusProgram {
     return this.#propose(received);
   }
 
-  /** @throws ConsensusError `Serialization`; AttestationError */
+  /**
+   * Decrypts the transactions that a peer sent and returns their contexts.
+   *
+   * @throws ConsensusError `Serialization`; AttestationError
+   */
   peerTxPropose(message: AttestedMessage): ProposedByPeer {
     const txs = this.#required.endpoint.peerDecrypt(message);
     return { aad: message.aad, contexts: receiveTxList(txs, (tx) => this.#propose(tx)) };
   }
 
-  /** @throws ConsensusError `CacheCipher`; AttestationError `NotFound` */
+  /**
+   * Encrypts transactions for a peer's session.
+   *
+   * @throws ConsensusError `CacheCipher`; AttestationError `NotFound`
+   */
   txsForPeer({ encryptedTxs, aad, channelId }: TxsForPeer): AttestedMessage {
     const txs = encryptedTxs.map((blob) => this.#wellFormed.open(blob).bytes);
     return this.#required.endpoint.peerEncrypt(channelId, aad, encodeTxList(txs));
@@ -187,7 +199,11 @@ export class ConsensusProgram {
     return { ...context, locallyEncryptedTx: this.#proposed.park({ bytes, terms }) };
   }
 
-  /** @throws EnclaveRefusal */
+  /**
+   * Checks that a single proposed transaction is well-formed.
+   *
+   * @throws EnclaveRefusal
+   */
   async txIsWellFormed({ blockIndex, ...tx }: WellFormedRequest): Promise<WellFormedTx> {
     const [outcome] = await this.txsAreWellFormed({ blockIndex, txs: [tx] });
     if (outcome?.kind !== "wellFormed") throw new EnclaveRefusal(outcome?.refusal ?? refusalOf(undefined));

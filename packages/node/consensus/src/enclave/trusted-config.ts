@@ -89,9 +89,10 @@ const constantsDigestible = d.struct<Constants>("NetworkConstants", [
 ]);
 
 /**
- * Returns the responder id suffix, which contains the configuration digest. The reference compiles in the fee recipient
- * and trust root, so changing them changes its measurement. Here the host supplies them, so non-default values add a
- * second digest, which makes the handshake fail between peers that disagree.
+ * Returns the responder id suffix, which contains the configuration digest. In the reference, the fee recipient and
+ * trust root are compiled into the enclave, so changing them changes its measurement. Here, the host supplies them.
+ * Non-default values therefore add a second digest to the suffix, so that the handshake fails between peers that use
+ * different values.
  */
 function peerIdSuffix(
   config: BlockchainConfig,

@@ -3,8 +3,8 @@ import { type Codec, f, mapped, message, WireError } from "@mobilecoin-ts/wire";
 import { ConsensusError } from "../error.ts";
 
 /**
- * The maximum size of an encoded transaction in bytes. The largest valid one, with 16 inputs and 16 outputs, is about
- * 400 KiB.
+ * The maximum size of an encoded transaction in bytes. The largest valid transaction, with 16 inputs and 16 outputs, is
+ * about 400 KiB.
  */
 export const MAX_TX_BYTES = 1024 * 1024;
 
@@ -14,8 +14,8 @@ export const MAX_TX_BYTES = 1024 * 1024;
 const MAX_ELEMENTS = 16_384;
 
 /**
- * The maximum number of nested messages decoded per transaction. The largest valid one has about 40,000: 7 per output
- * and 3 per hash.
+ * The maximum number of nested messages decoded per transaction. The largest valid transaction has about 40,000 nested
+ * messages: 7 per output and 3 per hash.
  */
 const MAX_MESSAGES = 60_000;
 
@@ -32,8 +32,8 @@ export interface ReceivedTx {
 }
 
 /**
- * Decodes an untrusted transaction. The original bytes are retained unless they are longer than the content justifies,
- * in which case the transaction is re-encoded so that the extra data is not stored or relayed.
+ * Decodes an untrusted transaction. The original bytes are normally retained. If they are longer than the decoded
+ * content requires, the transaction is re-encoded so that the extra data is not stored or relayed.
  *
  * @throws ConsensusError `Serialization`
  */

@@ -5,10 +5,10 @@ import { type WellFormedTxContext, wellFormedTxContextCodec } from "../enclave-a
 import { ConsensusError } from "../error.ts";
 
 /**
- * Encrypts transactions so that the host can store them on the enclave's behalf. The key lives as long as this object,
- * so anything that decrypts was encrypted here and has not been modified. No transaction stays in enclave memory,
- * because a decoded one takes eight times its encoded size. Any data needed later is encrypted along with the
- * transaction's bytes.
+ * Encrypts transactions so that the host can store them on the enclave's behalf. The key exists only for the lifetime
+ * of this object, so any data that decrypts successfully was encrypted by this object and has not been modified. No
+ * transaction stays in enclave memory, because a decoded transaction occupies eight times its encoded size. Any data
+ * needed later is encrypted along with the transaction's bytes.
  */
 export class TxPark<Parked> {
   readonly #codec: Codec<Parked>;

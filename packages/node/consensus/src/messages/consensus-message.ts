@@ -17,8 +17,8 @@ export interface ConsensusMessage {
 const PEER_MESSAGE = new Transcript("peer-message");
 
 /**
- * The cached transcript state after each sender's latest message header. The header makes up most of a message and is
- * constant within a slot.
+ * A cache of the transcript state after hashing each sender's latest message header. The header makes up most of a
+ * message and is constant within a slot.
  */
 const heads = new WeakMap<NodeId, { slotIndex: bigint; quorumSet: QuorumSet; transcript: Transcript }>();
 
@@ -64,8 +64,8 @@ export function signConsensusMessage(
 
 /**
  * Returns whether the signature matches the sender's public key. This does not establish that the sender is trusted,
- * which depends on whether a quorum set lists that key. Verification is strict, so a crafted signature is valid for
- * either all nodes or none.
+ * which depends on whether a quorum set lists that key. Verification is strict, so all nodes agree on whether a
+ * signature is valid, even if it was maliciously crafted.
  */
 export function verifyConsensusMessage({ message, previousBlockId, signature }: ConsensusMessage): boolean {
   return ed25519VerifyStrict(

@@ -209,8 +209,8 @@ const consensusMessageShape: Shape<ConsensusMessage> = struct<ConsensusMessage>(
       sender: ["sender_id", memoized(nodeIdShape)],
       slotIndex: ["slot_index", u64],
       quorumSet: ["quorum_set", memoized(quorumSetShape)],
-      // Do not memoize writes. A topic is encoded only once, and its document, which is several times larger, would
-      // live as long as the topic.
+      // Do not memoize writes. A topic is encoded only once, and memoizing would keep its document, which is several
+      // times larger, in memory for as long as the topic.
       topic: ["topic", { read: memoized(topicShape).read, write: topicShape.write }],
     }),
   ],

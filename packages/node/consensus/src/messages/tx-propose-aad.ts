@@ -22,7 +22,11 @@ export function encodeTxProposeAad(aad: TxProposeAad): Uint8Array {
   return encodeCbor(txProposeAadShape.write(aad));
 }
 
-/** @throws ConsensusError `Malformed`, `InvalidField`, `LimitExceeded` */
+/**
+ * Decodes the data from CBOR.
+ *
+ * @throws ConsensusError `Malformed`, `InvalidField`, `LimitExceeded`
+ */
 export function decodeTxProposeAad(bytes: Uint8Array): TxProposeAad {
   const document = decodeCbor(bytes);
   return withConsensusErrors(() => txProposeAadShape.read(document));

@@ -9,8 +9,8 @@ import { ConsensusError } from "../error.ts";
 import type { MintConfigRequest } from "./mint-config-file.ts";
 
 /**
- * Returns the default tombstone block for mint transactions, which is one less than the furthest that a node accepts
- * (04 section 2.16).
+ * Returns the default tombstone block for mint transactions, which is one less than the highest tombstone block that a
+ * node accepts (04 section 2.16).
  */
 export function defaultMintTombstone(lastBlockIndex: bigint): bigint {
   return lastBlockIndex + MAX_TOMBSTONE_BLOCKS - 1n;

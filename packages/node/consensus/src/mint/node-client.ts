@@ -66,7 +66,11 @@ export class ConsensusNodeClient {
     this.#options = { timeoutMs: options.timeoutMs ?? TIMEOUT_MS };
   }
 
-  /** @throws ConsensusError `NodeUnavailable`, `NodeRefused` */
+  /**
+   * Fetches information about the node's last block.
+   *
+   * @throws ConsensusError `NodeUnavailable`, `NodeRefused`
+   */
   async lastBlockInfo(signal?: AbortSignal): Promise<LastBlockInfo> {
     const call = this.#blockchain.getLastBlockInfo(
       { $typeName: EmptySchema.typeName },

@@ -16,17 +16,17 @@ export interface BatcherOptions {
   /** The upper limit on that wait, in milliseconds. */
   readonly maxWaitMs: number;
   /**
-   * The maximum number of concurrent batches. Defaults to 1. With 2, the processor always has the next batch ready
-   * while the previous results are being delivered.
+   * The maximum number of concurrent batches. Defaults to 1. With a value of 2, the next batch is already available for
+   * processing while the previous batch's results are being delivered.
    */
   readonly concurrency?: number;
 }
 
 /**
  * Groups items into batches according to load. A single item runs immediately, and items that arrive while a batch is
- * running go into the next one. A batch of several items indicates load, so the next batch waits briefly for more,
- * because larger batches cost less per item. If the queue is long, a batch takes only half of it, so that those callers
- * can prepare more work while the other half runs.
+ * running go into the next batch. A batch of several items indicates load, so the next batch waits briefly for more
+ * items, because larger batches cost less per item. If the queue is long, a batch takes only half of it. The callers in
+ * the first half can then prepare more work while the second half runs.
  */
 export class AdaptiveBatcher<Item, Result> {
   readonly #process: (items: readonly Item[]) => Promise<readonly Result[]>;
@@ -73,8 +73,8 @@ export class AdaptiveBatcher<Item, Result> {
   }
 
   /**
-   * Returns whether another batch can start concurrently. It must be at least as large as the running one, because
-   * small batches cost more per item.
+   * Returns whether another batch can start concurrently. The new batch must be at least as large as the running batch,
+   * because small batches cost more per item.
    */
   #canStartAnother(): boolean {
     const { concurrency = 1, enough } = this.#options;

@@ -1,9 +1,10 @@
 import { setFlagsFromString } from "node:v8";
 
 /**
- * By default, V8 compiles a function with Maglev, its fast compiler, after 400 calls, but most of a node's functions
- * run only once or twice per block. TurboFan normally follows after 3000 calls. It is far more expensive, so it is
- * deferred to avoid slowing down the first payments.
+ * The V8 flags that control when functions are compiled. By default, V8 compiles a function with Maglev, its fast
+ * compiler, after 400 calls, but most of a node's functions run only once or twice per block. TurboFan normally follows
+ * after 3000 calls. TurboFan compilation is far more expensive, so it is deferred to avoid slowing down the first
+ * payments.
  */
 const COMPILER_FLAGS = [
   "--invocation-count-for-maglev=10",

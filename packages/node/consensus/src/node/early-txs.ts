@@ -15,8 +15,9 @@ interface EarlyTx<Route> {
 }
 
 /**
- * Holds transactions from peers whose proofs refer to a block that this node does not have yet. They are retried when
- * the next block arrives. Otherwise the node would not have them until it was asked to vote on them.
+ * Holds transactions from peers whose proofs refer to a block that this node does not have yet. The transactions are
+ * retried when the next block arrives. Without this buffer, the node would not obtain them until it was asked to vote
+ * on them.
  */
 export class EarlyTxs<Route> {
   readonly #clock: Clock;

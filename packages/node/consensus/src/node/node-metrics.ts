@@ -59,7 +59,7 @@ export class NodeMetrics {
   readonly #pendingTime: Histogram;
   readonly #rejections: Counter<"err">;
   #slot: SlotMetrics | undefined;
-  /** The latest gauge values. The worker updates them on every iteration, but they are rarely scraped. */
+  /** The latest gauge values. The worker updates them on every iteration, whereas Prometheus rarely scrapes them. */
   readonly #gauges = new Map<NodeGauge, number>();
 
   constructor(registry: MetricsRegistry) {

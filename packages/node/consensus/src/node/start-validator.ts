@@ -12,8 +12,8 @@ export interface ValidatorOptions
   extends Omit<ConsensusNodeOptions, "enclave" | "quoting" | "network" | "txSourceUrls"> {
   readonly enclave: ValidatorEnclave;
   /**
-   * The number of validation threads, in addition to the enclave's main thread. Defaults to the number that is useful
-   * for a node with a dedicated machine. On SGX hardware it defaults to 0, because the signed manifest limits the
+   * The number of validation threads, in addition to the enclave's main thread. Defaults to the number of threads that
+   * a node on a dedicated machine can use. On SGX hardware it defaults to 0, because the signed manifest limits the
    * thread count.
    */
   readonly enclaveWorkers?: number;

@@ -4,8 +4,8 @@ import type { BlockIndex } from "@mobilecoin-ts/transaction";
 import type { WellFormedTxContext } from "../enclave-api/index.ts";
 
 /**
- * The maximum total size of retained settled transactions. Those settled by the newest blocks are retained even beyond
- * it.
+ * The maximum total size of the settled transactions that are retained. Transactions settled by the newest blocks are
+ * retained even if they exceed this limit.
  */
 const MAX_SETTLED_BYTES = 8 * 1024 * 1024;
 
@@ -34,8 +34,8 @@ interface SettledTx extends HeldTx {
 
 /**
  * A cache of well-formed transactions, keyed by hash (hex). A transaction is *settled* once no future block can include
- * it. Its bytes are retained briefly for peers that are slightly behind. Its context is remembered for longer, so that
- * resending it does not trigger another validation.
+ * it. A settled transaction's bytes are retained briefly for peers that are slightly behind. Its context is remembered
+ * for longer, so that the transaction is not validated again if it is resent.
  */
 export class TxCache {
   readonly #waiting = new Map<string, HeldTx>();
@@ -85,7 +85,10 @@ export class TxCache {
     return this.#waitingBytes + this.#settledBytes + length <= maxBytes;
   }
 
-  /** Settles a new block's transactions, and any others that share a key image or output public key with it. */
+  /**
+   * Settles a new block's transactions, and any other transactions that share a key image or output public key with the
+   * block.
+   */
   settle({ keyImages, outputs }: Pick<BlockContents, "keyImages" | "outputs">): void {
     this.#blocks++;
     const taken = new Set([...keyImages, ...outputs.map(({ publicKey }) => publicKey)].map(bytesToHex));

@@ -29,8 +29,8 @@ const WELL_FORMED_BATCH: BatcherOptions = {
 const MAX_WAITING_TXS = 20_000;
 
 /**
- * The maximum total size of the transactions that are cached or being validated. Most are tens of kilobytes, but one
- * can be far larger.
+ * The maximum total size of the transactions that are cached or being validated. Most transactions are tens of
+ * kilobytes, but a single transaction can be far larger.
  */
 const MAX_BYTES = 2 ** 30;
 
@@ -235,7 +235,11 @@ export class TxManager {
     return this.#cache.contextOf(bytesToHex(txHash));
   }
 
-  /** @throws NodeError `NotInCache` */
+  /**
+   * Returns a transaction's context.
+   *
+   * @throws NodeError `NotInCache`
+   */
   contextOf(txHash: Uint8Array): RememberedTx {
     const context = this.knownContext(txHash);
     if (context === undefined) throw notInCache([txHash]);

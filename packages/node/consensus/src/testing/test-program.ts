@@ -26,7 +26,7 @@ export const TEST_INIT: EnclaveInit = {
   config: { fees: DEFAULT_FEE_MAP, governors: new Map(), blockVersion: blockVersion(4) },
 };
 
-/** Returns a fake sealing that prepends the measurement instead of encrypting. */
+/** Returns a fake `Sealing` that prepends the measurement to the data instead of encrypting it. */
 function testSealing({ mrEnclave }: QuotingPlatform): Sealing {
   return {
     seal: (plaintext) => concat(mrEnclave, plaintext),

@@ -31,8 +31,8 @@ export const clientSessionCalls = {
   clientAccept: call(bytesCodec, acceptedHandshakeCodec, HANDSHAKE),
   clientClose: call(channelCodec, nothingCodec),
   /**
-   * Decrypts and discards a message, so that the session's nonce counter stays in sync with a client whose request is
-   * rejected.
+   * Decrypts and discards the message of a rejected request, so that the session's nonce counter stays in sync with the
+   * client's.
    */
   clientDiscard: call(attestedMessageCodec, nothingCodec, CLIENT_MESSAGE),
 };

@@ -33,8 +33,8 @@ export interface Channel {
 export const channelCodec: Codec<Channel> = message<Channel>("Channel", { channelId: f.bytes(1) });
 
 /**
- * The peer to start a handshake with, identified by the responder id that is used to connect to it (without a digest
- * suffix).
+ * The peer to start a handshake with. It is identified by the responder id used to connect to it, without a digest
+ * suffix.
  */
 export interface PeerAddress {
   readonly responderId: string;

@@ -9,9 +9,9 @@ const NODE_PATH = "/usr/bin/node";
 const LIBRARY_DIRECTORIES = ["/lib/x86_64-linux-gnu", "/usr/lib/x86_64-linux-gnu"];
 
 /**
- * Without this flag, V8 reserves at least 8 GiB of address space for each WebAssembly memory. Node.js skips the
- * reservation automatically only under an operating system limit (`ulimit -v`), and it does not detect an enclave's
- * size as such a limit.
+ * The flag that prevents V8 from reserving at least 8 GiB of address space for each WebAssembly memory. Node.js skips
+ * the reservation automatically only if the operating system limits the address space (`ulimit -v`), and it does not
+ * recognize an enclave's size as such a limit.
  */
 const SMALL_WASM_MEMORIES = "--disable-wasm-trap-handler";
 

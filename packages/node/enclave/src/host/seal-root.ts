@@ -19,7 +19,7 @@ export function loadOrCreateSealRoot(folder: string): Uint8Array {
     const next = `${file}.${process.pid}.${Math.random().toString(36).slice(2)}`;
     writeFileSync(next, systemRandom(LENGTH), { mode: 0o600, flush: true });
     try {
-      // Use a hard link instead of a rename, so that two racing processes both end up with the first one's file.
+      // Use a hard link instead of a rename, so that if two processes race, both use the file that was created first.
       linkSync(next, file);
     } catch (error) {
       if (!existsSync(file)) throw error;

@@ -241,7 +241,7 @@ class EnclaveHost<Calls extends AnyCalls> {
     try {
       frame = decodeFrame(bytes);
     } catch {
-      // The expected program never sends a malformed frame, so stop this one.
+      // The genuine enclave program never sends a malformed frame, so stop the enclave.
       void this.#channel?.close();
       return;
     }
@@ -284,7 +284,10 @@ class EnclaveHost<Calls extends AnyCalls> {
   }
 }
 
-/** Parses a log level. An unknown level is treated as a warning, because the expected program never sends one. */
+/**
+ * Parses a log level. An unknown level is treated as a warning, because the genuine enclave program never sends unknown
+ * levels.
+ */
 function levelOf(name: string): LogLevel {
   return LOG_LEVELS.find((level) => level === name) ?? "warn";
 }

@@ -11,7 +11,7 @@ export interface Schema<T> {
   readonly json: JsonSchema;
   /** The components that `json` refers to, directly or indirectly, by name. */
   readonly parts: Readonly<Record<string, JsonSchema>>;
-  /** Never set. It only ties the schema to its type. */
+  /** A marker property that ties the schema to its type. It is never set. */
   readonly typed?: (value: T) => T;
 }
 
@@ -39,7 +39,7 @@ function withSingleTypes(schema: JsonSchema): JsonSchema {
 export function jsonSchemaOf<T extends z.ZodMiniType>(schema: T): Schema<ResponseOf<T>> {
   const name = registry.get(schema)?.id;
   if (name === undefined) throw new Error("a response schema must be created with named()");
-  // Iterating over a set also visits the entries that are added on the way.
+  // Iterating over a set also visits entries that are added during the iteration.
   const names = new Set([name]);
   for (const part of names) {
     for (const [other] of JSON.stringify(COMPONENTS[part]).matchAll(REFERENCE)) names.add(other);

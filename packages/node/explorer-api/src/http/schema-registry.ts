@@ -1,6 +1,9 @@
 import * as z from "zod/mini";
 
-/** Names and descriptions for the OpenAPI document. Zod's global registry would mix them with those of other APIs. */
+/**
+ * The registry of schema names and descriptions for the OpenAPI document. Zod's global registry is not used, because it
+ * would mix them with those of other APIs.
+ */
 export const registry = z.registry<{ readonly id?: string; readonly description: string }>();
 
 /** Returns an object schema that the OpenAPI document lists as a component. */

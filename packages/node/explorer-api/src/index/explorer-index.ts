@@ -67,7 +67,7 @@ export class ExplorerIndex implements AsyncDisposable {
   readonly #places: Table;
   readonly #events: Table;
   readonly #fees: Table;
-  /** Only `addSigned` may call its `add` method. */
+  /** The signer index. Only `addSigned` may call its `add` method. */
   readonly #signers: SignerIndex;
 
   private constructor(folder: string) {
@@ -222,7 +222,7 @@ export class ExplorerIndex implements AsyncDisposable {
     return this.#signers;
   }
 
-  /** Records the signers of further blocks for each source, unless another process already has. */
+  /** Records the signers of additional blocks for each source, unless another process has already recorded them. */
   addSigned(sources: readonly SignedBlocks[]): void {
     this.#root.transactionSync(() => {
       for (const { source, from, next, signed } of sources) {
@@ -250,7 +250,7 @@ function backwards(first: bigint, second: bigint) {
   return { start, end: u64be(first), reverse: true } as const;
 }
 
-/** Returns the distinct first components of a table's keys, using one lookup for each. */
+/** Returns the distinct first components of a table's keys, using one lookup per distinct value. */
 function firstParts(table: Table): bigint[] {
   const found: bigint[] = [];
   for (let start: Uint8Array = u64be(0n); ; ) {

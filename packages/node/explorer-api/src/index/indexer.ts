@@ -15,7 +15,10 @@ interface SignedStep {
   readonly signed: { readonly signer: Uint8Array; readonly lastBlock: bigint }[];
 }
 
-/** The batch limits. A batch blocks requests for about 30 ms, or longer if a single block exceeds them. */
+/**
+ * The batch size limits. Indexing a batch delays requests for about 30 ms, or longer if a single block exceeds the
+ * limits.
+ */
 const OUTPUTS_PER_STEP = 128;
 const BLOCKS_PER_STEP = 256;
 const SIGNATURES_PER_STEP = 512;

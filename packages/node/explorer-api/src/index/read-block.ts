@@ -8,8 +8,8 @@ import type { IndexedBlock } from "./explorer-index.ts";
 import type { BlockRow, OpenedOutput } from "./records.ts";
 
 /**
- * The highest token id considered valid. Other accounts' outputs unmask to random ids, so this rules out nearly all of
- * them.
+ * The highest token id that is considered valid. Unmasking another account's output yields a random token id, so this
+ * limit rules out nearly all such outputs.
  */
 const HIGHEST_TOKEN_ID = 2n ** 32n - 1n;
 
@@ -131,7 +131,10 @@ function openedAt(
   );
 }
 
-/** Returns the output created by each of a block's mints. Anyone can derive these, as every node does. */
+/**
+ * Returns the output created by each of a block's mints. Anyone can derive these outputs in the same way as the nodes
+ * do.
+ */
 export function mintedOutputs({ block, contents }: WholeBlock): (TxOut | undefined)[] {
   const { mintTxs, outputs } = contents;
   if (mintTxs.length === 0) return [];

@@ -17,7 +17,7 @@ import { base64url } from "@scure/base";
 import type { KnownNode } from "./known-node.ts";
 
 interface NodeInfo {
-  /** Undefined if the node's operator has not exposed the configuration. */
+  /** The node's configuration, or undefined if its operator has not exposed it. */
   readonly config: { readonly messageKey: string } | undefined;
   readonly status: { readonly blockCount: bigint; readonly syncStatus: string };
 }

@@ -28,13 +28,13 @@ interface AskedNode {
   readonly transport: GrpcTransport;
   /** The node's last response. */
   last: HeardNode | undefined;
-  /** Whether the last query failed. It ensures that an outage is logged only once. */
+  /** Whether the last query failed. This flag ensures that an outage is logged only once. */
   isSilent: boolean;
   /** The pending query, which resolves when the node responds or the wait expires. */
   pendingResult: Promise<void> | undefined;
 }
 
-/** Polls nodes for their status over gRPC. Only the connection authenticates their responses. */
+/** Polls nodes for their status over gRPC. Responses are authenticated only by the connection. */
 export class AskedNodes implements Disposable {
   readonly #nodes: readonly AskedNode[];
   readonly #logger: Logger;
@@ -98,7 +98,10 @@ export class AskedNodes implements Disposable {
   }
 }
 
-/** Merges two reports about a node, preferring the later one. A node is reachable if any of its addresses responds. */
+/**
+ * Merges two reports about a node, preferring the later report. A node is reachable if it responds at any of its
+ * addresses.
+ */
 function merged(before: KnownNode | undefined, after: KnownNode): KnownNode {
   const told = Object.entries(after).filter(([, value]) => value !== undefined && value !== false);
   return { ...after, ...before, ...Object.fromEntries(told) };

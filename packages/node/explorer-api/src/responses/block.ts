@@ -25,8 +25,8 @@ export function blockAnswer(context: ExplorerContext, blockIndex: bigint): Api.B
 }
 
 /**
- * Returns a block in archive form, with the signature and metadata from one source. The default source is the first
- * that has both, or else the first with a signature.
+ * Returns a block in archive form, with the signature and metadata from one source. The default is the first source
+ * that has both, or else the first source that has a signature.
  *
  * @throws ExplorerError `NotFound`.
  */

@@ -42,7 +42,11 @@ export function pageBefore(
   return { indices, next: first === 0n ? null : `${first}` };
 }
 
-/** @throws ExplorerError `NotFound` */
+/**
+ * Checks that a block exists.
+ *
+ * @throws ExplorerError `NotFound`
+ */
 export function requireBlock(context: ExplorerContext, blockIndex: bigint): void {
   const count = context.blockCount();
   if (blockIndex < count) return;

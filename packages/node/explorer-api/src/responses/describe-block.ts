@@ -67,7 +67,7 @@ function outputAnswer(
           },
     fogHint: bytesToHex(output.eFogHint),
     memo: output.eMemo === undefined ? null : bytesToHex(output.eMemo),
-    // An output minted to the burn address counts as a burn, which is the last entry.
+    // An output minted to the burn address has both a mint entry and a burn entry. Report the burn, which comes last.
     purpose: opened.findLast((known) => known.position === position)?.purpose ?? null,
   };
 }

@@ -50,7 +50,8 @@ export async function networkAnswer(context: ExplorerContext): Promise<Api.Netwo
 }
 
 /**
- * Returns the latest blocks of each source. A synced ledger gets its blocks, and their metadata, from several nodes.
+ * Returns the latest blocks of each source. Several blocks are needed because a synced ledger gets its blocks, and
+ * their metadata, from different nodes.
  */
 function newestBlocks(sources: readonly EvidenceSource[]) {
   return sources.flatMap((source) => {
@@ -110,8 +111,8 @@ function signersOf(context: ExplorerContext): Api.Signer[] {
 }
 
 /**
- * Returns the evidence that sources store for a key outside metadata. A watcher always stores evidence, but stores
- * metadata only with whole blocks.
+ * Returns the evidence that sources store for a key separately from block metadata. A watcher always stores evidence,
+ * but stores metadata only if it stores full blocks.
  */
 function shownFor(sources: readonly EvidenceSource[], signer: Uint8Array): Api.Evidence | null {
   for (const source of sources) {

@@ -7,8 +7,8 @@ import type { Place } from "../index/explorer-index.ts";
 const KEY_LENGTH = 32;
 const MAX_U64 = 2n ** 64n - 1n;
 /**
- * The maximum number of candidates that share a 12-byte prefix. There is only one unless a collision was created
- * deliberately.
+ * The maximum number of candidates that share a 12-byte prefix. A prefix has only one candidate unless a collision was
+ * created deliberately.
  */
 const MAX_PLACES = 32;
 

@@ -28,7 +28,10 @@ export function secondsOf(moment: number | undefined): Api.Seconds | null {
   return moment === undefined ? null : `${Math.floor(moment / 1_000)}`;
 }
 
-/** A lead of one block is not lag, because nodes report a block while it is still in transit. */
+/**
+ * The number of blocks by which the explorer can trail without being reported as behind. Nodes report a block while it
+ * is still in transit.
+ */
 const USUAL_LEAD = 1n;
 
 function freshnessOf(inLedger: bigint, inIndex: bigint, nodes: readonly KnownNode[]): Api.Freshness {

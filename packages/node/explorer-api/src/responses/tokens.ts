@@ -19,7 +19,11 @@ export function tokenList(context: ExplorerContext): Api.TokenList {
   return { tokens: tokenIds(context).map((tokenId) => tokenOf(context, tokenId)) };
 }
 
-/** @throws ExplorerError `NotFound` */
+/**
+ * Returns the response for a token.
+ *
+ * @throws ExplorerError `NotFound`
+ */
 export function tokenAnswer(context: ExplorerContext, tokenId: bigint): Api.Token {
   requireToken(context, tokenId);
   return tokenOf(context, tokenId);

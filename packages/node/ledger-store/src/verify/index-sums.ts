@@ -4,8 +4,9 @@ import type { IndexName } from "../ledger-store.ts";
 export const INDEX_NAMES: readonly IndexName[] = ["keyImages", "txOutIndexByHash", "txOutIndexByPublicKey"];
 
 /**
- * Order-independent checksums of the indexes. Each is the sum of a keyed hash of every entry. Different sets of entries
- * collide with a probability of 2^-120, even if they were chosen by an attacker who does not know the secret.
+ * Order-independent checksums of the indexes. Each checksum is the sum of the keyed hashes of all entries. Different
+ * sets of entries collide with a probability of 2^-120, even if they were chosen by an attacker who does not know the
+ * secret.
  */
 export class IndexSums {
   readonly #secret: Uint8Array;

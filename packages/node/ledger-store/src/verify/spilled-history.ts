@@ -6,14 +6,17 @@ import { join } from "node:path";
 import { type Block, type ChainHistory, LedgerError, type Repetition } from "@mobilecoin-ts/ledger";
 
 /**
- * A record consists of an index into these codes, the key image or public key, and the block index (u64,
- * little-endian).
+ * The error codes that records refer to. A record consists of an index into this list, the key image or public key, and
+ * the block index (u64, little-endian).
  */
 const CODES = ["KeyImageAlreadySpent", "DuplicateOutputPublicKey"] as const;
 const KEY_END = 1 + 32;
 const RECORD_LENGTH = KEY_END + 8;
 
-/** The number of partitions. With a billion records, each has a million, which takes about 150 MB to check. */
+/**
+ * The number of partitions. With a billion records, each partition holds a million, and checking it uses about 150 MB
+ * of memory.
+ */
 const PARTS = 1024;
 
 export interface SpilledHistoryOptions {

@@ -58,8 +58,9 @@ export class StoredChain {
   }
 
   /**
-   * Verifies the next block. @throws LedgerError area `chain`, or `Corrupt` (area `store`). `data.index` identifies the
-   * block.
+   * Verifies the next block.
+   *
+   * @throws LedgerError area `chain`, or `Corrupt` (area `store`). `data.index` identifies the block.
    */
   verifyNext(): void {
     const data = this.#store.blockData(this.#next);

@@ -11,9 +11,9 @@ import {
 import type { VerifyThreads } from "./verify-threads.ts";
 
 const BLOCKS_PER_TASK = 512;
-/** The number of index entries per task, chosen to take about as long as a task of blocks. */
+/** The number of index entries per task, chosen so that an index task takes about as long as a block task. */
 const ENTRIES_PER_TASK = 50_000;
-/** An index is partitioned by the first two bytes of its keys. */
+/** The number of key prefixes. An index is partitioned by the first two bytes of its keys. */
 const KEY_PREFIXES = 65_536;
 
 export interface LedgerLength {
@@ -89,7 +89,8 @@ async function runAll<Task extends VerifyTask>(
   let [failed, ...rest] = await threads.run(tasks, onResult, signal);
   while (failed !== undefined) {
     try {
-      // Rerun the task here to get its error. If the thread merely ran out of memory, this completes the task instead.
+      // Rerun the task in this thread to get its error. If the worker thread only ran out of memory, the rerun
+      // completes the task instead.
       onResult(await runTask(directory, failed));
     } catch (error) {
       return { task: failed, error };

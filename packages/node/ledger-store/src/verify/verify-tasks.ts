@@ -60,7 +60,7 @@ const LOOKUPS: Readonly<Record<IndexName, (store: LedgerStore, key: Uint8Array) 
 function sumIndex(store: LedgerStore, { name, start, end, positionLimit, secret }: IndexTask): VerifyResult {
   const sums = new IndexSums(secret);
   for (const { key, place } of store.indexEntries(name, start, end)) {
-    // An entry that a scan returns but a lookup by key does not find is unusable, so it does not count.
+    // Skip an entry that the scan returns but a lookup by key does not find, because such an entry is unusable.
     if (place < positionLimit && LOOKUPS[name](store, key) === place) sums.add(name, key, place);
   }
   return { sums: sums.toBytes() };

@@ -2,7 +2,7 @@ import { once } from "node:events";
 import { Worker } from "node:worker_threads";
 import type { VerifyResult, VerifyTask } from "./verify-tasks.ts";
 
-/** The memory growth after which all threads close the ledger, which releases its mapped pages. */
+/** The increase in memory use after which all threads close the ledger to release its mapped pages. */
 const MAX_MAPPED_BYTES = 256 * 1024 * 1024;
 
 /** Heap limits per thread. A thread only needs memory for one block, but without limits it would accumulate garbage. */

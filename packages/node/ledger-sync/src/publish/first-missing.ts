@@ -1,7 +1,7 @@
 /**
- * Returns the index of the first of `count` blocks that an archive lacks. Searches backward from the newest block in
- * exponentially growing steps, then bisects. This takes one request if nothing is missing, and about forty for millions
- * of blocks.
+ * Returns the index of the first of `count` blocks that is missing from an archive. Searches backward from the newest
+ * block in exponentially growing steps, then bisects. This takes one request if nothing is missing, and about forty
+ * requests for millions of blocks.
  */
 export async function firstMissing(
   count: bigint,

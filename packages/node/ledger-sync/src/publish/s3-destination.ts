@@ -11,7 +11,10 @@ export interface S3DestinationOptions extends RetryingStoreOptions {
   readonly accessList?: ObjectCannedACL | undefined;
 }
 
-/** The minimum part size for multipart uploads, in bytes. A dropped connection then costs only one part. */
+/**
+ * The minimum part size for multipart uploads, in bytes. If the connection drops, only one part has to be uploaded
+ * again.
+ */
 const PART_BYTES = 8 * 1024 * 1024;
 const MAX_PARTS = 10_000;
 /** The timeout for deleting the parts of an aborted upload. */
@@ -26,7 +29,10 @@ export class S3Destination implements ArchiveDestination {
   readonly #store: RetryingStore;
   /** Whether the access key has successfully read a file here. */
   #mayRead = false;
-  /** Whether a file was treated as missing even though the access key may only lack permission to read it. */
+  /**
+   * Whether a file was treated as missing after access was denied, although the access key may simply lack permission
+   * to read it.
+   */
   #hasAmbiguousDenial = false;
 
   /** @param url a URL returned by `archiveAddress`. */
@@ -60,7 +66,7 @@ export class S3Destination implements ArchiveDestination {
   async write(path: string, bytes: Uint8Array, signal?: AbortSignal): Promise<void> {
     if (bytes.length > 2 * PART_BYTES) await this.#writeInParts(path, bytes, signal);
     else await this.#putObject(path, bytes, signal);
-    // The key can write here, so the files it was denied earlier really are missing.
+    // The key can write to this destination, so the files for which access was denied earlier really are missing.
     this.#hasAmbiguousDenial = false;
   }
 

@@ -14,8 +14,8 @@ export interface NodeIdentity {
 }
 
 /**
- * Fetches a node's identity over gRPC (`GetNodeConfig`). Only the connection authenticates the response, so use TLS or
- * compare the key with the one that the operator publishes.
+ * Fetches a node's identity over gRPC (`GetNodeConfig`). The response is authenticated only by the connection, so use
+ * TLS or compare the key with the one that the operator publishes.
  *
  * @throws LedgerSyncError `Connection` (area `watcher`) if the response has no valid identity. Transport errors
  * propagate.

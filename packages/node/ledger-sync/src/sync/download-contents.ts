@@ -10,7 +10,10 @@ export const MAX_CONTENTS_WORKERS = 50;
 export const MAX_BLOCKS_AHEAD = 100;
 /** The idle timeout of an attempt, and its total timeout, which applies even if data keeps trickling in. */
 const CONTENTS_TIME_LIMIT: TimeLimit = { idleMs: 30_000, totalMs: 600_000 };
-/** The idle timeout of a source, and its total timeout per block if there is another source to try. */
+/**
+ * The idle timeout of a source, and its total timeout per block. The total timeout applies only if there is another
+ * source to try.
+ */
 const SOURCE_IDLE_MS = 15_000;
 const SOURCE_TIME_LIMIT_MS = 30_000;
 /** The initial concurrency. It is low because, on a slow link, many concurrent downloads would all time out. */

@@ -48,11 +48,11 @@ export async function followLedger(options: FollowLedgerOptions): Promise<void> 
 }
 
 /**
- * Syncs a ledger to the network's current block, once.
+ * Syncs a ledger to the network's current block, and then returns.
  *
  * @returns the number of blocks appended.
- * @throws LedgerSyncError area `sync`: `NoSafeBlocks` if too few nodes respond, `InvalidBlockId` if a block cannot be
- * appended, or any error of `LedgerSync.attempt`.
+ * @throws LedgerSyncError area `sync`: `NoSafeBlocks` if too few nodes respond, or `InvalidBlockId` if a block cannot
+ * be appended. Also throws the same errors as `LedgerSync.attempt`.
  */
 export async function catchUp(options: FollowLedgerOptions): Promise<number> {
   const { store, network, peers, signal, log = silentLogger, clock = systemClock } = options;

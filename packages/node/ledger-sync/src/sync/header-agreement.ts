@@ -3,9 +3,9 @@ import { type Block, isBlockIdValid, NO_PARENT_ID } from "@mobilecoin-ts/ledger"
 import type { NetworkStateTracker } from "../network/network-state.ts";
 
 /**
- * Returns the reason why a peer's headers are invalid, or undefined if they are valid. They must extend the newest
- * local block: each needs the right parent id, the next index and a valid id (03 section 2.12 step 2; the index check
- * is an addition).
+ * Returns the reason why a peer's headers are invalid, or undefined if they are valid. The headers must extend the
+ * newest local block: each header needs the right parent id, the next index and a valid id (03 section 2.12 step 2).
+ * The index check is an addition to that step.
  *
  * @param latest the newest local block. If undefined, the chain must start with an origin block.
  */

@@ -34,8 +34,8 @@ export interface LedgerSyncOptions {
   readonly random?: () => number;
   readonly log?: Logger;
   /**
-   * Returns the metadata to store with a block. Consensus nodes use this to create their own. By default, the fetched
-   * metadata is stored after its signature and block id have been checked.
+   * Returns the metadata to store with a block. Consensus nodes use this to create their own metadata. By default, the
+   * fetched metadata is stored after its signature and block id have been checked.
    */
   readonly metadataFor?: (block: Block) => BlockMetadata | Promise<BlockMetadata>;
   /** Called after each appended block. */

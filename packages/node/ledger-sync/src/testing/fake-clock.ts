@@ -7,7 +7,7 @@ let waitingForIdle: Promise<void> | undefined;
 
 /** Resolves when this thread is idle. It does not depend on real time, so machine load has no effect. */
 function idle(): Promise<void> {
-  // All clocks share one wait, because two waits would mistake each other for pending work.
+  // All clocks share one wait, because with two waits, each would treat the other as pending work.
   waitingForIdle ??= idleTurns().finally(() => {
     waitingForIdle = undefined;
   });

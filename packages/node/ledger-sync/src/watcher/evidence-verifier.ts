@@ -25,7 +25,8 @@ export interface EvidenceJudgeOptions {
   /** The only trusted attestation root. */
   readonly root: AttestationRoot;
   /**
-   * A DER root certificate for IAS reports, replacing Intel's. Without it, a development root rejects all IAS reports.
+   * A DER root certificate for IAS reports, which replaces Intel's. If it is omitted and `root` is a development root,
+   * all IAS reports are rejected.
    */
   readonly iasRootDer?: Uint8Array;
   /** Accepts debug enclaves, whose memory the host can inspect. */
@@ -45,8 +46,8 @@ const SIGNER_LENGTH = 32;
 
 /**
  * Creates a verifier for the chain of trust in 03 section 2.14: the measurement and the root must be trusted, and the
- * enclave's identity field must contain a key. Certificates and revocation lists must have been valid on the day the
- * block was signed, because those for old blocks expired long ago.
+ * enclave's identity field must contain a key. Certificates and revocation lists are checked as of the day the block
+ * was signed, because those for old blocks expired long ago.
  *
  * @throws AttestationError `InvalidTrust` if `chainId` does not allow a development root, or LedgerSyncError
  * `InvalidConfig` if there are no identities.

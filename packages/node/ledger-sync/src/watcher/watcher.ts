@@ -47,10 +47,10 @@ function secondsNow(): bigint {
 }
 
 /**
- * Reads every block from several archives and audits what each node published (03 section 2.13). It checks block
- * signatures, that the signing keys belong to attested enclaves, the metadata, and that all archives contain the same
- * chain. Violations are recorded and reading continues, except that an invalid block is never skipped: it is requested
- * again.
+ * Reads every block from several archives and audits what each node published (03 section 2.13). It checks that block
+ * signatures and metadata are valid, that the signing keys belong to attested enclaves, and that all archives contain
+ * the same chain. After recording a violation, the watcher continues reading. However, it never skips an invalid block,
+ * and instead requests that block again.
  */
 export class Watcher {
   readonly #options: WatcherOptions;

@@ -7,7 +7,10 @@ import {
 import { closingKey } from "../server/closing-key.ts";
 
 export interface HealthOptions {
-  /** Returns the current status. It is called for every check and polled for watchers. Defaults to SERVING. */
+  /**
+   * Returns the current status. It is called for every health check, and polled while clients are watching. Defaults to
+   * SERVING.
+   */
   readonly status?: () => "SERVING" | "NOT_SERVING";
 }
 

@@ -45,8 +45,9 @@ const DAY_SECONDS = 86_400;
 const U64_MAX = 2n ** 64n - 1n;
 
 /**
- * Returns an authenticator that accepts tokens created with the shared secret (04 section 2.9.1). @throws ServiceError
- * `TokenSecret`
+ * Returns an authenticator that accepts tokens created with the shared secret (04 section 2.9.1).
+ *
+ * @throws ServiceError `TokenSecret`
  */
 export function tokenAuthenticator(options: TokenAuthenticatorOptions): Authenticator {
   const { secret, maxLifetimeSeconds = DAY_SECONDS, now = Date.now } = options;

@@ -13,8 +13,9 @@ import { type HeaderTarget, UnaryCalls } from "./unary-calls.ts";
 
 export interface GrpcTransportOptions {
   /**
-   * The idle time after which a connection with calls in flight is pinged, and the timeout for any data to arrive
-   * afterward. Defaults to 10 s and 20 s (04 section 2.8). Pings never exceed the rate that servers allow by default.
+   * The idle time after which a connection with calls in flight is pinged, and the timeout for any data to arrive after
+   * the ping. They default to 10 s and 20 s (04 section 2.8). Pings never exceed the rate that servers allow by
+   * default.
    */
   readonly keepAlive?: { readonly intervalMs: number; readonly timeoutMs: number };
   /** A cookie jar to share between transports. By default, each transport has its own. */
@@ -50,8 +51,8 @@ export interface GrpcTransportOptions {
 export interface GrpcTransport extends Transport, Disposable {
   readonly cookies: CookieJar;
   /**
-   * Returns a stream to the handler registered under this path in the server's `messageStreams`. It ends with the
-   * connection.
+   * Returns a stream to the handler registered under this path in the server's `messageStreams`. The stream ends when
+   * the connection closes.
    */
   messageStream(path: string, options?: MessageStreamOptions): MessageStream;
   /** Clears all cookies. Call this when an attested session is dropped. */
@@ -167,7 +168,8 @@ class Connection {
   }
 
   async ready(signal: AbortSignal): Promise<void> {
-    // Check this first, because a connection attempt that is never awaited would fail unobserved.
+    // Check the signal before connecting. Otherwise, the connection attempt would never be awaited, and its failure
+    // would go unhandled.
     if (signal.aborted) throw ConnectError.from(signal.reason, Code.Canceled);
     this.#throwIfClosed();
     const state = this.#sessions.state();

@@ -35,7 +35,7 @@ export class KeepAliveSessionManager extends Http2SessionManager {
     keepAlive: { readonly intervalMs: number; readonly timeoutMs: number },
     options: ClientSessionOptions,
   ) {
-    // The library's idle timer can also outlive a connection, and would then discard its replacement.
+    // The library's idle timer can also outlive a connection, and would then discard the replacement connection.
     super(baseUrl, { idleConnectionTimeoutMs: Number.POSITIVE_INFINITY }, options);
     this.#intervalMs = keepAlive.intervalMs;
     this.#timeoutMs = keepAlive.timeoutMs;
@@ -56,7 +56,7 @@ export class KeepAliveSessionManager extends Http2SessionManager {
     stream.once("response", () => pings.dataReceived());
     stream.once("trailers", () => pings.dataReceived());
     stream.once("close", () => pings.callEnded());
-    // After a long idle period, detect a dead connection before the call's deadline.
+    // After a long idle period, ping now so that a dead connection is detected before the call's deadline.
     keepAlive.check();
     return stream;
   }
@@ -75,9 +75,9 @@ export class KeepAliveSessionManager extends Http2SessionManager {
   /** Permanently closes the connection, or cancels the attempt to connect. */
   end(): void {
     this.#ended = true;
-    // The attempt may have just finished without the manager knowing yet. Aborting it at that point causes an unhandled
-    // error, or a loop that waits for callers without yielding. One event loop iteration later, the manager is up to
-    // date.
+    // The connection attempt may have just finished without the manager having been notified. Aborting at that point
+    // causes an unhandled error, or a loop that waits for callers without yielding. Wait one event loop iteration so
+    // that the manager's state is up to date.
     if (this.state() === "connecting") setImmediate(() => this.abort());
     else this.abort();
   }

@@ -3,12 +3,15 @@ import { Code } from "@connectrpc/connect";
 import { grpcStatusOk } from "@connectrpc/connect/protocol-grpc";
 import { GrpcFrameReader, grpcFrame } from "../grpc-frame.ts";
 
-/** Larger messages are sent as separate calls, which can have a suitable deadline. */
+/**
+ * The maximum size of a streamed message. Larger messages are sent as separate calls, which can have a suitable
+ * deadline.
+ */
 const MAX_MESSAGE_BYTES = 64 * 1024;
 
 const MAX_NOTICE_BYTES = 1024;
 
-/** An empty message requests a receipt. The receipt is an empty message too. */
+/** The frame that requests a receipt, which is an empty message. The receipt is also an empty message. */
 const RECEIPT_REQUEST = grpcFrame(new Uint8Array(0));
 
 export interface MessageStreamOptions {
@@ -41,9 +44,9 @@ const TIMES: StreamTimes = {
 };
 
 /**
- * Sends messages that need no response over a long-lived stream, at a fifth of the cost of a call each. The stream is
- * only used while the server is known to accept messages. Callers must fall back to ordinary calls at other times and
- * for lost messages.
+ * Sends messages that need no response over a long-lived stream, which costs a fifth as much as making one call per
+ * message. The stream is used only while the server is known to accept messages. Callers must fall back to ordinary
+ * calls at other times, and to resend lost messages.
  */
 export class MessageStream {
   readonly #request: () => Promise<ClientHttp2Stream> | undefined;
@@ -100,8 +103,8 @@ class OpenStream {
   readonly #stream: ClientHttp2Stream;
   readonly #times: StreamTimes;
   /**
-   * Whether the first receipt has arrived. It proves that messages are delivered immediately, which some proxies
-   * prevent.
+   * Whether the first receipt has arrived. A receipt proves that messages are delivered immediately, which is not the
+   * case behind some proxies.
    */
   #isProven = false;
   /** Whether this side has ended the stream. After that, an OK status counts as a receipt. */

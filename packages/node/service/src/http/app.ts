@@ -16,12 +16,15 @@ export type HttpContext = Context<HttpEnv>;
 export type NodeHandler = (request: IncomingMessage, response: ServerResponse) => unknown;
 
 const TEXT = "text/plain; charset=utf-8";
-/** How long to wait for more of a rejected request's body, which is discarded. The request timeout limits the total. */
+/**
+ * How long to wait for more data while discarding the body of a rejected request. The request timeout limits the total
+ * wait.
+ */
 const DISCARD_BODY_MS = 2_000;
 
 /**
- * Creates a Hono app that ignores a trailing slash. Errors go to the server's error boundary, unless `onError` is set to give them the
- * API's own format. An `onError` handler can rethrow the errors that it does not know.
+ * Creates a Hono app that ignores trailing slashes. Errors go to the server's error boundary, unless an `onError`
+ * handler is set to convert them to the API's own format. That handler can rethrow errors that it does not recognize.
  */
 export function httpApp(): HttpApp {
   return new Hono<HttpEnv>({ strict: false })
@@ -54,14 +57,15 @@ function write(response: ServerResponse, status: number, type: string, body: str
   const hasBody = () =>
     Number(request.headers["content-length"]) > 0 || "transfer-encoding" in request.headers;
   if (request.complete || !hasBody()) return void response.end(body);
-  // Ending the response may close the connection, and a client that is still sending would see a broken pipe instead of the rejection.
+  // Do not end the response yet. That may close the connection, and a client that is still sending would see a broken
+  // pipe instead of the rejection.
   response.write(body);
   const timer = setTimeout(() => response.end(), DISCARD_BODY_MS);
   response.once("close", () => clearTimeout(timer));
   request.on("data", () => timer.refresh()).once("end", () => response.end());
 }
 
-/** The handlers behind the listeners that `routeListener` created. */
+/** Maps each listener that `routeListener` created to its original route handler. */
 const routeHandlers = new WeakMap<NodeHandler, Handler<HttpEnv>>();
 
 /** Adapts a `node:http` handler to a route. Exceptions and rejected promises reach the error boundary. */
@@ -70,7 +74,9 @@ export function nodeRoute(handler: NodeHandler): Handler<HttpEnv> {
     (await handler(c.env.incoming, c.env.outgoing)) === false ? next() : RESPONSE_ALREADY_SENT;
 }
 
-/** Adapts a `node:http` listener, which always responds whatever it returns, to a route. */
+/**
+ * Adapts a `node:http` listener to a route. The listener is assumed to always respond, so its return value is ignored.
+ */
 export function listenerRoute(listener: NodeHandler): Handler<HttpEnv> {
   return (
     routeHandlers.get(listener) ??

@@ -1,7 +1,10 @@
 import { HttpError } from "./http-error.ts";
 
 const MAX_DEPTH = 64;
-/** A 64-bit integer has 20 digits, and a double needs at most 24 characters. */
+/**
+ * The maximum number of characters in a JSON number. A 64-bit integer has up to 20 digits, and a double needs at most
+ * 24 characters.
+ */
 const MAX_NUMBER_LENGTH = 40;
 const NUMBERS_PER_ELEMENT = 7;
 

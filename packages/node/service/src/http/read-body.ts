@@ -3,7 +3,10 @@ import { HttpError } from "./http-error.ts";
 
 /** The total memory that large bodies may occupy in this process while they are being received. */
 const MAX_BUFFERED_BYTES = 256 * 1024 * 1024;
-/** Bodies up to this size are accepted even when that budget is used up. The connection limit bounds their total. */
+/**
+ * Bodies up to this size are accepted even if `MAX_BUFFERED_BYTES` has been reached. The connection limit bounds their
+ * total size.
+ */
 const SMALL_BODY_BYTES = 64 * 1024;
 
 let bufferedBytes = 0;
@@ -43,7 +46,7 @@ export function readText(request: IncomingMessage, maxBytes: number): Promise<st
 }
 
 /**
- * Requires a JSON content type, which a web page of another origin cannot send without a CORS preflight.
+ * Requires a JSON content type, which a cross-origin web page cannot send without a CORS preflight.
  *
  * @throws HttpError `UnsupportedMediaType`
  */

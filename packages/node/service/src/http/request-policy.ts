@@ -10,8 +10,9 @@ export interface RequestHead {
 
 export interface RequestPolicyOptions {
   /**
-   * Host names to accept in addition to IP addresses, `localhost` and single-label names, such as `wallet.example.com`, or `*` for all.
-   * A web page can point any other name at this server (DNS rebinding).
+   * Additional host names to accept, such as `wallet.example.com`, or `*` for all. IP addresses, `localhost` and
+   * single-label names are always accepted. Other names are rejected because a web page could point them at this server
+   * (DNS rebinding).
    */
   readonly allowedHosts?: readonly string[] | undefined;
   /** Origins whose web pages may send requests, such as `https://shop.example`, or `*` for all. Default: none. */
@@ -34,7 +35,7 @@ const AUTHORITY = /^(?:\[([^\]]+)\]|([a-z0-9_.-]+))(?::\d{0,5})?$/;
 const FORM_TYPE = /^\s*(?:$|text\/plain|application\/x-www-form-urlencoded|multipart\/form-data)/i;
 
 /**
- * Builds the `Host` and `Origin` check that keeps web pages away from a server.
+ * Builds the `Host` and `Origin` check that prevents unauthorized web pages from calling a server.
  *
  * @throws ServiceError `AccessPolicy` for an allowed host or origin that could never match
  */
@@ -42,7 +43,7 @@ export function requestPolicy(options: RequestPolicyOptions): RequestPolicy {
   const { allowsOwnOrigin = false, acceptsAnyHost } = options;
   const hosts = new Set(options.allowedHosts?.map(normalizeHost));
   const origins = new Set(options.allowedOrigins?.map(normalizeOrigin));
-  // Almost all requests name the same host.
+  // Cache the last allowed host, because almost all requests specify the same host.
   let lastAllowed: string | undefined;
   return (request) => {
     const { origin, host, ":authority": authority = host } = request.headers;
@@ -71,7 +72,7 @@ function needsNoPreflight({ method, headers }: RequestHead): boolean {
 }
 
 function isTrustedHost(authority: string, allowed: ReadonlySet<string>): boolean {
-  // Browsers always send the header. HTTP/1.0 health checks may omit it.
+  // Browsers always send the `Host` header, but HTTP/1.0 health checks may omit it.
   if (authority === "") return true;
   const [, ipv6, name] = AUTHORITY.exec(authority.toLowerCase()) ?? [];
   if (name === undefined) return ipv6 !== undefined && isIPv6(ipv6);

@@ -14,15 +14,18 @@ export type UpgradeListener = (request: IncomingMessage, socket: Duplex, head: B
 
 export interface HttpServerOptions extends RequestPolicyOptions {
   readonly host: string;
-  /** 0 selects a free port. */
+  /** The port to listen on. 0 selects a free port. */
   readonly port: number;
-  /** Created by `httpApp`. */
+  /** The app to serve, created by `httpApp`. */
   readonly app: HttpApp;
-  /** Listeners by path. An upgrade offer on any other path, and every `h2c` offer, is ignored and the request is served normally. */
+  /**
+   * The upgrade listeners, keyed by path. Upgrade offers on other paths and all `h2c` offers are ignored, and those
+   * requests are served normally.
+   */
   readonly upgrades?: Readonly<Record<string, UpgradeListener>> | undefined;
   /** Additional CORS headers for allowed origins. */
   readonly corsHeaders?: Readonly<Record<string, string>> | undefined;
-  /** Default: 1,000. */
+  /** The maximum number of connections. Default: 1,000. */
   readonly maxConnections?: number | undefined;
   /** The time in which a whole request must arrive. Responses may take longer. Default: 60 s. */
   readonly requestTimeoutMs?: number | undefined;
@@ -33,13 +36,18 @@ export interface HttpServer extends AsyncDisposable {
   readonly port: number;
   /** The base URL, without a trailing slash. */
   readonly url: string;
-  /** Stops accepting requests, and closes the connections of those that are still running after `graceMs` (default: 10 s). */
+  /**
+   * Stops accepting requests. If a request is still running after `graceMs` (default: 10 s), its connection is closed.
+   */
   close(options?: { readonly graceMs?: number }): Promise<void>;
 }
 
 const HEADERS_TIMEOUT_MS = 10_000;
 const MAX_HEADER_BYTES = 16 * 1024;
-/** Longer than clients and load balancers reuse an idle connection (up to 60 s), because they do not retry a POST that races its closing. */
+/**
+ * How long an idle connection stays open. This must exceed the time for which clients and load balancers reuse an idle
+ * connection (up to 60 s), because they do not retry a POST that is sent just as the server closes the connection.
+ */
 const KEEP_ALIVE_MS = 75_000;
 const GRACE_MS = 10_000;
 
@@ -79,7 +87,8 @@ export async function startHttpServer(options: HttpServerOptions): Promise<HttpS
     socket.once("close", () => sockets.delete(socket));
   });
   server.on("request", (request, response) => {
-    // For example, a route writes after it has ended the response. Without a listener, that would end the process.
+    // A response emits an error if, for example, a route writes to it after ending it. Without a listener, the error
+    // would crash the process.
     response.on("error", (error) => sendError(response, error, logger));
     response.once("close", () => {
       // A request that finishes during shutdown would leave its keep-alive connection open.
@@ -110,7 +119,8 @@ export async function startHttpServer(options: HttpServerOptions): Promise<HttpS
     }
   });
   await listen(server, host, options.port);
-  // For example, accepting a connection fails when the process runs out of file descriptors.
+  // The server emits an error if, for example, it cannot accept a connection because the process has run out of file
+  // descriptors.
   server.on("error", (error) =>
     logger.error({ err: error }, "the HTTP server could not accept a connection"),
   );

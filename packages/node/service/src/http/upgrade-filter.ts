@@ -1,8 +1,8 @@
 import { IncomingMessage } from "node:http";
 
 /**
- * Returns a request class with which a server treats an upgrade offer as an ordinary request unless `accepts` returns true. Node's
- * `shouldUpgradeCallback` does the same, but exists only from 22.21 and 24.9.
+ * Returns a request class that makes a server treat an upgrade offer as an ordinary request unless `accepts` returns
+ * true. Node's `shouldUpgradeCallback` option does the same, but requires Node.js 22.21, 24.9 or later.
  */
 export function requestClassForUpgrades(
   accepts: (request: IncomingMessage) => boolean,

@@ -3,7 +3,10 @@ import { HttpError } from "./http-error.ts";
 
 const U64_MAX = 2n ** 64n - 1n;
 const MAX_PATH_STEP_LENGTH = 64;
-/** Only the first issue is reported, so a long list of wrong values need not produce an issue for each. */
+/**
+ * The zod parse options. Only the first issue is reported, so parsing stops early instead of producing an issue for
+ * every invalid value in a long list.
+ */
 const PARSE_CONTEXT = { error: describeIssue, abortEarly: true };
 
 /**
@@ -24,7 +27,8 @@ export function validate<Schema extends z.ZodType>(
 }
 
 /**
- * Phrases an issue as a predicate that follows the field's name. Custom messages in schemas must have the same form.
+ * Returns a description of an issue that is worded to follow the field's name, such as "is missing". Custom messages in
+ * schemas must have the same form.
  */
 function describeIssue(issue: z.core.$ZodRawIssue): string {
   if (issue.input === undefined) return "is missing";

@@ -7,7 +7,8 @@ export interface SignalSource {
 }
 
 /**
- * npm forwards the Ctrl-C that the terminal has already sent to every process, so one key press causes several signals.
+ * The period in which a repeated signal counts as a duplicate. npm forwards the Ctrl-C that the terminal has already
+ * sent to every process, so one key press causes several signals.
  */
 const DUPLICATE_SIGNAL_MS = 1_000;
 

@@ -8,17 +8,20 @@ import { Code, ConnectError } from "@connectrpc/connect";
 import { HttpError } from "../http/http-error.ts";
 import { checkJsonLimits } from "../http/json-limits.ts";
 
-/** A request of 4 MiB holds about 120,000 hashes or key images, the smallest repeated values of any API. */
+/**
+ * The maximum number of elements in a message. A request of 4 MiB holds about 120,000 hashes or key images, which are
+ * the smallest repeated values in any API.
+ */
 const MAX_ELEMENTS = 200_000;
-/** Shorter messages are cheap to decode, whatever they contain. */
+/** The size below which messages are not checked. They are cheap to decode regardless of their content. */
 const MIN_CHECKED_BYTES = 64 * 1024;
-/** A flag byte and a 32-bit length. */
+/** The size of an envelope header: a flag byte and a 32-bit length. */
 const ENVELOPE_BYTES = 5;
 
 /** Checks a complete, uncompressed message. Syntax errors are left to the decoder. @throws ConnectError RESOURCE_EXHAUSTED */
 export function checkMessageLimits(message: Uint8Array, headers: IncomingHttpHeaders): void {
   if (message.length < MIN_CHECKED_BYTES) return;
-  // A content type can list both formats, so only an unambiguous one skips a check.
+  // A content type can mention both JSON and protobuf, so skip a format's check only if the type is unambiguous.
   const type = headers["content-type"] ?? "";
   if (/json/i.test(type)) checkJson(message);
   if (!/^application\/(?:[\w-]+\+)?json\b/i.test(type) && hasTooManyFields(message))
@@ -47,7 +50,7 @@ function hasTooManyFields(message: Uint8Array): boolean {
   return false;
 }
 
-/** Passes a request body on, checking each uncompressed message before the decoder can see that it is complete. */
+/** Forwards a request body to the decoder, checking each uncompressed message before the decoder receives all of it. */
 export function checkedBody(
   body: AsyncIterable<Uint8Array>,
   headers: IncomingHttpHeaders,
@@ -87,7 +90,10 @@ async function* checkedEnvelopes(body: AsyncIterable<Uint8Array>, headers: Incom
   }
 }
 
-/** Returns the length of the first envelope with its message, or of its header if that is incomplete. */
+/**
+ * Returns the length of the first envelope, including its message. If the envelope header is incomplete, returns the
+ * header length.
+ */
 function envelopeLength(bytes: Buffer): number {
   return ENVELOPE_BYTES + (bytes.length < ENVELOPE_BYTES ? 0 : bytes.readUInt32BE(1));
 }

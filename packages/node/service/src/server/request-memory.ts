@@ -6,7 +6,7 @@ interface Connection {
 /**
  * Limits the total memory that a listener uses for pending requests. Per-request limits are not enough, because a
  * client can start thousands of requests and never finish them. If the total exceeds the limit, the connection that
- * holds the most is closed, so clients with small requests are still served.
+ * uses the most memory is closed, so clients with small requests are still served.
  */
 export class RequestMemory {
   readonly #limit: number;

@@ -24,8 +24,8 @@ export function dropOversizedTimeout({ headers }: Pick<Request, "headers">): voi
 }
 
 /**
- * How long an incomplete request's stream stays open after the response. An immediate reset could overtake the
- * response.
+ * How long the stream of an incomplete request stays open after the response is sent. An immediate reset could reach
+ * the client before the response.
  */
 const LINGER_MS = 500;
 

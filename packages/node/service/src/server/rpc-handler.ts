@@ -218,7 +218,10 @@ export function createRpcHandler(options: RpcHandlerOptions): RpcHandler {
   };
 }
 
-/** Returns the body. Over HTTP/1.1, the unread rest of a rejected body is discarded so that the connection stays usable. */
+/**
+ * Returns the request body. Over HTTP/1.1, if a request is rejected, the rest of its body is discarded so that the
+ * connection stays usable.
+ */
 function bodyOf(request: Request, response: Response): AsyncIterable<Uint8Array> {
   if ("stream" in request) return request;
   response.once("finish", () => request.removeAllListeners("readable").resume());

@@ -40,9 +40,10 @@ function readTlsFiles(files: TlsFiles): TlsMaterial {
 }
 
 /**
- * Loads a certificate and key, and calls `onChange` whenever the files change and are valid. Until then, the old ones
- * stay in use. The paths are resolved on every poll, because certificates are often renewed by switching a symlink to
- * the file or a parent directory. SIGHUP triggers an immediate reload, as in the reference's servers.
+ * Loads a certificate and key, and calls `onChange` whenever the files change and are valid. Until the new files are
+ * valid, the previous certificate and key stay in use. The paths are resolved on every poll, because certificates are
+ * often renewed by updating a symlink to the file or to a parent directory. SIGHUP triggers an immediate reload, as in
+ * the reference's servers.
  */
 export class TlsFileWatcher {
   readonly #files: TlsFiles;

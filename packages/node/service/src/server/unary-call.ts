@@ -24,7 +24,7 @@ export interface UnaryCallOptions {
 
 /**
  * The handler context of a fast-path call. Headers and signals are created lazily, because most handlers never use them
- * and they cost more than the call itself.
+ * and creating them costs more than the call itself.
  */
 export class UnaryCall implements HandlerContext {
   readonly method: DescMethodUnary;

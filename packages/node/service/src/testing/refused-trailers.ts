@@ -29,7 +29,8 @@ const request = frame(1, END_HEADERS, 1, [
   ...field(":authority", "a"),
   ...field(":path", "/"),
 ]);
-// More fields than Node.js accepts. The ones it has already read stay attached to the stream.
+// These trailers have more fields than Node.js accepts. The fields that it has already read stay attached to the
+// stream.
 const trailers = Array.from({ length: 200 }, (_, i) => field(`name-${i}`, `value-${i}`)).flat();
 const unaskedPong = frame(6, ACK, 0, [1, 2, 3, 4, 5, 6, 7, 8]);
 

@@ -63,7 +63,7 @@ export const closed = (socket: Socket): Promise<void> =>
     socket.once("close", () => resolve());
   });
 
-/** Waits until a condition is true. The test timeout ends the wait if it never is. */
+/** Waits until a condition is true. If it never becomes true, the test times out. */
 export async function until(holds: () => boolean): Promise<void> {
   while (!holds()) await new Promise((resolve) => setTimeout(resolve, 5));
 }

@@ -27,8 +27,8 @@ import { TxSender } from "./tx-sender.ts";
 const MAX_QUEUE = 5_000;
 
 /**
- * The number of issuer and slot pairs whose last message is resent if a stream may have lost it. The peer must request
- * older ones.
+ * The number of (issuer, slot) pairs for which the last message is resent if a stream may have lost it. The peer must
+ * request older messages itself.
  */
 const MAX_RESENT = 64;
 
@@ -151,7 +151,8 @@ export class Peer {
   }
 
   async #sendMessages(): Promise<void> {
-    // Yield so that `#queue` stores this promise before it is cleared below. Otherwise nothing would be sent again.
+    // Yield so that `#queue` stores this promise before it is cleared below. Otherwise, no further messages would ever
+    // be sent.
     await Promise.resolve();
     for (let next = this.#messages.shift(); next !== undefined; next = this.#messages.shift()) {
       if (this.#sendByStream(next)) continue;
@@ -172,8 +173,9 @@ export class Peer {
   }
 
   /**
-   * Sends a message on the stream, or returns false if it needs a call. A call is used if the peer is not known to hear
-   * the issuer directly, because the response reveals whether it does.
+   * Sends a message on the stream, or returns false if the message must be sent in a separate call. A relayed message
+   * needs a call unless the peer is known to receive the issuer's messages directly, because the call's response
+   * reveals whether the peer does.
    */
   #sendByStream(message: QueuedMessage): boolean {
     const { about, payload, issuer } = message;

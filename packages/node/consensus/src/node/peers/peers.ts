@@ -12,10 +12,10 @@ import type { NodeLog } from "../node-log.ts";
 import type { Peer } from "./peer.ts";
 import type { OnTxs, PeerNetwork } from "./peer-network.ts";
 
-/** The number of messages, and of transactions, to remember so that none is relayed twice. */
+/** The number of messages, and the number of transactions, that are remembered so that none is relayed twice. */
 const REMEMBERED = 10_000;
 
-/** The number of issuer and slot pairs whose last message is remembered. Each takes 25 KB for a full block. */
+/** The number of (issuer, slot) pairs whose last message is remembered. Each entry uses 25 KB for a full block. */
 const REMEMBERED_ISSUERS = 200;
 
 const KEEP_ALIVE_POLL_MS = 1_000;
@@ -122,8 +122,8 @@ export class Peers implements PeerNetwork {
   }
 
   /**
-   * Sends a cached transaction to all peers except its source. It does so only if the transaction was submitted to this
-   * node, or originated at a peer for which this node is configured to relay.
+   * Sends a cached transaction to all peers except its source. The transaction is sent only if it was submitted to this
+   * node, or if it originated at a peer whose transactions this node is configured to relay.
    */
   broadcastTx(txHash: Uint8Array, originNode: NodeId | undefined, relayedBy: string | undefined): void {
     const { localNode } = this.#options;

@@ -2,16 +2,19 @@ import { type Clock, LruSet, pause } from "@mobilecoin-ts/runtime";
 
 /**
  * The response header that marks a consensus message as already received, so that the relaying peer can skip later
- * ones. Other implementations do not send it and can ignore it.
+ * messages from the same issuer. Other implementations do not send this header and can ignore it.
  */
 export const KNOWN_MESSAGE_HEADER = "consensus-msg-known";
 
 /** The time to hold a message that the peer probably already has, in milliseconds. */
 const HOLD_MS = 250;
-/** The maximum time for which an issuer's newer messages can keep replacing the held one, in milliseconds. */
+/**
+ * The maximum time that relaying can be delayed by an issuer's newer messages replacing the held message, in
+ * milliseconds.
+ */
 const MAX_HOLD_MS = 1_000;
 
-/** The maximum number of issuers that the peer is remembered to hear directly. */
+/** The maximum number of issuers that are recorded as sending their messages directly to the peer. */
 const MAX_ISSUERS = 1_000;
 
 /** Another node's message, to be relayed to a peer. */
@@ -26,9 +29,9 @@ export interface Relay {
 
 /**
  * Relays other nodes' messages to one peer. The protocol requires relaying, but in a full mesh every node receives each
- * message from its issuer, so relays are only duplicates. If the peer is known to hear an issuer directly, that
- * issuer's message is held briefly and dropped when a newer one arrives. One message per second is still relayed, in
- * case the peer has lost its connection to an issuer that sends continuously.
+ * message from its issuer, so relayed messages are only duplicates. If the peer is known to receive an issuer's
+ * messages directly, each of those messages is held briefly and dropped when a newer one arrives. One message per
+ * second is still relayed, in case the peer has lost its connection to an issuer that sends continuously.
  */
 export class Relays {
   readonly #clock: Clock;

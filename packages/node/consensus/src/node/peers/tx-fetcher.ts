@@ -98,7 +98,10 @@ export class TxFetcher {
     }
   }
 
-  /** Requests the transactions and returns a nonempty prefix of them. */
+  /**
+   * Requests the transactions and returns at least the first one. The result may omit transactions at the end of the
+   * list.
+   */
   async #getTxs(txHashes: readonly Uint8Array[]): Promise<readonly TxContext[]> {
     const { session, api, enclave } = this.#options;
     return session.call(MAX_TXS_BYTES, async (channelId, options) => {

@@ -32,7 +32,7 @@ export class TestClock implements Clock {
     signal?.throwIfAborted();
   }
 
-  /** Resolves when something is sleeping on this clock, immediately if that is already the case. */
+  /** Resolves when a caller starts sleeping on this clock, or immediately if one is already sleeping. */
   paused(): Promise<void> {
     return this.#paused.promise;
   }

@@ -23,7 +23,7 @@ const signerSet: SignerSet = {
   threshold: 1,
 };
 
-/** Rules under which a single key governs the token. Its test configuration allows it to mint up to 100. */
+/** Rules under which a single key governs the token. The test mint configuration allows that key to mint up to 100. */
 export const TEST_RULES = {
   blockVersion: blockVersion(2),
   fees: DEFAULT_FEE_MAP,

@@ -9,8 +9,8 @@ export async function agree(nodes: readonly WarmUpNode[]): Promise<void> {
 }
 
 /**
- * Creates three warm-up nodes, each of which requires one of the other two for a quorum. They run until the signal
- * aborts.
+ * Creates three warm-up nodes. Each node needs one of the other two to form a quorum. The nodes run until the signal is
+ * aborted.
  */
 export function warmUpNetwork(signal: AbortSignal): readonly WarmUpNode[] {
   const identities = ["a", "b", "c"].map((name) => new WarmUpIdentity(name));

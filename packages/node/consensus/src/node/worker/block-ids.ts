@@ -3,7 +3,7 @@ import type { LedgerStore } from "@mobilecoin-ts/ledger-store";
 /** The number of block ids to cache. Messages refer only to the last few blocks. */
 const MAX_CACHED = 8;
 
-/** A cache of block ids, which every message refers to and which never change. */
+/** A cache of block ids. Every message refers to a block id, and block ids never change. */
 export class BlockIds {
   readonly #store: Pick<LedgerStore, "block">;
   readonly #ids = new Map<bigint, Uint8Array>();

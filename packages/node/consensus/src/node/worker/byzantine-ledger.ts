@@ -31,8 +31,8 @@ import { WorkLoop } from "./work-loop.ts";
 const MAX_PROPOSED_VALUES = 100;
 
 /**
- * The maximum encoded size of the proposed values. A ballot message can repeat its values three times and also includes
- * other nodes' values, and it must stay under the 4 MiB limit of gRPC servers.
+ * The maximum encoded size of the proposed values. A ballot message must stay under the 4 MiB limit of gRPC servers,
+ * even though it can repeat these values three times and also includes other nodes' values.
  */
 const MAX_PROPOSED_BYTES = 256 * 1024;
 
@@ -251,7 +251,7 @@ export class ByzantineLedger {
     this.#publish();
   }
 
-  /** Step 1. */
+  /** Step 1: adds newly submitted values to the pending values. */
   #takeNewValues(): void {
     const values = this.#newValues;
     this.#newValues = [];
@@ -299,7 +299,7 @@ export class ByzantineLedger {
     return now < this.#gathersUntil;
   }
 
-  /** Step 3. */
+  /** Step 3: proposes the oldest pending values to SCP. */
   async #nominate(): Promise<void> {
     this.#needNominate = false;
     this.#gathersUntil = undefined;
@@ -311,7 +311,7 @@ export class ByzantineLedger {
     await this.#applyEffects(this.#scp.propose(values));
   }
 
-  /** Step 4. */
+  /** Step 4: relays received messages and passes them to SCP once their transactions are available. */
   async #process(messages: readonly ReceivedMessage[]): Promise<void> {
     for (const received of messages) if (this.#isRelevant(received)) this.#mentionedTxs.resolve(received);
     const resolved = this.#mentionedTxs.take(this.#store.blockCount() - MAX_EXTERNALIZED_SLOTS);
@@ -341,7 +341,7 @@ export class ByzantineLedger {
     return false;
   }
 
-  /** Step 5. */
+  /** Step 5: passes expired timers to SCP. */
   async #processTimers(): Promise<void> {
     const fired = this.#timers.takeFired(this.#options.clock.now());
     if (fired.size === 0) return;
@@ -394,7 +394,7 @@ export class ByzantineLedger {
     );
   }
 
-  /** Step 7. */
+  /** Step 7: publishes the worker's current state. */
   #publish(): void {
     this.#publishedPending = this.#pending.size;
     this.#metrics.publishSlot(this.#scp.currentState);

@@ -12,7 +12,10 @@ import type { PeerNetwork } from "../peers/peer-network.ts";
 import type { BlockIds } from "./block-ids.ts";
 import type { ScpLog } from "./scp-log.ts";
 
-/** The maximum number of event loop turns for which a statement is held while incoming messages might supersede it. */
+/**
+ * The maximum number of event loop turns for which a statement is held back, in case incoming messages lead to a higher
+ * statement.
+ */
 const MAX_HELD_TURNS = 4;
 
 export interface IssuedMessagesOptions {
@@ -36,7 +39,7 @@ interface Statement {
 /**
  * Signs this node's statements and broadcasts them (04 section 2.11, "Issue a message"). A statement is held until the
  * messages already received have been processed, since they often lead to a higher statement. Peers store only a node's
- * highest statement per slot, so the earlier one then never needs to be signed, sent or verified. The node does not
+ * highest statement per slot, so a superseded statement never needs to be signed, sent or verified. The node does not
  * wait for messages that have not arrived yet.
  */
 export class IssuedMessages {

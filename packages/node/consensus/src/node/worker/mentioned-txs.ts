@@ -18,7 +18,10 @@ const MAX_UNAVAILABLE = 100_000;
 /** The time to wait for a message's transactions to arrive by broadcast, in milliseconds. */
 const BROADCAST_MS = 100;
 
-/** The limit on that wait while other transactions keep arriving, since all broadcasts are delayed under load. */
+/**
+ * The maximum time to wait for a broadcast while other transactions keep arriving, in milliseconds. Under load, all
+ * broadcasts are delayed.
+ */
 const MAX_BROADCAST_MS = 1000;
 
 export interface MentionedTxsOptions {
@@ -55,9 +58,9 @@ export class MentionedTxs {
   #resolved: ReceivedMessage[] = [];
   /** The other peers that delivered each message and have not been queried for its transactions yet. */
   readonly #otherDeliverers = new WeakMap<ConsensusMessage, readonly string[]>();
-  /** The messages that were dropped because no delivering peer had their transactions. */
+  /** The messages that were dropped because none of the peers that delivered them had their transactions. */
   readonly #unresolvable = new WeakSet<ConsensusMessage>();
-  /** The `from hash` pairs of transactions that a peer did not have during this slot. */
+  /** The transactions that a peer did not have during this slot, keyed by peer and hash (`from hash`). */
   #unavailable = new LruSet(MAX_UNAVAILABLE);
 
   constructor(options: MentionedTxsOptions) {

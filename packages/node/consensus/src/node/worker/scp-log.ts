@@ -60,7 +60,10 @@ export class ScpLog {
     }
   }
 
-  /** Deletes old files to make room for a new slot. Returns the size of the slot's file from an earlier run, or 0. */
+  /**
+   * Deletes old files to make room for a new slot. Returns the size of the slot's file if an earlier run created it,
+   * and 0 otherwise.
+   */
   #begin(slotIndex: bigint): number {
     for (const old of slotsIn(this.#directory).slice(0, 1 - RETAINED_SLOTS)) {
       rmSync(fileOf(this.#directory, old));

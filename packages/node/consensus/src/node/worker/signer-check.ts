@@ -30,9 +30,11 @@ export interface SignerCheckOptions {
 
 /**
  * Detects when the network is advancing without this node because quorum set members sign with keys other than the
- * configured ones. Their messages are ignored, so the network would otherwise appear idle. Anyone can send messages
- * under a member's responder id, so a key mismatch is taken only from a peer's response to a direct query. For members
- * that cannot be queried, relayed messages are used until one arrives with the configured key.
+ * configured ones. The node ignores those members' messages, so the network would otherwise appear idle.
+ *
+ * Anyone can send messages under a member's responder id, so a key mismatch is recorded only if it appears in the
+ * peer's response to a direct query. If a member cannot be queried, its relayed messages are used instead, and the
+ * mismatch is cleared when a message arrives with the configured key.
  */
 export class SignerCheck {
   readonly #options: SignerCheckOptions;
@@ -118,7 +120,7 @@ export class SignerCheck {
     );
   }
 
-  /** Returns whether a quorum is ahead only when the peers with unknown keys are counted. */
+  /** Returns whether a quorum is ahead of this node if the peers with unknown keys are counted, but not otherwise. */
   #isNetworkAhead(blockIndex: BlockIndex): boolean {
     const { network } = this.#options;
     const strangers = this.unknownKeyPeers.filter((peer) => peer.blockIndex > blockIndex);

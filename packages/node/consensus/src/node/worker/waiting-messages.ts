@@ -18,8 +18,9 @@ const MAX_MESSAGES = 4_000;
 const MAX_BYTES = 32 * 1024 * 1024;
 
 /**
- * Tracks per-issuer quotas for queued messages. Each quorum set member has its own quota, and all other issuers share
- * one. Anyone can sign messages with any number of keys, and must not be able to crowd out the members' messages.
+ * Tracks per-issuer quotas for queued messages. Each quorum set member has its own quota, and all other issuers share a
+ * single quota. This prevents an attacker, who can sign messages with any number of keys, from crowding out the
+ * members' messages.
  */
 export class MessageQuotas {
   readonly #members: ReadonlySet<string>;

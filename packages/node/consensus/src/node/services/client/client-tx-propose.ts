@@ -14,7 +14,8 @@ export function clientTxPropose(options: ClientServiceOptions): ClientRpc<"clien
   const { enclave, txManager, metrics, log } = options;
   const sessions = new LruSet(options.trackedSessions);
   return async ({ aad, channelId, data }, context) => {
-    // Nothing has been checked yet, so track only ids of the right length to keep callers from exhausting memory.
+    // The request has not been validated yet. Track only ids of the right length, so that callers cannot exhaust
+    // memory.
     if (channelId.length === CHANNEL_ID_LENGTH) sessions.add(bytesToHex(channelId));
     metrics.count("add_tx_initiated");
     options.checkChainId(context);

@@ -8,14 +8,14 @@ import { type ClientServiceOptions, standing } from "./options.ts";
 import { statusOf } from "./status-of.ts";
 
 /**
- * The maximum encoded size of a mint transaction. A consensus message can contain it three times and is limited to 4
- * MiB.
+ * The maximum encoded size of a mint transaction. A consensus message is limited to 4 MiB and can contain the same
+ * transaction three times.
  */
 const MAX_MINT_BYTES = 1024 * 1024;
 
 /**
- * Validates a mint or mint configuration and returns the response. If it is valid, this submits it and calls
- * `accepted`.
+ * Validates a mint or mint configuration transaction and returns the response. If the transaction is valid, this
+ * function submits it and calls `accepted`.
  */
 export function handleMintProposal(
   options: Pick<ClientServiceOptions, "store" | "config" | "submit">,

@@ -13,8 +13,8 @@ import type { PeerServiceOptions } from "./options.ts";
 const MAX_VERIFIED = 2_000;
 
 /**
- * The number and maximum size of recent messages that are cached in decoded form, which takes four times their encoded
- * size. Messages in an honest network stay within this size.
+ * The number of recent messages that are cached in decoded form, and the maximum size of a cached message. A decoded
+ * message occupies four times its encoded size. Messages in an honest network stay within the size limit.
  */
 const MAX_DECODED = 64;
 const MAX_DECODED_LENGTH = 64 * 1024;

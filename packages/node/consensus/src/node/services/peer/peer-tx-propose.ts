@@ -28,7 +28,10 @@ export function peerTxPropose({
   };
 }
 
-/** Decodes a transaction's route. Returns undefined if it is malformed, which is treated as a local submission. */
+/**
+ * Decodes a transaction's route. Returns undefined if the route is malformed, in which case the transaction is treated
+ * as a local submission.
+ */
 function routeOf(aad: Uint8Array): TxProposeAad | undefined {
   try {
     return decodeTxProposeAad(aad);
