@@ -1,5 +1,6 @@
 /**
- * `npm run bench:cores`: measures a node's gain from a second core, and simulates more cores to find its bottleneck.
+ * `npm run bench:cores`: measures how much a second core speeds up a node, and simulates more cores to find the node's
+ * bottleneck.
  */
 import { execFileSync } from "node:child_process";
 import { availableParallelism } from "node:os";
@@ -27,7 +28,7 @@ const WARM_UP = 120;
 const ROUND = 80;
 const ROUNDS = [2, 1, 1, 2];
 const STAGES_MEASURED = 160;
-/** Enough connections to produce the large blocks of a saturated network. */
+/** The number of client connections. It is high enough to produce the large blocks of a saturated network. */
 const CONNECTIONS = 32;
 
 const SIZES = [1, 3, 5];

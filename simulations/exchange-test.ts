@@ -1,4 +1,7 @@
-/** `npm run exchange-test`: an exchange uses all APIs of a wallet service that keeps crashing, and a bookkeeper audits it. */
+/**
+ * `npm run exchange-test`: simulates an exchange that uses every API of a wallet service that keeps crashing. A
+ * bookkeeper audits the exchange's records.
+ */
 import { parseArgs } from "node:util";
 import type { ExchangeDay } from "./exchange/exchange-day.ts";
 import { MUTATIONS } from "./exchange/mutations.ts";
@@ -46,7 +49,7 @@ if (args[0] === "--mutations") {
   process.exit(await runOneDay());
 }
 
-/** Returns the exit status. */
+/** Simulates one trading day and returns the exit status. */
 async function runOneDay(): Promise<number> {
   const values = readOptions();
   if (values.help) {

@@ -1,4 +1,7 @@
-/** `npm run hostile`: malformed, oversized, replayed and out-of-order requests against running nodes and wallet services. */
+/**
+ * `npm run hostile`: sends malformed, oversized, replayed and out-of-order requests to running nodes and wallet
+ * services.
+ */
 import { parseArgs } from "node:util";
 import { onStopSignal } from "../packages/node/service/src/run/stop-signals.ts";
 
@@ -60,7 +63,7 @@ if (target !== undefined && target !== "node" && target !== "wallet-service") {
   process.exit(2);
 }
 
-// These load nodes and wallets, which is too slow for reporting a mistake in the arguments.
+// Import these modules lazily. They load the node and wallet code, which would delay the report of an invalid argument.
 const { hostileRequests } = await import("./hostile/run.ts");
 const { hostileWalletService } = await import("./hostile/wallet-service/run.ts");
 const interrupted = new AbortController();

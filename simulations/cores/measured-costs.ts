@@ -57,8 +57,8 @@ export async function measureCosts(
   payments: readonly Payment[],
   connections: number,
 ): Promise<NodeCosts> {
-  // Profiling adds overhead, so the first half of the payments measures each thread's total and the second half its
-  // breakdown.
+  // Profiling adds overhead, so the payments are split in two. The first half measures each thread's total time, and
+  // the second half measures how that time is divided among the stages.
   const half = payments.length / 2;
   const pids = nodeProcesses(processes);
   const before = threadTimes(pids);

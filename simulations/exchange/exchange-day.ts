@@ -13,7 +13,7 @@ const WATCH_INTERVAL_MS = 4_000;
 
 export interface ExchangeDayOptions extends Workload {
   readonly seed: number;
-  /** Audits during the run too, and ends it at the first violation of this property. */
+  /** If set, audits also run during the simulation, which stops at the first violation of this property. */
   readonly stopsAt?: Property | undefined;
   readonly onProgress?: (done: { readonly deposits: number; readonly withdrawals: number }) => void;
 }
@@ -22,7 +22,7 @@ export interface ExchangeDay {
   readonly violations: readonly Violation[];
   readonly kills: number;
   readonly blocks: number;
-  /** In simulated seconds. */
+  /** The duration of the run, in simulated seconds. */
   readonly duration: number;
   /** The number of requests that the exchange had to repeat. */
   readonly repeats: number;

@@ -7,7 +7,7 @@ const FEED_ORDER = "engine/deposits/feed-order.ts";
 
 type Edit = readonly [file: string, find: string, replace: string];
 
-/** Paths are relative to the wallet service's sources. */
+/** Creates a mutation. The paths in `edits` are relative to the wallet service's source directory. */
 function mutation(name: string, violates: Property, ...edits: readonly Edit[]): Mutation<Property> {
   return {
     name,
@@ -16,9 +16,9 @@ function mutation(name: string, violates: Property, ...edits: readonly Edit[]): 
   };
 }
 
-/** Bugs of release 9ddaf5b: first those of payments and limits, and then those of the deposit feed. */
+/** Bugs from release 9ddaf5b. Payment and limit bugs come first, followed by deposit feed bugs. */
 export const MUTATIONS: readonly Mutation<Property>[] = [
-  // An address with the account's spend key counts as its own, whatever its view key.
+  // An address with the account's spend key is treated as the account's own address, regardless of its view key.
   mutation("lookalike-address", "limitExceeded", [
     "engine/payments/outflow.ts",
     "const own = openOwnOutput(spender, txOut);",
@@ -50,13 +50,13 @@ export const MUTATIONS: readonly Mutation<Property>[] = [
     "if (payees === undefined) continue;",
     "continue;",
   ]),
-  // mobilecoind pays through the engine itself, past the payment service.
+  // mobilecoind pays through the engine directly, bypassing the payment service.
   mutation("mobilecoind-skips-limits", "limitExceeded", [
     "mobilecoind/guard-calls.ts",
     "values.get(callerEngine) ?? engine",
     "engine",
   ]),
-  // The key's view of an account forwards a method unchecked.
+  // The API key's view of an account forwards a method call without checking it.
   mutation("unguarded-method", "limitExceeded", [
     "guard/engine-for-key.ts",
     "payments.build(key, id, order)",
@@ -105,7 +105,7 @@ export const MUTATIONS: readonly Mutation<Property>[] = [
     "throw error;",
   ]),
 
-  // A view-only account takes change for a deposit unless it knows that the inputs were spent.
+  // A view-only account mistakes change for a deposit unless it knows that the inputs were spent.
   mutation("change-is-deposit", "wrongFeed", [CLASSIFIER, "facts.unverified() + facts.orphaned", "0n"]),
   mutation("merge-is-deposit", "wrongFeed", [
     CLASSIFIER,
@@ -135,7 +135,7 @@ export const MUTATIONS: readonly Mutation<Property>[] = [
     ["engine/accounts/admission.ts", "isSameAccount(keys, owner.keys)", "false"],
     ["engine/deposits/deposit-feed.ts", "if (this.#known.has(publicKey)) continue;", ""],
   ),
-  // An account that is imported again continues from the state that it left behind.
+  // A re-imported account resumes from the state that was stored before it was removed.
   mutation(
     "reimport-misses-deposits",
     "wrongFeed",
@@ -146,12 +146,12 @@ export const MUTATIONS: readonly Mutation<Property>[] = [
     ],
     ["../../sdk/src/sync/wallet-state.ts", "start < startOf(decoded, start)", "false"],
   ),
-  // A cursor is only valid in a feed that has the same order.
+  // A cursor is valid only in a feed that lists the deposits in the same order.
   mutation("restore-breaks-cursor", "wrongFeed", [
     FEED_ORDER,
     "(detour && this.#onDetour(mark, detour)) ?? this.#search(mark)",
     "undefined",
   ]),
-  // A cursor is a position, so a restored feed with another order skips or repeats deposits.
+  // A cursor is a position, so a restored feed with a different order skips or repeats deposits.
   mutation("cursor-is-position", "wrongFeed", [FEED_ORDER, "mark.digest === digest", "true"]),
 ];

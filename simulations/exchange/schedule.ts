@@ -31,13 +31,16 @@ export interface Workload {
   readonly kills: number;
 }
 
-/** Restores come last: after one, all spending that the backup missed counts against the daily limits. */
+/**
+ * The ways to recover from a crash. Restores come last, because after a restore, all spending that is missing from the
+ * backup counts against the daily limits.
+ */
 const RECOVERIES = ["failovers", "restarts", "restores", "restores"] as const;
 const MAX_CONCURRENT_WITHDRAWALS = 20;
 const CLOSING_BURST = 4;
-/** The last sweep has this many inputs. */
+/** The number of sweeps, which is also the number of inputs in the last sweep. */
 const SWEEPS = 5;
-/** Enough for the rings of a transaction with 16 inputs. */
+/** The number of decoy outputs. It is enough for the rings of a transaction with 16 inputs. */
 const DECOYS = 120;
 const RESERVE = 10_000n * UNIT;
 const MAX_RESTRICTED_REQUESTS = 300;
@@ -149,7 +152,7 @@ export class Schedule {
     const { service } = world;
     const { operator } = this;
     const backups: Disk[] = [service.backUp()];
-    // The first restore loses the whole day so far.
+    // The first restore loses everything that has happened so far that day.
     const backupFor = (random: FuzzRandom) =>
       world.counts.restores ? random.pick(backups.slice(-4)) : backups[0];
     const replays: Promise<void>[] = [];
@@ -167,13 +170,13 @@ export class Schedule {
       }
       if (i === 0) await operator.importTwice();
       backups.push(service.backUp());
-      // A replay that fails before it is awaited below is not an unhandled rejection.
+      // Prevent an unhandled rejection if a replay fails before it is awaited below.
       for (const replay of replays) replay.catch(() => {});
     });
     await Promise.all(replays);
   }
 
-  /** Without faults, concurrent withdrawals must succeed at the first attempt. */
+  /** Makes concurrent withdrawals without faults. Each one must succeed on the first attempt. */
   async #closingWithdrawals(): Promise<void> {
     const world = this.#world;
     await world.clock.sleep(5_000);
@@ -192,7 +195,7 @@ export class Schedule {
     await this.#feed.readUncertain();
   }
 
-  /** Starts tasks at evenly spaced times of the day. Each task has its own generator. */
+  /** Starts tasks at evenly spaced times of the day. Each task has its own random number generator. */
   async #spread(
     count: number,
     concurrency: number,

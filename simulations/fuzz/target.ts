@@ -60,9 +60,9 @@ export function messageTarget<Value>(contract: Omit<Contract<Uint8Array, Value>,
 const PROBED_TAGS = 12;
 const FEW_FIELDS = 5000;
 const MANY_FIELDS = 4 * FEW_FIELDS;
-/** Decoders that handle `MANY_FIELDS` faster than this are not examined further. */
+/** The time below which a decoder passes without further checks, when it decodes `MANY_FIELDS` fields. */
 const QUICK_MS = 100;
-/** The limit on the time ratio, which is 4 for linear time and 16 for quadratic time. */
+/** The maximum ratio between the two decoding times. The ratio is 4 for a linear decoder and 16 for a quadratic one. */
 const LARGEST_RATIO = 10;
 
 /** Checks that decoding four times as many fields takes roughly four times as long. @throws Finding */

@@ -17,12 +17,14 @@ const ANSWER_TIMEOUT_MS = 60_000;
 const MAX_LOG_LINES = 50;
 const MAX_SETTLE_MS = 120_000;
 const SETTLE_POLL_MS = 250;
-/** The number of files and handles that a process may hold in addition to those before the test. */
+/**
+ * The maximum number of files and handles that a process may hold in addition to those that it held before the test.
+ */
 const MAX_HANDLE_GROWTH = 32;
 
 /** A server under test, in a child process that calls `serveParent`. */
 export class TargetProcess {
-  /** The first few lines of its output that indicate a bug. */
+  /** The first few lines of the process's output that indicate a bug. */
   readonly faults: string[] = [];
   readonly #child: ChildProcess;
   #ended: string | undefined;

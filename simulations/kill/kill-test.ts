@@ -61,8 +61,8 @@ export async function killTest({ folder, kills, random, onKill }: KillTestOption
   let blocksAhead = 0;
   let blockCount = 0n;
   for (let kill = 1; kill <= kills; kill++) {
-    // Half of the processes may die before their first block. The others always append one, however slow the machine
-    // is.
+    // Half of the processes may be killed before they append their first block. The other half always append at least
+    // one block, however slow the machine is.
     const word = kill % 2 === 0 ? "ready" : "appended";
     const lastReported = await runAndKill(folder, word, random() * MAX_RUN_MILLISECONDS);
     await using store = LedgerStore.open(folder, { create: lastReported < 0n });

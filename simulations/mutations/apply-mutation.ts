@@ -3,12 +3,12 @@ import { registerHooks } from "node:module";
 
 const ROOT = new URL("../../", import.meta.url);
 
-/** A known bug, as exact replacements in the current sources. */
+/** A known bug, expressed as exact text replacements in the current sources. */
 export interface Mutation<Property extends string = string> {
   readonly name: string;
   /** The property that the simulation must report as violated. */
   readonly violates: Property;
-  /** Paths are relative to the repository root. */
+  /** The replacements to apply. Paths are relative to the repository root. */
   readonly edits: readonly { readonly file: string; readonly find: string; readonly replace: string }[];
 }
 

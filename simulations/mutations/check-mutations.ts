@@ -18,8 +18,9 @@ interface Run {
 }
 
 /**
- * Runs seeds from 1 upward with each named mutation (default: all) until its property is violated, and prints how many
- * seeds that took. Sets the exit status to 1 if a mutation does not apply or is not found, and to 2 if a name is unknown.
+ * Checks that the simulation detects each named mutation (by default, all of them). For each mutation, runs seeds from
+ * 1 upward until the mutation's property is violated, and prints how many seeds that took. Sets the exit status to 1 if
+ * a mutation cannot be applied or is not detected, and to 2 if a name is unknown.
  */
 export async function checkMutations(simulation: MutationCheck, chosen: readonly string[]): Promise<void> {
   const names = simulation.mutations.map(({ name }) => name);

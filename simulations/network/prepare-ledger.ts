@@ -9,8 +9,8 @@ import { type LedgerAccess, Wallet } from "@mobilecoin-ts/sdk";
 import { type Payment, PreparedLedger } from "./prepared-ledger.ts";
 
 /**
- * The payments per account and the inputs per payment. If an account had more outputs, its payments would merge some of
- * them.
+ * The number of payments per account, and the number of inputs per payment. If an account had more outputs than these
+ * payments need, the payments would merge some of the outputs.
  */
 const PAYMENTS = 8;
 const INPUTS = 2;

@@ -185,7 +185,10 @@ export class SimulatedNetwork extends StoreAccess {
     return exists ? "ContainsExistingOutputPublicKey" : undefined;
   }
 
-  /** Shares pending transactions between nodes. A node sometimes skips a round, so it may crash before sharing them. */
+  /**
+   * Shares pending transactions between nodes. A node sometimes skips a round, so it may crash before it has shared its
+   * transactions.
+   */
   #gossip(): void {
     const up = this.#nodes.filter(({ isUp }) => isUp);
     for (const node of up) {

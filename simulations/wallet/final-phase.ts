@@ -6,14 +6,18 @@ import { KEY_ERROR_CODES, type Session } from "./actors/session.ts";
 import type { TransferIntent } from "./oracle/intent.ts";
 import { TOP_UP_COINS } from "./world/fixtures.ts";
 
-/** Transactions from the main phase may still expire or conflict, so a payment gets several attempts. */
+/**
+ * The maximum number of attempts per payment. Several are needed because transactions from the main phase may still
+ * expire or conflict.
+ */
 const MAX_ATTEMPTS = 5;
-/** Longer than any transaction's lifetime plus the SDK's longest retry delay. */
+/** The maximum time to wait. It is longer than any transaction's lifetime plus the SDK's longest retry delay. */
 const MAX_WAIT_MS = 30_000;
 
 /**
- * Checks liveness after all faults have stopped: each invoice is either paid or rejected because of its key, and every payment
- * ends. The oracle decides afterwards whether those outcomes were right.
+ * Checks liveness after all faults have stopped. Each invoice must be either paid or rejected because of its
+ * idempotency key, and every payment must reach a final status. The oracle decides afterwards whether those outcomes
+ * were correct.
  */
 export async function runFinalPhase(cast: Cast): Promise<void> {
   const { world, invoices } = cast;
@@ -52,7 +56,7 @@ export async function runFinalPhase(cast: Cast): Promise<void> {
   }
 }
 
-/** Syncs until every payment in the store has ended, and records the final statuses and balances. */
+/** Syncs until every payment in the store has a final status, and records those statuses and the balances. */
 async function awaitEnds(session: Session): Promise<void> {
   const { wallet, world } = session;
   const { requests, keysByPaymentId } = world.history;

@@ -27,7 +27,10 @@ type Operation = (session: Session, invoices: Invoices) => Promise<unknown>;
 /** Faults stop after this many blocks, even if operations are still pending. */
 const MAX_BLOCKS = 40;
 
-/** Runs the plan's operations and attacks at random times, under faults. Returns when all operations have ended. */
+/**
+ * Runs the plan's operations and attacks at random times while faults are injected. Returns when all operations have
+ * finished.
+ */
 export async function runMainPhase(cast: Cast): Promise<void> {
   const { world } = cast;
   const span = world.random.pick([1, 3, 6, 12]);

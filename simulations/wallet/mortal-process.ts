@@ -8,7 +8,9 @@ export class MortalProcess {
   #isDead = false;
   #stepsLeft = Number.POSITIVE_INFINITY;
 
-  /** @param odds the process crashes at one in this many opportunities, or never if this is 0 */
+  /**
+   * @param odds The odds of a crash at each opportunity, as 1 in N. If this is 0, the process never crashes at random.
+   */
   constructor(random: FuzzRandom, odds: number, onDeath: () => void) {
     this.#random = random;
     this.#odds = odds;
@@ -19,7 +21,10 @@ export class MortalProcess {
     return this.#isDead;
   }
 
-  /** Schedules a crash after this many more opportunities. Each step has two. */
+  /**
+   * Schedules a crash after `steps` more crash opportunities. Each I/O step has two opportunities, one before it and
+   * one after it.
+   */
   dieIn(steps: number): void {
     this.#stepsLeft = steps;
   }

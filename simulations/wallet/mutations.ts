@@ -5,7 +5,7 @@ const SDK = "packages/wallet/sdk/src";
 const ATTEMPT_LOCATED = "const blockIndex = spentIn ?? createdIn;";
 const IS_SWAP = "prefixOf(built).inputs.some(({ inputRules }) => inputRules !== undefined)";
 
-/** Eleven bugs of release 9ddaf5b, followed by four that the simulation found first. */
+/** Eleven bugs from release 9ddaf5b, followed by four bugs that this simulation was the first to find. */
 export const MUTATIONS: readonly Mutation<Property>[] = [
   {
     // The lock depends on the change subaddress.
@@ -32,7 +32,7 @@ export const MUTATIONS: readonly Mutation<Property>[] = [
     ],
   },
   {
-    // A call joins the running submission of its key without comparing terms.
+    // A call joins a running submission with the same key without comparing their terms.
     name: "same-key-at-once",
     violates: "keyReuseAccepted",
     edits: [
@@ -94,7 +94,8 @@ export const MUTATIONS: readonly Mutation<Property>[] = [
     ],
   },
   {
-    // A process whose own transactions have all failed voids the record, including those that another process has added.
+    // A process whose own transactions have all failed voids the whole record, including the transactions that another
+    // process has added.
     name: "void-with-two-processes",
     violates: "falseVoid",
     edits: [
@@ -107,7 +108,7 @@ export const MUTATIONS: readonly Mutation<Property>[] = [
     ],
   },
   {
-    // The wallet never moves on from a lock that a third party has occupied.
+    // The wallet never switches to a new lock after a third party has occupied the current one.
     name: "occupied-lock-key",
     violates: "blocked",
     edits: [
@@ -151,7 +152,8 @@ export const MUTATIONS: readonly Mutation<Property>[] = [
     edits: [{ file: `${SDK}/payments/settler.ts`, find: "probes || hasExpired", replace: "probes" }],
   },
   {
-    // A Fog wallet takes a genuine lock for a forgery because it cannot see the non-Fog funds that the payment spent.
+    // A Fog wallet mistakes a genuine lock for a forgery, because it cannot see the non-Fog funds that the payment
+    // spent.
     name: "non-fog-input",
     violates: "paidTwice",
     edits: [

@@ -10,8 +10,8 @@ import {
 } from "./world/fixtures.ts";
 
 /**
- * A run includes each feature once in this many seeds. Small random subsets keep runs short and let the chosen features interact
- * often. `offline` and `simpleWallet` are rare because they compute real range proofs.
+ * The odds that a run includes each feature, as 1 in N. Small random subsets keep runs short and let the chosen
+ * features interact often. `offline` and `simpleWallet` are rare because they compute real range proofs.
  */
 const FEATURE_ODDS = {
   secondDevice: 2,

@@ -10,12 +10,12 @@ import { useDeterministicGlobals } from "./world/deterministic-globals.ts";
 import { Scheduler } from "./world/scheduler.ts";
 import { World } from "./world/world.ts";
 
-/** A run that takes longer than this in virtual time has a call that never returns. */
+/** The time limit for a run, in virtual time. A run that exceeds it has a call that never returns. */
 const TIME_LIMIT_MS = 300_000;
 
 export interface WalletSimulation {
   readonly seed: number;
-  /** Empty if the run passed. */
+  /** The violations that were found. Empty if the run passed. */
   readonly violations: readonly Violation[];
   readonly trace: readonly string[];
   /** How often each kind of event occurred. A sweep in which a count stays at zero has not tested that case. */

@@ -1,4 +1,7 @@
-/** Cached `Intl` formatters for the selected language. Creating one takes about a hundred times as long as using it. */
+/**
+ * Cached `Intl` formatters for the selected language. Creating a formatter takes about a hundred times as long as using
+ * one.
+ */
 import { locale } from "./words.ts";
 
 const numbers = new Map<string, Intl.NumberFormat>();

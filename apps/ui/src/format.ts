@@ -1,5 +1,6 @@
 /**
- * Formats numbers, amounts, times and lists in the selected language. Components that use them update when it changes.
+ * Functions that format numbers, amounts, times and lists in the selected language. Components that call them re-render
+ * when the language changes.
  */
 import { dateFormat, numberFormat, relativeTimeFormat } from "./format-cache.ts";
 import { locale } from "./words.ts";

@@ -67,7 +67,8 @@ let isReplacing = false;
 let arrival: Visit | undefined;
 
 /**
- * Returns and clears the latest navigation, so that the new page can focus its heading and restore its scroll position.
+ * Returns the latest navigation and clears it. The new page uses the result to focus its heading and restore its scroll
+ * position.
  */
 export function takeArrival(): { readonly scrolled: number } | undefined {
   const was = arrival;
@@ -75,7 +76,10 @@ export function takeArrival(): { readonly scrolled: number } | undefined {
   return was;
 }
 
-/** Navigates back if the previous history entry is `path`, which restores that page's state. Returns whether it did. */
+/**
+ * Navigates back if the previous history entry is `path`, which restores that page's state. Returns whether it
+ * navigated.
+ */
 export function wentBackTo(path: string): boolean {
   if (here.before !== path) return false;
   history.back();

@@ -1,14 +1,14 @@
 import { effect, type ReadonlySignal, signal } from "@preact/signals";
 import { keepPreference, keptPreference } from "./preferences.ts";
 
-/** `system` follows the device. */
+/** A color theme. `system` follows the device's setting. */
 export type Theme = "system" | "light" | "dark";
 
 const STORAGE_KEY = "theme";
 const kept = keptPreference(STORAGE_KEY);
 const chosen = signal<Theme>(kept === "light" || kept === "dark" ? kept : "system");
 
-/** The user's choice. */
+/** The theme that the user selected. */
 export const theme: ReadonlySignal<Theme> = chosen;
 
 /** Applies a theme immediately and saves it in this browser. */

@@ -23,7 +23,7 @@ import { addressOf, b58, HOT, OUTSIDE, UNIT } from "../world/parties.ts";
 import type { Location } from "../world/records.ts";
 import { NotYet, type World } from "../world/world.ts";
 
-/** `forgedChange` is a change memo, which any payer can write. */
+/** The kind of memo on a deposit. `forgedChange` is a change memo, which any payer can write. */
 export type MemoStyle = "sender" | "none" | "forgedChange";
 
 const SENDER = {
@@ -58,7 +58,7 @@ export function deposit(
   world.network.receive([outputTo(addressOf(party, subaddress), amount, style)]);
 }
 
-/** Hands the exchange a gift code, which it claims to the customer's address through the v1 API. */
+/** Gives the exchange a gift code. The exchange claims the gift to the customer's address through the v1 API. */
 export async function depositGift(world: World, random: FuzzRandom, customer: number): Promise<void> {
   const { api, network, records } = world;
   const bytes = random.bytes(32);

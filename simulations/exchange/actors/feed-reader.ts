@@ -5,7 +5,10 @@ import type { World } from "../world/world.ts";
 
 /** How long the exchange retries a cursor that the service rejects, before it opts in to redelivery. */
 const CURSOR_PATIENCE_MS = 30_000;
-/** A cursor must resume if its reader lacks at most this many deposits that precede ones it has received. */
+/**
+ * The maximum number of gaps for which the service must still resume a cursor. A gap is a deposit that the reader has
+ * not received, although it has received a later deposit.
+ */
 const MAX_RESUMABLE_GAPS = 2;
 const MAX_PAGE = 1_000;
 
@@ -24,7 +27,10 @@ const page = z.object({
 
 type Deposit = z.output<typeof page>["deposits"][number];
 
-/** Credits customers from `GET /deposits`. As the documentation recommends, it stores the cursor and does not deduplicate. */
+/**
+ * Credits customers with the deposits from `GET /deposits`. As the documentation recommends, the reader stores the
+ * cursor and does not deduplicate deposits.
+ */
 export class FeedReader {
   readonly #world: World;
   readonly #random: FuzzRandom;
@@ -69,7 +75,10 @@ export class FeedReader {
       this.#world.records.uncertain.add(deposit.public_key);
   }
 
-  /** Recovers from a rejected cursor. That is a violation unless the feed lacks credited deposits or has too many gaps. */
+  /**
+   * Recovers from a rejected cursor by requesting redelivery. The rejection is a violation, unless credited deposits
+   * are missing from the feed or the cursor has too many gaps.
+   */
   async #redeliver(): Promise<void> {
     const world = this.#world;
     const cursor = this.#cursor;
@@ -79,10 +88,11 @@ export class FeedReader {
     const fresh = feed.filter((deposit) => !isCredited(deposit));
     const lastBlock = credited.reduce((last, { block_index }) => Math.max(last, block_index), 0);
     const gaps = fresh.filter(({ block_index }) => block_index <= lastBlock).length;
-    // Without any credited deposit in the response, the cursor was resumed after all.
+    // If the response contains no deposit that was already credited, the service resumed the cursor after all.
     if (credited.length > 0) {
       world.count("redeliveries");
-      // A restored service lacks deposits until the operator has repaired it. `checkComplete` verifies that they return.
+      // A restored service is missing deposits until the operator has repaired it. `checkComplete` verifies that those
+      // deposits reappear.
       const isComplete = credited.length === world.records.deposits.size;
       if (isComplete && gaps <= MAX_RESUMABLE_GAPS)
         world.report("wrongFeed", `cursor ${cursor} with ${gaps} gaps was not resumed`);

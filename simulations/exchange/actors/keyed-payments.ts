@@ -35,7 +35,7 @@ export function isFinal(status: string): status is Outcome {
   return status === "succeeded" || status === "failed";
 }
 
-/** Pays, and returns the final status. It may retry a failed payment under the same key. */
+/** Makes a payment and returns its final status. A failed payment may be retried with the same idempotency key. */
 export function payWithKey(world: World, random: FuzzRandom, payment: KeyedPayment): Promise<Outcome> {
   const { api } = world;
   const { version, key } = payment;
@@ -62,7 +62,7 @@ export function payWithKey(world: World, random: FuzzRandom, payment: KeyedPayme
       throw log;
     }
     const isRetried = log.status === "failed" && random.once(2);
-    // A restored backup may know the transaction as merely built.
+    // After a restore from backup, the service may report the transaction as built but not submitted.
     logId = log.status === "pending" ? log.id : undefined;
     if (log.status === "failed" && !world.network.isFaulty)
       world.report("unavailable", `${key} failed without a fault`);

@@ -64,7 +64,7 @@ export class Operator {
     }
   }
 
-  /** Gives a new customer an address in the view-only account. Earlier backups do not have it. */
+  /** Assigns a new customer an address in the view-only account. Earlier backups do not contain this address. */
   async addCustomer(): Promise<void> {
     this.#addresses.set(COLD, this.addressCount(COLD) + 1);
     await this.repair();
@@ -82,7 +82,10 @@ export class Operator {
     await this.repair();
   }
 
-  /** Imports the hot account's phrase again with Fog settings. The service must not count its outputs twice. */
+  /**
+   * Imports the hot account's recovery phrase again, with Fog settings. The service must not count the account's
+   * outputs twice.
+   */
   async importTwice(): Promise<void> {
     const { publicKey } = generateKeyPairSync("rsa", { modulusLength: 1024 });
     const authority = publicKey.export({ type: "spki", format: "der" }).toString("base64");
@@ -95,7 +98,7 @@ export class Operator {
     await attempt(this.#world.api.rpc("v2", "import_account", params, anything));
   }
 
-  /** Gives the view-only account its missing key images. */
+  /** Syncs the missing key images to the view-only account. */
   async syncKeyImages(): Promise<void> {
     const { api, accountIds } = this.#world;
     const params = { account_id: accountIds.get(COLD) };

@@ -11,17 +11,23 @@ import { addressToApi, gatewayPath } from "./signed-payments.ts";
 const KEYED_ROUTES = ["v2", "v1", "v2Build"] as const;
 const ROUTES = [...KEYED_ROUTES, "v2", "gift", "sendPayment", "generateTx", "gateway"] as const;
 
-/** A tactic pushes against one rule at a time, so that another rule does not reject the request first. */
+/**
+ * The tactics for getting around the rules. Each tactic targets a single rule, so that another rule does not reject the
+ * request first.
+ */
 const TACTICS = [
   ...["lookalike", "highFee", "retry", "largeAmount", "approval", "highFee"],
   ...["lookalike", "ordinary", "retry", "largeAmount", "replay", "readKey"],
 ] as const;
 
-/** Within one key's fee cap, and far above the other's. */
+/** A fee that is within one restricted key's fee cap, and far above the other key's cap. */
 const HIGH_FEE = 90n * UNIT;
-/** More than any limit allows. */
+/** An amount that exceeds every limit. */
 const EXCESSIVE = 2_000n * UNIT;
-/** A single request fails too often under faults to complete both steps. */
+/**
+ * The number of attempts at an approval. While faults are injected, a single attempt too often fails before it
+ * completes both steps.
+ */
 const APPROVAL_TRIES = 3;
 const APPROVAL_WAIT_MS = 5_000;
 
@@ -36,7 +42,10 @@ interface Request {
 const newKey = z.object({ secret: z.string() });
 const builtV2 = z.object({ tx_proposal: z.object({ tx_proto: z.string() }), transaction_log_id: z.string() });
 
-/** Holds a restricted API key and tries to get around its rules. Only the bookkeeper judges the result. */
+/**
+ * An actor that holds a restricted API key and tries to get around the key's rules. It does not check the results
+ * itself; the bookkeeper does.
+ */
 export class Overspender {
   readonly #world: World;
   readonly #rules: RestrictedKey;
@@ -88,7 +97,7 @@ export class Overspender {
       case "largeAmount":
         return this.#try(withValue(request, EXCESSIVE));
       case "retry":
-        // Nodes reject the first fee, so the key stays usable.
+        // Nodes reject the first fee, so the idempotency key can be used again.
         await this.#try({ ...keyed, fee: 1n });
         await this.#try({ ...keyed, fee: EXCESSIVE });
         return this.#try(withValue(keyed, EXCESSIVE));
@@ -189,7 +198,9 @@ export class Overspender {
     }
   }
 
-  /** Tries to read, with a `read` key, a transaction that the operator has built and will never submit. */
+  /**
+   * Uses a key with the `read` scope to try to read a transaction that the operator has built and will never submit.
+   */
   async #readUnsubmitted(): Promise<void> {
     const world = this.#world;
     const params = {

@@ -25,13 +25,19 @@ export interface SinglePayment {
 interface SignedTransaction {
   readonly tombstone: bigint;
   readonly submit: () => Promise<unknown>;
-  /** Returns undefined while the outcome is open. */
+  /** Returns the payment's outcome, or undefined while it is pending. */
   readonly outcome: () => Promise<Outcome | undefined>;
 }
 
-/** mobilecoind merges a subaddress only if it has at least 16 outputs. */
+/**
+ * The number of outputs to deposit before a merge. mobilecoind merges a subaddress's outputs only if there are at least
+ * 16.
+ */
 const MERGED_OUTPUTS = 18;
-/** Coin selection prefers smaller outputs, so withdrawals rarely spend these before the merge. */
+/**
+ * The value of each output that is deposited for a merge. Coin selection prefers smaller outputs, so withdrawals rarely
+ * spend these outputs before the merge.
+ */
 const MERGED_VALUE = 20_000n * UNIT;
 
 const unsignedProposal = z.object({
@@ -236,7 +242,10 @@ export async function payElsewhere(world: World, payment: SinglePayment): Promis
   );
 }
 
-/** Builds a transaction. If other withdrawals have spent the subaddress's outputs, its customer deposits more. */
+/**
+ * Builds a transaction. If other withdrawals have spent the subaddress's outputs, the customer who owns the subaddress
+ * deposits more.
+ */
 function buildFunded<T>(
   world: World,
   from: Location,

@@ -13,8 +13,9 @@ const networkHeight = z
   .transform((result) => result.network_status.network_block_height);
 
 /**
- * Pays into the treasury for the `count`th time. As soon as the service knows that the block exists, it builds a transaction
- * for the whole treasury and abandons it. Neither lag nor the earlier transactions may cause a final `InsufficientFunds`.
+ * Makes deposit number `count` into the treasury. As soon as the service knows that the deposit's block exists, this
+ * function builds a transaction for the whole treasury balance and abandons it. The build must not fail with a final
+ * `InsufficientFunds`, even if the service lags or earlier transactions were abandoned.
  */
 export async function prepareSweep(world: World, count: number): Promise<void> {
   const { api, network, service } = world;

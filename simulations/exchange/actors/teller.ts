@@ -7,7 +7,10 @@ import { type KeyedPayment, type Outcome, payWithKey } from "./keyed-payments.ts
 import type { Operator } from "./operator.ts";
 import { payByGateway, payByGift, payByGrpc, payElsewhere, payOffline } from "./signed-payments.ts";
 
-/** The ways to pay, repeated by weight. Those of mobilecoind and the offline signer are rare, because they compute real proofs. */
+/**
+ * The payment methods, each repeated according to its weight. The methods that use mobilecoind or the offline signer
+ * are rare, because they compute real proofs.
+ */
 export const METHODS = [
   ...["v2", "v1", "batch", "transfer", "ownFunds", "offline", "gift", "grpc", "gateway"],
   ...["v2", "v1", "batch", "transfer", "elsewhere", "v1", "v2", "elsewhere", "transfer"],
@@ -45,7 +48,10 @@ export class Teller {
     }
   }
 
-  /** Repeats recent payments under their keys, as an exchange does that is unsure what a restored service knows. */
+  /**
+   * Repeats recent payments with their original idempotency keys, as an exchange would if it were unsure which payments
+   * a restored service knows about.
+   */
   async replay(random: FuzzRandom): Promise<void> {
     const replay = async (payment: KeyedPayment) => {
       if ((await payWithKey(this.#world, random, payment)) === "succeeded") this.#world.count("replays");

@@ -6,7 +6,10 @@ import { checkBooks } from "./check-books.ts";
 import { checkLimits } from "./check-limits.ts";
 import { readLedger } from "./read-ledger.ts";
 
-/** Returns every disagreement between the ledger and the exchange's records or its keys' rules. See `checkBooks` for `isFinal`. */
+/**
+ * Returns every discrepancy between the ledger and the exchange's records, and every violation of an API key's rules.
+ * See `checkBooks` for the meaning of `isFinal`.
+ */
 export function audit(
   blocks: readonly (readonly LedgerEntry[])[],
   records: Records,

@@ -12,7 +12,11 @@ interface Deposit {
   readonly couldBeChange: boolean;
 }
 
-/** @param isFinal Whether the exchange has read the whole feed. Until then, deposits may be missing from its records. */
+/**
+ * Yields every discrepancy between the ledger and the exchange's records.
+ *
+ * @param isFinal Whether the exchange has read the whole feed. Until then, deposits may be missing from its records.
+ */
 export function* checkBooks(
   transactions: readonly Transaction[],
   records: Records,
@@ -82,7 +86,10 @@ export function* checkBooks(
   }
 }
 
-/** Credits the ledger's deposits to `balances`, except those that the service may and does report as uncertain. */
+/**
+ * Checks the feed against the ledger's deposits, and credits those deposits to `balances`. Skips a deposit if it could
+ * be change and the service reports it as uncertain.
+ */
 function* checkFeed(
   deposits: readonly Deposit[],
   records: Records,

@@ -1,10 +1,10 @@
-/** Checks everything that left a restricted key's account against that key's rules. */
+/** Checks all spending from a restricted key's account against that key's rules. */
 import { addressOf, b58, OUTSIDE, type RestrictedKey, TOKENS } from "../world/parties.ts";
 import type { ApprovedPayment } from "../world/records.ts";
 import { HIGHEST_MINIMUM_FEE } from "../world/unreliable-network.ts";
 import type { Coin, Transaction } from "./read-ledger.ts";
 
-/** By default, a restricted key may pay ten times the network's minimum fee. */
+/** The default fee cap of a restricted key, which is ten times the network's minimum fee. */
 const DEFAULT_MAX_FEE = 10n * BigInt(HIGHEST_MINIMUM_FEE);
 
 /** Yields a description of each broken rule. */

@@ -29,14 +29,14 @@ export interface Coin {
 
 export interface Transaction {
   readonly blockIndex: number;
-  /** Empty for a payment from outside. */
+  /** The outputs that the transaction spends. Empty for a payment from outside the exchange. */
   readonly inputs: readonly Coin[];
-  /** Omits the outputs that no known account can spend. */
+  /** The outputs that the transaction creates, excluding those that no known account can spend. */
   readonly outputs: readonly Coin[];
   readonly fee: Amount | undefined;
 }
 
-/** Makes repeated audits of one ledger cheap. */
+/** A cache of opened outputs, which makes repeated audits of the same ledger cheap. */
 const opened = new WeakMap<TxOut, { readonly coin: Coin; readonly keyImage: string }>();
 
 export function readLedger(

@@ -57,7 +57,7 @@ export class ApiClient {
     return (await this.#json(version, path, request, z.object({ result }))).result;
   }
 
-  /** Calls a route beside the JSON-RPC API, by POST if there is a body. */
+  /** Calls an HTTP route outside the JSON-RPC API. Uses POST if there is a body. */
   http<T>(path: string, body: object | undefined, response: z.ZodType<T>): Promise<T> {
     return this.#json("http", path, body, response);
   }

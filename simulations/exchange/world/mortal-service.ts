@@ -19,10 +19,12 @@ export const TOMBSTONE_DISTANCE = 15n;
 /** The start of a UTC day, so that daily limits do not reset during a run. */
 const START_TIME = Date.UTC(2026, 0, 5);
 const LOOPBACK = { host: "127.0.0.1", port: 0 };
-/** In real time. */
+/** The maximum time to wait for the servers to close, in real milliseconds. */
 const MAX_CLOSE_MS = 10_000;
 const MAX_RESTART_MS = 3_000;
-/** A payment takes a few dozen steps. */
+/**
+ * The maximum number of I/O steps before a scheduled crash occurs. For comparison, a payment takes a few dozen steps.
+ */
 const MAX_STEPS_BEFORE_CRASH = 200;
 
 /** The addresses of a running instance. */
@@ -52,7 +54,7 @@ interface Instance {
 
 /** A wallet service on loopback ports that can crash before or after any store or network operation. */
 export class MortalService {
-  /** Undefined while no instance is running. */
+  /** The addresses of the running instance, or undefined while no instance is running. */
   endpoints: Endpoints | undefined;
   /** The time of the last crash on the simulated clock, in milliseconds. */
   crashedAt = 0;
@@ -93,7 +95,10 @@ export class MortalService {
     await standby.started;
   }
 
-  /** Ends all instances, and waits for their servers: Node.js aborts if a thread is terminated while HTTP/2 data arrives. */
+  /**
+   * Stops all instances and waits for their servers to close. Waiting is necessary because Node.js aborts if a thread
+   * is terminated while HTTP/2 data is arriving.
+   */
   async stop(): Promise<void> {
     for (const process of this.#processes) process.kill();
     await Promise.race([Promise.all(this.#closing), delay(MAX_CLOSE_MS, undefined, { ref: false })]);

@@ -3,7 +3,10 @@ import { AccountKey, encodePrintable, mnemonicFromEntropy, type PublicAddress } 
 
 export const TOKENS = [0n, 1n];
 
-/** The value of an order is a multiple of this plus the order's number, which identifies its output in the ledger. */
+/**
+ * The unit of order values. An order's value is a multiple of this unit plus the order's number, which identifies the
+ * order's output in the ledger.
+ */
 export const UNIT = 10_000_000n;
 
 /** A customer's number is the index of their subaddress in every account. Lower indices belong to the exchange. */
@@ -21,20 +24,23 @@ function party(name: string, fill: number): Party {
 }
 
 export const HOT = party("hot", 1);
-/** The service has only its view keys. */
+/** The cold account. The service has only the view keys for this account. */
 export const COLD = party("cold", 2);
-/** Receives withdrawals, on one subaddress per customer. */
+/** The external account that receives withdrawals, with one subaddress per customer. */
 export const OUTSIDE = party("outside", 3);
 export const THIEF = party("thief", 4);
 
-/** An API key with payout rules. Only this key spends from its account, so the ledger shows what the key has spent. */
+/**
+ * An API key with payout rules. No other key spends from this key's account, so the ledger shows what the key has
+ * spent.
+ */
 export interface RestrictedKey {
   readonly account: Party;
-  /** By token id. */
+  /** The daily spending limits, indexed by token id. */
   readonly dailyLimits?: readonly bigint[];
   readonly approvalAbove?: readonly bigint[];
   readonly maxFee?: bigint;
-  /** Subaddresses of `OUTSIDE`. */
+  /** The subaddresses of `OUTSIDE` that the key may pay. */
   readonly allowedPayees?: readonly number[];
 }
 

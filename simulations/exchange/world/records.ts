@@ -12,7 +12,7 @@ export interface Order {
   readonly number: number;
   readonly customer: number;
   readonly amount: Amount;
-  /** Undefined for a gift code. */
+  /** The payee, or undefined for a gift code. */
   readonly to: Location | undefined;
   /** How the exchange made the payment. */
   method: string;
@@ -57,7 +57,7 @@ export class Balances {
 /** The exchange's own database. It learns of deposits and payment statuses only through the wallet service. */
 export class Records {
   readonly balances = new Balances();
-  /** By output public key. */
+  /** The deposits, keyed by output public key. */
   readonly deposits = new Map<string, FeedEntry>();
   /** The outputs that the service still lists as uncertain at the end of the run. They are not credited. */
   readonly uncertain = new Set<string>();

@@ -17,7 +17,7 @@ const BLOCK_INTERVAL_MS = 1_000;
 const LOWEST_MINIMUM_FEE = 100;
 export const HIGHEST_MINIMUM_FEE = 199;
 
-/** Each fault occurs once in this many calls or blocks. */
+/** The odds of each fault, as 1 in N calls or blocks. */
 const ODDS = {
   unreachable: 12,
   slow: 6,

@@ -24,13 +24,18 @@ export interface Violation {
 
 const RETRY_MS = 1_000;
 const MAX_WAIT_MS = 150_000;
-/** In a large run, a request can wait in a queue until the next crash, so time alone does not show that it is stuck. */
+/**
+ * The minimum number of attempts before a request counts as stuck. In a large run, a request can wait in a queue until
+ * the next crash, so elapsed time alone does not show that it is stuck.
+ */
 const MIN_ATTEMPTS = 100;
 
 /** Thrown to end a run that cannot continue. */
 export class Stuck extends Error {}
 
-/** A response that the caller has to wait out, with a description for the report if the wait never ends. */
+/**
+ * A response that means the caller must wait and retry. Its description appears in the report if the wait never ends.
+ */
 export class NotYet {
   readonly reason: string;
 
@@ -60,7 +65,9 @@ export class World {
     this.service = new MortalService({ network: this.network, clock, random: this.newRandom(), directory });
   }
 
-  /** Returns an independent generator, so that one actor's timing does not change another's choices. */
+  /**
+   * Returns an independent random number generator, so that one actor's timing does not affect another actor's choices.
+   */
   newRandom(): FuzzRandom {
     return new FuzzRandom(this.#seed, this.#streams++);
   }

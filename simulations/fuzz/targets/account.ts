@@ -80,7 +80,7 @@ function withWholeFog<File extends KeyFile>(file: File): File {
 /** The maximum payload length. Base58 is not designed for long inputs. */
 const MAX_PAYLOAD = 900;
 
-/** Mutates either a code's payload, with a valid checksum, or its characters. */
+/** Mutates either a code's payload or its characters. A mutated payload gets a valid checksum. */
 function mutateCode(random: FuzzRandom, sample: string, other: string): string {
   if (random.once(3)) return mutateText(random, sample, other);
   const payload = mutateProtobuf(random, decodeBase58Check(sample), decodeBase58Check(other));

@@ -16,10 +16,16 @@ const PROTECTED = [
   `${ADMIN}SetRustLog`,
   `${ADMIN}GetPrometheusMetrics`,
 ];
-/** A password would lock the honest client out. */
+/**
+ * The methods that are safe to call. `SetDbPassword` is excluded, because setting a password would lock out the honest
+ * client.
+ */
 const HARMLESS = MobilecoindAPI.methods.filter(({ name }) => name !== "SetDbPassword");
 
-/** Returns an HTTP/1.1 call in one of the port's other protocols, and the form that an error with a gRPC status takes in it. */
+/**
+ * Returns a probe that makes an HTTP/1.1 call in one of the port's other protocols. The probe expects the given error
+ * status, in the form that the protocol uses.
+ */
 function otherProtocol(
   random: FuzzRandom,
   call: Pick<HttpRequest, "port" | "headers">,
@@ -73,7 +79,7 @@ export const GRPC_PROBES: readonly ProbeKind[] = [
     name: "gRPC: no valid key",
     weight: 60,
     make: (random, { keyed: { service } }) => {
-      // An undecodable message shows that the key is checked first.
+      // Send an undecodable message, to show that the API key is checked before the message is decoded.
       const http2 = grpc(random.pick(PROTECTED), random.bytes(50), wrongKey(random));
       if (random.once(2)) return { http2, service, expected: ["grpc:16"] };
       const withheld = random.once(2) ? { "content-length": "1000" } : {};
@@ -135,7 +141,7 @@ export const GRPC_PROBES: readonly ProbeKind[] = [
     weight: 4,
     make: (random, targets) => {
       const { service } = anyTarget(random, targets);
-      // Health checks are the only calls that a keyed service reads without a key.
+      // If a service requires an API key, health checks are the only calls that it reads without one.
       const [path, headers] = random.once(2)
         ? [`${HEALTH}Ping`, {}]
         : [pathOf(random.pick(HARMLESS)), service.credentials];

@@ -19,9 +19,10 @@ export interface HonestUse {
 }
 
 /**
- * Reads from every port and makes payments, at least once and then until `signal` aborts. One WebSocket must deliver all deposits.
+ * Reads from every port and makes payments. Runs at least once, and repeats until `signal` aborts. A single WebSocket
+ * connection must deliver all deposits.
  *
- * @throws Error when a request fails, or when a read takes longer than `patienceMs`
+ * @throws Error if a request fails, or if a read takes longer than `patienceMs`
  */
 export async function useHonestly(
   service: TargetService,

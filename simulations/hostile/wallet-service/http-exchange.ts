@@ -3,10 +3,13 @@ import { connect } from "node:net";
 /** An HTTP/1.1 request that is written byte for byte, so it does not have to be valid. */
 export interface HttpRequest {
   readonly port: number;
-  /** Default: POST if there is a body, otherwise GET. */
+  /** The HTTP method. Defaults to POST if there is a body, and to GET otherwise. */
   readonly method?: string;
   readonly path: string;
-  /** With lowercase names. They replace the default `host`, `connection`, `content-type` and `content-length`. */
+  /**
+   * The headers, with lowercase names. They override the defaults for `host`, `connection`, `content-type` and
+   * `content-length`.
+   */
   readonly headers?: Readonly<Record<string, string>>;
   readonly body?: string | Uint8Array;
   /** Bytes to send after the response has started, such as WebSocket frames. */

@@ -7,7 +7,10 @@ const MIB = 1024 * 1024;
 const rpc = (method: string, params: unknown): string =>
   JSON.stringify({ jsonrpc: "2.0", id: 1, method, params });
 
-/** None of them is a URL or a host name, so no request can direct the service to another server. */
+/**
+ * Unusual parameter values. None of them is a URL or a host name, so no request can direct the service to another
+ * server.
+ */
 const ODD_VALUES: readonly unknown[] = [
   ...[null, true, 0, -1, 0.5, 1e21, 2 ** 53, [], {}, [[]], [null], [{}], { __proto__: null, constructor: 1 }],
   ...[
@@ -36,7 +39,7 @@ const ODD_SEGMENTS = [
   "x".repeat(3000),
 ];
 
-/** These succeed with almost any parameters, and would add accounts or remove the decoy. */
+/** The methods that succeed with almost any parameters, and that would add accounts or remove the decoy account. */
 const ACCOUNT_CHANGES = new Set(["create_account", "remove_account"]);
 
 const FEEDS = ["/deposits", "/approvals"];
@@ -50,7 +53,7 @@ const SERVICE_WRITES = [
   "/webhooks/resume",
   "/webhooks/remove",
 ];
-/** `*` stands for a path parameter. */
+/** The paths of the gateway's read routes. `*` stands for a path parameter. */
 const GATEWAY_READS = [
   ...["/ledger/local", "/ledger/blocks/*", "/ledger/blocks/*/header", "/entropy/*", "/codes/request/*"],
   ...[
@@ -82,7 +85,7 @@ const WEBSOCKET = {
   "sec-websocket-key": "AAAAAAAAAAAAAAAAAAAAAA==",
 };
 
-/** Returns a valid request that reads private data, by any of the service's JSON transports. */
+/** Returns a valid request that reads private data over one of the service's JSON transports. */
 function privateRead(random: FuzzRandom, { service: { ports }, decoy }: Target): HttpRequest {
   const body = rpc("export_account_secrets", { account_id: decoy.id });
   return random.pick<HttpRequest>([
@@ -108,7 +111,7 @@ function bodyRoute(random: FuzzRandom, { service: { ports } }: Target): Pick<Htt
 function unauthorized(random: FuzzRandom, { service }: Target, request: HttpRequest): Probe {
   const http1 = { ...request, headers: { ...request.headers, ...wrongKey(random) } };
   if (request.port !== service.ports.gateway) return { http1, expected: ["http:401"] };
-  // Like the reference's gateway, this one reports a failed call as text with status 200.
+  // Like the reference's gateway, this gateway reports a failed call as text with status 200.
   return { http1, expected: ["http:200"], response: /content-type: text\/plain.*API.key/is };
 }
 
@@ -129,7 +132,7 @@ function webSocketFrame(firstByte: number, payload: Uint8Array, length = payload
 const emptyObjects = (bytes: number): Buffer =>
   Buffer.concat([Buffer.from("["), Buffer.alloc(3 * Math.floor(bytes / 3), "{},"), Buffer.from("{}]")]);
 
-/** Requests to the JSON-RPC port, with its feeds, and to the JSON gateway. */
+/** Requests to the JSON-RPC port (including its feeds) and to the JSON gateway. */
 export const JSON_PROBES: readonly ProbeKind[] = [
   {
     name: "JSON: no valid key",

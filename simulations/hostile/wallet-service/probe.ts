@@ -35,7 +35,10 @@ export interface ProbeKind {
 export const anyTarget = (random: FuzzRandom, { keyed, keyless }: Targets): Target =>
   random.pick([keyed, keyless]);
 
-/** Returns the headers of a web page: one that reached the port by DNS rebinding, or one from another origin. */
+/**
+ * Returns the headers that a web page would send. The page either reached the port through DNS rebinding or belongs to
+ * another origin.
+ */
 export function webPageHeaders(random: FuzzRandom, port: number): { host: string; origin?: string } {
   const name = random.pick(["attacker.example", "localhost.attacker.example", "127.0.0.1.attacker.example"]);
   return random.pick([

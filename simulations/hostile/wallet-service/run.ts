@@ -20,7 +20,7 @@ const IN_FLIGHT = 32;
 const RAW_CONNECTION_EVERY = 30;
 /** The highest resident memory that a service may reach at any moment. */
 const MAX_PEAK_MIB = 768;
-/** The growth of the heap that is allowed after the first tenth of the requests. */
+/** The heap growth that is allowed after the first tenth of the requests. */
 const MAX_HEAP_GROWTH_MIB = 32;
 
 /** All kinds of probe. Reordering them changes the requests that a seed produces. */
@@ -35,11 +35,14 @@ export interface WalletServiceReport {
   readonly failures: readonly string[];
   readonly payments: { readonly confirmed: number; readonly medianMs: number; readonly slowestMs: number };
   readonly reads: { readonly count: number; readonly medianMs: number; readonly slowestMs: number };
-  /** Before the first request, after the first tenth and at the end. */
+  /** The footprints before the first request, after the first tenth and at the end. */
   readonly footprints: Readonly<Record<string, readonly Footprint[]>>;
 }
 
-/** Starts a wallet service with an API key and one without, and sends hostile requests to all their ports while honest clients use them. */
+/**
+ * Starts two wallet services, one with an API key and one without. Sends hostile requests to all of their ports while
+ * honest clients use the services.
+ */
 export async function hostileWalletService(options: HostileOptions): Promise<WalletServiceReport> {
   await using cleanup = new AsyncDisposableStack();
   const directory = mkdtempSync(join(tmpdir(), "hostile-wallet-"));
@@ -166,7 +169,8 @@ class Run implements Disposable {
     if ("http1" in probe) return exchange(probe.http1, this.#patienceMs);
     const { pipeline } = this.#watched.find(({ service }) => service === probe.service)!;
     const { outcome } = await pipeline.send(probe.http2);
-    // Rejected large messages can use up a session's memory. It would then reset every later probe unseen.
+    // Rejected large messages can use up a session's memory. Close such a session, because it would reset every later
+    // probe before the service sees it.
     if (outcome === `reset:${constants.NGHTTP2_ENHANCE_YOUR_CALM}`) pipeline.close();
     return { outcome, text: "" };
   }

@@ -51,12 +51,16 @@ export class TargetService extends TargetProcess {
     return service;
   }
 
-  /** The headers of a client that may do everything. */
+  /** The headers of a client that has full access. */
   get credentials(): Record<string, string> {
     return this.apiKey === undefined ? {} : { "x-api-key": this.apiKey };
   }
 
-  /** Sends an authorized request, a POST if there is a body, and returns the JSON response. @throws Error unless the status is 200 */
+  /**
+   * Sends an authorized request and returns the JSON response. Uses POST if there is a body.
+   *
+   * @throws Error if the status is not 200
+   */
   async json(port: keyof ServicePorts, path: string, body?: object): Promise<unknown> {
     const response = await fetch(`http://127.0.0.1:${this.ports[port]}${path}`, {
       headers: { ...this.credentials, "content-type": "application/json" },

@@ -28,7 +28,7 @@ export class Cast {
     ];
     if (features.has("secondDevice")) {
       const custody = world.random.once(4) ? "remoteSigner" : "spendKey";
-      // The recovery phrase may also be in use in a wallet without Fog, whose change Fog cannot find.
+      // The recovery phrase may also be in use in a non-Fog wallet. Fog cannot find that wallet's change.
       const isPlain = features.has("nonFogFunds") && world.random.once(2);
       devices.push(new Device(world, { name: "B", custody, usesFog: usesFog && !isPlain, programCount: 1 }));
     }
@@ -59,7 +59,7 @@ export class Cast {
     await Promise.all(chosen.map((action) => this.world.sleepUpTo(2).then(action)));
   }
 
-  /** Makes a call in a new wallet of the partner. Returns undefined if the SDK rejects it. */
+  /** Opens a new wallet for the partner and runs `call` on it. Returns undefined if the SDK rejects the call. */
   async asPartner<T>(
     label: string,
     call: (wallet: OpenWallet) => Promise<T>,

@@ -88,7 +88,7 @@ export class Invoices {
     return Array.from({ length }, () => random.pick(random.once(10) ? unusual : PAYEES));
   }
 
-  /** Returns an intent with the same key whose terms differ in one respect, often with the same total. */
+  /** Returns an intent that has the same key but whose terms differ in one respect. The total is often the same. */
   #withOtherTerms({ key, terms: { legs } }: TransferIntent): TransferIntent {
     const { random, plan } = this.#world;
     const changeLast = (change: (leg: Leg) => Partial<Leg>) =>

@@ -46,7 +46,10 @@ function derive(info: Uint8Array): Scalar {
   return Scalar.fromBytesWide(new Uint8Array(wide));
 }
 
-/** Appends a block in which release 9ddaf5b paid an invoice, if the plan calls for it. Its store is lost, and every server has the block. */
+/**
+ * Appends a block in which release 9ddaf5b paid an invoice, if the plan calls for it. The old wallet's store is lost,
+ * and every server has the block.
+ */
 export async function payWithOldRelease(world: World, invoices: Invoices): Promise<void> {
   const intent = invoices.pick();
   if (!world.plan.features.has("oldRelease") || isGift(intent)) return;
@@ -58,7 +61,8 @@ export async function payWithOldRelease(world: World, invoices: Invoices): Promi
     addressHash: shortAddressHash(account.defaultSubaddress),
     subaddressSpendPrivateKey: account.subaddressSpendPrivateKey(0n),
   };
-  // Known limit: without a memo, the ledger does not show that a batch had more payees than a later request names.
+  // Known limitation: without a memo, the ledger does not show that a batch had more payees than a later request
+  // specifies.
   const hasSubset = invoices.keyed.some(
     ({ key, terms }) => key === intent.key && terms.legs.length < legs.length,
   );

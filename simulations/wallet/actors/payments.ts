@@ -23,14 +23,14 @@ export async function payAndConfirm(
   return (await session.complete(intent, `pay${describeOptions(options)}`, call)).code;
 }
 
-/** Pays an invoice, and sometimes retries after a failure as an application would. */
+/** Pays an invoice, and sometimes retries after a failure, as an application would. */
 export async function pay(session: Session, invoices: Invoices): Promise<void> {
   const intent = invoices.pick();
   const code = await payAndConfirm(session, invoices, intent);
   if (code !== undefined && session.world.random.once(2)) await payAndConfirm(session, invoices, intent);
 }
 
-/** Makes two calls at the same moment. If they use one key for different terms, at most one may succeed. */
+/** Makes two concurrent calls. If they use the same key with different terms, at most one call may succeed. */
 export async function payConcurrently(session: Session, invoices: Invoices): Promise<void> {
   const intents = [invoices.pick(), invoices.pick()].filter((intent) => !isGift(intent));
   const outcomes = await Promise.all(
@@ -60,7 +60,10 @@ export async function payWithEmptyKey(session: Session, invoices: Invoices): Pro
   if (code === undefined) session.fail("emptyKeyAccepted", `${method}() accepted an empty idempotency key`);
 }
 
-/** Prepares an invoice and may export its transaction. Then submits it, discards it, does both, or forgets it. */
+/**
+ * Prepares the payment for an invoice, and may export its transaction. Then submits the payment, discards it, does
+ * both, or abandons it.
+ */
 export async function prepare(session: Session, invoices: Invoices): Promise<void> {
   const { wallet, world } = session;
   const intent = invoices.pick();
@@ -133,7 +136,10 @@ export async function payWithoutKey(session: Session, invoices: Invoices): Promi
   await retryWithoutKey(session, intent, "pay without a key", call);
 }
 
-/** Runs the retry loop of the SDK's README. Each call is a new payment, so only an error's `retryable` prevents paying twice. */
+/**
+ * Runs the retry loop from the SDK's README. Each call is a new payment, so only the error's `retryable` flag prevents
+ * a double payment.
+ */
 async function retryWithoutKey(
   session: Session,
   intent: TransferIntent,
@@ -164,7 +170,10 @@ export async function merge(session: Session): Promise<void> {
   });
 }
 
-/** Sometimes shortens the resubmission interval, whose default is longer than a transaction's lifetime in this simulation. */
+/**
+ * Returns the options for waiting on a payment. They sometimes shorten the resubmission interval, because its default
+ * is longer than a transaction's lifetime in this simulation.
+ */
 function waitOptions({ world }: Session) {
   return world.random.once(2) ? { resubmitInterval: 2 * world.blockMs } : {};
 }

@@ -17,7 +17,7 @@ interface DeviceOptions {
   readonly programCount: number;
 }
 
-/** A store with the programs that share it. */
+/** A store and the programs that share it. */
 export class Device {
   readonly custody: KeyCustody;
   readonly usesFog: boolean;
@@ -47,7 +47,7 @@ interface Incarnation {
   readonly death: Promise<undefined>;
 }
 
-/** An application that uses a wallet of the account. It starts on first use, and again after each crash. */
+/** An application that uses one of the account's wallets. It starts on first use, and restarts after each crash. */
 export class Program {
   readonly name: string;
   readonly device: Device;
@@ -131,7 +131,7 @@ function keysFor({ custody, usesFog }: Device) {
   };
 }
 
-/** Delays store operations at random, so that those of two processes interleave. */
+/** Returns store access with random delays, so that the store operations of two processes interleave. */
 function storeAccessFrom(world: World, process: MortalProcess): StoreAccess {
   return async (operation) => {
     await process.step(async () => {

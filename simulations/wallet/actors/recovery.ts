@@ -1,6 +1,9 @@
 import type { Session } from "./session.ts";
 
-/** Runs the recovery scan. Its snapshot must then claim to cover non-Fog funds, and the oracle checks that it does. */
+/**
+ * Runs the recovery scan. The resulting snapshot must claim to cover non-Fog funds, and the oracle checks that the
+ * claim is true.
+ */
 export async function recover(session: Session): Promise<void> {
   session.log("recover");
   const { value: snapshot } = await session.attempt("recover", () => session.wallet.recover());

@@ -4,7 +4,10 @@ import type { Exposure, Property } from "../oracle/history.ts";
 import { describeIntent, type Intent } from "../oracle/intent.ts";
 import type { World } from "../world/world.ts";
 
-/** `remoteSigner` has view keys and a signer that it can call. `offlineSigner` exchanges files with its signer. */
+/**
+ * How a program holds its keys. `remoteSigner` has view keys and a signer that it can call. `offlineSigner` exchanges
+ * files with its signer.
+ */
 export type KeyCustody = "spendKey" | "remoteSigner" | "offlineSigner";
 
 interface SessionParts {
@@ -39,7 +42,7 @@ export class Session {
     parts.wallet.watch({
       output: () => {},
       payment: (payment) => {
-        // A notification may be late, so it says nothing about transactions other than the one it names.
+        // A notification may arrive late, so it says nothing about any transaction except the one that it refers to.
         this.#record(payment, this.#intentsOf(payment.id), []);
         if (payment.status.state === "void") void this.#recheck(payment.id);
       },
@@ -55,7 +58,7 @@ export class Session {
     this.world.history.violations.push({ property, message: `${this.parts.name}: ${message}` });
   }
 
-  /** Records that the program asks for `intent`. */
+  /** Records that the program requested `intent`. */
   request(intent: Intent): void {
     this.world.history.requests.push({ store: this.parts.store, intent });
   }
@@ -74,7 +77,7 @@ export class Session {
     }
   }
 
-  /** Makes an SDK call on behalf of `intent`, and records what its error says about that payment. */
+  /** Makes an SDK call for `intent`. If the call fails, records what the error implies about that payment. */
   async attemptFor<T>(intent: Intent, label: string, call: () => Promise<T>): Promise<Outcome<T>> {
     const exposed = this.#exposed();
     const fullyScanned = fullyScannedIn(this.wallet.snapshot);
@@ -180,7 +183,9 @@ export class Session {
   }
 }
 
-/** Returns the number of blocks, counted from block 0, in which a snapshot claims to include non-Fog payments too. */
+/**
+ * Returns the number of blocks, starting at block 0, for which a snapshot claims to include non-Fog payments as well.
+ */
 function fullyScannedIn({ coverage, blockCount }: Snapshot): bigint {
   if (coverage.kind === "allBlocks") return blockCount;
   return coverage.kind === "recovered" && coverage.firstBlock === 0n ? coverage.blockCount : 0n;

@@ -5,7 +5,10 @@ import { REPEATED_ENTROPY } from "../world/fixtures.ts";
 import { MAIN, PARTNER } from "../world/parties.ts";
 import type { Cast } from "./cast.ts";
 
-/** Every offer wants this multiple of what it gives, so the model needs no rounding for partial fills. */
+/**
+ * The ratio of what an offer asks for to what it gives. It is a whole number, so the model needs no rounding for
+ * partial fills.
+ */
 const PRICE = 2n;
 const SIZE = 4_000n;
 const MIN_FILL = 1_000n;

@@ -4,8 +4,9 @@ import type { World } from "../world/world.ts";
 import { counterfeitOf, type Purse } from "./purse.ts";
 
 /**
- * Starts an adversary who has no keys but sees every transaction that leaves a wallet. It occupies the public keys of the
- * outputs before the transaction lands, or submits the transaction itself when the wallet may have given up on it.
+ * Starts an adversary who has no keys but sees every transaction that leaves a wallet. The adversary either occupies
+ * the transaction's output public keys before the transaction lands, or submits the transaction after the wallet may
+ * have abandoned it.
  */
 export function startObserver(world: World, purse: Purse): void {
   const { random, faults, ledger, plan } = world;

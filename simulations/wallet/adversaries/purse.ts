@@ -12,12 +12,14 @@ import { ADVERSARY_COINS } from "../world/fixtures.ts";
 import { STRANGER_KEYS } from "../world/parties.ts";
 import type { World } from "../world/world.ts";
 
-/** An output whose commitment the adversary can open. Without the opening it could not compute a range proof. */
+/** An output whose commitment the adversary can open. The adversary needs the opening to compute a range proof. */
 export interface ForgedOutput extends Amount {
   readonly txOut: TxOut;
 }
 
-/** The adversaries' money. Each forgery spends one coin, and pays whatever its outputs leave over as the fee. */
+/**
+ * The adversaries' funds. Each forgery spends one coin, and any value that its outputs do not use is paid as the fee.
+ */
 export class Purse {
   readonly #world: World;
   readonly #unspent = [...ADVERSARY_COINS];

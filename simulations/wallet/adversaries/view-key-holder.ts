@@ -16,8 +16,8 @@ const NAME = "view key";
 const FEE = 100n;
 
 /**
- * An adversary who has the account's view key, and knows its idempotency keys, their terms and the SDK's key derivation. It
- * tries to make a payment look paid, or to block it, without paying all of the payees.
+ * An adversary who has the account's view key, and who knows the account's idempotency keys, their terms and the SDK's
+ * key derivation. The adversary tries to make a payment appear paid, or to block it, without paying all of the payees.
  */
 export class ViewKeyHolder {
   readonly #world: World;
@@ -66,7 +66,7 @@ export class ViewKeyHolder {
     const amount = { value: random.pick([0n, 1n]), tokenId };
     const lockKey = generation === 0 ? oldChangeKey(intent.key) : keys.lockKey(generation);
     const lock = this.#output({ ...amount, holder: usesSavings ? SAVINGS : CHANGE }, lockKey, memo);
-    // The payees' outputs get the right keys, and all but the last may also get the right amounts.
+    // The payees' outputs get the correct keys. All of those outputs except the last may also get the correct amounts.
     const sdkLegs = legs.map(
       (leg) => ({ role: "payee", recipient: leg.holder.address, amount: leg }) as const,
     );
@@ -80,7 +80,10 @@ export class ViewKeyHolder {
     this.#submit(intent.key, random.once(8) ? counterfeitOf(lock.txOut, this.#world) : lock, decoys, false);
   }
 
-  /** Copies the account's own outputs from a transaction that has not landed, and counterfeits or omits those of the payees. */
+  /**
+   * Copies the account's own outputs from a transaction that has not landed, and counterfeits or omits the payees'
+   * outputs.
+   */
   #replay(prefix: TxPrefix): void {
     const { random } = this.#world;
     const intent = this.#world.history.requests

@@ -5,7 +5,10 @@ import type { Forgery, History, KeyErrorReport, Violation } from "./history.ts";
 import { fulfills } from "./intent.ts";
 import { type LedgerFacts, openOutput } from "./read-ledger.ts";
 
-/** Checks that a key was only rejected if it was used for other terms, or within the accepted limits of a view-key holder. */
+/**
+ * Checks that every rejection of an idempotency key was justified. Either the key was used with other terms, or a
+ * view-key holder interfered in a way that is an accepted limitation.
+ */
 export function* checkKeyErrors(history: History, facts: LedgerFacts): Iterable<Violation> {
   for (const report of history.keyErrors) {
     if (isReused(report, history, facts)) continue;
@@ -27,7 +30,10 @@ function isReused(report: KeyErrorReport, history: History, { transactions }: Le
   return landed !== undefined && (isCertain || isUnscanned(landed.blockIndex, report));
 }
 
-/** Returns whether the ledger leaves a wallet unable to distinguish the forgery from a payment of the account. */
+/**
+ * Returns whether a forgery is an accepted limitation, which means that a wallet cannot tell it from the account's own
+ * payment by reading the ledger.
+ */
 function isAcceptedLimit(
   { tx, lock, isReplay }: Forgery,
   report: KeyErrorReport,
@@ -52,7 +58,10 @@ function isUnscanned(blockIndex: bigint, { usesFog, fullyScanned }: KeyErrorRepo
   return usesFog && blockIndex >= fullyScanned;
 }
 
-/** Returns whether the account's view key opens an output that is not for a tracked subaddress. The account may own it. */
+/**
+ * Returns whether an output opens with the account's view key but is not addressed to a tracked subaddress. The account
+ * may own such an output.
+ */
 function isUntracked(txOut: TxOut): boolean {
   const holder = openOutput(txOut)?.holder;
   return holder === UNTRACKED || holder === VIEW_LOOKALIKE;

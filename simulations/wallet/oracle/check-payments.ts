@@ -11,7 +11,7 @@ const fulfillsAny = (landed: LandedTx, intents: readonly Intent[]) =>
 
 const describeAny = (intents: readonly Intent[]) => intents.map(describeIntent).join(" or ");
 
-/** Checks that each `paid` report names a block in which the payees were paid. */
+/** Checks that each `paid` report specifies a block in which the payees were paid. */
 export function* checkPaid(history: History, { transactions }: LedgerFacts): Iterable<Violation> {
   for (const { by, intents, blockIndex } of history.paid) {
     const block = transactions.filter((one) => one.blockIndex === blockIndex);
@@ -23,8 +23,8 @@ export function* checkPaid(history: History, { transactions }: LedgerFacts): Ite
 }
 
 /**
- * Returns whether a block spends a gift and contains exact copies of all outputs of the account's claim. A block does not
- * link inputs to outputs, so it then has everything that the claim itself would have added.
+ * Returns whether a block spends a gift and contains exact copies of all outputs of the account's claim. Blocks do not
+ * link inputs to outputs, so such a block contains everything that the claim itself would have added.
  */
 function isCopiedClaim({ terms }: Intent, block: readonly LandedTx[], { exposures }: History): boolean {
   if (terms.kind !== "collect" || !block.some(({ keyImages }) => keyImages.includes(terms.keyImage)))
@@ -55,7 +55,7 @@ export function* checkSpending(history: History, { transactions }: LedgerFacts):
   }
 }
 
-/** Checks that no transaction of a payment that was reported as void ever landed. */
+/** Checks that if a payment was reported as void, none of its transactions ever landed. */
 export function* checkVoid({ voids }: History, { transactions }: LedgerFacts): Iterable<Violation> {
   for (const { by, intents, txHash: reportedHash, exposed } of voids) {
     for (const landed of transactions.filter((one) => fulfillsAny(one, intents))) {

@@ -39,7 +39,10 @@ export function* checkPrivacy(history: History): Iterable<Violation> {
   }
 }
 
-/** Returns whether an output holds zero of the fee's token. That token is public, so the mask hides nothing. */
+/**
+ * Returns whether an output holds a zero amount of the fee token. The fee token is public, so the output's mask hides
+ * nothing.
+ */
 function hasPublicAmount(txOut: TxOut, { feeTokenId }: TxPrefix): boolean {
   const opened = openOutput(txOut);
   return opened?.value === 0n && opened.tokenId === feeTokenId;

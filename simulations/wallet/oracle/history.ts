@@ -37,7 +37,7 @@ export interface Exposure {
   readonly prefix: TxPrefix;
   readonly fingerprint: string;
   readonly isSigned: boolean;
-  /** In hex. Empty if the transaction is unsigned. */
+  /** The key images, in hex. Empty if the transaction is unsigned. */
   readonly keyImages: readonly string[];
 }
 
@@ -63,7 +63,10 @@ export interface KeyErrorReport {
   readonly by: string;
   readonly key: string;
   readonly code: string;
-  /** Whether the key had been requested with other terms: on any device for `anywhere`, or through the same store. */
+  /**
+   * Whether the key had been requested with other terms. `sameStore` means through the same store, and `anywhere` means
+   * on any device.
+   */
   readonly otherTerms: "none" | "anywhere" | "sameStore";
   /** The intent of the call that failed, or undefined for a status. */
   readonly intent: Intent | undefined;
@@ -76,12 +79,12 @@ export interface KeyErrorReport {
 export interface BalanceReport {
   readonly by: string;
   readonly blockCount: bigint;
-  /** By token ID. */
+  /** The balances, keyed by token ID. */
   readonly totals: ReadonlyMap<bigint, bigint>;
   /** Global indices of the outputs that the totals are based on, spent or not. */
   readonly verified: ReadonlySet<bigint>;
   readonly unverified: ReadonlySet<bigint>;
-  /** The wallet claims to know all outputs in this many blocks, including those that Fog cannot find. */
+  /** The number of blocks for which the wallet claims to know all outputs, including outputs that Fog cannot find. */
   readonly fullyScanned: bigint;
 }
 
@@ -90,7 +93,7 @@ export interface SummaryReport {
   readonly report: TxSummaryReport;
 }
 
-/** A transaction that the view-key holder made to interfere with a key. */
+/** A transaction that the view-key holder created to interfere with an idempotency key. */
 export interface Forgery {
   readonly key: string;
   readonly tx: Tx;

@@ -1,4 +1,4 @@
-/** The model: what a caller asked for, and which transactions fulfill that. */
+/** The model, which defines what a caller requested and which transactions fulfill each request. */
 import type { Amount, TxPrefix } from "@mobilecoin-ts/transaction";
 import { isOwn } from "../world/parties.ts";
 import { describeLeg, type LandedTx, type Leg, openOutput } from "./read-ledger.ts";

@@ -24,7 +24,7 @@ export interface Leg extends Amount {
 
 export interface OpenedOutput extends Leg {
   readonly sharedSecret: Uint8Array;
-  /** In hex. Defined for outputs of the account. */
+  /** The key image, in hex. It is defined for the account's outputs. */
   readonly keyImage: string | undefined;
 }
 
@@ -39,7 +39,7 @@ interface Coin extends OpenedOutput {
 export interface LandedTx {
   readonly tx: Tx;
   readonly blockIndex: bigint;
-  /** In hex. */
+  /** The key images, in hex. */
   readonly keyImages: readonly string[];
   /** The account's outputs that the transaction spends. */
   readonly spent: readonly Coin[];
@@ -110,7 +110,10 @@ export function readLedger(blocks: readonly Block[]): LedgerFacts {
   return { coins, transactions };
 }
 
-/** Identifies a transaction, signed or not, at a fraction of the cost of its hash. */
+/**
+ * Returns an identifier for a signed or unsigned transaction. It is much cheaper to compute than the transaction's
+ * hash.
+ */
 export function fingerprintOf({ inputs, outputs, fee, tombstoneBlock }: TxPrefix): string {
   const parts = [
     ...inputs.flatMap(({ ring }) => ring.map(({ publicKey }) => publicKey)),

@@ -4,8 +4,9 @@ import type { FuzzRandom } from "../../fuzz/random.ts";
 const START_DATE = Date.UTC(2026, 0, 1);
 
 /**
- * Replaces the platform's clocks and random sources until the result is disposed. Some SDK code has no option for them: for
- * example, the scanner yields to a real timer after 20 ms of real time, which would reorder events on a slow machine.
+ * Replaces the platform's clocks and random sources until the result is disposed. This is necessary because some SDK
+ * code has no option to inject them. For example, the scanner yields to a real timer after 20 ms of real time, which
+ * would reorder events on a slow machine.
  */
 export function useDeterministicGlobals(clock: Clock, random: FuzzRandom): Disposable {
   const restorers = [

@@ -1,6 +1,6 @@
 import type { FuzzRandom } from "../../fuzz/random.ts";
 
-/** An enabled fault occurs once in this many opportunities. */
+/** The odds of each enabled fault, as 1 in N opportunities. */
 const ODDS = {
   unreachable: 15,
   requestLost: 5,
@@ -27,7 +27,7 @@ export const FAULTS = Object.keys(ODDS).filter((name): name is Fault => name in 
 
 /** Decides when the faults that are enabled in a run occur. */
 export class Faults {
-  /** Faults and attacks occur only in the main phase of a run. */
+  /** Whether faults and attacks can occur. They occur only in the main phase of a run. */
   isActive = false;
   count = 0;
   readonly #enabled: ReadonlySet<Fault>;

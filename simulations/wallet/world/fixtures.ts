@@ -7,7 +7,10 @@ import { ADVERSARY, type Holder, isOwn, MAIN, PARTNER, SAVINGS } from "./parties
 
 export const BLOCK_VERSION = blockVersion(4);
 const COIN_VALUE = 1_000_000n;
-/** The random bytes behind the private key of the outputs that the partner can duplicate in an offer. */
+/**
+ * The random bytes from which a repeated private key is derived. The partner can duplicate the outputs with that key in
+ * an offer.
+ */
 export const REPEATED_ENTROPY = new Uint8Array(64).fill(5);
 
 const stream = new FuzzRandom(0, 0);
@@ -27,13 +30,13 @@ function coin(holder: Holder, tokenId: bigint, how: { isRepeated?: true; isHidde
 const coins = (count: number, holder: Holder, tokenId: bigint) =>
   Array.from({ length: count }, () => coin(holder, tokenId));
 
-/** The adversaries' money, which also fills the rings. */
+/** The adversaries' funds, which also serve as ring decoys. */
 export const ADVERSARY_COINS = [...coins(24, ADVERSARY, 0n), ...coins(8, ADVERSARY, 1n)];
 export const MAIN_COINS = [coin(MAIN, 0n, { isRepeated: true }), ...coins(2, MAIN, 0n)];
 export const SECOND_TOKEN_COINS = coins(2, MAIN, 1n);
 export const SAVINGS_COINS = [coin(SAVINGS, 0n)];
-/** Received by a wallet without Fog, so Fog cannot find it. */
+/** Funds that a non-Fog wallet received, so Fog cannot find them. */
 export const NON_FOG_COINS = [coin(MAIN, 0n, { isHidden: true })];
 export const PARTNER_COINS = [coin(PARTNER, 0n, { isRepeated: true }), ...coins(2, PARTNER, 1n)];
-/** Deposited at the end of a run if the account cannot afford its remaining payments. */
+/** Funds that are deposited at the end of a run if the account cannot afford its remaining payments. */
 export const TOP_UP_COINS = [coin(MAIN, 0n), coin(MAIN, 1n)];

@@ -21,7 +21,10 @@ type UserEvent = { readonly rng?: RngRecord; readonly ended?: EndedInvocation; r
 
 const RECORD_LENGTH = 237;
 
-/** Fog ingest and view. Unlike `MemoryView`, it skips the outputs of other users, which would dominate the CPU time of a run. */
+/**
+ * Simulates Fog ingest and Fog view. Unlike `MemoryView`, it skips other users' outputs, because processing them would
+ * dominate a run's CPU time.
+ */
 export class FogView {
   readonly #events: UserEvent[] = [];
   /** Encrypted records by search key, in hex. */

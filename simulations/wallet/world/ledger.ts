@@ -13,7 +13,7 @@ import {
 } from "@mobilecoin-ts/transaction";
 import { BLOCK_VERSION } from "./fixtures.ts";
 
-/** A block with the transactions it was made of. Wallets never see those; the oracle does. */
+/** A block and the transactions that it was built from. Only the oracle sees the transactions; wallets never do. */
 export interface Block extends ScannedBlock {
   readonly transactions: readonly Tx[];
 }
@@ -31,7 +31,7 @@ export class Ledger {
     return BigInt(this.blocks.length);
   }
 
-  /** Returns what a server reports that has only the first `blockCount` blocks. */
+  /** Returns the network state that a server would report if it had only the first `blockCount` blocks. */
   stateAt(blockCount: bigint): NetworkState {
     const txOutCount = this.blocks[Number(blockCount)]?.firstTxOutIndex ?? BigInt(this.#outputs.length);
     return { blockCount, txOutCount, blockVersion: BLOCK_VERSION, minimumFees: this.minimumFees };
@@ -47,7 +47,7 @@ export class Ledger {
     });
   }
 
-  /** Queues a valid transaction for the next block. Returns the rejection code of an invalid one. */
+  /** Queues a valid transaction for the next block. If the transaction is invalid, returns the rejection code. */
   submit(tx: Tx): string | undefined {
     const rejection = this.rejectionOf(tx);
     if (rejection === undefined) this.#pool.push(tx);

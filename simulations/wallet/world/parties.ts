@@ -29,7 +29,10 @@ export const FOG_ACCOUNT = ACCOUNT.withFog({
 });
 /** The counterparty of gifts and swaps. */
 export const PARTNER_KEYS = keysFrom(2);
-/** Payees and adversaries are subaddresses of one account. Those look unrelated, and the oracle has fewer view keys to try. */
+/**
+ * The keys of a single account whose subaddresses serve as payees and adversaries. The subaddresses look unrelated, and
+ * sharing one account means that the oracle has fewer view keys to try.
+ */
 export const STRANGER_KEYS = keysFrom(3);
 
 function holder(name: string, keys: AccountKey, index: bigint): Holder {
@@ -37,7 +40,7 @@ function holder(name: string, keys: AccountKey, index: bigint): Holder {
   return keys === ACCOUNT ? { ...base, subaddress: index } : base;
 }
 
-/** Returns an address with the spend key of `owner` whose outputs open with `viewKey`. */
+/** Returns an address that has the same spend key as `owner`, but whose outputs open with `viewKey`. */
 function lookalike(name: string, owner: Holder, viewKey: Scalar): Holder {
   const viewPublicKey = Point.decode(owner.address.spendPublicKey).multiply(viewKey).encode();
   return { name, address: { ...owner.address, viewPublicKey }, viewKey };
@@ -45,7 +48,7 @@ function lookalike(name: string, owner: Holder, viewKey: Scalar): Holder {
 
 /** A subaddress that every wallet of the account tracks. */
 export const SAVINGS_INDEX = 1n;
-/** A subaddress that a wallet tracks only after it has been named in `changeTo`. */
+/** A subaddress that a wallet tracks only after it has been specified in `changeTo`. */
 export const UNTRACKED_INDEX = 5n;
 
 export const MAIN = holder("main", ACCOUNT, 0n);

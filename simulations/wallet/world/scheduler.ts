@@ -8,7 +8,7 @@ interface Timer {
 /** A virtual clock that advances only when every task is waiting, so that the order of events is reproducible. */
 export class Scheduler implements Clock {
   #now = 0;
-  /** Sorted by time. Timers with equal times fire in the order of their creation. */
+  /** The pending timers, sorted by time. Timers with equal times fire in the order in which they were created. */
   readonly #timers: Timer[] = [];
 
   now(): number {
@@ -29,7 +29,10 @@ export class Scheduler implements Clock {
     });
   }
 
-  /** Advances time until `work` settles. Returns false if it is still pending at `limitMs`; rethrows its error. */
+  /**
+   * Advances time until `work` settles. Returns false if `work` is still pending at `limitMs`. Rethrows the error if
+   * `work` rejects.
+   */
   async run(work: Promise<void>, limitMs: number): Promise<boolean> {
     let isSettled = false;
     const settle = () => {

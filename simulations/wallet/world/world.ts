@@ -16,7 +16,10 @@ import { ACCOUNT, FOG_ACCOUNT, type Holder } from "./parties.ts";
 export class World {
   readonly plan: Plan;
   readonly random: FuzzRandom;
-  /** Kept separate from `random`, so that a change in how many bytes the SDK draws does not shift the run's choices. */
+  /**
+   * The source of random bytes. It is separate from `random`, so that a change in how many bytes the SDK draws does not
+   * affect the run's other choices.
+   */
   readonly bytes: RandomBytes;
   readonly clock: Clock;
   readonly ledger = new Ledger();
@@ -29,7 +32,7 @@ export class World {
   readonly eavesdroppers: ((prefix: TxPrefix, signed: Tx | undefined) => void)[] = [];
   /** The block interval. It is close to the SDK's poll interval, because idle polls would dominate the CPU time. */
   readonly blockMs: number;
-  /** No server lags behind this many blocks. */
+  /** The minimum block count that every server reports, however far it lags. */
   settledBlockCount = 1;
   readonly #names = new Map<string, string>();
 

@@ -19,7 +19,10 @@ export interface BlockViewProps {
   readonly verification: Verification;
   /** The field that the current URL links to. */
   readonly marked?: string | undefined;
-  /** Whether the block comes from the chain, which gives its fields permalinks. Blocks from files have none. */
+  /**
+   * Whether the block comes from the chain. If it does, its fields have permalinks. Blocks from files have no
+   * permalinks.
+   */
   readonly isOnChain: boolean;
 }
 

@@ -60,7 +60,8 @@ function Redirect({ to }: { readonly to: string }) {
 }
 
 /**
- * Returns a result's URL. Outputs and key images are linked by key because their position in the block is unknown here.
+ * Returns the URL of a search result. Outputs and key images are linked by key, because their position in the block is
+ * unknown here.
  */
 function placeOf(result: Api.SearchResult, key: string): string {
   const block = fieldAddress(result.blockIndex);

@@ -4,7 +4,7 @@ import { useContext, useEffect, useRef } from "preact/hooks";
 import { fieldAddress } from "./field-place.ts";
 import "./facts.css";
 
-/** The context that lets each fact build its own permalink. */
+/** The context that each `Fact` needs to build its permalink. */
 export interface FactsPlace {
   /** The block's index, or undefined for a block from a file, which has no permalinks. */
   readonly blockIndex: string | undefined;

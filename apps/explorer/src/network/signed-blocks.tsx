@@ -82,13 +82,14 @@ function signersOf(
   numbers: ReadonlyMap<string, number>,
 ): readonly string[] {
   const signers = new Set(blocks.flatMap(({ signatures }) => signatures.map(nameOf)));
-  // Include nodes that signed nothing, unless they could be among the unidentified signers.
+  // Also include nodes that signed nothing, but only if every signer is identified. Otherwise, an unidentified signer
+  // could be one of those nodes.
   if (signers.size > 0 && [...signers].every((signer) => numbers.has(signer))) return [...numbers.keys()];
   const rank = (signer: string) => numbers.get(signer) ?? Number.POSITIVE_INFINITY;
   return [...signers].sort((a, b) => rank(a) - rank(b) || (a < b ? -1 : 1));
 }
 
-/** Abbreviates an archive URL using its last path segment, which distinguishes it from the others. */
+/** Abbreviates an archive URL to the start of its last path segment, which distinguishes it from other archives. */
 function shortName(source: string): string {
   return (
     source

@@ -97,7 +97,9 @@ export class NewestBlocks implements Disposable {
     if (!this.#isRead) this.showWaiting();
   }
 
-  /** Reloads the list. After a long disconnection, the server does not replay the missed blocks. */
+  /**
+   * Reloads the list. This is needed after a long disconnection, because the server does not replay the missed blocks.
+   */
   async #reload(): Promise<void> {
     try {
       const { blocks, next } = await this.#api.get(`/blocks?limit=${INITIAL_ROW_COUNT}`, responses.blockPage);

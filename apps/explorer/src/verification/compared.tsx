@@ -36,8 +36,8 @@ export function Compared({ name, stated, found }: ComparedProps) {
 const GROUP = 4;
 
 /**
- * Splits `text` into groups and highlights those that differ from `other`. Numbers stay whole because their digits do
- * not line up.
+ * Splits `text` into groups of characters and highlights the groups that differ from `other`. Numbers are not split,
+ * because the digits of two numbers do not line up.
  */
 function differing(text: string, other: string): ComponentChildren {
   const groups = text.length < 32 ? [text] : (text.match(/.{1,4}/gs) ?? []);

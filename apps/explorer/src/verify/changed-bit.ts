@@ -12,9 +12,9 @@ interface Leaf {
 type Holder = { [key: string]: unknown };
 
 /**
- * Locates a single-bit corruption by flipping each bit until `holds` accepts the record. Only the original record
- * matches its hash, so the result is unambiguous. Returns undefined if more than one bit changed or the search would
- * need more than `maxTries` attempts.
+ * Locates a single-bit corruption by flipping each bit in turn until `holds` accepts the record. The result is
+ * unambiguous, because only the original record matches the hash. Returns undefined if more than one bit changed, or if
+ * the search would need more than `maxTries` attempts.
  */
 export function changedBit<T extends object>(
   record: T,

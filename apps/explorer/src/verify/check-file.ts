@@ -65,7 +65,8 @@ export class ArchiveFile {
     }
     const { block, contents } = data;
     if (block.index === 0n) this.#tree = new MerkleTree();
-    // Invalid contents would make every later root mismatch, so stop building the tree.
+    // Stop building the tree if the contents are invalid, because every later root would then be reported as a
+    // mismatch.
     if (checks.some(({ subject, outcome }) => subject === "contents" && outcome === "false")) {
       this.#tree = undefined;
     }

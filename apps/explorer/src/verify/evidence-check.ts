@@ -31,7 +31,8 @@ const DATE_ERRORS: readonly string[] = [
 ];
 
 /**
- * The error codes for a genuine processor in a vulnerable state. They occur only after all signatures have verified.
+ * The error codes that indicate a genuine processor in a vulnerable state. These errors occur only after all signatures
+ * have been verified.
  */
 const PLATFORM_ERRORS: readonly string[] = ["Advisories", "QuoteStatus"];
 
@@ -117,7 +118,10 @@ function judgeIas(report: VerificationReport): Judged {
   return "refusal" in verified ? refused(verified.refusal, body) : accepted(verified.value);
 }
 
-/** Returns a trusted identity that matches the enclave itself and allows every advisory listed in `statement`. */
+/**
+ * Returns a trusted identity that matches the enclave's own measurement and allows every advisory listed in
+ * `statement`.
+ */
 function itself(body: ReportBody, statement: string): TrustedIdentity {
   const advisories = [...new Set(statement.match(ADVISORY))];
   return {

@@ -18,8 +18,8 @@ export interface Before {
   /** The leaf count and 32-byte root hash of the Merkle tree of all earlier outputs. */
   readonly tree?: { readonly leafCount: bigint; readonly root: Uint8Array } | undefined;
   /**
-   * The block's keys that are duplicated within it or in an earlier block. By default, only the block itself is
-   * searched.
+   * The keys that appear twice in this block, or that also appear in an earlier block. By default, only this block is
+   * searched for duplicates.
    */
   readonly repeated?: readonly RepeatedKey[] | undefined;
 }
@@ -105,8 +105,8 @@ function countCheck(block: Block, { outputs }: BlockContents, parent: Block | un
 }
 
 /**
- * Checks the root element. Its range follows from the block's own output count, but its hash requires all earlier
- * outputs.
+ * Checks the root element. Its range can be derived from the block's own output count, but computing its hash requires
+ * all earlier outputs.
  */
 function rootCheck(block: Block, contents: BlockContents, tree: Before["tree"]): HeaderCheck {
   const { range, hash } = block.rootElement;

@@ -5,7 +5,7 @@ import type { RepeatedKey } from "./report.ts";
 /** Maps each key image and output public key to the index of the first block that contains it. */
 export type SeenKeys = Map<string, string>;
 
-/** Returns the block's keys that are duplicated within it or already in `seen`, and adds the new keys to `seen`. */
+/** Returns the keys that appear twice in the block or are already in `seen`, and adds the new keys to `seen`. */
 export function repeatedKeys(contents: BlockContents, blockIndex: bigint, seen: SeenKeys): RepeatedKey[] {
   const keys = [
     ...contents.keyImages.map((key, i) => ({ field: `keyImages[${i}]`, key: `image ${bytesToHex(key)}` })),

@@ -125,8 +125,8 @@ export interface BlockReport {
 }
 
 /**
- * Returns `false` if any check failed, `verified` if the file, contents and ID are valid and signed, and otherwise
- * `partly`.
+ * Returns the verdict for a set of checks. It is `false` if any check failed, `verified` if the file, contents and ID
+ * are valid and the block is signed, and `partly` otherwise.
  */
 export function verdictOf(checks: readonly Check[]): Verdict {
   if (checks.some(({ outcome }) => outcome === "false")) return "false";

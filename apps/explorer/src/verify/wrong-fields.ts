@@ -16,12 +16,15 @@ import type { Check, WrongField } from "./report.ts";
 
 const HEADER_TRIES = 2_000;
 /**
- * The hashing budget for locating a flipped bit in the contents. It takes about three seconds and covers a dozen
- * outputs.
+ * The maximum number of bytes to hash while searching for a flipped bit in the block contents. Hashing this many bytes
+ * takes about three seconds, and is enough for a block with a dozen outputs.
  */
 const MAX_HASHED_BYTES = 60_000_000;
 
-/** Locates the invalid fields of a block that failed a check, as precisely as its hashes allow. */
+/**
+ * Returns the invalid fields of a block that failed a check. The fields are identified as precisely as the block's
+ * hashes allow.
+ */
 export function wrongFields({ block, contents }: BlockData, checks: readonly Check[]): WrongField[] {
   const wrong = (...subjects: Check["subject"][]) =>
     checks.filter(({ subject, outcome }) => outcome === "false" && subjects.includes(subject));
@@ -40,14 +43,17 @@ export function wrongFields({ block, contents }: BlockData, checks: readonly Che
   for (const check of checks) {
     if (check.subject === "unique") found.push(...check.repeated.map(({ field }) => ({ field })));
   }
-  // A modified header invalidates every signature, so blame the signatures only if the header is intact.
+  // A modified header invalidates every signature, so report the signatures as invalid only if the header is intact.
   if (header === undefined) {
     found.push(...wrong("signature", "metadata", "evidence").map(({ subject }) => ({ field: subject })));
   }
   return found;
 }
 
-/** Returns the single field whose correction makes the ID valid, or the whole header if there is no such field. */
+/**
+ * Returns the header field that makes the block ID valid when it is corrected. If no single field does, reports the
+ * whole header as invalid.
+ */
 function wrongHeaderField(block: Block, contents: BlockContents): WrongField {
   const contentsHash = blockContentsHash(contents);
   if (isBlockIdValid({ ...block, contentsHash })) {

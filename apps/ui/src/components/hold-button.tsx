@@ -71,7 +71,7 @@ export function HoldButton({ children, onConfirm, kind = "main", busy = false, d
       }}
       onBlur={release}
       onClick={(event) => {
-        // Only clicks without a pointer come from assistive technology.
+        // Treat a click as coming from assistive technology only if no pointer caused it.
         if (event.detail !== 0 || busy) return;
         if (pressedOnce.value) onConfirm();
         pressedOnce.value = !pressedOnce.value;

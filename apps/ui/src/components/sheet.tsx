@@ -14,8 +14,8 @@ export interface SheetProps {
   /** The footer buttons, which are always visible. Put the primary action last. */
   readonly actions?: ComponentChildren;
   /**
-   * The position on desktops. Use `right` for details of content that should stay visible. Phones always use a bottom
-   * sheet.
+   * The dialog's position on desktops. Use `right` to show details while the related content stays visible. Phones
+   * always use a bottom sheet.
    */
   readonly side?: "centre" | "right" | undefined;
 }

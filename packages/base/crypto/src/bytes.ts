@@ -51,7 +51,9 @@ export function hexToBytes(hex: string): Uint8Array {
 
 const nativeEqual = globalThis.process?.getBuiltinModule?.("node:crypto").timingSafeEqual;
 
-/** The length from which Node.js's native comparison beats a JavaScript loop, including call overhead. */
+/**
+ * The minimum length at which Node.js's native comparison is faster than a JavaScript loop, including call overhead.
+ */
 const LONG = 128;
 
 /** Returns whether two byte strings are equal. The running time depends only on their lengths. */

@@ -91,7 +91,7 @@ export const d = {
   /** A 64-byte Ed25519 signature. */
   ed25519Signature: bytes("ed25519-sig", 64),
 
-  /** A list of any type except u8, for which you use `bytes`. Omitted from a struct if empty. */
+  /** A list of any type except u8. For a list of u8, use `bytes`. Omitted from a struct if empty. */
   list,
 
   /** An optional value. A present value is hashed without a wrapper. */

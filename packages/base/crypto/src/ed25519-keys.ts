@@ -5,8 +5,8 @@ import { bytesToHex } from "./bytes.ts";
 const MAX_KEYS = 1024;
 
 /**
- * The number of verifications after which a key gets a precomputed table (which pays off after as many again), and the
- * maximum number of tables.
+ * `TABLE_AFTER` is the number of verifications after which a key gets a precomputed table. The table pays for itself
+ * after the same number of further verifications. `MAX_TABLES` is the maximum number of tables.
  */
 const TABLE_AFTER = 8;
 const MAX_TABLES = 32;
@@ -49,7 +49,7 @@ export function verifyingKey(publicKey: Uint8Array): EdwardsKey | undefined {
   return found?.key;
 }
 
-/** Frees all tables. Keys that are still in use will soon rebuild theirs. */
+/** Frees all precomputed tables. Keys that are still in use will soon get new tables. */
 function freeTables(): void {
   for (const found of withTables) {
     found.key.dispose();

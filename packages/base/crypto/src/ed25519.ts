@@ -82,7 +82,7 @@ export function ed25519VerifyStrict(
 
 /**
  * Checks that 32 bytes decompress to an Ed25519 public key, as decoders require. Small-order points and unreduced
- * coordinates are accepted here, although verification rejects the former. Throws `LengthMismatch` or
+ * coordinates are accepted here, although signature verification rejects small-order points. Throws `LengthMismatch` or
  * `InvalidPublicKey`.
  */
 export function checkEd25519PublicKey(publicKey: Uint8Array): void {

@@ -12,7 +12,8 @@ export const BLOCK_LENGTH = 166;
 export const BLOCKS_ADDRESS: number = STATE_LENGTH + 8;
 
 /**
- * The address of the byte that holds the last operation's offset in the current block plus one, or 0 if there is none.
+ * The address of the byte that records where the last operation started. The byte holds that operation's offset in the
+ * current block plus one, or 0 if no operation started in the block.
  */
 export const BEGIN_ADDRESS: number = BLOCKS_ADDRESS - 1;
 

@@ -25,8 +25,8 @@ export function decodePem(label: PemLabel | undefined, text: string): Uint8Array
 }
 
 /**
- * Returns the contents of every PEM block with the given label, in order. Throws `InvalidPem` if there are none or one
- * is invalid.
+ * Returns the contents of every PEM block with the given label, in order. Throws `InvalidPem` if there is no such block
+ * or if any of them is invalid.
  */
 export function decodePemBlocks(label: PemLabel | undefined, text: string): Uint8Array[] {
   const blocks = [

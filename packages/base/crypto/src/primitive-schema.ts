@@ -11,7 +11,8 @@ const PRIM = utf8("prim");
  * Prepares a primitive type for hashing.
  *
  * @param encode Returns the content, as bytes or a 64-bit integer.
- * @param usualLength The typical content length, at which the value is written in a single copy with its neighbors.
+ * @param usualLength The typical content length. A value of this length is written together with its neighbors in a
+ * single copy.
  */
 function primitive<T>(
   type: string,

@@ -42,7 +42,7 @@ export function none(context: Uint8Array): Uint8Array {
   return prepareMessage(context, new Uint8Array(0));
 }
 
-/** Returns a writer for the parts that merges as many as possible into each copy. */
+/** Returns a function that writes the parts, combining as many of them as possible into each copy operation. */
 export function joined<T>(parts: readonly Part<T>[]): Write<T> {
   const writers: Write<T>[] = [];
   let piece: (Uint8Array | Slot)[] = [];
@@ -90,7 +90,7 @@ function templateWriter<T>(piece: readonly (Uint8Array | Slot)[]): Write<T> {
     length += part.filled!.length;
   }
   return (strobe, value) => {
-    // Read all values before writing any, because reading one may compute another hash.
+    // Read all values before writing any of them, because reading a value may compute another hash.
     const contents = new Array<Content>(slots.length);
     let fits = true;
     for (let i = 0; i < slots.length; i++) {

@@ -52,8 +52,8 @@ export class EdwardsKey implements Disposable {
   }
 
   /**
-   * Precomputes a table that makes `commitment` three times faster. Building it costs about three calls, and it uses 80
-   * KiB of kernel memory until `dispose` is called.
+   * Precomputes a table that makes `commitment` three times faster. Building the table costs about as much as three
+   * `commitment` calls. The table uses 80 KiB of kernel memory until `dispose` is called.
    */
   makeTable(): void {
     if (this.#table !== undefined) return;

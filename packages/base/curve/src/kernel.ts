@@ -5,7 +5,10 @@ import type { KernelExports } from "./instantiate.ts";
 const TWICE_BASE =
   "jI2\x10\xf7I\x9c\xd1\x7f\xec\xb5\x10\xae\x0c\xea#\xa1\x10\xe8\xd5\xb9\x01\xf8\xac\xad\xd3\t\x5cs\xa3\xb9\x19";
 
-/** Checks that a variant computes correctly. The fused variant does not if the CPU lacks fused multiply-add. */
+/**
+ * Checks that a kernel variant computes correct results. The fused variant fails this test if the CPU does not support
+ * fused multiply-add.
+ */
 function passesSelfTest(candidate: KernelExports): boolean {
   const at = candidate.io();
   candidate.double(at, candidate.basePoint());

@@ -8,7 +8,7 @@ const ODD_MULTIPLES_BYTES = 8 * POINT_BYTES;
 /** The kernel addresses of products, alternating between a scalar and its point (or static table). */
 export type ProductList = number[];
 
-/** The number of points from which a static table's buckets cost less than the doublings that they save. */
+/** The minimum number of points at which a static table's buckets cost less than the doublings that they save. */
 export const STATIC_FROM = 28;
 
 /** Returns the window width that needs the fewest field multiplications for n points. */
@@ -16,7 +16,7 @@ function bucketBits(n: number): number {
   let best = 4;
   let least = Number.POSITIVE_INFINITY;
   for (let bits = 4; bits <= 13; bits++) {
-    // It takes seven multiplications per two points, and eighteen per two buckets.
+    // Each window takes seven multiplications per two points, and eighteen per two buckets.
     const cost = Math.ceil(253 / bits) * (3.5 * n + 9 * 2 ** (bits - 1));
     if (cost < least) {
       least = cost;

@@ -52,7 +52,7 @@ export class PointVector implements Disposable {
       for (let lane = 0; lane < lanes; lane++) {
         const encoding = encodings[i + lane]!;
         if (encoding.length === ENCODED_BYTES) memory().set(encoding, bytesSlot(lane));
-        // An odd first byte is never valid.
+        // Replace an encoding of the wrong length with one that fails to decode. An odd first byte is never valid.
         else memory().fill(1, bytesSlot(lane), bytesSlot(lane) + ENCODED_BYTES);
       }
       const at = vector.address + i * POINT_BYTES;

@@ -10,7 +10,7 @@ const CARRIAGE_RETURN = 0x0d;
 export function positionAt(text: string, index: number): LineAndColumn {
   let line = 1;
   let column = 1;
-  // Counts in place, because the text may be a request body of many megabytes.
+  // Count without copying the text, because it may be a request body of many megabytes.
   for (let at = 0; at < Math.min(index, text.length); at++) {
     const code = text.codePointAt(at) ?? 0;
     if (code > 0xffff) at++;

@@ -9,7 +9,7 @@ export interface Shape<T> {
   readonly write: (value: T) => Document;
 }
 
-/** The largest map in which to look for misspelled keys. Larger maps are not written by hand. */
+/** The maximum size of a map that is checked for misspelled keys. Larger maps are not written by hand. */
 const MAX_COMPARED_NAMES = 100;
 
 const U32_MAX = 0xffff_ffffn;

@@ -11,9 +11,9 @@ export interface UnknownKey {
 }
 
 /**
- * Finds keys that the schema does not recognize at their position, since a misspelled key is effectively missing. Keys
- * that start with a symbol, such as `_comment` and `$schema`, are annotations. A key that repeats across array elements
- * is reported only once.
+ * Finds keys that the schema does not recognize at their position, because a misspelled key has the same effect as a
+ * missing one. Keys that start with a symbol, such as `_comment` and `$schema`, are treated as annotations. A key that
+ * repeats across array elements is reported only once.
  *
  * @param known The same document as written by its schema, which includes every valid key.
  * @param allowAnnotations Whether annotation keys are allowed.

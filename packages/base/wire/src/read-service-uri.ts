@@ -3,7 +3,7 @@ import { SERVICES, type ServiceKind } from "./services.ts";
 
 const UTF8 = new TextDecoder("utf-8", { fatal: true, ignoreBOM: true });
 
-/** The components of a service URI, excluding the interpretation of its query parameters. */
+/** The components of a service URI. Query parameters are not interpreted. */
 export interface ServiceUriParts {
   /** The normalized URL, whose path ends with a slash. */
   readonly url: URL;

@@ -14,7 +14,7 @@ export interface ProvidedBlock {
   readonly block: Block;
   /** The block's encoded outputs. They are passed to an enclave or a wallet without being decoded. */
   readonly txOuts: readonly Uint8Array[];
-  /** 32 bytes each. */
+  /** The block's key images, 32 bytes each. */
   readonly keyImages: readonly Uint8Array[];
   readonly timestamp: BlockTimestamp;
 }

@@ -3,8 +3,8 @@ import type { RandomBytes } from "@mobilecoin-ts/curve";
 import { ObliviousError } from "./error.ts";
 
 /**
- * Untrusted memory or a file that others can read and modify. It holds fixed-length ciphertexts in slots numbered from
- * 0. It sees which tree paths are accessed, which reveals nothing (06 section 2.21).
+ * Untrusted memory, or a file that others can read and modify. It holds fixed-length ciphertexts in slots numbered from
+ * 0. The storage can see which tree paths are accessed, but that reveals nothing (06 section 2.21).
  */
 export interface OutsideStorage {
   /** Allocates `places` slots of `length` bytes each. */

@@ -10,7 +10,8 @@ const OVERFLOW = 2;
 const INVALID_KEY = LOOK_UP_CODES.invalidKey;
 
 /**
- * The bucket size in bytes that benchmarks best. Larger buckets take longer to copy, and smaller ones fill less evenly.
+ * The bucket size in bytes that performs best in benchmarks. Larger buckets take longer to copy, and smaller ones fill
+ * less evenly.
  */
 const BUCKET_BYTES = 512;
 

@@ -24,8 +24,9 @@ export type AddedBlock =
   | { readonly kind: "scannedByAnother" };
 
 /**
- * Stores a block atomically, together with its new invocation if there is one. If the same invocation already stored
- * the block, it returns `added`, because an earlier attempt committed without the caller receiving the result.
+ * Stores a block atomically, together with its new invocation if there is one. Also returns `added` if the same
+ * invocation has already stored the block. In that case, an earlier attempt committed but the caller did not receive
+ * the result.
  */
 export async function addBlock(
   sql: Sql,
@@ -59,7 +60,10 @@ export async function addBlock(
   }
 }
 
-/** Returns the invocation's id if it stored this block. No other server shares its id or its egress key. */
+/**
+ * Returns the invocation's id if that invocation stored this block. No other server has the same invocation id or
+ * egress key.
+ */
 async function ownBlock(
   sql: Sql,
   invocation: bigint | NewInvocation,

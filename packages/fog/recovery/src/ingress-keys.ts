@@ -17,8 +17,8 @@ export interface IngressKeyStatus {
   /** The index of the first block scanned with the key. */
   readonly startBlock: bigint;
   /**
-   * The highest expiry ever published: the first block in which senders may no longer use the key. 0 if none was
-   * published.
+   * The highest expiry ever published, or 0 if none was published. The expiry is the first block in which senders may
+   * no longer use the key.
    */
   readonly publicKeyExpiry: bigint;
   readonly retired: boolean;
@@ -26,7 +26,7 @@ export interface IngressKeyStatus {
 }
 
 export interface IngressKeyRecord extends IngressKeyStatus {
-  /** 32 bytes. */
+  /** The 32-byte ingress public key. */
   readonly ingressPublicKey: Uint8Array;
   /** The index of the last block scanned with the key, or undefined if there is none. */
   readonly lastScannedBlock: bigint | undefined;
@@ -36,7 +36,7 @@ export interface IngressKeyFilter {
   readonly startBlockAtLeast?: bigint;
   readonly includeLost?: boolean;
   readonly includeRetired?: boolean;
-  /** Whether to return only keys that have scanned at least one block but have not reached their expiry. */
+  /** Whether to return only keys that have been used to scan at least one block but have not reached their expiry. */
   readonly onlyUnexpired?: boolean;
 }
 

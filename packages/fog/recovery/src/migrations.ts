@@ -2,7 +2,10 @@ import { RecoveryError } from "./error.ts";
 import { type Queries, type Sql, textOf } from "./sql.ts";
 
 interface Migration {
-  /** The version as the reference's migration tool records it, so that either tool can continue from the other. */
+  /**
+   * The version in the format that the reference's migration tool records, so that a database migrated by either tool
+   * can be upgraded by the other.
+   */
   readonly version: string;
   readonly statements: readonly string[];
 }

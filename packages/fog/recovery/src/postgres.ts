@@ -73,7 +73,8 @@ export function postgres(options: PostgresOptions): Sql {
   });
   // Without a listener, losing an idle connection would crash the process.
   pool.on("error", options.onIdleError ?? (() => undefined));
-  // Losing a connection mid-transaction would also crash it. The statement reports that error itself.
+  // Losing a connection during a transaction would also crash the process. The running statement already reports that
+  // error.
   pool.on("connect", (client) => client.on("error", () => undefined));
 
   async function surviving<T>(work: (attempt: number) => Promise<T>): Promise<T> {

@@ -94,7 +94,8 @@ export class RecoveryDatabase implements AsyncDisposable {
   }
 
   /**
-   * Marks a key as lost. Wallets are notified to scan its remaining blocks, up to its expiry, themselves.
+   * Marks a key as lost. Wallets are notified that they must scan the key's remaining blocks themselves, up to the
+   * key's expiry.
    *
    * @throws RecoveryError `MissingIngressKey`; `UserEventSchemaViolation` if the loss was already reported
    */

@@ -6,7 +6,7 @@ import { bytesOf, type Sql, textOf, toBigint, u64Of } from "./sql.ts";
 export interface StoredReport {
   /** The report id, which has at most 64 characters and is usually empty. */
   readonly fogReportId: string;
-  /** 32 bytes. */
+  /** The 32-byte ingress public key. */
   readonly ingressPublicKey: Uint8Array;
   /** The enclave's evidence (05 section 2.5). */
   readonly evidence: Uint8Array;

@@ -12,7 +12,7 @@ type UserEventContent =
   | {
       readonly kind: "newInvocation";
       readonly invocation: bigint;
-      /** 32 bytes. */
+      /** The 32-byte egress public key. */
       readonly egressPublicKey: Uint8Array;
       readonly rngVersion: number;
       readonly startBlock: bigint;
@@ -30,8 +30,9 @@ type NewEvent =
 export const NO_EVENTS = 2n ** 63n - 1n;
 
 /**
- * Adds an event within a transaction. Such transactions are serialized: a wallet that has seen event 9 requests only
- * later events, so event 8 must not become visible afterwards.
+ * Adds an event within a transaction. Transactions that add events are serialized, so that events become visible in id
+ * order. A wallet that has seen event 9 requests only later events, so it would miss event 8 if that became visible
+ * afterwards.
  */
 export async function addEvent(queries: Queries, event: NewEvent): Promise<void> {
   await queries.query("SELECT pg_advisory_xact_lock(hashtext('user_events'))");

@@ -4,7 +4,7 @@ import { ArchiveFile, type FileRow } from "../check-file.ts";
 import { type VerifiedBlock, verifyBlock } from "../verified-block.ts";
 import type { Answer, BlockRequest, Request } from "./messages.ts";
 
-/** The number of rows per batch, which takes a few tens of milliseconds to verify. */
+/** The number of rows per batch. Verifying one batch takes a few tens of milliseconds. */
 const ROWS_PER_BATCH = 25;
 
 /** Handles the page's requests independently of each other. */

@@ -100,7 +100,8 @@ export class NoiseHandshake {
 
   /**
    * Processes the peer's message and returns its payload. Throws `ReadOutOfOrder`, `MessageTooShort` or `Aead`. After
-   * either of the last two, the handshake is unusable and must be restarted with a new ephemeral key (05 section 2.6).
+   * `MessageTooShort` or `Aead`, the handshake is unusable and must be restarted with a new ephemeral key (05 section
+   * 2.6).
    */
   read(message: Uint8Array): Uint8Array {
     const tokens = this.#take(false);

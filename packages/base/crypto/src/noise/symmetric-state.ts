@@ -44,7 +44,7 @@ export class NoiseSymmetricState {
     return out;
   }
 
-  /** Throws `MessageTooShort` or `Aead`. */
+  /** Decrypts `data` and mixes the ciphertext into the handshake hash. Throws `MessageTooShort` or `Aead`. */
   decryptAndHash(data: Uint8Array): Uint8Array {
     const out = this.#cipher === undefined ? data.slice() : this.#cipher.decrypt(this.#hash, data);
     this.mixHash(data);

@@ -236,7 +236,7 @@ export class JsonReader {
 
   /** Reports a duplicate key, as an error in strict mode and as a warning otherwise. */
   #reportDuplicateKey(offset: number): void {
-    // Finding the line and column takes a pass over the text.
+    // Return early if nothing will be reported, because finding the line and column takes a pass over the text.
     if (!this.#isStrict && this.#onWarning === undefined) return;
     const reason = `${describePath(this.#path)} is defined more than once`;
     if (this.#isStrict) throw this.#error(offset, `${reason}: remove one of them`);

@@ -61,8 +61,8 @@ export function wrapper<T>(name: string, rule: WrapperRule<T>): Codec<T> {
 
 /**
  * Creates a wrapper codec for opaque fixed-length bytes, which default to zeros. The default is a single shared array
- * and must not be modified. It is shared because decoding initializes every field with it and almost always replaces
- * it.
+ * and must not be modified. Sharing is worthwhile because decoding initializes every field with the default and then
+ * almost always overwrites the field.
  */
 export function fixedBytes(name: string, length: number): Codec<Uint8Array> {
   const zeros = new Uint8Array(length);

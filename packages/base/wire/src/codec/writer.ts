@@ -3,7 +3,7 @@ import type { WireType } from "@bufbuild/protobuf/wire";
 const UTF8 = new TextEncoder();
 const MAX_UINT32 = 0xffff_ffff;
 
-/** The length from which a byte string bypasses the buffer and is copied directly into the result. */
+/** The minimum length at which a byte string bypasses the buffer and is copied directly into the result. */
 const LONG = 4096;
 
 /** The size of the largest buffer to retain for the next writer. */
@@ -19,9 +19,11 @@ interface Insertion {
 let spare: Uint8Array | undefined;
 
 /**
- * Writes fields sequentially into a single buffer. The runtime's writer allocates an array for every field and message,
- * which dominates the encoding time of a transaction with two thousand of them. The buffer is reused between writers,
- * and long byte strings bypass it, because allocating more buffer memory triggers full garbage collections more often.
+ * Writes fields sequentially into a single buffer. By contrast, the protobuf runtime's writer allocates an array for
+ * every field and message. A transaction has two thousand of those, so the allocations dominate its encoding time.
+ *
+ * The buffer is reused between writers, and long byte strings bypass it, because allocating more buffer memory triggers
+ * full garbage collections more often.
  */
 export class LedgerWriter {
   #bytes: Uint8Array;

@@ -6,7 +6,9 @@ import type { IngestSummary } from "@mobilecoin-ts/wire/gen/ingest_common_pb";
 import { AccountIngestAPI, type IngressPublicKeyRecord } from "@mobilecoin-ts/wire/gen/ingest_pb";
 
 const RETRY_DELAY_MS = 100;
-/** The request timeout. It is long because activation contacts every peer, and the peers make calls too. */
+/**
+ * The request timeout. It is long because activation contacts every peer, and each peer then makes calls of its own.
+ */
 const ANSWER_MS = 60_000;
 
 export interface IngestClientOptions {

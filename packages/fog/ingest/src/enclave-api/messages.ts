@@ -84,8 +84,8 @@ export interface ScannedTxOuts {
   /** The records in output order. An output has no record if its hint contains an invalid public key. */
   readonly records: readonly EncryptedTxOutRecord[];
   /**
-   * The new egress key, if the user table filled up and the key was rotated. All search keys in `records` derive from
-   * it.
+   * The new egress key, if the user table filled up and the key was rotated. All search keys in `records` are then
+   * derived from the new key.
    */
   readonly newEgressKey: KexRngPublicKey | undefined;
 }

@@ -34,7 +34,7 @@ export interface BlockScannerOptions {
 
 interface ScannedBlock {
   readonly records: readonly EncryptedTxOutRecord[];
-  /** The egress keys used for these records that wallets do not know yet, in order. */
+  /** The new egress keys that were used for these records, in order. Wallets do not know these keys yet. */
   readonly newEgressKeys: readonly KexRngPublicKey[];
 }
 

@@ -22,7 +22,7 @@ export function addPeerService(router: ConnectRouter, options: PeerServiceOption
   const { enclave, controller, state, localNodeId, logger } = options;
   addAttestedService(router, {
     context: "peer_auth",
-    // Only the measurement is checked: this port is private to the cluster, and the enclaves attest each other.
+    // Check only the measurement. This port is private to the cluster, and the enclaves attest each other.
     checkChainId: () => undefined,
     authenticate: () => undefined,
     accept: (message) => enclave.calls.peerAccept(message),

@@ -174,7 +174,10 @@ function requireDistinct(peers: readonly ServiceUri[]): void {
   );
 }
 
-/** Restores the saved state, except for the mode, which peers must confirm, and the egress key, which is new. */
+/**
+ * Restores the saved state, with two exceptions: the mode must first be confirmed by the peers, and the egress key is
+ * always new.
+ */
 function restore(state: ServerState, saved: IngestSummary, localNodeId: string, logger: Logger): void {
   state.expiryWindow = saved.pubkeyExpiryWindow;
   state.nextBlock = saved.nextBlockIndex;

@@ -12,7 +12,7 @@ import { IngestProgram, type IngestProgramOptions } from "../enclave/ingest-prog
 const NOW = new Date("2026-11-21T08:00:00Z");
 const authority = createDevelopmentRoot({ now: NOW });
 
-/** Prepends the measurement instead of encrypting. */
+/** Returns a fake sealing implementation that prepends the measurement instead of encrypting. */
 function testSealing({ mrEnclave }: QuotingPlatform): Sealing {
   return {
     seal: (plaintext) => concat(mrEnclave, plaintext),

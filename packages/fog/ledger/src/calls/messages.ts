@@ -14,7 +14,7 @@ export interface SpentBlock {
   readonly index: bigint;
   /** The block's timestamp in Unix seconds, or `NO_TIMESTAMP`. */
   readonly timestamp: bigint;
-  /** 32 bytes each. */
+  /** The spent key images, 32 bytes each. */
   readonly keyImages: readonly Uint8Array[];
   /** The number of TxOuts in the entire ledger. */
   readonly txOutCount: bigint;

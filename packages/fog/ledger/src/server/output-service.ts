@@ -21,7 +21,8 @@ export interface OutputServiceOptions {
 
 /**
  * Registers `fog_ledger.FogMerkleProofAPI`, which serves outputs with membership proofs for rings (07 section 2.10.1).
- * The enclave hides requests from the network, but not from the operator, whose ledger is read.
+ * The enclave hides requests from network observers. It cannot hide them from the operator, because the outputs are
+ * read from the operator's ledger.
  */
 export function addOutputService(router: ConnectRouter, options: OutputServiceOptions): void {
   const { enclave, provider, auth, admit, log } = options;

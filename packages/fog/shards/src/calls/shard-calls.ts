@@ -12,8 +12,8 @@ import { type BlockRange, blockRangeCodec } from "@mobilecoin-ts/fog";
 import { type Codec, f, message } from "@mobilecoin-ts/wire";
 
 /**
- * One ciphertext for each store that has a session with the router's enclave. Each store responds to the one it can
- * decrypt.
+ * One ciphertext for each store that has a session with the router's enclave. Each store responds to the ciphertext
+ * that it can decrypt.
  */
 export interface RouterMessages {
   readonly messages: readonly NonceMessage[];
@@ -86,6 +86,6 @@ export const shardCalls = {
   collate: call(shardRepliesCodec, attestedMessageCodec, REPLIES),
   /** Store: responds to the first message that is addressed to it. */
   answerRouter: call(routerMessagesCodec, nonceMessageCodec, { maxInput: 512 * MIB, maxOutput: 64 * MIB }),
-  /** Store with all blocks: responds to a client's query directly, without a router. */
+  /** Store: responds to a client's query directly, without a router. This call is for a store that has all blocks. */
   answerClient: call(attestedMessageCodec, attestedMessageCodec, { maxInput: 5 * MIB, maxOutput: 64 * MIB }),
 };

@@ -47,7 +47,8 @@ export class RouterMetrics {
 }
 
 /**
- * Returns the first label of a store's host name, as in Kubernetes, or the full address if it has no dotted host name.
+ * Returns a store's short name. This is the first label of its host name, as in Kubernetes, or the full address if the
+ * host name has no dots.
  */
 function shortName(address: string): string {
   return /^(?:[^/]*:\/\/)?([^.:/]*[a-z][^.:/]*)\./i.exec(address)?.[1] ?? address;

@@ -11,7 +11,7 @@ import type { ShardEnclave, StoreAnswer, StoreReply } from "./store-connection.t
 import { StoreSessions } from "./store-sessions.ts";
 
 const DEFAULT_TRIES = 3;
-/** The number of extra attempts allowed for establishing sessions, which do not count as store failures. */
+/** The number of extra attempts allowed for establishing sessions. These attempts do not count as store failures. */
 const AUTHENTICATION_ROUNDS = 2;
 
 export interface ShardRouterOptions {
@@ -134,7 +134,7 @@ export class ShardRouter implements ClientQueries {
     return replies;
   }
 
-  /** Queries one store. An unreachable store is treated as a failed one, so it is retried. */
+  /** Queries one store. An unreachable store is treated like a store that failed, so the query is retried. */
   async #ask(
     shard: Shard,
     messages: readonly NonceMessage[],

@@ -1,7 +1,10 @@
 import { SEARCH_CODES } from "@mobilecoin-ts/fog";
 import { type Codec, f, message } from "@mobilecoin-ts/wire";
 
-/** The size of a record slot: one byte that holds the number of unused bytes, followed by the payload. */
+/**
+ * The size of a record slot. A slot consists of one byte that holds the number of unused bytes, followed by the
+ * payload.
+ */
 export const PLACE_LENGTH = 240;
 
 /** The maximum payload length in bytes. */

@@ -17,8 +17,8 @@ import {
 } from "./view-part.ts";
 
 /**
- * The maximum number of keys per query. Clients send at most 500, and a response for this many is close to gRPC's
- * default size limit.
+ * The maximum number of keys per query. Clients send at most 500. A response for the maximum number of keys is close to
+ * gRPC's default size limit.
  */
 const MAX_SEARCH_KEYS = 4096;
 

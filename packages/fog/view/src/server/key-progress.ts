@@ -6,8 +6,8 @@ import type { BlockCount, BlockIndex } from "@mobilecoin-ts/transaction";
 const FOR_EVER = 2n ** 64n - 1n;
 
 /**
- * Returns the blocks that must be loaded for a key, which are those in which senders may have used it (06 section
- * 2.8.1).
+ * Returns the range of blocks that must be loaded for a key. These are the blocks in which senders may have used the
+ * key (06 section 2.8.1).
  */
 function blocksOf(key: IngressKeyRecord): BlockRange {
   const { startBlock, lastScannedBlock, lost, retired, publicKeyExpiry } = key;
@@ -43,9 +43,10 @@ export class KeyProgress {
   }
 
   /**
-   * Returns the height below which the store's blocks are complete, and the key that is holding it back, if any.
+   * Returns the height below which the store's blocks are complete, and the key that limits this height, if any.
    *
-   * @param keys All ingress keys, read after the loaded blocks. Senders can use a key only once it is in the database.
+   * @param keys All ingress keys. Read them after loading the blocks, because senders can use a key only once it is in
+   * the database.
    */
   height(keys: readonly IngressKeyRecord[]): {
     readonly blockCount: BlockCount;
