@@ -2,7 +2,7 @@
 import { z } from "zod";
 import type { FuzzRandom } from "../../fuzz/random.ts";
 import { ApiError, attempt } from "../world/api-client.ts";
-import { addressOf, b58, HOT, UNIT } from "../world/parties.ts";
+import { addressOf, b58, HOT, TOP_UP } from "../world/parties.ts";
 import type { Location, Order } from "../world/records.ts";
 import { NotYet, type World } from "../world/world.ts";
 import { deposit } from "./depositors.ts";
@@ -79,7 +79,7 @@ async function handleRejection(
   if (lacksFunds && from !== undefined) {
     // Other withdrawals may have spent this subaddress's outputs.
     for (const { amount } of payees)
-      deposit(world, { party: HOT, subaddress: from }, { ...amount, value: amount.value + UNIT });
+      deposit(world, { party: HOT, subaddress: from }, { ...amount, value: amount.value + TOP_UP });
     await world.clock.sleep(3_000);
   } else if ((lacksFunds && !error.retryable) || !world.network.isFaulty) {
     world.report("unavailable", `${key} was rejected although the account has the funds: ${error.message}`);

@@ -8,7 +8,7 @@ import { z } from "zod";
 import { bareSigner } from "../../wallet/bare-signer.ts";
 import { ApiError, anything, attempt, u64 } from "../world/api-client.ts";
 import { TOMBSTONE_DISTANCE } from "../world/mortal-service.ts";
-import { addressOf, b58, COLD, HOT, UNIT } from "../world/parties.ts";
+import { addressOf, b58, COLD, HOT, TOP_UP, UNIT } from "../world/parties.ts";
 import type { Location } from "../world/records.ts";
 import type { World } from "../world/world.ts";
 import { deposit, giftStatus } from "./depositors.ts";
@@ -256,7 +256,7 @@ function buildFunded<T>(
     const built = await attempt(build());
     if (!(built instanceof ApiError)) return built;
     if (/^(InsufficientFunds|WouldNeedDefragmentation)/.test(built.code)) {
-      deposit(world, from, { ...amount, value: amount.value + UNIT });
+      deposit(world, from, { ...amount, value: amount.value + TOP_UP });
       await world.clock.sleep(3_000);
     }
     throw built;

@@ -154,7 +154,8 @@ export class BlockClassifier {
     const remaining = claimed > unexplained ? unexplained : unexplained - claimed;
     // A transaction that no memo explains may also have spent outputs of unassigned addresses.
     if (remaining > 0n && this.#facts.orphaned > 0n) return "unknownSpends";
-    // If another output is mistaken for the change, its payer has paid in at least as much as is credited.
+    // The rules below may mistake another customer's deposit for the change, and credit the change instead. They do so only if that
+    // deposit is worth at least as much, so the total credited never exceeds the total received.
     const total = sum(candidates.map((candidate) => candidate.value));
     if (value < spentHere) {
       return isBalanced && claims.every((claim) => total <= claim.value) ? "deposit" : this.#uncertain;

@@ -1,17 +1,12 @@
 import { bytesToHex } from "@mobilecoin-ts/crypto";
 import type { LedgerStore } from "@mobilecoin-ts/ledger-store";
 import { LruMap } from "@mobilecoin-ts/runtime";
-import {
-  type LedgerAccess,
-  OutputLookup,
-  type PaymentAccess,
-  type ProvenTxOut,
-  SdkError,
-} from "@mobilecoin-ts/sdk";
+import { type LedgerAccess, OutputLookup, type PaymentAccess, type ProvenTxOut } from "@mobilecoin-ts/sdk";
 import type { BlockIndex } from "@mobilecoin-ts/transaction";
 import { WalletServiceError } from "../error.ts";
 import type { LedgerBlock, LedgerReads, SignatureSource } from "../ledger-reads.ts";
 import { chooseOutputs } from "./choose-outputs.ts";
+import { nodeIsBehind } from "./shared-ledger.ts";
 
 const CACHED_RANGES = 1024;
 
@@ -71,7 +66,7 @@ export class LedgerLookups implements LedgerReads {
       else if (txOutIndex < end) return middle;
       else low = middle + 1n;
     }
-    throw lagging();
+    throw nodeIsBehind();
   }
 
   /** Returns the global indices of a block's outputs. They are cached, so that a retry continues an interrupted search. */
@@ -84,7 +79,7 @@ export class LedgerLookups implements LedgerReads {
       this.#ranges.set(String(index), range);
       return range;
     }
-    throw lagging();
+    throw nodeIsBehind();
   }
 
   spentIn(keyImage: Uint8Array): Promise<BlockIndex | undefined> {
@@ -116,12 +111,6 @@ export class LedgerLookups implements LedgerReads {
 export function notInLedger(publicKey: Uint8Array): WalletServiceError {
   return new WalletServiceError("TxoNotFound", "the ledger has no output with this public key", {
     data: { id: bytesToHex(publicKey), searched: "ledger" },
-  });
-}
-
-function lagging(): SdkError {
-  return new SdkError("NodeUnavailable", "the node does not have the output's block yet; retry shortly", {
-    retryable: true,
   });
 }
 

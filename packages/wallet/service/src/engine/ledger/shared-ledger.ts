@@ -1,5 +1,5 @@
 import { LruMap } from "@mobilecoin-ts/runtime";
-import type { LedgerAccess, ScannedBlock } from "@mobilecoin-ts/sdk";
+import { type LedgerAccess, type ScannedBlock, SdkError } from "@mobilecoin-ts/sdk";
 
 /**
  * The number of cached blocks. Longer ranges bypass the cache, because they belong to an account that is catching up.
@@ -36,5 +36,12 @@ export function sharedLedger(ledger: LedgerAccess): LedgerAccess {
 
 async function readOne(ledger: LedgerAccess, index: bigint): Promise<ScannedBlock> {
   for await (const block of ledger.blocks(index, index + 1n)) return block;
-  throw new Error(`the ledger did not return block ${index}`);
+  throw nodeIsBehind();
+}
+
+/** Returns the error for a block that one node has reported and the node that was queried does not have yet. */
+export function nodeIsBehind(): SdkError {
+  return new SdkError("NodeUnavailable", "the node does not have the requested block yet; retry shortly", {
+    retryable: true,
+  });
 }
