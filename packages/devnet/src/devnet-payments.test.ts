@@ -37,7 +37,7 @@ function startPayer() {
 }
 
 test("concurrent processes can all pay from one account, whichever one hosts the network", async () => {
-  await (await Devnet.start(dataDir, { topology: "single" })).close();
+  await (await Devnet.start(dataDir, { topology: "single", anyPorts: true })).close();
   const all = [startPayer(), startPayer(), startPayer()];
   const blocks = await Promise.all(
     all.map(async ({ payer, answer }) => {

@@ -38,6 +38,7 @@ const MERGED_OUTPUTS = 18;
  * The value of each output that is deposited for a merge. Coin selection prefers smaller outputs, so withdrawals rarely
  * spend these outputs before the merge.
  */
+const TRIES_PER_DEPOSIT = 20;
 const MERGED_VALUE = 20_000n * UNIT;
 
 const unsignedProposal = z.object({
@@ -94,10 +95,10 @@ export async function payByGrpc(world: World, payment: SinglePayment): Promise<O
 /** Deposits many outputs for a customer, and merges them through gRPC. */
 export async function merge(world: World, customer: number): Promise<void> {
   const request = { monitorId: world.monitorId(HOT), subaddress: BigInt(customer) };
-  for (let i = 0; i < MERGED_OUTPUTS; i++)
-    deposit(world, { party: HOT, subaddress: customer }, { value: MERGED_VALUE + BigInt(i), tokenId: 0n });
-  // Withdrawals may spend the outputs first, so the exchange gives up after a while.
-  for (let tries = 0; tries < 20; tries++) {
+  for (let tries = 0; tries < 3 * TRIES_PER_DEPOSIT; tries++) {
+    // Withdrawals may spend the outputs first, so the customer deposits more after a while.
+    for (let i = 0; tries % TRIES_PER_DEPOSIT === 0 && i < MERGED_OUTPUTS; i++)
+      deposit(world, { party: HOT, subaddress: customer }, { value: MERGED_VALUE + BigInt(i), tokenId: 0n });
     await world.clock.sleep(1_000);
     const built = await attempt(
       world.api.grpc((client, options) => client.generateOptimizationTx(request, options)),
@@ -108,8 +109,7 @@ export async function merge(world: World, customer: number): Promise<void> {
       `the merge of customer ${customer}`,
       grpcTransaction(world, built.txProposal),
     );
-    if (outcome === "succeeded") world.count("merges");
-    return;
+    if (outcome === "succeeded") return world.count("merges");
   }
 }
 
