@@ -108,7 +108,9 @@ const codeOf = (act: () => unknown): string | undefined => {
     return undefined;
   } catch (error) {
     if (!(error instanceof AttestationError)) throw error;
-    expect(error.message).toBe(`${error.data.step}: found ${error.data.found}, wanted ${error.data.wanted}`);
+    expect(error.message).toBe(
+      `${error.data.step}: found ${error.data.found}, expected ${error.data.wanted}`,
+    );
     expect(error.message).not.toContain("\n");
     return error.code;
   }

@@ -30,9 +30,9 @@ test.each([
     "a link from a browser protocol handler",
     `http://localhost/wallet/#/pay?code=mob%3A%2F%2F%2Fb58%2F${code}`,
   ],
-  ["a code that a program has broken", `a code wrapped over several lines`],
-  ["a code among words", `a code surrounded by words`.replace(". T", " T")],
-  ["a link among words", `a link surrounded by words`],
+  ["a code wrapped over several lines", ` ${code.slice(0, 60)}\n ${code.slice(60)}\n`],
+  ["a code surrounded by words", `Hi, my address: ${code}. Thanks`.replace(". T", " T")],
+  ["a link surrounded by words", `Pay me: mob:///b58/${code} thanks`],
 ])("recognizes %s as a recipient", async (_, text) => {
   expect(await read(text)).toMatchObject({
     kind: "payee",

@@ -142,7 +142,7 @@ describe("archive directories", () => {
     writeFileSync(path, encodeArchiveBlocks([chain[2]!, bent]));
     await expect(Array.fromAsync(readArchiveFiles([path]))).rejects.toMatchObject({
       code: "NotAnArchive",
-      message: expect.stringContaining("the block contents do not match"),
+      message: expect.stringContaining("the contents do not match the block's contents hash"),
       data: { file: path, index: 3n },
     });
   });

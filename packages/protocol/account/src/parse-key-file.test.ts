@@ -154,14 +154,19 @@ describe("parseKeyFile", () => {
     ],
     ["an empty record", {}, "NoMnemonic", /no account secret/],
     ["a record with only null fields", { mnemonic: null }, "NoMnemonic", /no account secret/],
-    ["an array", [{}], "Json", /the document is not a map but a list/],
+    ["an array", [{}], "Json", /the document must be a map, not an array/],
     [
       "a view-only account",
       { view_account_key: {}, view_private_key: "07".repeat(32) },
       "NoMnemonic",
       /view-only/,
     ],
-    ["a phrase of another type", { mnemonic: 5 }, "Json", /column 2: mnemonic is not a text but a number/],
+    [
+      "a phrase of another type",
+      { mnemonic: 5 },
+      "Json",
+      /column 2: mnemonic must be a string, not a number/,
+    ],
     [
       "an invalid phrase",
       { mnemonic: "abandon", account_index: 0 },
@@ -174,13 +179,23 @@ describe("parseKeyFile", () => {
       "Json",
       /unknown field acount_index; did you mean account_index\?/,
     ],
-    ["an index below 0", { mnemonic, account_index: -1 }, "Json", /account_index is not of 0\.\.4294967295/],
-    ["a Fog URL of the wrong type", { mnemonic, fog_report_url: 1 }, "Json", /fog_report_url is not a text/],
+    [
+      "an index below 0",
+      { mnemonic, account_index: -1 },
+      "Json",
+      /account_index must be between 0 and 4294967295/,
+    ],
+    [
+      "a Fog URL of the wrong type",
+      { mnemonic, fog_report_url: 1 },
+      "Json",
+      /fog_report_url must be a string/,
+    ],
     [
       "an invalid byte array",
       { mnemonic, fog_authority_spki: [256] },
       "Json",
-      /fog_authority_spki\[0\] is not a byte/,
+      /fog_authority_spki\[0\] must be a byte/,
     ],
     ["entropy that is too short", { root_entropy: [1] }, "Json", /root_entropy has 1 bytes instead of 32/],
     [
@@ -211,7 +226,7 @@ describe("parseKeyFile", () => {
       "JSON with a syntax error",
       `{"mnemonic": "${mnemonic}",\n}`,
       "Json",
-      /^line 1, column \d+: a comma stands before/,
+      /^line 1, column \d+: trailing comma before/,
     ],
   ])("refuses %s", (_, file, code, message) => {
     const error = refusalOf(file);

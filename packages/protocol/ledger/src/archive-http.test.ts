@@ -79,7 +79,7 @@ describe("an archive over HTTP", () => {
     [
       "requests a long retry delay",
       (response) => response.writeHead(503, { "retry-after": "900" }).end(),
-      /wait 900/,
+      /retry after 900 seconds/,
     ],
     ["always drops the connection", (response) => response.destroy(), /0003\.pb cannot be fetched/],
     ["requires a sign-in", (response) => response.end("<!doctype html><title>Sign in"), /web page/],

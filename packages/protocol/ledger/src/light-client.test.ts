@@ -126,10 +126,10 @@ describe("light client", () => {
 
   test.each([
     ["{", "line 1, column 1: "],
-    ["[]", "the document is not a map"],
+    ["[]", "the document must be a map"],
     [
       formatLightClientConfig(config).replace('"threshold": 2', '"threshold": -2'),
-      "line 4, column 7: trusted_validator_set.quorum_set.threshold is not of 0",
+      "line 4, column 7: trusted_validator_set.quorum_set.threshold must be between 0 and 4294967295",
     ],
     [formatLightClientConfig(config).replace(/"public_key": "[^"]+"/, '"public_key": "AAAA"'), "public_key"],
     [formatLightClientConfig(config).replace('"start": 1', '"start": "1"'), "start"],

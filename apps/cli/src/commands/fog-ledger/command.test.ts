@@ -41,7 +41,7 @@ test.each<[string, readonly string[], RegExp]>([
     [...STORE, "--client-listen-uri", "insecure-fog-view://a/", ...LEDGER],
     /scheme/,
   ],
-  ["an empty block range", [...STORE, ...LEDGER, "--sharding-strategy", "9-3"], /names no blocks/],
+  ["an empty block range", [...STORE, ...LEDGER, "--sharding-strategy", "9-3"], /invalid block range "9-3"/],
   ["a map capacity of zero", [...STORE, ...LEDGER, "--omap-capacity", "0"], /whole number/],
   ["an invalid secret", [...ROUTER, ...SHARD, ...LEDGER, "--client-auth-token-secret", "SECRET"], /64 hex/],
 ])("refuses %s", async (_, words, reason) => {

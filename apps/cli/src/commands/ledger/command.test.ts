@@ -55,7 +55,7 @@ test("verifies an archive by path and by URL, even if its name has special chara
 });
 
 test.each([
-  ["gap", /^error: blocks 2 to 3 are missing: .*gap\/ goes on with block 4/],
+  ["gap", /^error: blocks 2 to 3 are missing: .*gap\/ continues at block 4/],
   ["empty", /^error: .*empty contains neither a ledger nor an archive/],
   ["typo", /^error: no such file or directory: .*typo/],
 ])("reports what is missing when verifying %s", async (name, text) => {

@@ -56,7 +56,7 @@ test("creates, lists and revokes the API keys and webhooks of a running service"
   expect(await run("webhooks", ...to)).not.toContain(id);
 
   expect(await run("approvals", ...to)).toMatch(/^id +key/);
-  await expect(run("approve", "7", ...to)).rejects.toThrow("no approval");
+  await expect(run("approve", "7", ...to)).rejects.toThrow("no recent approval has this id");
   const actions = (await run("audit-log", ...to))
     .trim()
     .split("\n")

@@ -58,7 +58,7 @@ describe("parseNetworkConfig", () => {
     expect(parseNetworkConfig(misplaced, "toml", { name: "network.toml", onWarning }).knownPeers).toEqual([]);
     expect(warnings).toEqual([
       expect.stringMatching(
-        /^network\.toml, line 14: known_peers stands inside quorum_set, .* top of the file/,
+        /^network\.toml, line 14: known_peers is not valid inside quorum_set .* top of the file/,
       ),
     ]);
     expect(parseNetworkConfig(NETWORK, "toml", { onWarning }).knownPeers).toHaveLength(1);

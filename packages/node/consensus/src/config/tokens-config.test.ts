@@ -121,12 +121,12 @@ describe("parseTokensConfig", () => {
     [
       "a signature of the wrong length",
       file([MOB], { governors_signature: "ab" }),
-      "governors_signature is not 64 bytes in hex",
+      "governors_signature must be 64 bytes in hex",
     ],
     [
       "a non-integer fee",
       file([{ token_id: 0, minimum_fee: 1.5 }]),
-      "tokens[0].minimum_fee is not an integer",
+      "tokens[0].minimum_fee must be an integer",
     ],
     [
       "an invalid key",
@@ -138,7 +138,11 @@ describe("parseTokensConfig", () => {
       file([MOB, { token_id: 1, minimum_fee: 1, governors: { type: "single" } }]),
       "has an unknown type",
     ],
-    ["a flag that is a string", file([{ ...MOB, allow_any_fee: "yes" }]), "is not true or false but a text"],
+    [
+      "a flag that is a string",
+      file([{ ...MOB, allow_any_fee: "yes" }]),
+      "must be true or false, not a string",
+    ],
     ["no list of tokens", "{}", "tokens is missing"],
   ])("refuses %s", (_, text, message) => {
     expect(() => parseTokensConfig(text)).toThrow(
@@ -164,8 +168,10 @@ describe("a tokens.json with mistakes", () => {
       [1n, 1024n],
     ]);
     expect(warningsOf(json)).toEqual([
-      expect.stringMatching(/^tokens\.json, line 2, column 24: .*minimum_fees .* is minimum_fee meant\?$/),
-      expect.stringMatching(/^tokens\.json, line 3, column 45: .*governor .* is governors meant\?$/),
+      expect.stringMatching(
+        /^tokens\.json, line 2, column 24: .*minimum_fees .* did you mean minimum_fee\?$/,
+      ),
+      expect.stringMatching(/^tokens\.json, line 3, column 45: .*governor .* did you mean governors\?$/),
     ]);
   });
 
@@ -191,7 +197,7 @@ describe("a tokens.json with mistakes", () => {
       expect.objectContaining({
         name: "ConsensusError",
         code: "Malformed",
-        message: "tokens.json, line 1, column 56: a comma stands before the closing }: remove it",
+        message: "tokens.json, line 1, column 56: trailing comma before the closing }: remove it",
       }),
     );
   });

@@ -54,7 +54,7 @@ test("reads private files with credentials, and skips the anonymous attempt afte
 test("reports the access error if there are no credentials", async () => {
   for (const name of ["AWS_ACCESS_KEY_ID", "AWS_SECRET_ACCESS_KEY", "AWS_PROFILE"]) vi.stubEnv(name, "");
   for (const name of ["AWS_SHARED_CREDENTIALS_FILE", "AWS_CONFIG_FILE"]) vi.stubEnv(name, "/dev/null");
-  await expect(read(s3FileOpener({}), "private")).rejects.toThrow(/not allowed \(403, AccessDenied\)/);
+  await expect(read(s3FileOpener({}), "private")).rejects.toThrow(/access is denied \(403, AccessDenied\)/);
 });
 
 test("reports a wrong region and a missing bucket", async () => {

@@ -60,7 +60,7 @@ test("warns about unknown fields in the signer list", async () => {
   const warnings: string[] = [];
   await readWatcherConfig(file, { onWarning: (warning) => warnings.push(warning) });
   expect(warnings).toEqual([
-    expect.stringMatching(/misspelt\.toml, line 4: node\[0\]\.last_block .* last_block_index meant/),
+    expect.stringMatching(/misspelt\.toml, line 4: node\[0\]\.last_block .* did you mean last_block_index\?/),
   ]);
 });
 
@@ -85,9 +85,9 @@ test.each([
   [
     "a misspelled field",
     `${SOURCE}[atestation]\n`,
-    "line 3: atestation is no known name; is attestation meant?",
+    "line 3: atestation is not a known key; did you mean attestation?",
   ],
-  ["a misspelled source field", `${SOURCE}url = "x"\n`, "line 3: sources[0].url is no known name"],
+  ["a misspelled source field", `${SOURCE}url = "x"\n`, "line 3: sources[0].url is not a known key"],
   ["no identities", `${SOURCE}[attestation]\n`, "trusted_identities"],
   ["a missing file", `${SOURCE}[attestation]\ntrusted_identities = "nowhere"\n`, "cannot be read"],
   ["identities of other enclaves", `${SOURCE}${TRUST}enclave = "fog-view"\n`, "fog-view"],

@@ -160,7 +160,7 @@ test("reports a gap or an empty archive as a failure instead of the end of the a
   const urls = [archive, join(directory, "nowhere")].map((path) => pathToFileURL(path).href);
   const watcher = new Watcher({ db, sources: urls.map((url) => archiveSource(url, { attempts: 1 })) });
   expect(await watcher.syncOnce()).toBe(2);
-  expect(watcher.failures.get(urls[0]!)).toMatch(/block 3 is missing: .* goes on with block 4/);
+  expect(watcher.failures.get(urls[0]!)).toMatch(/block 3 is missing: .* continues at block 4/);
   expect(watcher.failures.get(urls[1]!)).toMatch(/directory .* does not exist/);
 });
 

@@ -51,9 +51,9 @@ test.each([
   [
     "a known field with the wrong wire type",
     `0a0d09${"00".repeat(12)}`,
-    "prefix.tokenId: stands under wire type 1",
+    "prefix.tokenId: expected wire type 0, got 1",
   ],
-  ["a length that runs past the end of its message", "0a022a05", "beyond the end"],
+  ["a length that runs past the end of its message", "0a022a05", "extends past the end of the input"],
 ])("rejects %s", async (_, request, reason) => {
   expect(await propose("proto", hexToBytes(request))).toEqual(refused(reason));
 });

@@ -69,7 +69,7 @@ test.each([
   ["consensus", [], "consensus must list at least one node"],
   ["consensus", ["https://node1.example.com"], "consensus[0] is not a valid URI: "],
   ["fog_view", ["fog-ledger://fog.example.com"], "fog_view[0] is not a valid URI: "],
-  ["tokens", [{ id: 0, symbol: "MOB", decimals: 12 }], "tokens[0].id is not a text but a number"],
+  ["tokens", [{ id: 0, symbol: "MOB", decimals: 12 }], "tokens[0].id must be a string, not a number"],
   [
     "tokens",
     [{ id: "18446744073709551616", symbol: "MOB", decimals: 12 }],
@@ -81,7 +81,7 @@ test.each([
     { report_url: "fog://a", report_id: "", authority_spki: "?" },
     "fog.authority_spki is not valid base64",
   ],
-  ["trust", { consensus: [{ MRENCLAVE: "00" }] }, "trust.consensus[0].MRENCLAVE is not 32 bytes in hex"],
+  ["trust", { consensus: [{ MRENCLAVE: "00" }] }, "trust.consensus[0].MRENCLAVE must be 32 bytes in hex"],
   ["development_root", "MAA=", "development_root is not a DER certificate"],
   ["name", "x".repeat(1001), "name has more than 1000 characters"],
 ])("rejects an invalid %s and reports its location (%#)", (part, value, reason) => {
@@ -96,5 +96,7 @@ test("rejects an oversized file", () => {
 test("ignores unknown fields, except in strict mode", () => {
   const json = fileWith("fog_veiw", []);
   expect(parseNetwork(json)).toEqual(NETWORK);
-  expect(() => parseNetwork(json, { strict: true })).toThrow("fog_veiw is no known name; is fog_view meant?");
+  expect(() => parseNetwork(json, { strict: true })).toThrow(
+    "fog_veiw is not a known key; did you mean fog_view?",
+  );
 });
