@@ -20,7 +20,7 @@ export function sectionsOf(markdown: string): string[] {
   return [...markdown.matchAll(/^#+ (\d+(?:\.\d+)*)[. ]/gm)].map((match) => match[1] ?? "");
 }
 
-/** Returns every citation in the repository of a part or section that docs/protocol does not contain. */
+/** Returns every citation in the repository that refers to a part or section missing from docs/protocol. */
 export function brokenCitations(root: string): string[] {
   const folder = join(root, "docs/protocol");
   const known = new Set(

@@ -22,7 +22,9 @@ class Steps {
     return value;
   }
 
-  /** Registers a value for disposal with the first of `methods` that it has. */
+  /**
+   * Registers a value for disposal. The first method in `methods` that the value implements is used to dispose of it.
+   */
   protected useBy<T>(value: T, methods: readonly symbol[]): T {
     const steps = this.#open();
     if (value === null || value === undefined) return value;

@@ -8,7 +8,8 @@ export interface Standing {
   /** Whether the node has been deliberately partitioned from others. */
   readonly cutOff: boolean;
   /**
-   * Whether enough of its quorum set is running and reachable, recursively. A node cannot form blocks without a quorum.
+   * Whether enough members of the node's quorum set are running, are reachable and have a quorum themselves. A node
+   * cannot form blocks without a quorum.
    */
   readonly hasQuorum: boolean;
 }

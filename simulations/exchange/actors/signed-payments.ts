@@ -34,11 +34,12 @@ interface SignedTransaction {
  * 16.
  */
 const MERGED_OUTPUTS = 18;
+/** The number of merge attempts before the customer deposits more outputs. */
+const TRIES_PER_DEPOSIT = 20;
 /**
  * The value of each output that is deposited for a merge. Coin selection prefers smaller outputs, so withdrawals rarely
  * spend these outputs before the merge.
  */
-const TRIES_PER_DEPOSIT = 20;
 const MERGED_VALUE = 20_000n * UNIT;
 
 const unsignedProposal = z.object({

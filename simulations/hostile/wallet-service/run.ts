@@ -35,7 +35,7 @@ export interface WalletServiceReport {
   readonly failures: readonly string[];
   readonly payments: { readonly confirmed: number; readonly medianMs: number; readonly slowestMs: number };
   readonly reads: { readonly count: number; readonly medianMs: number; readonly slowestMs: number };
-  /** The footprints before the first request, after the first tenth and at the end. */
+  /** Each service's resource usage before the first request, a tenth of the way through the run, and at the end. */
   readonly footprints: Readonly<Record<string, readonly Footprint[]>>;
 }
 

@@ -54,7 +54,7 @@ export class NewestBlocks implements Disposable {
     return this.#hasMore;
   }
 
-  /** Whether the user is reading the rows, in which case they must not move. */
+  /** Whether the user is reading the list. If so, its rows must not move. */
   set isRead(isRead: boolean) {
     this.#isRead = isRead;
     if (!isRead) this.showWaiting();

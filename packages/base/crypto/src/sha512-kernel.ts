@@ -143,7 +143,10 @@ function nextWord(i: number): number[] {
   ];
 }
 
-/** Emits the XOR of a local rotated right by each of `counts` and, optionally, shifted right by `shift`. */
+/**
+ * Emits code that rotates a local variable right by each of `counts` and XORs the results. If `shift` is set, the
+ * variable shifted right by `shift` is XORed in too.
+ */
 function rotated(local: number, counts: readonly number[], shift?: number): number[] {
   const parts = counts.map((count) => [wasm.GET, local, wasm.I64_CONST, ...leb128(count), wasm.I64_ROTR]);
   if (shift !== undefined) parts.push([wasm.GET, local, wasm.I64_CONST, shift, wasm.I64_SHR_U]);

@@ -15,7 +15,7 @@ const INVALID_KEY = LOOK_UP_CODES.invalidKey;
  */
 const BUCKET_BYTES = 512;
 
-/** The maximum load factor for each minimum number of entries per bucket. Inserts start to fail at higher loads. */
+/** Pairs of [minimum entries per bucket, maximum load factor]. Inserts start to fail at higher loads. */
 const LOADS = [
   [8, 0.9],
   [4, 0.85],

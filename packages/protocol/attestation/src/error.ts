@@ -107,8 +107,9 @@ export type VerificationErrorCode =
   | "BadSignature"
   | "Parse"
   | "QuoteStatus"
-  /** A list of trusted identities is malformed. The next code means that the list has no entry for the enclave. */
+  /** A list of trusted identities is malformed. */
   | "InvalidIdentities"
+  /** The list of trusted identities has no entry for the enclave. */
   | "NoIdentitiesFound"
   /** This code and the next four apply to SIGSTRUCT parsing (05 section 2.13). */
   | "BadHeader1"

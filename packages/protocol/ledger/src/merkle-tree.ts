@@ -14,7 +14,7 @@ export interface MerkleNodes {
   set(level: number, position: bigint, hash: Uint8Array): void;
 }
 
-/** Returns the number of levels above the leaves: log2 of `leafCount` rounded up to a power of two. */
+/** Returns the number of levels above the leaves: `ceil(log2(leafCount))`, or 0 for an empty tree. */
 export function treeHeight(leafCount: bigint): number {
   return leafCount <= 1n ? 0 : (leafCount - 1n).toString(2).length;
 }

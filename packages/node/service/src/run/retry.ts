@@ -4,8 +4,8 @@ import { ServiceError } from "../error.ts";
 /**
  * Retries `work` until it succeeds, fails permanently, or exhausts the policy. The last error is rethrown unchanged.
  *
- * @throws ServiceError `RetriesExhausted` if the work expired before its first attempt, or the signal's reason if
- * aborted.
+ * @throws ServiceError `RetriesExhausted` if `policy.maxAgeMs` has elapsed before the first attempt, or the abort
+ * reason if the signal aborts.
  */
 export function retry<T>(
   work: (attempt: number) => Promise<T>,

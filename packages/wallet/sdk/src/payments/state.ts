@@ -69,7 +69,7 @@ export interface Verdict {
   readonly key?: "reused" | "contested";
   /** The third-party outputs that occupy the first locks, one for each generation. */
   readonly skipped?: readonly TxOut[];
-  /** Whether the payment has a legacy lock (see `legacyLockOf`) that is not known to be taken. */
+  /** Whether the payment has a legacy lock (see `legacyLockOf`) and no output is known to occupy it. */
   readonly isLegacyLockFree?: boolean;
 }
 

@@ -23,7 +23,9 @@ const RESERVED = 2;
 const ID_LENGTH = 16;
 const ENTRY_LENGTH = ID_LENGTH + 32;
 
-/** A placeholder record that is stored while the parts of a large content are written. It reads as absent. */
+/**
+ * A placeholder that is stored while the parts of a large record are being written. Reads treat it as a missing record.
+ */
 export const RESERVATION: Uint8Array = Uint8Array.of(RESERVED);
 
 /** An entry in a record's list of parts. Parts are immutable, so changed content gets a new id. */

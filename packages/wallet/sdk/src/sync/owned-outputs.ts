@@ -38,7 +38,7 @@ export abstract class OwnedOutputs {
   readonly #unspentByPublicKey = new Map<string, WalletTxOut>();
   /** By public key, in hex. */
   readonly #unclaimed = new Map<string, UnclaimedTxOut>();
-  /** The blocks of outputs with a nonzero value and an unknown key image, by public key in hex. */
+  /** The block index of each nonzero-value output whose key image is unknown, keyed by the output's hex public key. */
   readonly #untracked = new Map<string, BlockIndex>();
   /** The lowest block in `#untracked`; undefined if it must be recomputed. */
   #firstUntracked: BlockIndex | undefined;

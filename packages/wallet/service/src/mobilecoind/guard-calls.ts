@@ -33,7 +33,10 @@ export function guardCalls(guard: Guard): Interceptor {
   };
 }
 
-/** Returns the engine through which a call must move money: the caller's, or `engine` if the API has no guard. */
+/**
+ * Returns the engine that a call must use to move funds. This is the caller's engine, or `engine` if the API has no
+ * guard.
+ */
 export function payingEngine({ values }: HandlerContext, engine: WalletEngine): WalletEngine {
   return values.get(callerEngine) ?? engine;
 }

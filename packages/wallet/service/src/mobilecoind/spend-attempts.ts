@@ -37,7 +37,7 @@ const ATTEMPTS = "spend-attempts";
  */
 export class SpendAttempts {
   readonly #engine: WalletEngine;
-  /** By public key in hex. */
+  /** The imported spend attempts, keyed by hex public key. */
   readonly #imported: Map<string, SpentInput>;
 
   private constructor(engine: WalletEngine, attempts: readonly SpentInput[]) {

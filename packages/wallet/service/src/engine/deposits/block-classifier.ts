@@ -174,7 +174,7 @@ export class BlockClassifier {
   }
 
   /**
-   * Returns whether a change memo is consistent with `output` being one of its payees. The memo identifies only the
+   * Returns whether an output could belong to the payment that a change memo describes. The memo identifies only the
    * last payee.
    */
   #mayHavePaid({ memo }: ReadOutput, { subaddressIndex, value }: ReadOutput): boolean {

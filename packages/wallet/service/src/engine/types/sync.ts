@@ -25,6 +25,8 @@ export interface SyncStatus {
   readonly blocksBehind: bigint;
   /** How long the service has been waiting to reach a block that the network was seen to have. */
   readonly lagSeconds: number;
-  /** The ids of stored accounts without Fog on a service without a ledger. Payments to them are not found. */
+  /**
+   * The ids of the stored non-Fog accounts, if the service has no ledger. Payments to these accounts are not detected.
+   */
   readonly unservedAccountIds: readonly string[];
 }
