@@ -84,7 +84,7 @@ const privateKey: Shape<Uint8Array> = mapped(
 const entropy: Shape<Uint8Array> = mapped(
   bytes,
   (value) => {
-    if (value.length !== 32) throw refuseValue(`has ${value.length} bytes instead of 32`);
+    if (value.length !== 32) throw refuseValue(`must be 32 bytes long, got ${value.length}`);
     return value;
   },
   (value) => value,

@@ -197,7 +197,7 @@ describe("parseKeyFile", () => {
       "Json",
       /fog_authority_spki\[0\] must be a byte/,
     ],
-    ["entropy that is too short", { root_entropy: [1] }, "Json", /root_entropy has 1 bytes instead of 32/],
+    ["entropy that is too short", { root_entropy: [1] }, "Json", /root_entropy must be 32 bytes long, got 1/],
     [
       "entropy that is not hex",
       { entropy: "secretsecret" },

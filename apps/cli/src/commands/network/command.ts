@@ -43,7 +43,10 @@ export function addNetworkCommands(program: Command, { terminal }: CommandContex
         .default([MOB], "0:MOB:12"),
     )
     .requiredOption("--trusted-identities <file>", "trusted identities file (see: mobilecoin enclave trust)")
-    .option("--development-root <file>", "simulated enclaves: root certificate of their evidence, in PEM")
+    .option(
+      "--development-root <file>",
+      "PEM root certificate for verifying evidence from simulated enclaves",
+    )
     .addHelpText(
       "after",
       examples(

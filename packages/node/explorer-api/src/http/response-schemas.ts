@@ -282,8 +282,8 @@ export const tokenSeries = named("TokenSeries", "Evenly sampled events of a toke
 export const chainSpan = named("ChainSpan", "Totals for consecutive blocks", {
   firstBlock: decimal,
   lastBlock: decimal,
-  startTime: nullable(seconds, "The time of the first block that has one"),
-  endTime: nullable(seconds, "The time of the last block that has one"),
+  startTime: nullable(seconds, "The timestamp of the first timestamped block"),
+  endTime: nullable(seconds, "The timestamp of the last timestamped block"),
   version: described(count, "The version of the last block"),
   outputCount: decimal,
   keyImageCount: decimal,
@@ -332,10 +332,14 @@ export const signer = named("Signer", "A key that signed blocks", {
   mrEnclave: nullable(hex, "The measurement in the key's evidence"),
 });
 
-export const network = named("Network", "The nodes, and the block signers with the most recent first", {
-  nodes: z.array(networkNode),
-  signers: z.array(signer),
-});
+export const network = named(
+  "Network",
+  "The nodes and the block signers. Signers are listed most recent first",
+  {
+    nodes: z.array(networkNode),
+    signers: z.array(signer),
+  },
+);
 
 export const signedBlock = named("SignedBlock", "The signers of a block", {
   index: decimal,
