@@ -5,7 +5,7 @@ import { fileURLToPath } from "node:url";
 import { expect, onTestFinished, test } from "vitest";
 
 const root = fileURLToPath(new URL("../..", import.meta.url));
-const sources = join(root, "packages/wallet/sdk/src");
+const sources = join(root, "packages");
 
 /** The names that an example may use without declaring or importing them. */
 const PREAMBLE = `
@@ -37,7 +37,7 @@ function examplesIn(path: string): Example[] {
   }));
 }
 
-const examples = globSync("**/*.ts", { cwd: sources }).flatMap(examplesIn);
+const examples = globSync("{wallet/sdk,protocol/account}/src/**/*.ts", { cwd: sources }).flatMap(examplesIn);
 
 test("every SDK example is a fenced TypeScript block", () => {
   expect(examples.length).toBeGreaterThan(0);

@@ -9,10 +9,11 @@ import { DEVNET_BLOCK_VERSION } from "./choose-plan.ts";
 import { Devnet } from "./devnet.ts";
 import type * as networkPlan from "./network-plan.ts";
 import { makeNetworkPlan, settleNetworkPlan } from "./network-plan.ts";
+import type { NetworkPlan, NodePlan } from "./plan-types.ts";
 import { isFree } from "./ports.ts";
 
 /** A hook that runs between finding free ports and listening on them. */
-let afterLooking: ((plan: networkPlan.NetworkPlan) => Promise<void>) | undefined;
+let afterLooking: ((plan: NetworkPlan) => Promise<void>) | undefined;
 
 vi.mock("./network-plan.ts", async (importOriginal) => {
   const original = await importOriginal<typeof networkPlan>();
@@ -31,7 +32,7 @@ function listen(port: number): Promise<Server> {
   });
 }
 
-async function expectNobodyListens(nodes: readonly networkPlan.NodePlan[]): Promise<void> {
+async function expectNobodyListens(nodes: readonly NodePlan[]): Promise<void> {
   const ports = nodes.flatMap(({ clientPort, peerPort, adminPort }) => [clientPort, peerPort, adminPort]);
   expect(await Promise.all(ports.map(isFree))).toEqual(ports.map(() => true));
 }

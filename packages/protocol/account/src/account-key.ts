@@ -43,6 +43,14 @@ export class AccountKey {
 
   /**
    * Derives the account at `accountIndex` (u32) from a BIP-39 phrase. Throws `InvalidMnemonic` or `IndexOutOfRange`.
+   *
+   * @example
+   * ```ts
+   * import { AccountKey } from "mobilecoin-ts/account";
+   *
+   * const account = AccountKey.fromMnemonic(mnemonic);
+   * const depositAddress = account.subaddress(42n);
+   * ```
    */
   static fromMnemonic(mnemonic: string, accountIndex = 0, fog?: FogInfo): AccountKey {
     return new AccountKey(privateKeysFromSlip10(slip10KeyFromMnemonic(mnemonic, accountIndex)), fog);

@@ -7,7 +7,17 @@ import { readPhrase } from "./phrase.ts";
 /** The entropy lengths that BIP-39 supports, in bytes. 32 bytes produce the usual 24 words. */
 export const MNEMONIC_ENTROPY_LENGTHS: readonly number[] = [16, 20, 24, 28, 32];
 
-/** Generates a random recovery phrase of 24 English words. */
+/**
+ * Generates a random recovery phrase of 24 English words.
+ *
+ * @example
+ * ```ts
+ * import { AccountKey, generateMnemonic } from "mobilecoin-ts/account";
+ *
+ * const phrase = generateMnemonic(); // Anyone who has it can spend the funds.
+ * const account = AccountKey.fromMnemonic(phrase);
+ * ```
+ */
 export function generateMnemonic(random: RandomBytes = systemRandom): string {
   return mnemonicFromEntropy(random(32));
 }

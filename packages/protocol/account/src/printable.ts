@@ -27,7 +27,16 @@ export type Printable =
   /** An empty code, or a kind of code that is newer than this software. */
   | { readonly kind: "unknown" };
 
-/** Encodes an address, payment request, transfer payload or gift code as a printable code. Throws `Serialization`. */
+/**
+ * Encodes an address, payment request, transfer payload or gift code as a printable code. Throws `Serialization`.
+ *
+ * @example
+ * ```ts
+ * import { encodePrintable } from "mobilecoin-ts/account";
+ *
+ * console.log(encodePrintable({ kind: "publicAddress", address: wallet.address }));
+ * ```
+ */
 export function encodePrintable(content: Exclude<Printable, { kind: "unknown" }>): string {
   try {
     return encodeBase58Check(printableWrapperCodec.encode({ wrapper: toMessage(content) }, "wire"));
@@ -59,6 +68,14 @@ export function decodePrintable(code: string): Printable {
  * Decodes a printable code or `mob:` URI from user input. Ignores whitespace, line breaks, invisible characters, and
  * surrounding quotation marks or brackets. Throws the same errors as `decodePrintable`, and `B58` if the URI is
  * malformed.
+ *
+ * @example
+ * ```ts
+ * import { readPrintable } from "mobilecoin-ts/account";
+ *
+ * const content = readPrintable(await readFile("payee.txt", "utf8"));
+ * if (content.kind === "publicAddress") await wallet.pay({ to: content.address, amount: parseTokenAmount("1") });
+ * ```
  */
 export function readPrintable(text: string): Printable {
   // Email clients prefix quoted lines with >.
