@@ -1,5 +1,5 @@
 /**
- * Runs checks and tests, repeats the failures, and ends with a line of counts.
+ * Runs checks and tests, then prints the failures again, followed by a one-line summary.
  *
  * - `npm test` runs the static checks and all tests except the end-to-end ones.
  * - `npm test -- FILE... -t NAME` runs any tests whose path contains a FILE and whose name matches NAME.

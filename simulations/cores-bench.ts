@@ -20,13 +20,13 @@ Loads a node on one core and on two, and measures each thread's CPU time per pay
 those times to simulate nodes with 1 to 64 cores. Requires Linux, taskset and two cores, and takes about two minutes.
 `;
 
-/**
- * The payment counts for JIT warm-up, for each round, and for measuring stage costs. `ROUNDS` lists each round's core
- * count.
- */
+/** The number of payments used for JIT warm-up. */
 const WARM_UP = 120;
+/** The number of payments per round. */
 const ROUND = 80;
+/** The number of cores in each round. */
 const ROUNDS = [2, 1, 1, 2];
+/** The number of payments used to measure the cost of each stage. */
 const STAGES_MEASURED = 160;
 /** The number of client connections. It is high enough to produce the large blocks of a saturated network. */
 const CONNECTIONS = 32;

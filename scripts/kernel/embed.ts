@@ -13,7 +13,10 @@ const DIGITS = Array.from({ length: 95 }, (_, i) => String.fromCharCode(32 + i))
 /** Number of digits that encode a byte on their own. The remaining two start a two-character code. */
 const SINGLE_DIGITS = DIGITS.length - 2;
 
-/** Bytes per row. The binaries are similar, so a row holds the corresponding part of each, all within gzip's window. */
+/**
+ * The number of bytes per row. Each row holds the corresponding part of every binary. The binaries are similar, so a
+ * row compresses well as long as it fits in gzip's window.
+ */
 const ROW_BYTES = 24_000;
 
 /** Returns source code that defines `codeOf(index)`, which returns the binary with that index. */

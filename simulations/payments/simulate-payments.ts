@@ -12,7 +12,7 @@ const MOB = 10n ** 12n;
 const DEVICES = 2;
 /** The number of concurrent payments per device. */
 const AT_A_TIME = 2;
-/** The account's initial outputs. */
+/** The number of outputs that the account starts with. */
 const OUTPUTS = 12;
 const OUTPUT_VALUE = 10_000n * MOB;
 const MAX_TRIES = 50;

@@ -16,9 +16,9 @@ const START_TIMEOUT_MS = 180_000;
 const CALL_TIMEOUT_MS = 30_000;
 
 /**
- * Returns V8 flags that limit the heap. V8 uses more memory for new objects and garbage when more is available. With
- * these limits, a node under load uses half as much memory and is just as fast. When several nodes share a machine,
- * each node is less busy and needs even less memory.
+ * Returns V8 flags that limit the heap. By default, V8 sizes its heap according to the available memory. With these
+ * limits, a node under load uses half as much memory and is just as fast. When several nodes share a machine, each node
+ * is less busy and needs even less memory.
  */
 function nodeFlags(nodes: number): string[] {
   return [`--max-semi-space-size=${nodes === 1 ? 8 : 4}`, "--max-old-space-size=1024"];

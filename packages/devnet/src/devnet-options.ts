@@ -9,8 +9,8 @@ export interface DevnetOptions {
   /** The root that anchors the enclaves' evidence from now on. Defaults to the root stored in the data directory. */
   readonly simulationRoot?: DevelopmentAuthority;
   /**
-   * The SIGSTRUCT (`.css`) whose identity the consensus enclaves report from now on, for prebuilt reference binaries
-   * that trust that enclave. By default, the enclaves report their own measurement.
+   * Makes the consensus enclaves report the identity in this SIGSTRUCT (`.css`) from now on. Use it with prebuilt
+   * reference binaries that trust that identity. By default, the enclaves report their own measurement.
    */
   readonly enclaveSigStruct?: Uint8Array;
   /**

@@ -77,8 +77,8 @@ export class ArchiveFetcher {
    * Returns the block at an index, or undefined if no archive has it. If `expected` is set, the header must match it.
    * Failing archives are retried with backoff.
    *
-   * @throws LedgerError (area `archive`) `InvalidBlockReceived` (see its cause), `NotAnArchive` or `ReqwestError`, or
-   * any error from opening a file, if an archive fails and no other has the block.
+   * @throws LedgerError (area `archive`) `InvalidBlockReceived` (see its cause), `NotAnArchive` or `ReqwestError` if an
+   * archive fails and no other archive has the block. In that case, an error from opening a file may be thrown instead.
    */
   block(index: bigint, options: ReadBlockOptions = {}): Promise<BlockData | undefined> {
     return this.#ask((archive) => archive.block(index, options), options);

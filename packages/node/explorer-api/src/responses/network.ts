@@ -111,8 +111,8 @@ function signersOf(context: ExplorerContext): Api.Signer[] {
 }
 
 /**
- * Returns the evidence that sources store for a key separately from block metadata. A watcher always stores evidence,
- * but stores metadata only if it stores full blocks.
+ * Looks up a signing key's evidence in the sources without using block metadata. A watcher always stores evidence, but
+ * it has metadata only if it stores full blocks.
  */
 function shownFor(sources: readonly EvidenceSource[], signer: Uint8Array): Api.Evidence | null {
   for (const source of sources) {

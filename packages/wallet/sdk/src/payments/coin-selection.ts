@@ -102,7 +102,10 @@ export function chooseInputs(options: InputChoiceOptions): readonly PaymentInput
   );
 }
 
-/** Returns the smallest surplus outputs to consolidate, limited so that the rings use at most half of the ledger. */
+/**
+ * Returns extra inputs that consolidate the account's smallest outputs. Their number is capped so that the rings use at
+ * most half of the ledger's outputs.
+ */
 function worthMerging(
   candidates: readonly UnverifiedTxOut[],
   chosen: readonly PaymentInput[],

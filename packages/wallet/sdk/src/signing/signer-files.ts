@@ -104,8 +104,8 @@ export function readSignedPayment(
 }
 
 /**
- * Rejects key images that contradict the stored ones. Only a signature proves a key image, so either the earlier or the
- * current signer response may be wrong.
+ * Rejects key images that contradict the stored ones. A key image cannot be verified without a signature, so the wallet
+ * cannot determine whether the earlier or the current signer response is wrong.
  */
 function requireKnownKeyImages(signed: readonly SyncedTxo[], outputs: OwnedOutputs): void {
   for (const { txOutPublicKey, keyImage } of signed) {

@@ -45,7 +45,7 @@ export class OfflineSpending implements Disposable {
   readonly #restored: ReadonlySet<ServiceAccount>;
   #unwatch = () => {};
   #gaps: readonly Gap[] = [];
-  /** The start of the gap that ends at this startup, until the network's height is known. */
+  /** The block count at the start of the latest offline period. Cleared once the network's height is known. */
   #openFrom: bigint | undefined;
   #storedAt = Number.NEGATIVE_INFINITY;
 

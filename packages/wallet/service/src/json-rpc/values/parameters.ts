@@ -154,7 +154,8 @@ export const isRequired = (parameter: Parameter<unknown>): boolean => !parameter
 /**
  * Returns the schema of an object with snake_case members. Unknown members are ignored, and null counts as absent.
  *
- * @param published The schema to publish instead, if callers send back a result of which only some members are read.
+ * @param published Overrides the published schema. Use it if callers pass back an earlier result and the service reads
+ * only some of its members.
  */
 export function object<Fields extends Parameters>(
   fields: Fields,
