@@ -15,7 +15,7 @@ interface KernelForm {
   /** The name of the generated function that returns the binary. */
   readonly name: string;
   readonly description: string;
-  /** The WebAssembly features to enable that older engines lack, using the compiler's names. */
+  /** The WebAssembly features to enable, as named by the compiler. Older engines do not support them. */
   readonly features?: string;
 }
 

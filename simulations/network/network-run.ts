@@ -55,7 +55,10 @@ export interface RunFigures {
   readonly lone: LoneFigures;
   /** The results under load, or undefined if only single payments were measured. */
   readonly load: LoadFigures | undefined;
-  /** The largest node's private memory after the load, in bytes, or undefined if the system does not report it. */
+  /**
+   * The highest private memory usage of any node after the load test, in bytes, or undefined if the system does not
+   * report it.
+   */
   readonly memory: number | undefined;
 }
 

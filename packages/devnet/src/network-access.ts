@@ -63,7 +63,7 @@ export class NetworkAccess extends StoreAccess implements AsyncDisposable {
   /**
    * Opens the nodes' ledgers and prepares a connection to each node.
    *
-   * @param preferred The index of the node to propose to while it responds.
+   * @param preferred The index of the node that receives proposed transactions, as long as it is responsive.
    * @param interceptors Interceptors applied to every call to a node.
    */
   static async open(

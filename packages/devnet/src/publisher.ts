@@ -1,7 +1,10 @@
 import { exportArchive, type LedgerStore } from "@mobilecoin-ts/ledger-store";
 import { pause, systemClock } from "@mobilecoin-ts/runtime";
 
-/** The debounce delay before publishing, in milliseconds. It leaves the CPU to the nodes during a burst of blocks. */
+/**
+ * The debounce delay before publishing, in milliseconds. It keeps exports from competing with the nodes for CPU time
+ * during a burst of blocks.
+ */
 const PAUSE_MS = 200;
 
 /** The maximum delay after the first block of a burst, in milliseconds. */

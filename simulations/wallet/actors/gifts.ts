@@ -17,7 +17,10 @@ export async function createGift(session: Session, intent: TransferIntent): Prom
   return outcome;
 }
 
-/** Has the account or its partner create a gift. Then the partner and the account's programs race to claim or cancel it. */
+/**
+ * Simulates a gift from the account or its partner. The partner and the account's programs then race to claim or cancel
+ * it.
+ */
 export async function exchangeGift(cast: Cast): Promise<void> {
   const { world, invoices } = cast;
   const isOwn = !world.random.once(3);

@@ -13,7 +13,10 @@ const PRICE = 2n;
 const SIZE = 4_000n;
 const MIN_FILL = 1_000n;
 
-/** Has the partner make an offer, which the account's programs race to accept while the partner may cancel it. */
+/**
+ * Simulates an offer from the partner. The account's programs race to accept it, and the partner may cancel it in the
+ * meantime.
+ */
 export async function acceptOffer(cast: Cast): Promise<void> {
   const { world } = cast;
   // A repeated private key makes the offer require an output whose public key is already in the ledger.

@@ -30,7 +30,10 @@ export class World {
   readonly trace: string[] = [];
   /** Adversaries that are notified of each transaction when it first leaves a wallet. */
   readonly eavesdroppers: ((prefix: TxPrefix, signed: Tx | undefined) => void)[] = [];
-  /** The block interval. It is close to the SDK's poll interval, because idle polls would dominate the CPU time. */
+  /**
+   * The block interval. It is close to the SDK's poll interval, because idle polls would otherwise use most of the CPU
+   * time.
+   */
   readonly blockMs: number;
   /** The minimum block count that every server reports, however far it lags. */
   settledBlockCount = 1;

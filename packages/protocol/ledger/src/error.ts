@@ -42,7 +42,7 @@ export interface LedgerErrorCodes {
     | "VersionIncompatible";
   /** The Merkle tree of TxOuts (03 section 2.7). */
   merkle: "CapacityExceeded" | "NoOutputs" | "TxOutIndexOutOfBounds";
-  /** Checking which keys may sign the metadata of which blocks (03 section 2.6.1). */
+  /** Checking that a block's metadata is signed by a key authorized for that block (03 section 2.6.1). */
   metadataSigners:
     | "InvalidConfig"
     | "InvalidPemTag"

@@ -29,8 +29,8 @@ export function secondsOf(moment: number | undefined): Api.Seconds | null {
 }
 
 /**
- * The number of blocks by which the explorer can trail without being reported as behind. Nodes report a block while it
- * is still in transit.
+ * The number of blocks by which the explorer can lag without being reported as behind. Some lag is normal, because
+ * nodes report a new block before it reaches the explorer.
  */
 const USUAL_LEAD = 1n;
 

@@ -29,8 +29,8 @@ export interface Payee {
 export interface PayOptions {
   /**
    * Identifies the payment, which is made at most once no matter how often or on which device it is retried. The key
-   * must not be empty. Defaults to `generated-` followed by 32 random hex digits. For a key of that form, the SDK
-   * assumes that a retry would be a new payment.
+   * must not be empty. Defaults to `generated-` followed by 32 random hex digits. If a key has that form, the SDK
+   * assumes that the caller would retry without it, which would create a new payment.
    */
   readonly idempotencyKey?: string;
   /** The fee in smallest units. Defaults to the network's minimum. */

@@ -46,8 +46,8 @@ export interface SubmissionContext {
 }
 
 /**
- * The task of a submission. An intent builds transactions as needed, `submit` sends a stored transaction, and `resume`
- * continues a pending payment.
+ * The work that a submission performs. Given an `Intent`, it builds transactions as needed. Given `submit`, it sends a
+ * stored transaction, and given `resume`, it continues a pending payment.
  */
 export type SubmissionTask = Intent | "submit" | "resume";
 

@@ -3,10 +3,12 @@ import type { WalletRecords } from "../store/wallet-records.ts";
 import { type IndexRange, IndexRanges } from "./index-ranges.ts";
 import { decodeRanges, encodeRanges } from "./stored-state.ts";
 
-/** The kind of the records that hold the account's synced state. */
+/** The record kind for the account's synced state. */
 export const ACCOUNT_STATE = "account";
 
-/** The kind of the records that hold the issued subaddresses. Unlike the synced state, they cannot be rebuilt from the network. */
+/**
+ * The record kind for issued subaddresses. Unlike the synced state, these records cannot be rebuilt from the network.
+ */
 const ISSUED_SUBADDRESSES = "subaddresses";
 
 /**

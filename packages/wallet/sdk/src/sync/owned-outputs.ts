@@ -219,7 +219,7 @@ export abstract class OwnedOutputs {
     this.#history.addLock({ publicKey: publicKey.slice(), blockIndex });
   }
 
-  /** Records the output and returns true if it is a lock. */
+  /** If the output is a lock, records it and returns true. Otherwise, returns false. */
   protected takeLock(output: UnverifiedTxOut): boolean {
     const isLock = isLockOutput(output);
     if (isLock) this.putLock({ publicKey: output.txOut.publicKey, blockIndex: output.blockIndex });

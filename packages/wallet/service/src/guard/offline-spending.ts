@@ -29,9 +29,9 @@ interface Options {
 }
 
 /**
- * Keeps daily limits valid across a restore. A backup does not record the payments that were sent after it, but the
- * ledger does. Any of today's unlogged spending therefore counts against every key, if it is in blocks that were added
- * while this store was not in use.
+ * Enforces daily limits after a restore. Payments sent after a backup was taken are missing from the backup, but they
+ * appear in the ledger. If blocks were added while this store was not in use, any unlogged spending from today in those
+ * blocks therefore counts against every key's limit.
  */
 export class OfflineSpending implements Disposable {
   readonly #options: Options;

@@ -100,7 +100,7 @@ export async function bodyOf<Schema extends z.ZodType>(
   return validate(schema, await readJson(c.env.incoming, BODY_LIMITS));
 }
 
-/** Validates the query. The first value of a repeated parameter counts. @throws HttpError `InvalidField` */
+/** Validates the query. If a parameter is repeated, its first value is used. @throws HttpError `InvalidField` */
 export function queryOf<Schema extends z.ZodType>(
   { url = "" }: IncomingMessage,
   schema: Schema,

@@ -151,7 +151,9 @@ export class AccountDeposits {
   }
 }
 
-/** All outputs in one state, or the unverified outputs of one subaddress. */
+/**
+ * Selects a group of outputs: all unverified ones, all unclaimed ones, or the unverified ones at a subaddress index.
+ */
 type FundsScope = "unverified" | "unclaimed" | bigint;
 
 function fundsKey(tokenId: bigint, scope: FundsScope): string {

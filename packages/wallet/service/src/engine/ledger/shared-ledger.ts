@@ -39,7 +39,7 @@ async function readOne(ledger: LedgerAccess, index: bigint): Promise<ScannedBloc
   throw nodeIsBehind();
 }
 
-/** Returns the error for a block that one node has reported and the node that was queried does not have yet. */
+/** Returns the error to throw if the queried node does not yet have a block that another node has reported. */
 export function nodeIsBehind(): SdkError {
   return new SdkError("NodeUnavailable", "the node does not have the requested block yet; retry shortly", {
     retryable: true,
