@@ -29,7 +29,7 @@ export function addFogOverseerCommand(program: Command, { terminal }: CommandCon
         .default("127.0.0.1"),
     )
     .addOption(
-      new Option("--overseer-listen-port <port>", "port to listen on for operators")
+      new Option("--overseer-listen-port <port>", "listen port for the operator API")
         .env("MC_OVERSEER_LISTEN_PORT")
         .default(4266)
         .argParser(parseWholeNumber(0, 65_535)),

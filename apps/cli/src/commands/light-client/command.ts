@@ -61,7 +61,7 @@ export function addLightClientCommands(program: Command, { terminal }: CommandCo
 function addGenerateConfig(lightClient: Command, terminal: Terminal): void {
   addOverwriteOption(withEnvironment(lightClient.command("generate-config"), ENVIRONMENT))
     .description(
-      "fetch the nodes' keys and write a configuration that requires all of their signatures from the latest block on; compare the keys with those that the operators publish",
+      "fetch the nodes' keys and write a configuration that requires every node's signature, starting at the latest block. Before you use it, check the keys against those that the operators publish",
     )
     .requiredOption(
       "--node <uri...>",

@@ -149,7 +149,7 @@ export function addMintClientCommands(program: Command, { terminal }: CommandCon
     .option("--hash <hex>", "signed hash as 64 hex digits, instead of a transaction file", readHash)
     .option(
       "--signature <signature>",
-      "with --hash: the signature as 128 hex digits, PEM, or a file with either",
+      "signature to verify with --hash: 128 hex digits, a PEM string, or a file in either format",
     )
     .requiredOption("--public-key <key...>", "public keys: 64 hex digits or PEM files")
     .action(async (options: CheckOptions) => (await load()).check(options));
