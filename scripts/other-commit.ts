@@ -6,8 +6,8 @@ import { fileURLToPath } from "node:url";
 const root = fileURLToPath(new URL("..", import.meta.url));
 
 /**
- * The directory in the other commit that receives code from this one, so that the code resolves the other commit's
- * packages.
+ * The directory in the other commit's checkout into which code from this checkout is copied. Imports in the copied code
+ * then resolve to the other commit's packages.
  */
 const GUESTS = "compared";
 
@@ -25,7 +25,8 @@ export interface OtherCommit {
 }
 
 /**
- * Checks out and installs a commit. This takes about a minute the first time, and is then cached in .state/commits.
+ * Checks out a commit and installs its dependencies. This takes about a minute the first time. The result is cached in
+ * .state/commits.
  *
  * @param revision Any git revision, such as a hash, a tag or `HEAD~3`.
  * @throws Error if the commit does not exist or its dependencies cannot be installed.

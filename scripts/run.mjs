@@ -1,6 +1,6 @@
-// The entry point of every npm command. It is plain JavaScript because it runs on the system's Node.js, back to the
-// version in `devEngines`, before the pinned one is installed. Everything else is TypeScript and runs on the pinned
-// version.
+// The entry point of every npm command. It is plain JavaScript because it runs on the system's Node.js before the
+// pinned version is installed. The system's version can be as old as the one in `devEngines`. All other scripts are
+// TypeScript and run on the pinned version.
 import { spawn, spawnSync } from "node:child_process";
 import { createHash } from "node:crypto";
 import { once } from "node:events";
@@ -58,10 +58,11 @@ if (entry === undefined) {
 }
 if (task === "prepare") {
   const packed = process.env.npm_package_resolved;
-  // The variable is unset after npm installs dependencies, and is "null" if npm only links to this directory.
+  // `npm_package_resolved` is unset if npm runs this script after installing dependencies. It is "null" if npm is only
+  // linking to this directory.
   if (packed === undefined) writeFileSync(installStamp, manifestHash());
   if (packed === undefined || packed === "null") process.exit();
-  // The nested install must not be mistaken for packing.
+  // Unset the variable, so that the nested install is not mistaken for packing.
   delete process.env.npm_package_resolved;
 }
 await install();
@@ -93,8 +94,8 @@ async function runForUser(entry) {
 }
 
 /**
- * Returns the command's working directory and environment. npm changes to the clone's directory, but paths from the
- * user must resolve against the user's own. Only the default data directory stays in the clone.
+ * Returns the command's working directory and environment. npm changes to the clone's directory, but paths that the
+ * user passes must resolve against the user's working directory. Only the default data directory stays in the clone.
  */
 function surroundings() {
   if (task !== "mobilecoin" && task !== "devnet") return { cwd: root };
@@ -119,15 +120,16 @@ async function install() {
 }
 
 /**
- * Installs the versions in the lockfile and logs progress every few seconds, because npm is silent without a terminal.
- * This avoids `npm ci`, which rejects a lockfile created against a registry that lacks another platform's binaries.
+ * Installs the dependency versions in the lockfile. It logs progress every few seconds, because npm prints nothing
+ * without a terminal. It does not use `npm ci`, which rejects a lockfile if the registry that it was created against is
+ * missing another platform's binaries.
  */
 function npmInstall() {
   const npm = process.env.npm_execpath;
   const [command, ...first] = npm === undefined ? ["npm"] : [process.execPath, npm];
   const child = spawn(
     command,
-    // The dependencies run on the pinned Node.js, not on the one that installs them.
+    // The dependencies run on the pinned Node.js version, not on the version that installs them.
     [
       ...first,
       "install",
@@ -175,7 +177,9 @@ function installedCount() {
     .reduce((sum, count) => sum + count, 0);
 }
 
-/** Returns a hash of the lockfile and manifests, so that pulling new dependencies triggers an install. */
+/**
+ * Returns a hash of the lockfile and manifests. If a pull changes the dependencies, the new hash triggers an install.
+ */
 function manifestHash() {
   const hash = createHash("sha256");
   const manifests = ["package.json", "package-lock.json", "scripts/reference/package.json"];

@@ -27,10 +27,10 @@ const { values: options, positionals: filters } = parseArgs({
 const conformanceOnly = options.conformance;
 const isWhole = filters.length === 0 && options.testNamePattern === undefined;
 
-/** The number of lines from a failed check to repeat in the summary. */
+/** The maximum number of output lines from a failed check to repeat in the summary. */
 const MAX_REPEATED_LINES = 40;
 
-/** The name of a project in vitest.config.ts. */
+/** The name of the end-to-end project in vitest.config.ts. */
 const END_TO_END = "end to end";
 
 let passed = 0;

@@ -9,7 +9,7 @@ const root = join(import.meta.dirname, "../..");
 
 export type AppName = "wallet" | "explorer";
 
-/** The service worker's file name. It must not change, because browsers check this name for updates. */
+/** The service worker's file name. It must not change, because browsers request this file to check for updates. */
 const SERVICE_WORKER = "service-worker.js";
 
 /**

@@ -8,7 +8,7 @@ import { oldestBrowsers, readManifest } from "../package/workspace.ts";
 /** The bundle directory within the app's output. */
 const FOLDER = "files";
 
-/** Matches the SDK's default worker, which these apps replace with their own. */
+/** Matches the module that starts the SDK's default worker. The apps replace that worker with their own. */
 const SDK_WORKER = /[/\\]sdk[/\\]src[/\\]worker[/\\]start-worker\.ts$/;
 const STARTER = /[/\\]start-worker\.ts$/;
 
@@ -24,8 +24,9 @@ export interface BundledPage {
 }
 
 /**
- * Bundles an app for browsers. Styles use esbuild. Scripts use Rolldown, which puts only the code that a page needs in
- * its initial chunks, whereas esbuild also includes code that lazy chunks use from the same packages.
+ * Bundles an app for browsers, using esbuild for styles and Rolldown for scripts. Rolldown keeps a page's initial
+ * chunks limited to the code that the page needs. With esbuild, they would also include code from the same packages
+ * that only lazy chunks use.
  */
 export class Bundler {
   /** The output files by path. Each name includes a content hash. */
@@ -70,7 +71,8 @@ export class Bundler {
       format: "esm",
       minify: true,
       comments: false,
-      // Shared chunks run before the entry that imports them, so every chunk that uses the symbols defines them.
+      // Define the dispose symbols in every chunk that uses them, because shared chunks run before the entry script
+      // that imports them.
       banner: ({ modules }) =>
         Object.values(modules).some(({ code }) => /dispose/i.test(code ?? "")) ? DISPOSE_SYMBOLS : "",
       entryFileNames: names,

@@ -7,7 +7,7 @@ import { findChromium } from "../../integration/browser/pages.ts";
 const ICONS = [
   { file: "wallet/static/icon-192.png", size: 192 },
   { file: "wallet/static/icon-512.png", size: 512 },
-  // Platforms apply their own mask to these, so the background extends to the edges.
+  // Platforms apply their own mask to these icons, so the background extends to the edges.
   { file: "wallet/static/icon-cut.png", size: 512, isMaskable: true },
   { file: "wallet/static/apple-touch-icon.png", size: 180, isMaskable: true },
   { file: "explorer/static/apple-touch-icon.png", size: 180, isMaskable: true },

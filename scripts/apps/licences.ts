@@ -5,8 +5,8 @@ import { join } from "node:path";
 const LIBRARY = /^(?:.*\/)?node_modules\/(?:@[^/]+\/)?[^/]+/;
 
 /**
- * Returns the full licence texts of the dependencies that contain `inputs`, which are root-relative paths with forward
- * slashes.
+ * Returns the full licence text of each dependency that contains one of the `inputs` files. The paths are relative to
+ * the root and use forward slashes.
  */
 export function licencesOf(root: string, inputs: Iterable<string>): string {
   const folders = new Set([...inputs].flatMap((path) => LIBRARY.exec(path)?.[0] ?? []));

@@ -13,7 +13,7 @@ const folder = join(root, "apps/cli/src/generated");
 /** The output directory, with one subdirectory per app. */
 export const PAGES_FOLDER = join(folder, "pages");
 
-/** Files that affect the output without being bundled. */
+/** The files that affect the build output but are not bundled themselves. */
 const TOOLS = [
   "package.json",
   "node_modules/esbuild/package.json",

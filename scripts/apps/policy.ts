@@ -1,8 +1,12 @@
-/** The security policies of both apps. They are set in each page, and in headers on servers that support them. */
+/**
+ * The security policies of both apps. They are embedded in each page, and also sent as HTTP headers if the server
+ * supports that.
+ */
 
 /**
- * All resources must come from the page's origin. Connections are initially unrestricted because a policy can only be
- * tightened later. The wallet then restricts them to the services that the user selected.
+ * The content security policy. All resources must come from the page's origin. Connections start out unrestricted,
+ * because a policy can be tightened after the page loads but never relaxed. The wallet then restricts connections to
+ * the services that the user selected.
  */
 const PAGE_POLICY = [
   "default-src 'none'",

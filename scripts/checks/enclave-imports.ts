@@ -1,7 +1,7 @@
 /**
- * Enforces the trust boundary in docs/architecture.md. Enclave code (packages/x/src/enclave) and the files that it
- * imports from its package must not import host code, packages that need the network or file system, or unlisted
- * Node.js built-ins.
+ * Enforces the trust boundary in docs/architecture.md. The rule covers enclave code (packages/x/src/enclave) and the
+ * files that it imports from its own package. These files must not import host code, packages that need the network or
+ * file system, or Node.js built-ins that are not on the allowlist.
  */
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { isBuiltin } from "node:module";
@@ -43,7 +43,8 @@ const ALLOWED_ENTRIES: ReadonlySet<string> = new Set(
 const ALLOWED_LIBRARIES = ["@noble/", "@scure/", "cborg"] as const;
 
 /**
- * Returns every violation reachable from `entries`. Paths are relative to the root, and `read` returns a file's source.
+ * Returns every violation in `entries` and in the files reachable from them. Paths are relative to the repository root,
+ * and `read` returns a file's source.
  */
 export function enclaveViolations(entries: readonly string[], read: (path: string) => string): string[] {
   const breaches: string[] = [];
@@ -57,7 +58,7 @@ export function enclaveViolations(entries: readonly string[], read: (path: strin
       }
       const target = posix.join(posix.dirname(path), specifier);
       if (isHostFile(target)) breaches.push(`${path} is in an enclave and imports ${target}, host code`);
-      // Iteration visits entries added along the way, so transitive imports are checked too.
+      // The loop also visits entries that are added while it runs, so transitive imports are checked too.
       else seen.add(target);
     }
   }

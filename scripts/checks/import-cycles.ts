@@ -4,7 +4,7 @@ import { cyclesIn, importsOf } from "./layers.ts";
 
 const SOURCES = "{apps,bench,conformance,deploy,integration,packages,scripts,simulations}/**/*.{ts,tsx}";
 
-/** Returns a message for each import cycle among source files. Type-only and dynamic imports count. */
+/** Returns a message for each import cycle among source files. Type-only and dynamic imports are included. */
 export function checkImportCycles(root: string): string[] {
   const paths = globSync(SOURCES, { cwd: root, exclude: ["**/node_modules", "**/generated"] });
   const imports = paths.map((file) => {

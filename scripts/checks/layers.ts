@@ -7,7 +7,7 @@ import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { builtinModules } from "node:module";
 import { join, relative } from "node:path";
 
-/** The other layers that each layer may import. */
+/** Maps each layer to the other layers that it may import from. */
 const LAYERS: Readonly<Record<string, readonly string[]>> = {
   base: [],
   protocol: ["base"],
@@ -18,7 +18,9 @@ const LAYERS: Readonly<Record<string, readonly string[]>> = {
   apps: ["base", "protocol", "node", "fog", "wallet", "devnet"],
 };
 
-/** Packages with stricter limits than their layer, except in their Node.js entry points. */
+/**
+ * The packages that may import from fewer layers than their own layer allows. Their Node.js entry points are exempt.
+ */
 const RESTRICTED_PACKAGES: ReadonlyMap<string, readonly string[]> = new Map([["sdk", ["base", "protocol"]]]);
 
 /** Released entry points that only re-export code that has moved to a higher layer. */
@@ -43,7 +45,10 @@ export function importsOf(source: string): string[] {
   return [...source.matchAll(IMPORT)].map((match) => match[1] ?? match[2] ?? "");
 }
 
-/** Returns the built-ins that a source file loads at run time. A dynamic name is reported as unspecified. */
+/**
+ * Returns the built-ins that a source file loads at run time. A computed module name is reported as "an unspecified
+ * built-in".
+ */
 export function runtimeBuiltins(source: string): string[] {
   return [...source.matchAll(RUNTIME_BUILTIN)].map((match) => match[1] ?? "an unspecified built-in");
 }
@@ -125,7 +130,7 @@ function isExported(subpath: string, entries: readonly string[]): boolean {
   );
 }
 
-/** Returns whether the import is the kernel tooling, which all packages with a kernel share. */
+/** Returns whether an import refers to the kernel tooling, which is shared by all packages that have a kernel. */
 function isTool(specifier: string): boolean {
   return /^[./]+\/scripts\/kernel\//.test(specifier);
 }
@@ -151,7 +156,7 @@ export function cyclesIn(imports: ReadonlyMap<string, ReadonlySet<string>>): str
   return [...imports.keys()].flatMap((name) => walk(name, []));
 }
 
-/** Returns every package in the repository, with the layer given by its directory. */
+/** Returns every package in the repository. A package's directory determines its layer. */
 export function packagesOf(root: string): Package[] {
   const folders = (folder: string): string[] =>
     readdirSync(join(root, folder), { withFileTypes: true })

@@ -1,4 +1,6 @@
-/** Checks citations of the protocol by part and section, such as "04 section 2.11", against docs/protocol. */
+/**
+ * Checks that protocol citations, such as "04 section 2.11", refer to parts and sections that exist in docs/protocol.
+ */
 import { readdirSync, readFileSync } from "node:fs";
 import { join, relative } from "node:path";
 
@@ -6,7 +8,9 @@ const CITATION = /\b(0\d) (?:sections? |§ ?)((?:\d+(?:\.\d+)*)(?:(?:, | and | t
 const FOLDERS = ["apps", "bench", "conformance", "docs", "integration", "packages", "scripts", "simulations"];
 const EXCLUDED = /(^|\/)(node_modules|gen|generated|dist)(\/|$)/;
 
-/** Returns the sections that `text` cites as `part section`, such as "04 2.11", including duplicates. */
+/**
+ * Returns the sections that `text` cites, including duplicates. Each has the format `part section`, such as "04 2.11".
+ */
 export function citedSections(text: string): string[] {
   // A citation can span several lines of a comment.
   const joined = text.replace(/\s*\n\s*(?:\*|\/\/)?\s*/g, " ");

@@ -36,10 +36,10 @@ export async function withWorkerInside(path: string, target: string | string[]):
   return `const PROGRAM = [${texts}];\n${PROGRAM_URL}${source.replace(address, "await programUrl()")}`;
 }
 
-/** Splits the worker into chunks that a slow phone can parse between two frames. */
+/** Splits the worker's source into chunks that are small enough for a slow phone to parse between two frames. */
 const PARTS = /[\s\S]{1,150000}/gu;
 
-/** Code that assembles the worker chunk by chunk, yielding to the page in between. */
+/** Code that assembles the worker's source chunk by chunk, yielding to the page between chunks. */
 const PROGRAM_URL = `let url;
 async function programUrl() {
   const parts = [];

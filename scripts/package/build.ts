@@ -2,6 +2,9 @@
 export interface Build {
   /** JavaScript and declarations. */
   readonly modules: ReadonlyMap<string, string>;
-  /** The files to publish unchanged: data files, and enclaves, whose measurements depend on their exact bytes. */
+  /**
+   * The files to publish unchanged. These are data files and enclaves. An enclave's measurement depends on its exact
+   * bytes.
+   */
   readonly verbatim: ReadonlyMap<string, Uint8Array>;
 }

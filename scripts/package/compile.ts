@@ -23,7 +23,7 @@ import { entriesOf, oldestEngines, readManifest, SCOPE, type WorkspacePackage } 
 /** The polyfill's path relative to the root, without its extension. */
 const NODE_22_POLYFILL = "scripts/package/node-22";
 
-/** The bundle for pages without a bundler. */
+/** The path of the single-file SDK bundle, for web pages that do not use a bundler. */
 const PAGE_FILE = "sdk/browser.js";
 
 const NOT_PUBLISHED = /\/(?:kernel|testing)\/|\.test\.ts$/;
@@ -91,7 +91,7 @@ export async function compileWorkspace(
     data.map((path) => [builtPath(path), readFileSync(join(root, path))]),
   );
   for (const path of programs.filter(isEnclave)) {
-    // Bundle from the sources so that the checkout and the installed package have the same measurement.
+    // Bundle the enclave from source, so that it has the same measurement in the checkout and in the installed package.
     const { file } = await bundleEnclave(join(root, path), { folder: join(folder, "enclaves") });
     verbatim.set(builtPath(path).replace(/ts$/, "js"), readFileSync(file));
   }
@@ -136,23 +136,23 @@ function addressedFiles(root: string, packages: readonly WorkspacePackage[]): st
   );
 }
 
-/** Returns the file itself, or every file in a directory. */
+/** Returns every file in `path` if it is a directory. Otherwise, returns only that file. */
 function filesIn(root: string, path: string): string[] {
   if (!statSync(join(root, path)).isDirectory()) return [path];
   return readdirSync(join(root, path)).flatMap((name) => filesIn(root, posix.join(path, name)));
 }
 
 interface Compilation {
-  /** The source files by import specifier. */
+  /** The entry points' source files, keyed by import specifier. */
   readonly entries: ReadonlyMap<string, string>;
-  /** Additional root source files. */
+  /** The source files to compile in addition to the entry points. */
   readonly programs: readonly string[];
   readonly output: string;
 }
 
 /**
- * Compiles a source file, lowering syntax that the oldest engines lack. tsconfig.json limits built-ins to ES2024, apart
- * from those in `node-22.ts`.
+ * Compiles a source file, lowering any syntax that the oldest supported engines do not implement. tsconfig.json
+ * restricts the sources to ES2024 built-ins, plus those that `node-22.ts` polyfills.
  */
 async function javaScriptOf(
   source: string,
@@ -172,8 +172,8 @@ async function javaScriptOf(
 }
 
 /**
- * Returns the commit that servers report. `GIT_COMMIT` overrides git, for builds outside a checkout. Returns undefined
- * if neither is available.
+ * Returns the commit that servers report. For builds outside a checkout, set `GIT_COMMIT`, which takes precedence over
+ * git. Returns undefined if neither is available.
  */
 function commitOf(root: string): string | undefined {
   const { GIT_COMMIT } = process.env;
@@ -196,7 +196,8 @@ function writeDeclarations(root: string, { entries, programs, output }: Compilat
       emitDeclarationOnly: true,
       rootDir: root,
       outDir: output,
-      // Otherwise they resolve through `node_modules`, for which the compiler emits nothing.
+      // Without this mapping, workspace imports would resolve through `node_modules`, and the compiler emits nothing
+      // for files there.
       paths: Object.fromEntries([...entries].map(([specifier, path]) => [specifier, [join(root, path)]])),
     },
     files: [...entries.values(), ...programs].map((path) => join(root, path)),

@@ -8,11 +8,12 @@ import { BUILT_FOLDER, builtPath } from "./published.ts";
 import { type Manifest, readManifest, readWorkspace, SCOPE, type WorkspacePackage } from "./workspace.ts";
 
 /**
- * The directory of command launchers, which run the sources in the repository and the build in the combined package.
+ * The directory of command launchers. In the repository, a launcher runs the source files. In the combined package, it
+ * runs the built files.
  */
 export const COMMANDS_FOLDER = "bin";
 
-/** The published declarations reference Node.js types. */
+/** The Node.js types package, which the published declarations reference. */
 const NODE_TYPES = "@types/node";
 
 type Entries = Readonly<Record<string, string>>;
@@ -50,7 +51,7 @@ export function combinedManifestFields(root: Manifest, packages: readonly Worksp
   };
 }
 
-/** Returns a package's React Native overrides. `folder` is its location within the built files. */
+/** Returns a package's React Native overrides. `folder` is the package's location within the built files. */
 function builtReplacements({ manifest }: WorkspacePackage, folder = ""): Entries | undefined {
   const built = (source: string): string => `./${BUILT_FOLDER}/${folder}${builtPath(source)}`;
   const replacements = manifest["react-native"];

@@ -1,6 +1,7 @@
 /**
- * Polyfills the explicit resource management classes, which Node.js 22 lacks. The compiler lowers `using` itself. Built
- * files import these classes from here, and get the native ones if they exist.
+ * Polyfills the explicit resource management classes, which Node.js 22 does not have. `using` declarations need no
+ * polyfill, because the compiler lowers them. Built files import the classes from this module, which exports the native
+ * classes if they exist.
  */
 
 type Step = () => unknown;

@@ -1,4 +1,6 @@
-/** Prepares built files for publishing by rewriting imports and adding what older engines and compilers lack. */
+/**
+ * Prepares built files for publishing. It rewrites imports and adds compatibility code for older engines and compilers.
+ */
 import { isBuiltin } from "node:module";
 import { posix } from "node:path";
 import type { Build } from "./build.ts";
@@ -22,12 +24,15 @@ const PROGRAM = /(\bnew URL\("\.[^"\n]+)\.ts(?=", import\.meta\.url\))/g;
 /** Matches the classes that `node-22.ts` provides. */
 const POLYFILLED_CLASSES = /\b(?:AsyncDisposableStack|DisposableStack|SuppressedError)\b/g;
 const POLYFILL_FILE = "node-22.js";
-/** A direct use of the symbols, or the helper that esbuild generates for `using`. */
+/** Matches a direct use of the dispose symbols, or the helper that esbuild generates for `using`. */
 const USES_DISPOSE_SYMBOLS = /\bSymbol\.(?:asyncDispose|dispose)\b|__knownSymbol\("dispose"\)/;
 const DISPOSABLE_LIBRARY = '/// <reference lib="esnext.disposable" />\n';
 const DISPOSABLE_TYPES = /\b(?:Async)?Disposable(?:Stack)?\b|\bSymbol\.(?:asyncDispose|dispose)\b/;
 const NODE_TYPES = '/// <reference types="node" />\n';
-/** Matches imports from lmdb. Its ES module declarations fail under strict compilers, but its CommonJS ones do not. */
+/**
+ * Matches imports from lmdb. Its ES module type declarations fail to compile under strict settings, but its CommonJS
+ * declarations compile.
+ */
 const LMDB_TYPES = /^import (?:type )?\{([^}]*)\} from "lmdb";$/gm;
 const GLOBALS_OF_NODE = /\bNodeJS\.|\bBuffer\b/;
 
@@ -41,7 +46,10 @@ export function builtPath(source: string): string {
     .replace(/\.ts$/, ".js");
 }
 
-/** Returns the files of the combined package, in which packages import each other through its entry points. */
+/**
+ * Returns the files of the combined package. Within it, packages import each other through the combined package's entry
+ * points.
+ */
 export function combinedPackageFiles(
   root: string,
   { modules, verbatim }: Build,

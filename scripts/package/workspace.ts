@@ -39,7 +39,8 @@ export function readManifest(folder: string): Manifest {
 }
 
 /**
- * Returns the publishable packages, sorted by name. The web apps are private because they are built as static pages.
+ * Returns the publishable packages, sorted by name. The web apps are excluded: they are private packages, because they
+ * are built as static pages.
  */
 export function readWorkspace(root: string): WorkspacePackage[] {
   return packagesOf(root)

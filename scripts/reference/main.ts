@@ -52,7 +52,7 @@ const options: TypeDocOptions & PluginOptions = {
   plugin: ["typedoc-plugin-markdown"],
   entryPoints: [...ENTRIES.values()].map(({ path }) => join(root, path)),
   tsconfig: fileURLToPath(new URL("tsconfig.json", import.meta.url)),
-  // `npm test` runs the type check.
+  // Skip type checking, because `npm test` already runs it.
   skipErrorChecking: true,
   readme: "none",
   excludePrivate: true,

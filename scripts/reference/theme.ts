@@ -1,4 +1,4 @@
-/** The reference's theme. It shows declarations as TypeScript, followed by their comments. */
+/** The TypeDoc theme for the SDK reference. It shows declarations as TypeScript, followed by their comments. */
 import {
   type Comment,
   type DeclarationReflection,
@@ -15,7 +15,7 @@ const TAG_TITLES: Readonly<Record<string, string>> = { "@throws": "Throws", "@re
 
 const LONGEST_LINE = 100;
 
-/** The source text of type aliases, which preserves the comments on union members. */
+/** The source text of each type alias. The theme uses it to preserve the comments on union members. */
 export const sourcesOfTypes = new WeakMap<Reflection, string>();
 
 export class ReferenceTheme extends MarkdownTheme {

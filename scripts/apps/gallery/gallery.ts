@@ -35,7 +35,7 @@ export class Gallery implements AsyncDisposable {
   readonly #frames: readonly ViewFrame[];
   /** The page errors logged since the last call to `findings`. */
   readonly #complaints: string[];
-  /** The frames that show the current story, with its height in each. */
+  /** The frames that show the current story, each with the story's height in that frame. */
   #shown: readonly (ViewFrame & { readonly height: number })[] = [];
 
   private constructor(
@@ -110,7 +110,7 @@ export class Gallery implements AsyncDisposable {
     );
   }
 
-  /** The first view of the current story, for interaction tests. */
+  /** The frame that shows the current story's first view. Interaction tests use it. */
   get frame(): Frame {
     return this.#frames[0]!.frame;
   }
@@ -132,7 +132,9 @@ export class Gallery implements AsyncDisposable {
     return [...new Set(found)];
   }
 
-  /** Returns screenshots of the current story by name. Views that share a name appear side by side. */
+  /**
+   * Returns screenshots of the current story, keyed by name. Views with the same screenshot name appear side by side.
+   */
   async pictures(): Promise<ReadonlyMap<string, Uint8Array>> {
     const boxes = await this.#page.evaluate(
       sizeFrames,

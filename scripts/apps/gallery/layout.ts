@@ -16,7 +16,7 @@ export function placeFrames(views: readonly View[]): void {
   }
 }
 
-/** Sets the heights of the first frames in pixels, arranges them in rows, and returns their bounding boxes. */
+/** Sets the leading frames to the given heights in pixels, arranges them in rows, and returns their bounding boxes. */
 export function sizeFrames(heights: readonly number[]) {
   const GAP = 16;
   const frames = [...document.querySelectorAll("iframe")].slice(0, heights.length);

@@ -7,7 +7,7 @@ export interface View extends Look {
   readonly width: number;
   /** The viewport height. A story can be taller. */
   readonly height: number;
-  /** The screenshot that includes this view. Omit it for views that are only checked. */
+  /** The name of the screenshot that includes this view. Omit it if the view is only checked for problems. */
   readonly picture?: string;
   /** The axe rules to run: all of them, or only those that no other view covers. Omit it to skip axe. */
   readonly rules?: "all" | "contrast" | "structure";
@@ -31,7 +31,10 @@ export function pictureViews(language: Language, second: Language): readonly Vie
   ];
 }
 
-/** The minimal views for checks: long words on a narrow phone, and the shared components in the dark theme. */
+/**
+ * The minimal set of views for automated checks: long words on a narrow phone, and the shared components in the dark
+ * theme.
+ */
 export const CHECKS: readonly View[] = [
   { name: "320 px, de", ...NARROW, language: "de", theme: "light", rules: "all" },
   { name: "desktop, dark", ...DESKTOP, language: "en", theme: "dark", rules: "all", only: "ui/" },

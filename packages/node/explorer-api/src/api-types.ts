@@ -16,7 +16,10 @@ export type Decimal = string;
 /** Bytes in lowercase hex, without a prefix. */
 export type Hex = string;
 
-/** Unix seconds in decimal digits. A block's time is not signed: a node records it next to its signature. */
+/**
+ * A time in Unix seconds, as a decimal string. Block times are not signed: a node only records the time next to its
+ * block signature.
+ */
 export type Seconds = string;
 
 /** `GET /status` */

@@ -3,7 +3,9 @@ import { CodedError, type CodedErrorOptions } from "@mobilecoin-ts/runtime";
 export type ExplorerErrorCode =
   /** The block, token or route does not exist. */
   | "NotFound"
-  /** A parameter is invalid. `data.parameter` names it, and the message describes the accepted values. */
+  /**
+   * A parameter is invalid. `data.parameter` is the parameter's name, and the message describes the accepted values.
+   */
   | "InvalidParameter"
   | "MethodNotAllowed"
   /** The limit on event stream listeners has been reached. */

@@ -3,7 +3,7 @@ import type { ExplorerIndex } from "./index/explorer-index.ts";
 import type { LedgerReader } from "./index/ledger-reader.ts";
 import type { NodeStatusCache } from "./network/node-status-cache.ts";
 
-/** The data from which responses are built. Everything except the state of the nodes is read synchronously. */
+/** The data from which responses are built. Only the nodes' state is read asynchronously. */
 export interface ExplorerContext {
   readonly chainId: string | undefined;
   readonly ledger: () => LedgerReader;

@@ -15,22 +15,28 @@ import { blockSummary } from "./responses/blocks.ts";
 import { soon } from "./soon.ts";
 
 export interface ExplorerOptions {
-  /** Returns the ledger. It is called on every use, so it may return a different copy of the same chain each time. */
+  /**
+   * Returns the ledger. The explorer calls this function whenever it needs the ledger, so each call may return a
+   * different copy of the same chain.
+   */
   readonly ledger: () => LedgerReader;
-  /** The directory of the explorer's index, which is built if it does not exist. */
+  /** The directory that stores the explorer's index. The index is built if it does not exist. */
   readonly folder: string;
   /** The sources of signatures and metadata. Defaults to the ledger itself. */
   readonly sources?: readonly EvidenceSource[];
-  /** Returns the nodes' current state. If it fails, no nodes are reported. */
+  /** Returns the nodes' current state. If the call fails, the explorer reports no nodes. */
   readonly nodes?: () => Promise<readonly KnownNode[]>;
   readonly chainId?: string;
   /** The fee recipient's view private key. Without it, fees are hidden. */
   readonly feeViewKey?: Scalar;
-  /** Set to false if a different chain may later be served at the same URL, as with local networks. */
+  /**
+   * Whether this URL will always serve the same chain. Set it to false if the chain may be replaced, as on a local
+   * network.
+   */
   readonly isPermanent?: boolean;
   /** The polling interval for new blocks, in milliseconds. Defaults to 500. */
   readonly pollIntervalMs?: number;
-  /** The maximum number of responses cached until the next block. Defaults to 256. */
+  /** The maximum number of cached responses. Responses are cached until the next block arrives. Defaults to 256. */
   readonly maxKeptAnswers?: number;
   readonly live?: Pick<LiveBlocksOptions, "maxListeners" | "keepAliveMs">;
   readonly logger?: Logger;
@@ -102,7 +108,7 @@ export class Explorer implements AsyncDisposable {
         { name: "explorer index", intervalMs: options.pollIntervalMs ?? POLL_INTERVAL_MS, logger },
       ),
     );
-    // Wait for the nodes too, so that permanently cached responses include their names.
+    // Also wait for the nodes to respond, so that permanently cached responses include the node names.
     await soon(Promise.all([initialSync.promise, context.nodes.all()]), INITIAL_SYNC_MS);
     metrics?.gauge({
       name: "explorer_blocks",

@@ -33,7 +33,7 @@ export async function startExplorerServer(options: ExplorerServerOptions): Promi
     ...{ host, port, app, logger, maxConnections: 10_000, requestTimeoutMs: 30_000 },
     ...{ allowedHosts: ["*"], allowedOrigins: ["*"], corsHeaders: PREFLIGHT_HEADERS },
   });
-  // Event streams never end on their own.
+  // Close immediately, because event streams never end on their own.
   const close = () => server.close({ graceMs: 0 });
   return { url: `${server.url}/`, close, [Symbol.asyncDispose]: close };
 }

@@ -6,7 +6,8 @@ const FILE_START = /^file:(?:\/\/(?:localhost)?)?(?=\/(?!\/))/i;
 
 /**
  * Parses an archive address into a `file:`, `http:`, `https:` or `s3:` URL with a trailing slash. Parsing is lenient:
- * `#`, a `%` that is not an escape, and a `?` that cannot start a query are all treated literally.
+ * `#` is treated as a literal character, as is any `%` that does not start an escape and any `?` that cannot start a
+ * query.
  *
  * @throws LedgerError (area `archive`) `UrlParse` or `UnknownScheme`.
  */
@@ -65,7 +66,7 @@ export function archiveFileAddress(archive: URL, path: string): URL {
   return url;
 }
 
-/** Formats a URL for messages and logs, without the credentials and query, which may grant access. */
+/** Formats a URL for messages and logs. The credentials and query are removed, because either may grant access. */
 export function shownAddress(url: URL): string {
   const shown = new URL(url);
   shown.username = "";

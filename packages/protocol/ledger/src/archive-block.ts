@@ -69,7 +69,7 @@ export function decodeArchiveBlock(bytes: Uint8Array): BlockData {
 
 /**
  * Decodes a merged archive file. Each block is validated as in `decodeArchiveBlock` and must be the child of the
- * previous one. One invalid block fails the whole file. An empty list is allowed.
+ * previous block. If any block is invalid, the whole file is rejected. A file with no blocks is valid.
  *
  * @throws The same errors as `decodeArchiveBlock`, including `InvalidContents` if the blocks do not form a chain.
  */

@@ -1,15 +1,15 @@
 import { shownAddress } from "./archive-address.ts";
 import { LedgerError } from "./error.ts";
 
-/** An archive's error response for a file. */
+/** The error response that an archive returned when a file was requested. */
 export interface ArchiveAnswer {
   /** HTTP status. */
   readonly status: number;
   /** The retry delay that the archive requested. */
   readonly retryAfterMs?: number | undefined;
-  /** The error code of a store such as S3. */
+  /** The error code from an object store such as S3. */
   readonly code?: string | undefined;
-  /** The bucket's region, if the store reports it. */
+  /** The bucket's region, if the object store reports it. */
   readonly region?: string | undefined;
   readonly cause?: unknown;
 }
@@ -23,7 +23,7 @@ const REASONS: ReadonlyMap<number, string> = new Map([
   [503, "the server is busy"],
 ]);
 
-/** Returns the error for a response that is neither the file nor "not found". */
+/** Returns the error to throw if an archive responds with neither the requested file nor "not found". */
 export function archiveFault(url: URL, answer: ArchiveAnswer): LedgerError<"archive"> {
   const { status, retryAfterMs, code, region, cause } = answer;
   const shown = shownAddress(url);
@@ -42,7 +42,7 @@ export function archiveFault(url: URL, answer: ArchiveAnswer): LedgerError<"arch
   });
 }
 
-/** Returns the error for a missing or truncated response. */
+/** Returns the error to throw if no response arrives or the response is truncated. */
 export function connectionFault(url: URL, cause: unknown): LedgerError<"archive"> {
   const reason = innermostReason(cause);
   return new LedgerError("archive", "ReqwestError", `${shownAddress(url)} cannot be fetched: ${reason}`, {
@@ -62,7 +62,10 @@ function innermostReason(error: unknown): string {
   return reason;
 }
 
-/** Returns whether access was denied. On a store that forbids listing, this can also mean that the file is missing. */
+/**
+ * Returns whether an error means that access was denied. An object store that forbids listing also reports missing
+ * files this way.
+ */
 export function isDenied(error: unknown): boolean {
   return statusOf(error) === 403 || statusOf(error) === 401;
 }

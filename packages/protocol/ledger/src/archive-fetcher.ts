@@ -11,9 +11,10 @@ import { LedgerError } from "./error.ts";
 export type FetchBytes = (url: URL, signal: AbortSignal | undefined) => Promise<Uint8Array | undefined>;
 
 /**
- * Fetches a file over HTTP. Only a "not found" response means that the file does not exist.
+ * Fetches a file over HTTP. Returns undefined only if the server responds with "not found".
  *
- * @throws LedgerError (area `archive`) `ReqwestError` on any other error or no response, or the signal's abort reason.
+ * @throws LedgerError (area `archive`) `ReqwestError` for any other error response or if there is no response. Throws
+ * the signal's abort reason if the signal aborts.
  */
 export const fetchOverHttp: FetchBytes = async (url, signal) => {
   const parts = await openOverHttp(url, { signal });
@@ -21,19 +22,22 @@ export const fetchOverHttp: FetchBytes = async (url, signal) => {
 };
 
 export interface ArchiveFetcherOptions {
-  /** The archive URLs, used in rotation: `http:`, `https:` or any scheme that `openFile` or `fetchBytes` supports. */
+  /**
+   * The archive URLs, which are used in rotation. The scheme can be `http:`, `https:` or any scheme that `openFile` or
+   * `fetchBytes` supports.
+   */
   readonly urls: readonly string[];
   /** The function that opens files. Defaults to `openOverHttp`. */
   readonly openFile?: OpenArchiveFile;
-  /** An alternative to `openFile` that returns each file in one piece. */
+  /** An alternative to `openFile` that returns a whole file instead of a stream. */
   readonly fetchBytes?: FetchBytes;
   /** Sizes of merged files to try, in blocks. */
   readonly mergeBuckets?: readonly bigint[];
   /** The maximum number of attempts per block and archive, including the first. */
   readonly attempts?: number;
   /**
-   * Returns the next block after `index` in an archive that supports listing. For other archives, it returns undefined
-   * instead of a promise, and the fetcher probes for files at increasing distances.
+   * Lists an archive to find the index of its next block after `index`. If the archive does not support listing, this
+   * function returns undefined instead of a promise, and the fetcher probes for files at increasing distances.
    */
   readonly nextBlock?: (archive: URL, index: bigint) => Promise<bigint | undefined> | undefined;
   /** Waits for a delay, or rejects with the signal's abort reason. Defaults to the platform's timer. */
@@ -48,8 +52,9 @@ const FIRST_PAUSE_MS = 200;
 const MAX_PAUSE_MS = 20_000;
 
 /**
- * Reads blocks from archives (03 section 2.8.4). If one archive fails or lacks a block, the others are tried. Merged
- * files provide many blocks per request. Archives are untrusted, so every block is validated, including its index.
+ * Reads blocks from archives (03 section 2.8.4). If one archive fails or does not have a block, the others are tried.
+ * Merged files are used to fetch many blocks per request. Archives are untrusted, so every block is validated,
+ * including its index.
  */
 export class ArchiveFetcher {
   readonly #archives: readonly ArchiveReader[];
@@ -59,7 +64,7 @@ export class ArchiveFetcher {
   readonly #failures = new Map<ArchiveReader, number>();
   #turn = 0;
 
-  /** @throws LedgerError area `archive`: `NoUrlsConfigured`, `UrlParse`, `UnknownScheme`. */
+  /** Creates a fetcher. @throws LedgerError (area `archive`) `NoUrlsConfigured`, `UrlParse` or `UnknownScheme`. */
   constructor(options: ArchiveFetcherOptions) {
     if (options.urls.length === 0) {
       throw new LedgerError("archive", "NoUrlsConfigured", "no archive URLs are configured");
@@ -99,21 +104,21 @@ export class ArchiveFetcher {
         yield data;
       }
     } finally {
-      // A merged file may still be downloading.
+      // Cancel any merged file download that is still in progress.
       ended.abort();
     }
   }
 
   /**
-   * Checks that a missing block marks the end of the archives rather than a gap or a wrong address.
+   * Checks that a block is missing because the archives end there, and not because of a gap or a wrong archive address.
    *
-   * @throws LedgerError (area `archive`) `BlockMissing` if an archive has later blocks, `NoBlocks` if none has any
-   * blocks, or any error from `block`.
+   * @throws LedgerError (area `archive`) `BlockMissing` if an archive has later blocks, or `NoBlocks` if no archive has
+   * any blocks. Also throws the same errors as `block`.
    */
   async requireEnd(index: bigint, options: { readonly signal?: AbortSignal } = {}): Promise<void> {
     for (const archive of this.#archives) {
       const next = await (this.#nextBlock?.(archive.url, index) ?? archive.blockAfter(index, options.signal));
-      // New blocks may have been published during the search for later ones.
+      // Check again, because the missing block may have been published during the search for later blocks.
       if (next === undefined || (await archive.has(index, options.signal))) continue;
       const missing =
         next === index + 1n ? `block ${index} is missing` : `blocks ${index} to ${next - 1n} are missing`;
@@ -176,7 +181,10 @@ function whole(fetchBytes: FetchBytes): OpenArchiveFile {
   };
 }
 
-/** Returns the first error, with the messages of all errors combined. */
+/**
+ * Combines several errors into one. Returns the first error, with the messages of the others appended if it is a
+ * LedgerError.
+ */
 function oneOf(faults: readonly unknown[]): unknown {
   const [first, ...others] = faults;
   if (others.length === 0 || !(first instanceof LedgerError)) return first;

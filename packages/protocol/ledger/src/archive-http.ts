@@ -4,8 +4,8 @@ import { archiveFault, connectionFault } from "./archive-fault.ts";
 import { LedgerError } from "./error.ts";
 
 /**
- * Opens the file at a URL and returns its bytes as a stream, or undefined if the file does not exist. It must throw if
- * it cannot determine whether the file exists.
+ * Opens the file at a URL and returns its bytes as a stream, or undefined if the file does not exist. An implementation
+ * must throw if it cannot determine whether the file exists.
  */
 export type OpenArchiveFile = (
   url: URL,
@@ -16,7 +16,7 @@ export interface OpenOverHttpOptions {
   readonly signal?: AbortSignal | undefined;
   /** The `fetch` implementation. Defaults to the platform's. */
   readonly fetch?: typeof fetch;
-  /** The idle timeout in milliseconds, both before and during the response. */
+  /** The idle timeout in milliseconds. It applies both while waiting for the response and while reading its body. */
   readonly idleLimitMs?: number;
 }
 
@@ -56,7 +56,7 @@ export async function openOverHttp(
   if (!response.ok) {
     const code = await watched(codeIn(response)).catch(() => undefined);
     signal?.throwIfAborted();
-    // A store reports a missing bucket with the same status as a missing file.
+    // An object store reports a missing bucket with the same status as a missing file.
     if (NOT_FOUND.includes(response.status) && code !== "NoSuchBucket") return undefined;
     throw archiveFault(url, {
       status: response.status,
@@ -74,7 +74,7 @@ async function* partsOf(
 ): AsyncGenerator<Uint8Array> {
   const reader = response.body?.getReader?.();
   if (reader === undefined) {
-    // There is no body, or this is React Native, which has no streams.
+    // Either the response has no body, or the runtime is React Native, which does not support streams.
     yield new Uint8Array(await watched(response.arrayBuffer()));
     return;
   }
@@ -104,7 +104,7 @@ function passwordOf({ username, password }: URL): Record<string, string> {
   return { authorization: `Basic ${btoa(String.fromCharCode(...pair))}` };
 }
 
-/** Returns the error code in a response from a store such as S3. */
+/** Returns the error code in a response from an object store such as S3. */
 async function codeIn(response: Response): Promise<string | undefined> {
   let text = "";
   const decoder = new TextDecoder();

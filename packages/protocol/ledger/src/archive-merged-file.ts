@@ -6,9 +6,9 @@ const BLOCK_TAG = 0x0a;
 /** The size of a tag plus the longest length prefix. */
 const MAX_HEADER_BYTES = 6;
 export const MAX_BLOCK_FILE_BYTES: number = 32 * 1024 * 1024;
-/** The buffer limit. Beyond it, the download pauses or the oldest blocks are dropped. */
+/** The maximum number of buffered bytes. Beyond this limit, the download pauses or the oldest blocks are dropped. */
 const MAX_WAITING_BYTES = 32 * 1024 * 1024;
-/** The download stops if no block is requested for this long. */
+/** The idle timeout in milliseconds. The download stops if no block is requested for this long. */
 const UNWANTED_AFTER_MS = 5_000;
 
 /** Splits a merged archive file into encoded blocks, yielding each as soon as it is complete. */
@@ -91,7 +91,7 @@ class ByteQueue {
 export class MergedFile {
   readonly #first: bigint;
   readonly #size: bigint;
-  /** The buffered blocks, by index, in order. */
+  /** The buffered blocks in ascending order, keyed by block index. */
   readonly #waiting = new Map<bigint, Uint8Array>();
   #waitingBytes = 0;
   /** The index of the next block to arrive. */
@@ -129,7 +129,8 @@ export class MergedFile {
   }
 
   /**
-   * Removes and returns the bytes of a block, waiting if it may still arrive. Each block can be taken only once.
+   * Removes a block from the buffer and returns its bytes. If the block may still arrive, this method waits for it.
+   * Each block can be taken only once.
    *
    * @param onProgress Called whenever bytes arrive during the wait.
    * @returns The bytes, or undefined if the file does not provide the block.
@@ -172,7 +173,10 @@ export class MergedFile {
     }
   }
 
-  /** Waits while the buffer is full. Returns false if no block has been requested recently. */
+  /**
+   * Returns whether the download should continue, pausing while the buffer is full. Returns false if no block has been
+   * requested recently.
+   */
   async #isWanted(): Promise<boolean> {
     for (;;) {
       if (this.#waiters > 0) {

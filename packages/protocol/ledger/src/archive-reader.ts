@@ -10,7 +10,7 @@ import type { BlockData } from "./block-data.ts";
 import { LedgerError } from "./error.ts";
 
 export interface ReadBlockOptions {
-  /** The header that the block must have. */
+  /** The expected header. If it is set, the block's header must match it. */
   readonly expected?: Block;
   readonly signal?: AbortSignal;
   /** Called whenever bytes arrive, so that the caller can reset a timeout. */
@@ -20,8 +20,8 @@ export interface ReadBlockOptions {
 /** The number of consecutive failures after which an archive's merged files are no longer requested. */
 const MAX_MERGED_FAILURES = 2;
 /**
- * The maximum number of merged files kept per archive. A limit is needed because a file's remaining blocks may have
- * been fetched from another source in the meantime.
+ * The maximum number of merged files kept per archive. Without a limit, files could accumulate, because a file's
+ * remaining blocks may be fetched from another source and never read from the file.
  */
 const MAX_MERGED_FILES = 2;
 
@@ -35,7 +35,10 @@ interface Search {
   readonly done: Promise<void>;
 }
 
-/** Reads one archive, using a merged file if one starts at the requested block and single files otherwise. */
+/**
+ * Reads blocks from one archive. It uses a merged file if one starts at the requested block, and single-block files
+ * otherwise.
+ */
 export class ArchiveReader {
   readonly #archive: URL;
   readonly #open: OpenArchiveFile;
@@ -61,7 +64,8 @@ export class ArchiveReader {
   }
 
   /**
-   * Returns the block at an index, validated in isolation, or undefined if the archive does not have it.
+   * Returns the block at an index, or undefined if the archive does not have it. The block is validated on its own,
+   * without reference to other blocks.
    *
    * @throws LedgerError `InvalidBlockReceived`, `NotAnArchive` for content such as a web page, or any error from
    * opening a file.
@@ -111,7 +115,7 @@ export class ArchiveReader {
     try {
       return await this.#bytes(archiveBlockPath(index), signal, onProgress);
     } catch (error) {
-      // A store that forbids listing reports a missing file as access denied.
+      // An object store that forbids listing reports a missing file as "access denied".
       if (isDenied(error) && (await this.#readsNeighbour(index, signal))) return undefined;
       throw error;
     }
@@ -141,8 +145,8 @@ export class ArchiveReader {
   }
 
   /**
-   * Returns a block from a merged file. If the file is still downloading, this waits instead of fetching the block
-   * separately.
+   * Returns a block from a merged file. If the file is still downloading, this method waits for the block instead of
+   * fetching it separately.
    */
   async #fromMerged(index: bigint, options: ReadBlockOptions): Promise<BlockData | undefined> {
     const { expected, signal, onProgress } = options;
@@ -160,14 +164,14 @@ export class ArchiveReader {
         expected === undefined ? data.block.index === index : blocksEqual(data.block, expected);
       return isWanted ? data : undefined;
     } catch {
-      // The single file may be valid, or will produce a more specific error.
+      // Fall back to the single-block file, which is either valid or produces a more specific error.
       return undefined;
     }
   }
 
   /**
-   * Looks for a merged file that starts at a block. Merged files are only an optimization, and single files are the
-   * fallback.
+   * Looks for a merged file that starts at a block. Merged files are only an optimization, so the reader can always
+   * fall back to single-block files.
    */
   async #search(index: bigint, signal: AbortSignal | undefined): Promise<void> {
     const sizes = this.#mergeBuckets.filter((size) => index % size === 0n);
@@ -193,7 +197,7 @@ export class ArchiveReader {
         this.#merged = [...this.#merged, file].slice(-MAX_MERGED_FILES);
         return;
       } catch (error) {
-        // A store that forbids listing reports a missing file this way.
+        // An object store that forbids listing reports a missing file as "access denied".
         if (isDenied(error)) continue;
         return noteEnd(false);
       }
@@ -219,7 +223,10 @@ function decodeReceived(bytes: Uint8Array, url: URL): BlockData {
   }
 }
 
-/** Describes content that servers commonly return instead of a block, or returns undefined. */
+/**
+ * Recognizes content that servers commonly return instead of a block, and returns a description of it. Returns
+ * undefined for any other content.
+ */
 function describeNonBlock(bytes: Uint8Array): string | undefined {
   if (bytes[0] === 0x1f && bytes[1] === 0x8b) {
     return "it is compressed with gzip, but the server did not set Content-Encoding";

@@ -12,7 +12,10 @@ import {
 } from "@mobilecoin-ts/transaction";
 import { type Codec, f, fixedBytes, message } from "@mobilecoin-ts/wire";
 
-/** The contents of a block. Order affects the hash: nodes sort outputs by public key and key images by bytes. */
+/**
+ * The contents of a block. The order of the items affects the hash, so nodes sort outputs by public key and key images
+ * by their bytes.
+ */
 export interface BlockContents {
   /** The key images spent in this block, 32 bytes each. */
   readonly keyImages: readonly Uint8Array[];

@@ -12,7 +12,7 @@ export interface BlockData {
   readonly metadata: BlockMetadata | undefined;
 }
 
-/** The store-form codec used by database tools and the light client (03 section 2.2.1). */
+/** The codec for block data in the store's format, which database tools and the light client use (03 section 2.2.1). */
 export const blockDataCodec: Codec<BlockData> = message<BlockData>("BlockData", {
   block: f.message(1, blockCodec),
   contents: f.message(2, blockContentsCodec),

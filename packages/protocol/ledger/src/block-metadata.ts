@@ -23,21 +23,21 @@ import { isQuorumSetValid, type QuorumSet, quorumSetCodec, quorumSetDigestible }
 
 /** The information that a node records about itself when it forms or fetches a block (MCIP 43). */
 export interface BlockMetadataContents {
-  /** 32 bytes. */
+  /** The block id, 32 bytes. */
   readonly blockId: Uint8Array;
   readonly quorumSet: QuorumSet;
-  /** The evidence for the node's enclave. It can be undefined only before validation. */
+  /** The attestation evidence for the node's enclave. It is always defined once the metadata has been validated. */
   readonly attestationEvidence: AttestationEvidence | undefined;
-  /** `host:port` */
+  /** The node's `host:port`. */
   readonly responderId: string;
 }
 
-/** Block metadata, signed by the node that created it. It differs between nodes for the same block. */
+/** Block metadata, signed by the node that created it. Each node has different metadata for the same block. */
 export interface BlockMetadata {
   readonly contents: BlockMetadataContents;
   /** Ed25519 message-signing key, 32 bytes. */
   readonly nodeKey: Uint8Array;
-  /** Ed25519, 64 bytes. */
+  /** The Ed25519 signature, 64 bytes. */
   readonly signature: Uint8Array;
 }
 
@@ -116,7 +116,7 @@ export function requireBlockMetadataContents(contents: BlockMetadataContents): v
   requireResponderId(responderId);
 }
 
-/** Throws `InvalidContents` unless the id has a colon. */
+/** Checks that a responder id contains a colon. Throws `InvalidContents` if it does not. */
 export function requireResponderId(responderId: string): void {
   if (!responderId.includes(":")) {
     throw new LedgerError("conversion", "InvalidContents", "a responder id is not of the form host:port");

@@ -8,7 +8,7 @@ import { type Block, blockSigningDigest } from "./block.ts";
  * evidence ties that key to an enclave.
  */
 export interface BlockSignature {
-  /** Ed25519, 64 bytes. */
+  /** The Ed25519 signature, 64 bytes. */
   readonly signature: Uint8Array;
   /** Ed25519 public key, 32 bytes. */
   readonly signer: Uint8Array;

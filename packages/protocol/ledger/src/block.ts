@@ -31,7 +31,9 @@ export interface Block {
   readonly index: BlockIndex;
   /** The number of TxOuts in the chain, including this block's. */
   readonly cumulativeTxOutCount: bigint;
-  /** The root of the TxOut tree before this block, against which its transactions were validated. */
+  /**
+   * The root of the TxOut tree before this block was added. The block's transactions were validated against this root.
+   */
   readonly rootElement: TxOutMembershipElement;
   /** Hash of the contents, 32 bytes. */
   readonly contentsHash: Uint8Array;
@@ -72,8 +74,8 @@ export const blockCodec: Codec<Block> = message<Block>("Block", {
 });
 
 /**
- * Computes the id of a block with these fields (03 section 2.3). The fields go directly into a dedicated transcript,
- * with no enclosing aggregate.
+ * Computes the id of a block with these fields (03 section 2.3). The fields are appended directly to a dedicated
+ * transcript, without being wrapped in an aggregate.
  */
 export function blockIdOf(fields: BlockFields): Uint8Array {
   const transcript = new Transcript("mobilecoin-block-id");
@@ -96,7 +98,7 @@ export function blockSigningDigest(block: Block): Uint8Array {
   return digest32("block-sig", blockDigestible, block);
 }
 
-/** Returns the 32-byte header hash that keys a block in a watcher's database (03 section 2.13.1). */
+/** Returns the 32-byte header hash that a watcher's database uses as the block's key (03 section 2.13.1). */
 export function blockDigest(block: Block): Uint8Array {
   return digest32("block", blockDigestible, block);
 }
@@ -131,7 +133,7 @@ export function makeChildBlock(
   );
 }
 
-/** Creates an origin block: version 0, containing only the outputs, in the given order (03 section 2.10). */
+/** Creates a version 0 origin block that contains only the given outputs, in the given order (03 section 2.10). */
 export function makeOriginBlock(outputs: readonly TxOut[]): {
   readonly block: Block;
   readonly contents: BlockContents;

@@ -1,5 +1,5 @@
 import { CodedError } from "@mobilecoin-ts/runtime";
-/** The ledger error codes by area (03 section 3). They use the protocol's names. */
+/** The ledger error codes, grouped by area (03 section 3). The codes have the same names as in the protocol. */
 export interface LedgerErrorCodes {
   /** Converting external records (03 sections 2.6 and 2.8.3). */
   conversion:
@@ -51,7 +51,7 @@ export interface LedgerErrorCodes {
     | "Signature"
     | "UnknownPubKey"
     | "UnrecognizedExtension";
-  /** Verifying a chain, beyond the checks made when appending. */
+  /** Verifying a chain, which involves more checks than appending a block does. */
   chain:
     | "BlockIndex"
     | "BlockMetadata"
@@ -100,7 +100,7 @@ export interface LedgerErrorOptions {
 
 /** The type of `data` for errors that callers handle programmatically. */
 interface LedgerErrorData {
-  /** `status` is set if there was a response, and `retryAfterMs` if it requested a retry delay. */
+  /** `status` is set if the server responded, and `retryAfterMs` is set if the server requested a retry delay. */
   readonly ReqwestError: { readonly url: string; readonly status?: number; readonly retryAfterMs?: number };
 }
 

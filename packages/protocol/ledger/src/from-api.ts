@@ -27,8 +27,9 @@ import { LedgerError, type LedgerErrorCodes } from "./error.ts";
 import type { QuorumSet, QuorumSetMember } from "./quorum-set.ts";
 
 /**
- * Converts API messages and archive files to records, under stricter rules than the store form (03 sections 2.6, 2.7.6
- * and 2.8.3). Only numbers, lists, the contents and the quorum set may be absent, and keys must be valid points.
+ * Converts API messages and archive files to records. The rules are stricter than for the store's format (03 sections
+ * 2.6, 2.7.6 and 2.8.3): only numbers, lists, the contents and the quorum set may be absent, and keys must be valid
+ * curve points.
  */
 
 const ED25519_SIGNATURE_LENGTH = 64;
@@ -130,7 +131,7 @@ export function blockSignatureFromApi(message: Api.BlockSignature, field = "sign
 }
 
 /**
- * Converts a quorum set, checking members in order and inner sets before their parent's threshold.
+ * Converts a quorum set. Members are checked in order, and inner sets are checked before their parent's threshold.
  *
  * @throws LedgerError (area `conversion`) `ObjectMissing` (an empty member), `InvalidContents` (an invalid responder
  * id) or `ArrayCastError` (an invalid key, or a threshold above the member count).

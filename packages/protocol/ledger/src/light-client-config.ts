@@ -22,7 +22,7 @@ import { BLOCK_ID_LENGTH } from "./block.ts";
 import { LedgerError } from "./error.ts";
 import type { QuorumNode, QuorumSet, QuorumSetMember } from "./quorum-set.ts";
 
-/** The nodes whose metadata signatures are trusted if a quorum of them agrees. */
+/** The validators that the light client trusts. A block is trusted if a quorum of them has signed its metadata. */
 export type TrustedValidatorSet = QuorumSet;
 
 /** A validator set that was active for blocks `start` to `end - 1`. */
@@ -90,7 +90,9 @@ const rangeShape = struct<Omit<HistoricalValidatorSet, "validators">>({
   end: ["end", u64],
 });
 
-/** A pair of a block range and the validators active during it. */
+/**
+ * The schema of a historical validator set: a pair of a block range and the validators that were active in that range.
+ */
 const historicalShape: Shape<HistoricalValidatorSet> = {
   read(value) {
     if (!Array.isArray(value) || value.length !== 2)

@@ -10,13 +10,13 @@ import { treeHeight } from "./merkle-tree.ts";
 export interface MerkleNode {
   readonly level: number;
   readonly position: bigint;
-  /** 32 bytes. */
+  /** The node's hash, 32 bytes. */
   readonly hash: Uint8Array;
 }
 
 /**
- * The right edge of a TxOut Merkle tree. With one hash per level, it can compute the current root and emit every node
- * once. Proofs require the whole tree.
+ * The right edge of a TxOut Merkle tree. It stores only one hash per level, which is enough to compute the current root
+ * and to emit every node once. It cannot build proofs, because they require the whole tree.
  */
 export class MerkleFrontier {
   /** For each level, the complete subtree that is waiting for its right sibling. */
@@ -70,7 +70,7 @@ export class MerkleFrontier {
     return nodes;
   }
 
-  /** @throws LedgerError `NoOutputs` (area `merkle`) for an empty tree */
+  /** Returns the root element. @throws LedgerError (area `merkle`) `NoOutputs` if the tree is empty. */
   rootElement(): TxOutMembershipElement {
     const height = treeHeight(this.#leafCount);
     const hash = this.growingNodes().at(-1)?.hash ?? this.#waiting[height];

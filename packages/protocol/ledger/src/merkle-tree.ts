@@ -169,7 +169,7 @@ export class MerkleTree {
     return this.#nodes.get(level, position);
   }
 
-  /** @throws LedgerError `NoOutputs` (area `merkle`). */
+  /** Returns the root element. @throws LedgerError (area `merkle`) `NoOutputs` if the tree is empty. */
   rootElement(): TxOutMembershipElement {
     return rootElementOf(this.#nodes, this.#leafCount);
   }
@@ -179,12 +179,15 @@ export class MerkleTree {
     return this.#leafCount === 0n ? MEMBERSHIP_NIL_HASH : this.rootElement().hash;
   }
 
-  /** @throws LedgerError `TxOutIndexOutOfBounds` (area `merkle`). */
+  /** Returns the membership proof for a leaf. @throws LedgerError (area `merkle`) `TxOutIndexOutOfBounds`. */
   proof(index: bigint): TxOutMembershipProof {
     return proofOfMembership(this.#nodes, this.#leafCount, index);
   }
 
-  /** Returns proofs for a single tree state, in request order. Throws if any index is out of bounds. */
+  /**
+   * Returns a membership proof for each index, in the same order. All proofs refer to the same tree state. Throws if
+   * any index is out of bounds.
+   */
   proofs(indices: readonly bigint[]): TxOutMembershipProof[] {
     return indices.map((index) => this.proof(index));
   }

@@ -35,7 +35,7 @@ function refuse(
 export class MetadataSigners {
   readonly #ranges = new Map<string, BlockIndexRange[]>();
 
-  /** Adds a range for an Ed25519 key (32 bytes); a key may have several. */
+  /** Authorizes a 32-byte Ed25519 key for a range of blocks. A key may have several ranges. */
   add(publicKey: Uint8Array, range: BlockIndexRange): void {
     const key = bytesToHex(publicKey);
     const ranges = this.#ranges.get(key);
@@ -71,7 +71,7 @@ interface SignerEntry extends BlockIndexRange {
   readonly publicKey: Uint8Array;
 }
 
-/** The reason that a string is not a valid key. It is used as the cause of the configuration error. */
+/** An error that explains why a string is not a valid key. It becomes the cause of the configuration error. */
 class InvalidKeyError extends Error {
   readonly code: "InvalidPemTag" | "InvalidPubKeyValue";
 
@@ -84,7 +84,8 @@ class InvalidKeyError extends Error {
 /**
  * Parses `metadata-signers.toml` or `.json`. The extension of `fileName` determines the format.
  *
- * @param readFile Reads PEM files by the path in the configuration, which is relative to its directory.
+ * @param readFile Reads a PEM file that the configuration refers to. The path is relative to the configuration file's
+ * directory.
  * @throws LedgerError (area `metadataSigners`) `UnrecognizedExtension`, `InvalidConfig`, `InvalidPubKeyValue` or
  * `InvalidPemTag`, with the location of the problem.
  */
@@ -146,7 +147,10 @@ function either<T>(value: T | undefined, older: T | undefined, name: string): T 
   return found;
 }
 
-/** Returns the schema of a key, which is tried as a PEM file path, then as PEM text, then as hex. */
+/**
+ * Returns the schema for a key. The value is interpreted first as a PEM file path, then as PEM text, and finally as
+ * hex.
+ */
 function keyShape(readFile: ReadTextFile): Shape<Uint8Array> {
   return mapped(
     text,

@@ -4,7 +4,8 @@ import { makeOriginBlock } from "./block.ts";
 import type { BlockData } from "./block-data.ts";
 
 /**
- * The minimum number of outputs. With fewer, rings could not be filled and each value would exceed the maximum amount.
+ * The minimum number of outputs in an origin block. With fewer outputs, rings could not be filled, and each output's
+ * share of the supply would exceed the maximum amount.
  */
 const MIN_OUTPUTS = 16;
 

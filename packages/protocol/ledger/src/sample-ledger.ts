@@ -28,7 +28,10 @@ export interface SampleBlocksOptions {
   readonly blockVersion: BlockVersion;
   readonly blockCount: number;
   readonly recipients: readonly PublicAddress[];
-  /** The number of tokens, starting at id 0 and used in rotation. More than one requires block version 3 or later. */
+  /**
+   * The number of tokens. Token ids start at 0 and are used in rotation. Multiple tokens require block version 3 or
+   * later.
+   */
   readonly tokenCount: number;
   /** The number of outputs per recipient, token and block. */
   readonly outputsPerRecipient: number;
@@ -80,7 +83,9 @@ function sampleChildBlock(
   return { block: makeChildBlock(previous, blockVersion, contents), contents };
 }
 
-/** Returns the reference's test node with the given number. The node's key is derived from that number. */
+/**
+ * Returns the reference implementation's test node with the given number. The node's key is derived from that number.
+ */
 export function testQuorumNode(number: number): QuorumNode {
   const seed = new Uint8Array(32);
   new DataView(seed.buffer).setUint32(0, number);
@@ -106,7 +111,8 @@ function sampleMetadata(block: Block, random: Hc128Rng): BlockMetadata {
       attestationEvidence: {
         case: "verificationReport",
         value: {
-          // The reference intends to fill these with random bytes, but fills an empty buffer.
+          // The reference implementation means to generate random bytes for these fields, but it passes an empty
+          // buffer, so they stay empty.
           signature: new Uint8Array(0),
           chain: Array.from({ length: chainLength }, () => new Uint8Array(0)),
           httpBody: "testing",
@@ -132,19 +138,19 @@ function uniformU32(random: Hc128Rng, low: number, high: number): number {
 }
 
 export interface SampleLedgerOptions {
-  /** Default subaddresses, in the order of their key files. */
+  /** The recipients' default subaddresses, in the order of their key files. */
   readonly recipients: readonly PublicAddress[];
   /** The number of outputs per recipient, token and block. */
   readonly outputsPerRecipient?: number;
   readonly blockCount?: number;
-  /** 32 bytes. */
+  /** The random seed, 32 bytes. */
   readonly seed?: Uint8Array;
   readonly maxTokenId?: number;
 }
 
 /**
- * Generates the same sample ledger as the reference's tool does for the same addresses and seed (03 section 2.10). The
- * total MOB supply is divided evenly.
+ * Generates a sample ledger, dividing the total MOB supply evenly. Given the same addresses and seed, the reference
+ * implementation's tool generates the same ledger (03 section 2.10).
  *
  * @throws RangeError if there would be fewer than 16 outputs.
  */

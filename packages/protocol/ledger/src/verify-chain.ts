@@ -21,8 +21,8 @@ export interface VerifyChainOptions {
   /** Called after each block. */
   readonly onProgress?: (summary: ChainSummary) => void;
   /**
-   * The history for duplicate checks. By default, key images and output keys are kept in memory, at about 100 bytes
-   * each.
+   * The history used to detect duplicates. By default, key images and output keys are kept in memory, using about 100
+   * bytes each.
    */
   readonly history?: ChainHistory;
 }
@@ -31,7 +31,7 @@ export interface VerifyChainOptions {
 export interface ChainSummary {
   readonly firstBlockIndex: BlockIndex | undefined;
   readonly lastBlockIndex: BlockIndex | undefined;
-  /** 32 bytes. */
+  /** The id of the last verified block, 32 bytes. */
   readonly lastBlockId: Uint8Array | undefined;
   readonly blocks: number;
   readonly txOuts: number;
@@ -41,8 +41,8 @@ export interface ChainSummary {
   /** The number of metadata entries with valid signatures. */
   readonly metadata: number;
   /**
-   * The number of blocks whose root element was checked against the recomputed tree. This requires starting at the
-   * origin.
+   * The number of blocks whose root element was checked against the recomputed tree. That check requires verification
+   * to start at the origin block.
    */
   readonly rootElements: number;
 }
@@ -54,8 +54,8 @@ export interface ChainHistory {
   /** Returns whether an earlier block has an output with this 32-byte public key. */
   isOutputBefore(publicKey: Uint8Array, block: Block): boolean;
   /**
-   * Returns the first duplicate among all queried values. Implement this method if `isSpentBefore` and `isOutputBefore`
-   * defer their checks and always return false.
+   * Returns the first duplicate among all the values passed to `isSpentBefore` and `isOutputBefore`. Implement this
+   * method if those two defer their checks and always return false.
    */
   firstRepetition?(): Promise<Repetition | undefined>;
 }
@@ -88,8 +88,8 @@ export interface ChainVerifierOptions {
    */
   readonly tree?: OutputTree;
   /**
-   * The history for duplicate checks. By default, key images and output keys are kept in memory, at about 100 bytes
-   * each.
+   * The history used to detect duplicates. By default, key images and output keys are kept in memory, using about 100
+   * bytes each.
    */
   readonly history?: ChainHistory;
 }
@@ -130,8 +130,8 @@ export class ChainVerifier {
   }
 
   /**
-   * The tree of all outputs so far, or undefined if the chain did not start at the origin or a different kind of tree
-   * was supplied.
+   * The Merkle tree of all outputs so far. It is undefined if the chain did not start at the origin block, or if the
+   * caller supplied a different kind of tree.
    */
   get tree(): Pick<MerkleTree, "leafCount" | "node" | "rootHash"> | undefined {
     return this.#tree instanceof MerkleTree ? this.#tree : undefined;
@@ -237,7 +237,7 @@ export class ChainVerifier {
   }
 }
 
-/** An in-memory history that records every key image and public key it is queried for. */
+/** An in-memory history. It records each key image and public key when the verifier checks it. */
 class InMemoryHistory implements ChainHistory {
   readonly #keyImages = new Set<string>();
   readonly #publicKeys = new Set<string>();
@@ -297,7 +297,7 @@ export async function verifyChain(
     if (!(error instanceof LedgerError)) throw error;
     fault = error;
   }
-  // A duplicate found by a deferred check precedes whatever ended the chain, so report it first.
+  // If a deferred check finds a duplicate, it occurred before whatever stopped the verification, so report it first.
   const repetition = await history.firstRepetition?.();
   if (repetition !== undefined) throw repeated(repetition);
   if (fault !== undefined) throw fault;

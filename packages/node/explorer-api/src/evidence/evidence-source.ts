@@ -9,7 +9,7 @@ import {
 import type { Violation, WatcherDb } from "@mobilecoin-ts/ledger-sync";
 import type { LedgerReader } from "../index/ledger-reader.ts";
 
-/** A source of block signatures and metadata: a node's ledger, or its archive as read by a watcher. */
+/** A source of block signatures and metadata: either a node's ledger, or a node's archive as read by a watcher. */
 export interface EvidenceSource {
   /** The key that identifies the source in the index. */
   readonly id: string;
@@ -19,7 +19,7 @@ export interface EvidenceSource {
   lastBlock(): bigint | undefined;
   signature(blockIndex: bigint): BlockSignature | undefined;
   metadata(blockIndex: bigint): BlockMetadata | undefined;
-  /** Returns the evidence that the source stores for a 32-byte block-signing key, separately from block metadata. */
+  /** Looks up the attestation evidence for a 32-byte block-signing key, without using block metadata. */
   evidence?(signer: Uint8Array): AttestationEvidence | undefined;
   violations?(blockIndex: bigint): readonly Pick<Violation, "kind" | "detail">[];
 }
@@ -64,8 +64,8 @@ function shownSource(url: string): string {
 }
 
 /**
- * Caches the last read until the next microtask. The database stores all sources' records for a block together, so one
- * read serves them all.
+ * Wraps `read` so that its last result is cached until the next microtask. The database stores a block's records from
+ * all sources together, so one read serves every source.
  */
 function readOnce<T>(read: (index: bigint) => T): (index: bigint) => T {
   let last: { readonly index: bigint; readonly value: T } | undefined;

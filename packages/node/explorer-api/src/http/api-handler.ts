@@ -15,7 +15,7 @@ export type RequestHandler = (request: IncomingMessage, response: ServerResponse
 export interface ApiHandlerOptions {
   readonly context: ExplorerContext;
   readonly live: LiveBlocks;
-  /** Whether this URL will always serve the same chain. If so, browsers may cache final responses indefinitely. */
+  /** Whether this URL will always serve the same chain. If so, browsers may cache immutable responses indefinitely. */
   readonly isPermanent: boolean;
   readonly maxKeptAnswers: number;
   readonly logger?: Logger;
@@ -30,7 +30,9 @@ const STATUS: Readonly<Record<ExplorerErrorCode, number>> = {
   InvalidConfig: 500,
 };
 
-/** All data is public, so web pages of any origin may read it. */
+/**
+ * The response headers that allow cross-origin access. All data is public, so web pages from any origin may read it.
+ */
 const PUBLIC_HEADERS = {
   "access-control-allow-origin": "*",
   "access-control-expose-headers": "etag",
@@ -63,7 +65,10 @@ export function apiHandler(options: ApiHandlerOptions): RequestHandler {
   });
 
   const app = httpApp();
-  /** Adds a route with the API's methods, error format and metrics. `label` is its name in the metrics. */
+  /**
+   * Registers a route that uses the API's standard HTTP methods, error format and metrics. `label` is the route's name
+   * in the metrics.
+   */
   const add = (pattern: string, label: string, get: (c: HttpContext) => unknown): void => {
     const respond = async (c: HttpContext): Promise<unknown> => {
       const { incoming, outgoing } = c.env;

@@ -1,4 +1,4 @@
-/** Schemas of the API's responses: zod schemas in `responses`, and the JSON Schemas that derive from them. */
+/** The schemas of the API's responses: the zod schemas in `responses`, and the JSON Schemas derived from them. */
 export {
   blockPageSchema,
   blockSchema,

@@ -9,7 +9,7 @@ export type JsonSchema = Readonly<Record<string, unknown>>;
 /** The JSON Schema for values of type `T`. */
 export interface Schema<T> {
   readonly json: JsonSchema;
-  /** The components that `json` refers to, directly or indirectly, by name. */
+  /** The components that `json` refers to directly or indirectly, keyed by name. */
   readonly parts: Readonly<Record<string, JsonSchema>>;
   /** A marker property that ties the schema to its type. It is never set. */
   readonly typed?: (value: T) => T;
@@ -35,7 +35,7 @@ function withSingleTypes(schema: JsonSchema): JsonSchema {
   });
 }
 
-/** Returns a reference to the component for a named schema, and the components that it needs. */
+/** Returns a reference to a named schema's OpenAPI component, together with the components that it depends on. */
 export function jsonSchemaOf<T extends z.ZodMiniType>(schema: T): Schema<ResponseOf<T>> {
   const name = registry.get(schema)?.id;
   if (name === undefined) throw new Error("a response schema must be created with named()");

@@ -21,13 +21,15 @@ const MAX_LISTENERS = 1_000;
 const KEEP_ALIVE_MS = 15_000;
 /** The maximum number of missed blocks replayed to a reconnecting listener. Older ones are available from `/blocks`. */
 const MAX_MISSED = 100n;
-/** The number of buffered bytes at which a slow listener is disconnected. It then reconnects automatically. */
+/**
+ * A slow listener is disconnected when this many bytes are buffered for it. The listener then reconnects automatically.
+ */
 const MAX_WAITING = 256 * 1024;
 
 /** Streams new blocks to listeners as server-sent events. */
 export class LiveBlocks implements Disposable {
   readonly #options: LiveBlocksOptions;
-  /** The listeners, each with the number of blocks it has seen. */
+  /** Maps each listener to the number of blocks that it has seen. */
   readonly #listeners = new Map<ServerResponse, bigint>();
   readonly #keepAlive: NodeJS.Timeout;
   /** The most recent event, cached because all listeners receive it. */
@@ -45,7 +47,8 @@ export class LiveBlocks implements Disposable {
   }
 
   /**
-   * Starts a stream after the listener's last known block, or at the latest block.
+   * Starts an event stream. The stream resumes after the listener's last known block if the request specifies one.
+   * Otherwise, it starts at the latest block.
    *
    * @throws ExplorerError `TooManyListeners` or `InvalidParameter`.
    */

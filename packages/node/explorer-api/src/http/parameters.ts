@@ -18,7 +18,8 @@ export function integer(bounds: { readonly min: number; readonly max: number; re
 }
 
 /**
- * Decodes the parameters of a request. Unknown parameters are rejected, because a misspelled one would silently have no effect.
+ * Decodes a request's parameters. Unknown parameters are rejected, because a misspelled parameter would otherwise be
+ * silently ignored.
  *
  * @throws ExplorerError `InvalidParameter`
  */

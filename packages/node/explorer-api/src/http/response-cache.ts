@@ -29,7 +29,7 @@ interface CachedResponse {
 /** Caches responses until the ledger or a source changes, so that a popular page is built only once per block. */
 export class ResponseCache {
   readonly #kept: LruMap<CachedResponse>;
-  /** The responses being built, by state and URL. Concurrent requests share one result. */
+  /** The responses that are being built, keyed by state and URL, so that concurrent requests share one result. */
   readonly #pending = new Map<string, Promise<EncodedResponse>>();
   readonly #context: Pick<ExplorerContext, "blockCount" | "sources">;
 

@@ -13,7 +13,7 @@ import { integer, type Parameters, readParameters, text, u64, type ValuesOf } fr
 import * as responses from "./response-schemas.ts";
 
 export interface Answer {
-  /** A value of the route's schema, or a file. */
+  /** The response body: a value that matches the route's schema, or a file's contents. */
   readonly body: unknown;
   /** Whether the response will never change. */
   readonly isFinal: boolean;
@@ -37,7 +37,7 @@ export interface Route {
   readonly ask: (context: ExplorerContext, given: ReadonlyMap<string, string>) => Promise<Answer>;
 }
 
-/** The body of a route with this schema: JSON, or a file if there is no schema. */
+/** The response body type for a route with schema `S`: JSON, or a file's bytes if the route has no schema. */
 type BodyOf<S> = S extends ZodMiniType ? ResponseOf<S> : Uint8Array;
 
 interface RouteOptions<S, P extends Parameters> {

@@ -1,8 +1,8 @@
 import * as z from "zod/mini";
 
 /**
- * The registry of schema names and descriptions for the OpenAPI document. Zod's global registry is not used, because it
- * would mix them with those of other APIs.
+ * The registry of schema names and descriptions for the OpenAPI document. It is separate from Zod's global registry, so
+ * that these schemas are not mixed with those of other APIs.
  */
 export const registry = z.registry<{ readonly id?: string; readonly description: string }>();
 

@@ -16,7 +16,8 @@ import { SignerIndex } from "./signer-index.ts";
 type Table = Database<Uint8Array, Uint8Array>;
 
 /**
- * Increment this when the tables, the records or the indexed data change. An index with a different version is rebuilt.
+ * The index format version. Increment it when the tables, the records or the indexed data change. An index with a
+ * different version is rebuilt.
  */
 const FORMAT_VERSION = 1n;
 
@@ -25,11 +26,14 @@ const VERSION_KEY = utf8("version");
 const SUBJECT_KEY = utf8("subject");
 const BLOCK_COUNT_KEY = utf8("block_count");
 
-/** The length of the hash prefix used for lookups. Collisions are resolved against the ledger. */
+/**
+ * The length of the hash prefix used for lookups. If several hashes share a prefix, the full hashes in the ledger are
+ * compared.
+ */
 const PREFIX_LENGTH = 12;
 const MAX_U64 = 2n ** 64n - 1n;
 
-/** The kind of a hash, and the index of the block or output it belongs to. */
+/** The location of a hash: its kind, and the index of the block or output that it belongs to. */
 export interface Place {
   readonly kind: PlaceKind;
   readonly index: bigint;
@@ -83,7 +87,7 @@ export class ExplorerIndex implements AsyncDisposable {
   }
 
   /**
-   * Opens or creates the index in a directory. An index with a different version or subject is rebuilt.
+   * Opens or creates the index in a directory. An existing index is rebuilt if its format version or `subject` differs.
    *
    * @param subject A fingerprint of the origin block and the keys used to read the chain.
    * @param isRight Returns whether the existing contents are still valid.
@@ -130,7 +134,9 @@ export class ExplorerIndex implements AsyncDisposable {
     return blockRowCodec.decode(row);
   }
 
-  /** Returns the candidate locations of a 32-byte hash or key, including others that share its prefix. */
+  /**
+   * Returns the candidate locations of a 32-byte hash or key. The result can include other values with the same prefix.
+   */
   places(hash: Uint8Array, limit: number): Place[] {
     const prefix = hash.slice(0, PREFIX_LENGTH);
     const start = concat(prefix, new Uint8Array(9));
@@ -146,7 +152,7 @@ export class ExplorerIndex implements AsyncDisposable {
     return firstParts(this.#events);
   }
 
-  /** Returns the number of events for a token. Positions start at 0. */
+  /** Returns the number of events for a token. Event positions start at 0. */
   eventCount(tokenId: bigint): bigint {
     const [last] = this.#events.getKeys({ ...backwards(tokenId, MAX_U64), limit: 1 });
     return last === undefined ? 0n : readU64be(last, 8) + 1n;
@@ -168,7 +174,7 @@ export class ExplorerIndex implements AsyncDisposable {
     return firstParts(this.#fees);
   }
 
-  /** Returns the total fees for a token in the first `blockCount` blocks, in its smallest unit. */
+  /** Returns the total fees paid in a token during the first `blockCount` blocks, in the token's smallest unit. */
   feesWithin(tokenId: bigint, blockCount: bigint): bigint {
     if (blockCount === 0n) return 0n;
     const [last] = this.#fees.getRange({ ...backwards(tokenId, blockCount - 1n), limit: 1 });

@@ -16,8 +16,8 @@ interface SignedStep {
 }
 
 /**
- * The batch size limits. Indexing a batch delays requests for about 30 ms, or longer if a single block exceeds the
- * limits.
+ * The maximum number of outputs per batch. With this limit and the two below, indexing a batch delays requests for
+ * about 30 ms. The delay is longer if a single block exceeds the limits.
  */
 const OUTPUTS_PER_STEP = 128;
 const BLOCKS_PER_STEP = 256;
@@ -28,7 +28,10 @@ export function subjectOf(ledger: LedgerReader, feeViewKey: Scalar | undefined):
   return blake2b256("explorer index", ledger.block(0n).id, feeViewKey?.toBytes() ?? new Uint8Array(0));
 }
 
-/** Returns whether an index matches a ledger, which may have fewer blocks. */
+/**
+ * Returns whether the index was built from the same chain as the ledger. The ledger may have fewer blocks than the
+ * index.
+ */
 export function isOfChain(index: ExplorerIndex, ledger: LedgerReader): boolean {
   const last = lesser(index.blockCount(), ledger.blockCount()) - 1n;
   if (last < 0n) return true;
@@ -66,8 +69,8 @@ function nextBlocks(ledger: LedgerReader, from: bigint): WholeBlock[] {
 }
 
 /**
- * Indexes the signers of each source's new blocks in small batches. Sources advance together, because a watcher stores
- * their records together.
+ * Indexes the signers of each source's new blocks in small batches. All sources are advanced in the same pass, because
+ * a watcher stores their records for a block together.
  */
 export async function extendSigners(
   index: ExplorerIndex,

@@ -1,6 +1,6 @@
 import type { LedgerStore } from "@mobilecoin-ts/ledger-store";
 
-/** The explorer's read-only view of the ledger. Another process may be appending to it. */
+/** The explorer's read-only view of the ledger. Another process may be appending blocks to the ledger. */
 export type LedgerReader = Pick<
   LedgerStore,
   | "activeMintConfigs"

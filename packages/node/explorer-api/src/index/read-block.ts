@@ -8,8 +8,8 @@ import type { IndexedBlock } from "./explorer-index.ts";
 import type { BlockRow, OpenedOutput } from "./records.ts";
 
 /**
- * The highest token id that is considered valid. Unmasking another account's output yields a random token id, so this
- * limit rules out nearly all such outputs.
+ * The highest token id that is considered valid. Unmasking an output that belongs to another account yields a random
+ * token id, which almost always exceeds this limit.
  */
 const HIGHEST_TOKEN_ID = 2n ** 32n - 1n;
 
@@ -112,9 +112,10 @@ interface OpenAmount {
 }
 
 /**
- * Returns the amounts of the outputs that a view key opens, by position.
+ * Returns the amounts of the outputs that a view key can decrypt, keyed by output position.
  *
- * @param spendKey The required recipient. The same view key may have other subaddresses whose outputs are spendable.
+ * @param spendKey If set, only outputs sent to this subaddress spend public key are returned. The same view key may
+ * also decrypt outputs at other subaddresses, and those outputs can be spendable.
  */
 function openedAt(
   outputs: readonly TxOut[],

@@ -20,7 +20,7 @@ export interface BlockRow {
   readonly mintConfigCount: number;
   /** The number of key images in the chain, including this block's. */
   readonly cumulativeKeyImageCount: bigint;
-  /** The number of blocks so far that contain payments but no fee output that could be opened. */
+  /** The cumulative number of blocks that contain payments but have no fee output that the explorer could decrypt. */
   readonly cumulativeHiddenFeeCount: bigint;
   readonly opened: readonly OpenedOutput[];
 }
@@ -53,14 +53,14 @@ export const blockRowCodec: Codec<BlockRow> = message<BlockRow>("BlockRow", {
 export interface TokenEventRow {
   readonly kind: (typeof EVENT_KINDS)[number];
   readonly blockIndex: bigint;
-  /** The amount in the token's smallest unit, or 0 for a configuration. */
+  /** The amount in the token's smallest unit, or 0 for a mint configuration event. */
   readonly amount: bigint;
   /** The running totals of minted and burned amounts, which may exceed 2^64. */
   readonly minted: bigint;
   readonly burned: bigint;
   readonly mintCount: bigint;
   readonly burnCount: bigint;
-  /** The block of the latest mint configuration, or undefined if there is none. */
+  /** The index of the block with the latest mint configuration, or undefined if the token has none. */
   readonly configBlock: bigint | undefined;
 }
 

@@ -30,9 +30,9 @@ const MAX_U64 = 2n ** 64n - 1n;
  * Tracks the range of blocks that each key signed. It is updated incrementally, so queries need not scan all blocks.
  */
 export class SignerIndex {
-  /** The next block to read, by source. */
+  /** The index of the next block to read, keyed by source. */
   readonly #next: Table;
-  /** The first block of each signer, by the id of the signer and source. */
+  /** The first block that each signer signed, keyed by the combined id of the signer and source. */
   readonly #firstBlocks: Table;
   /** The signer rows, in descending order of first block. */
   readonly #rows: Table;
@@ -55,7 +55,7 @@ export class SignerIndex {
     return [...this.#rows.getRange({ limit })].map(({ value }) => rowCodec.decode(Uint8Array.from(value)));
   }
 
-  /** Records a source's signers for the blocks before `next`. Unsigned blocks have no entry in `signed`. */
+  /** Records a source's signers for the blocks before index `next`. Unsigned blocks have no entry in `signed`. */
   add(source: string, signed: readonly Pick<SignerRow, "signer" | "lastBlock">[], next: bigint): void {
     for (const { signer, lastBlock } of signed) {
       const id = idOf(source, signer);

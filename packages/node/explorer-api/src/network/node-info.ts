@@ -34,10 +34,10 @@ const shape = struct<NodeInfo>({
 });
 
 /**
- * Parses a consensus node's admin info, in the format that the reference also uses (04 section 2.9.4). Apart from block
- * metadata, this is the only source of a node's quorum set.
+ * Parses a consensus node's admin info, which has the same format as in the reference implementation (04 section
+ * 2.9.4). Apart from block metadata, this is the only source of a node's quorum set.
  *
- * @param id The node's `host:port`, from the same response.
+ * @param id The node's `host:port`, from the same admin response as `json`.
  * @throws DocumentError, ConsensusError, WireError or CryptoError if the info is malformed.
  */
 export function readNodeInfo(id: string, json: string): KnownNode {

@@ -5,7 +5,7 @@ import type { KnownNode } from "./known-node.ts";
 
 /** How long the nodes' responses are cached after they arrive, in milliseconds. */
 const CACHE_TTL_MS = 1_000;
-/** The maximum number of signing keys whose nodes are remembered. */
+/** The maximum number of entries in the cache that maps block-signing keys to nodes. */
 const MAX_SIGNERS = 256;
 
 /** Caches the nodes' reported state, so that the polling rate does not depend on the number of clients. */
@@ -14,7 +14,7 @@ export class NodeStatusCache {
   readonly #logger: Logger;
   readonly #bySigner = new LruMap<string>(MAX_SIGNERS);
   #last: Promise<readonly KnownNode[]> = Promise.resolve([]);
-  /** The cache expiry on the system clock. It is infinite while a query is pending. */
+  /** The time at which the cache expires, on the system clock. It is infinite while a query is pending. */
   #expiresAt = 0;
 
   constructor(ask: () => Promise<readonly KnownNode[]>, logger: Logger) {
@@ -46,7 +46,9 @@ export class NodeStatusCache {
     }
   }
 
-  /** Returns the node (`host:port`) that has reported signing blocks with this hex key, now or earlier. */
+  /**
+   * Returns the `host:port` of the node that has reported this hex key as its block-signing key, now or in the past.
+   */
   bySigner(key: string): string | undefined {
     return this.#bySigner.get(key);
   }

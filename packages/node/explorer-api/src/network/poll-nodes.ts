@@ -11,7 +11,7 @@ import type { KnownNode } from "./known-node.ts";
 import { readNodeInfo } from "./node-info.ts";
 
 export interface AskedNodesOptions {
-  /** Each node's client URI (`mc://`), admin URI (`mca://`) or both. The two report different information. */
+  /** Each node's client URI (`mc://`), admin URI (`mca://`) or both. The two endpoints report different information. */
   readonly uris: readonly ServiceUri[];
   readonly chainId?: string;
   readonly logger?: Logger;
@@ -30,11 +30,11 @@ interface AskedNode {
   last: HeardNode | undefined;
   /** Whether the last query failed. This flag ensures that an outage is logged only once. */
   isSilent: boolean;
-  /** The pending query, which resolves when the node responds or the wait expires. */
+  /** The pending query. The promise resolves when the node responds or the wait times out. */
   pendingResult: Promise<void> | undefined;
 }
 
-/** Polls nodes for their status over gRPC. Responses are authenticated only by the connection. */
+/** Polls nodes for their status over gRPC. Responses have no authentication beyond what the connection provides. */
 export class AskedNodes implements Disposable {
   readonly #nodes: readonly AskedNode[];
   readonly #logger: Logger;

@@ -25,8 +25,8 @@ export function blockAnswer(context: ExplorerContext, blockIndex: bigint): Api.B
 }
 
 /**
- * Returns a block in archive form, with the signature and metadata from one source. The default is the first source
- * that has both, or else the first source that has a signature.
+ * Returns a block in archive format, with the signature and metadata from a single source. By default, it uses the
+ * first source that has both, and falls back to the first source that has a signature.
  *
  * @throws ExplorerError `NotFound`.
  */

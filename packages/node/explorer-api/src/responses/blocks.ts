@@ -3,7 +3,7 @@ import type * as Api from "../api-types.ts";
 import { ExplorerError } from "../error.ts";
 import type { ExplorerContext } from "../explorer-context.ts";
 
-/** Returns a block's time in Unix seconds: the earliest that any source reports. */
+/** Returns a block's time in Unix seconds. If several sources report a time, the earliest is used. */
 function timeOf({ sources }: ExplorerContext, blockIndex: bigint): bigint | undefined {
   return sources
     .map((source) => source.signature(blockIndex)?.signedAt)
@@ -54,7 +54,10 @@ export function requireBlock(context: ExplorerContext, blockIndex: bigint): void
   throw new ExplorerError("NotFound", `there is no block ${blockIndex}: ${last}`);
 }
 
-/** Returns whether every source has been read up to a block, which makes the block's response final. */
+/**
+ * Returns whether the block has been read from every source. Once it has, the response for that block no longer
+ * changes.
+ */
 export function isComplete({ sources }: ExplorerContext, blockIndex: bigint): boolean {
   return sources.every((source) => (source.lastBlock() ?? -1n) >= blockIndex);
 }

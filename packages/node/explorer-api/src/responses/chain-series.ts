@@ -3,7 +3,7 @@ import type { ExplorerContext } from "../explorer-context.ts";
 import { timeAnswer } from "./blocks.ts";
 
 export interface SeriesRange {
-  /** The first and last block. Defaults to the whole chain. */
+  /** The first block of the range that ends at `to`. By default, the range covers the whole chain. */
   readonly from?: bigint | undefined;
   readonly to?: bigint | undefined;
   readonly points: number;
@@ -74,7 +74,10 @@ function feesBetween(before: Sums, after: Sums): Api.Amount[] {
   });
 }
 
-/** Returns the first block of each version. Versions never decrease, so each is found by binary search. */
+/**
+ * Returns the first block of each block version. Versions never decrease along the chain, so a binary search finds each
+ * of these blocks.
+ */
 export function blockVersions(context: ExplorerContext): Api.BlockVersions {
   const count = context.blockCount();
   const versionOf = (index: bigint) => context.ledger().block(index).version;

@@ -15,7 +15,7 @@ export type BlockItself = Pick<
 /**
  * Returns a block's API representation using only the block itself. Works in any JavaScript runtime.
  *
- * @param opened The outputs whose purpose is known. Defaults to mints and burns, which anyone can open.
+ * @param opened The outputs whose purpose is known. Defaults to mints and burns, whose amounts anyone can read.
  */
 export function describeBlock(
   { block, contents }: WholeBlock,

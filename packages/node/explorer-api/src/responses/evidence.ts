@@ -85,7 +85,10 @@ export function nodeOfSigner(
   return signerInMetadata(source, signer, blockIndex)?.node ?? nodes.bySigner(bytesToHex(signer)) ?? null;
 }
 
-/** Returns the node and enclave from a source's block metadata, if its evidence attests to this 32-byte signer. */
+/**
+ * Returns the node and enclave measurement recorded in a source's metadata for a block. Returns undefined unless the
+ * metadata's evidence attests to `signer`, a 32-byte key.
+ */
 export function signerInMetadata(
   source: EvidenceSource,
   signer: Uint8Array,

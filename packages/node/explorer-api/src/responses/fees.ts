@@ -2,7 +2,7 @@ import type * as Api from "../api-types.ts";
 import type { ExplorerContext } from "../explorer-context.ts";
 import type { BlockRow } from "../index/records.ts";
 
-/** Returns the fees paid in a block, or null if the explorer cannot open its fee outputs. */
+/** Returns the fees paid in a block, or null if the explorer cannot decrypt the block's fee outputs. */
 export function feeAnswer({ hasFeeViewKey }: ExplorerContext, row: BlockRow): Api.Amount[] | null {
   const fees = row.opened.filter(({ purpose }) => purpose === "fee");
   if (!hasFeeViewKey || (fees.length === 0 && row.keyImageCount > 0)) return null;

@@ -10,7 +10,7 @@ import { secondsOf } from "./status.ts";
 
 /** The maximum number of block signers across all sources. A node gets a new key whenever its enclave changes. */
 const MAX_SIGNERS = 200;
-/** The number of recent blocks per source whose metadata is searched for nodes. */
+/** The number of recent blocks per source whose metadata is read to discover nodes. */
 const METADATA_BLOCKS = 16n;
 
 /** Returns the network's nodes and signers, combining block metadata with what polled nodes report. */
@@ -50,8 +50,8 @@ export async function networkAnswer(context: ExplorerContext): Promise<Api.Netwo
 }
 
 /**
- * Returns the latest blocks of each source. Several blocks are needed because a synced ledger gets its blocks, and
- * their metadata, from different nodes.
+ * Returns the latest blocks of each source. One block is not enough to discover the nodes, because a synced ledger
+ * downloads different blocks, along with their metadata, from different nodes.
  */
 function newestBlocks(sources: readonly EvidenceSource[]) {
   return sources.flatMap((source) => {

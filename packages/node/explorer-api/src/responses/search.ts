@@ -7,8 +7,8 @@ import type { Place } from "../index/explorer-index.ts";
 const KEY_LENGTH = 32;
 const MAX_U64 = 2n ** 64n - 1n;
 /**
- * The maximum number of candidates that share a 12-byte prefix. A prefix has only one candidate unless a collision was
- * created deliberately.
+ * The maximum number of candidates to look up for a 12-byte hash prefix. A prefix has only one candidate unless a
+ * collision was created deliberately.
  */
 const MAX_PLACES = 32;
 
@@ -65,7 +65,9 @@ function placesOf(context: ExplorerContext, bytes: Uint8Array): Api.SearchResult
   return results.filter(({ blockIndex }) => BigInt(blockIndex) < known);
 }
 
-/** Checks a candidate against the ledger, because the index stores only a prefix of each hash. */
+/**
+ * Checks a search candidate against the ledger. This is necessary because the index stores only a prefix of each hash.
+ */
 function resultAt(
   context: ExplorerContext,
   { kind, index }: Place,

@@ -8,7 +8,7 @@ import { lesser } from "../lesser.ts";
 import { pageBefore, timeAnswer } from "./blocks.ts";
 import { mintConfigAnswer } from "./mints.ts";
 
-/** The symbols and decimals of known tokens. The ledger stores only their ids. */
+/** The symbol and number of decimals for each known token. The ledger stores only token ids. */
 const NAMES: ReadonlyMap<bigint, { readonly symbol: string; readonly decimals: number }> = new Map([
   [MOB_TOKEN_ID, { symbol: "MOB", decimals: 12 }],
   [1n, { symbol: "eUSD", decimals: 6 }],

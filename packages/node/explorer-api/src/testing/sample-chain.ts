@@ -47,7 +47,7 @@ const governors: SignerSet = {
   threshold: 1,
 };
 
-/** The view key that opens the fee outputs of sample chains. */
+/** The view key that decrypts the fee outputs of sample chains. */
 export const FEE_VIEW_KEY: Scalar = feeAccount.viewPrivateKey;
 /** The public key of the block signer. */
 export const SIGNER: Uint8Array = ed25519PublicKey(BLOCK_SEED);
@@ -99,7 +99,7 @@ export class SampleNode {
     this.pay({ others: [outputFor(burnAddress(), amount, VERSION, note)] });
   }
 
-  /** Allows the governor to mint up to `mintLimit` of the token, with a total limit of twice that. */
+  /** Allows the governor to mint up to `mintLimit` of the token, and sets the total mint limit to twice `mintLimit`. */
   configure(mintLimit: bigint): void {
     const prefix: MintConfigTxPrefix = {
       tokenId: TOKEN,

@@ -7,7 +7,10 @@ import type { BlockData } from "../block-data.ts";
 
 const recipient = AccountKey.fromRootEntropy(new Uint8Array(32)).defaultSubaddress;
 
-/** Returns a cheap, valid block after `previous`, or an origin block if there is none. It depends only on its index. */
+/**
+ * Returns a valid block that follows `previous`, or an origin block if `previous` is undefined. The block is cheap to
+ * build and depends only on its index.
+ */
 export function numberedBlock(previous: Block | undefined): BlockData {
   const index = previous === undefined ? 0 : Number(previous.index) + 1;
   const seed = new Uint8Array(32);
