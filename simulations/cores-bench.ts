@@ -56,7 +56,7 @@ if (!/^\d+$/.test(values.seed) || process.platform !== "linux" || PROCESSORS < 2
 const log = (line: string): void => void process.stderr.write(`${line}\n`);
 const print = (line = ""): void => void process.stdout.write(`${line}\n`);
 
-/** Pins the nodes and this process, which runs their clients, to the first `cores` cores. */
+/** Pins the node processes and this process to the first `cores` cores. This process runs the nodes' clients. */
 function useCores({ processes }: MeasuredNetwork, cores: number): void {
   for (const pid of [process.pid, ...nodeProcesses(processes)]) {
     execFileSync("taskset", ["--all-tasks", "--cpu-list", "--pid", `0-${cores - 1}`, `${pid}`]);
@@ -104,7 +104,10 @@ function boundOf({ busy }: SimulatedLoad): string {
   return share === 0 ? name : `${name} (${(100 * share).toFixed(0)}%)`;
 }
 
-/** Finds the stage whose removal would raise throughput the most, and describes the resulting throughput. */
+/**
+ * Finds the stage whose removal would raise throughput the most, and returns a description of the throughput without
+ * that stage.
+ */
 async function bestRelief(cores: number, size: number, costs: NodeCosts): Promise<string> {
   let best = { perSecond: 0, what: "" };
   for (const stage of STAGES) {

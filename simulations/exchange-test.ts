@@ -1,6 +1,6 @@
 /**
- * `npm run exchange-test`: simulates an exchange that uses every API of a wallet service that keeps crashing. A
- * bookkeeper audits the exchange's records.
+ * `npm run exchange-test`: simulates an exchange that uses every wallet service API while the service crashes
+ * repeatedly. A bookkeeper audits the exchange's records.
  */
 import { parseArgs } from "node:util";
 import type { ExchangeDay } from "./exchange/exchange-day.ts";

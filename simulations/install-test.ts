@@ -1,7 +1,7 @@
 /**
  * `npm run install-test`: follows the README's quick start verbatim, then installs and uses every form of the package
- * on the oldest and newest supported Node.js versions. Also pays from Bun, Deno and workerd, and checks the error on
- * Node.js 20.
+ * on the oldest and newest supported Node.js versions. It also sends payments from Bun, Deno and workerd, and checks
+ * the error that is reported on Node.js 20.
  */
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";

@@ -25,7 +25,7 @@ ledger distribution, sends payments, and runs every dashboard and alert query on
 if a dashboard query unexpectedly returns no data, or if an alert fires. Requires prometheus and promtool.
 `;
 
-/** This alert is expected to fire, because a local network has only one ingest server. */
+/** The alert that is expected to fire, because a local network has only one ingest server. */
 const EXPECTED_ALERT = "NoIngestBackup";
 
 const { values } = parseArgs({ options: { help: { type: "boolean", short: "h", default: false } } });

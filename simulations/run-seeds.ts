@@ -1,7 +1,7 @@
 /**
- * The shared driver for commands that run a simulation over many seeds, with one thread per core. Progress goes to
- * standard error. The exit status is 1 if a run failed, 2 for an invalid argument, and 130 if interrupted, in which
- * case the completed runs are still reported.
+ * The shared driver for commands that run a simulation over many seeds, with one thread per core. Progress is written
+ * to standard error. The exit status is 1 if a run failed, 2 if an argument is invalid, and 130 if the command is
+ * interrupted. An interrupted command still reports the completed runs.
  */
 import { availableParallelism } from "node:os";
 import { parseArgs } from "node:util";

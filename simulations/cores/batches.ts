@@ -3,9 +3,12 @@ import type { Machine } from "./machine.ts";
 export interface BatchRules {
   /** Returns the batch size for the given number of waiting payments. */
   readonly taken: (waiting: number) => number;
-  /** The number of payments to wait for if the previous batch had more than one. */
+  /**
+   * The number of payments to wait for before starting a batch. It applies only if the previous batch had more than one
+   * payment.
+   */
   readonly enough: number;
-  /** The maximum wait, as a fraction of the previous batch's duration. */
+  /** The maximum time to wait for more payments, as a fraction of the previous batch's duration. */
   readonly maxWaitFraction: number;
 }
 

@@ -56,8 +56,8 @@ export class SimulatedThread {
 }
 
 /**
- * A simulated machine that schedules threads on its cores round-robin. Simulated programs are async functions that may
- * await only its threads, its `sleep` and each other.
+ * A simulated machine that schedules threads on its cores round-robin. Simulated programs are async functions. They may
+ * await only the machine's threads, its `sleep` method and other simulated programs.
  */
 export class Machine {
   readonly threads: SimulatedThread[] = [];

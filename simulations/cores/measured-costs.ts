@@ -6,7 +6,7 @@ import type { Payment } from "../network/prepared-ledger.ts";
 import { addTimes, nodeProfiles, type Parts, type Profile } from "../network/profiled-nodes.ts";
 import type { NodeCosts, Place, Stage, StageCosts } from "./simulated-node.ts";
 
-/** Patterns that assign node and enclave functions, along with their callees, to a stage. */
+/** Patterns that map node and enclave functions to processing stages. A function's callees count toward its stage. */
 const FUNCTIONS: Parts = [
   ["validate", /^(validateTransactions|validateHere|validationTask|#checkWellFormed) /],
   ["form", /^(formBlock|#form) /],
@@ -30,7 +30,7 @@ function threadTimes(pids: readonly number[]): ThreadTimes {
       const read = (file: string): string => readFileSync(`/proc/${pid}/task/${id}/${file}`, "utf8");
       return { id: Number(id), name: read("comm").trim(), ms: Number(read("schedstat").split(" ")[0]) / 1e6 };
     });
-    // The first worker thread is the enclave thread, because it starts the other workers.
+    // The first worker thread must be the enclave thread, because the enclave thread starts all the other workers.
     const enclave = threads.find(({ name }) => name === "WorkerThread")?.id;
     for (const { id, name, ms } of threads) {
       if (id === pid) times.main += ms;
@@ -43,8 +43,8 @@ function threadTimes(pids: readonly number[]): ThreadTimes {
 }
 
 /**
- * Classifies a thread's profile. The enclave thread and its workers run the same file, but only the enclave thread
- * handles calls.
+ * Returns the kind of thread that a profile came from. The enclave thread and its workers run the same file, so the
+ * enclave thread is identified as the one that handles calls.
  */
 function placeOf({ nodes }: Profile, position: number): Place {
   if (position === 0) return "main";

@@ -20,7 +20,7 @@ export interface NodeCosts extends Readonly<Record<Place, StageCosts>> {
 export interface SimulatedNodeOptions {
   readonly costs: NodeCosts;
   readonly cores: number;
-  /** The number of validation workers. If it is 0, the enclave thread validates. */
+  /** The number of validation workers. If it is 0, the enclave thread validates payments itself. */
   readonly workers: number;
   /** Whether the node must reach consensus with peers. */
   readonly hasPeers: boolean;
@@ -39,17 +39,23 @@ export interface SimulatedLoad {
 }
 
 const V8_HELPERS = 4;
-/** The number of message exchanges with peers per block, and the latency of each in milliseconds. */
+/** The number of message exchanges with peers per block. Each exchange takes `LATENCY_MS` milliseconds. */
 const EXCHANGES = 6;
 const LATENCY_MS = 1;
-/** Mirrors `WELL_FORMED_BATCH` in the node's `TxManager` and `MIN_CHUNK` in the enclave's validation. */
+/**
+ * The batching rules for validation. They mirror `WELL_FORMED_BATCH` in the node's `TxManager` and `MIN_CHUNK` in the
+ * enclave's validation.
+ */
 const VALIDATED: BatchRules = {
   taken: (waiting) => Math.min(64, Math.max(8, Math.ceil(waiting / 2))),
   enough: 8,
   maxWaitFraction: 0.25,
 };
 const MIN_WORKER_CHUNK = 8;
-/** Mirrors `MAX_PROPOSED_VALUES` in `ByzantineLedger` and `MAX_PENDING_VALUES` in the node's service. */
+/**
+ * The batching rules for blocks. They mirror `MAX_PROPOSED_VALUES` in `ByzantineLedger` and `MAX_PENDING_VALUES` in the
+ * node's service.
+ */
 const BLOCK: BatchRules = { taken: (waiting) => Math.min(100, waiting), enough: 1, maxWaitFraction: 0 };
 const MAX_PENDING = 500;
 const RETRY_MS = 10;

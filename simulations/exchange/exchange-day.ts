@@ -6,14 +6,14 @@ import { Schedule, type Workload } from "./schedule.ts";
 import type { Faults } from "./world/unreliable-network.ts";
 import { type Property, Stuck, type Violation, World } from "./world/world.ts";
 
-/** A workload that uses every operation, and takes a few seconds. */
+/** A sample workload that exercises every operation and runs in a few seconds. */
 export const SAMPLE: Workload = { customers: 12, deposits: 60, withdrawals: 18, kills: 4 };
 
 const WATCH_INTERVAL_MS = 4_000;
 
 export interface ExchangeDayOptions extends Workload {
   readonly seed: number;
-  /** If set, audits also run during the simulation, which stops at the first violation of this property. */
+  /** If set, audits also run during the simulation, and the simulation stops as soon as this property is violated. */
   readonly stopsAt?: Property | undefined;
   readonly onProgress?: (done: { readonly deposits: number; readonly withdrawals: number }) => void;
 }
@@ -31,7 +31,10 @@ export interface ExchangeDay {
   readonly counts: Readonly<Record<string, number>>;
 }
 
-/** Runs an exchange on a wallet service that keeps crashing, and then audits its books against the ledger. */
+/**
+ * Simulates an exchange whose wallet service crashes repeatedly, and then audits the exchange's books against the
+ * ledger.
+ */
 export async function exchangeDay({
   seed,
   stopsAt,

@@ -1,4 +1,7 @@
-/** A worker thread of `exchange-test.ts`. It receives seeds and responds with the results of their sample runs. */
+/**
+ * A worker thread of `exchange-test.ts`. For each seed that it receives, it runs the sample workload and responds with
+ * the result.
+ */
 import { parentPort, workerData } from "node:worker_threads";
 import { applyMutation } from "../mutations/apply-mutation.ts";
 import { MUTATIONS } from "./mutations.ts";

@@ -16,7 +16,10 @@ function mutation(name: string, violates: Property, ...edits: readonly Edit[]): 
   };
 }
 
-/** Bugs from release 9ddaf5b. Payment and limit bugs come first, followed by deposit feed bugs. */
+/**
+ * Mutations that reintroduce bugs from release 9ddaf5b. Payment and limit bugs come first, followed by deposit feed
+ * bugs.
+ */
 export const MUTATIONS: readonly Mutation<Property>[] = [
   // An address with the account's spend key is treated as the account's own address, regardless of its view key.
   mutation("lookalike-address", "limitExceeded", [
@@ -34,7 +37,8 @@ export const MUTATIONS: readonly Mutation<Property>[] = [
     "requireAcceptableFee(key, payout, minimumFees);",
     "",
   ]),
-  // A payment that was counted once is not checked again, even with a higher fee.
+  // Once a payment has been counted against the limits, it is not checked again, even if it is retried with a higher
+  // fee.
   mutation("retry-with-higher-fee", "limitExceeded", [
     "guard/payout-guard.ts",
     "const terms = counted",
@@ -67,7 +71,7 @@ export const MUTATIONS: readonly Mutation<Property>[] = [
     '!key.scopes.includes("build") && !key.scopes.includes("submit")',
     "false",
   ]),
-  // A payment is built first and submitted afterwards, and a built payment reserves nothing.
+  // A payment is built and submitted in separate steps, and building it does not reserve anything.
   mutation(
     "withdrawals-share-inputs",
     "unavailable",
@@ -93,7 +97,8 @@ export const MUTATIONS: readonly Mutation<Property>[] = [
     "!isIdempotencyKeyName(name)",
     "name !== IDEMPOTENCY_KEY",
   ]),
-  // A payment that was made before a restore is reported as an error, because its transaction is not stored.
+  // A payment that was sent before a restore is reported as an error, because the restored store does not contain its
+  // transaction.
   mutation("restore-paid-is-error", "unavailable", [
     "json-rpc/methods/transactions.ts",
     "const built = await account.describe(id);",
@@ -128,7 +133,7 @@ export const MUTATIONS: readonly Mutation<Property>[] = [
     "giftCodeB58, address),",
     "giftCodeB58, engine.account(accountId).mainAddress),",
   ]),
-  // The mnemonic is imported as a second account, and the feed identifies outputs per account.
+  // The same mnemonic can be imported as a second account, and the feed identifies outputs separately for each account.
   mutation(
     "same-phrase-twice",
     "wrongFeed",
@@ -146,12 +151,12 @@ export const MUTATIONS: readonly Mutation<Property>[] = [
     ],
     ["../../sdk/src/sync/wallet-state.ts", "start < startOf(decoded, start)", "false"],
   ),
-  // A cursor is valid only in a feed that lists the deposits in the same order.
+  // A cursor stops working if a restored feed lists the deposits in a different order.
   mutation("restore-breaks-cursor", "wrongFeed", [
     FEED_ORDER,
     "(detour && this.#onDetour(mark, detour)) ?? this.#search(mark)",
     "undefined",
   ]),
-  // A cursor is a position, so a restored feed with a different order skips or repeats deposits.
+  // A cursor records only a position, so deposits are skipped or repeated if a restored feed has a different order.
   mutation("cursor-is-position", "wrongFeed", [FEED_ORDER, "mark.digest === digest", "true"]),
 ];

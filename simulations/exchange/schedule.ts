@@ -23,9 +23,9 @@ import type { World } from "./world/world.ts";
 
 export interface Workload {
   readonly customers: number;
-  /** The number of scheduled deposits. Customers make more if a withdrawal needs them. */
+  /** The number of scheduled deposits. Customers make additional deposits if a withdrawal needs more funds. */
   readonly deposits: number;
-  /** The number of payments. A batch pays several customers. */
+  /** The number of withdrawal payments. A batch payment pays several customers. */
   readonly withdrawals: number;
   /** The number of crashes, each followed by a restart, a failover or a restore. */
   readonly kills: number;
@@ -100,7 +100,7 @@ export class Schedule {
     }
     network.closeBlock();
     await service.start();
-    // The operator first chooses a first block that is too late, and corrects it after the feed has moved on.
+    // The operator initially specifies a first block that is too late, and corrects it after the feed has advanced.
     await this.operator.repair(network.ledger.blockCount);
     await world.clock.sleep(2_000);
     await this.#feed.read();
@@ -146,7 +146,7 @@ export class Schedule {
     );
   }
 
-  /** Crashes the service and makes the operator's changes, one at a time. */
+  /** Runs the day's incidents one at a time. Each incident is a service crash or a change by the operator. */
   async #incidents(): Promise<void> {
     const world = this.#world;
     const { service } = world;

@@ -8,7 +8,7 @@ export interface FogPaymentsOptions extends Pick<DevnetOptions, "databaseUrl"> {
   readonly payments: number;
   readonly accounts: number;
   readonly seed: number;
-  /** Drops the connections to Fog's database, if it runs on a server. */
+  /** Drops all connections to the Fog database. This applies only if the database runs on a server. */
   readonly dropDatabase?: () => Promise<void>;
   readonly onProgress?: (done: number) => void;
   readonly signal?: AbortSignal;
@@ -32,7 +32,7 @@ interface Claim {
 
 const FAULTS: readonly FogFault[] = ["ingest-outage", "view-behind", "ledger-behind"];
 
-/** The average number of payments between faults, and between recoveries. */
+/** The average number of payments between two faults, and likewise between two recoveries. */
 const BETWEEN_EVENTS = 8;
 const BETWEEN_CHECKS = 3;
 
@@ -137,7 +137,7 @@ interface FogWallets extends AsyncDisposable {
   readonly wallets: readonly Wallet[];
 }
 
-/** Creates a Fog wallet for each account, resuming from the stored state of `before` if it is provided. */
+/** Creates a Fog wallet for each account. If `before` is provided, the new wallets resume from its stored state. */
 async function openFogWallets(
   devnet: Devnet,
   keys: readonly AccountKey[],

@@ -27,7 +27,10 @@ export const ed25519Keys: readonly Uint8Array[] = Array.from({ length: 6 }, () =
   ed25519PublicKey(random.bytes(32)),
 );
 
-/** The valid values, or the required length, of constrained byte fields, keyed by message or field name. */
+/**
+ * The constraints on byte fields, keyed by message or field name. Each entry is either a list of valid values or a
+ * required length.
+ */
 const CONTENTS: Readonly<Record<string, readonly Uint8Array[] | number>> = {
   RistrettoPrivate: scalars,
   CurveScalar: scalars,
@@ -59,7 +62,9 @@ const choices: SampleChoices = {
   },
 };
 
-/** Returns random messages of a generated type, in API form, that `decode` accepts. */
+/**
+ * Returns random messages of a generated type, encoded in API form. Only messages that `decode` accepts are included.
+ */
 export function samplesOf(
   schema: DescMessage,
   decode: (bytes: Uint8Array) => unknown,

@@ -99,8 +99,8 @@ function interesting(random: FuzzRandom, field: FoundField): FoundField {
 }
 
 /**
- * Returns a message that repeats one field `count` times, either empty (wire type 2) or zero (wire type 0). The tag
- * must be at most 15.
+ * Returns a message that repeats one field `count` times. The field is empty for wire type 2, and zero for wire type 0.
+ * The tag must be at most 15.
  */
 export function repeatedField(tag: number, wireType: 0 | 2, count: number): Uint8Array {
   return new Uint8Array(2 * count).map((_, index) => (index % 2 === 0 ? 8 * tag + wireType : 0));

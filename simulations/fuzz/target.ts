@@ -27,7 +27,7 @@ export interface Target {
   check(input: Uint8Array | string): boolean;
 }
 
-/** A decoder's contract. */
+/** The requirements that a decoder must meet. */
 export interface Contract<Input, Value> {
   readonly name: string;
   readonly weight: number;
@@ -40,7 +40,7 @@ export interface Contract<Input, Value> {
   readonly decode: (input: Input) => Value;
   /** The matching encoder, if there is one. Its output must decode to the same value. */
   readonly encode?: (value: Value) => Input;
-  /** Whether each value has exactly one encoding. If so, every accepted input must be that encoding. */
+  /** Whether each value has exactly one encoding. If so, re-encoding a decoded value must reproduce the input. */
   readonly canonical?: boolean;
   /** An additional check on accepted values, which throws a `Finding` on failure. */
   readonly also?: (value: Value, input: Input) => void;
@@ -51,7 +51,10 @@ export function bytesTarget<Value>(contract: Contract<Uint8Array, Value>): Targe
   return target(contract, (input) => input instanceof Uint8Array);
 }
 
-/** Creates a target for a protobuf decoder, with field-level mutations and a probe for quadratic time. */
+/**
+ * Creates a target for a protobuf decoder. The target mutates individual fields, and checks that decoding does not take
+ * quadratic time.
+ */
 export function messageTarget<Value>(contract: Omit<Contract<Uint8Array, Value>, "mutate">): Target {
   const probe = () => checkScaling(contract.decode);
   return bytesTarget({ ...contract, mutate: mutateProtobuf, probe });
@@ -60,9 +63,15 @@ export function messageTarget<Value>(contract: Omit<Contract<Uint8Array, Value>,
 const PROBED_TAGS = 12;
 const FEW_FIELDS = 5000;
 const MANY_FIELDS = 4 * FEW_FIELDS;
-/** The time below which a decoder passes without further checks, when it decodes `MANY_FIELDS` fields. */
+/**
+ * If a decoder decodes `MANY_FIELDS` fields in less than this many milliseconds, it passes the scaling check
+ * immediately.
+ */
 const QUICK_MS = 100;
-/** The maximum ratio between the two decoding times. The ratio is 4 for a linear decoder and 16 for a quadratic one. */
+/**
+ * The maximum factor by which decoding may slow down when the input has four times as many fields. The factor is 4 for
+ * a linear decoder and 16 for a quadratic decoder.
+ */
 const LARGEST_RATIO = 10;
 
 /** Checks that decoding four times as many fields takes roughly four times as long. @throws Finding */

@@ -50,7 +50,7 @@ export class HonestWallet implements Overheard {
   readonly txs: Uint8Array[] = [];
   readonly failures: string[] = [];
   readonly confirmMs: number[] = [];
-  /** The number of handshakes. One should be enough for the whole run. */
+  /** The number of handshakes that the wallet has performed. A single handshake should be enough for the whole run. */
   handshakes = 0;
   readonly verify: EvidenceVerifier;
   readonly #access: NetworkAccess;
@@ -180,7 +180,8 @@ export async function disorderlySession(
   const [first, second, third] = [junk(), junk(), junk()];
   const flipped = third.slice();
   flipped[random.below(flipped.length)]! ^= 1 << random.below(8);
-  // The sequence is: too early, in order, replayed, in order, forged, and the original of the forged message.
+  // The messages are sent in this order: one that is too early, a valid one, a replay, another valid one, a forgery,
+  // and finally the original of the forged message.
   const wanted: readonly (readonly [Uint8Array, string])[] = [
     [second, "grpc:7"],
     [first, "grpc:13"],

@@ -1,5 +1,5 @@
-// The node under test, in its own process so that it can be measured: DATA_DIR CLIENT_PORT PEER_PORT ADMIN_PORT
-// [SECRET]
+// Runs the node under test in its own process, so that it can be measured. Arguments: DATA_DIR CLIENT_PORT PEER_PORT
+// ADMIN_PORT [SECRET]
 import { hexToBytes } from "@mobilecoin-ts/crypto";
 import { readNetworkPlan, runNode } from "@mobilecoin-ts/devnet";
 import { tokenAuthenticator } from "@mobilecoin-ts/service";

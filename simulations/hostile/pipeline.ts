@@ -11,7 +11,7 @@ export interface RawRequest {
 }
 
 export interface RawAnswer {
-  /** `grpc:<code>`, `http:<status>`, or a description of the connection failure. */
+  /** The outcome of the request: `grpc:<code>`, `http:<status>`, or a description of the connection failure. */
   readonly outcome: string;
   readonly body: Uint8Array;
 }

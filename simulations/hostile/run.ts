@@ -17,7 +17,9 @@ const TOKEN_SECRET = "42".repeat(32);
 /** The number of concurrent requests across all ports. */
 const IN_FLIGHT = 192;
 const CONNECTIONS_PER_PORT = 2;
-/** On average, one request in this many uses a raw connection or a separate attested session, respectively. */
+/**
+ * The average number of requests per raw connection. `SESSION_EVERY` is the equivalent for separate attested sessions.
+ */
 const RAW_CONNECTION_EVERY = 150;
 const SESSION_EVERY = 1500;
 const MAX_RAW_CONNECTIONS = 100;
@@ -47,7 +49,7 @@ export interface HostileReport {
   readonly seed: number;
   readonly requests: number;
   readonly seconds: number;
-  /** The number of each outcome, by kind of request. */
+  /** The number of times that each outcome occurred, grouped by request kind. */
   readonly answers: Readonly<Record<string, Readonly<Record<string, number>>>>;
   readonly failures: readonly string[];
   readonly payments: {
@@ -57,7 +59,7 @@ export interface HostileReport {
     readonly slowestMs: number;
   };
   readonly health: { readonly checks: number; readonly medianMs: number; readonly slowestMs: number };
-  /** The footprints before the first request, after the first tenth and at the end. */
+  /** Each node's resource usage before the first request, a tenth of the way through the run, and at the end. */
   readonly footprints: Readonly<Record<"node" | "secured", readonly Footprint[]>>;
 }
 

@@ -2,7 +2,7 @@ import { readdirSync, readFileSync } from "node:fs";
 import type { Footprint } from "./target-process.ts";
 
 function footprint(): Footprint {
-  // Run V8's last-resort collection. An ordinary collection keeps free pages for reuse.
+  // Run V8's last-resort garbage collection, because an ordinary collection keeps free pages for reuse.
   globalThis.gc?.({ type: "major", execution: "sync", flavor: "last-resort" });
   const status = readFileSync("/proc/self/status", "utf8");
   return {
@@ -20,7 +20,10 @@ export function fatal(error: unknown): void {
   process.exit(1);
 }
 
-/** Reports readiness to the parent's `TargetProcess`, and handles its requests to measure and to stop. */
+/**
+ * Notifies the parent's `TargetProcess` that this process is ready. Then handles the parent's requests to measure
+ * resource usage and to stop.
+ */
 export function serveParent(close: () => Promise<void>): void {
   const stop = (): void => {
     close().then(() => process.exit(0), fatal);

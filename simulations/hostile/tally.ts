@@ -4,7 +4,7 @@ const MAX_FAILURES = 50;
 
 /** The outcomes and failures of a run. */
 export class Tally {
-  /** The number of each outcome, by kind of request. */
+  /** The number of times that each outcome occurred, grouped by request kind. */
   readonly answers: Record<string, Record<string, number>> = {};
   /** The first few failures. */
   readonly failures: string[] = [];
@@ -40,7 +40,7 @@ export function pickWeighted<Kind extends { readonly weight: number }>(
   return kinds[0]!;
 }
 
-/** Returns the median and the maximum of durations. */
+/** Returns the median and the maximum of a list of durations. */
 export function spread(values: readonly number[]): { readonly medianMs: number; readonly slowestMs: number } {
   const sorted = values.toSorted((a, b) => a - b);
   return { medianMs: Math.round(sorted[sorted.length >> 1] ?? 0), slowestMs: Math.round(sorted.at(-1) ?? 0) };

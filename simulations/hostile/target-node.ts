@@ -49,7 +49,8 @@ export class TargetNode extends TargetProcess {
         `tx_source_urls = ["file://${node.folder}/archive/"]\n` +
         "known_peers = []\n[quorum_set]\nthreshold = 0\nmembers = []\n",
     );
-    // The key is sealed under a responder id that depends on the ports. Delete it so that the node generates a new one.
+    // The block signing key is sealed under a responder id that depends on the ports. Delete the key so that the node
+    // generates a new one.
     rmSync(join(node.folder, "sealed-block-signing-key"), { force: true });
     const [client = 0, peer = 0, admin = 0] = await freePorts(3);
     const args = [dataDir, client, peer, admin, ...(secret === undefined ? [] : [secret])].map(String);

@@ -17,14 +17,12 @@ const ANSWER_TIMEOUT_MS = 60_000;
 const MAX_LOG_LINES = 50;
 const MAX_SETTLE_MS = 120_000;
 const SETTLE_POLL_MS = 250;
-/**
- * The maximum number of files and handles that a process may hold in addition to those that it held before the test.
- */
+/** The maximum increase in a process's open files and handles during the test. */
 const MAX_HANDLE_GROWTH = 32;
 
 /** A server under test, in a child process that calls `serveParent`. */
 export class TargetProcess {
-  /** The first few lines of the process's output that indicate a bug. */
+  /** The first few output lines from the process that indicate a bug. */
   readonly faults: string[] = [];
   readonly #child: ChildProcess;
   #ended: string | undefined;
@@ -76,7 +74,9 @@ export class TargetProcess {
     return (await answered) as Footprint;
   }
 
-  /** Returns the footprint once the process has closed the abandoned connections, or after two minutes. */
+  /**
+   * Waits up to two minutes for the process to close the abandoned connections, and then returns its resource usage.
+   */
   async settledFootprint(before: Footprint, signal: AbortSignal): Promise<Footprint> {
     const deadline = performance.now() + MAX_SETTLE_MS;
     while (true) {
@@ -125,12 +125,15 @@ export class TargetProcess {
   }
 }
 
-/** Returns whether a line is a logged error, or output outside the log such as a warning or stack trace. */
+/**
+ * Returns whether an output line indicates a bug. Such a line is either a logged error or non-log output, such as a
+ * warning or a stack trace.
+ */
 function isFault(line: string): boolean {
   return line.trim() !== "" && !/^\{"level":[1-4]0,/.test(line);
 }
 
-/** Describes the measurements that grew by more than `limit`. */
+/** Returns a description of each measurement that grew by more than `limit`. */
 export function growthOf(
   before: Footprint,
   after: Footprint,

@@ -5,7 +5,7 @@ import { blocksOf, LedgerStore, verifyLedger } from "@mobilecoin-ts/ledger-store
 
 const appender = fileURLToPath(new URL("append-blocks.ts", import.meta.url));
 
-/** The maximum delay between the awaited output and the kill, in milliseconds. */
+/** The maximum delay, in milliseconds, between seeing the expected output and killing the process. */
 const MAX_RUN_MILLISECONDS = 60;
 
 /** The number of recent blocks to verify after each kill. The whole chain is verified at the end. */
@@ -27,8 +27,8 @@ export interface KillTestResult {
 }
 
 /**
- * Starts the appender and kills it `delay` milliseconds after it prints `word`. Returns the index of the last block it
- * reported.
+ * Starts the process that appends blocks, and kills it `delay` milliseconds after it prints `word`. Returns the index
+ * of the last block that the process reported.
  */
 async function runAndKill(folder: string, word: string, delay: number): Promise<bigint> {
   const child = spawn(process.execPath, [appender, folder], { stdio: ["ignore", "pipe", "inherit"] });

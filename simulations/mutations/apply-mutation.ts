@@ -13,7 +13,7 @@ export interface Mutation<Property extends string = string> {
 }
 
 /**
- * Returns the mutated source of each file that a mutation edits, by URL. Files on disk are not changed.
+ * Returns the mutated source of each file that a mutation edits, keyed by file URL. Files on disk are not changed.
  *
  * @throws Error if the text to replace does not occur exactly once
  */

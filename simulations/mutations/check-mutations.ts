@@ -5,7 +5,10 @@ import { type Mutation, mutatedSources } from "./apply-mutation.ts";
 export interface MutationCheck {
   /** The name of the npm script. */
   readonly command: string;
-  /** A thread that applies the mutation named in its `workerData`, receives seeds and responds with their `violations`. */
+  /**
+   * The URL of the worker thread's script. The worker applies the mutation specified in its `workerData`, and responds
+   * to each seed with that run's `violations`.
+   */
   readonly worker: URL;
   readonly mutations: readonly Mutation[];
   readonly maxSeeds: number;
@@ -65,7 +68,7 @@ async function findMutation(
       console.error(`${mutation.name}: trying seed ${seed}`);
     }
     const violation = violationIn(await runSeed(mutated, seed));
-    // A seed that also fails without the mutation has found a different bug.
+    // If a seed also fails without the mutation, its failure comes from a different bug and does not count.
     if (violation === undefined || violationIn(await baseline(seed))) continue;
     return `found by seed ${String(seed).padEnd(4)} ${violation.property}: ${violation.message}`;
   }

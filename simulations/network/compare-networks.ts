@@ -4,7 +4,7 @@ import { median } from "./payments.ts";
 import { prepareLedger } from "./prepare-ledger.ts";
 import { OUR_RUN, runApart } from "./run-in-subprocess.ts";
 
-/** The medians over all runs. See `RunFigures`. */
+/** The median of each measurement over all runs. See `RunFigures`. */
 interface MedianFigures {
   /** The time until a single payment is in a ledger. */
   readonly loneMs: number;
@@ -17,7 +17,7 @@ export interface ComparedNetworks {
   readonly nodes: number;
   readonly ours: MedianFigures;
   readonly theirs: MedianFigures;
-  /** This commit's results divided by the other commit's. */
+  /** The ratios of this commit's results to the other commit's results. */
   readonly ratios: {
     readonly lone: number;
     readonly perSecond: number | undefined;
@@ -28,7 +28,9 @@ export interface ComparedNetworks {
 export interface CompareOptions {
   /** The node count of each network. */
   readonly sizes: readonly number[];
-  /** The number of runs per network. Repeating helps because the speed of a shared machine drifts. */
+  /**
+   * The number of runs per network. Multiple runs are useful because the speed of a shared machine varies over time.
+   */
   readonly runs: number;
   /** The commit to compare with. */
   readonly revision: string;
@@ -37,7 +39,10 @@ export interface CompareOptions {
   readonly log: (line: string) => void;
 }
 
-/** Measures networks built from another commit and from this one, alternating between them with the same payments. */
+/**
+ * Compares a network built from another commit with a network built from this commit. Runs alternate between the two
+ * networks and use the same payments.
+ */
 export async function compareNetworks(options: CompareOptions): Promise<ComparedNetworks[]> {
   const { sizes, runs, revision, loneOnly, log } = options;
   const other = otherCommit(revision);

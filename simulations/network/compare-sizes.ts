@@ -3,7 +3,7 @@ import { median } from "./payments.ts";
 import { prepareLedger } from "./prepare-ledger.ts";
 import { OUR_RUN, runApart } from "./run-in-subprocess.ts";
 
-/** One measurement across several runs. */
+/** The values of one measurement in several runs, and their median. */
 interface OfRuns {
   readonly median: number;
   readonly runs: readonly number[];
@@ -13,7 +13,10 @@ export interface ComparedSize {
   readonly nodes: number;
   /** The time until a single payment is in a ledger. */
   readonly loneMs: OfRuns;
-  /** The latency relative to the previous size in the same run, or undefined for the first size. */
+  /**
+   * The ratio of this latency to the latency of the previous network size in the same run. Undefined for the first
+   * size.
+   */
   readonly growth: OfRuns | undefined;
 }
 

@@ -37,7 +37,10 @@ export interface NetworkFigures {
     /** One node's total time per payment under load. */
     readonly perPaymentAndNodeMs: number;
     readonly ratio: number;
-    /** Each category's fraction of the nodes' time, largest first, from a separate profiled round. */
+    /**
+     * The fraction of the nodes' time that is spent in each category, largest first. It is measured in a separate round
+     * with profiling enabled.
+     */
     readonly parts: Readonly<Record<string, number>>;
   };
 }

@@ -1,6 +1,6 @@
 /**
- * The network measurements that run identically in this commit and in others (see `compare-networks.ts`). When run
- * directly in any commit, as `network-run.ts NODES LEDGER [lone]`, it prints the results as JSON.
+ * Network measurements that work the same way in every commit, so that `compare-networks.ts` can compare commits. When
+ * this file is run directly as `network-run.ts NODES LEDGER [lone]`, it prints the results as JSON.
  */
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -11,8 +11,8 @@ import { type LonePayment, load, median, payAndWait, type Round } from "./paymen
 import { type Payment, PreparedLedger } from "./prepared-ledger.ts";
 
 /**
- * The payment counts of the three phases: sequential payments on a fresh network, uncounted JIT warm-up, and the
- * measured load.
+ * The number of payments that are sent one at a time on a fresh network. They are followed by `WARM_UP` unmeasured
+ * payments for JIT warm-up, and then by `LOAD` payments for the load measurement.
  */
 const LONE = 100;
 const WARM_UP = 1200;
@@ -105,7 +105,7 @@ function loadFigures({ latenciesMs, seconds, blocks, cpuMs }: Round): LoadFigure
   };
 }
 
-/** Returns the largest node's private memory in bytes, or undefined if the system does not report it. */
+/** Returns the highest private memory usage of any node, in bytes, or undefined if the system does not report it. */
 export function memoryOf({ processes }: MeasuredNetwork): number | undefined {
   const sizes = nodeProcesses(processes).flatMap((pid) => privateMemory(pid) ?? []);
   return sizes.length === 0 ? undefined : Math.max(...sizes);

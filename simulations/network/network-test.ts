@@ -12,7 +12,8 @@ import { UNITS_PER_MOB } from "@mobilecoin-ts/transaction";
 const CLIENTS = 8;
 
 /**
- * Each client's initial number of outputs, so that a payment does not have to wait for the previous payment's change.
+ * The number of outputs that each client starts with. Having several lets a client pay without waiting for the change
+ * from its previous payment.
  */
 const OUTPUTS_PER_CLIENT = 4;
 
@@ -45,8 +46,8 @@ export interface NetworkTestResult {
 type Accepted = Map<string, "accepted" | "confirmed">;
 
 /**
- * Runs clients against a multi-process network while two nodes are killed and restarted and another is partitioned and
- * reconnected. Then checks for forks, lost payments and nodes that did not catch up.
+ * Runs clients against a multi-process network. During the run, two nodes are killed and restarted, and a third node is
+ * partitioned and reconnected. Then checks for forks, lost payments and nodes that did not catch up.
  */
 export async function networkTest(options: NetworkTestOptions): Promise<NetworkTestResult> {
   const directory = mkdtempSync(join(tmpdir(), "network-test-"));

@@ -12,8 +12,8 @@ export function nodeProcesses(directory: string): number[] {
 }
 
 /**
- * Matches the first line of a mapping in smaps, which starts with the address range and ends with the file name, if
- * any.
+ * Matches the first line of a memory mapping in smaps. That line starts with the address range and ends with the file
+ * name, if there is one.
  */
 const MAPPING = /^[0-9a-f]+-[0-9a-f]+ /;
 

@@ -64,7 +64,7 @@ export async function load(
     const { stores } = devnet.ledger;
     const counts = new Map<LedgerStore, bigint>();
     const watching = until(() => {
-      // Check only the block count until it changes, to leave the CPU to the nodes.
+      // Poll only the block count until it changes, to avoid competing with the nodes for CPU time.
       const grown = stores.filter((store) => counts.get(store) !== store.blockCount());
       for (const store of grown) {
         counts.set(store, store.blockCount());

@@ -9,7 +9,7 @@ import { type LedgerAccess, Wallet } from "@mobilecoin-ts/sdk";
 import { type Payment, PreparedLedger } from "./prepared-ledger.ts";
 
 /**
- * The number of payments per account, and the number of inputs per payment. If an account had more outputs than these
+ * The number of payments per account. Each payment has `INPUTS` inputs. If an account had more outputs than these
  * payments need, the payments would merge some of the outputs.
  */
 const PAYMENTS = 8;
@@ -18,8 +18,8 @@ const INPUTS = 2;
 const CACHE_DIRECTORY = fileURLToPath(new URL("../../.state/payments", import.meta.url));
 
 /**
- * Returns a ledger with at least `count` prebuilt payments. It is cached in .state, because each payment takes 50 ms to
- * build.
+ * Returns a ledger with at least `count` prebuilt payments. The result is cached in .state, because each payment takes
+ * 50 ms to build.
  */
 export async function prepareLedger(count: number, log: (line: string) => void): Promise<PreparedLedger> {
   mkdirSync(CACHE_DIRECTORY, { recursive: true });

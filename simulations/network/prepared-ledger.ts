@@ -11,8 +11,8 @@ export interface Payment {
 }
 
 /**
- * A one-block ledger and payments that spend its outputs. Networks of any size, including those of other commits, can
- * start from it and accept the same payments.
+ * A one-block ledger, together with payments that spend its outputs. A network of any size, built from any commit, can
+ * start from this ledger and accept the same payments.
  */
 export class PreparedLedger {
   /** The directory that contains `ledger` and `payments.json`. */
@@ -40,7 +40,7 @@ export class PreparedLedger {
     );
     return stored.map(([key, tx]) => ({
       outputPublicKey: Buffer.from(key, "base64"),
-      // Nodes of every commit accept a transaction with an empty fee map digest.
+      // Use an empty fee map digest, which nodes accept regardless of the commit that they were built from.
       tx: { ...txCodec.decode(Buffer.from(tx, "base64")), feeMapDigest: new Uint8Array(0) },
     }));
   }

@@ -1,6 +1,7 @@
 /**
- * Preloaded into node processes with `--import`, for use by `profiled-nodes.ts`. The first SIGUSR2 starts profiling all
- * threads, and the next writes the profiles to the directory in `NODE_PROFILES`.
+ * A module that is preloaded into node processes with `--import`, for use by `profiled-nodes.ts`. The first SIGUSR2
+ * signal starts profiling all threads. The next signal writes the profiles to the directory specified by
+ * `NODE_PROFILES`.
  */
 import { renameSync, writeFileSync } from "node:fs";
 import { Session } from "node:inspector/promises";
@@ -13,7 +14,8 @@ const SAMPLE_MICROSECONDS = 500;
 type Post = (method: string, parameters?: object) => Promise<{ readonly profile?: object }>;
 
 /**
- * Returns a command function for each thread. Worker commands are relayed through the main thread's inspector session.
+ * Returns one function per thread that sends commands to that thread's profiler. Commands for workers are relayed
+ * through the main thread's inspector session.
  */
 async function threads(session: Session): Promise<Post[]> {
   const workers: Post[] = [];

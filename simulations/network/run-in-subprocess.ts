@@ -5,7 +5,7 @@ import { fileURLToPath } from "node:url";
 import type { RunFigures } from "./network-run.ts";
 import type { PreparedLedger } from "./prepared-ledger.ts";
 
-/** The paths of a commit's Node.js executable and `network-run.ts`. */
+/** The paths of the Node.js executable and the `network-run.ts` script for one commit. */
 export interface RunProgram {
   readonly node: string;
   readonly file: string;

@@ -16,7 +16,10 @@ function validateAll(): void {
   }
 }
 
-/** Keeps validating until all threads reach `step`, so that every thread is measured while all cores are busy. */
+/**
+ * Keeps validating payments until all threads reach `step`. This keeps all cores busy while any thread is being
+ * measured.
+ */
 async function untilAllAreAt(step: number): Promise<void> {
   const counts = new Int32Array(progress);
   Atomics.add(counts, step, 1);

@@ -44,9 +44,9 @@ type Outcome =
   | { readonly kind: "failed"; readonly code: string; readonly retryable: boolean };
 
 /**
- * Simulates two devices that share an account and pay a shop's invoices, each to its own subaddress, retrying after
- * every retryable error. Then checks that the ledger has each confirmed payment exactly once and no failed payment, and
- * that the balances add up.
+ * Simulates two devices that share an account and pay a shop's invoices. Each invoice has its own subaddress, and the
+ * devices retry after every retryable error. Then checks that the ledger contains each confirmed payment exactly once,
+ * that it contains no failed payment, and that the balances add up.
  */
 export async function simulatePayments(options: SimulationOptions): Promise<SimulationReport> {
   const { payments, seed, signal, onProgress } = options;

@@ -42,7 +42,9 @@ const ODDS = {
 interface Pending {
   readonly tx: Tx;
   readonly key: string;
-  /** The Merkle roots from validation, cached to avoid validating again. */
+  /**
+   * The Merkle roots that were computed during validation. They are cached to avoid validating the transaction again.
+   */
   readonly provenRoots: readonly Uint8Array[];
 }
 
@@ -240,7 +242,7 @@ export class SimulatedNetwork extends StoreAccess {
     node.pool.clear();
   }
 
-  /** Restarts all nodes with a new fee and, at some point, the next block version. */
+  /** Restarts all nodes with a new fee. One of these restarts also upgrades them to the next block version. */
   #changeRules(): void {
     this.faults.rulesChanged++;
     const fee = BigInt(1 + this.#random.below(8)) * 100_000_000n;

@@ -51,7 +51,8 @@ export class VirtualClock implements Clock {
         undefined,
       );
       if (next === undefined) {
-        // Long computations yield between chunks without sleeping, so allow some idle turns.
+        // Long computations yield between chunks without sleeping, so tolerate some idle event loop turns before
+        // reporting a deadlock.
         if (++idle > MAX_IDLE_TURNS)
           throw new Error("deadlock: all tasks are blocked and no timer is pending");
         continue;

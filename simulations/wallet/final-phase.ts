@@ -31,7 +31,7 @@ export async function runFinalPhase(cast: Cast): Promise<void> {
         (code === "IdempotencyKeyContested" && attempt === 0) ||
         (code === "UnknownOutput" && isGift(intent))
       ) {
-        // This is the documented remedy for a Fog wallet.
+        // The documented remedy for a Fog wallet is to run the recovery scan.
         await recover(session);
         continue;
       }
@@ -49,7 +49,7 @@ export async function runFinalPhase(cast: Cast): Promise<void> {
   await Promise.all(
     cast.programs.filter(({ hasStarted }) => hasStarted).map((program) => program.run(awaitEnds)),
   );
-  // Transactions that an adversary still holds get their last chance to land.
+  // Give any transactions that an adversary still holds a last chance to land.
   const { exposures } = world.history;
   while (exposures.some(({ prefix }) => prefix.tombstoneBlock > world.ledger.blockCount)) {
     await world.clock.sleep(world.blockMs);

@@ -1,6 +1,6 @@
 import type { FuzzRandom } from "../fuzz/random.ts";
 
-/** A process that can crash before or after any I/O step. After a crash, none of its steps ever returns. */
+/** A simulated process that can crash before or after any I/O step. After a crash, its steps never return. */
 export class MortalProcess {
   readonly #random: FuzzRandom;
   readonly #odds: number;

@@ -5,7 +5,10 @@ const SDK = "packages/wallet/sdk/src";
 const ATTEMPT_LOCATED = "const blockIndex = spentIn ?? createdIn;";
 const IS_SWAP = "prefixOf(built).inputs.some(({ inputRules }) => inputRules !== undefined)";
 
-/** Eleven bugs from release 9ddaf5b, followed by four bugs that this simulation was the first to find. */
+/**
+ * Mutations that reintroduce known bugs. The first eleven bugs are from release 9ddaf5b, and the other four were first
+ * found by this simulation.
+ */
 export const MUTATIONS: readonly Mutation<Property>[] = [
   {
     // The lock depends on the change subaddress.
@@ -20,7 +23,8 @@ export const MUTATIONS: readonly Mutation<Property>[] = [
     ],
   },
   {
-    // A transaction counts as landed if another payment of the account created one of its output keys.
+    // A transaction is treated as landed if a different payment from the same account created an output with one of its
+    // output keys.
     name: "paid-but-not-paid",
     violates: "falsePaid",
     edits: [
@@ -32,7 +36,7 @@ export const MUTATIONS: readonly Mutation<Property>[] = [
     ],
   },
   {
-    // A call joins a running submission with the same key without comparing their terms.
+    // A call joins a running submission that has the same idempotency key, without checking that the terms match.
     name: "same-key-at-once",
     violates: "keyReuseAccepted",
     edits: [
@@ -45,7 +49,7 @@ export const MUTATIONS: readonly Mutation<Property>[] = [
     ],
   },
   {
-    // A lock that someone else created counts as proof of payment.
+    // A lock that a third party created is accepted as proof of payment.
     name: "view-key-forges-paid",
     violates: "falsePaid",
     edits: [
@@ -70,7 +74,7 @@ export const MUTATIONS: readonly Mutation<Property>[] = [
     ],
   },
   {
-    // The change, with its destination memo, serves as the lock of every payment.
+    // Every payment uses its change output, which carries the destination memo, as its lock.
     name: "memo-keystream",
     violates: "keystreamReuse",
     edits: [
@@ -82,7 +86,7 @@ export const MUTATIONS: readonly Mutation<Property>[] = [
     ],
   },
   {
-    // The signer counts every output that opens with the view key as the account's own.
+    // The signer assumes that the account owns every output that its view key can open.
     name: "signer-summary",
     violates: "wrongSummary",
     edits: [
@@ -94,8 +98,8 @@ export const MUTATIONS: readonly Mutation<Property>[] = [
     ],
   },
   {
-    // A process whose own transactions have all failed voids the whole record, including the transactions that another
-    // process has added.
+    // If all of one process's transactions have failed, that process voids the whole payment record, including the
+    // transactions that another process has added.
     name: "void-with-two-processes",
     violates: "falseVoid",
     edits: [

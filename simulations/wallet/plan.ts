@@ -60,7 +60,8 @@ export function planOf(seed: number): Plan {
   if (!hasFog) features.delete("nonFogFunds");
   const faultOdds = random.pick([2, 4, 8]);
   const faults = FAULTS.filter(() => random.once(faultOdds));
-  // Races between two processes need a transaction that expires while one of them is suspended.
+  // Add these faults because two processes can race only if a transaction expires while one of the processes is
+  // suspended.
   if (features.has("secondProcess") && random.once(3)) faults.push("stall", "falseAcceptance");
   const has = (...some: Feature[]) => some.some((feature) => features.has(feature));
   return {

@@ -10,7 +10,7 @@ import { useDeterministicGlobals } from "./world/deterministic-globals.ts";
 import { Scheduler } from "./world/scheduler.ts";
 import { World } from "./world/world.ts";
 
-/** The time limit for a run, in virtual time. A run that exceeds it has a call that never returns. */
+/** The time limit for a run, in virtual time. Exceeding it indicates that a call never returned. */
 const TIME_LIMIT_MS = 300_000;
 
 export interface WalletSimulation {
@@ -18,11 +18,11 @@ export interface WalletSimulation {
   /** The violations that were found. Empty if the run passed. */
   readonly violations: readonly Violation[];
   readonly trace: readonly string[];
-  /** How often each kind of event occurred. A sweep in which a count stays at zero has not tested that case. */
+  /** How often each kind of event occurred. If a count stays at zero for a whole sweep, that case was not tested. */
   readonly counts: Readonly<Record<string, number>>;
 }
 
-/** Simulates the run that `seed` determines. Runs must not overlap in one thread, because they replace global clocks. */
+/** Runs the simulation for `seed`. Runs must not overlap in one thread, because each run replaces the global clocks. */
 export async function simulateWallet(seed: number): Promise<WalletSimulation> {
   const plan = planOf(seed);
   const clock = new Scheduler();

@@ -3,11 +3,11 @@ import type { FuzzRandom } from "../../fuzz/random.ts";
 import { ApiError, attempt, u64 } from "../world/api-client.ts";
 import type { World } from "../world/world.ts";
 
-/** How long the exchange retries a cursor that the service rejects, before it opts in to redelivery. */
+/** How long the exchange keeps retrying a rejected cursor before it asks the service to redeliver deposits. */
 const CURSOR_PATIENCE_MS = 30_000;
 /**
- * The maximum number of gaps for which the service must still resume a cursor. A gap is a deposit that the reader has
- * not received, although it has received a later deposit.
+ * The maximum number of gaps that a cursor can have while the service is still required to resume from it. A gap is a
+ * deposit that the reader has not received, although it has received a later deposit.
  */
 const MAX_RESUMABLE_GAPS = 2;
 const MAX_PAGE = 1_000;
@@ -76,8 +76,8 @@ export class FeedReader {
   }
 
   /**
-   * Recovers from a rejected cursor by requesting redelivery. The rejection is a violation, unless credited deposits
-   * are missing from the feed or the cursor has too many gaps.
+   * Recovers from a rejected cursor by requesting redelivery. Reports the rejection as a violation, unless credited
+   * deposits are missing from the feed or the cursor has too many gaps.
    */
   async #redeliver(): Promise<void> {
     const world = this.#world;

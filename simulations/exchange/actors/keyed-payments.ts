@@ -56,7 +56,7 @@ export function payWithKey(world: World, random: FuzzRandom, payment: KeyedPayme
       logId === undefined ? send() : api.rpc(version, "get_transaction_log", query, loggedStatus),
     );
     if (log instanceof ApiError) {
-      // A restore or a re-import may have lost the log.
+      // The transaction log may have been lost in a restore or a re-import.
       if (log.code !== "NoResponse") logId = undefined;
       await handleRejection(world, payment, log);
       throw log;

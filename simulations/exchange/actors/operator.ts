@@ -24,7 +24,7 @@ const pendingApprovals = z.object({
   ),
 });
 
-/** Sets up and repairs the service through its APIs, as the documentation instructs. */
+/** An actor that sets up and repairs the wallet service through its APIs, following the documentation. */
 export class Operator {
   readonly #world: World;
   /** The number of subaddresses that each account must have. */
@@ -48,7 +48,7 @@ export class Operator {
     return FIRST_CUSTOMER + random.below(random.once(2) ? Math.min(count, 4) : count);
   }
 
-  /** Imports the accounts that are missing, and assigns missing addresses and monitors. */
+  /** Imports any missing accounts, and assigns any missing addresses and monitors. */
   async repair(coldFirstBlock = 0n): Promise<void> {
     for (const party of EXCHANGE_ACCOUNTS) {
       await this.#world.until(`the ${party.name} account`, async () => {
@@ -116,7 +116,7 @@ export class Operator {
     await api.rpc("v2", "sync_view_only_account", { ...params, synced_txos: synced }, anything);
   }
 
-  /** Approves two thirds of the pending requests, and rejects the others. */
+  /** Approves two thirds of the payment requests that are awaiting approval, and rejects the rest. */
   async decideApprovals(random: FuzzRandom): Promise<void> {
     const { api, records } = this.#world;
     const { approvals } = await api.http("/approvals/pending", undefined, pendingApprovals);

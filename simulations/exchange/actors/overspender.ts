@@ -12,21 +12,21 @@ const KEYED_ROUTES = ["v2", "v1", "v2Build"] as const;
 const ROUTES = [...KEYED_ROUTES, "v2", "gift", "sendPayment", "generateTx", "gateway"] as const;
 
 /**
- * The tactics for getting around the rules. Each tactic targets a single rule, so that another rule does not reject the
- * request first.
+ * The tactics for getting around an API key's rules. Each tactic targets a single rule, so that no other rule rejects
+ * the request first.
  */
 const TACTICS = [
   ...["lookalike", "highFee", "retry", "largeAmount", "approval", "highFee"],
   ...["lookalike", "ordinary", "retry", "largeAmount", "replay", "readKey"],
 ] as const;
 
-/** A fee that is within one restricted key's fee cap, and far above the other key's cap. */
+/** A fee that is within the fee cap of one restricted API key, but far above the cap of the other restricted key. */
 const HIGH_FEE = 90n * UNIT;
 /** An amount that exceeds every limit. */
 const EXCESSIVE = 2_000n * UNIT;
 /**
- * The number of attempts at an approval. While faults are injected, a single attempt too often fails before it
- * completes both steps.
+ * The number of times to attempt a payment that needs approval. While faults are injected, a single attempt fails too
+ * often before both of its steps are complete.
  */
 const APPROVAL_TRIES = 3;
 const APPROVAL_WAIT_MS = 5_000;
@@ -97,7 +97,7 @@ export class Overspender {
       case "largeAmount":
         return this.#try(withValue(request, EXCESSIVE));
       case "retry":
-        // Nodes reject the first fee, so the idempotency key can be used again.
+        // Nodes reject the first attempt because its fee is too low, so the idempotency key can be used again.
         await this.#try({ ...keyed, fee: 1n });
         await this.#try({ ...keyed, fee: EXCESSIVE });
         return this.#try(withValue(keyed, EXCESSIVE));
@@ -121,7 +121,7 @@ export class Overspender {
     if (isAccepted) this.#accepted.push(request);
   }
 
-  /** Returns a request that the rules allow, unless the daily limit is used up. */
+  /** Returns a payment request that complies with the API key's rules, provided that the daily limit is not used up. */
   #newRequest(route: Request["route"]): Request {
     const random = this.#random;
     const tokenId = ["v1", "gift", "gateway"].includes(route) ? 0n : random.pick([0n, ...TOKENS]);
@@ -129,7 +129,10 @@ export class Overspender {
     return { route, to: addressOf(OUTSIDE, 0), amount: { value, tokenId }, fee: undefined, key: undefined };
   }
 
-  /** Returns addresses that share one key with the account's own address, or with an allowed one. */
+  /**
+   * Returns addresses that share one of their two public keys with the account's own address or with an allowed payee's
+   * address.
+   */
   #lookalikes(): PublicAddress[] {
     const { viewPublicKey, spendPublicKey } = addressOf(THIEF, 0);
     const own = addressOf(this.#rules.account, 0);
@@ -199,7 +202,8 @@ export class Overspender {
   }
 
   /**
-   * Uses a key with the `read` scope to try to read a transaction that the operator has built and will never submit.
+   * Attempts to read an unsubmitted transaction with an API key that has the `read` scope. The operator builds this
+   * transaction and never submits it.
    */
   async #readUnsubmitted(): Promise<void> {
     const world = this.#world;

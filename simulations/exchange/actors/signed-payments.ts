@@ -16,7 +16,7 @@ import { isFinal, loggedStatus, type Outcome } from "./keyed-payments.ts";
 
 export interface SinglePayment {
   readonly name: string;
-  /** The subaddress that pays and receives the change. */
+  /** The subaddress that funds the payment and receives the change. */
   readonly from: number;
   readonly to: PublicAddress;
   readonly amount: Amount;
@@ -97,7 +97,7 @@ export async function payByGrpc(world: World, payment: SinglePayment): Promise<O
 export async function merge(world: World, customer: number): Promise<void> {
   const request = { monitorId: world.monitorId(HOT), subaddress: BigInt(customer) };
   for (let tries = 0; tries < 3 * TRIES_PER_DEPOSIT; tries++) {
-    // Withdrawals may spend the outputs first, so the customer deposits more after a while.
+    // Withdrawals may spend the outputs before they are merged, so the customer periodically deposits more.
     for (let i = 0; tries % TRIES_PER_DEPOSIT === 0 && i < MERGED_OUTPUTS; i++)
       deposit(world, { party: HOT, subaddress: customer }, { value: MERGED_VALUE + BigInt(i), tokenId: 0n });
     await world.clock.sleep(1_000);
@@ -230,7 +230,7 @@ export async function payOffline(world: World, payment: SinglePayment): Promise<
   });
 }
 
-/** Pays from the view-only account without showing the service the signed transaction or its key images. */
+/** Pays from the view-only account without revealing the signed transaction or its key images to the service. */
 export async function payElsewhere(world: World, payment: SinglePayment): Promise<Outcome> {
   const from = { party: COLD, subaddress: payment.from };
   const built = await buildFunded(world, from, payment, () => buildUnsigned(world, payment));
@@ -294,7 +294,7 @@ async function settle(
   let isAccepted = false;
   return world.until(name, async () => {
     if (!isAccepted) isAccepted = !((await attempt(submit())) instanceof ApiError);
-    // The block count is read first, so that the status covers at least these blocks.
+    // Read the block count first, so that the status that is fetched next covers at least that many blocks.
     const { blockCount } = await world.api.grpc((client, options) => client.getLedgerInfo({}, options));
     return (await outcome()) ?? (blockCount >= tombstone ? "failed" : undefined);
   });

@@ -22,7 +22,10 @@ const MAX_BATCH = 5;
 const MAX_UNITS = 100;
 const REPLAYED_PAYMENTS = 4;
 
-/** Takes customers' orders, pays them, and updates their balances from the statuses that the service reports. */
+/**
+ * An actor that accepts and pays customers' orders. It updates their balances based on the payment statuses that the
+ * service reports.
+ */
 export class Teller {
   readonly #world: World;
   readonly #operator: Operator;
@@ -60,7 +63,9 @@ export class Teller {
     await Promise.all(this.#paid.slice(-REPLAYED_PAYMENTS).map(replay));
   }
 
-  /** Debits a customer, who first deposits more if necessary. */
+  /**
+   * Creates an order and debits the customer. If the customer's balance is too low, the customer first makes a deposit.
+   */
   async #takeOrder(random: FuzzRandom, method: Method, tokenId: bigint): Promise<Order> {
     const world = this.#world;
     const { balances, orders } = world.records;

@@ -8,7 +8,7 @@ import type { Coin, Transaction } from "./read-ledger.ts";
 interface Deposit {
   readonly coin: Coin;
   readonly customer: number;
-  /** Whether the receiving account spent this token in the same block, so that the output could be change. */
+  /** Whether the output could be change, because the receiving account spent the same token in the same block. */
   readonly couldBeChange: boolean;
 }
 
@@ -38,7 +38,7 @@ export function* checkBooks(
         timesPaid.set(order, (timesPaid.get(order) ?? 0) + 1);
         balances.debit(order.customer, coin.amount);
       } else if (coin.owner === payer) {
-        // This is change or a merge, so it must not move funds to another customer.
+        // This output is change or the result of a merge, so it must not move funds to another customer.
         if (
           coin.subaddress === CHANGE_SUBADDRESS ||
           inputs.some((input) => input.subaddress === coin.subaddress)
@@ -70,7 +70,7 @@ export function* checkBooks(
   for (const order of records.orders) {
     const { number, method, status } = order;
     const times = timesPaid.get(order) ?? 0;
-    // The exchange has reserved the amount of an unfinished order.
+    // If an order is unfinished, the exchange has already reserved its amount.
     if (status === undefined && times === 0) balances.debit(order.customer, order.amount);
     if (times === (status === "succeeded" ? 1 : 0) || (status === undefined && times === 1)) continue;
     const message = `withdrawal ${number} (${method}) has the status ${status}, and was paid ${times} times`;

@@ -1,4 +1,4 @@
-/** Checks all spending from a restricted key's account against that key's rules. */
+/** Checks that all spending from a restricted API key's account complies with that key's rules. */
 import { addressOf, b58, OUTSIDE, type RestrictedKey, TOKENS } from "../world/parties.ts";
 import type { ApprovedPayment } from "../world/records.ts";
 import { HIGHEST_MINIMUM_FEE } from "../world/unreliable-network.ts";

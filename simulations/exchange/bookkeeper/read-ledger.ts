@@ -13,7 +13,7 @@ import {
 } from "@mobilecoin-ts/transaction";
 import type { LedgerEntry } from "../world/ledger.ts";
 
-/** An account, and the number of its ordinary subaddresses that are in use. */
+/** An account, together with the number of ordinary subaddresses that it uses. */
 export interface Holder {
   readonly key: AccountKey;
   readonly subaddresses: number;

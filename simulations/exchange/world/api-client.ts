@@ -5,7 +5,7 @@ import type { Endpoints, MortalService } from "./mortal-service.ts";
 import type { StepClock } from "./step-clock.ts";
 import type { UnreliableNetwork } from "./unreliable-network.ts";
 
-/** A failed request. Its outcome is unknown if the code is `NoResponse`. */
+/** The error for a failed API request. If the code is `NoResponse`, the request may or may not have taken effect. */
 export class ApiError extends Error {
   readonly code: string;
   readonly retryable: boolean;
@@ -17,7 +17,7 @@ export class ApiError extends Error {
   }
 }
 
-/** A 64-bit integer in JSON. */
+/** The schema for a 64-bit integer, which JSON may represent as a string or a number. */
 export const u64 = z.union([z.string(), z.number()]).transform((value) => BigInt(value));
 export const anything = z.unknown();
 
@@ -41,7 +41,10 @@ interface ClientContext {
   count(event: string): void;
 }
 
-/** Calls the wallet service's APIs over loopback with one API key. Every method throws `ApiError`, and none retries. */
+/**
+ * A client that calls the wallet service's APIs over loopback with one API key. Its methods throw `ApiError` on failure
+ * and never retry.
+ */
 export class ApiClient {
   readonly #world: ClientContext;
   readonly #headers: Record<string, string>;
@@ -117,7 +120,10 @@ export class ApiClient {
   }
 }
 
-/** Returns the result of a request, or its `ApiError`. */
+/**
+ * Awaits a request and returns its result. If the request fails with an `ApiError`, returns that error instead of
+ * throwing it.
+ */
 export async function attempt<T>(request: Promise<T>): Promise<T | ApiError> {
   try {
     return await request;

@@ -1,6 +1,6 @@
 import type { Store } from "@mobilecoin-ts/sdk";
 
-/** Runs an I/O operation of a process, which may crash before or after it. */
+/** Runs one I/O operation for a simulated process. The process may crash before or after the operation. */
 export type Step = <T>(work: () => Promise<T>) => Promise<T>;
 
 /** A store that outlives the processes that use it. */
@@ -11,7 +11,7 @@ export class Disk {
     this.#records = new Map(records);
   }
 
-  /** Returns a snapshot of all records, which is what a backup contains. */
+  /** Returns a copy of all records, to simulate a backup. */
   copy(): Disk {
     return new Disk(this.#records);
   }

@@ -16,7 +16,7 @@ import type { UnreliableNetwork } from "./unreliable-network.ts";
 export const OPERATOR_KEY = "the operator's key";
 export const TOMBSTONE_DISTANCE = 15n;
 
-/** The start of a UTC day, so that daily limits do not reset during a run. */
+/** The time at which a run starts. It is the start of a UTC day, so that daily limits do not reset during the run. */
 const START_TIME = Date.UTC(2026, 0, 5);
 const LOOPBACK = { host: "127.0.0.1", port: 0 };
 /** The maximum time to wait for the servers to close, in real milliseconds. */
@@ -40,7 +40,7 @@ interface Options {
   readonly network: UnreliableNetwork;
   readonly clock: StepClock;
   readonly random: FuzzRandom;
-  /** A directory for the lock that a standby waits for. */
+  /** The directory that holds the lock on which a standby instance waits. */
   readonly directory: string;
 }
 
@@ -77,7 +77,10 @@ export class MortalService {
     return this.#disk.copy();
   }
 
-  /** Crashes the service, and restarts it after a while on the same store or on a backup. */
+  /**
+   * Crashes the service and restarts it after a delay. The new instance uses `backup` if it is provided, and otherwise
+   * the same store.
+   */
   async restart(backup?: Disk): Promise<void> {
     const { clock, random } = this.#options;
     await this.#crash();
@@ -148,7 +151,8 @@ export class MortalService {
       ...{ ...LOOPBACK, mobilecoind: LOOPBACK, mobilecoindJson: LOOPBACK },
       ...{ apiKey: OPERATOR_KEY, clock },
     });
-    // This only frees the ports: a crashed process can no longer reach its store or the network.
+    // Closing the servers only frees their ports. The crashed process is already cut off from its store and the
+    // network.
     resources.defer(() => void this.#closing.push(servers.close()));
     const { url, mobilecoindJsonUrl: gatewayUrl, mobilecoindUri } = servers;
     if (gatewayUrl === undefined || mobilecoindUri === undefined)

@@ -8,10 +8,16 @@ export const TOKENS = [0n, 1n];
  * order's output in the ledger.
  */
 export const UNIT = 10_000_000n;
-/** The surplus in a deposit that refills a subaddress. Other payments would merge a small deposit before it could be used. */
+/**
+ * The extra value that is added to a deposit that refills a subaddress. Without it, other payments would merge the
+ * small deposit before it could be used.
+ */
 export const TOP_UP = 500n * UNIT;
 
-/** A customer's number is the index of their subaddress in every account. Lower indices belong to the exchange. */
+/**
+ * The number of the first customer. A customer's number is also their subaddress index in every account. Lower indices
+ * belong to the exchange.
+ */
 export const FIRST_CUSTOMER = 2;
 
 export interface Party {

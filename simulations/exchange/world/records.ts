@@ -25,7 +25,7 @@ export interface FeedEntry extends Location {
   readonly amount: Amount;
 }
 
-/** A gift code, and the customer who handed it to the exchange to be claimed, if any. */
+/** A gift code. If a customer gave the code to the exchange to claim, this also identifies the customer. */
 export interface Gift {
   readonly key: AccountKey;
   readonly claimant?: number;
@@ -54,7 +54,7 @@ export class Balances {
   }
 }
 
-/** The exchange's own database. It learns of deposits and payment statuses only through the wallet service. */
+/** The exchange's own database. The wallet service is its only source of deposits and payment statuses. */
 export class Records {
   readonly balances = new Balances();
   /** The deposits, keyed by output public key. */

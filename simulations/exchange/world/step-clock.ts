@@ -29,7 +29,7 @@ export class StepClock implements Clock {
       signal?.addEventListener("abort", wake);
     });
 
-  /** Postpones the next step, because work is in progress. */
+  /** Reports that work is in progress, which postpones the clock's next step. */
   noteProgress(): void {
     this.#isBusy = true;
   }

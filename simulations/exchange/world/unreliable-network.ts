@@ -41,7 +41,7 @@ const ODDS = {
 type Fault = keyof typeof ODDS;
 export type Faults = Partial<Record<Fault, number>>;
 
-/** A ledger behind nodes that lag, restart, lose requests and lie. It does not verify proofs. */
+/** A simulated network whose nodes lag, restart, lose requests and send false responses. It does not verify proofs. */
 export class UnreliableNetwork {
   readonly ledger = new Ledger();
   readonly faults: Faults = {};
@@ -112,14 +112,14 @@ export class UnreliableNetwork {
         })),
       blocks: (from, to) => this.#blocks(step, from, to),
       provenTxOuts: (indices) => request(() => ledger.provenTxOuts(indices)),
-      // A service serves these from its own copy of the ledger.
+      // A real wallet service responds to these queries from its own copy of the ledger.
       spentIn: (keyImage) => step(async () => ledger.blockOfKeyImage(keyImage)),
       txOutIndex: (publicKey) => step(async () => ledger.indexOfOutput(publicKey)),
       propose: (tx) => request(() => this.#propose(tx)),
     };
   }
 
-  /** Decides whether a fault occurs now, and counts it. */
+  /** Returns whether to inject a fault now, and counts the fault if so. */
   fails(fault: Fault): boolean {
     if (!this.isFaulty || !this.#random.once(ODDS[fault])) return false;
     this.faults[fault] = (this.faults[fault] ?? 0) + 1;

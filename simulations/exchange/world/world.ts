@@ -34,7 +34,8 @@ const MIN_ATTEMPTS = 100;
 export class Stuck extends Error {}
 
 /**
- * A response that means the caller must wait and retry. Its description appears in the report if the wait never ends.
+ * A response that tells the caller to wait and retry. If the wait never ends, the response's description appears in the
+ * report.
  */
 export class NotYet {
   readonly reason: string;
@@ -86,10 +87,14 @@ export class World {
     this.violations.push({ property, message });
   }
 
-  /** Repeats a request until it succeeds and returns something other than undefined or `NotYet`. @throws Stuck if that takes too long */
+  /**
+   * Repeats a request until it succeeds with a result other than undefined or `NotYet`, and returns that result.
+   *
+   * @throws Stuck if the request does not succeed in time
+   */
   async until<T>(goal: string, request: () => Promise<T | NotYet | undefined>): Promise<T> {
     const startedAt = this.clock.now();
-    // Frequent crashes can starve any one request, so the time limit starts after the last crash.
+    // Frequent crashes can prevent a request from ever completing, so the time limit restarts after each crash.
     const deadline = () => Math.max(startedAt, this.service.crashedAt) + MAX_WAIT_MS;
     const responses = new Map<string, number>();
     for (let attempts = 0; attempts < MIN_ATTEMPTS || this.clock.now() < deadline(); attempts++) {

@@ -70,7 +70,9 @@ const codes = acceptedBy(decodePrintable, [
   ...vectorTexts("b58_wrappers/wrappers.jsonl", "b58"),
 ]);
 
-/** Removes incomplete Fog details, which can be parsed but not written. */
+/**
+ * Returns a key file without its Fog details if they are incomplete. Incomplete details can be parsed but not written.
+ */
 function withWholeFog<File extends KeyFile>(file: File): File {
   const whole = file.fog !== undefined && file.fog.reportUrl !== "" && file.fog.authoritySpki.length > 0;
   const { fog: _, ...rest } = file;
@@ -104,7 +106,7 @@ function serviceUris(kind: ServiceKind): string[] {
   ];
 }
 
-/** Parses a URI and reads its getters, which may throw the same errors as the constructor. */
+/** Parses a URI and calls its getters. The getters may throw the same errors as the constructor. */
 function readUri(kind: ServiceKind, text: string): ServiceUri {
   const uri = new ServiceUri(kind, text);
   throwsOnly([WireError], () => uri.responderId);
@@ -121,7 +123,7 @@ export function accountTargets(): Target[] {
       weight: 60,
       also: (value) => throwsOnly(accountErrors, () => publicAddressFromApi(value)),
     }),
-    // The samples are in API form, whose field tag the ledger form also accepts.
+    // The samples are in API form. The decoder for the ledger form accepts the API form's field tag too.
     codecTarget("RootIdentity", rootIdentityCodec, { samples: rootIdentities(), weight: 60 }),
     codecTarget("RootIdentity (API)", apiRootIdentityCodec, { samples: rootIdentities(), weight: 60 }),
     messageTarget({

@@ -5,16 +5,25 @@ import { acceptedBy, recordSamplesOf } from "../corpus.ts";
 import { type Contract, Finding, messageTarget, type Target } from "../target.ts";
 
 interface CodecContract<T> {
-  /** The generated schema of the same message, used to generate samples and as an oracle. */
+  /**
+   * The generated schema for the same message. It is used to create samples, and as an oracle to compare the codec
+   * with.
+   */
   readonly schema?: DescMessage;
   readonly samples?: readonly Uint8Array[];
   readonly weight: number;
-  /** The form to decode and encode. For messages with nested strings, only the wire form has an oracle. */
+  /**
+   * The form to decode and encode. If a message has nested strings, only its wire form can be compared with the
+   * generated code.
+   */
   readonly form?: FieldOrder;
   readonly also?: Contract<Uint8Array, T>["also"];
 }
 
-/** Creates a target for a declared codec, which must throw only `WireError` and must agree with the generated code. */
+/**
+ * Creates a target for a declared codec. The codec must throw only `WireError`, and its results must match those of the
+ * generated code.
+ */
 export function codecTarget<T>(name: string, codec: Codec<T>, contract: CodecContract<T>): Target {
   const { schema, weight, also, form = "store" } = contract;
   const decode = (bytes: Uint8Array) => codec.decode(bytes, { form });
@@ -46,7 +55,8 @@ function compareWithGenerated<T>(
   try {
     generated = toBinary(schema, fromBinary(schema, input));
   } catch {
-    // The generated code is stricter in places, such as padded tags. Compare only the inputs that both accept.
+    // The generated code rejects some inputs that the codec accepts, such as padded tags. Compare only the inputs that
+    // both accept.
     return;
   }
   const own = codec.encode(value);

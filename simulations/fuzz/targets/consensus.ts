@@ -145,7 +145,7 @@ const mintConfig = JSON.stringify({
   signer_identities: { a: single(3) },
 });
 
-/** Returns targets for consensus messages and for operators' and minters' files. */
+/** Returns targets for consensus messages and for the files that operators and minters use. */
 export function consensusTargets(): Target[] {
   return [
     bytesTarget({

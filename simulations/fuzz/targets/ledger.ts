@@ -52,7 +52,7 @@ const metadata = recordSamplesOf(BlockMetadataSchema, blockMetadataCodec)
   .map((bytes) => blockMetadataCodec.decode(bytes).contents)
   .map((contents) => signBlockMetadata(contents, seed));
 
-/** Returns a chain of three blocks. All but the origin block are signed. */
+/** Returns a chain of three blocks. Every block except the origin block is signed. */
 function chain(): BlockData[] {
   const origin = makeOriginBlock(outputs.slice(0, 4));
   const blocks: BlockData[] = [{ ...origin, signature: undefined, metadata: undefined }];

@@ -6,7 +6,8 @@ import type { ShotKind } from "./shot.ts";
 import { TRANSPORT_SHOTS } from "./transport.ts";
 
 /**
- * All kinds of hostile request that use a shared connection. Reordering them changes the requests that a seed produces.
+ * All kinds of hostile request that are sent over a shared connection. Reordering this list changes the requests that a
+ * seed produces.
  */
 export const SHOT_KINDS: readonly ShotKind[] = [
   ...TRANSPORT_SHOTS,

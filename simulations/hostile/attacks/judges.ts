@@ -7,8 +7,8 @@ export function only(...outcomes: readonly string[]) {
 }
 
 /**
- * Returns a check that the caller learned nothing: the call failed, returned no bytes, and had the expected status if
- * one is specified.
+ * Returns a check that a call revealed nothing to the caller. The call must fail and return no bytes. If `due` is set,
+ * the call must also end with that status.
  */
 export function gotNothing(due?: string) {
   return ({ outcome, body }: RawAnswer): string | undefined => {

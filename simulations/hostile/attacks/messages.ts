@@ -60,8 +60,8 @@ export function mintTx(random: FuzzRandom): Uint8Array {
 }
 
 /**
- * Returns a mint configuration transaction. `depths` lists the possible signer set nesting depths; decoders accept
- * fewer than 100 levels.
+ * Returns a mint configuration transaction. The nesting depth of its signer set is chosen from `depths`. Decoders
+ * accept fewer than 100 levels.
  */
 export function mintConfigTx(random: FuzzRandom, depths: readonly number[] = [0, 1, 5, 60]): Uint8Array {
   const signer = bytesField(1, bytesField(1, random.bytes(random.pick([32, 32, 5]))));

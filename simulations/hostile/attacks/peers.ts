@@ -38,7 +38,8 @@ export const PEER_SHOTS: readonly ShotKind[] = [
     make: (random) => {
       const payload = OLD_MESSAGE.slice();
       const at = payload.length - 1 - random.below(20);
-      // The signature is the last field, so this changes it without changing its length.
+      // The signature is the last field, so flipping a bit near the end corrupts the signature without changing its
+      // length.
       payload[at] = payload[at]! ^ 1;
       return {
         port: "peer",

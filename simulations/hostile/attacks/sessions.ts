@@ -5,7 +5,7 @@ import { only } from "./judges.ts";
 import { AUTH, attested, CLIENT, EMPTY, grpc, PEER } from "./requests.ts";
 import type { ShotKind } from "./shot.ts";
 
-/** Handshakes and attested messages. */
+/** Hostile requests that consist of handshakes and attested messages. */
 export const SESSION_SHOTS: readonly ShotKind[] = [
   {
     name: "handshake: any key",

@@ -73,7 +73,7 @@ function sampleMessage(random: FuzzRandom, message: DescMessage, depth = 0): Uin
   );
 }
 
-/** Requests to mobilecoind's gRPC port, in every protocol that it speaks. */
+/** Probes for mobilecoind's gRPC port, covering every protocol that the port supports. */
 export const GRPC_PROBES: readonly ProbeKind[] = [
   {
     name: "gRPC: no valid key",
@@ -141,7 +141,8 @@ export const GRPC_PROBES: readonly ProbeKind[] = [
     weight: 4,
     make: (random, targets) => {
       const { service } = anyTarget(random, targets);
-      // If a service requires an API key, health checks are the only calls that it reads without one.
+      // If a service requires an API key, it reads the body of an unauthenticated call only if the call is a health
+      // check.
       const [path, headers] = random.once(2)
         ? [`${HEALTH}Ping`, {}]
         : [pathOf(random.pick(HARMLESS)), service.credentials];
@@ -154,7 +155,8 @@ export const GRPC_PROBES: readonly ProbeKind[] = [
       ] as const);
       return {
         http1: { port: service.ports.grpc, path, headers: { ...headers, "content-type": type }, body },
-        // Like the reference, mobilecoind reports most rejected calls as INTERNAL, which is status 500 here.
+        // Like the reference implementation, mobilecoind reports most rejected calls as INTERNAL, which maps to HTTP
+        // status 500.
         expected: ["http:200", "http:400", "http:429", "http:500", "closed"],
       };
     },

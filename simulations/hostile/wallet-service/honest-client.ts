@@ -68,7 +68,7 @@ export async function useHonestly(
   };
   const pay = async (): Promise<void> => {
     const started = performance.now();
-    // A distinct value identifies the deposit.
+    // Each payment has a distinct value, which identifies its deposit.
     const value = `${1_000_000 + use.paymentMs.length}`;
     await service.call("build_and_submit_transaction", {
       account_id: payer.id,

@@ -17,13 +17,19 @@ export interface HttpRequest {
 }
 
 export interface HttpOutcome {
-  /** `http:<status>`, `closed` if the server closed the connection without a response, or `timeout`. */
+  /**
+   * The outcome of the request. It is `http:<status>`, `timeout`, or `closed` if the server closed the connection
+   * without responding.
+   */
   readonly outcome: string;
   /** The start of the response, headers included. */
   readonly text: string;
 }
 
-/** How long a connection stays open after its response has started. Streams never end on their own. */
+/**
+ * How long to keep a connection open after its response has started. A limit is needed because streaming responses
+ * never end.
+ */
 const LINGER_MS = 150;
 const MAX_TEXT_LENGTH = 64 * 1024;
 

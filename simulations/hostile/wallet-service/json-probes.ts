@@ -39,7 +39,7 @@ const ODD_SEGMENTS = [
   "x".repeat(3000),
 ];
 
-/** The methods that succeed with almost any parameters, and that would add accounts or remove the decoy account. */
+/** The methods that would add accounts or remove the decoy account. They succeed with almost any parameters. */
 const ACCOUNT_CHANGES = new Set(["create_account", "remove_account"]);
 
 const FEEDS = ["/deposits", "/approvals"];
@@ -107,11 +107,11 @@ function bodyRoute(random: FuzzRandom, { service: { ports } }: Target): Pick<Htt
   ]);
 }
 
-/** Returns a probe that sends a request without a valid key and expects its rejection. */
+/** Returns a probe that sends a request without a valid API key and expects the service to reject it. */
 function unauthorized(random: FuzzRandom, { service }: Target, request: HttpRequest): Probe {
   const http1 = { ...request, headers: { ...request.headers, ...wrongKey(random) } };
   if (request.port !== service.ports.gateway) return { http1, expected: ["http:401"] };
-  // Like the reference's gateway, this gateway reports a failed call as text with status 200.
+  // Like the reference implementation, the gateway reports a failed call as a text response with status 200.
   return { http1, expected: ["http:200"], response: /content-type: text\/plain.*API.key/is };
 }
 
@@ -170,7 +170,7 @@ export const JSON_PROBES: readonly ProbeKind[] = [
     name: "JSON: from a sandboxed web page",
     weight: 15,
     make: (random, { keyless }) => {
-      // These are the requests that a browser sends without a preflight and that could have an effect.
+      // A browser sends these requests without a preflight check, even though they could have side effects.
       const form = {
         origin: "null",
         "content-type": random.pick(["text/plain", "text/plain;,application/json"]),

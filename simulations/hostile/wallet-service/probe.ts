@@ -3,7 +3,7 @@ import type { RawRequest } from "../pipeline.ts";
 import type { HttpRequest } from "./http-exchange.ts";
 import type { Account, RpcMethod, TargetService } from "./target-service.ts";
 
-/** A service, and the account that hostile requests may use without disturbing the honest client. */
+/** A service under test, together with an account that hostile requests can use without affecting the honest client. */
 export interface Target {
   readonly service: TargetService;
   readonly decoy: Account;
@@ -15,12 +15,15 @@ export interface Targets {
   readonly methods: readonly RpcMethod[];
 }
 
-/** One hostile request. A timeout, a logged error and an unexpected status of 500 are failures for every probe. */
+/**
+ * A single hostile request. Any probe fails if it times out, causes a logged error or receives an unexpected status
+ * 500.
+ */
 export type Probe = (
   | { readonly http1: HttpRequest }
   | { readonly http2: RawRequest; readonly service: TargetService }
 ) & {
-  /** The only correct outcomes. */
+  /** The acceptable outcomes. Any other outcome is a failure. */
   readonly expected?: readonly string[];
   /** A pattern that the response must match, if there is a response. */
   readonly response?: RegExp;

@@ -30,7 +30,7 @@ export interface WalletServiceReport {
   readonly seed: number;
   readonly requests: number;
   readonly seconds: number;
-  /** The number of each outcome, by kind of request. */
+  /** The number of times that each outcome occurred, grouped by request kind. */
   readonly answers: Readonly<Record<string, Readonly<Record<string, number>>>>;
   readonly failures: readonly string[];
   readonly payments: { readonly confirmed: number; readonly medianMs: number; readonly slowestMs: number };

@@ -1,5 +1,5 @@
-// The wallet service under test: DIRECTORY JSON_RPC_PORT GATEWAY_PORT GRPC_PORT [API_KEY]
-// Its network is a ledger in memory, so it never connects to anything.
+// Runs the wallet service under test. Arguments: DIRECTORY JSON_RPC_PORT GATEWAY_PORT GRPC_PORT [API_KEY]. The service
+// uses an in-memory ledger as its network, so it never makes outgoing connections.
 import { AccountKey } from "@mobilecoin-ts/account";
 import { MemoryLedger } from "@mobilecoin-ts/sdk/testing";
 import { createLogger } from "@mobilecoin-ts/service";

@@ -51,7 +51,7 @@ export class TargetService extends TargetProcess {
     return service;
   }
 
-  /** The headers of a client that has full access. */
+  /** The request headers that give a client full access. */
   get credentials(): Record<string, string> {
     return this.apiKey === undefined ? {} : { "x-api-key": this.apiKey };
   }

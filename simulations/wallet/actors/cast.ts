@@ -7,7 +7,10 @@ import type { World } from "../world/world.ts";
 import { Invoices } from "./invoices.ts";
 import { Device, type Program } from "./program.ts";
 
-/** The honest participants of a run: the account's devices and its partner in gifts and swaps. */
+/**
+ * The honest participants in a run: the account's devices, and the partner with which the account exchanges gifts and
+ * swaps.
+ */
 export class Cast {
   readonly world: World;
   readonly invoices: Invoices;
@@ -28,7 +31,7 @@ export class Cast {
     ];
     if (features.has("secondDevice")) {
       const custody = world.random.once(4) ? "remoteSigner" : "spendKey";
-      // The recovery phrase may also be in use in a non-Fog wallet. Fog cannot find that wallet's change.
+      // The same recovery phrase may also be used in a non-Fog wallet. Fog cannot find that wallet's change outputs.
       const isPlain = features.has("nonFogFunds") && world.random.once(2);
       devices.push(new Device(world, { name: "B", custody, usesFog: usesFog && !isPlain, programCount: 1 }));
     }
@@ -52,7 +55,7 @@ export class Cast {
     return `${label}#${++this.#keyCount}`;
   }
 
-  /** Runs one or two of the actions, at about the same time. */
+  /** Picks one or two of the actions at random, and runs them at about the same time. */
   async race(actions: readonly (() => Promise<unknown>)[]): Promise<void> {
     const { random } = this.world;
     const chosen = Array.from({ length: 1 + random.below(2) }, () => random.pick(actions));

@@ -21,9 +21,12 @@ const MEMOS: readonly NonNullable<PayOptions["memos"]>[] = [
   { paymentIntentId: 7n },
 ];
 
-/** Generates the payments of a run. Amounts are unique to each key, so the oracle can attribute transactions to keys. */
+/**
+ * Generates the payments of a run. Each idempotency key has unique amounts, so the oracle can match transactions to
+ * keys.
+ */
 export class Invoices {
-  /** The intents under the idempotency keys that programs compete to pay. */
+  /** The intents that have idempotency keys. The programs compete to pay these intents. */
   readonly keyed: readonly TransferIntent[];
   readonly #world: World;
   #count = 0;
@@ -41,7 +44,7 @@ export class Invoices {
     return this.#world.random.pick(this.keyed);
   }
 
-  /** Returns an intent under a new key. */
+  /** Creates a payment intent with a new key. */
   create(label: string, holders: readonly Holder[]): TransferIntent {
     const { random, plan } = this.#world;
     const number = ++this.#count;
@@ -60,7 +63,7 @@ export class Invoices {
     }));
   }
 
-  /** Returns random choices for everything that is not part of the terms. */
+  /** Returns random values for the payment options that are not part of the intent's terms. */
   optionsFor({ key, terms }: TransferIntent): PayOptions {
     const { random, plan } = this.#world;
     const sometimes = (odds: number, options: () => PayOptions) =>
@@ -88,7 +91,10 @@ export class Invoices {
     return Array.from({ length }, () => random.pick(random.once(10) ? unusual : PAYEES));
   }
 
-  /** Returns an intent that has the same key but whose terms differ in one respect. The total is often the same. */
+  /**
+   * Returns an intent with the same key, but with terms that differ in one respect. The total amount often stays the
+   * same.
+   */
   #withOtherTerms({ key, terms: { legs } }: TransferIntent): TransferIntent {
     const { random, plan } = this.#world;
     const changeLast = (change: (leg: Leg) => Partial<Leg>) =>
@@ -102,7 +108,7 @@ export class Invoices {
     if (legs.length > 1) {
       const shift = (i: number) => [3n, -3n][i] ?? 0n;
       choices.push(legs.map((leg, i) => ({ ...leg, value: leg.value + shift(i) })));
-      // The oracle cannot distinguish a dropped payment to the account itself from change.
+      // Do not drop a payment to the account itself, because the oracle cannot distinguish such a payment from change.
       if (legs[0]?.holder !== SAVINGS) choices.push(legs.slice(1));
     }
     return { key, terms: { kind: "transfer", legs: random.pick(choices) } };

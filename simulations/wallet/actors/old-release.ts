@@ -1,4 +1,7 @@
-/** Payments as release 9ddaf5b made them. The derivation is copied from that release, so it cannot drift with the SDK. */
+/**
+ * Reproduces the payments of release 9ddaf5b. The derivation is copied from that release, so changes to the SDK cannot
+ * affect it.
+ */
 import { hkdfSync } from "node:crypto";
 import { shortAddressHash } from "@mobilecoin-ts/account";
 import { concat, utf8 } from "@mobilecoin-ts/crypto";
@@ -47,8 +50,8 @@ function derive(info: Uint8Array): Scalar {
 }
 
 /**
- * Appends a block in which release 9ddaf5b paid an invoice, if the plan calls for it. The old wallet's store is lost,
- * and every server has the block.
+ * If the plan calls for it, appends a block in which a wallet from release 9ddaf5b paid an invoice. That wallet's store
+ * is lost, and every server has the block.
  */
 export async function payWithOldRelease(world: World, invoices: Invoices): Promise<void> {
   const intent = invoices.pick();
@@ -61,8 +64,8 @@ export async function payWithOldRelease(world: World, invoices: Invoices): Promi
     addressHash: shortAddressHash(account.defaultSubaddress),
     subaddressSpendPrivateKey: account.subaddressSpendPrivateKey(0n),
   };
-  // Known limitation: without a memo, the ledger does not show that a batch had more payees than a later request
-  // specifies.
+  // Known limitation: a later request may specify only some of a batch's payees. Without a memo, the ledger does not
+  // show that the batch had additional payees.
   const hasSubset = invoices.keyed.some(
     ({ key, terms }) => key === intent.key && terms.legs.length < legs.length,
   );

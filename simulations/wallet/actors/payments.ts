@@ -30,7 +30,10 @@ export async function pay(session: Session, invoices: Invoices): Promise<void> {
   if (code !== undefined && session.world.random.once(2)) await payAndConfirm(session, invoices, intent);
 }
 
-/** Makes two concurrent calls. If they use the same key with different terms, at most one call may succeed. */
+/**
+ * Makes two concurrent payment calls. If they use the same idempotency key with different terms, at most one call may
+ * succeed.
+ */
 export async function payConcurrently(session: Session, invoices: Invoices): Promise<void> {
   const intents = [invoices.pick(), invoices.pick()].filter((intent) => !isGift(intent));
   const outcomes = await Promise.all(
@@ -171,8 +174,8 @@ export async function merge(session: Session): Promise<void> {
 }
 
 /**
- * Returns the options for waiting on a payment. They sometimes shorten the resubmission interval, because its default
- * is longer than a transaction's lifetime in this simulation.
+ * Returns the options for waiting on a payment. The options sometimes shorten the resubmission interval, because the
+ * default interval is longer than a transaction's lifetime in this simulation.
  */
 function waitOptions({ world }: Session) {
   return world.random.once(2) ? { resubmitInterval: 2 * world.blockMs } : {};

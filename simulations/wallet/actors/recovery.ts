@@ -1,8 +1,8 @@
 import type { Session } from "./session.ts";
 
 /**
- * Runs the recovery scan. The resulting snapshot must claim to cover non-Fog funds, and the oracle checks that the
- * claim is true.
+ * Runs the recovery scan. The resulting snapshot must report that it includes non-Fog funds, and the oracle checks that
+ * it really does.
  */
 export async function recover(session: Session): Promise<void> {
   session.log("recover");

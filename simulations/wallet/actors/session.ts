@@ -5,8 +5,8 @@ import { describeIntent, type Intent } from "../oracle/intent.ts";
 import type { World } from "../world/world.ts";
 
 /**
- * How a program holds its keys. `remoteSigner` has view keys and a signer that it can call. `offlineSigner` exchanges
- * files with its signer.
+ * How a program holds its keys. With `remoteSigner`, it has view keys and calls a signer directly. With
+ * `offlineSigner`, it exchanges files with its signer.
  */
 export type KeyCustody = "spendKey" | "remoteSigner" | "offlineSigner";
 
@@ -25,11 +25,14 @@ export type Outcome<T> =
   | { readonly value: T; readonly code?: undefined; readonly retryable?: undefined }
   | { readonly value?: undefined; readonly code: string; readonly retryable?: boolean };
 
-/** Errors that are documented to mean that the payment can never land. */
+/** The error codes that, according to the documentation, guarantee that a payment can never land. */
 const VOID_CODES = ["TombstonePassed", "SpentByAnotherPayment"];
 export const KEY_ERROR_CODES = ["IdempotencyKeyReused", "IdempotencyKeyContested"];
 
-/** A running program's view of its wallet. Records every request, and everything that the wallet reports, for the oracle. */
+/**
+ * A running program's interface to its wallet. It records every request and every wallet report, so that the oracle can
+ * check them.
+ */
 export class Session {
   readonly world: World;
   readonly wallet: OpenWallet;
@@ -42,7 +45,7 @@ export class Session {
     parts.wallet.watch({
       output: () => {},
       payment: (payment) => {
-        // A notification may arrive late, so it says nothing about any transaction except the one that it refers to.
+        // A notification may arrive late, so apply it only to the transaction that it refers to.
         this.#record(payment, this.#intentsOf(payment.id), []);
         if (payment.status.state === "void") void this.#recheck(payment.id);
       },
@@ -63,7 +66,7 @@ export class Session {
     this.world.history.requests.push({ store: this.parts.store, intent });
   }
 
-  /** Makes an SDK call. An error without a code is a violation. */
+  /** Makes an SDK call and returns its outcome. Reports a violation if the call throws an error that has no code. */
   async attempt<T>(label: string, call: () => Promise<T>): Promise<Outcome<T>> {
     try {
       return { value: await call() };
@@ -184,7 +187,8 @@ export class Session {
 }
 
 /**
- * Returns the number of blocks, starting at block 0, for which a snapshot claims to include non-Fog payments as well.
+ * Returns the number of blocks, counted from block 0, in which a snapshot claims to have found both Fog and non-Fog
+ * payments.
  */
 function fullyScannedIn({ coverage, blockCount }: Snapshot): bigint {
   if (coverage.kind === "allBlocks") return blockCount;

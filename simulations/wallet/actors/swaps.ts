@@ -6,8 +6,8 @@ import { MAIN, PARTNER } from "../world/parties.ts";
 import type { Cast } from "./cast.ts";
 
 /**
- * The ratio of what an offer asks for to what it gives. It is a whole number, so the model needs no rounding for
- * partial fills.
+ * The price of an offer: the amount requested divided by the amount offered. It is a whole number, so the model does
+ * not need to round partial fills.
  */
 const PRICE = 2n;
 const SIZE = 4_000n;
@@ -19,7 +19,8 @@ const MIN_FILL = 1_000n;
  */
 export async function acceptOffer(cast: Cast): Promise<void> {
   const { world } = cast;
-  // A repeated private key makes the offer require an output whose public key is already in the ledger.
+  // Reusing a private key makes the offer impossible to accept, because it then requires an output whose public key is
+  // already in the ledger.
   const isImpossible = world.random.once(3);
   const payTo = world.addressOf(world.random.pick([MAIN, MAIN, PARTNER]));
   const options = isImpossible
@@ -51,7 +52,10 @@ export async function acceptOffer(cast: Cast): Promise<void> {
   ]);
 }
 
-/** Has the account make an offer, which the partner may accept while the account's programs may cancel it. */
+/**
+ * Simulates an offer from the account. The partner may accept it, and the account's programs may try to cancel it in
+ * the meantime.
+ */
 export async function makeOffer(cast: Cast): Promise<void> {
   const [gives, wants] = tradeOf(SIZE, 0n);
   const options = offerOptions(cast);
@@ -83,7 +87,7 @@ export async function makeOffer(cast: Cast): Promise<void> {
   await cast.race([accept, cancel]);
 }
 
-/** Returns what the maker gives and what it wants in return. */
+/** Returns the amount that the maker offers and the amount that the maker requests in return. */
 function tradeOf(value: bigint, tokenId: bigint): [Amount, Amount] {
   return [
     { value, tokenId },

@@ -18,7 +18,7 @@ export interface ForgedOutput extends Amount {
 }
 
 /**
- * The adversaries' funds. Each forgery spends one coin, and any value that its outputs do not use is paid as the fee.
+ * The adversaries' funds. Each forged transaction spends one coin, and pays whatever its outputs do not use as the fee.
  */
 export class Purse {
   readonly #world: World;
@@ -55,7 +55,7 @@ export class Purse {
   }
 }
 
-/** Returns a copy of `original` with a commitment to zero that the adversary chose. The copy is unspendable. */
+/** Returns an unspendable copy of `original`. The adversary replaces its commitment with a commitment to zero. */
 export function counterfeitOf(original: TxOut, world: World): ForgedOutput {
   const amount = { value: 0n, tokenId: 0n };
   const own = maskAmount(2, amount, world.bytes(32)).maskedAmount;

@@ -30,13 +30,14 @@ export class ViewKeyHolder {
     this.#invoices = invoices;
     let replaysLeft = world.random.below(3);
     world.eavesdroppers.push((prefix) => {
-      // A claim pays only the change subaddress, so it is the one kind of transaction that can be copied in full.
+      // A gift claim pays only the change subaddress, so it is the only kind of transaction that the adversary can copy
+      // in full.
       const isClaim = prefix.outputs.every((txOut) => openOutput(txOut)?.holder === CHANGE);
       if (world.faults.isActive && (isClaim || replaysLeft-- > 0)) this.#replay(prefix);
     });
   }
 
-  /** Forges the lock of an invoice in one or more generations. */
+  /** Forges the lock output of a random invoice, for one or more lock generations. */
   forge(): void {
     const intent = this.#invoices.pick();
     const generations = this.#world.random.pick([[0], [0], [0], [1], [0, 1], [0, 1, 2]]);

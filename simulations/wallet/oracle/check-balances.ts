@@ -4,7 +4,10 @@ import type { History, Violation } from "./history.ts";
 import { sumOf } from "./intent.ts";
 import { describeLeg, type LedgerFacts } from "./read-ledger.ts";
 
-/** Checks that each balance was correct at its block, and omitted no funds that the wallet claimed to cover. */
+/**
+ * Checks that each reported balance was correct at its block, and that it included all funds that the wallet claimed to
+ * cover.
+ */
 export function* checkBalances({ balances }: History, { coins }: LedgerFacts): Iterable<Violation> {
   for (const { by, blockCount, totals, verified, unverified, fullyScanned } of balances) {
     const unspent = coins.filter(

@@ -31,8 +31,8 @@ function isReused(report: KeyErrorReport, history: History, { transactions }: Le
 }
 
 /**
- * Returns whether a forgery is an accepted limitation, which means that a wallet cannot tell it from the account's own
- * payment by reading the ledger.
+ * Returns whether a forgery falls under an accepted limitation. This is the case if a wallet cannot distinguish the
+ * forgery from the account's own payment by reading the ledger.
  */
 function isAcceptedLimit(
   { tx, lock, isReplay }: Forgery,
@@ -53,7 +53,10 @@ function isAcceptedLimit(
   return isInvisible || hasSpent || mayHaveSpent || isConvincingReplay;
 }
 
-/** Returns whether a block may spend non-Fog funds that the wallet has not recovered. */
+/**
+ * Returns whether a Fog wallet has not fully scanned a block. Such a block may spend non-Fog funds that the wallet has
+ * not recovered.
+ */
 function isUnscanned(blockIndex: bigint, { usesFog, fullyScanned }: KeyErrorReport): boolean {
   return usesFog && blockIndex >= fullyScanned;
 }

@@ -11,7 +11,7 @@ const fulfillsAny = (landed: LandedTx, intents: readonly Intent[]) =>
 
 const describeAny = (intents: readonly Intent[]) => intents.map(describeIntent).join(" or ");
 
-/** Checks that each `paid` report specifies a block in which the payees were paid. */
+/** Checks that the payees really were paid in the block that each `paid` report specifies. */
 export function* checkPaid(history: History, { transactions }: LedgerFacts): Iterable<Violation> {
   for (const { by, intents, blockIndex } of history.paid) {
     const block = transactions.filter((one) => one.blockIndex === blockIndex);
@@ -38,7 +38,9 @@ function isCopiedClaim({ terms }: Intent, block: readonly LandedTx[], { exposure
   );
 }
 
-/** Checks that each key paid at most once, and that the account spent nothing that was not requested. */
+/**
+ * Checks that each idempotency key resulted in at most one payment, and that the account spent funds only on request.
+ */
 export function* checkSpending(history: History, { transactions }: LedgerFacts): Iterable<Violation> {
   const intents = [...new Set(history.requests.map(({ intent }) => intent))];
   const transfers = intents.filter(({ terms }) => terms.kind === "transfer");
@@ -59,7 +61,7 @@ export function* checkSpending(history: History, { transactions }: LedgerFacts):
 export function* checkVoid({ voids }: History, { transactions }: LedgerFacts): Iterable<Violation> {
   for (const { by, intents, txHash: reportedHash, exposed } of voids) {
     for (const landed of transactions.filter((one) => fulfillsAny(one, intents))) {
-      // Only transfers have terms that are unique to their key.
+      // Check exposed transactions only for transfers, because only a transfer's terms are unique to its key.
       const wasExposed =
         intents.every(({ terms }) => terms.kind === "transfer") &&
         exposed.some(({ fingerprint }) => fingerprint === fingerprintOf(landed.tx.prefix));

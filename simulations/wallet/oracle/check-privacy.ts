@@ -55,7 +55,7 @@ function isFullBatch(prefix: TxPrefix, { requests }: History): boolean {
   );
 }
 
-/** Returns the outputs whose keys the wallet chose, as opposed to those that an offer dictates. */
+/** Returns the outputs whose keys the wallet chose. Outputs that an offer dictates are excluded. */
 function ownChoices({ inputs, outputs }: TxPrefix): TxOut[] {
   const dictated = inputs.flatMap(({ inputRules: rules }) => {
     if (rules === undefined) return [];
@@ -72,7 +72,7 @@ function leaksMemo(a: TxOut, b: TxOut): boolean {
   if (secret === undefined) return false;
   const [first, second] = [decryptMemo(a.eMemo, secret), decryptMemo(b.eMemo, secret)];
   if (Buffer.compare(first, second) === 0) return false;
-  // Memos of every type but "unused" (0x0000) hold an address hash, an amount or a note.
+  // Every memo type except "unused" (0x0000) contains an address hash, an amount or a note.
   const hasContent = [first, second].some(([family, kind]) => family !== 0 || kind !== 0);
   const difference = Buffer.from(first.map((byte, i) => byte ^ second[i]!));
   return hasContent || PAYEE_HASHES.some((hash) => difference.includes(hash));

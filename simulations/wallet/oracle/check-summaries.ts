@@ -5,7 +5,7 @@ import type { History, Violation } from "./history.ts";
 import { sumOf } from "./intent.ts";
 import { describeOutputs, openOutput } from "./read-ledger.ts";
 
-/** Checks that the offline signer's summary shows what really leaves the account, and who receives it. */
+/** Checks that the offline signer's summary correctly shows the amounts that leave the account and their recipients. */
 export function* checkSummaries({ summaries }: History): Iterable<Violation> {
   for (const { prefix, report } of summaries) {
     const { fee, feeTokenId: tokenId } = prefix;

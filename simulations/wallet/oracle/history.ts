@@ -41,7 +41,10 @@ export interface Exposure {
   readonly keyImages: readonly string[];
 }
 
-/** A status that a wallet reported. A lookup by key can refer to any of the intents that were requested under that key. */
+/**
+ * A payment status that a wallet reported. If the status was looked up by key, it can refer to any intent that was
+ * requested with that key.
+ */
 interface Report {
   readonly by: string;
   readonly intents: readonly Intent[];
@@ -54,25 +57,30 @@ export interface PaidReport extends Report {
 export interface VoidReport extends Report {
   /** The hash of the payment's last transaction, in hex, if the report included it. */
   readonly txHash: string | undefined;
-  /** The transactions that had left the wallet's store before the call that returned the report. */
+  /**
+   * The transactions that had already left the wallet's store when the program made the call that returned this report.
+   */
   readonly exposed: readonly Exposure[];
 }
 
-/** An `IdempotencyKeyReused` or `IdempotencyKeyContested` error, or the status "undecided". */
+/** A record of an `IdempotencyKeyReused` or `IdempotencyKeyContested` error, or of the status "undecided". */
 export interface KeyErrorReport {
   readonly by: string;
   readonly key: string;
   readonly code: string;
   /**
-   * Whether the key had been requested with other terms. `sameStore` means through the same store, and `anywhere` means
-   * on any device.
+   * Whether the same key had already been used with different terms. The value is `sameStore` if that request went
+   * through the same store, and `anywhere` if it came from any device.
    */
   readonly otherTerms: "none" | "anywhere" | "sameStore";
-  /** The intent of the call that failed, or undefined for a status. */
+  /** The intent of the call that failed, or undefined if this report records a status instead of an error. */
   readonly intent: Intent | undefined;
   readonly isViewOnly: boolean;
   readonly usesFog: boolean;
-  /** The number of blocks that the wallet had fully scanned when the call started, or 0 for a stored status. */
+  /**
+   * The number of blocks that the wallet had fully scanned when the call started. It is 0 if this report records a
+   * stored status.
+   */
   readonly fullyScanned: bigint;
 }
 
@@ -81,7 +89,7 @@ export interface BalanceReport {
   readonly blockCount: bigint;
   /** The balances, keyed by token ID. */
   readonly totals: ReadonlyMap<bigint, bigint>;
-  /** Global indices of the outputs that the totals are based on, spent or not. */
+  /** The global indices of the spent and unspent outputs that the totals are based on. */
   readonly verified: ReadonlySet<bigint>;
   readonly unverified: ReadonlySet<bigint>;
   /** The number of blocks for which the wallet claims to know all outputs, including outputs that Fog cannot find. */
@@ -99,11 +107,11 @@ export interface Forgery {
   readonly tx: Tx;
   /** The output that imitates the payment's lock. */
   readonly lock: TxOut;
-  /** Whether it copies outputs that the account really built. */
+  /** Whether the forgery copies outputs that the account really built. */
   readonly isReplay: boolean;
 }
 
-/** The requests of a run and the wallets' reports, which the oracle compares with the ledger afterwards. */
+/** A record of a run's requests and of the wallets' reports. The oracle compares it with the ledger after the run. */
 export class History {
   readonly requests: { readonly store: string; readonly intent: Intent }[] = [];
   readonly exposures: Exposure[] = [];
@@ -113,13 +121,16 @@ export class History {
   readonly balances: BalanceReport[] = [];
   readonly summaries: SummaryReport[] = [];
   readonly forgeries: Forgery[] = [];
-  /** The intent keys of payments whose IDs the wallet chose. */
+  /** Maps each wallet-generated payment ID to the key of its intent. */
   readonly keysByPaymentId = new Map<string, string>();
   /** Violations that are evident without reading the ledger. */
   readonly violations: Violation[] = [];
   crashes = 0;
 
-  /** Returns the distinct intents that were requested under `key`, optionally through one store only. */
+  /**
+   * Returns the distinct intents that were requested with `key`. If `store` is set, only requests through that store
+   * are included.
+   */
   intentsOf(key: string, store?: string): Intent[] {
     const matching = this.requests.filter(
       (one) => one.intent.key === key && (store ?? one.store) === one.store,

@@ -9,9 +9,9 @@ export type Terms =
   /** Moves one output into the account: a gift claim, or the cancellation of a gift or an offer. */
   | { readonly kind: "collect"; readonly keyImage: string }
   | { readonly kind: "merge"; readonly total: Amount }
-  /** Takes an offer. The fee is deducted from `gets`. */
+  /** Accepts an offer. The fee is deducted from `gets`. */
   | { readonly kind: "swap"; readonly keyImage: string; readonly gets: Amount; readonly pays: Amount }
-  /** Lets anyone take up to `gives` at the price of `wants`. */
+  /** Creates an offer that lets anyone buy all or part of `gives`. The price of the full amount is `wants`. */
   | { readonly kind: "offer"; readonly keyImage: string; readonly gives: Amount; readonly wants: Amount };
 
 export interface Intent {
@@ -30,7 +30,7 @@ export function describeIntent({ key, terms }: Intent): string {
   return `"${key}" (${terms.kind === "transfer" ? terms.legs.map(describeLeg).join(", ") : terms.kind})`;
 }
 
-/** Returns whether a transaction creates an output for every leg, and no other output that leaves the account. */
+/** Returns whether a transaction creates an output for every leg and sends no other output outside the account. */
 export function paysExactly({ outputs }: TxPrefix, legs: readonly Leg[]): boolean {
   const rest = outputs.map(openOutput);
   for (const { holder, value, tokenId } of legs) {

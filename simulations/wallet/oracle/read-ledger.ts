@@ -28,7 +28,7 @@ export interface OpenedOutput extends Leg {
   readonly keyImage: string | undefined;
 }
 
-/** An output of the account in the ledger. */
+/** A ledger output that belongs to the account. */
 interface Coin extends OpenedOutput {
   readonly txOut: TxOut;
   readonly globalIndex: bigint;

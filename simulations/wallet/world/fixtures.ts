@@ -8,8 +8,8 @@ import { ADVERSARY, type Holder, isOwn, MAIN, PARTNER, SAVINGS } from "./parties
 export const BLOCK_VERSION = blockVersion(4);
 const COIN_VALUE = 1_000_000n;
 /**
- * The random bytes from which a repeated private key is derived. The partner can duplicate the outputs with that key in
- * an offer.
+ * The random bytes from which a reused transaction private key is derived. The partner can use the same key in an offer
+ * to duplicate the outputs that were created with it.
  */
 export const REPEATED_ENTROPY = new Uint8Array(64).fill(5);
 
@@ -35,7 +35,7 @@ export const ADVERSARY_COINS = [...coins(24, ADVERSARY, 0n), ...coins(8, ADVERSA
 export const MAIN_COINS = [coin(MAIN, 0n, { isRepeated: true }), ...coins(2, MAIN, 0n)];
 export const SECOND_TOKEN_COINS = coins(2, MAIN, 1n);
 export const SAVINGS_COINS = [coin(SAVINGS, 0n)];
-/** Funds that a non-Fog wallet received, so Fog cannot find them. */
+/** Funds that were received by a non-Fog wallet and that Fog therefore cannot find. */
 export const NON_FOG_COINS = [coin(MAIN, 0n, { isHidden: true })];
 export const PARTNER_COINS = [coin(PARTNER, 0n, { isRepeated: true }), ...coins(2, PARTNER, 1n)];
 /** Funds that are deposited at the end of a run if the account cannot afford its remaining payments. */

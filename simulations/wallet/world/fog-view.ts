@@ -27,7 +27,7 @@ const RECORD_LENGTH = 237;
  */
 export class FogView {
   readonly #events: UserEvent[] = [];
-  /** Encrypted records by search key, in hex. */
+  /** The encrypted records, keyed by hex search key. */
   readonly #records = new Map<string, Uint8Array>();
   readonly #counters = new Map<Holder, bigint>();
   #invocationId = 0n;
@@ -49,7 +49,10 @@ export class FogView {
     this.#events.push({ rng: { invocationId: this.#invocationId, egressKey, startBlock: this.#blockCount } });
   }
 
-  /** Processes the next block. A missed block is reported to users, who must download and scan it. */
+  /**
+   * Processes the next block. If `isMissed` is true, the block is reported to users as missed, and they must download
+   * and scan it themselves.
+   */
   append({ index, firstTxOutIndex, outputs }: ScannedBlock, isMissed: boolean): void {
     this.#blockCount = index + 1n;
     this.#txOutCount = firstTxOutIndex + BigInt(outputs.length);

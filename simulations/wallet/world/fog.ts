@@ -23,7 +23,7 @@ export class Fog {
     this.#faults = faults;
   }
 
-  /** Passes new blocks to each service that does not lag. */
+  /** Passes new blocks to each service that is not currently lagging. */
   catchUp(): void {
     const { blocks } = this.#ledger;
     if (!this.#faults.occurs("lag")) {

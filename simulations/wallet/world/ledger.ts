@@ -85,7 +85,7 @@ export class Ledger {
     return this.#append(outputs, transactions);
   }
 
-  /** Appends a block of outputs that no transaction pays for. */
+  /** Appends a block that creates `outputs` without a funding transaction. */
   mint(outputs: readonly TxOut[]): Block {
     for (const { publicKey } of outputs) this.#publicKeys.add(bytesToHex(publicKey));
     return this.#append(outputs, []);

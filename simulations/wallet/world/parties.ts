@@ -30,8 +30,8 @@ export const FOG_ACCOUNT = ACCOUNT.withFog({
 /** The counterparty of gifts and swaps. */
 export const PARTNER_KEYS = keysFrom(2);
 /**
- * The keys of a single account whose subaddresses serve as payees and adversaries. The subaddresses look unrelated, and
- * sharing one account means that the oracle has fewer view keys to try.
+ * The keys of a single account whose subaddresses serve as payees and adversaries. The subaddresses look unrelated to
+ * each other. Because they share one account, the oracle has fewer view keys to try.
  */
 export const STRANGER_KEYS = keysFrom(3);
 
@@ -46,9 +46,9 @@ function lookalike(name: string, owner: Holder, viewKey: Scalar): Holder {
   return { name, address: { ...owner.address, viewPublicKey }, viewKey };
 }
 
-/** A subaddress that every wallet of the account tracks. */
+/** The index of a subaddress that all of the account's wallets track. */
 export const SAVINGS_INDEX = 1n;
-/** A subaddress that a wallet tracks only after it has been specified in `changeTo`. */
+/** The index of a subaddress that a wallet tracks only after the subaddress has been specified in `changeTo`. */
 export const UNTRACKED_INDEX = 5n;
 
 export const MAIN = holder("main", ACCOUNT, 0n);

@@ -1,2 +1,5 @@
-/** Performs a request over the network: it takes time and can fail, and the caller can crash before or after it. */
+/**
+ * Performs a simulated network request. The request takes time and can fail, and the caller can crash before or after
+ * it.
+ */
 export type RemoteCall = <T>(request: () => T | Promise<T>) => Promise<T>;

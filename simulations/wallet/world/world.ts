@@ -35,7 +35,7 @@ export class World {
    * time.
    */
   readonly blockMs: number;
-  /** The minimum block count that every server reports, however far it lags. */
+  /** The lowest block count that any server reports, no matter how far the server lags. */
   settledBlockCount = 1;
   readonly #names = new Map<string, string>();
 
@@ -58,7 +58,7 @@ export class World {
     this.trace.push(`${time} ms  ${actor.padEnd(9)} ${text}`);
   }
 
-  /** Returns a transaction's short name for the trace, and logs its outputs on first use. */
+  /** Returns a transaction's short name for the trace. The first call for a transaction also logs its outputs. */
   nameOf(prefix: TxPrefix): string {
     const fingerprint = fingerprintOf(prefix);
     const known = this.#names.get(fingerprint);
