@@ -14,8 +14,8 @@ import { guardedPages, type Pages } from "./pages/guarded-routes.ts";
 export interface GuardedOptions {
   readonly engine: WalletEngine;
   /**
-   * The startup key, which has all permissions, as in full-service. If it is not set and no other key exists, every
-   * caller has all permissions.
+   * The API key that is configured at startup. As in full-service, it has all permissions. If it is not set and no
+   * other key exists, every caller has all permissions.
    */
   readonly apiKey?: string;
   /**

@@ -5,13 +5,16 @@ import type { StoredRecord } from "@mobilecoin-ts/sdk/files";
 import { WalletServiceError } from "../engine/error.ts";
 
 /**
- * The first line of a backup. Each record follows as two lengths (u32, little-endian), its name and its bytes. The file
- * ends with two zero lengths and the SHA-256 hash of everything before it.
+ * The first line of a backup file. Each record that follows consists of the lengths of its name and its content (both
+ * u32, little-endian), then the name, then the content. The file ends with two zero lengths and the SHA-256 hash of all
+ * preceding bytes.
  */
 const HEAD = utf8("mobilecoin wallet-service backup 1\n");
 const LENGTHS = 8;
 const DIGEST_LENGTH = 32;
-/** The maximum record length. No store has a longer record, so a larger length indicates corruption. */
+/**
+ * The maximum record length, in bytes. Stores never contain longer records, so a larger length indicates corruption.
+ */
 const MAX_LENGTH = 64 * 1024 * 1024;
 
 /** Writes records to a file and returns their count. The file appears only once it is complete and durable. */

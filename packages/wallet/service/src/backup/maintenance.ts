@@ -60,7 +60,7 @@ export async function changeWalletServicePassphrase(
   }
 }
 
-/** @throws WalletServiceError `FolderEmpty` */
+/** Checks that the directory contains a wallet service store. @throws WalletServiceError `FolderEmpty` */
 function requireStore(directory: string): void {
   if (existsSync(storeDirectoryOf(directory))) return;
   throw new WalletServiceError(

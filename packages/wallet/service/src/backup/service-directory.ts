@@ -4,7 +4,7 @@ import { type Clock, pause, systemClock } from "@mobilecoin-ts/runtime";
 import { FileLock } from "@mobilecoin-ts/runtime/files";
 import { WalletServiceError } from "../engine/error.ts";
 
-/** The interval between checks for whether the other service has exited, in milliseconds. */
+/** How often a standby checks whether the service that holds the directory has exited, in milliseconds. */
 const POLL_INTERVAL_MS = 500;
 
 /** Returns the path of the store inside a service's directory. */
@@ -28,7 +28,9 @@ export function lockDirectory(directory: string): FileLock {
 }
 
 /**
- * Waits until no other service holds the directory, then locks it. A standby uses this. @throws The signal's reason.
+ * Waits until no other service holds the directory, then locks it. A standby service calls this at startup.
+ *
+ * @throws The abort reason if the signal aborts.
  */
 export async function waitForFolder(
   directory: string,

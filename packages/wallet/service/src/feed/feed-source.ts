@@ -18,9 +18,13 @@ export interface FeedSource {
    * @throws WalletServiceError `UnknownCursor`
    */
   read(after: string | undefined, limit: number): readonly FeedItem[];
-  /** Returns the cursor after which only new events follow, or undefined if the feed is empty. */
+  /** Returns the cursor at the current end of the feed, or undefined if the feed is empty. */
   last(): string | undefined;
-  /** Resolves when there is an event after the cursor. @throws The signal's reason, and any error from `read`. */
+  /**
+   * Resolves when there is an event after the cursor.
+   *
+   * @throws The abort reason if the signal aborts, and any error from `read`.
+   */
   next(after: string | undefined, signal: AbortSignal): Promise<void>;
 }
 

@@ -19,7 +19,7 @@ import { startingCursor } from "./starting-cursor.ts";
 
 export interface FeedsOptions {
   readonly guard: Guard;
-  /** By path, such as `/deposits`. */
+  /** The feeds to serve, keyed by URL path, such as `/deposits`. */
   readonly sources: Readonly<Record<string, FeedSource>>;
   readonly logger?: Logger;
 }
@@ -28,8 +28,9 @@ export const pageQuery = z.object({ after: z.string().optional(), limit: pageLim
 const feedQuery = pageQuery.extend({ redeliver: z.stringbool().default(false) });
 
 /**
- * Serves each feed at one path: as pages of JSON, as server-sent events if the request accepts `text/event-stream`, and over WebSocket.
- * All three resume after the cursor in the query parameter `after`, or start with the first event.
+ * Serves each feed at a single path over three transports: paginated JSON, server-sent events (if the request accepts
+ * `text/event-stream`) and WebSocket. All three resume after the cursor in the `after` query parameter, or start with
+ * the first event if there is no cursor.
  */
 export class Feeds {
   readonly routes: GuardedRoutes;
@@ -48,7 +49,7 @@ export class Feeds {
     this.upgrades = Object.fromEntries(paths.map(([path, source]) => [path, this.#upgrade(path, source)]));
   }
 
-  /** Ends all streams. A closing server would otherwise wait for them. */
+  /** Ends all streams. Otherwise, the HTTP server would wait for them when it closes. */
   close(): void {
     this.#closing.abort();
   }
@@ -81,13 +82,13 @@ export class Feeds {
     };
   }
 
-  /** @throws WalletServiceError `UnknownCursor` */
+  /** Creates the `Follower` for a streaming request. @throws WalletServiceError `UnknownCursor` */
   #followerOf(source: FeedSource, request: IncomingMessage, call: GuardedCall): Follower {
     // A reconnecting EventSource requests its original URL, and reports the last event that it received in this header.
     const lastEventId = request.headers["last-event-id"];
     const query = queryOf(request, feedQuery);
     const cursor = typeof lastEventId === "string" && lastEventId !== "" ? lastEventId : query.after;
-    // Rejects an invalid cursor while an error response is still possible.
+    // Validate the cursor before the stream starts, while it is still possible to send an error response.
     const after = startingCursor(source, cursor, query.redeliver);
     return { source, after, signal: this.#closing.signal, isAllowed: () => this.#guard.isStillAllowed(call) };
   }

@@ -3,8 +3,8 @@ import type { FeedSource } from "./feed-source.ts";
 
 /**
  * Returns the cursor from which a reader continues, or undefined to start at the first event. This is normally the
- * reader's own cursor. If the feed cannot resume exactly from that cursor, `redeliver` opts in to receiving all events
- * again with the same ids.
+ * reader's own cursor. If the feed cannot resume exactly from that cursor and `redeliver` is set, the reader receives
+ * all events again, with their original ids.
  *
  * @throws WalletServiceError `UnknownCursor`. With `redeliver`, this is thrown only if the cursor is malformed or the
  * service is still catching up.

@@ -10,8 +10,8 @@ import { isIdempotencyKeyName } from "./values/idempotency-key.ts";
 import { formatJsonLine, type Json } from "./values/json.ts";
 
 /**
- * Decides whether a call may proceed, and which view of the engine it gets. With `authenticate`, a caller without a valid key is rejected
- * before the request body is read.
+ * The guard that decides whether a call may proceed and which view of the engine the call uses. If the guard implements
+ * `authenticate`, a caller without a valid key is rejected before the request body is read.
  */
 export type CallGuard = Pick<Guard, "admit"> & Partial<Pick<Guard, "authenticate">>;
 
@@ -19,9 +19,11 @@ export interface ApiOptions {
   readonly methods: readonly Method[];
   readonly guard: CallGuard;
   readonly facts: ServiceFacts;
-  /** Counts the guard's decisions. */
+  /** The counter metric for the guard's decisions, by method and outcome. */
   readonly calls?: Counter<"method" | "outcome">;
-  /** Receives method names, error codes and the names of unknown parameters, but never values or results. */
+  /**
+   * The logger for method names, error codes and the names of unknown parameters. Values and results are never logged.
+   */
   readonly logger?: Logger;
 }
 
@@ -45,7 +47,7 @@ interface RequestResponse {
   readonly body: Json;
 }
 
-/** JSON-RPC 2.0 over the methods of one version of the API. */
+/** A JSON-RPC 2.0 handler that serves the methods of one API version. */
 export class JsonRpcApi {
   readonly methods: ReadonlyMap<string, Method>;
   readonly #options: ApiOptions;
@@ -57,7 +59,9 @@ export class JsonRpcApi {
     this.#logger = options.logger ?? silentLogger;
   }
 
-  /** Returns the response for a caller without a valid API key, or undefined if the request may be read. */
+  /**
+   * Returns an error response if the caller has no valid API key. Returns undefined if the request body may be read.
+   */
   authenticate(caller: Caller): ApiResponse | undefined {
     try {
       this.#options.guard.authenticate?.(caller);
@@ -164,7 +168,10 @@ function misplacedKeyError(): RpcError {
   );
 }
 
-/** Reports a document that a method could not parse as an invalid request, because it is the caller's mistake. */
+/**
+ * Converts a method's document parsing error to an invalid request error, because the caller supplied the malformed
+ * document.
+ */
 function asInvalidRequest(error: unknown): unknown {
   return error instanceof DocumentError ? new RpcError("InvalidRequest", error.message) : error;
 }

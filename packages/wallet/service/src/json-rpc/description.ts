@@ -27,7 +27,10 @@ export function openRpcDocument(api: JsonRpcApi, version: string): Json {
   };
 }
 
-/** Returns the response to GET: an example request and every method, with optional parameters in brackets. */
+/**
+ * Returns the help text for GET requests. It shows an example request and lists every method, with optional parameters
+ * in brackets.
+ */
 export function helpText(api: JsonRpcApi, path: string): string {
   const methods = Array.from(api.methods.values(), (method) => {
     const params = method.params.map(({ name, isRequired }) => (isRequired ? name : `[${name}]`));

@@ -14,7 +14,10 @@ export type RpcErrorCode =
   | "Resyncing"
   /** The gift code is not stored in this service. */
   | "GiftCodeNotFound"
-  /** The service cannot do this, for example because no hardware wallet is connected or the ledger lacks the data. */
+  /**
+   * The service cannot perform the operation, for example because no hardware wallet is connected or the required data
+   * is not in the ledger.
+   */
   | "Unavailable"
   /** The service failed unexpectedly. The service log shows where the failure occurred. */
   | "Internal";
@@ -29,7 +32,7 @@ const KINDS = {
 } as const satisfies Partial<Record<RpcErrorCode, readonly [number, string]>>;
 const INTERNAL = [-32603, "InternalError"] as const;
 
-/** The HTTP statuses of errors in single requests. All other responses have status 200. */
+/** The HTTP status for each error code in a non-batch request. All other responses have status 200. */
 const STATUSES: Partial<Record<string, number>> = {
   ParseError: 400,
   Unauthorized: 401,
@@ -38,7 +41,9 @@ const STATUSES: Partial<Record<string, number>> = {
 };
 
 export interface RpcErrorOptions extends CodedErrorOptions {
-  /** How full-service reports this error, if that does not follow from the code. */
+  /**
+   * The form in which full-service reports this error. It is needed only if it cannot be derived from the error code.
+   */
   readonly fullService?: FullServiceError | undefined;
 }
 
@@ -61,9 +66,10 @@ export interface RpcErrorResponse {
 }
 
 /**
- * Returns the JSON-RPC error for an exception. `data.code` is machine-readable, and `data.facts` holds the values that explain it.
- * If full-service has the same error, `data.server_error` is its variant and `data.details` starts with its text.
- * The message of an unexpected exception is withheld, because it may quote a secret.
+ * Returns the JSON-RPC error for an exception. `data.code` is a machine-readable code, and `data.facts` holds the
+ * values that explain the error. If full-service has the same error, `data.server_error` is full-service's error
+ * variant and `data.details` starts with full-service's message. The message of an unexpected exception is withheld,
+ * because it may contain a secret.
  */
 export function errorResponse(error: unknown): RpcErrorResponse {
   if (!(error instanceof CodedError)) {
@@ -92,7 +98,7 @@ export function errorResponse(error: unknown): RpcErrorResponse {
   };
 }
 
-/** Replacements for messages that quote secret input, because callers log errors. */
+/** Replacements for error messages that would quote secret input. They are needed because callers log errors. */
 const REDACTED_MESSAGES: Partial<Record<string, string>> = {
   InvalidMnemonic: "mnemonic is not a recovery phrase: a word is missing, misspelled or out of place",
 };

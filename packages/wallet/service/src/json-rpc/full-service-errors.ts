@@ -1,6 +1,6 @@
 import type { CodedError, ErrorData } from "@mobilecoin-ts/runtime";
 
-/** An error as full-service reports it. Its clients match these strings, so they are part of the API. */
+/** An error in full-service's format. full-service clients match on these strings, so they are part of the API. */
 export interface FullServiceError {
   /** `data.server_error`: the Rust error variant. */
   readonly serverError: string;
@@ -67,7 +67,10 @@ function insufficientFunds({ tokenId, available, fee, required }: ErrorData): Fu
   );
 }
 
-/** Returns full-service's equivalent of an error, or undefined if it has none. Phrases and gift codes are never quoted. */
+/**
+ * Returns full-service's equivalent of an error, or undefined if there is no equivalent. The result never quotes
+ * recovery phrases or gift codes.
+ */
 export function fullServiceErrorOf({
   code,
   data,

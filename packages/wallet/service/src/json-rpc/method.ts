@@ -17,7 +17,7 @@ export interface MethodContext {
   /** The engine, restricted to what the caller's API key allows. */
   readonly engine: WalletEngine;
   readonly facts: ServiceFacts;
-  /** Receives the names of unknown parameters. */
+  /** The logger for the names of unknown parameters. */
   readonly logger: Logger;
 }
 
@@ -35,7 +35,7 @@ export interface Method {
   readonly params: readonly DescribedParameter[];
   readonly result: z.ZodType;
   /**
-   * Validates `params`, in which an object may be a `Map` or a plain object, and runs the method.
+   * Validates `params` and runs the method. Objects in `params` may be `Map`s or plain objects.
    *
    * @throws RpcError `InvalidRequest` or `InvalidParams` for invalid parameters, before the method has any effect
    */
@@ -43,10 +43,10 @@ export interface Method {
 }
 
 export interface MethodOptions<Fields extends Parameters, Written extends Results> {
-  /** One sentence. */
+  /** A one-sentence description of the method. */
   readonly summary: string;
   readonly params?: Fields;
-  /** The members of the result. Without them, the result is null. */
+  /** The serializers for the members of the result. If omitted, the method's result is null. */
   readonly result?: Written;
   readonly run: (
     context: MethodContext,
@@ -61,7 +61,7 @@ export function method<Fields extends Parameters, Written extends Results>(
 ): Method {
   const { summary, run } = options;
   const { scope } = METHOD_ACCESS[name];
-  // `Fields` is inferred from `params`, so it has no members if they are omitted.
+  // `Fields` is inferred from `params`, so it is an empty object type if `params` is omitted.
   const fields = options.params ?? ({} as Fields);
   const schema = parameters.object(fields);
   const result = options.result === undefined ? undefined : results.object(options.result);

@@ -21,9 +21,9 @@ import { METHODS_V1 } from "./v1/methods-v1.ts";
 import { known } from "./values/known.ts";
 
 export interface JsonRpcOptions extends ServiceServerOptions {
-  /** Grants callers access to the engine, which stays open when the server is closed. */
+  /** The guard that grants callers access to the engine. The engine stays open when the server is closed. */
   readonly guard: CallGuard;
-  /** Reported by `get_network_status`. */
+  /** The network details that `get_network_status` reports. */
   readonly network?: Partial<NetworkFacts>;
   /** The source commit, reported by `version`. Default: empty. */
   readonly commit?: string;
@@ -34,7 +34,7 @@ export interface JsonRpcOptions extends ServiceServerOptions {
   readonly otherwise?: RequestListener;
   /** WebSocket listeners by path. */
   readonly upgrades?: Readonly<Record<string, UpgradeListener>>;
-  /** Receives `wallet_service_calls_total`. */
+  /** The registry for the `wallet_service_calls_total` metric. */
   readonly metrics?: MetricsRegistry;
 }
 
@@ -75,7 +75,10 @@ export function startJsonRpc(options: JsonRpcOptions): Promise<HttpServer> {
   return startServiceServer(options, { app, upgrades, acceptsAnyHost: hostExemption(guard) });
 }
 
-/** Returns the test for requests that need no host check, because a web page could not use them to call the API. */
+/**
+ * Returns a predicate that identifies requests that are exempt from the host check. A request is exempt if a web page
+ * could not use it to call the API.
+ */
 function hostExemption(guard: CallGuard): (request: RequestHead) => boolean {
   const authenticate = guard.authenticate?.bind(guard);
   if (authenticate !== undefined) return () => requiresKey({ authenticate });

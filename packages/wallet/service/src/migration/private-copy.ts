@@ -3,8 +3,8 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 
 /**
- * A temporary directory for copies of database files. Only the current user can read it, and disposing of it deletes
- * it.
+ * A temporary directory for copies of database files. Only the current user can read the directory, and it is deleted
+ * on disposal.
  */
 export class PrivateCopy implements Disposable {
   readonly directory = mkdtempSync(join(tmpdir(), "mobilecoin-take-over-"));

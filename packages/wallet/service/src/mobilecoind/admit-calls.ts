@@ -10,12 +10,16 @@ export const PUBLIC_SERVICES: ReadonlySet<string> = new Set([
 ]);
 
 export interface AdmissionOptions extends Pick<RequestPolicyOptions, "allowedHosts" | "allowedOrigins"> {
-  /** Checks each call's `x-api-key` before its message is read. While it requires a key, any host name is accepted. */
+  /**
+   * The guard that checks each call's `x-api-key` before the message is read. As long as the guard requires a key, any
+   * host name is accepted.
+   */
   readonly guard?: Authenticator | undefined;
 }
 
 /**
- * Returns the check that every request to the gRPC port passes before its body is read: `Host`, `Origin`, then the API key.
+ * Returns the admission check for the gRPC port, which runs before a request's body is read. It checks `Host`, then
+ * `Origin`, then the API key.
  *
  * @throws ServiceError `AccessPolicy`
  */

@@ -22,7 +22,7 @@ export function accountKeyToApi(account: AccountKey): Api.AccountKey {
   return fromBinary(Api.AccountKeySchema, encodeAccountKey(account));
 }
 
-/** @throws AccountError `Key` */
+/** Converts an API account key. @throws AccountError `Key` */
 export function accountKeyFromApi(message: Api.AccountKey): AccountKey {
   return decodeApiAccountKey(toBinary(Api.AccountKeySchema, message));
 }

@@ -20,12 +20,14 @@ export class Daemon {
     this.#engine = engine;
   }
 
-  /** The engine's lock, or undefined if the engine was passed in already open. */
+  /** The password lock that guards the engine, or undefined if the engine was passed in already open. */
   get lock(): EngineLock | undefined {
     return this.#engine instanceof EngineLock ? this.#engine : undefined;
   }
 
-  /** Returns the open engine and its monitors. @throws ConnectError INTERNAL `PasswordNeeded`; the store's errors. */
+  /**
+   * Returns the open engine and its monitors. @throws ConnectError INTERNAL `PasswordNeeded`; any error from the store.
+   */
   async opened(): Promise<OpenDaemon> {
     const engine = this.#engine instanceof EngineLock ? this.#engine.engine : this.#engine;
     if (engine === undefined) throw failed("PasswordNeeded", "the database is locked: call UnlockDb first");

@@ -12,8 +12,8 @@ export interface EngineLockOptions {
 const PASSWORD_LENGTH = 32;
 
 /**
- * An engine whose passphrase clients supply (`UnlockDb`) and change (`SetDbPassword`). The passphrase is the 32-byte
- * password in hex, or the empty string if there is no password.
+ * A password lock for an engine. Clients supply the password with `UnlockDb` and change it with `SetDbPassword`. The
+ * store's passphrase is the 32-byte password in hex, or the empty string if there is no password.
  */
 export class EngineLock {
   readonly #options: EngineLockOptions;
@@ -30,7 +30,7 @@ export class EngineLock {
     return this.#current?.engine;
   }
 
-  /** Resolves when the engine is open. The lock does not close the engine; its owner must. */
+  /** Resolves when the engine is open. The lock never closes the engine, so the lock's owner must close it. */
   get opened(): Promise<WalletEngine> {
     return this.#opened.promise;
   }

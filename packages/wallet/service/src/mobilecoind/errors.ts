@@ -1,7 +1,7 @@
 import { Code, ConnectError, type Interceptor } from "@connectrpc/connect";
 import { CodedError } from "@mobilecoin-ts/runtime";
 
-/** Returns the error for an invalid request. `field` is the name in the API's definition. */
+/** Returns the error for an invalid request. `field` is the field's name in the API definition. */
 export function invalidArgument(field: string, reason?: string): ConnectError {
   return new ConnectError(reason === undefined ? field : `${field}: ${reason}`, Code.InvalidArgument);
 }
@@ -10,7 +10,10 @@ export function notFound(message: string): ConnectError {
   return new ConnectError(message, Code.NotFound);
 }
 
-/** Returns the error for a valid request that failed. `name` is the reference's error name, which clients match on. */
+/**
+ * Returns the error for a valid request that failed. `name` is the error name in the reference implementation, which
+ * clients match on.
+ */
 export function failed(name: string, message: string): ConnectError {
   return new ConnectError(`${name}: ${message}`, Code.Internal);
 }
@@ -25,7 +28,7 @@ export function outlayExists(): ConnectError {
   );
 }
 
-/** The reference's error names and messages for engine errors. The reference's clients match on both. */
+/** Maps engine errors to the reference implementation's error names and messages. Existing clients match on both. */
 const REFERENCE_NAMES: Partial<Record<string, string>> = {
   InsufficientFunds: "InsufficientFunds: Insufficient funds",
   WouldNeedDefragmentation: "InsufficientFundsFragmentedUtxos: Insufficient funds due to UTXO fragmentation",
@@ -42,7 +45,10 @@ const STATUSES: Partial<Record<string, Code>> = {
   RateLimited: Code.ResourceExhausted,
 };
 
-/** Converts coded errors to gRPC errors. As in the reference, their status is INTERNAL, except for API key errors. */
+/**
+ * Converts coded errors to gRPC errors. As in the reference implementation, the status is INTERNAL for everything
+ * except API key errors.
+ */
 export const statuses: Interceptor = (next) => async (request) => {
   try {
     return await next(request);
@@ -52,7 +58,8 @@ export const statuses: Interceptor = (next) => async (request) => {
     const status = STATUSES[code];
     if (status !== undefined) throw new ConnectError(message, status);
     if (data.result === OUTPUT_EXISTS) throw outlayExists();
-    // The SDK reports insufficient funds if the merges that a payment needs would cost too much.
+    // The SDK also reports insufficient funds if the balance is large enough but merging the outputs for the payment
+    // would cost too much.
     const { available, required } = data;
     const isFragmented =
       typeof available === "bigint" && typeof required === "bigint" && available >= required;

@@ -19,8 +19,8 @@ export function guardCalls(guard: Guard): Interceptor {
     const { name: method } = request.method;
     const scope = accessOf(method)?.scope;
     if (scope === undefined) throw new ConnectError(`${method} has no access rule`, Code.PermissionDenied);
-    // mobilecoind's messages have no field for an idempotency key, and ignoring one would turn a retry into a second
-    // payment.
+    // mobilecoind's messages have no field for an idempotency key. Reject a key in the headers, because ignoring it
+    // would turn a retry into a second payment.
     if (scope !== "read" && request.header.has("idempotency-key")) {
       throw new ConnectError(
         "idempotency-key is not supported; set tx_private_key in the outlay",

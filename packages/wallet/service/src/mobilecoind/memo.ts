@@ -15,16 +15,20 @@ import type { Outlay } from "./tx-proposal.ts";
 export const REDEMPTION_MEMO_LENGTH = 64;
 
 /**
- * Returns the subaddress that a payment's memos identify as the sender if the client does not choose one. As in the
- * reference, this is the default subaddress. Payments within the account use the real source instead, because the
- * deposit feed needs it to distinguish a merge from a transfer.
+ * Returns the subaddress that a payment's memos identify as the sender if the client does not choose a sender. As in
+ * the reference implementation, this is normally the default subaddress. Payments within the account use the actual
+ * source subaddress instead, because the deposit feed needs it to distinguish a merge from a transfer.
  */
 export function defaultSender(account: AccountKey, source: bigint, outlays: readonly Outlay[]): bigint {
   const isInternal = outlays.some(({ receiver }) => isAddressOf({ keys: account }, receiver));
   return isInternal ? source : DEFAULT_SUBADDRESS;
 }
 
-/** Returns the memos that a client requests. Defaults to history memos. @throws ConnectError INVALID_ARGUMENT */
+/**
+ * Converts the memo settings in a client's request. Defaults to transaction history memos.
+ *
+ * @throws ConnectError INVALID_ARGUMENT
+ */
 export function memoFromApi(message: TransactionMemo | undefined, sender = DEFAULT_SUBADDRESS): OrderMemo {
   const memo = message?.transactionMemo;
   switch (memo?.case) {

@@ -1,7 +1,7 @@
 import type { Txo, TxoFilter, WalletEngine } from "../engine/engine.ts";
 import { isWatched, type Monitor } from "./monitor.ts";
 
-/** Returns the monitor's outputs that are unspent in the ledger, including those that pending payments spend. */
+/** Returns the monitor's outputs that are unspent in the ledger, including the inputs of pending payments. */
 export function unspentOutputs(
   engine: WalletEngine,
   monitor: Monitor,

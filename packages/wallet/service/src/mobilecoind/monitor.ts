@@ -4,7 +4,7 @@ import { type Codec, f, message } from "@mobilecoin-ts/wire";
 
 /** A range of an account's subaddresses that the service watches for a client. */
 export interface Monitor {
-  /** 32 bytes. */
+  /** The monitor's 32-byte id. */
   readonly id: Uint8Array;
   readonly accountId: string;
   readonly firstSubaddress: bigint;
@@ -12,7 +12,7 @@ export interface Monitor {
   /** The monitor ignores outputs from before this block. */
   readonly firstBlock: bigint;
   readonly name: string;
-  /** Whether the account was added only for monitors, so that it is removed with the last of them. */
+  /** Whether the account was added only for use by monitors. If so, it is removed when its last monitor is removed. */
   readonly ownsAccount: boolean;
 }
 
@@ -33,13 +33,13 @@ export const monitorsCodec: Codec<{ readonly monitors: readonly Monitor[] }> = m
 
 /** The fields from which a monitor's id is derived. */
 export interface MonitorRange extends Pick<Monitor, "firstSubaddress" | "numSubaddresses" | "firstBlock"> {
-  /** Subaddress 0 of the account, whatever the range. */
+  /** The account's subaddress 0, even if it is outside the monitored range. */
   readonly address: PublicAddress;
 }
 
 /**
- * The digest format of an address in a monitor id. In this digest, the last field has an older name than it does
- * elsewhere.
+ * The format in which an address is hashed to derive a monitor id. Unlike other address digests, it uses an older name
+ * for the last field.
  */
 const hashedAddress = d.struct<PublicAddress>("PublicAddress", [
   ["view_public_key", d.ristretto],

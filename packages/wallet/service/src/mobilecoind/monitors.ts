@@ -42,7 +42,7 @@ export class Monitors {
     return found !== undefined && this.#engine.accounts.includes(found.account) ? found.monitor : undefined;
   }
 
-  /** @throws ConnectError INTERNAL `MonitorIdNotFound` */
+  /** Returns the monitor with this id. @throws ConnectError INTERNAL `MonitorIdNotFound` */
   get(id: Uint8Array): Monitor {
     const monitor = this.find(id);
     if (monitor === undefined) throw failed("MonitorIdNotFound", "no monitor has this id");
@@ -90,8 +90,8 @@ export class Monitors {
   }
 
   /**
-   * Removes a monitor. The account is removed with its last monitor, unless another API added it. Throws the same errors as
-   * `get`.
+   * Removes a monitor. Removing an account's last monitor also removes the account, unless another API added the
+   * account. Throws the same errors as `get`.
    */
   remove(id: Uint8Array): Promise<void> {
     return this.#queue.run(async () => {

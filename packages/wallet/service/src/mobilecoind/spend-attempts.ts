@@ -7,11 +7,11 @@ import type { Txo, WalletEngine } from "../engine/engine.ts";
 export interface SpendAttempt {
   /** The block count at submission. */
   readonly height: BlockCount;
-  /** The first block that cannot contain the transaction. */
+  /** The index of the first block in which the transaction is no longer valid. */
   readonly tombstone: bigint;
 }
 
-/** An attempt, with the output that it spends. */
+/** A spend attempt, together with the output that it tries to spend. */
 export interface SpentInput extends SpendAttempt {
   /** The output's public key, 32 bytes. */
   readonly publicKey: Uint8Array;
@@ -32,8 +32,9 @@ const RECORDS = "mobilecoind";
 const ATTEMPTS = "spend-attempts";
 
 /**
- * Reports which outputs a submitted transaction is spending, based on the engine's pending payments. This class stores
- * only the attempts that have no transaction, which come from a migrated mobilecoind database or from release 9ddaf5b.
+ * Reports which outputs are being spent by submitted transactions, based on the engine's pending payments. This class
+ * itself stores only the attempts for which no transaction is available. Those come from a migrated mobilecoind
+ * database or from release 9ddaf5b.
  */
 export class SpendAttempts {
   readonly #engine: WalletEngine;
@@ -59,7 +60,7 @@ export class SpendAttempts {
     return { height: (log.submittedBlockIndex ?? 0n) + 0n, tombstone: log.tombstoneBlockIndex ?? 0n };
   }
 
-  /** Stores the attempts of a migrated database. @throws SdkError The store's errors. */
+  /** Stores the spend attempts from a migrated database. @throws SdkError Any error from the store. */
   async add(inputs: readonly SpentInput[]): Promise<void> {
     for (const input of inputs) this.#imported.set(bytesToHex(input.publicKey), input);
     await this.#engine.records.update(RECORDS, ATTEMPTS, () =>

@@ -17,9 +17,10 @@ export interface MobilecoindServerOptions
 }
 
 /**
- * Serves mobilecoind's API over gRPC, and the admin API too if `metrics` and `logger` are set. Without a guard it requires no credentials
- * and reveals private keys, so listen only where the owner can connect. Requests from web pages are rejected unless their origin is
- * allowed. Closing the server leaves the engine open.
+ * Serves mobilecoind's API over gRPC. The admin API is also served if `metrics` and `logger` are set. Without a guard,
+ * the server requires no credentials and reveals private keys, so listen only on an address that no one but the owner
+ * can reach. Requests from web pages are rejected unless their origin is allowed. Closing the server leaves the engine
+ * open.
  *
  * @throws ServiceError `Listen`, `TlsFiles`, `AccessPolicy`
  */

@@ -12,7 +12,10 @@ import { type UnspentTxOut, unspentTxOutFromApi, unspentTxOutToApi } from "./uns
 export interface Outlay {
   readonly amount: Amount;
   readonly receiver: PublicAddress;
-  /** Determines the output's public key, so that the ledger accepts the outlay only once. Random by default. */
+  /**
+   * The key that determines the output's public key. Setting it ensures that the ledger accepts the outlay only once.
+   * Defaults to a random key.
+   */
   readonly txPrivateKey: Scalar | undefined;
 }
 

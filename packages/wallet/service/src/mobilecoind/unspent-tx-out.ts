@@ -18,7 +18,7 @@ import type { SpendAttempt } from "./spend-attempts.ts";
 export interface UnspentTxOut {
   readonly txOut: TxOut;
   readonly subaddressIndex: bigint;
-  /** 32 bytes. */
+  /** The output's 32-byte key image. */
   readonly keyImage: Uint8Array;
   readonly amount: Amount;
   /** The decrypted 66-byte memo, exactly as the sender wrote it. */
@@ -46,8 +46,8 @@ export function unspentTxOutOf(txo: Txo, attempt: SpendAttempt | undefined): Uns
 }
 
 /**
- * Opens an output with the keys of any account, even one outside the engine. Returns undefined if the keys do not
- * match.
+ * Decrypts an output with the given account keys. The account does not have to be in the engine. Returns undefined if
+ * the keys do not match the output.
  */
 export function openUnspentTxOut(
   account: AccountKey,

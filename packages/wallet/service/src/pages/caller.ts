@@ -21,8 +21,8 @@ export function authenticationError(guard: Authenticator, caller: Caller): Walle
 }
 
 /**
- * Returns whether the service currently requires an API key. Only then may the host check be skipped: a keyless service accepts any
- * `X-API-KEY`, and a web page can send one.
+ * Returns whether the service currently requires an API key. The host check may be skipped only if it does, because a
+ * service without keys accepts any `X-API-KEY` header, and a web page can send that header.
  */
 export function requiresKey(guard: Authenticator): boolean {
   return authenticationError(guard, { apiKey: undefined }) !== undefined;

@@ -20,16 +20,19 @@ import { pageError } from "./page-error.ts";
 /** Request listeners by method and path, such as `GET /health`. */
 export type Pages = Readonly<Record<string, RequestListener>>;
 
-/** A route that has an entry in the access table. */
+/** The name of a route that has an entry in the access table. */
 type RouteName = Extract<MethodName, `${string} /${string}`>;
 
-/** A request whose caller has the route's scope. */
+/** A request whose caller has the scope that the route requires. */
 export interface Authorized {
   readonly key: ApiKey;
   readonly call: GuardedCall;
 }
 
-/** Handles an authorized request. Returns the JSON to send, or a response that has been sent. */
+/**
+ * Handles an authorized request. Returns either the JSON to send or, if the route has already responded, the
+ * `Response`.
+ */
 export type GuardedRoute = (c: HttpContext, authorized: Authorized) => Promise<string | Response> | string;
 
 export type GuardedRoutes = Readonly<Partial<Record<RouteName, GuardedRoute>>>;
@@ -72,7 +75,8 @@ function rejectIdempotencyKey(request: IncomingMessage, route: string): void {
 }
 
 /**
- * Returns the access check of a route, which throws `Unauthorized`, `Forbidden` or `RateLimited`.
+ * Returns a function that checks a caller's access to a route. That function throws `Unauthorized`, `Forbidden` or
+ * `RateLimited`.
  *
  * @throws TypeError if the route has no entry in the access table
  */
@@ -81,7 +85,7 @@ export function authorizer(guard: Guard, name: string): (request: IncomingMessag
   if (access === undefined) throw new TypeError(`the route ${name} has no entry in METHOD_ACCESS`);
   return async (request) => {
     const caller = callerOf(request);
-    // These routes can be mounted on any server, so they do not rely on its host check.
+    // These routes can be mounted on any server, so they check the host themselves instead of relying on the server.
     try {
       requireAllowedHost(request);
     } catch (rejection) {

@@ -21,7 +21,10 @@ interface PageError {
   readonly body: string;
 }
 
-/** Returns the response for an error. An unexpected error is logged and not described, because its message may quote a secret. */
+/**
+ * Returns the HTTP response for an error. An unexpected error is logged, but its message is left out of the response
+ * because it may contain a secret.
+ */
 export function pageError(error: unknown, logger: Logger): PageError {
   if (!(error instanceof CodedError)) {
     logger.error({ at: errorLocation(error) }, "a request failed unexpectedly");
@@ -34,7 +37,7 @@ export function pageError(error: unknown, logger: Logger): PageError {
   const { code, message, retryable, data }: CodedError<string> = error;
   const status = STATUSES[code];
   const isInvalidRequest = error instanceof HttpError && status === undefined;
-  // Specifies whether a feed reader should wait or request redelivery.
+  // This field indicates whether a feed reader should wait or request redelivery.
   const recovery = data.recovery?.toString();
   return response(status ?? 400, {
     code: isInvalidRequest ? "InvalidArgument" : code,

@@ -102,7 +102,10 @@ export class Journal<T> {
     return entries;
   }
 
-  /** Returns the longest run of entries at the end of the journal that all satisfy `isWanted`, oldest first. */
+  /**
+   * Reads backwards from the end of the journal until an entry does not satisfy `isWanted`. Returns the entries after
+   * that entry, oldest first.
+   */
   async readBack(isWanted: (value: T) => boolean): Promise<readonly JournalEntry<T>[]> {
     const found: JournalEntry<T>[] = [];
     for (let record = Math.floor((this.#length - 1) / ENTRIES_PER_RECORD); record >= 0; record--) {

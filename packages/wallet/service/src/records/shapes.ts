@@ -21,7 +21,7 @@ export const decimal: Shape<bigint> = mapped(
   String,
 );
 
-/** Milliseconds since the Unix epoch, which a double holds exactly. */
+/** A timestamp in milliseconds since the Unix epoch. A JavaScript number represents such values exactly. */
 export const milliseconds: Shape<number> = mapped(u64, Number, BigInt);
 
 export function oneOf<const Value extends string>(...values: readonly Value[]): Shape<Value> {

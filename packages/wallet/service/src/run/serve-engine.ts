@@ -16,7 +16,7 @@ import { statusPages } from "./status-routes.ts";
 export interface ServeOptions
   extends Pick<GuardedOptions, "apiKey" | "depositsWebhookUrl">,
     ServiceServerOptions {
-  /** Reported by `get_network_status`. */
+  /** The network details that `get_network_status` reports. */
   readonly facts?: Partial<NetworkFacts>;
   /** The address at which to serve mobilecoind's gRPC API. Default: not served. */
   readonly mobilecoind?: ServiceUri | ListenAddress;
@@ -30,7 +30,7 @@ export interface ServedEngine extends AsyncDisposable {
   readonly url: string;
   readonly mobilecoindUri: ServiceUri | undefined;
   readonly mobilecoindJsonUrl: string | undefined;
-  /** Stops accepting calls and waits for the running ones. The engine stays open. */
+  /** Stops accepting calls and waits for in-flight calls to finish. The engine stays open. */
   close(): Promise<void>;
 }
 

@@ -15,7 +15,10 @@ import { Mobilecoind, type MobilecoindOptions } from "../mobilecoind/mobilecoind
 import { type MobilecoindServerOptions, startMobilecoind } from "../mobilecoind/start-mobilecoind.ts";
 import { startT3Reports, type T3ReportOptions } from "../mobilecoind/t3/t3-reports.ts";
 
-/** The database file of the reference's mobilecoind, and the marker file that shows it has been migrated. */
+/**
+ * The name of the reference mobilecoind's database file. The next constant names the marker file that indicates that
+ * this database has been migrated.
+ */
 const REFERENCE_DATABASE_FILE = "data.mdb";
 const MIGRATED_MARKER = "taken-over";
 
@@ -43,8 +46,8 @@ export interface MobilecoindService extends AsyncDisposable {
 }
 
 /**
- * Serves only mobilecoind's API. As in the reference's mobilecoind, a database without a password opens immediately,
- * and any other opens once a client supplies its password.
+ * Starts a service that serves only mobilecoind's API. As in the reference mobilecoind, a database without a password
+ * opens immediately, and a password-protected database opens once a client supplies the password.
  *
  * @throws WalletServiceError `InUse`, and any error from `openEngine`; ServiceError `Listen`, `AccessPolicy`
  */

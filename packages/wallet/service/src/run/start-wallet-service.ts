@@ -11,7 +11,10 @@ export interface WalletServiceOptions
     ServeOptions {
   /** The data directory, which is created if necessary. */
   readonly folder: string;
-  /** Waits while another service holds the directory, then continues from that service's state. The signal aborts the wait. */
+  /**
+   * Enables standby mode. If another service holds the directory, this service waits for it to be released, then
+   * continues from the stored state. The signal aborts the wait.
+   */
   readonly standby?: { readonly signal?: AbortSignal };
   /** A full-service or mobilecoind wallet to migrate: see `takeOver`. */
   readonly takesOver?: ForeignWallet;
@@ -21,7 +24,10 @@ export interface WalletService extends AsyncDisposable {
   readonly engine: WalletEngine;
   /** The URL of the JSON-RPC API, the feeds, `/ready` and `/metrics`. */
   readonly url: string;
-  /** Stops accepting calls, waits for the running ones and stores the state. Pending payments resume at the next start. */
+  /**
+   * Stops accepting calls, waits for in-flight calls to finish and stores the state. Pending payments resume at the
+   * next start.
+   */
   close(): Promise<void>;
 }
 

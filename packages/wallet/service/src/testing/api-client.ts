@@ -61,7 +61,9 @@ export class ApiClient {
   }
 }
 
-/** Adds block headers, which a local ledger has but the in-memory ledger lacks. */
+/**
+ * Wraps an engine so that its blocks have headers. A local ledger provides headers, but the in-memory ledger does not.
+ */
 function withHeaders(engine: WalletEngine): WalletEngine {
   const reads = engine.ledger;
   const ledger: WalletEngine["ledger"] = {

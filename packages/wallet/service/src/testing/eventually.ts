@@ -1,6 +1,6 @@
 import { vi } from "vitest";
 
-/** Waits until an expectation holds, however busy the machine is. */
+/** Retries an expectation until it passes, with enough time allowed for a heavily loaded machine. */
 export function eventually<T>(expectation: () => T | Promise<T>): Promise<T> {
   return vi.waitFor(expectation, { timeout: 60_000, interval: 20 });
 }

@@ -4,11 +4,11 @@ import { text } from "node:stream/consumers";
 export interface TestRequest {
   readonly method?: string;
   readonly headers?: Readonly<Record<string, string>>;
-  /** Sent as JSON by POST. */
+  /** A body to send as JSON in a POST request. */
   readonly json?: unknown;
 }
 
-/** Sends one request with exactly the given headers. `fetch` cannot set `Host`. */
+/** Sends one request with exactly the given headers. This helper is needed because `fetch` cannot set `Host`. */
 export function httpRequest(
   url: string,
   { json, method = json === undefined ? "GET" : "POST", headers }: TestRequest = {},

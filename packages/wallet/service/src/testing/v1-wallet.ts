@@ -14,7 +14,7 @@ export async function openV1Wallet(ledger: MemoryLedger = ledgerOfStrangers()) {
     engine,
     client,
     synced,
-    /** Imports an account that has one output of each value. */
+    /** Imports an account that is funded with one output for each entry in `values`. */
     async account(values: readonly bigint[] = [], mnemonic = generateMnemonic()) {
       const key = AccountKey.fromMnemonic(mnemonic);
       const { account }: Answer = await client.call("import_account", { mnemonic });

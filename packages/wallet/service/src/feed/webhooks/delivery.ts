@@ -89,7 +89,8 @@ export class Delivery {
       "webhook delivery failed",
     );
     const failed = { ...this.#progress, failures, failingSince, nextAttemptAt, lastFailure, isStopped };
-    // Keep the state in memory even if it cannot be stored, because it affects only the retry schedule.
+    // Keep the failure state in memory even if it cannot be stored. This is safe because it affects only the retry
+    // schedule.
     this.#progress = failed;
     await this.#store(failed).catch(() => {});
   }
@@ -105,7 +106,10 @@ export function startingAfter(cursor: string | undefined): Progress {
   return { ...nothing, cursor, failures: 0, lastFailure: undefined, isStopped: false };
 }
 
-/** Returns an error's message, or its code if it has none. Connection errors for several addresses have only a code. */
+/**
+ * Returns an error's message, or its code if the message is empty. If connections to several addresses of a host all
+ * fail, the resulting error has only a code.
+ */
 function describe(error: unknown): string {
   if (!(error instanceof Error)) return "unknown";
   return error.message || ("code" in error ? String(error.code) : error.name);

@@ -16,9 +16,9 @@ interface Answer {
 }
 
 /**
- * Posts a message to a webhook, following its redirect and private network settings.
+ * Posts a message to a webhook, honoring the webhook's settings for redirects and private networks.
  *
- * @throws Error if the message was not accepted. The error gives the reason, but never includes the response body.
+ * @throws Error if the message was not accepted. The error states the reason, but never includes the response body.
  */
 export async function postTo(
   { url, allowPrivate, redirects }: Pick<Webhook, "url" | "allowPrivate" | "redirects">,
@@ -38,7 +38,11 @@ export async function postTo(
   }
 }
 
-/** Returns the URL unchanged. @throws TypeError if it is not an HTTP or HTTPS URL, or if it contains credentials. */
+/**
+ * Validates a URL and returns it unchanged.
+ *
+ * @throws TypeError if it is not an HTTP or HTTPS URL, or if it contains credentials.
+ */
 export function requireWebUrl(url: URL): URL {
   if (url.protocol !== "https:" && url.protocol !== "http:")
     throw new TypeError("the webhook URL must use http or https");

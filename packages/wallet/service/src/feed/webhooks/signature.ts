@@ -12,7 +12,10 @@ export interface WebhookHeaders {
 
 const PREFIX = "whsec_";
 
-/** To prevent replays, a message is rejected if its timestamp differs from the current time by more than this. */
+/**
+ * The maximum difference between a message's timestamp and the current time. Messages outside this window are rejected
+ * to prevent replays.
+ */
 const TOLERANCE_SECONDS = 300;
 
 export function newWebhookSecret(): string {

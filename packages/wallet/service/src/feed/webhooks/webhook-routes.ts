@@ -27,7 +27,7 @@ const settingsRequest = z
     }),
   );
 
-/** Returns the routes with which operators manage webhooks. */
+/** Returns the routes that operators use to manage webhooks. */
 export function webhookRoutes(guard: Guard, webhooks: Webhooks): GuardedRoutes {
   return {
     "GET /webhooks": () => {

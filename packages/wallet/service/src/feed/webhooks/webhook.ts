@@ -5,7 +5,7 @@ import { milliseconds, oneOf, shortText } from "../../records/shapes.ts";
 export const TOPICS = ["deposits", "approvals", "accounts"] as const;
 export type Topic = (typeof TOPICS)[number];
 
-/** The settings with which an operator creates a webhook. */
+/** The settings that an operator specifies when creating a webhook. */
 export interface WebhookSettings {
   readonly url: string;
   readonly topic: Topic;
@@ -15,13 +15,13 @@ export interface WebhookSettings {
   readonly redirects: number;
   /** The cursor to start after. An empty string starts at the first event. By default, only future events are sent. */
   readonly after: string | undefined;
-  /** Whether to send all events again, under the same ids, if `after` cannot be resumed exactly. */
+  /** Whether to send all events again, with their original ids, if the feed cannot resume exactly from `after`. */
   readonly redeliver?: boolean | undefined;
 }
 
 export interface Webhook extends Omit<WebhookSettings, "after" | "redeliver"> {
   readonly id: string;
-  /** Milliseconds since the Unix epoch. */
+  /** The creation time, in milliseconds since the Unix epoch. */
   readonly createdAt: number;
 }
 
@@ -34,9 +34,9 @@ export interface StoredWebhook extends Webhook {
 export interface Progress {
   /** The cursor of the last delivered event. */
   readonly cursor: string | undefined;
-  /** Milliseconds since the Unix epoch. */
+  /** The time of the last successful delivery, in milliseconds since the Unix epoch. */
   readonly deliveredAt: number | undefined;
-  /** The number of consecutive failed attempts. The first was at `failingSince`. */
+  /** The number of consecutive failed attempts. `failingSince` is the time of the first of these failures. */
   readonly failures: number;
   readonly failingSince: number | undefined;
   readonly nextAttemptAt: number | undefined;

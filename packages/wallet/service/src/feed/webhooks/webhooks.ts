@@ -36,8 +36,8 @@ export interface WebhooksOptions {
 const ACCOUNTS_WEBHOOK = "accounts";
 
 /**
- * Delivers events to webhooks. Each has its own connection and progress, so a failing receiver does not delay the
- * others.
+ * Delivers events to webhooks. Each webhook has its own connection and progress, so a failing receiver does not delay
+ * deliveries to other receivers.
  */
 export class Webhooks implements AsyncDisposable {
   readonly #options: Required<Omit<WebhooksOptions, "accountsUrl">>;
@@ -95,7 +95,7 @@ export class Webhooks implements AsyncDisposable {
     return { webhook, secret };
   }
 
-  /** @throws WalletServiceError `WebhookNotFound` */
+  /** Removes a webhook. @throws WalletServiceError `WebhookNotFound` */
   async remove(id: string): Promise<void> {
     const delivery = this.#deliveryOf(id);
     await this.#stored.update((webhooks = []) => webhooks.filter((webhook) => webhook.id !== id));
@@ -105,7 +105,7 @@ export class Webhooks implements AsyncDisposable {
   }
 
   /**
-   * Retries immediately, even if the webhook was stopped. No event is skipped.
+   * Retries delivery to a webhook immediately, even if the webhook was stopped. No event is skipped.
    *
    * @throws WalletServiceError `WebhookNotFound`
    */

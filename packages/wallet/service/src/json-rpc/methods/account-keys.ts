@@ -15,8 +15,8 @@ import { fogInfoOf, fogInfoParameter } from "./fog-info.ts";
 /** Every account has subaddresses 0 and 1, as in full-service. */
 const MIN_NEXT_SUBADDRESS = 2n;
 /**
- * The maximum `next_subaddress_index` of an import. An import derives every earlier subaddress, and blocks other
- * imports in the meantime.
+ * The maximum `next_subaddress_index` of an account import. The limit exists because an import derives every subaddress
+ * below that index, and blocks other imports in the meantime.
  */
 const MAX_NEXT_SUBADDRESS = 10_000_000n;
 

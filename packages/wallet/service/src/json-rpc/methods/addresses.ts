@@ -22,12 +22,12 @@ import {
 import { pageOver } from "./paginate.ts";
 import { settled } from "./settled.ts";
 
-/** Returns whether two addresses have the same keys, whatever their Fog details. */
+/** Returns whether two addresses have the same keys, regardless of their Fog details. */
 export function hasSameKeys(a: PublicAddress, b: PublicAddress): boolean {
   return equalBytes(a.viewPublicKey, b.viewPublicKey) && equalBytes(a.spendPublicKey, b.spendPublicKey);
 }
 
-/** Returns the assigned address that has these keys. @throws WalletServiceError `AddressNotFound` */
+/** Returns the assigned address that has the same keys as `address`. @throws WalletServiceError `AddressNotFound` */
 export function findAssigned(engine: WalletEngine, address: PublicAddress): AssignedAddress {
   const found = engine.findAddress(address);
   if (found !== undefined && hasSameKeys(found.address, address)) return found;

@@ -10,10 +10,11 @@ const fields = { reportUrl: take.code, reportId: take.optional(take.code), autho
 export const fogInfoParameter = take.object(fields);
 
 /**
- * Validates `fog_info`, because an account with malformed Fog details cannot receive payments. Values often come from files, so
- * surrounding whitespace and line breaks in the key are ignored. Returns undefined for an empty URL, which means no Fog.
+ * Validates and converts `fog_info`. Validation matters because an account with malformed Fog details cannot receive
+ * payments. Values often come from files, so surrounding whitespace is ignored, as are line breaks in the key. Returns
+ * undefined if the URL is empty, which means that the account does not use Fog.
  *
- * @throws RpcError `InvalidParams`, naming the member
+ * @throws RpcError `InvalidParams`, with a message that identifies the invalid member
  */
 export function fogInfoOf(given: take.ValuesOf<typeof fields>): FogInfo | undefined {
   const reportUrl = given.reportUrl.trim();
@@ -32,7 +33,7 @@ export function fogInfoOf(given: take.ValuesOf<typeof fields>): FogInfo | undefi
 }
 
 function requireReportUrl(url: string): void {
-  // The URL parser skips some of these characters, but they would become part of the address.
+  // The URL parser ignores some of these characters, but they would still become part of the account's address.
   if (/[\s\p{C}]/u.test(url)) throw invalid("report_url", "contains whitespace or a control character");
   try {
     readServiceUri("fogReport", url);
@@ -45,7 +46,7 @@ function requireReportUrl(url: string): void {
   }
 }
 
-/** Returns undefined unless the text is exactly one public key. */
+/** Decodes a base64 SPKI public key to DER. Returns undefined unless the string holds exactly one public key. */
 function decodeSpki(text: string): Uint8Array | undefined {
   try {
     const der = base64.decode(text);

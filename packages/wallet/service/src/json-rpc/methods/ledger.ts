@@ -29,7 +29,11 @@ interface WholeBlock extends LedgerBlock {
   readonly header: Block;
 }
 
-/** @throws WalletServiceError `BlockNotFound`; RpcError `Unavailable` */
+/**
+ * Returns the block at an index, including its header.
+ *
+ * @throws WalletServiceError `BlockNotFound`; RpcError `Unavailable` if the ledger has no block headers
+ */
 async function blockAt(engine: WalletEngine, index: BlockIndex): Promise<WholeBlock> {
   const block = await engine.ledger.block(index);
   const { header } = block;

@@ -6,8 +6,8 @@ import { blockHeights, networkStatus, networkStatusModel } from "../models/netwo
 import { bool, decimal, listOf, model, object, plain, text } from "../values/results.ts";
 
 /**
- * Returns the total balances of all accounts. A payment comes from one account, so `maxSpendable` is that of the
- * richest account.
+ * Returns the total balances of all accounts. A payment can spend from only one account, so `maxSpendable` is the
+ * highest value of any single account, not the sum.
  */
 export function totalBalances(engine: WalletEngine): ReadonlyMap<bigint, TokenBalance> {
   const totals = new Map<bigint, TokenBalance>();
@@ -46,8 +46,8 @@ export function knownBlocks({ heights: { network, local }, accounts, syncStatus 
 }
 
 /**
- * The sync status. It is a separate member of the result, because full-service's clients require full-service's own
- * objects to have exactly the expected members.
+ * The serializer for the sync status. The status is a separate member of the result, because full-service clients
+ * require the objects that full-service defines to have exactly the expected members.
  */
 const syncStatusModel = model(
   "SyncStatus",

@@ -60,7 +60,7 @@ export function historyMemo(params: ValuesOf<typeof memoParameters>): OrderMemo 
   return { kind: "history", ...known({ senderSubaddress, paymentRequestId }) };
 }
 
-/** @throws RpcError `InvalidParams` if the memo is not 64 bytes long */
+/** Returns the payee and memo of a burn. @throws RpcError `InvalidParams` if the memo is not 64 bytes long */
 export function burnOrder({ amount, redemptionMemoHex }: ValuesOf<typeof burnParameters>): {
   readonly payees: readonly Payee[];
   readonly memo: OrderMemo;
@@ -80,7 +80,11 @@ export interface AccountOrder {
   readonly order: ServiceOrder;
 }
 
-/** @throws RpcError `InvalidParams`, `Resyncing`; WalletServiceError `AccountNotFound`, `AddressNotFound` */
+/**
+ * Converts request parameters to a payment order, and looks up the paying account.
+ *
+ * @throws RpcError `InvalidParams`, `Resyncing`; WalletServiceError `AccountNotFound`, `AddressNotFound`
+ */
 export async function orderOf(
   engine: WalletEngine,
   params: Pick<OrderValues, "accountId"> & Partial<OrderValues>,
@@ -103,7 +107,7 @@ export async function orderOf(
   };
 }
 
-/** Checks the requested block version, because nodes accept only transactions of the current one. */
+/** Checks that the requested block version is the current version, because nodes reject transactions for any other. */
 async function requireBlockVersion(engine: WalletEngine, wanted: bigint | undefined): Promise<void> {
   if (wanted === undefined) return;
   const { blockVersion } = await engine.networkState();
@@ -125,7 +129,10 @@ function spendSubaddressOf(
   throw new RpcError("InvalidParams", "spend_subaddress belongs to another account");
 }
 
-/** Returns the requested fee, by default in the payment's token. Returns undefined to use the network's minimum fee. */
+/**
+ * Returns the requested fee. The fee token defaults to the payment's token. Returns undefined if the network's minimum
+ * fee should be used.
+ */
 async function feeOf(
   engine: WalletEngine,
   { feeValue, feeTokenId }: Partial<OrderValues>,

@@ -1,6 +1,6 @@
 import type { Page, ServiceAccount } from "../../engine/engine.ts";
 
-/** Returns one page of the concatenated lists of several accounts. */
+/** Concatenates the lists of several accounts, and returns one page of the combined list. */
 export function pageOver<T>(
   accounts: readonly ServiceAccount[],
   {

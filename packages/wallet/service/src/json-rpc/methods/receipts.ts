@@ -83,7 +83,7 @@ export function checkReceiptAt(
     return pending;
   const { viewPrivateKey } = settled(engine, accountId).secrets().viewAccountKey;
   const status = statusOf(receipt, txo, viewPrivateKey);
-  // The payer's account can reach the block before the payee's does.
+  // The payer's account may scan the block before the payee's account does.
   const isUnscanned = status === "TransactionSuccess" && txo.receivedBlockIndex === undefined;
   return isUnscanned ? pending : { receiptTransactionStatus: status, txo };
 }

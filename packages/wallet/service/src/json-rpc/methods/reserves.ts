@@ -19,8 +19,8 @@ import { hex, omitIfUndefined, text } from "../values/results.ts";
 const MAX_PROOF_BYTES = 64 * 1024;
 
 /**
- * The amount that a proof of reserve demands. A proof is an offer, and no one can hold this much of a token, so the
- * offer cannot be accepted.
+ * The amount that a proof of reserve requests in exchange. A proof is technically a swap offer, but no one can hold
+ * this much of a token, so the offer can never be accepted.
  */
 const MAX_AMOUNT = (1n << 64n) - 1n;
 

@@ -2,7 +2,11 @@ import type { ServiceAccount, WalletEngine } from "../../engine/engine.ts";
 import { RpcError } from "../error.ts";
 import { plainText } from "../full-service-errors.ts";
 
-/** Returns an account that is not being rescanned. @throws RpcError `Resyncing`; WalletServiceError `AccountNotFound` */
+/**
+ * Returns an account after checking that it is not being rescanned.
+ *
+ * @throws RpcError `Resyncing`; WalletServiceError `AccountNotFound`
+ */
 export function settled(engine: WalletEngine, accountId: string): ServiceAccount {
   const account = engine.account(accountId);
   if (!account.isResyncing) return account;

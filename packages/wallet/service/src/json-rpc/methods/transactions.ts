@@ -38,7 +38,12 @@ async function build(order: AccountOrder) {
   return { txProposal, transactionLogId: txProposal.log.id };
 }
 
-/** @throws RpcError `InvalidParams` if the account is view-only, or if the idempotency key was paid elsewhere. */
+/**
+ * Builds and signs a transaction.
+ *
+ * @throws RpcError `InvalidParams` if the account is view-only, or if the payment with this idempotency key was already
+ * sent and its transaction is not stored in this service.
+ */
 export async function buildSigned({ account, order }: AccountOrder): Promise<SignedTransaction> {
   if (account.kind !== "full") throw viewOnly();
   const built = await account.build(order);
@@ -50,8 +55,8 @@ export async function buildSigned({ account, order }: AccountOrder): Promise<Sig
 }
 
 /**
- * Builds and submits a payment. The proposal is undefined if the payment with this idempotency key was sent elsewhere
- * or before a restore.
+ * Builds and submits a payment. The returned proposal is undefined if the payment with this idempotency key was already
+ * sent, either by another wallet or before this service was restored from a backup.
  */
 export async function buildAndSubmit(
   { account, order }: AccountOrder,

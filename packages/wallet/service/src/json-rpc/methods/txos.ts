@@ -51,8 +51,9 @@ const txoQuery = {
 };
 
 /**
- * Lists the outputs that an address, an account or all accounts received, newest first. As in full-service, outputs sent to
- * others appear only under the statuses `created` and `secreted`, and at the end of the list for all accounts without a status.
+ * Lists the outputs received by an address, an account or all accounts, newest first. As in full-service, outputs sent
+ * to others are included in only two cases: if the status filter is `created` or `secreted`, or if all accounts are
+ * listed without a status filter. In the second case, they appear at the end of the list.
  */
 export function findTxos(
   engine: WalletEngine,
@@ -70,7 +71,7 @@ export function findTxos(
   const end = offset + limit;
   if (filter.status === "created" || filter.status === "secreted") {
     const sent = accounts.flatMap((account) => account.txos({ ...wanted, limit: end })).slice(offset, end);
-    // The payee may be another account of this service, which knows more about the output.
+    // The payee may be another account in this service. If so, that account has more details about the output.
     return sent.map(({ txOut: { publicKey } }) => engine.txo({ publicKey }));
   }
   const received = { ...wanted, receivedOnly: true };

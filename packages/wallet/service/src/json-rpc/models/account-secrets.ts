@@ -10,8 +10,8 @@ import type { AccountSecrets, ServiceAccount } from "../../engine/engine.ts";
 import { bool, decimal, hex, model, nullable, serialized, text, wrappedHex } from "../values/results.ts";
 
 /**
- * Serializes a recovery phrase in standard form. The phrase is stored as it was typed, and other wallets may not accept
- * that form.
+ * Serializes a recovery phrase in normalized form. The phrase is stored exactly as it was typed, and other wallets may
+ * not accept it without normalization.
  */
 export const recoveryPhrase = serialized(z.string(), (phrase: string) =>
   mnemonicFromEntropy(mnemonicEntropy(phrase)),
@@ -45,7 +45,10 @@ export const viewAccountKeyModel = model(
   }),
 );
 
-/** The secrets with which anyone can spend from the account, or view it if it is view-only. */
+/**
+ * The serializer for an account's secrets. Anyone who has them can spend from the account or, for a view-only account,
+ * view its activity.
+ */
 export const accountSecretsModel = model(
   "AccountSecrets",
   {

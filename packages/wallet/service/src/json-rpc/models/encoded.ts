@@ -4,12 +4,12 @@ import { z } from "zod";
 import { bytes, type Parameter } from "../values/parameters.ts";
 import { hexSchema, type Result, serialized } from "../values/results.ts";
 
-/** Returns the serializer of a protobuf message in hex. */
+/** Returns a serializer that writes a protobuf message as hex. */
 export function encoded<T>(codec: Codec<T>): Result<T> {
   return serialized(hexSchema, (value: T) => bytesToHex(codec.encode(value)));
 }
 
-/** Returns the schema of a parameter that is a protobuf message in hex. */
+/** Returns the schema for a parameter that holds a hex-encoded protobuf message. */
 export function decoded<T>(codec: Codec<T>, maxBytes: number): Parameter<T> {
   return bytes(maxBytes).transform((message, context) => {
     try {

@@ -50,7 +50,7 @@ const outputModel = model(
   }),
 );
 
-/** A built transaction that is signed, with its inputs and outputs. */
+/** A signed transaction, with its inputs and outputs. */
 export type SignedTransaction = BuiltTransaction & { readonly tx: Tx };
 
 export const txProposalModel = model(
@@ -96,7 +96,7 @@ export const unsignedTxProposalModel = model(
 const MAX_TX_BYTES = 4 * 1024 * 1024;
 const MAX_OUTPUTS = 16;
 
-/** The fields that are read from a proposal that a caller sends back. */
+/** The schema for a proposal that a caller sends back. It lists only the fields that the service reads. */
 export const txProposalParameter = take.object(
   {
     txProto: decoded(txCodec, MAX_TX_BYTES),

@@ -7,7 +7,8 @@ export function addPages(app: HttpApp, pages: Pages): void {
     const [method = "", path = ""] = name.split(" ");
     return { method, path: routePath(path), listener };
   });
-  // Hono routes HEAD as GET, so dedicated HEAD listeners are added first and pass on other requests.
+  // Hono routes HEAD requests as GET. Dedicated HEAD listeners are therefore added first, and they pass any other
+  // request to the next handler.
   for (const { path, listener } of entries.filter(({ method }) => method === "HEAD")) {
     const route = listenerRoute(listener);
     app.get(path, (c, next) => (c.env.incoming.method === "HEAD" ? route(c, next) : next()));

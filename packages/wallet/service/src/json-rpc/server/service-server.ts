@@ -3,23 +3,29 @@ import { type HttpServer, type HttpServerOptions, startHttpServer } from "@mobil
 
 /** The options that the wallet service's HTTP ports have in common. */
 export interface ServiceServerOptions {
-  /** Default: `127.0.0.1`, because anyone who can reach a service without API keys can spend its funds. */
+  /**
+   * The address to listen on. Defaults to `127.0.0.1`, because anyone who can reach a service that has no API keys can
+   * spend its funds.
+   */
   readonly host?: string;
-  /** Default: 9090. 0 selects a free port. */
+  /** The port to listen on. Defaults to 9090. Pass 0 to select a free port. */
   readonly port?: number;
   /** Origins whose web pages may send requests, such as `https://shop.example`, or `*` for all. Default: none. */
   readonly allowedOrigins?: readonly string[];
-  /** Host names that work without an API key, in addition to IP addresses, `localhost` and single-label names; or `*` for all. */
+  /**
+   * The host names that clients may use without an API key, or `*` to allow all. IP addresses, `localhost` and
+   * single-label names are always allowed.
+   */
   readonly allowedHosts?: readonly string[];
   readonly logger?: Logger;
 }
 
-/** Starts one of the wallet service's HTTP ports. @throws ServiceError `Listen`, `AccessPolicy` */
+/** Starts one of the wallet service's HTTP servers. @throws ServiceError `Listen`, `AccessPolicy` */
 export async function startServiceServer(
   { host = "127.0.0.1", port = 9090, allowedOrigins, allowedHosts = [], logger }: ServiceServerOptions,
   served: Pick<HttpServerOptions, "app" | "upgrades" | "acceptsAnyHost">,
 ): Promise<HttpServer> {
-  // The name on which the operator chose to listen is part of the server's own URL.
+  // Also allow the host name that the server listens on, because it is part of the server's own URL.
   const hosts = host === "" ? allowedHosts : [host, ...allowedHosts];
   const server = await startHttpServer({
     host,

@@ -11,7 +11,8 @@ import { accountV1Model } from "./models-v1.ts";
 const createParameters = {
   name: take.optional(take.text),
   fogReportUrl: take.withDefault(take.code, ""),
-  // Deprecated in full-service, which accepts and ignores it. Using it would derive different addresses.
+  // This parameter is deprecated in full-service, which accepts and ignores it. Honoring it would produce different
+  // addresses.
   fogReportId: take.optional(take.code),
   fogAuthoritySpki: take.withDefault(take.text, ""),
 };

@@ -66,7 +66,8 @@ export const addressMethodsV1 = [
     result: { b58Type: text, data: mapOf(text) },
     run(_context, { b58Code }) {
       const { b58Type, data } = describeCode(b58Code);
-      // v1 has no token ids, but a request for another token must not look like a request for MOB.
+      // v1 has no token ids, so omit the id for MOB. Keep any other token id, so that a request for another token does
+      // not look like a request for MOB.
       const isImplied = (name: string, value: string) => name === "token_id" && value === `${MOB_TOKEN_ID}`;
       return { b58Type, data: [...data].filter(([name, value]) => !isImplied(name, value)) };
     },

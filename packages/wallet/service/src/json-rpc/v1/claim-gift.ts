@@ -20,8 +20,9 @@ import { findAssigned } from "../methods/addresses.ts";
 import { giftLabel, statusOfGift } from "./gift-status.ts";
 
 /**
- * Pays a gift, less the fee, to `address` and returns the id of the new output. By default, it assigns a new address of
- * `account`. Callers credit a customer when this succeeds, so it fails once the ledger shows the gift as claimed.
+ * Pays the value of a gift, minus the fee, to `address` and returns the id of the new output. If `address` is
+ * undefined, a new address is assigned in `account`. Callers credit a customer when this call succeeds, so it fails if
+ * the ledger already shows the gift as claimed.
  *
  * @throws SdkError `GiftUnavailable`, `InsufficientFunds`, and any error from `ServiceAccount.claimGift`
  */
@@ -33,7 +34,8 @@ export async function claimGift(
 ): Promise<string> {
   const content = readPrintable(code);
   if (content.kind !== "transferPayload") {
-    // full-service cannot read the SDK's own gift codes, which only an account with a spend key can claim.
+    // This is a gift code in the SDK's own format, which full-service cannot read. Only an account with a spend key can
+    // claim it.
     const assigned = address && findAssigned(engine, address);
     return claimInto(engine.account(assigned?.accountId ?? account.id), code, assigned?.subaddressIndex);
   }
@@ -53,7 +55,10 @@ export async function claimGift(
     : sweep(engine, payload, output, recipient);
 }
 
-/** Returns the address of the account's earlier claim of this gift, so that a retry does not assign another one. */
+/**
+ * Returns the recipient address of the account's earlier claim of this gift, if any, so that a retry does not assign a
+ * second address.
+ */
 function earlierRecipient(
   engine: WalletEngine,
   { id: accountId }: ServiceAccount,
@@ -76,7 +81,10 @@ async function claimInto(
   throw unavailable("claimed");
 }
 
-/** Spends a gift with its own keys to an address that no account here can spend from. The claim is not tracked. */
+/**
+ * Uses a gift's own keys to send its funds to an address that no account in this service can spend from. The claim is
+ * not tracked.
+ */
 async function sweep(
   engine: WalletEngine,
   payload: TransferPayload,

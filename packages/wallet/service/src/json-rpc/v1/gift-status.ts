@@ -27,7 +27,11 @@ export function readTransferCode(code: string): TransferPayload {
   );
 }
 
-/** Returns the gift's output among `outputs`. @throws SdkError `InvalidGift` if it is missing or the code does not open it */
+/**
+ * Finds and decrypts the gift's output among `outputs`.
+ *
+ * @throws SdkError `InvalidGift` if the output is missing or the code's keys do not match it
+ */
 export function openGift(payload: TransferPayload, outputs: readonly TxOut[]): UnspentTxOut {
   const txOut = outputs.find(({ publicKey }) => equalBytes(publicKey, payload.txOutPublicKey));
   const output = txOut && openUnspentTxOut(transferPayloadAccountKey(payload), txOut, DEFAULT_SUBADDRESS);
@@ -47,7 +51,10 @@ export async function statusOfGift(ledger: LedgerReads, payload: TransferPayload
   return { state: spentIn === undefined ? "GiftCodeAvailable" : "GiftCodeClaimed", output };
 }
 
-/** Returns the JSON with which full-service labels a gift's transaction log and the address that claims it. */
+/**
+ * Returns the JSON label that full-service attaches to a gift's transaction log and to the address that claims the
+ * gift.
+ */
 export function giftLabel({ memo }: TransferPayload): string {
   return JSON.stringify({ gift_code_memo: memo });
 }

@@ -10,7 +10,10 @@ import { receiptMethodsV1 } from "./receipts-v1.ts";
 import { transactionLogMethodsV1 } from "./transaction-logs-v1.ts";
 import { txoMethodsV1 } from "./txos-v1.ts";
 
-/** v2 methods whose parameters and results include those of the v1 method with the same name. */
+/**
+ * The v2 methods that v1 reuses. Their parameters and results are supersets of those of the v1 methods with the same
+ * names.
+ */
 const SHARED_WITH_V2: ReadonlySet<string> = new Set<MethodName>([
   "get_block",
   "get_mc_protocol_transaction",
@@ -21,7 +24,7 @@ const SHARED_WITH_V2: ReadonlySet<string> = new Set<MethodName>([
   "version",
 ]);
 
-/** Deprecated method names that full-service still accepts, by current name. */
+/** Deprecated method names that full-service still accepts, keyed by the method's current name. */
 const ALIASES: ReadonlyMap<string, MethodName> = new Map<MethodName, MethodName>([
   ["get_addresses_for_account", "get_all_addresses_for_account"],
   ["get_transaction_logs_for_account", "get_all_transaction_logs_for_account"],

@@ -11,7 +11,7 @@ const EMPTY_BALANCE: TokenBalance = {
   orphaned: 0n,
 };
 
-/** Returns a value in picoMOB as an amount. v1 predates other tokens. */
+/** Converts a value in picoMOB to a MOB amount. v1 has no token ids, because it predates other tokens. */
 export function inMob(value: bigint): Amount {
   return { value, tokenId: MOB_TOKEN_ID };
 }

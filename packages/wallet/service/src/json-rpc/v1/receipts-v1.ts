@@ -43,8 +43,9 @@ const receiptParameter = take.object(
 );
 
 /**
- * Returns the masked amount that a receipt states. Clients that predate tokens, such as forest, send only the commitment
- * and the masked value, so the other two fields come from the output. The commitment still binds the token.
+ * Returns the masked amount in a receipt. Clients that predate tokens, such as forest, send only the commitment and the
+ * masked value, so the other two fields are copied from the output. The token is still verified, because the commitment
+ * depends on it.
  */
 function statedAmount(
   { version, maskedTokenId, ...amount }: take.ValuesOf<typeof amountFields>,

@@ -89,9 +89,10 @@ function outputSummary({ txoId, recipient, amount, publicKey }: LoggedOutput): W
   };
 }
 
-/** Returns the v1 logs of those outputs that an account received. Each log has the id of its output. */
+/** Returns a v1 log for each of the given outputs that an account received. Each log uses the id of its output. */
 export function receivedLogs(engine: WalletEngine, txos: readonly Txo[]): readonly TransactionLogV1[] {
-  // Deriving and encoding an address costs far more than the rest of a log, and many outputs share one.
+  // Cache the addresses. Deriving and encoding an address costs far more than the rest of a log, and many outputs have
+  // the same address.
   const addresses = new Map<string, string | undefined>();
   return txos.flatMap((txo) => {
     const { accountId, subaddressIndex } = txo;
@@ -132,8 +133,8 @@ function receivedLog(txo: Txo, accountId: string, assignedAddressId: string | un
 /** Returns the output with this id, or undefined if no account has received or created it. */
 export function findTxoById(engine: WalletEngine, id: string): Txo | undefined {
   const txo = unless("TxoNotFound", () => engine.txo({ id }));
-  // Check the id, because the engine also looks up created outputs by public key, which is the id of their transaction
-  // log.
+  // The engine can also find a created output by its public key, which doubles as the id of its transaction log.
+  // Compare the ids to exclude such a match.
   return txo?.id === id ? txo : undefined;
 }
 

@@ -15,7 +15,10 @@ import {
   transactionLogV1Model,
 } from "./transaction-log-v1.ts";
 
-/** Returns logs by id: the received MOB outputs, newest first, and then the sent transactions, newest first. */
+/**
+ * Returns the matching logs, keyed by id. The logs of received MOB outputs come first, followed by those of sent
+ * transactions. Each group is sorted newest first.
+ */
 function findLogs(
   engine: WalletEngine,
   received: Parameters<typeof findTxos>[1],

@@ -8,7 +8,7 @@ export function documentedAs<Schema extends z.ZodType>(schema: Schema, replaceme
   return schema;
 }
 
-/** Returns the JSON Schema of the JSON that `schema` accepts. */
+/** Returns a JSON Schema that describes the input that `schema` accepts. */
 export function jsonSchemaOf(schema: z.ZodType): object {
   const { $schema: _dialect, ...described } = z.toJSONSchema(schema, {
     io: "input",

@@ -7,8 +7,8 @@ import { variant } from "../full-service-errors.ts";
 import { jsonName } from "./json.ts";
 import { documentedAs } from "./json-schema.ts";
 
-// Zod schemas for request parameters. Each error message is worded to follow the parameter's path. No message quotes
-// the value, which may be a secret.
+// Zod schemas for request parameters. Each error message is worded so that the parameter's path can be prepended to it.
+// Messages never quote the value, which may be a secret.
 
 /** The schema of a parameter that is parsed into a `T`. */
 export type Parameter<T> = z.ZodType<T>;
@@ -48,7 +48,7 @@ export const u64: Parameter<bigint> = z
   .transform(BigInt)
   .refine((value) => value <= MAX_U64, NOT_U64);
 
-/** A JSON integer. A decimal string is accepted too. */
+/** Returns the schema for a JSON integer of at least `min`. A decimal string is also accepted. */
 function integerFrom(min: bigint) {
   const message = `is not an integer in the range ${min}..${MAX_U64}`;
   return z.preprocess(
@@ -70,7 +70,8 @@ export const count: Parameter<number> = integerFrom(0n)
 
 /** Returns the schema of a hex string of up to `maxLength` bytes. */
 export function bytes(maxLength: number): Parameter<Uint8Array> {
-  // The published pattern has a repeated group, which overflows the regex engine's stack on megabytes of input.
+  // Do not validate with the published pattern. It has a repeated group, which overflows the regex engine's stack on
+  // megabytes of input.
   return string
     .refine((digits) => digits.length <= 2 * maxLength, `has more than ${maxLength} bytes`)
     .refine((digits) => digits.length % 2 === 0 && /^[0-9a-fA-F]*$/.test(digits), "is not hex")
@@ -86,7 +87,10 @@ export const bytes32: Parameter<Uint8Array> = z
   )
   .transform((digits) => hexToBytes(digits.slice(-64)));
 
-/** Returns a schema that converts the value of `inner`, and fails with `message` if `convert` returns undefined. */
+/**
+ * Returns a schema that parses a value with `inner` and then passes it to `convert`. Parsing fails with `message` if
+ * `convert` returns undefined.
+ */
 export function converted<From, To>(
   inner: Parameter<From>,
   convert: (value: From) => To | undefined,
@@ -106,7 +110,7 @@ export const address: Parameter<PublicAddress> = converted(code, readAddress, NO
   description: "A public address as a printable code.",
 });
 
-/** Decodes a printable address. Returns undefined if the string is not one. */
+/** Decodes a printable address. Returns undefined if the string is not a valid address. */
 function readAddress(text: string): PublicAddress | undefined {
   try {
     const content = decodePrintable(text);
@@ -131,7 +135,7 @@ export function withDefault<T>(inner: Parameter<T>, fallback: T): Parameter<T> {
 }
 
 export function listOf<T>(inner: Parameter<T>, maxItems = MAX_LIST_LENGTH): Parameter<readonly T[]> {
-  // Zod's own `max` runs only after every item has been parsed.
+  // Check the length first, because Zod's own `max` runs only after every item has been parsed.
   return z.preprocess((value, context) => {
     if (Array.isArray(value) && value.length > maxItems) context.addIssue(`has more than ${maxItems} items`);
     return value;
@@ -189,7 +193,11 @@ function missingMessage(key: string, members: ReadonlyMap<string, unknown>): str
   return similar === undefined ? "is missing" : `is missing (is ${similar} a misspelling of it?)`;
 }
 
-/** Parses the `params` of a request. @throws RpcError `InvalidRequest`, naming the first invalid parameter */
+/**
+ * Parses the `params` of a request.
+ *
+ * @throws RpcError `InvalidRequest`, with a message that identifies the first invalid parameter
+ */
 export function parseParams<T>(schema: Parameter<T>, params: unknown): T {
   const parsed = schema.safeParse(params);
   if (parsed.success) return parsed.data;

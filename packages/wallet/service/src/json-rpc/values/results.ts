@@ -5,13 +5,13 @@ import { type Json, jsonName } from "./json.ts";
 import { documentedAs } from "./json-schema.ts";
 
 /**
- * A serializer and the zod schema of its output. The schema types the serializer and is published in the OpenRPC document.
- * Only tests validate responses against it: in production that would slow down large responses, and could turn a
- * payment that was already submitted into an error.
+ * A serializer and the zod schema of its output. The schema determines the serializer's type and is published in the
+ * OpenRPC document. Only tests validate responses against the schema. In production, validation would slow down large
+ * responses, and could return an error for a payment that was already submitted.
  */
 export interface Result<T> {
   readonly schema: z.ZodType;
-  /** Whether an object omits this member if its value is undefined. */
+  /** Whether this member is omitted from the enclosing object if its value is undefined. */
   readonly omitsUndefined?: boolean;
   readonly write: (value: T) => Json;
 }
@@ -44,14 +44,17 @@ export const integer = plain(documentedAs(z.union([z.bigint(), z.number()]), z.b
 
 export const decimalSchema = z.string().regex(/^[0-9]+$/);
 
-/** A 64-bit integer as a string, because clients that parse numbers as floats would round it. */
+/** Serializes a 64-bit integer as a string, because clients that parse numbers as floats would round it. */
 export const decimal = serialized(decimalSchema, (value: bigint | number) => value.toString());
 
 export const hexSchema = z.string().regex(/^([0-9a-f]{2})*$/);
 
 export const hex = serialized(hexSchema, (bytes: Uint8Array) => bytesToHex(bytes));
 
-/** Bytes as the only field of a protobuf message (`0a`, the length, the bytes), which is how full-service stores keys. */
+/**
+ * Serializes bytes as a hex-encoded protobuf message with a single field: `0a`, the length, then the bytes.
+ * full-service stores keys in this format.
+ */
 export const wrappedHex = serialized(
   z.string().regex(/^0a([0-9a-f]{2})+$/),
   (bytes: Uint8Array) => `0a${bytes.length.toString(16).padStart(2, "0")}${bytesToHex(bytes)}`,
@@ -71,7 +74,7 @@ export function nullable<T>({ schema, write }: Result<T>): Result<T | undefined>
   return { schema: schema.nullable(), write: (value) => (value === undefined ? null : write(value)) };
 }
 
-/** Omits the member from its object if the value is undefined. */
+/** Returns a serializer whose member is omitted from the enclosing object if the value is undefined. */
 export function omitIfUndefined<T>(inner: Result<T>): Result<T | undefined> {
   return { ...nullable(inner), schema: inner.schema.optional(), omitsUndefined: true };
 }
@@ -80,7 +83,7 @@ export function listOf<T>({ schema, write }: Result<T>): Result<readonly T[]> {
   return { schema: z.array(schema), write: (values) => values.map(write) };
 }
 
-/** Writes an object keyed by name, id or token id. */
+/** Returns the serializer for an object that is keyed by name, id or token id. */
 export function mapOf<T>({ schema, write }: Result<T>): Result<Iterable<readonly [string | bigint, T]>> {
   return {
     schema: z.record(z.string(), schema),
@@ -105,7 +108,10 @@ export function object<Fields extends Results>(fields: Fields): Result<WrittenBy
   };
 }
 
-/** Returns the serializer of an object that is a named component of the OpenRPC document. `view` selects its members. */
+/**
+ * Returns the serializer for an object that is published as a named component of the OpenRPC document. `view` extracts
+ * the object's members from the value.
+ */
 export function model<Fields extends Results, T>(
   title: string,
   fields: Fields,

@@ -9,8 +9,9 @@ import { Row } from "./row.ts";
 import { decryptDatabase, isPlainDatabase } from "./sqlcipher.ts";
 
 /**
- * Reads the database of full-service 2, which must not be running. It works on a copy in the temporary directory,
- * because SQLite would create files next to the original. Disposing of the result deletes the copy.
+ * Reads a full-service 2 database. full-service must not be running. This function reads a copy in the temporary
+ * directory, because SQLite would otherwise create files next to the original. Disposing of the result deletes the
+ * copy.
  *
  * @param path The file that `MC_WALLET_DB` specifies.
  * @param passphrase The value of `MC_PASSWORD`, if the database is encrypted.
@@ -40,7 +41,7 @@ export function readFullService(path: string, passphrase = ""): ForeignWallet {
   return { accounts, gifts, monitors: [], attempts: [], [Symbol.dispose]: () => opened.dispose() };
 }
 
-/** @throws WalletServiceError `SourceUnsupported` */
+/** Checks that the database has full-service 2's schema. @throws WalletServiceError `SourceUnsupported` */
 function requireKnownTables(database: DatabaseSync): void {
   const columns = new Set(
     rowsOf(database, "SELECT name FROM pragma_table_info('accounts')").map((row) => row.text("name")),

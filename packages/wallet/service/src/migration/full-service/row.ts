@@ -22,7 +22,7 @@ export class Row {
     return value;
   }
 
-  /** Reads an unsigned integer, which SQLite stores as a signed one. */
+  /** Reads an unsigned 64-bit integer, which SQLite stores as a signed integer. */
   u64(name: string): bigint {
     const value = this.#values[name];
     if (typeof value !== "bigint") throw unexpected(name, "a number");

@@ -14,7 +14,7 @@ const KEY_ROUNDS = 256_000;
 const MAC_KEY_ROUNDS = 2;
 const MAC_SALT_MASK = 0x3a;
 
-/** The header of an unencrypted database. An encrypted one has its salt in this position. */
+/** The header of an unencrypted database. An encrypted database stores its salt in this position instead. */
 const PLAIN_HEAD = Buffer.from("SQLite format 3\0", "latin1");
 
 const LOG_HEADER_LENGTH = 32;
@@ -28,7 +28,8 @@ export function isPlainDatabase(path: string): boolean {
 /**
  * Writes a decrypted copy of a SQLCipher database, including the committed changes in its write-ahead log.
  *
- * @throws WalletServiceError `WrongPassphrase`, also if the file is not a SQLCipher database; `SourceDamaged`
+ * @throws WalletServiceError `WrongPassphrase` if the passphrase is wrong or the file is not a SQLCipher database;
+ * `SourceDamaged`
  */
 export function decryptDatabase(source: string, target: string, passphrase: string): void {
   const pages = new PageCipher(readAt(source, 0, SALT_LENGTH), passphrase);

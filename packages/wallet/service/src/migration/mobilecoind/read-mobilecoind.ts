@@ -12,7 +12,10 @@ import type { ForeignMonitor, ForeignWallet } from "../source-wallet.ts";
 const MONITORS = "mobilecoind_db:monitor_store:monitor_id_to_monitor_data";
 const UNSPENT = "mobilecoind_db:utxo_store:utxo_id_to_utxo";
 const ENCRYPTION = "db_crypto";
-/** The plaintext of the test value that `ENCRYPTION` holds if the database has a password. */
+/**
+ * The plaintext of the test value that is used to verify the password. An encrypted database stores its ciphertext in
+ * the `ENCRYPTION` table.
+ */
 const TEST_VALUE = utf8("true");
 
 const PASSWORD_LENGTH = 32;
@@ -78,7 +81,11 @@ function readTables(file: OldDataFile, password: Uint8Array): ForeignWallet {
   return { accounts: [], gifts: [], monitors, attempts, [Symbol.dispose]: () => {} };
 }
 
-/** @throws WalletServiceError `WrongPassphrase` */
+/**
+ * Verifies the password and returns a function that decrypts the database's values.
+ *
+ * @throws WalletServiceError `WrongPassphrase`
+ */
 function decryptionOf(file: OldDataFile, password: Uint8Array): (value: Uint8Array) => Uint8Array {
   const [encrypted] = file.table(ENCRYPTION);
   if (encrypted === undefined) return (value) => value;

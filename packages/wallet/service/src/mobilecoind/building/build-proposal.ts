@@ -32,7 +32,10 @@ export interface ProposalOrder {
   readonly feeTokenId: bigint;
   readonly terms: NetworkTerms;
   readonly changeSubaddress: bigint;
-  /** A memo builder for this transaction only. By default, the outputs get unused memos. */
+  /**
+   * A memo builder that must not be shared with another transaction. By default, the outputs have memos of the "unused"
+   * type.
+   */
   readonly memoBuilder?: MemoBuilder;
 }
 
@@ -86,7 +89,7 @@ export async function buildProposal(
     inputs,
     offers.map(({ offer }) => offer),
   );
-  // The change output needs a hint for the account's own Fog.
+  // Include the account's own address, because the change output also needs a Fog hint.
   const addresses = [account.defaultSubaddress, ...outlays.map(({ receiver }) => receiver)];
   const builder = new TransactionBuilder({
     blockVersion: blockVersion(terms.network.blockVersion),
@@ -120,7 +123,10 @@ export async function buildProposal(
   };
 }
 
-/** Returns what the account still owes in each token, by ascending token id. A negative value is change. */
+/**
+ * Returns the amount that the account still has to fund in each token, sorted by ascending token id. A negative value
+ * is a surplus that is returned as change.
+ */
 function balance(
   fee: Amount,
   outlays: readonly Outlay[],

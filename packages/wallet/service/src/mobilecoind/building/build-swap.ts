@@ -17,7 +17,7 @@ export interface SwapOrder {
   readonly changeSubaddress: bigint;
   /** The minimum partial fill, in smallest units of the input's token. Undefined for an all-or-nothing offer. */
   readonly minPartialFill: bigint | undefined;
-  /** The first block that cannot contain the swap. Undefined if the offer does not expire. */
+  /** The index of the first block in which the swap is no longer valid. Undefined if the offer does not expire. */
   readonly tombstoneBlock: bigint | undefined;
   readonly terms: NetworkTerms;
 }

@@ -7,7 +7,7 @@ import { failed } from "../errors.ts";
 /** The default number of blocks after which a transaction expires. */
 const TOMBSTONE_DISTANCE = 50n;
 
-/** The network state, fee and tombstone block for a transaction that is built now. */
+/** The current network state, and the fee and tombstone block to use for a new transaction. */
 export interface NetworkTerms {
   readonly network: NetworkState;
   readonly fee: bigint;
@@ -37,7 +37,7 @@ export async function networkTerms(
   };
 }
 
-/** Fetches the keys that encrypt Fog hints for these addresses. @throws SdkError `FogKeyUnavailable` */
+/** Fetches the keys that are needed to encrypt Fog hints for these addresses. @throws SdkError `FogKeyUnavailable` */
 export function fogResolverFor(
   engine: WalletEngine,
   { network, tombstoneBlock }: NetworkTerms,

@@ -44,7 +44,7 @@ export async function ringsOf(
   };
 }
 
-/** Returns the credentials that spend an account's output, which must be the first member of `ring`. */
+/** Returns the credentials for spending an account's output. The output must be the first member of `ring`. */
 export function credentialsOf(
   account: AccountKey,
   { subaddressIndex }: UnspentTxOut,

@@ -60,7 +60,7 @@ export function accountCalls(daemon: Daemon) {
   } satisfies Calls;
 }
 
-/** Runs `read`, and converts its coded errors to INVALID_ARGUMENT errors about `field`. */
+/** Runs `read`, and converts any coded error that it throws to an INVALID_ARGUMENT error for `field`. */
 export function valid<T>(field: string, read: () => T): T {
   try {
     return read();

@@ -148,7 +148,7 @@ function timestampOf({ signedAt }: LedgerBlock) {
     : { timestampResultCode: TimestampResultCode.TimestampFound, timestamp: signedAt };
 }
 
-/** @throws ConnectError NOT_FOUND */
+/** Checks that all of the outputs are in the ledger. @throws ConnectError NOT_FOUND */
 async function requireInLedger(ledger: WalletEngine["ledger"], txOuts: readonly TxOut[]): Promise<void> {
   for (const [i, txOut] of txOuts.entries()) {
     const exists = (await ledger.blockOfTxOut(txOut.publicKey)) !== undefined;

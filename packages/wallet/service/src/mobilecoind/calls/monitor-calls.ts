@@ -116,7 +116,7 @@ export function monitorCalls(daemon: Daemon) {
   } satisfies Calls;
 }
 
-/** Returns a monitor's unspent outputs. As in the reference, an unknown monitor has none. */
+/** Returns a monitor's unspent outputs. As in the reference implementation, an unknown monitor has no outputs. */
 async function outputsOf(
   daemon: Daemon,
   monitorId: Uint8Array,

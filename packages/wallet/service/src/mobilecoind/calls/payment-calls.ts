@@ -32,7 +32,8 @@ type PaymentOptions = Omit<SendPaymentRequest, "$typeName" | "$unknown" | "outla
 
 /** Returns the handlers that send payments. */
 export function paymentCalls(daemon: Daemon) {
-  // These payments select their own inputs, which are reserved only when they are submitted.
+  // Payments with a `tx_private_key` are queued, because they select their own inputs, and those inputs are not
+  // reserved until submission.
   const keyedPayments = new TaskQueue();
   const send = async (options: PaymentOptions, outlays: readonly Outlay[], context: HandlerContext) => {
     const open = await daemon.opened();
@@ -77,7 +78,7 @@ export function paymentCalls(daemon: Daemon) {
   } satisfies Calls;
 }
 
-/** Pays with the engine's coin selection, which waits for change if necessary. */
+/** Sends a payment using the engine's coin selection, which waits for pending change if necessary. */
 async function pay(
   engine: WalletEngine,
   monitor: Monitor,
@@ -100,7 +101,7 @@ async function pay(
 
 /**
  * Pays outlays that have a `tx_private_key`. That key determines the output, so the ledger accepts each outlay only
- * once, however often it is submitted.
+ * once, no matter how often it is submitted.
  */
 async function payOnce(
   open: OpenDaemon,
@@ -143,7 +144,7 @@ async function payOnce(
   return proposal;
 }
 
-/** Returns the `TxProposal` for a payment that the engine made. */
+/** Returns the `TxProposal` for a payment that the engine sent. */
 async function proposalOf(
   engine: WalletEngine,
   log: TransactionLog,

@@ -201,7 +201,8 @@ async function spendAll(
 }
 
 /**
- * Checks a signed transaction against the caller's limits and stores it. Call this before returning it to the caller.
+ * Checks a signed transaction against the client's limits and stores it. Call this function before returning the
+ * transaction to the client.
  */
 async function release(
   engine: WalletEngine,

@@ -33,9 +33,14 @@ const ROUTES: readonly Route[] = [
 ];
 
 export interface MobilecoindJsonOptions extends ServiceServerOptions {
-  /** A client of any mobilecoind, or a function that returns the client for a request's `X-API-KEY`. */
+  /**
+   * A client for any mobilecoind instance, or a function that returns the client to use for a request's `X-API-KEY`.
+   */
   readonly client: MobilecoindClient | ((apiKey: string | undefined) => MobilecoindClient);
-  /** The guard that checks those keys. With it, a caller without a valid key is rejected before the request body is read. */
+  /**
+   * The guard that checks API keys. If it is set, a caller without a valid key is rejected before the request body is
+   * read.
+   */
   readonly guard?: Authenticator;
 }
 
@@ -69,7 +74,8 @@ export function startMobilecoindJson(options: MobilecoindJsonOptions): Promise<H
       );
     });
   }
-  // Each route checks the host itself, because finding out whether keys are required may take a call.
+  // Each route checks the host itself, because determining whether API keys are required may need a call to
+  // mobilecoind.
   return startServiceServer(options, { app, acceptsAnyHost: () => true });
 }
 
@@ -103,8 +109,8 @@ async function isProtectedByKey(
 }
 
 /**
- * Rejects a request that has an idempotency key. mobilecoind's API does not support such keys, so a caller that relied
- * on one could pay twice.
+ * Rejects a request that has an idempotency key. mobilecoind's API does not support idempotency keys, so a caller that
+ * relied on them could pay twice.
  *
  * @throws HttpError `InvalidField`
  */

@@ -16,14 +16,14 @@ type Fields<Content> = {
 };
 
 /**
- * Returns a codec between JSON and a protobuf message. Fields that are not listed are never written, and get their default values when
- * read. An absent message is written as an empty one.
+ * Returns a codec between JSON and a protobuf message. Unlisted fields are omitted when encoding, and set to their
+ * default values when decoding. An undefined message is encoded as an empty message.
  */
 export function messageJson<Schema extends DescMessage>(
   schema: Schema,
   fields: Fields<Omit<MessageShape<Schema>, "$typeName" | "$unknown">>,
 ): z.ZodType<MessageShape<Schema>, Record<string, unknown>> {
-  // `Fields` has checked that each schema has the type of its field.
+  // The cast is safe because the `Fields` type ensures that each schema matches the type of its field.
   const entries = Object.entries(fields) as [string, readonly [string, z.ZodType]][];
   const json = z.object(Object.fromEntries(entries.map(([, field]) => field)));
   return z.codec(json, z.custom<MessageShape<Schema>>(), {
@@ -38,7 +38,7 @@ export function messageJson<Schema extends DescMessage>(
   });
 }
 
-/** Bytes of any length as hex digits. */
+/** The codec for a hex string of any length. */
 export const hex = z.codec(
   z.string().refine((digits) => digits.length % 2 === 0 && !/[^0-9a-f]/i.test(digits), {
     message: "must be bytes in hex",
@@ -74,7 +74,10 @@ export function orElse<T, Fallback extends T | undefined>(
   });
 }
 
-/** Returns a codec between names and an enum's values, which are the names' indices. A value without a name is written as the first name. */
+/**
+ * Returns a codec between names and enum values. Each name's index in `names` is its enum value. A value that has no
+ * name is encoded as the first name.
+ */
 export function enumJson<Value extends number>(names: readonly [string, ...string[]]): z.ZodType<Value> {
   return z.codec(z.enum(names), z.custom<Value>(), {
     decode: (name) => names.indexOf(name) as Value,

@@ -7,7 +7,10 @@ import { hex } from "./message-shape.ts";
 
 export type MobilecoindClient = Client<typeof MobilecoindAPI>;
 
-/** The values of a path's `:name` segments. Each method throws HttpError `InvalidField` for a value of another form. */
+/**
+ * The values of a path's `:name` segments. Each accessor throws HttpError `InvalidField` if the value is not in the
+ * expected format.
+ */
 export class PathValues {
   readonly #values: Readonly<Record<string, string>>;
 
@@ -37,7 +40,11 @@ export interface Route {
   readonly method: "GET" | "POST" | "DELETE";
   readonly path: string;
   readonly takesBody: boolean;
-  /** @throws HttpError `InvalidField` for an invalid path or body; ConnectError if the call fails */
+  /**
+   * Handles a request and returns the JSON response.
+   *
+   * @throws HttpError `InvalidField` for an invalid path or body; ConnectError if the call fails
+   */
   readonly answer: (client: MobilecoindClient, values: PathValues, body: unknown) => Promise<Json>;
 }
 

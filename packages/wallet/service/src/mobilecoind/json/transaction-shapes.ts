@@ -182,7 +182,7 @@ export const receiverReceiptJson = messageJson(Daemon.ReceiverTxReceiptSchema, {
   confirmationNumber: ["confirmation_number", hex],
 });
 
-/** The result of a payment, which its sender sends back to query the payment's status. */
+/** The codec for a payment's receipts. The sender passes them back to query the payment's status. */
 export const receiptsJson = messageJson(Daemon.SubmitTxResponseSchema, {
   senderTxReceipt: [
     "sender_tx_receipt",

@@ -16,9 +16,9 @@ const MAX_REPORTS = 10;
 const CALL_TIMEOUT_MS = 30_000;
 
 export interface T3ReportOptions {
-  /** Reports the payments of this mobilecoind's monitors. */
+  /** If set, the payments of this mobilecoind's monitors are reported. */
   readonly mobilecoind?: Mobilecoind;
-  /** Reports the payments that this engine's accounts receive, as full-service does. */
+  /** If set, the payments that this engine's accounts receive are reported, as in full-service. */
   readonly engine?: WalletEngine;
   /** The URI of the T3 service, of the form `t3://…`. */
   readonly uri: ServiceUri;
@@ -49,7 +49,10 @@ interface Source {
   readonly reportsSent: boolean;
 }
 
-/** Reports payments to T3, from each source's first block on. Delivery is at least once: a report is repeated if its response is lost. */
+/**
+ * Starts reporting payments to T3, beginning at each source's first block. Delivery is at least once: a report is sent
+ * again if its response is lost.
+ */
 export function startT3Reports(options: T3ReportOptions): AsyncDisposable {
   const { uri, apiKey, intervalMs = 5_000, logger } = options;
   const transport = grpcTransport(uri, { timeoutMs: CALL_TIMEOUT_MS });

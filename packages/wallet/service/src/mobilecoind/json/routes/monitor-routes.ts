@@ -35,7 +35,7 @@ const processedJson = messageJson(Api.ProcessedTxOutSchema, {
 /** The members of an encoded address, together with its printable code. */
 const addressWithCodeJson = z.record(z.string(), z.unknown());
 
-/** Routes that manage monitors and return what they found. */
+/** Routes that manage monitors and return their scan results. */
 export const monitorRoutes: readonly Route[] = [
   posted(
     "/monitors",

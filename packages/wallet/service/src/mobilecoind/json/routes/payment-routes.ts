@@ -90,7 +90,7 @@ export const paymentRoutes: readonly Route[] = [
   ),
 ];
 
-/** Returns only the receipts of a payment. */
+/** Waits for a payment and returns its receipts, without the rest of the response. */
 async function paid(payment: Promise<Api.SendPaymentResponse>): Promise<Api.SubmitTxResponse> {
   const { senderTxReceipt, receiverTxReceiptList } = await payment;
   return create(Api.SubmitTxResponseSchema, {
