@@ -74,7 +74,7 @@ export class Gifts {
     const { tokenId: token, note = "", idempotencyKey, ...waiting } = options;
     const { value, tokenId } = positiveAmount(amount, token);
     const { random, pay, source, sync, clock } = this.#core;
-    // The gift's code is derived from the spend key.
+    // The spend key is required, because the gift's code is derived from it.
     const account = requireSpendKey(this.#core.account);
     const id = idempotencyKeyOf(idempotencyKey, random);
     const intent: Intent = {
@@ -86,7 +86,7 @@ export class Gifts {
     const payment = await pay(intent, waiting);
     const blockIndex = await payment.confirmed(waiting);
     const gift = payment.transactionOutputs.find(({ role }) => role === "gift");
-    // The journal may know the outcome before this process has synced the block.
+    // The journal may report the payment's outcome before this process has synced the block that contains it.
     let cause: unknown;
     for (
       let hasSynced = false;
@@ -95,7 +95,7 @@ export class Gifts {
     ) {
       if (hasSynced) await pause(clock, source.pollInterval, waiting.signal);
       waiting.signal?.throwIfAborted();
-      // A retryable error would invite the caller to fund a second gift.
+      // Do not propagate a sync error, because a retryable error could lead the caller to fund a second gift.
       cause = await sync().catch((error: unknown) => error);
     }
     const output = gift && source.outputs.findByPublicKey(gift.publicKey);

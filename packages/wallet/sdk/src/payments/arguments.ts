@@ -6,13 +6,16 @@ import type { RandomBytes } from "@mobilecoin-ts/curve";
 import type { Amount } from "@mobilecoin-ts/transaction";
 import { SdkError } from "../error.ts";
 
-/** An amount: either a number of smallest units, as returned by `parseTokenAmount`, or such a number with its token. */
+/**
+ * An amount, given either as a bigint in smallest units (as returned by `parseTokenAmount`) or as an object with a
+ * value and a token id.
+ */
 export type AmountInput = bigint | Amount;
 
 const U64_LIMIT = 1n << 64n;
 
 /**
- * Returns an amount, which may be zero, with its token.
+ * Validates an amount and returns it with its token id. Zero is allowed.
  *
  * @param tokenId The token that the caller specified separately, if any.
  * @throws SdkError `InvalidPayment`.
@@ -75,8 +78,8 @@ export function requireFitsOutput(value: bigint): void {
 }
 
 /**
- * The prefix of randomly generated idempotency keys. It tells any later process that a retry by the caller would be a
- * new payment.
+ * The prefix of randomly generated idempotency keys. From this prefix, any process that later reads the payment knows
+ * that the caller supplied no key, so a retry by the caller would create a new payment.
  */
 const GENERATED = "generated-";
 
@@ -87,7 +90,8 @@ export function isGeneratedKey(key: string): boolean {
 /** Returns the caller's idempotency key, or a random one. @throws SdkError `InvalidPayment`. */
 export function idempotencyKeyOf(key: string | undefined, random: RandomBytes): string {
   if (key === undefined || key === null) return GENERATED + bytesToHex(random(16));
-  // Lone surrogates have no UTF-8 encoding, so two such keys could derive the same lock.
+  // Reject lone surrogates. They have no UTF-8 encoding, so two different keys that contain them could derive the same
+  // lock.
   if (typeof key === "string" && key !== "" && !/\p{Surrogate}/u.test(key)) return key;
   throw new SdkError(
     "InvalidPayment",

@@ -16,7 +16,8 @@ export async function examineAttempt(
   probes: boolean,
 ): Promise<BlockIndex | AttemptFailure | undefined> {
   const { owned } = ledger;
-  // A concurrent sync must not make the transaction look expired in blocks that were not examined.
+  // Read the block count once. Otherwise, a concurrent sync could advance it and make the transaction look expired
+  // based on blocks that were not examined.
   const { blockCount } = owned;
   const txOuts = prefixOf(built).outputs;
   const keyImages = spentKeyImages(built, owned);

@@ -16,10 +16,14 @@ export interface Attempt {
   /** The transaction hash in hex, or the prefix hash if the transaction is unsigned. */
   readonly id: string;
   readonly built: BuiltTransaction;
-  /** The legs in the order of the terms, followed by the other outputs. */
+  /**
+   * The transaction's outputs. The legs (the outputs that the payment's terms require) come first, in the order of the
+   * terms.
+   */
   readonly outputs: readonly RecordedOutput[];
   /**
-   * Whether a copy of the transaction has left the wallet. Proposals do not count while the payment is still pending.
+   * Whether a copy of the transaction has left the wallet. Proposing it to a node does not set this flag while the
+   * payment is still pending.
    */
   readonly isExposed: boolean;
   readonly failure: AttemptFailure | undefined;
@@ -40,7 +44,7 @@ export function newAttempt(
   return { id, built, outputs, isExposed, failure: undefined };
 }
 
-/** Returns the attempt for a transaction that was built outside the pipeline. */
+/** Creates the `Attempt` that describes a transaction built outside the payment pipeline. */
 export function externalAttempt(built: PreparedPayment): Attempt {
   const outputs = built.tx.prefix.outputs.map(({ publicKey }) => otherOutput("unknown", publicKey));
   return newAttempt(built, outputs, true);
@@ -62,14 +66,18 @@ export function prefixOf(built: BuiltTransaction): TxPrefix {
 }
 
 /**
- * Returns the key images that a transaction spends. If the transaction is unsigned, they are looked up in `outputs`.
+ * Returns the key images that a transaction spends. If the transaction is unsigned, its key images are looked up in
+ * `outputs`.
  */
 export function spentKeyImages(built: BuiltTransaction, outputs: OwnedOutputs): readonly Uint8Array[] {
   if ("tx" in built) return keyImagesOf(built.tx.signature);
   return built.inputs.flatMap((publicKey) => outputs.findByPublicKey(publicKey)?.keyImage ?? []);
 }
 
-/** Returns the first ring member of a stored transaction. Requesting it again reveals nothing about which member is real. */
+/**
+ * Returns the first ring member of a stored transaction, or undefined if there is none. Requesting that output from the
+ * network again reveals nothing about which ring member is the real input.
+ */
 export function ringMemberOf(
   payments: Iterable<{ readonly attempts: readonly Attempt[] }>,
 ): Landmark | undefined {

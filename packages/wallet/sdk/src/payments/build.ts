@@ -30,16 +30,17 @@ import { inputsOf, type UnsignedPayment } from "./unsigned-payment.ts";
 
 export interface BuildContext {
   readonly account: AccountKeys;
-  /** Undefined if the spend key is not available. */
+  /** The transaction signer, or undefined if the spend key is not available. */
   readonly signer: TransactionSigner | undefined;
   readonly network: PaymentAccess;
   readonly random: RandomBytes;
 }
 
 /**
- * Builds the transaction of a plan, with rings from the whole ledger, and describes its outputs.
+ * Builds the unsigned transaction for a payment plan, and returns it with a description of its outputs. Ring members
+ * are drawn from the whole ledger.
  *
- * @param choice Undefined for a payment without a lock, whose output keys are all random.
+ * @param choice The lock to use, or undefined if the payment has no lock. Without a lock, all output keys are random.
  * @throws SdkError `NotEnoughMixins`, `FogKeyUnavailable`, or `InsufficientFunds` if the fee exceeds the proceeds.
  */
 export async function buildUnsigned(
@@ -102,8 +103,8 @@ export async function buildUnsigned(
     );
   }
   if (lock !== undefined && room > 0) {
-    // The lock uses the fee's token, which is public. A mask that repeats between attempts therefore hides the same
-    // known amount each time.
+    // The lock output uses the fee's token, which is public. If several attempts use the same amount mask, the mask
+    // therefore always hides the same publicly known amount.
     const amount = { ...feeAmount, value: 0n };
     builder.addChangeOutput(amount, own, { txPrivateKey: lock.privateKey });
     outputs.push(otherOutput("lock", lock.publicKey, amount));
@@ -146,7 +147,7 @@ export async function buildUnsigned(
   };
 }
 
-/** Combines an unsigned payment with its signed transaction, for a network that has these fees. */
+/** Combines an unsigned payment with its signed transaction, using the fees of the given network state. */
 export function signedPayment(
   { fee, tombstoneBlock, outputPublicKey, confirmationNumber }: UnsignedPayment,
   signed: Tx,

@@ -8,7 +8,8 @@ import { sumOf } from "./inputs.ts";
 
 /**
  * The target number of unspent outputs per token. It equals the input limit of a transaction, so the whole balance can
- * be sent at once and payments can run concurrently. Payments consolidate the smallest outputs beyond this number.
+ * be sent in one transaction, and payments can still run concurrently. If the account has more outputs than this,
+ * payments consolidate the smallest ones.
  */
 const TARGET_OUTPUT_COUNT = MAX_INPUTS;
 
@@ -32,7 +33,7 @@ export interface InputChoiceOptions {
   readonly amount: bigint;
   /** The fee, or 0 if it is not paid from these outputs. */
   readonly fee: bigint;
-  /** The fee of a merge. Defaults to `fee`. */
+  /** The fee for each merge transaction. Defaults to `fee`. */
   readonly mergeFee?: bigint;
   /** The number of inputs that other parties contribute. */
   readonly otherInputs?: number;
@@ -43,11 +44,12 @@ export interface InputChoiceOptions {
 }
 
 /**
- * Performs coin selection. Returns the oldest outputs that cover the payment and, if the account has many outputs, also
- * the smallest ones, which are consolidated into the change at no extra cost.
+ * Performs coin selection. Returns the oldest outputs that cover the payment. If the account has many outputs, the
+ * result also includes the smallest outputs, which are consolidated into the change at no extra cost.
  *
- * @throws SdkError `InsufficientFunds`, or `WouldNeedDefragmentation`, whose `data` has the number of merges needed
- * (`merges`), the amount of the first one (`mergeAmount`) and the fee of each (`mergeFee`).
+ * @throws SdkError `InsufficientFunds` or `WouldNeedDefragmentation`. The `data` of `WouldNeedDefragmentation` contains
+ * the number of merges needed (`merges`), the amount of the first merge (`mergeAmount`) and the fee per merge
+ * (`mergeFee`).
  */
 export function chooseInputs(options: InputChoiceOptions): readonly PaymentInput[] {
   const {
@@ -76,7 +78,7 @@ export function chooseInputs(options: InputChoiceOptions): readonly PaymentInput
     narrow = selectInputs(values, target, limit);
   }
   const merging = narrow.result === "wouldNeedDefragmentation" && mergingFor(values, target, mergeFee, limit);
-  // If the only obstacle is a small ledger, ring selection reports it.
+  // If the only problem is that the ledger has too few outputs, let ring selection report that error later.
   const selection = merging === undefined ? selectInputs(values, target, MAX_INPUTS - otherInputs) : narrow;
   if (selection.result === "selected") {
     const chosen = [...fixed, ...selection.positions.map((position) => candidates[position]!)];
@@ -117,7 +119,7 @@ function worthMerging(
   const room = Math.max(QUICK_PROOF, 2 ** Math.ceil(Math.log2(proven))) - outputCount;
   const most =
     Math.min(room, MAX_INPUTS, Number(txOutCount / BigInt(2 * RING_SIZE)) + otherInputs) - otherInputs;
-  // The change adds one output to those that remain.
+  // Add 1, because the payment's change becomes another unspent output.
   const count = Math.min(most - chosen.length, others.length + 1 - TARGET_OUTPUT_COUNT);
   if (count <= 0) return [];
   let change = sumOf(chosen) - amount - fee;
@@ -149,8 +151,9 @@ export function mostInputs(txOutCount: bigint): number {
 }
 
 /**
- * Plans merges of the largest outputs, `limit` at a time, until `inputs` outputs (default: `limit`) cover the target.
- * Returns undefined if too little would remain after fees.
+ * Plans the merges that are needed before `inputs` outputs (default: `limit`) can cover the target amount. Each merge
+ * combines up to `limit` of the largest outputs. Returns undefined if the funds that remain after fees would not cover
+ * the target.
  */
 export function mergingFor(
   values: readonly bigint[],

@@ -28,7 +28,7 @@ export interface DrafterOptions extends BuildContext {
   readonly earmarks: Earmarks | undefined;
 }
 
-/** Specifies the event with which a new transaction is stored. */
+/** Specifies which journal event to apply when a new transaction is stored. */
 export type DraftRequest =
   | {
       readonly type: "prepared";
@@ -39,8 +39,8 @@ export type DraftRequest =
 
 export type Draft =
   /**
-   * `network` is the network state that the transaction was built for. It is undefined if no transaction had to be
-   * built.
+   * The resulting payment record. `network` is the network state that the transaction was built for, or undefined if no
+   * transaction had to be built.
    */
   | { readonly record: PaymentRecord; readonly network?: NetworkState }
   /** The id of a pending payment that has to finish first. */
@@ -57,7 +57,7 @@ interface Job {
 export class Drafter {
   readonly #options: DrafterOptions;
   readonly #queue = new TaskQueue();
-  /** The id of the last attempt that this process built, by payment id. */
+  /** The id of the last attempt that this process built for each payment, keyed by payment id. */
   readonly #built = new Map<string, string>();
 
   constructor(options: DrafterOptions) {
@@ -68,15 +68,19 @@ export class Drafter {
   }
 
   /**
-   * Marks an unsent transaction as exposed unless this process built it. The store may be a backup from before the payment was
-   * submitted, and no sync can prove otherwise. Call this before discarding or replacing a transaction.
+   * Marks an unsent transaction as exposed unless this process built it. This is necessary because the store may have
+   * been restored from a backup taken before the payment was submitted, and syncing cannot rule that out. Call this
+   * method before discarding or replacing a transaction.
    */
   async distrustIfInherited({ id, state: { kind }, attempts }: PaymentRecord): Promise<void> {
     if ((kind !== "prepared" && kind !== "unsigned") || this.#built.get(id) === attempts.at(-1)?.id) return;
     await this.#options.journal.apply(id, { type: "exported" });
   }
 
-  /** Runs a task with up-to-date outputs and reservations, while no other task or payment selects inputs. */
+  /**
+   * Refreshes the outputs and reservations, then runs a task. No other task or payment can select inputs until the task
+   * finishes.
+   */
   exclusively<T>(task: () => Promise<T>, signal?: AbortSignal): Promise<T> {
     return this.#queue.run(async () => {
       await this.refresh(signal);
@@ -102,7 +106,8 @@ export class Drafter {
   }
 
   /**
-   * Stores a new transaction for an intent, unless the ledger or the journal shows that none is needed.
+   * Builds and stores a new transaction for an intent, unless the ledger or the journal shows that no new transaction
+   * is needed.
    *
    * @throws SdkError `IdempotencyKeyReused`, `IdempotencyKeyContested`, and any planning or build error.
    */
@@ -115,7 +120,10 @@ export class Drafter {
     );
   }
 
-  /** Returns the id of a pending payment whose change or inputs may resolve the error with which a draft failed. */
+  /**
+   * Given the error from a failed draft, returns the id of a pending payment whose change or inputs may resolve that
+   * error.
+   */
   blockerOf(intent: Intent, error: unknown): string | undefined {
     return isAboutFunds(error) && intent.inputs === undefined
       ? this.#options.planner.blockerOf(intent)
@@ -141,7 +149,8 @@ export class Drafter {
         if (!isAboutFunds(error)) throw error;
         const blocker = mayWait ? this.blockerOf(intent, error) : undefined;
         if (blocker !== undefined) return { blocker };
-        // A concurrent sync may have found that another device spent the funds on this very payment.
+        // A concurrent sync may have found that the funds are missing because another device already made this same
+        // payment.
         const latest =
           sync.source.outputs.blockCount === blockCount ? record : (await this.#checkKey(intent)).record;
         if (latest.state.kind === "paid") return { record: latest };
@@ -206,8 +215,9 @@ export class Drafter {
   }
 
   /**
-   * Returns the inputs that a new transaction must spend in order to conflict with every live attempt. These are the
-   * inputs of the attempts that do not share the new transaction's lock.
+   * Returns the inputs that a new transaction must spend so that it conflicts with every attempt that can still land.
+   * Attempts that share the new transaction's lock already conflict with it, so only the inputs of the other attempts
+   * are returned.
    */
   #inputsToRespend(record: PaymentRecord, choice: LockChoice | undefined): readonly PaymentInput[] {
     const { account, sync } = this.#options;

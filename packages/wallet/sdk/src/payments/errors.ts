@@ -1,6 +1,6 @@
 import { SdkError } from "../error.ts";
 
-/** The rejections that do not recur if the payment is rebuilt a moment later. */
+/** The node rejections that are transient: they do not recur if the transaction is rebuilt a moment later. */
 const TRANSIENT_REJECTIONS: ReadonlySet<string> = new Set([
   "LedgerTxOutIndexOutOfBounds",
   "TombstoneBlockExceeded",

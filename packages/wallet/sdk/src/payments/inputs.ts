@@ -24,7 +24,10 @@ export interface GiftOutput extends Pick<WalletTxOut, "globalIndex" | "keyImage"
   readonly giftCode: TxOutGiftCode;
 }
 
-/** An input that another party has signed, with the outputs that it requires. */
+/**
+ * A swap offer that a payment accepts: an input that another party has signed, and the outputs that party requires in
+ * return.
+ */
 export interface TakenOffer {
   readonly offer: SignedContingentInput;
   /** The amount that returns to the maker, if the offer allows partial fills. */
@@ -33,7 +36,10 @@ export interface TakenOffer {
   readonly tokenId: bigint;
 }
 
-/** Returns the outputs that a transaction must create to take an offer. Partial fills change only their amounts. */
+/**
+ * Returns the outputs that a transaction must create to accept an offer. A partial fill changes only the amounts of
+ * these outputs.
+ */
 export function requiredOutputsOf({ txIn: { inputRules } }: SignedContingentInput): readonly TxOut[] {
   if (inputRules === undefined) return [];
   const { requiredOutputs, partialFillOutputs, partialFillChange } = inputRules;
@@ -41,7 +47,7 @@ export function requiredOutputsOf({ txIn: { inputRules } }: SignedContingentInpu
   return [...requiredOutputs, ...partial.map(({ txOut }) => txOut)];
 }
 
-/** Returns the credentials for spending an output, which is the first member of its ring. */
+/** Returns the credentials for spending an output. The output must be the first member of its ring. */
 export function credentialsOf(
   account: AccountKeys,
   input: PaymentInput,

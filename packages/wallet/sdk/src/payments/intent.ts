@@ -20,7 +20,7 @@ export interface Intent extends NamedTerms {
   readonly memoBuilder: () => MemoBuilder;
   /** The subaddress that sender memos identify as the sender. Defaults to 0. */
   readonly sender?: bigint | undefined;
-  /** Omits the lock output, for a caller that can never retry under the same id. */
+  /** Whether to omit the lock output. Set this if the caller can never retry the payment with the same id. */
   readonly isUnkeyed?: boolean;
   /** Whether the SDK generated the id. If so, a retry by the caller would be a new payment. */
   readonly hasGeneratedId?: boolean;
@@ -29,7 +29,7 @@ export interface Intent extends NamedTerms {
   readonly maxFee?: bigint | undefined;
   /** Returns the exact outputs to spend. It is called after a sync. */
   readonly inputs?: (() => readonly PaymentInput[]) | undefined;
-  /** Restricts coin selection. */
+  /** Returns whether coin selection may use an output. */
   readonly isSelectable?: ((output: UnverifiedTxOut) => boolean) | undefined;
   /** Whether coin selection may fall back to outputs whose key images are unknown. */
   readonly spendsUnverified?: boolean;
@@ -67,7 +67,7 @@ export function satisfiesIntent(
   );
 }
 
-/** Returns whether the newest transaction of a record gives its payees the memos that this intent would give them. */
+/** Returns whether the payee memos in a record's newest transaction match the memos that this intent would produce. */
 export function hasRequestedMemos(
   { attempts }: PaymentRecord,
   intent: Intent,
@@ -92,7 +92,7 @@ export function hasRequestedMemos(
   );
 }
 
-/** Returns the intent to move one particular output, less the fee, to the account's change subaddress. */
+/** Returns an intent that sends the value of one specific output, minus the fee, to the account's change subaddress. */
 export function sweepIntent(
   purpose: PaymentPurpose,
   input: WalletTxOut | GiftOutput,

@@ -4,8 +4,8 @@ import type { WalletRecords } from "../store/wallet-records.ts";
 import { decodeSummary } from "./record-codec.ts";
 
 /**
- * The record kinds for payments, which are stored by id, and for this index. The index consists of a head record, whose
- * id is empty, and numbered pages.
+ * The record kinds for payments and for the journal index. Payment records are stored by payment id. The index consists
+ * of a head record, which has an empty id, and numbered pages.
  */
 export const PAYMENT = "payment";
 const INDEX = "payment-index";
@@ -20,13 +20,16 @@ const ORPHAN_LIFETIME_MS = 24n * 60n * 60n * 1000n;
 
 interface OpenEntry {
   readonly id: string;
-  /** The revision that opened the payment. An older final revision must not remove the entry. */
+  /**
+   * The revision of the payment record that opened the payment. A final state from an older revision must not remove
+   * this entry.
+   */
   readonly revision: number;
   /** Milliseconds since the Unix epoch. */
   readonly since: bigint;
   /**
-   * Whether the payment has a position in the list. It gets one only after it is stored, so that a reader's cursor
-   * cannot skip it.
+   * Whether the payment has a position in the list of all payments. A position is assigned only after the payment is
+   * stored, so that a reader's cursor cannot skip the payment.
    */
   readonly isListed: boolean;
 }
@@ -60,8 +63,9 @@ const headCodec = message<Head>("PaymentIndex", {
 const EMPTY: Head = { pages: 0, recent: [], open: [] };
 
 /**
- * Lists all of a wallet's payments, and those that are open, at a cost that does not grow with its history. An open
- * entry is written before its payment, so a crash can leave an extra entry but never a missing one.
+ * An index of all of a wallet's payments and of its open payments. The cost of listing them does not grow with the
+ * wallet's history. An open payment's index entry is written before the payment itself, so a crash can leave an extra
+ * entry but never a missing one.
  */
 export class JournalIndex {
   readonly #records: WalletRecords;
@@ -95,7 +99,7 @@ export class JournalIndex {
     return listed.slice(offset, offset + limit).map(({ id }) => id);
   }
 
-  /** Marks a payment as open before that revision is stored. */
+  /** Marks a payment as open. Call this before storing the given revision of the payment. */
   async add(id: string, revision: number, isNew: boolean): Promise<void> {
     await this.#flush(await this.#head());
     await this.#update((head) => {
@@ -106,7 +110,7 @@ export class JournalIndex {
     });
   }
 
-  /** Appends the open payments to the list if they have been stored. */
+  /** Appends each open payment that has already been stored to the list of all payments. */
   async listOpen(): Promise<void> {
     const stored = new Set<string>();
     for (const { id, isListed } of (await this.#head()).open) {
@@ -136,7 +140,10 @@ export class JournalIndex {
     return bytes === undefined ? this.#rebuild() : headCodec.decode(bytes);
   }
 
-  /** Indexes a store that release 9ddaf5b wrote, or whose index was damaged, by reading each payment once. */
+  /**
+   * Rebuilds the index by reading each payment once. This is needed if release 9ddaf5b wrote the store or if the index
+   * was damaged.
+   */
   async #rebuild(): Promise<Head> {
     const payments: ReturnType<typeof decodeSummary>[] = [];
     for await (const bytes of this.#records.each(PAYMENT)) payments.push(decodeSummary(bytes));
@@ -155,7 +162,7 @@ export class JournalIndex {
     );
   }
 
-  /** Moves a full page out of the head. */
+  /** Moves a full page of entries from the head record into a separate page record. */
   async #flush({ pages, recent }: Head): Promise<void> {
     if (recent.length < PAGE_SIZE) return;
     await this.#writePage(pages, recent.slice(0, PAGE_SIZE));

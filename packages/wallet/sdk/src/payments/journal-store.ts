@@ -39,7 +39,7 @@ export class JournalStore {
         await this.index.add(id, after.revision, before === undefined);
       }
       if (!(await this.#swap(id, seen ?? NOTHING, after))) continue;
-      // The change is durable. If this cleanup fails, the next refresh repeats it.
+      // The update is already durable, so ignore a failure to clean up the index. The next refresh retries the cleanup.
       if (!isOpen(after)) await this.index.close(new Map([[id, after.revision]])).catch(() => {});
       return after;
     }

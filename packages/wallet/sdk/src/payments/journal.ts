@@ -7,26 +7,27 @@ import { isOpen, newRecord, type PaymentEvent, type PaymentRecord, transition } 
 import type { NamedTerms } from "./terms.ts";
 
 /**
- * Receives a changed payment record. `previous` is undefined unless the payment was open. A listener must not throw.
+ * A callback that receives a payment record after it changes. `previous` is the earlier record if the payment was open,
+ * and undefined otherwise. The callback must not throw.
  */
 export type JournalListener = (record: PaymentRecord, previous: PaymentRecord | undefined) => void;
 
 const now = () => BigInt(Math.floor(wallClock.now()));
 
 /**
- * The single record of an account's payments. It applies events to them, keeps the open ones in memory and notifies
- * subscribers. Asynchronous methods throw the store's errors.
+ * The source of truth for an account's payments. The journal applies events to payments, caches open payments in memory
+ * and notifies subscribers. Asynchronous methods propagate errors from the store.
  */
 export class Journal {
   readonly #store: JournalStore | undefined;
   readonly #open = new Map<string, PaymentRecord>();
   /**
-   * The revisions of stored payments that ended unpaid, as seen by this process. A retry in another process can revive
-   * these payments.
+   * The last revision that this process saw of each stored payment that ended unpaid. A retry in another process can
+   * reopen these payments.
    */
   readonly #unpaid = new Map<string, number>();
   readonly #listeners = new Set<JournalListener>();
-  /** Keeps a slow read from overwriting the result of a later write in `#open`. */
+  /** Serializes operations, so that a slow read cannot overwrite the result of a later write in `#open`. */
   readonly #queue = new TaskQueue();
 
   /** Creates a journal. Without `records`, open payments exist only in memory and finished ones are forgotten. */
@@ -71,12 +72,12 @@ export class Journal {
         if (record === undefined || !isOpen(record)) closed.set(id, record?.revision);
       };
       await Promise.all([...ids].map(load));
-      // A store that is full or read-only must still open.
+      // Ignore write errors, because the wallet must still open if its store is full or read-only.
       await index.close(closed).catch(() => {});
     });
   }
 
-  /** Returns up to `limit` payments from position `start` on, and the position after them. */
+  /** Returns up to `limit` payments starting at position `start`, and the position at which the next page starts. */
   async list(start: number, limit: number): Promise<{ records: readonly PaymentRecord[]; next: number }> {
     await this.#store?.index.listOpen();
     const records: PaymentRecord[] = [];
@@ -92,7 +93,7 @@ export class Journal {
   /**
    * Applies an event atomically across processes, and returns the resulting record.
    *
-   * @param payment The id of a stored payment, or the id and terms of one that may not be stored yet.
+   * @param payment The id of a stored payment, or the id and terms of a payment that may not be stored yet.
    * @throws SdkError `UnknownPayment`, and any error from `transition`.
    */
   apply(payment: string | NamedTerms, event: PaymentEvent): Promise<PaymentRecord> {

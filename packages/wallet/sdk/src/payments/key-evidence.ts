@@ -1,4 +1,7 @@
-/** Determines from the ledger alone what an idempotency key has paid. docs/adr/0009 explains each rule. */
+/**
+ * Determines which payment, if any, was made with an idempotency key, using only the ledger. docs/adr/0009 explains
+ * each rule.
+ */
 import { CHANGE_SUBADDRESS } from "@mobilecoin-ts/account";
 import { equalBytes } from "@mobilecoin-ts/crypto";
 import { Point, type Scalar } from "@mobilecoin-ts/curve";
@@ -31,7 +34,7 @@ export interface KeyQuery {
   readonly isThorough: boolean;
 }
 
-/** An output that has the public key of a lock and that the account's view key opens. */
+/** An output that occupies a lock: it has the lock's public key and can be decrypted with the account's view key. */
 interface Occupant {
   readonly publicKey: Uint8Array;
   readonly blockIndex: BlockIndex;
@@ -80,8 +83,8 @@ export class KeyEvidence {
       else if (finding !== undefined && "outputs" in finding) return { paid: finding };
     }
     const skipped: TxOut[] = [];
-    // Continue past a lock that blocks this wallet, because a device with more information may have paid using a later
-    // generation.
+    // Keep searching even if a lock blocks this wallet, because a device with more information may have paid using a
+    // later lock generation.
     for (let generation = 0; ; generation++) {
       const publicKey = this.#keys.lockPublicKey(generation);
       let blockIndex = this.#ledger.owned.blockOf(publicKey);
@@ -97,8 +100,8 @@ export class KeyEvidence {
   }
 
   /**
-   * Returns the public keys that the change output would have in release 9ddaf5b if it was sent to any other
-   * subaddress.
+   * Returns the public keys that release 9ddaf5b would have given the change output, one for each other subaddress that
+   * could have received the change.
    */
   #otherLegacyLocks(): readonly Uint8Array[] {
     const spendKeys = this.#payment.terms.purpose === "pay" ? [...this.#ledger.owned.changeSpendKeys()] : [];
@@ -134,7 +137,8 @@ export class KeyEvidence {
 
     // The legs are missing. Either the account used this key for other terms, or a view-key holder forged the lock.
     if (stamp?.hasSameTerms) {
-      // Fog's operator could hide the legs and the inputs of a genuine payment, which then looks like a replayed lock.
+      // A Fog operator could hide the legs and inputs of a genuine payment, which would make its lock look like a
+      // replay.
       return owned.maySpendIn(blockIndex) || (isRemote && stamp.isAuthentic) ? "contested" : foreign;
     }
     if (stamp?.isAuthentic || owned.maySpendIn(blockIndex)) return "reused";
@@ -142,7 +146,10 @@ export class KeyEvidence {
     return isVisible && coversAllBlocksThrough(owned.coverage, blockIndex) ? foreign : "contested";
   }
 
-  /** Returns the payment's legs if the occupant's block contains all of them. */
+  /**
+   * Returns the payment's legs if they are all in the same block as the output that occupies the lock. Otherwise,
+   * returns undefined.
+   */
   async #paidLegs(occupant: Occupant): Promise<readonly RecordedOutput[] | undefined> {
     const { stamp, blockIndex } = occupant;
     const { terms } = this.#payment;
@@ -195,7 +202,10 @@ export class KeyEvidence {
   }
 }
 
-/** Returns a leg's output if the block has one that the recipient can spend, with the right amount. */
+/**
+ * Searches a block for the output that pays a leg. Returns the output only if it has the right amount and the recipient
+ * can spend it.
+ */
 async function findLeg(
   { contents }: Occupant,
   leg: Leg,

@@ -16,7 +16,7 @@ export type BlockContents = (publicKey: Uint8Array) => Promise<TxOut | undefined
 
 interface IndexedBlock {
   readonly firstTxOutIndex: bigint;
-  /** By public key in hex. */
+  /** The block's outputs, keyed by hex public key. */
   readonly outputs: ReadonlyMap<string, TxOut>;
 }
 
@@ -42,13 +42,16 @@ export class LedgerReader {
     return !("blocks" in this.#network);
   }
 
-  /** Forgets a block that contradicts the account's synced outputs, and returns a retryable error. */
+  /** Evicts a cached block that contradicts the account's synced outputs, and returns a retryable error. */
   inconsistent(blockIndex: BlockIndex): SdkError {
     this.#blocks.take(String(blockIndex));
     return missingBlock(this.isRemote ? "FogUnavailable" : "NodeUnavailable", blockIndex);
   }
 
-  /** Returns the synced block that spent a key image. The network is queried only for other accounts' key images. */
+  /**
+   * Returns the index of the synced block in which a key image was spent, if any. The network is queried only for other
+   * accounts' key images.
+   */
   async spentIn(keyImage: Uint8Array): Promise<BlockIndex | undefined> {
     const own = this.owned.find(keyImage);
     const blockIndex =
@@ -67,7 +70,10 @@ export class LedgerReader {
     return async (publicKey) => block.outputs.get(bytesToHex(publicKey));
   }
 
-  /** Returns the synced block that contains an output of any account. Over Fog, the server learns the public key. */
+  /**
+   * Returns the index of the synced block that contains the output with this public key, if any. The output may belong
+   * to any account. Over Fog, the server learns the public key.
+   */
   async locate(publicKey: Uint8Array): Promise<BlockIndex | undefined> {
     const known = this.owned.blockOf(publicKey);
     if (known !== undefined) return known;

@@ -21,7 +21,10 @@ export interface LockChoice {
 export interface LockLayout {
   readonly privateKey: Scalar;
   readonly publicKey: Uint8Array;
-  /** The keys of the second lock, if the payment needs one and the transaction has room for it. */
+  /**
+   * The keys of the second (legacy) lock. Undefined unless the payment needs this lock and the transaction has room for
+   * it.
+   */
   readonly legacy: { readonly privateKey: Scalar; readonly publicKey: Uint8Array } | undefined;
   readonly legKeys: readonly Scalar[];
   /** Writes the intent's memos, and adds the stamp to the lock's memo. */
@@ -50,7 +53,7 @@ export function lockLayoutOf(
   const keys = new PaymentKeys(payer.account, intent);
   const generation = skipped.length;
   const publicKey = keys.lockPublicKey(generation);
-  // Payees keep the same outputs when a payment is rebuilt, so that receipts that were handed out stay valid.
+  // Payees keep the same outputs when a payment is rebuilt, so that previously issued receipts stay valid.
   const isStable = intent.terms.purpose === "pay" && !hasCollided;
   const variant = isStable ? keys.variantOf(memoFingerprint(payer, plan, legs)) : payer.random(TAG_LENGTH);
   const canStateVariant = supports(blockVersion(network.blockVersion), "encryptedMemos");
@@ -79,7 +82,8 @@ export function lockLayoutOf(
 }
 
 /**
- * Returns a string that differs whenever the payees' memos would differ. It is based on a sample memo for one payee.
+ * Returns a fingerprint that changes whenever the payees' memos would change. The fingerprint is computed from a sample
+ * memo for one payee.
  */
 function memoFingerprint(
   { account, signer }: Payer,
@@ -95,8 +99,9 @@ function memoFingerprint(
 }
 
 /**
- * Moves an output from one of the account's subaddresses to another without changing its public key. The shared secret
- * depends only on that key and the account's view key, so the amount and the memo stay readable.
+ * Redirects an output from one of the account's subaddresses to another subaddress without changing the output's public
+ * key. The shared secret depends only on the public key and the account's view key, so the amount and the memo stay
+ * readable.
  */
 export function redirectOutput(
   unsigned: UnsignedTx,

@@ -10,7 +10,7 @@ import { type AccountKeys, viewKeyOf } from "../signing/account-keys.ts";
 import { canonicalLeg, canonicalTerms, type Leg, type NamedTerms, type PaymentTerms } from "./terms.ts";
 
 const DOMAIN = "mobilecoin-ts payment lock";
-/** The domain that release 9ddaf5b used for all of a payment's keys. */
+/** The domain separator that release 9ddaf5b used to derive all of a payment's keys. */
 const LEGACY_DOMAIN = "mobilecoin-ts payment made once";
 
 /** The layout of a lock's 66-byte memo. Unused memos and destination memos leave the last 24 bytes free. */
@@ -24,9 +24,9 @@ export const TAG_LENGTH = 8;
 /** The contents of the last 24 bytes of a lock's memo. */
 export interface Stamp {
   readonly hasSameTerms: boolean;
-  /** Selects the keys of the legs. */
+  /** The bytes that determine which keys the payment's legs use. */
   readonly variant: Uint8Array;
-  /** The payment's fee. It is meaningful only in a lock that is not also the change. */
+  /** The payment's fee. This field is meaningful only if the lock is a separate output from the change. */
   readonly fee: bigint;
   /** Whether the holder of the spend key wrote this memo. Always false for a view-only wallet. */
   readonly isAuthentic: boolean;
@@ -46,7 +46,10 @@ export class PaymentKeys {
     this.#changeSpendKey = changeSpendKeyOf(account);
   }
 
-  /** Returns the transaction private key of a lock. Generation 0 is the key that release 9ddaf5b gave the change. */
+  /**
+   * Returns the transaction private key of a lock. Generation 0 is the key that release 9ddaf5b used for the change
+   * output.
+   */
   lockKey(generation: number): Scalar {
     return generation === 0
       ? this.#legacyKey(utf8("change"))
@@ -58,7 +61,10 @@ export class PaymentKeys {
     return spendPublicKey.multiply(this.lockKey(generation)).encode();
   }
 
-  /** Returns the variant for legs whose memos have this fingerprint, so that different memos never share a keystream. */
+  /**
+   * Derives the key variant for the legs from their memo fingerprint. Different memos get different keys, so they are
+   * never encrypted with the same keystream.
+   */
   variantOf(fingerprint: string): Uint8Array {
     return this.#derive(TAG_LENGTH, "variant", fingerprint);
   }
@@ -82,7 +88,10 @@ export class PaymentKeys {
     return this.#legacyKey(utf8("output"), recipient.viewPublicKey, recipient.spendPublicKey, terms);
   }
 
-  /** Returns the memo of a lock that is not also the change. It contains only pseudorandom bytes and the public fee. */
+  /**
+   * Returns the memo for a lock that is a separate output from the change. The memo contains only pseudorandom bytes
+   * and the public fee.
+   */
   lockMemo(variant: Uint8Array, fee: bigint): Uint8Array {
     const memo = new Uint8Array(MEMO_LENGTH);
     new DataView(memo.buffer).setBigUint64(FEE_AT, fee);
@@ -108,8 +117,8 @@ export class PaymentKeys {
   }
 
   /**
-   * Computes a MAC with the spend key. A view-only wallet uses its view key instead, which proves nothing but keeps the
-   * bytes pseudorandom.
+   * Computes a MAC with the spend key. A view-only wallet uses its view key instead. Its MAC does not authenticate the
+   * message, but the bytes are still pseudorandom.
    */
   #mac(message: Uint8Array): Uint8Array {
     const account = this.#account;
@@ -131,8 +140,8 @@ export class PaymentKeys {
 }
 
 /**
- * Returns the public key that release 9ddaf5b gave the change of a payment with `from` or `changeTo`. Such a payment
- * takes this key as a second lock, so that it also conflicts with a transaction of that release.
+ * Returns the public key that release 9ddaf5b used for the change output of a payment with `from` or `changeTo`. Such a
+ * payment uses this key as a second lock, so that it also conflicts with any transaction that release built for it.
  */
 export function legacyLockOf(
   account: AccountKeys,

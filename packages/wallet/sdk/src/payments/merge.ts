@@ -17,8 +17,8 @@ export interface MergeGoal {
   /** The token to merge. Defaults to the token of `amount`, and otherwise to 0. */
   readonly tokenId?: bigint;
   /**
-   * The maximum number of outputs that may hold the amount. Defaults to the input limit of a payment. A swap offer
-   * needs 1.
+   * The maximum number of outputs over which the amount may be spread after merging. Defaults to the input limit of a
+   * payment. Use 1 to prepare for a swap offer.
    */
   readonly outputs?: number;
 }
@@ -80,8 +80,8 @@ async function openMergesEnd({ pipeline }: PaymentContext, waiting: WaitOptions)
 /**
  * Plans the next merge.
  *
- * @throws SdkError `UnknownToken` or `InsufficientFunds`. The latter is also thrown if merging costs more than it
- * gains.
+ * @throws SdkError `UnknownToken` or `InsufficientFunds`. `InsufficientFunds` is also thrown if the merge fee exceeds
+ * the value that merging adds.
  */
 function planMerge(core: PaymentContext, goal: MergeGoal) {
   const { value: amount, tokenId } = amountWithToken(goal.amount, goal.tokenId);

@@ -41,9 +41,11 @@ export interface PaymentOutput {
     | "unknown";
   /** The output's public key, 32 bytes. */
   readonly publicKey: Uint8Array;
-  /** Undefined if another party created the output, as is the case for the maker's side of a swap. */
+  /**
+   * The output's amount. Undefined if another party created the output, as is the case for the maker's side of a swap.
+   */
   readonly amount: Amount | undefined;
-  /** Undefined for locks, for change, and if another party created the output. */
+  /** The output's recipient. Undefined for lock outputs, change outputs and outputs that another party created. */
   readonly recipient: PublicAddress | undefined;
 }
 
@@ -88,7 +90,7 @@ export function amountOf({ maskedAmount }: TxOut, sharedSecret: Uint8Array): Amo
   }
 }
 
-/** Opens an output with an account's view key. Returns undefined if the output was not created for that key. */
+/** Decrypts an output with an account's view key. Returns undefined if the output was not created for that key. */
 export function openOutput(txOut: TxOut, viewPrivateKey: Scalar) {
   const sharedSecret = recoverSharedSecret(viewPrivateKey, Point.decode(txOut.publicKey));
   const amount = amountOf(txOut, sharedSecret);

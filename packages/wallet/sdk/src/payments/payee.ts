@@ -16,13 +16,21 @@ import type { UnsignedPayment } from "./unsigned-payment.ts";
 
 /** A recipient and an amount. */
 export interface Payee {
-  /** An address, or the code or `mob:` URI of an address or of a payment request. */
+  /**
+   * The recipient: a `PublicAddress`, or a printable code or `mob:` URI that encodes an address or a payment request.
+   */
   readonly to: PublicAddress | string;
-  /** A number of smallest units, or a value with its token. Defaults to the amount of the payment request. */
+  /**
+   * The amount to pay, either in smallest units or as a value with a token id. Defaults to the amount of the payment
+   * request.
+   */
   readonly amount?: AmountInput;
-  /** Defaults to the token of `amount` or of the payment request, and otherwise to 0. */
+  /** The token to pay in. Defaults to the token of `amount` or of the payment request, and otherwise to 0. */
   readonly tokenId?: bigint;
-  /** Sent to the recipient in a memo. Defaults to the id of the payment request. It must be equal for all payees. */
+  /**
+   * The payment request id that is sent to the recipient in a memo. Defaults to the id of the payment request in `to`.
+   * All payees must have the same id.
+   */
   readonly paymentRequestId?: bigint;
 }
 
@@ -35,11 +43,11 @@ export interface PayOptions {
   readonly idempotencyKey?: string;
   /** The fee in smallest units. Defaults to the network's minimum. */
   readonly fee?: bigint;
-  /** If the fee would be higher than this, nothing is paid. */
+  /** The maximum acceptable fee. If the fee would be higher, the payment is not sent. */
   readonly maxFee?: bigint;
   /**
-   * By default, memos identify the sender to the recipient and record the recipient for the account's own history, which
-   * then survives a restore from the recovery phrase. `none` omits both.
+   * The memos to attach. By default, memos identify the sender to the recipient. They also record the recipient, so
+   * that the account's history survives a restore from the recovery phrase. `none` omits both kinds of memo.
    */
   readonly memos?: "history" | "none" | MemoOptions;
   /** Spends only outputs of this subaddress, and returns the change to it. */
@@ -67,7 +75,7 @@ export interface PayOptions {
 export type MemoOptions =
   /** `sender` is the subaddress that recipients see as the sender. It defaults to `from`, and otherwise to 0. */
   | { readonly sender?: bigint; readonly paymentIntentId?: bigint }
-  /** 64 bytes for the party that redeems a burn. The only payee must be the burn address. */
+  /** `redemption` holds 64 bytes of data for the party that redeems a burn. The burn address must be the only payee. */
   | { readonly redemption: Uint8Array };
 
 /** The maximum number of payees. One of a transaction's outputs is reserved for the change. */

@@ -27,7 +27,10 @@ export type PaymentStatus =
    * later becomes `void` or `paid`.
    */
   | { readonly state: "abandoned" }
-  /** The ledger does not show what this idempotency key has paid: see the error `IdempotencyKeyContested`. */
+  /**
+   * The wallet cannot determine from the ledger what was paid with this idempotency key. See the
+   * `IdempotencyKeyContested` error.
+   */
   | { readonly state: "undecided" }
   /** The ledger contains an output for every payee, with the right amount, in this block. */
   | { readonly state: "paid"; readonly blockIndex: BlockIndex }
@@ -40,7 +43,9 @@ export interface PaymentOwner {
   readonly pipeline: Pipeline;
 }
 
-/** An entry of the payment journal. Its fields are a snapshot, which `confirmed` updates. */
+/**
+ * A payment in the wallet's journal. Its fields are a snapshot of the payment's state, and `confirmed` updates them.
+ */
 export class Payment implements PaymentTerms {
   /** The idempotency key. */
   readonly id: string;
@@ -52,15 +57,21 @@ export class Payment implements PaymentTerms {
   readonly changeSubaddress: bigint | undefined;
   readonly createdAt: Date;
   declare readonly status: PaymentStatus;
-  /** Undefined if another device built the transaction. */
+  /** The fee in smallest units, or undefined if another device built the transaction. */
   declare readonly fee: bigint | undefined;
-  /** The hash, in hex, of the transaction that landed, or otherwise of the newest one. */
+  /**
+   * The hex hash of the transaction that landed. If no transaction has landed, this is the hash of the newest
+   * transaction.
+   */
   declare readonly txHash: string | undefined;
   /** The first block that can no longer contain the transaction. */
   declare readonly tombstoneBlock: BlockIndex | undefined;
   /** The key images that the transaction spends, 32 bytes each. Empty if it is unsigned or another device built it. */
   declare readonly keyImages: readonly Uint8Array[];
-  /** The transaction's outputs with their purposes. If another device built it, its change and its lock are omitted. */
+  /**
+   * The transaction's outputs and their roles. If another device built the transaction, the change and lock outputs are
+   * omitted.
+   */
   declare readonly transactionOutputs: readonly PaymentOutput[];
   readonly #owner: PaymentOwner;
 

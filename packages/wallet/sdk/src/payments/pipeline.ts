@@ -27,7 +27,10 @@ export const TOMBSTONE_DISTANCE = 50n;
 
 export interface PipelineOptions extends BuildContext {
   readonly sync: AccountSync;
-  /** Without records, payments are kept in memory and advance only while a caller waits for them. */
+  /**
+   * The persistent storage for payments. If it is omitted, payments are kept in memory and make progress only while a
+   * caller waits for them.
+   */
   readonly records?: WalletRecords;
   readonly earmarks?: Earmarks;
   readonly clock: Clock;
@@ -84,7 +87,10 @@ export class Pipeline {
     this.tracker.resume();
   }
 
-  /** Builds and stores a transaction without proposing it. Returns the stored payment if it needs no new transaction. */
+  /**
+   * Builds and stores a transaction without proposing it. If the stored payment does not need a new transaction,
+   * returns that payment instead.
+   */
   async prepare(intent: Intent, unsigned?: { readonly tombstoneDistance: bigint }): Promise<PaymentRecord> {
     if (unsigned === undefined) this.#requireSigner();
     const known = await this.#known(intent, undefined);
@@ -107,7 +113,10 @@ export class Pipeline {
     return draft.record;
   }
 
-  /** Makes a payment, or continues the one with the same id. Resolves when a node has accepted it or it is paid. */
+  /**
+   * Sends a payment, or resumes an existing payment with the same id. Resolves when a node has accepted the payment or
+   * it is in the ledger.
+   */
   async pay(intent: Intent, waiting: WaitOptions): Promise<PaymentRecord> {
     this.#requireSigner();
     for (;;) {
@@ -131,7 +140,10 @@ export class Pipeline {
     }
   }
 
-  /** Proposes a payment's stored transaction unchanged. Resolves under the same conditions as `pay`. */
+  /**
+   * Proposes a payment's stored transaction unchanged. Resolves when a node has accepted the transaction or the payment
+   * is in the ledger.
+   */
   async submit(id: string, waiting: WaitOptions): Promise<PaymentRecord> {
     // Another process may have recorded a rejection, which this submission must not erase.
     if (this.tracker.find(id) === undefined) await this.journal.find(id);
@@ -181,10 +193,10 @@ export class Pipeline {
   }
 
   /**
-   * Waits until a payment is paid or can never be paid, whichever process submits it.
+   * Waits until a payment is paid or can never be paid, regardless of which process submits it.
    *
    * @throws SdkError `UnknownPayment`, or `OutcomeUnknown` if the wallet is closed first. Throws the signal's reason if
-   * it is aborted.
+   * the signal aborts.
    */
   async ended(id: string, { signal, pollInterval }: WaitOptions): Promise<PaymentRecord> {
     const { clock, sync } = this.#options;
@@ -210,7 +222,7 @@ export class Pipeline {
       }
       return ended;
     } catch (error) {
-      // A retryable error would tell the caller that paying again is safe.
+      // Do not propagate a retryable error, because it would suggest to the caller that paying again is safe.
       if (!(error instanceof SdkError && error.retryable)) throw error;
       throw outcomeUnknown("the payment's status cannot be read", error);
     } finally {
@@ -225,7 +237,7 @@ export class Pipeline {
    */
   async #known(payment: NamedTerms, signal: AbortSignal | undefined): Promise<PaymentRecord> {
     const record = await this.journal.findOrNew(payment);
-    // The stored record may be returned without a sync.
+    // Check the ledger now, because the stored record may be returned without a sync.
     if (record.state.kind !== "new") await this.#options.sync.checkLedger(signal);
     requireSameTerms(record, payment.terms);
     return record;
@@ -257,7 +269,10 @@ function hasOutcome(record: PaymentRecord): boolean {
   return record.state.kind === "paid" || failureOf(record) !== undefined;
 }
 
-/** Returns the record of a submission that is pending or paid. Otherwise, throws the reason for its failure. */
+/**
+ * Returns a submission's record if the payment is pending or paid. Otherwise, throws the error that made the submission
+ * fail.
+ */
 export function outcomeOf({ record, failure }: Pick<Submission, "record" | "failure">): PaymentRecord {
   if (record?.state.kind === "paid") return record;
   if (failure !== undefined || record === undefined) throw failure?.error;

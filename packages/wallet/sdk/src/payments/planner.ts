@@ -18,13 +18,16 @@ export interface PaymentPlan {
   readonly intent: Intent;
   readonly fee: bigint;
   readonly inputs: readonly PaymentInput[];
-  /** Undefined if the transaction has no change output. */
+  /** The value of the change output, or undefined if the transaction has no change output. */
   readonly change: bigint | undefined;
   readonly network: NetworkState;
   readonly tombstoneBlock: bigint;
 }
 
-/** The outputs that back a gift or an offer. They are spent only by an intent that specifies them explicitly. */
+/**
+ * Tracks the outputs that are reserved for a gift or an offer. Only an intent that specifies these outputs explicitly
+ * can spend them.
+ */
 export interface Earmarks {
   has(output: WalletTxOut): boolean;
   /** Loads the earmarks that other processes have stored. */
@@ -43,19 +46,24 @@ export interface PlannerOptions {
 export interface PlanOptions {
   /** Outputs that the transaction must spend, so that it conflicts with earlier attempts. */
   readonly fixed?: readonly PaymentInput[];
-  /** Selects at random instead of oldest first, because another device is competing for the same outputs. */
+  /**
+   * Whether another device is competing for the same outputs. If so, inputs are selected at random instead of oldest
+   * first.
+   */
   readonly isContested?: boolean;
   readonly tombstoneDistance?: bigint | undefined;
   /**
-   * The tombstone block of the transaction to replace. That transaction's receipts contain this block, so it is reused
-   * unless it has passed.
+   * The tombstone block of the transaction that is being replaced. That transaction's receipts contain the tombstone
+   * block, so the new transaction reuses it unless it has already passed.
    */
   readonly expiry?: bigint | undefined;
 }
 
 /** Selects the fee and the inputs of a payment from the account's synced state. */
 export class Planner {
-  /** The block count that consensus last reported. Fog can lag behind this count without being aware of it. */
+  /**
+   * The block count that consensus last reported. Fog can lag behind this count without detecting that it is behind.
+   */
   consensusHeight = 0n;
   readonly #options: PlannerOptions;
 
@@ -135,7 +143,10 @@ export class Planner {
     return { intent, fee, inputs, change: isSweep ? undefined : change, network, tombstoneBlock };
   }
 
-  /** Groups the selectable outputs by preference: verified ones, then unverified ones, then those that are reserved softly. */
+  /**
+   * Groups the selectable outputs in order of preference: verified outputs, unverified outputs, and then outputs with a
+   * soft reservation.
+   */
   #candidates(
     { id, terms: { tokenId }, isSelectable = () => true, spendsUnverified }: Intent,
     isContested: boolean,

@@ -4,7 +4,7 @@ import type { AmountInput } from "./arguments.ts";
 
 export interface PaymentOptions {
   readonly to: PublicAddress;
-  /** A number of smallest units, or a value with its token. */
+  /** The amount to pay, either in smallest units or as a value with a token id. */
   readonly amount: AmountInput;
   readonly tokenId?: bigint;
   /** The id of the payment request that is being paid. It is sent to the recipient in a memo. */
@@ -22,7 +22,7 @@ export interface PreparedPayment {
   readonly tombstoneBlock: bigint;
   /** The 32-byte public key that identifies the recipient's output in the ledger. */
   readonly outputPublicKey: Uint8Array;
-  /** The 32-byte confirmation number, which proves to the recipient who paid. */
+  /** The 32-byte confirmation number, with which the sender can prove to the recipient that they made the payment. */
   readonly confirmationNumber: Uint8Array;
 }
 

@@ -18,7 +18,10 @@ export type Response =
    */
   | { readonly kind: "inputSpent" | "outputExists" }
   | Rejection
-  /** `unreached`: no node received it. `lost`: a node may have accepted it. */
+  /**
+   * The proposal failed with an error. `unreached` means that no node received the transaction. `lost` means that a
+   * node may have accepted it.
+   */
   | { readonly kind: "unreached" | "lost"; readonly error: unknown };
 
 /** Proposes a transaction and classifies the result. Never throws. */

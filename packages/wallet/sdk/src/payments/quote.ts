@@ -37,19 +37,19 @@ export async function quoteOf({ drafter, planner }: Pipeline, intent: Intent): P
   }
 }
 
-/** The largest amounts of a token that can be paid. */
+/** The largest amounts of a token that the account can pay, with and without merging outputs first. */
 export interface MaxSpendable {
   /** The maximum for a single payment without merging. */
   readonly atOnce: bigint;
-  /** The maximum after all worthwhile merges. */
+  /** The maximum after every merge that adds more value than it costs in fees. */
   readonly afterMerging: bigint;
 }
 
 const MAX_VALUE = (1n << 64n) - 1n;
 
 /**
- * Returns the most that outputs with these values can pay if each transaction costs `fee`. The largest outputs are
- * merged first, for as long as a merge adds more than it costs.
+ * Returns the maximum amounts that can be paid from outputs with these values, if each transaction costs `fee`. The
+ * calculation merges the largest outputs first, and stops when a merge no longer adds more value than it costs.
  */
 export function maxSpendableOf(values: readonly bigint[], fee: bigint): MaxSpendable {
   const descending = values.toSorted((a, b) => Number(b > a) - Number(b < a));

@@ -27,7 +27,7 @@ interface Recipient {
 /** The maximum size of a receipt in bytes. A typical receipt is about 150 bytes. */
 const MAX_RECEIPT_LENGTH = 1024;
 
-/** A receipt that a payer gives a recipient, so that they can recognize the payment. */
+/** A receipt that the payer gives to a recipient, so that the recipient can identify the payment. */
 export interface PaymentReceipt extends Amount {
   readonly recipient: PublicAddress;
   /** The serialized receipt, which the mobile SDKs can also read. Only the recipient can decrypt its amount. */
@@ -39,7 +39,7 @@ export interface PaidOutput extends Amount {
   readonly recipient: PublicAddress;
   /** The output's public key. This field and the following ones are 32 bytes each. */
   readonly publicKey: Uint8Array;
-  /** The confirmation number, which proves to the recipient who created the output. */
+  /** The confirmation number, with which the payer can prove to the recipient that they created the output. */
   readonly confirmationNumber: Uint8Array;
   /** The shared secret, which decrypts the amount and the memo. Protect it like the recipient's view key. */
   readonly sharedSecret: Uint8Array;
@@ -63,8 +63,10 @@ export type ReceiptStatus =
   | {
       readonly state: "invalid";
       /**
-       * `encoding`: the bytes are not a receipt. `confirmation`: it is forged, or is not for a payment to this account.
-       * `amount`: its amount cannot be decrypted or differs from the output's. `tombstone`: it expires later than any transaction can.
+       * The reason why the receipt is invalid. `encoding` means that the bytes are not a receipt. `confirmation` means
+       * that the receipt is forged or is not for a payment to this account. `amount` means that its amount cannot be
+       * decrypted or differs from the output's amount. `tombstone` means that it expires later than any transaction
+       * can.
        */
       readonly why: "encoding" | "confirmation" | "amount" | "tombstone";
     };
@@ -114,7 +116,7 @@ export async function verifyReceipt(core: Recipient, bytes: Uint8Array): Promise
   const output = outputs.received(receipt.publicKey);
   if (output !== undefined) {
     // A gift code reveals the spend key of the gift subaddress, so anyone who holds a code can take back an output sent
-    // there.
+    // to that subaddress.
     if (output.subaddressIndex === GIFT_CODE_SUBADDRESS) return { state: "invalid", why: "confirmation" };
     const { value, tokenId } = output.amount;
     if (value !== amount.value || tokenId !== amount.tokenId) return { state: "invalid", why: "amount" };

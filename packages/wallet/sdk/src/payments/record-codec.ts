@@ -29,7 +29,7 @@ interface StoredOutput {
   readonly publicKey: Uint8Array;
   readonly amount: Amount | undefined;
   readonly recipient: PublicAddress | undefined;
-  /** Empty if there is none. */
+  /** The output's shared secret, or an empty array if it has none. */
   readonly sharedSecret: Uint8Array;
 }
 

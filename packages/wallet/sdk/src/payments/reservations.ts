@@ -6,10 +6,13 @@ import type { PaymentInput } from "./inputs.ts";
 import type { Journal } from "./journal.ts";
 import { liveAttempts, type PaymentRecord } from "./state.ts";
 
-/** Payments by key image or public key. */
+/** Looks up the payment that has reserved an output, by the output's key image or public key. */
 class HolderIndex {
   readonly #records = new Map<string, PaymentRecord>();
-  /** The key prefixes. Checking them first avoids hex-encoding most of the outputs in a large account. */
+  /**
+   * The prefixes of the indexed keys. Checking the prefix first avoids hex-encoding the keys of most outputs in a large
+   * account.
+   */
   readonly #prefixes = new Set<number>();
 
   add(key: Uint8Array, record: PaymentRecord): void {
@@ -24,16 +27,19 @@ class HolderIndex {
 
 interface Holders {
   readonly blockCount: BlockCount;
-  /** By key image. */
+  /** The exclusive reservations, indexed by key image. */
   readonly exclusive: HolderIndex;
-  /** By key image for a signed transaction, and by public key for an unsigned one, whose key images may be unknown. */
+  /**
+   * The soft reservations. Inputs of a signed transaction are indexed by key image. Inputs of an unsigned transaction
+   * are indexed by public key, because their key images may be unknown.
+   */
   readonly soft: HolderIndex;
 }
 
 /**
- * Derives from the journal which outputs are reserved. Pending payments always reserve their inputs exclusively. By
- * default, so do payments for offline signers. With soft reservations, payments for offline signers and prepared
- * payments only make coin selection prefer other outputs.
+ * Determines from the journal which outputs are reserved. Pending payments always reserve their inputs exclusively. By
+ * default, payments for offline signers do too. If soft reservations are enabled, prepared payments and payments for
+ * offline signers reserve their inputs softly: coin selection prefers other outputs, but can still use these inputs.
  */
 export class Reservations {
   readonly #journal: Journal;

@@ -6,15 +6,15 @@ import { OutputLookup } from "../network/output-lookup.ts";
 import type { PaymentInput, TakenOffer } from "./inputs.ts";
 import { chooseMixins } from "./mixins.ts";
 
-/** The maximum number of witnesses. They replace at most half of the first ring's mixins. */
+/** The maximum number of witness outputs (see `ringsOf`). Witnesses replace at most half of the first ring's mixins. */
 const MAX_WITNESSES = (RING_SIZE - 1) / 2;
 
 /**
- * Returns a ring for each input, with the real output first, and the membership proofs that are missing from an offer.
- * All proofs refer to the same ledger state.
+ * Returns a ring for each input, with the real output first. Also returns the membership proofs that are missing from
+ * an accepted offer. All proofs refer to the same ledger state.
  *
- * @param witnesses Outputs on which the payment's safety depends. Over Fog they become ring members, so that consensus
- * rejects the transaction if Fog invented them.
+ * @param witnesses Outputs that must exist for the payment to be safe. Over Fog, they are included as ring members, so
+ * that consensus rejects the transaction if Fog fabricated them.
  * @throws SdkError `NotEnoughMixins`, `FogUnavailable`.
  */
 export async function ringsOf(

@@ -12,7 +12,10 @@ export interface SettleOptions {
   readonly canRebuild: boolean;
   /** Whether to ask the network about output keys that the account's sync has not found. */
   readonly probes?: boolean;
-  /** Whether a transaction is about to be built. */
+  /**
+   * Whether to run the full idempotency key check and bypass cached verdicts. Set this if a transaction is about to be
+   * built.
+   */
   readonly isThorough?: boolean;
 }
 
@@ -92,7 +95,8 @@ export class Settler {
     }
     const { generation } = record;
     const isUnaffected = liveAttempts(record).length > 0 && failures.size === 0;
-    // An attempt fails as soon as any output takes its lock, so there is nothing to learn about the key before that.
+    // An attempt fails as soon as any output takes its lock. Until an attempt fails, checking the idempotency key
+    // reveals nothing new.
     if (generation === undefined || (isUnaffected && !isThorough)) return { failures };
     const evidence = new KeyEvidence(this.#account, this.#ledger, record);
     // The largest batches have no room for a second lock, so consensus would not report that the legacy lock is taken.

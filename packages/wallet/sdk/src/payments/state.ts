@@ -16,7 +16,8 @@ import { canonicalTerms, keyImageInId, type NamedTerms, type PaymentTerms } from
 
 /**
  * The reason why a payment can never enter the ledger. `outputTaken` means that another transaction used the public key
- * of one of its outputs. `keyReused` means that its idempotency key paid different terms.
+ * of one of the payment's outputs. `keyReused` means that the idempotency key was used for a payment with different
+ * terms.
  */
 export type VoidReason = "expired" | "inputSpent" | "discarded" | "outputTaken" | "keyReused";
 
@@ -26,8 +27,8 @@ export type PaymentState =
   | { readonly kind: "unsigned" }
   | { readonly kind: "prepared" }
   /**
-   * `sender` identifies the only submission that may have proposed a live attempt. It is undefined if there may be
-   * several.
+   * The payment is being submitted. If only one submission can have proposed a live attempt, `sender` identifies that
+   * submission. If several may have, `sender` is undefined.
    */
   | { readonly kind: "pending"; readonly sender: string | undefined }
   | { readonly kind: "refused"; readonly result: string }
@@ -51,21 +52,27 @@ export interface PaymentRecord extends NamedTerms {
   readonly hasCollided: boolean;
   /** Milliseconds since the Unix epoch. */
   readonly createdAt: bigint;
-  /** Increases with every change. */
+  /** The record's revision number, which increases with every change. */
   readonly revision: number;
 }
 
-/** Facts from the ledger. They never stop being true, so they can be applied to any later revision of a record. */
+/**
+ * The facts that the ledger shows about a payment. These facts are permanent, so they can be applied to any later
+ * revision of the payment's record.
+ */
 export interface Verdict {
   readonly paid?: {
     readonly blockIndex: BlockIndex;
     readonly outputs: readonly RecordedOutput[];
-    /** Undefined if the transaction was built elsewhere. */
+    /** The id of the attempt that landed, or undefined if the transaction was built elsewhere. */
     readonly attemptId: string | undefined;
   };
-  /** By attempt id. */
+  /** The failure reason of each failed attempt, keyed by attempt id. */
   readonly failures: ReadonlyMap<string, AttemptFailure>;
-  /** Set if the lock is occupied by an output that the account may have created but that did not pay these terms. */
+  /**
+   * Set if the lock is occupied by an output that this account may have created, but the transaction that created the
+   * output did not pay these terms.
+   */
   readonly key?: "reused" | "contested";
   /** The third-party outputs that occupy the first locks, one for each generation. */
   readonly skipped?: readonly TxOut[];
@@ -80,7 +87,7 @@ interface NewAttempt {
 }
 
 export type PaymentEvent =
-  /** A caller requested a transaction that is not to be proposed yet. For `outdatedId`, see `needsTransaction`. */
+  /** A caller requested that a transaction be built but not proposed yet. For `outdatedId`, see `needsTransaction`. */
   | ({ readonly type: "prepared"; readonly outdatedId?: string | undefined } & NewAttempt)
   /** A caller requested the payment, and its transaction is about to be proposed. */
   | ({ readonly type: "started"; readonly sender: string } & NewAttempt)
@@ -103,7 +110,10 @@ export type PaymentEvent =
       readonly rejectedId?: string | undefined;
     }
   | { readonly type: "discarded" }
-  /** `canRebuild` keeps a pending payment open if a new transaction could still complete it. */
+  /**
+   * Facts about the payment were observed in the ledger. If `canRebuild` is set, a pending payment stays open as long
+   * as a new transaction could complete it.
+   */
   | {
       readonly type: "observed";
       readonly terms: PaymentTerms;
@@ -181,8 +191,8 @@ function changesOf(record: PaymentRecord, event: PaymentEvent): Changes {
     case "joined":
       return joined(state, event.sender);
     case "withdrawn": {
-      // The `refused` state makes no guarantee, so any sender may set it, as long as the rejected transaction is the
-      // newest one.
+      // The `refused` state does not guarantee any outcome, so any sender may set it, as long as the rejected
+      // transaction is the payment's newest.
       const isRejected = event.rejectedId !== undefined && event.rejectedId === attempts.at(-1)?.id;
       if (state.kind !== "pending" || (state.sender !== event.sender && !isRejected)) return undefined;
       if (event.result === undefined) return { state: { kind: "prepared" } };
@@ -230,7 +240,7 @@ function discard(record: PaymentRecord): Changes {
   }
   if (kind !== "prepared" && kind !== "unsigned") return undefined;
   if (liveAttempts(record).some(({ isExposed }) => isExposed)) return { state: { kind: "abandoned" } };
-  // Deleting the only copy of the transaction is what makes the payment void.
+  // The payment becomes void because the only copy of its transaction is deleted here.
   return { state: { kind: "void", reason: "discarded" }, attempts: [] };
 }
 
@@ -242,7 +252,8 @@ function observe(
   if (paid !== undefined) {
     const { blockIndex, outputs, attemptId } = paid;
     const attempts = record.attempts.filter(({ id }) => id === attemptId);
-    // A retry may have specified a different change subaddress than the transaction that landed used.
+    // Use the change subaddress of the transaction that landed, because a retry may have specified a different
+    // subaddress.
     const landed = attempts[0] && { ...record.terms, changeSubaddress: attempts[0].changeSubaddress };
     return {
       state: { kind: "paid", blockIndex, outputs },
@@ -287,7 +298,7 @@ export function requireSameTerms(record: PaymentRecord, terms: PaymentTerms): vo
   }
 }
 
-/** Returns whether the ledger has yet to decide the payment's outcome. */
+/** Returns whether a payment is open, meaning that the ledger has not decided its outcome yet. */
 export function isOpen({ state: { kind } }: Pick<PaymentRecord, "state">): boolean {
   return kind !== "new" && kind !== "paid" && kind !== "void" && kind !== "undecided";
 }
@@ -307,7 +318,10 @@ export function liveAttempts(record: PaymentRecord): readonly Attempt[] {
   return isOpen(record) ? record.attempts.filter(({ failure }) => failure === undefined) : [];
 }
 
-/** Returns the outputs that paid the payment, or otherwise those of its newest transaction. */
+/**
+ * Returns the outputs of the transaction that landed. If the payment is not paid, returns the outputs of its newest
+ * transaction.
+ */
 export function outputsOf({ state, attempts }: PaymentRecord): readonly RecordedOutput[] {
   return state.kind === "paid" ? state.outputs : (attempts.at(-1)?.outputs ?? []);
 }

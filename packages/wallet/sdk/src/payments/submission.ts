@@ -16,21 +16,27 @@ import { liveAttempts, type PaymentEvent, type PaymentRecord } from "./state.ts"
 /** The default wait before an accepted transaction is proposed again, in milliseconds. */
 const RESUBMIT_INTERVAL_MS = 5_000;
 
-/** The first backoff for a transaction that no node is known to have accepted, in milliseconds. */
+/** The initial delay before proposing a transaction again if no node is known to have accepted it, in milliseconds. */
 const FIRST_BACKOFF_MS = 100;
 
-/** How long an unreadable ledger is retried before callers get `OutcomeUnknown`, in milliseconds. */
+/** How long to retry failed ledger reads before callers receive `OutcomeUnknown`, in milliseconds. */
 const READ_TIMEOUT_MS = 30_000;
 
-/** How long a rejected payment waits for change, in milliseconds. Two such payments may be waiting for each other. */
+/**
+ * How long a rejected payment waits for another payment's change, in milliseconds. The wait is limited because two
+ * rejected payments could be waiting for each other.
+ */
 const CHANGE_TIMEOUT_MS = 20_000;
 
-/** The maximum number of rebuilds caused by rejections and taken output keys, both of which can recur indefinitely. */
+/**
+ * The maximum number of times that a transaction is rebuilt because of a rejection or an output key collision. Without
+ * a limit, either could recur indefinitely.
+ */
 const MAX_REBUILDS = 10;
 
 /**
- * The number of colliding proposals after which output keys are looked up. Over Fog, a lookup reduces privacy, so the
- * sync first gets a chance to explain the collision.
+ * The number of proposals that must collide before the wallet looks up the output keys on the network. Over Fog, such a
+ * lookup reduces privacy, so the wallet first waits to see whether a normal sync reveals the cause of the collision.
  */
 const COLLISIONS_BEFORE_PROBE = 3;
 
@@ -57,11 +63,13 @@ export type SubmissionTask = Intent | "submit" | "resume";
  */
 export class Submission {
   readonly id: string;
-  /** Undefined if the submission can only propose a stored transaction. */
+  /**
+   * The intent from which transactions are built, or undefined if the submission can only propose a stored transaction.
+   */
   intent: Intent | undefined;
   /** The latest record. It is undefined until the submission has started. */
   record: PaymentRecord | undefined;
-  /** Set if the submission ended with an error that the record does not explain. */
+  /** The error that ended the submission. It is set only if the payment record does not explain the failure. */
   failure: { readonly error: unknown } | undefined;
   isAccepted = false;
   hasBuilt = false;
@@ -69,15 +77,18 @@ export class Submission {
   readonly #isResumed: boolean;
   readonly #sender: string;
   readonly #steps = new TaskQueue();
-  /** Whether a node may have accepted a live attempt. From then on, only the ledger can end the payment. */
+  /**
+   * Whether a node may have accepted an attempt that can still land. Once this is true, only the ledger can decide the
+   * payment's outcome.
+   */
   #mayBeTaken = false;
   /** The network state for which the current intent was last built. */
   #builtFor: NetworkState | undefined;
   /** The last rejection of a live attempt. A payment that a node has seen does not go back to `prepared`. */
   #rejection: string | undefined;
   /**
-   * Whether this submission made the payment pending. If so, it knows about every proposal that was sent before another
-   * submission joined.
+   * Whether this submission moved the payment to the pending state. If so, it knows about every proposal that was sent
+   * before another submission joined.
    */
   #isOriginator = false;
   #rebuilds = 0;
@@ -103,7 +114,7 @@ export class Submission {
     return this.intent !== undefined && this.#rebuilds < MAX_REBUILDS;
   }
 
-  /** Makes any later rebuild use the options of a retry, which has the same terms. */
+  /** Adopts the intent of a retry, so that later rebuilds use its options. The retry must have the same terms. */
   retryWith(intent: Intent): void {
     if (intent === this.intent) return;
     this.intent = intent;
@@ -113,16 +124,18 @@ export class Submission {
 
   /** Applies a new revision of the record. */
   update(record: PaymentRecord): void {
-    // A rejection in another process does not end the payment if a node has accepted it from this process.
+    // If a node has accepted the payment from this process, a rejection in another process does not end the payment.
     if (record.state.kind === "refused" && this.isAccepted) return;
     if (this.record !== undefined && !this.hasEnded) this.record = record;
   }
 
   /**
-   * Does whatever is due: builds, proposes, and checks the ledger. Concurrent calls run one after another.
+   * Performs the next steps of the submission as needed: builds a transaction, proposes it and checks the ledger.
+   * Concurrent calls run sequentially.
    *
    * @returns The id of another payment that has to finish first, if there is one.
-   * @throws SdkError `OutcomeUnknown` if the ledger has been unreadable for too long. The submission can continue.
+   * @throws SdkError `OutcomeUnknown` if the ledger has been unreadable for too long. The submission can continue after
+   * this error.
    */
   step(options: WaitOptions, isEnough: () => boolean): Promise<string | undefined> {
     const isDone = () => this.hasEnded || isEnough() || options.signal?.aborted === true;
@@ -149,7 +162,10 @@ export class Submission {
     });
   }
 
-  /** Starts the submission, or replaces transactions that have all failed. Returns the id of a blocking payment. */
+  /**
+   * Starts the submission, or builds a replacement if all of its transactions have failed. Returns the id of another
+   * payment that has to finish first, if there is one.
+   */
   async #obtainTransaction(signal: AbortSignal | undefined): Promise<string | undefined> {
     const { record } = this;
     if (record !== undefined && (this.#newest() !== undefined || !this.canRebuild)) return undefined;
@@ -207,8 +223,8 @@ export class Submission {
     if (this.intent === undefined) return undefined;
     const draft = await this.#context.drafter.draft(this.intent, { type, sender: this.#sender }, signal);
     if ("blocker" in draft) return draft.blocker;
-    // The journal may have reported the outcome while the draft was being built. A journal without a store forgets the
-    // payment after that.
+    // Keep the final record if the journal reported the outcome while the draft was being built. A journal without a
+    // store forgets a payment once it has ended.
     if (!this.hasEnded) this.record = draft.record;
     this.#builtFor = draft.network ?? this.#builtFor;
     this.hasBuilt ||= draft.network !== undefined;
@@ -222,7 +238,10 @@ export class Submission {
     return { id: attempt.id, built: attempt.built };
   }
 
-  /** Returns the id of the attempt that should be proposed now, unless it is `previous`. */
+  /**
+   * Returns the id of the attempt to propose now. Returns undefined if no attempt is due or if the due attempt is
+   * `previous`.
+   */
   #due(previous?: string): string | undefined {
     const id = this.#newest()?.id;
     if (id === undefined || id === previous) return undefined;
@@ -236,7 +255,8 @@ export class Submission {
     const { network, clock } = this.#context;
     const state = this.record?.state;
     if (state?.kind === "pending" && state.sender !== undefined && state.sender !== this.#sender) {
-      // Once this is stored, the other sender can no longer conclude that nothing was sent.
+      // Once this event is stored, the submission that started the payment can no longer conclude that nothing was
+      // sent.
       await this.#apply({ type: "joined", sender: this.#sender }).catch((error: unknown) => onRetry?.(error));
     }
     const attempt = this.#newest();
@@ -257,7 +277,10 @@ export class Submission {
     if ("error" in response && !this.hasEnded && !signal?.aborted) onRetry?.(response.error);
   }
 
-  /** Rebuilds the transaction if the network's rules have changed, and otherwise gives up if that is safe. */
+  /**
+   * Handles a node's rejection. Rebuilds the transaction if the network's rules have changed. Otherwise, fails the
+   * submission if that is safe.
+   */
   async #handleRejection({ result, message }: Rejection, options: WaitOptions): Promise<void> {
     const { onRetry, signal } = options;
     this.#rejection = result;
@@ -276,7 +299,7 @@ export class Submission {
       error = cause;
     }
     if (this.#waitsForChange(error)) return onRetry?.(error);
-    // Nodes also reject a transaction that landed long ago.
+    // Check the ledger first, because nodes also reject a transaction that landed long ago.
     if (!this.#mayBeTaken) await this.#check({ ...options, onRetry: () => {} }).catch(() => {});
     await this.#withdraw(error, rejectedId);
     // The process that started the payment may have recorded the same rejection.
@@ -284,7 +307,9 @@ export class Submission {
     if (!this.hasEnded) onRetry?.(error);
   }
 
-  /** Returns whether a failed rebuild should be retried because another payment's change may pay for it. */
+  /**
+   * Returns whether a failed rebuild should be retried because another payment's change may provide the missing funds.
+   */
   #waitsForChange(error: unknown): boolean {
     const { drafter, clock } = this.#context;
     if (this.intent === undefined || drafter.blockerOf(this.intent, error) === undefined) return false;
@@ -304,17 +329,18 @@ export class Submission {
   }
 
   /**
-   * Fails with `error` if no node is known to have accepted the payment. The journal decides whether the withdrawal is
-   * allowed.
+   * Withdraws the payment and fails the submission with `error`, if no node is known to have accepted the payment. The
+   * journal decides whether the withdrawal is allowed.
    */
   async #withdraw(error: unknown, rejectedId?: string): Promise<void> {
     // Once a node has accepted the payment, the call has returned, so the caller would not learn of the failure.
     if (this.#mayBeTaken || this.isAccepted || this.hasEnded || !this.#isOriginator) return;
-    // Without an idempotency key, the caller's retry would be a second payment if the rejecting node forwarded the
-    // transaction.
+    // The node that rejected the transaction may still have forwarded it. In that case, a retry without an idempotency
+    // key would pay twice.
     const isRetryUnsafe = this.intent?.hasGeneratedId === true && this.#rejection !== undefined;
     if (isRetryUnsafe && error instanceof CodedError && error.retryable) return;
-    // The remedy for a failed rebuild, such as raising `maxFee`, also involves a retry, which would be just as unsafe.
+    // To recover from a failed rebuild, the caller would change an option such as `maxFee` and retry. That retry could
+    // also pay twice.
     if (isRetryUnsafe && error instanceof SdkError && error.code !== "Rejected") {
       error = outcomeUnknown(
         `a node rejected the transaction, and rebuilding it failed (${error.code})`,

@@ -34,17 +34,26 @@ export type PaymentPurpose =
 export interface PaymentTerms {
   readonly purpose: PaymentPurpose;
   readonly tokenId: bigint;
-  /** The amount paid without the fee, in smallest units. If the account pays itself, this is the amount spent, fee included. */
+  /**
+   * The amount paid in smallest units, excluding the fee. If the account pays itself, this is the amount spent,
+   * including the fee.
+   */
   readonly amount: bigint;
-  /** Empty if the account pays itself. */
+  /** The recipients' addresses. The list is empty if the account pays itself. */
   readonly recipients: readonly PublicAddress[];
-  /** The amounts of a batch separated by spaces, the note of a gift, or the value and token that a swap receives. */
+  /**
+   * Additional terms that depend on the kind of payment: the space-separated amounts of a batch, the note of a gift, or
+   * the value and token that a swap receives.
+   */
   readonly detail: string;
-  /** The subaddress that receives the change or a claimed gift, or undefined for the change subaddress. Retries may use a different one. */
+  /**
+   * The subaddress that receives the change or a claimed gift. If it is undefined, the account's change subaddress is
+   * used. A retry may specify a different subaddress.
+   */
   readonly changeSubaddress?: bigint | undefined;
 }
 
-/** Identifies a payment. The id is the idempotency key. */
+/** A payment's terms together with its id, which is the idempotency key. */
 export interface NamedTerms {
   readonly id: string;
   readonly terms: PaymentTerms;
@@ -94,20 +103,20 @@ export function payeesOf({ recipients, amount, tokenId, detail }: PaymentTerms):
   }));
 }
 
-/** Returns a string that is equal for two legs if they pay the same keys the same amount. */
+/** Returns a canonical string for a leg. Two legs have the same string if they pay the same amount to the same keys. */
 export function canonicalLeg({ recipient, amount }: Omit<Leg, "role">): string {
   return `${keysOf(recipient)} ${amount.value} ${amount.tokenId}`;
 }
 
 /**
- * Returns a string that is equal for two payments if they have the same kind, payees, amounts and tokens, in any order.
- * Fees, memos, inputs and the change subaddress do not affect it.
+ * Returns a canonical string for a payment's terms. Two payments have the same string if they have the same kind,
+ * payees, amounts and tokens, in any order. Fees, memos, inputs and the change subaddress do not affect the string.
  */
 export function canonicalTerms(terms: PaymentTerms): string {
   const { purpose, tokenId, amount, detail } = terms;
   const details =
     purpose === "pay" ? payeesOf(terms).map(canonicalLeg).sort() : purpose === "swap" ? [detail] : [];
-  // The subaddress of a claim is its payee.
+  // For a gift claim, the receiving subaddress counts as the payee.
   const payee =
     purpose === "claimGift" && terms.changeSubaddress !== undefined ? [terms.changeSubaddress] : [];
   return [purpose, tokenId, amount, ...details, ...payee].join(",");
@@ -118,8 +127,8 @@ function keysOf({ viewPublicKey, spendPublicKey }: PublicAddress): string {
 }
 
 /**
- * Returns whether only the idempotency key prevents a second payment. Every other kind of payment spends one particular
- * output, which the ledger accepts only once.
+ * Returns whether this kind of payment relies only on its idempotency key to avoid paying twice. The other kinds spend
+ * one specific output, and the ledger allows an output to be spent only once.
  */
 export function dependsOnKey({ purpose }: PaymentTerms): boolean {
   return purpose === "pay" || purpose === "fundGift";
@@ -130,7 +139,10 @@ export function idOfSpending(purpose: PaymentPurpose, keyImage: Uint8Array): str
   return `${purpose} ${bytesToHex(keyImage)}`;
 }
 
-/** Returns the key image in an id that starts with the result of `idOfSpending`. */
+/**
+ * Extracts the key image from a payment id whose prefix was produced by `idOfSpending`. Returns undefined for any other
+ * id.
+ */
 export function keyImageInId({ id, terms }: NamedTerms): Uint8Array | undefined {
   const hex = dependsOnKey(terms) ? undefined : /^\w+ ([0-9a-f]{64})/.exec(id)?.[1];
   return hex === undefined ? undefined : hexToBytes(hex);

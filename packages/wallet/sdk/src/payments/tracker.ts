@@ -5,7 +5,10 @@ import { outcomeUnknown } from "./errors.ts";
 import type { WaitOptions } from "./prepared-payment.ts";
 import { Submission, type SubmissionContext, type SubmissionTask } from "./submission.ts";
 
-/** The wait before background tracking retries a ledger that has been unreadable for a long time, in milliseconds. */
+/**
+ * How long background tracking pauses before retrying if the ledger has been unreadable for a long time, in
+ * milliseconds.
+ */
 const UNREADABLE_PAUSE_MS = 5_000;
 
 export interface TrackerOptions extends SubmissionContext {
@@ -31,7 +34,7 @@ export class Tracker {
     });
   }
 
-  /** Aborted by `close`. */
+  /** A signal that aborts when `close` is called. */
   get closing(): AbortSignal {
     return this.#closing.signal;
   }
@@ -63,8 +66,8 @@ export class Tracker {
   }
 
   /**
-   * Runs a submission until a node accepts it or it ends. If the last caller aborts before any node can have accepted
-   * it, the submission is cancelled.
+   * Runs a submission until a node accepts the payment or the submission ends. If the last waiting caller aborts before
+   * any node could have accepted the payment, the submission is cancelled.
    *
    * @throws SdkError `OutcomeUnknown`, or the signal's reason.
    */
@@ -113,9 +116,11 @@ export class Tracker {
         await pause(clock, pollInterval, signal);
         continue;
       }
-      // The blocker has to stay tracked if this caller stops waiting for it.
+      // Track the blocking payment in the background, so that tracking continues even if this caller stops waiting for
+      // it.
       this.resume();
-      // If the blocker's outcome is unknown, the next step finds the ledger unreadable as well and reports that.
+      // Ignore an unknown outcome of the blocking payment. The next step will also fail to read the ledger, and will
+      // report the error.
       await this.ended(this.submission(blockerId, "resume"), signal === undefined ? {} : { signal }).catch(
         () => pause(clock, pollInterval, signal),
       );

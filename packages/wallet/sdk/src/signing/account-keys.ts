@@ -11,7 +11,10 @@ export function viewKeyOf(keys: AccountKeys): ViewAccountKey {
     : new ViewAccountKey(keys.viewPrivateKey, keys.spendPublicKey);
 }
 
-/** View keys together with the account's main address, whose Fog information cannot be derived from them. */
+/**
+ * An account's view keys together with its main address. The address is needed because its Fog information cannot be
+ * derived from the view keys.
+ */
 export class FogViewAccountKey extends ViewAccountKey {
   readonly #mainAddress: PublicAddress;
 

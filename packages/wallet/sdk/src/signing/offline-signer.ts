@@ -23,21 +23,25 @@ import { formatViewKeys } from "./view-keys.ts";
 
 /** A request from a view-only wallet to the wallet that has the spend key. */
 export type SignerRequest =
-  /** A request for key images. The response reveals which outputs are spent and cannot spend anything. */
+  /** A request for key images. The response reveals which outputs are spent, but cannot be used to spend funds. */
   | { readonly kind: "keyImages"; readonly outputs: number }
   /**
-   * A request to sign a payment. The report is verified against the transaction, and counts an output as the account's only if one
-   * of its subaddresses can spend it.
+   * A request to sign a payment. Its report is verified against the transaction. The report treats an output as
+   * belonging to the account only if one of the account's subaddresses can spend it.
    */
   | {
       readonly kind: "payment";
       readonly report: TxSummaryReport;
       /**
-       * Outputs that move funds to subaddresses that wallets do not scan by default. The report counts them as the account's, but
-       * the owner cannot find them without the index. Show them as a warning before signing.
+       * Outputs that send funds to subaddresses that wallets do not scan by default. The report treats these outputs as
+       * belonging to the account, but the owner cannot find them without knowing the subaddress index. Show them as a
+       * warning before signing.
        */
       readonly unusualOutputs: readonly { readonly subaddress: bigint; readonly amount: Amount }[];
-      /** The outputs that have a burn redemption memo. Show its 64 bytes before signing, because they determine who is credited. */
+      /**
+       * The outputs that have a burn redemption memo. Show each memo's 64 bytes to the user before signing, because
+       * they determine who is credited.
+       */
       readonly redemptions?: readonly { readonly amount: Amount; readonly redemption: Uint8Array }[];
     };
 

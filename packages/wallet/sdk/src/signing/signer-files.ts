@@ -60,7 +60,10 @@ export interface SigningContext {
   readonly network: NetworkState;
 }
 
-/** A payment, and the event that stores its signature. The event is undefined if the payment is already signed. */
+/**
+ * The payment that a signer's response belongs to, and the journal event that stores the signature. The event is
+ * undefined if the payment is already signed.
+ */
 export interface SignedAnswer {
   readonly payment: PaymentRecord;
   readonly event: PaymentEvent | undefined;
@@ -89,7 +92,7 @@ export function readSignedPayment(
       if ("tx" in built) return { payment, event: undefined, newKeyImages: [] };
       if (payment.state.kind !== "unsigned" || attempt !== payment.attempts.at(-1)) continue;
       const signed = acceptSignedTx(txSignRequest(built.unsigned, accountIdOf(keys)), answer);
-      // The signer's file is a complete transaction.
+      // The signer's file contains a complete transaction, so the attempt counts as exposed.
       const signedAttempt = newAttempt(signedPayment(built, signed, network), attempt.outputs, true);
       const newKeyImages = answer.txos.filter(
         ({ txOutPublicKey }) => !outputs.findByPublicKey(txOutPublicKey),
@@ -134,7 +137,10 @@ function reading<T>(read: () => T): T {
   }
 }
 
-/** Returns full-service's 32-byte id for an account. Its hardware signers check that the id matches their own. */
+/**
+ * Returns the 32-byte account id that full-service uses. Full-service's hardware signers check that this id matches the
+ * id of the account they hold.
+ */
 export function accountIdOf(keys: AccountKeys): Uint8Array {
   return signerAccountId(viewKeyOf(keys).defaultSubaddress);
 }

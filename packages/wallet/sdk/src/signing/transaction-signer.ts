@@ -22,7 +22,10 @@ export interface SignerCallOptions {
  * user.
  */
 export interface TransactionSigner {
-  /** Signs a transaction. The result must have an empty fee map digest, like that of `signUnsignedTx`. */
+  /**
+   * Signs a transaction. The signed transaction must have an empty fee map digest, as the result of `signUnsignedTx`
+   * does.
+   */
   sign(unsigned: UnsignedTx, options?: SignerCallOptions): Promise<Tx>;
   /**
    * Returns the 32-byte key image of each output, in the requested order. The first request covers every output that
@@ -41,7 +44,7 @@ export function markLocal(signer: TransactionSigner): TransactionSigner {
   return signer;
 }
 
-/** Returns whether a transaction stays private to the wallet when this signer signs it. */
+/** Returns whether a signer is local, meaning that the transactions it signs do not leave the wallet. */
 export function isLocal(signer: TransactionSigner | undefined): boolean {
   return signer !== undefined && localSigners.has(signer);
 }

@@ -65,7 +65,8 @@ const addressCode: Shape<PublicAddress> = mapped(
 );
 
 /**
- * The format of offline signers, plus an optional address. Only a wallet with the spend key can derive a Fog address.
+ * The view key format that offline signers use, extended with an optional address. The address is included because only
+ * a wallet with the spend key can derive a Fog address.
  */
 const signerKeys: Shape<KeyParts> = struct<KeyParts>({
   viewPrivate: ["view_private", hexBytes(32)],
@@ -89,7 +90,10 @@ const importedKeys: Shape<KeyParts> = struct<KeyParts>({
   firstBlock: ["first_block_index", optional(blockIndex)],
 });
 
-/** The fields that wrap the keys in full-service's import request, and in the response that exports such a request. */
+/**
+ * The names of the JSON fields in which the keys may be nested, both in full-service's import request and in the
+ * response that exports such a request.
+ */
 const WRAPPINGS = ["result", "json_rpc_request", "params"];
 
 const viewKeysFile: Shape<KeyParts> = {

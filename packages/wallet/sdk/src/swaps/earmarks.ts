@@ -11,9 +11,12 @@ import type { WalletRecords } from "../store/wallet-records.ts";
 import type { AccountSource } from "../sync/account-source.ts";
 import type { WalletTxOut } from "../sync/wallet-tx-out.ts";
 
-/** The kind of the single record that lists the account's offers. */
+/** The record kind for the single record that lists the account's offers. */
 const OFFERS = "offers";
-/** Release 9ddaf5b stored one record per offer, which can only be found by listing the whole store. */
+/**
+ * The record kind that release 9ddaf5b used for offers. It stored one record per offer, and these records can only be
+ * found by listing the whole store.
+ */
 const LEGACY_OFFER = "offer";
 
 type Offers = readonly SignedContingentInput[];
@@ -22,12 +25,18 @@ const offersCodec = message<{ readonly offers: Offers }>("Offers", {
   offers: f.repeated(1, signedContingentInputCodec),
 });
 
-/** Keeps payments from spending the outputs behind gifts and open offers, which would cancel them by accident. */
+/**
+ * Prevents payments from spending the outputs that fund gifts and open offers. Spending such an output would
+ * accidentally cancel the gift or offer.
+ */
 export class GiftsAndOffers implements Earmarks {
   readonly #records: WalletRecords;
   readonly #source: AccountSource;
   readonly #onChange: () => void;
-  /** The offers by hex-encoded key image. Concurrent processes can offer the same output. */
+  /**
+   * The offers, keyed by hex key image. A key image can have several offers, because concurrent processes can offer the
+   * same output.
+   */
   #offers: ReadonlyMap<string, Offers> = new Map();
 
   /** @param onChange Called when an offer is added or removed. */
@@ -65,7 +74,7 @@ export class GiftsAndOffers implements Earmarks {
     if (await this.load()) await this.#store([]).catch(() => {});
   }
 
-  /** Stores an offer. This must happen before the caller receives it. */
+  /** Stores an offer. Call this before returning the offer to the application. */
   async add(offer: SignedContingentInput): Promise<void> {
     await this.#store([offer]);
   }

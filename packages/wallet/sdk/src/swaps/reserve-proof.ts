@@ -17,10 +17,13 @@ import { credentialsOf } from "../payments/inputs.ts";
 import { requireSpendKey } from "../signing/account-keys.ts";
 import { readOffer } from "./swap-terms.ts";
 
-/** The maximum amount. The proof is an offer that requires this much in return, so it can never be accepted. */
+/**
+ * The largest possible amount. A proof of reserve is an offer that requires this amount in return, so it can never be
+ * accepted.
+ */
 const MOST = (1n << 64n) - 1n;
 
-/** The tombstone block of every proof, which has long passed. */
+/** The tombstone block of every proof of reserve. This block is far in the past. */
 const PROOF_TOMBSTONE = 1n;
 
 /** The result of verifying a proof of reserve. */

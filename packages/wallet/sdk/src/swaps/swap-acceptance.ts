@@ -8,7 +8,7 @@ import { idOfSpending } from "../payments/terms.ts";
 import type { WalletTxOut } from "../sync/wallet-tx-out.ts";
 import type { SwapTerms } from "./swap-terms.ts";
 
-/** Returns the intent to take all or part of an offer. The account receives what the offer gives, less the fee. */
+/** Returns an intent that accepts all or part of an offer. The account receives the offered amount minus the fee. */
 export function acceptanceIntent(
   offer: SignedContingentInput,
   { gives, wants, partial }: SwapTerms,
@@ -18,29 +18,33 @@ export function acceptanceIntent(
   const change = partial && { value: partial.maxFill - (fill ?? partial.maxFill), tokenId };
   const detail = `${gives.value} ${tokenId}`;
   return {
-    // A maker can offer one output several times, with different payees.
+    // The id includes a required output's public key, because a maker can offer the same output several times with
+    // different payees.
     id: `${legacyIdOf(offer, gives.value)} ${bytesToHex(requiredOutputsOf(offer)[0]?.publicKey ?? new Uint8Array(0))}`,
     terms: { purpose: "swap", tokenId: wants.tokenId, amount: wants.value, recipients: [], detail },
     taken: { offer, change, tokenId },
     isSelectable: (output) => !isInRing(output, offer),
-    // No memo can describe two tokens.
+    // Use empty memos, because no memo type can describe a payment that involves two tokens.
     memoBuilder: () => new EmptyMemoBuilder(),
   };
 }
 
-/** Returns the id under which release 9ddaf5b took an offer. */
+/** Returns the payment id that release 9ddaf5b used when accepting an offer. */
 export function legacyIdOf(offer: SignedContingentInput, received: bigint): string {
   return `${idOfSpending("swap", sciKeyImage(offer))} ${received}`;
 }
 
-/** Returns whether an output is a member of the offer's ring. A transaction that takes the offer cannot spend it. */
+/**
+ * Returns whether an output is a member of the offer's ring. If so, the transaction that accepts the offer cannot spend
+ * that output.
+ */
 function isInRing({ globalIndex }: Pick<WalletTxOut, "globalIndex">, offer: SignedContingentInput): boolean {
   return offer.txOutGlobalIndices.includes(globalIndex);
 }
 
 /**
- * Returns the error that replaces `InsufficientFunds` if the account has the funds but the offer's ring prevents
- * spending them.
+ * Returns a more specific `InsufficientFunds` error if the account has enough funds but cannot spend them because they
+ * are in the offer's ring. Otherwise, returns undefined.
  */
 export function shortByRing(
   error: unknown,

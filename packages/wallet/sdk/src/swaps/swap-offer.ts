@@ -28,7 +28,10 @@ export interface OfferTerms {
   readonly tombstoneDistance: bigint;
 }
 
-/** Signs an offer that spends the smallest sufficient output in `free`. Any excess returns to the account as change. */
+/**
+ * Creates and signs an offer. Its input is the smallest output in `free` that covers the offered amount, and any excess
+ * returns to the account as change.
+ */
 export async function signOffer(
   { account: keys, network, random }: PaymentContext,
   free: readonly WalletTxOut[],

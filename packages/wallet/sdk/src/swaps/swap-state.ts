@@ -12,20 +12,22 @@ import { requiredOutputsOf } from "../payments/inputs.ts";
 import { invalidOffer, type SwapTerms } from "./swap-terms.ts";
 
 /**
- * Returns an offer's state. It is `taken` only if the block that spent its input contains the outputs that it requires.
+ * Returns an offer's state. The state is `taken` only if the block in which the offer's input was spent also contains
+ * the outputs that the offer requires.
  *
  * @throws SdkError `InvalidOffer` if the offer belongs to another ledger or block version, or can never be taken;
- * `FogUnavailable` if the wallet is too far behind to tell.
+ * `FogUnavailable` if the wallet is too far behind to determine the state.
  */
 export async function offerStateOf(
   { source, network, pipeline }: PaymentContext,
   offer: SignedContingentInput,
   { tombstoneBlock }: SwapTerms,
 ): Promise<"open" | "taken" | "cancelled" | "expired"> {
-  // Consensus may be further ahead, but only these blocks are checked for the key image.
+  // Use the synced block count. Consensus may be further ahead, but only the synced blocks are checked for the key
+  // image.
   const { blockCount } = source.outputs;
   const { txOutCount, blockVersion, blockCount: height } = await network.networkState();
-  // The missing blocks may contain the offer's input, or the swap that took it.
+  // Blocks that the wallet has not synced yet may contain the offer's input or the swap that accepted the offer.
   const requireSynced = () => {
     if (blockCount >= height) return;
     const message = `the offer cannot be checked yet, because the wallet has ${blockCount} of ${height} blocks; retry shortly`;
@@ -41,7 +43,7 @@ export async function offerStateOf(
   const keyImage = sciKeyImage(offer);
   const own = source.outputs.find(keyImage);
   const required = requiredOutputsOf(offer);
-  // Taking the offer creates these outputs, so they are checked before its key image.
+  // Accepting the offer creates its required outputs, so check for those outputs before checking the offer's key image.
   const isBlocked = required.some(({ publicKey }) => source.outputs.blockOf(publicKey) !== undefined);
   const { ledger } = pipeline;
   const spentIn = own === undefined ? await ledger.lookup.spentIn(keyImage, blockCount) : own.spentIn;

@@ -28,7 +28,10 @@ export interface OfferOptions {
   readonly partial?: { readonly minFill: bigint };
   /** The address that receives the requested amount. Defaults to the account's own address. */
   readonly payTo?: PublicAddress;
-  /** The number of blocks after which the offer expires. Defaults to 50. It may expire sooner if a Fog key does. */
+  /**
+   * The number of blocks after which the offer expires. Defaults to 50. The offer may expire sooner if a Fog key
+   * expires first.
+   */
   readonly tombstoneDistance?: bigint;
 }
 
@@ -36,8 +39,9 @@ export interface OfferOptions {
 export type SwapStatus =
   | {
       /**
-       * `cancelled` means that the offered output was spent in any other way, for example by a payment from another device.
-       * A partial offer is `taken` after any fill of at least `minFill`; `terms` describes the offer, not the amount that was paid.
+       * The offer's state. `cancelled` means that the offered output was spent without the offer being accepted, for
+       * example by a payment from another device. An offer that allows partial fills is `taken` after any fill of at
+       * least `minFill`. In that case, `terms` still describes the offer, not the amount that was paid.
        */
       readonly state: "open" | "taken" | "cancelled" | "expired";
       readonly terms: SwapTerms;
@@ -164,7 +168,8 @@ export class Swaps {
       throw unavailable(state);
     const payOrFind = () =>
       pay(intent, waiting).catch((error: unknown) => {
-        // Release 9ddaf5b may have taken this offer under its own id. The offer is spent, so this cannot pay again.
+        // Release 9ddaf5b may have accepted this offer under its legacy payment id. The offer's input is already spent,
+        // so trying that id cannot pay twice.
         const isSpent = error instanceof SdkError && error.code === "SpentByAnotherPayment";
         if (!isSpent) throw error;
         return offerStateOf(this.#core, taken, terms).then((now) =>

@@ -6,14 +6,17 @@ const POLL_INTERVAL_MS = 5_000;
 
 export interface EventOptions {
   readonly signal?: AbortSignal;
-  /** Milliseconds between polls of the network. Defaults to 5,000. With `Infinity`, only `sync` queries the network. */
+  /**
+   * The interval between network polls, in milliseconds. Defaults to 5,000. If it is `Infinity`, the wallet queries the
+   * network only when `sync` is called.
+   */
   readonly pollInterval?: number;
 }
 
 export interface EventSource {
   readonly events: EventHub;
   readonly clock: Clock;
-  /** Aborted when the wallet closes. */
+  /** A signal that aborts when the wallet closes. */
   readonly closing: AbortSignal;
   readonly sync: (options: SyncOptions) => Promise<void>;
   /** Returns the event that a new listener receives first, if there is one. */

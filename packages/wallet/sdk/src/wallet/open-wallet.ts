@@ -21,8 +21,8 @@ export interface OpenWalletOptions {
   /** A network description such as `mainnet`, or an existing connection, which the caller must close. */
   readonly network: Network | FogAccess | LedgerAccess;
   /**
-   * The store for the synced state and the payments of one network. Defaults to an in-memory store. The caller must
-   * close it.
+   * The store for the wallet's synced state and payments. A store holds the data of one network. Defaults to an
+   * in-memory store. The caller must close the store.
    */
   readonly store?: Store;
   /** The connection options, used if `network` is a description. */
@@ -31,9 +31,9 @@ export interface OpenWalletOptions {
   readonly subaddresses?: Iterable<Subaddresses>;
   readonly gapLimit?: bigint;
   /**
-   * The first block that can contain the account's outputs. Defaults to the block that `account` specifies, then to the
-   * stored block, and then to 0. Over Fog, only `recover` uses it. If it is earlier than the stored block, scanning
-   * starts over.
+   * The first block that can contain the account's outputs. Defaults to the first block that `account` specifies, then
+   * to the first block saved in the store, and then to 0. Over Fog, only `recover` uses this option. If the value is
+   * earlier than the saved first block, scanning starts over.
    */
   readonly firstBlock?: bigint;
   /**
@@ -51,8 +51,9 @@ export interface OpenWalletOptions {
    */
   readonly softReservations?: boolean;
   /**
-   * Lets `prepareUnsigned` spend outputs whose key images are unknown, if the others do not cover the payment. If such an output turns
-   * out to be spent, the network rejects the transaction. Implies `softReservations`.
+   * Lets `prepareUnsigned` spend outputs whose key images are unknown, if the verified outputs do not cover the
+   * payment. If such an output turns out to be spent already, the network rejects the transaction. Implies
+   * `softReservations`.
    */
   readonly spendsUnverified?: boolean;
   /**

@@ -50,7 +50,7 @@ import { warmUp } from "./warm-up.ts";
 
 export interface OpenedWalletOptions {
   readonly account: AccountKeys;
-  /** Undefined if the spend key is not available. */
+  /** The transaction signer, or undefined if the spend key is not available. */
   readonly signer: TransactionSigner | undefined;
   readonly access: PaymentAccess;
   readonly source: AccountSource;
@@ -84,19 +84,20 @@ export interface PaymentPageOptions {
 }
 
 export interface PaymentPage {
-  /** Empty at the end of the journal. */
+  /** The payments on this page. The list is empty at the end of the journal. */
   readonly payments: readonly Payment[];
-  /** The position after this page. */
+  /** The position after this page. Pass it as `after` to read the next page. */
   readonly cursor: number;
 }
 
-/** Receives changes synchronously, so its methods must be fast. */
+/** An observer of a wallet's outputs and payments. Its methods are called synchronously, so they must be fast. */
 export interface WalletWatcher {
   /** Receives the current state of one of the account's outputs. */
   output(output: AccountOutput): void;
   /**
-   * Receives a payment whose status changed. `built` is its newest transaction, or undefined if another device built
-   * it. In the initial replay, a prepared transaction that has never left the wallet is delivered in a second call.
+   * Receives a payment whose status changed. `built` is the payment's newest transaction, or undefined if another
+   * device built it. During the initial replay, a prepared transaction that has never left the wallet is delivered in a
+   * second call to this method.
    */
   payment(payment: Payment, built: PreparedPayment | UnsignedPayment | undefined): void;
 }
@@ -115,8 +116,8 @@ export class OpenWallet implements AsyncDisposable {
   #snapshot: Snapshot | undefined;
   readonly #watchers = new Set<WalletWatcher>();
   /**
-   * The pending payments that a watcher has seen. Their transactions are stored as exposed only if the payments return
-   * to `prepared`.
+   * The ids of the pending payments that a watcher has seen. Such a payment's transaction is marked as exposed in the
+   * journal only if the payment returns to `prepared`.
    */
   readonly #seenPending = new Set<string>();
   #isClosed = false;
@@ -202,7 +203,10 @@ export class OpenWallet implements AsyncDisposable {
     return this.#snapshot;
   }
 
-  /** The block count to which the wallet is synced. Unlike `snapshot.blockCount`, it computes no balances. */
+  /**
+   * The block count to which the wallet is synced. Unlike reading `snapshot.blockCount`, reading this property does not
+   * compute any balances.
+   */
   get blockCount(): BlockCount {
     return this.#options.source.outputs.blockCount;
   }
@@ -449,8 +453,8 @@ export class OpenWallet implements AsyncDisposable {
   }
 
   /**
-   * Returns the JSON file with which `mobilecoin signer sync-txos` or full-service's signer computes the missing key
-   * images, or undefined if none are missing.
+   * Returns a JSON file that requests the missing key images from `mobilecoin signer sync-txos` or full-service's
+   * signer. Returns undefined if no key images are missing.
    */
   keyImageRequest(): Promise<string | undefined> {
     return requestKeyImages(this.#core);
@@ -492,8 +496,8 @@ export class OpenWallet implements AsyncDisposable {
   }
 
   /**
-   * Signs a transaction or computes key images, and returns the file for the view-only wallet. Throws the same errors
-   * as `readSignerRequest`.
+   * Fulfills a view-only wallet's request by signing its transaction or computing its key images, and returns the
+   * response file. Throws the same errors as `readSignerRequest`.
    */
   answerSignerRequest(file: string): string {
     return answerSignerRequest(this.#options.account, file, this.#options.random);
@@ -533,11 +537,12 @@ export class OpenWallet implements AsyncDisposable {
   }
 
   /**
-   * Takes a transaction that other software built for this account, and adds it to the journal. Once it is submitted,
-   * its inputs are reserved, and it is proposed until it lands or can no longer land. Adopting it again under the same
-   * id has no effect.
+   * Adds a transaction that other software built for this account to the journal. Once the transaction is submitted,
+   * the wallet reserves its inputs and keeps proposing it until it lands or can no longer land. Adopting the same
+   * transaction again under the same id has no effect.
    *
-   * @param isSent Whether it may already have been submitted. If not, `submit` sends it.
+   * @param isSent Whether the transaction may already have been submitted. If it is false, call `submit` to send the
+   * transaction.
    * @throws SdkError `IdempotencyKeyReused` if the id belongs to a different transaction.
    */
   async adopt(id: string, tx: Tx, { isSent }: { readonly isSent: boolean }): Promise<Payment> {
@@ -602,8 +607,8 @@ export class OpenWallet implements AsyncDisposable {
   }
 
   /**
-   * Returns the transaction of a payment: the one that landed, or otherwise the newest. Returns undefined if another
-   * device built it or if `discard` deleted it.
+   * Returns the payment's transaction that landed or, if none has landed, its newest transaction. Returns undefined if
+   * another device built the transaction or if `discard` deleted it.
    *
    * @throws SdkError `UnknownPayment`.
    */
@@ -626,8 +631,8 @@ export class OpenWallet implements AsyncDisposable {
   }
 
   /**
-   * Saves the synced state now. Otherwise it is saved at most every ten seconds, and by `close`. Payments are always
-   * saved before they are submitted.
+   * Saves the synced state immediately. The wallet also saves the state automatically, at most once every ten seconds
+   * and when it is closed. Payments are always saved before they are submitted.
    */
   store(): Promise<void> {
     return this.#sync.save();
@@ -661,7 +666,10 @@ export class OpenWallet implements AsyncDisposable {
     return this.close();
   }
 
-  /** Loads the payments, offers and subaddresses of other processes on this store. An unreadable store must not stop a sync. */
+  /**
+   * Loads the payments, offers and subaddresses that other processes have written to this store. A failure to read the
+   * store must not stop a sync.
+   */
   async #reload(): Promise<void> {
     await Promise.all([this.#pipeline.reload(), this.#earmarks.refresh(), this.#sync.reloadIssued()]).catch(
       () => {},
@@ -708,7 +716,10 @@ export class OpenWallet implements AsyncDisposable {
       .catch(() => {});
   }
 
-  /** Returns a payment's newest transaction. The journal records the exposure before it handles any later `discard`. */
+  /**
+   * Returns a payment's newest transaction for delivery to watchers. If the transaction is prepared or unsigned, it is
+   * marked as exposed. The journal records this before it handles any later `discard`.
+   */
   #exposeToWatchers({ id, state, attempts }: PaymentRecord): PreparedPayment | UnsignedPayment | undefined {
     const attempt = attempts.at(-1);
     if (state.kind === "pending") this.#seenPending.add(id);

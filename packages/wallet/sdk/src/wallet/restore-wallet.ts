@@ -15,19 +15,20 @@ export interface RestoreOptions
 }
 
 /**
- * Restores a wallet and its pending payments from its records. Stored account state that cannot be used is read from the
- * network again.
+ * Restores a wallet and its pending payments from its stored records. If the stored account state is unusable, the
+ * wallet rebuilds it from the network.
  */
 export async function restoreWallet(options: RestoreOptions): Promise<OpenWallet> {
   const { records, access, account } = options;
   const isOverFog = "openAccount" in access && account instanceof AccountKey;
-  // Read the state even if it will be discarded, so that the next save replaces it regardless of how much it covers.
+  // Read the state even if it will be discarded, so that the next save overwrites it regardless of how many blocks it
+  // covers.
   const [own, overFog, overLedger] = await Promise.all([
     records.get(ACCOUNT_STATE, recordIdOf(isOverFog)),
     loadIssued(records, recordIdOf(true)),
     loadIssued(records, recordIdOf(false)),
   ]);
-  // Release 9ddaf5b stored the state of a wallet over Fog under the empty id.
+  // Release 9ddaf5b stored a Fog wallet's state under the empty id.
   const stored = options.readsAnew
     ? undefined
     : (own ?? (isOverFog ? await records.get(ACCOUNT_STATE, "") : undefined));

@@ -32,8 +32,9 @@ export interface WalletOptions {
    */
   readonly subaddresses?: Iterable<Subaddresses>;
   /**
-   * The number of subaddresses tracked automatically, from index 0 and after each one that was paid. The default is
-   * 100. Over Fog, the default is 0, because each subaddress costs two search keys whenever there are new blocks.
+   * The number of consecutive subaddresses to track automatically, starting at index 0 and after each subaddress that
+   * has received a payment. Defaults to 100. Over Fog, it defaults to 0, because each subaddress costs two search keys
+   * whenever there are new blocks.
    */
   readonly gapLimit?: bigint;
   /** The result of an earlier call to `store`. */
@@ -55,7 +56,12 @@ export class Wallet {
   readonly #submitted = new WeakMap<Tx, Submission>();
   #paymentCount = 0;
 
-  /** @throws The same RangeError as `addressAt`. `StoredState` as an SdkError or, over Fog, as a FogError. */
+  /**
+   * Creates a wallet.
+   *
+   * @throws The same RangeError as `addressAt`. Also throws `StoredState`, which is a FogError over Fog and an SdkError
+   * otherwise.
+   */
   constructor(options: WalletOptions) {
     const { account, ledger, subaddresses = [], gapLimit, stored } = options;
     this.#account = account;
@@ -112,8 +118,9 @@ export class Wallet {
   }
 
   /**
-   * Serializes the account's state, from which a new wallet over the same kind of ledger can resume. Returns undefined if a
-   * custom source stores nothing. The state contains no key, but it reveals what the account received, so protect it.
+   * Serializes the account's state, so that a new wallet that uses the same kind of ledger can resume from it. Returns
+   * undefined if a custom source does not store any state. The state contains no keys, but it reveals what the account
+   * received, so keep it private.
    */
   store(): Uint8Array | undefined {
     return this.#source.store();
@@ -125,8 +132,9 @@ export class Wallet {
   }
 
   /**
-   * Returns the balances of each subaddress that has received an output, ordered by index. Change goes to
-   * `CHANGE_SUBADDRESS` of the account package, so a subaddress's balance falls as the account pays.
+   * Returns the balances of each subaddress that has received an output, ordered by index. Change goes to the account
+   * package's `CHANGE_SUBADDRESS` instead of back to the subaddress that was spent from, so that subaddress's balance
+   * falls as the account sends payments.
    */
   balancesBySubaddress(): ReadonlyMap<bigint, ReadonlyMap<bigint, bigint>> {
     return this.#source.outputs.balancesBySubaddress();
@@ -148,15 +156,16 @@ export class Wallet {
   }
 
   /**
-   * Proposes a prepared payment until a node has accepted it or it is in the ledger. Its inputs stay reserved until it
-   * lands or can no longer land. Submitting it again does not pay twice.
+   * Proposes a prepared payment until a node has accepted it or it is in the ledger. The payment's inputs stay reserved
+   * until it lands or can no longer land. Submitting the same payment again does not pay twice.
    *
    * @throws SdkError `Rejected` with the node's `result` in `data`, `NodeUnavailable` if no node was reached, and the
    * same errors as `SubmittedPayment.confirmed`.
    */
   async submit(payment: PreparedPayment, options: WaitOptions = {}): Promise<SubmittedPayment> {
     let submission = this.#submitted.get(payment.tx);
-    // A transaction from `send` may have been replaced, so only its own submission knows the outcome.
+    // A transaction from `send` may have been replaced by a rebuild, so only the original submission knows the
+    // payment's outcome.
     if (
       submission === undefined ||
       (submission.intent === undefined && submission.record?.state.kind !== "paid")
