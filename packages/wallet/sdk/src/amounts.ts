@@ -41,7 +41,7 @@ export function parseTokenAmount(text: string, tokenId = 0n): bigint {
   const [number = ""] = /^[^\p{L}]*/u.exec(plain) ?? [];
   const unit = plain.slice(number.length);
   const match = NUMBER.exec(number.trimEnd());
-  // A unit has at least two letters, which rules out 1e3 and 0x10.
+  // A unit must start with at least two letters, so that `1e3` and `0x10` are not read as numbers with a unit.
   const hasUnit = /^$|^\p{L}{2}/u.test(unit);
   if (match === null || !hasUnit) throw refusal(explainNumber(hasUnit ? number.trimEnd() : plain));
   if (unit !== "" && unit.toLowerCase() !== symbol.toLowerCase()) {

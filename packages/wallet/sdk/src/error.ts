@@ -1,6 +1,9 @@
 import { CodedError, type CodedErrorOptions, type ErrorData } from "@mobilecoin-ts/runtime";
 
-/** Identifies the server that caused an error. That server cannot have acted on a proposed transaction. */
+/**
+ * The error data that identifies the server that caused an error. If the failed call proposed a transaction, that
+ * server cannot have acted on it.
+ */
 export interface ServiceFailure extends ErrorData {
   readonly service: string;
   /** The server's URI, without credentials. */
@@ -38,8 +41,8 @@ export interface SdkErrorData {
    */
   readonly UnknownToken: ErrorData;
   /**
-   * The outputs that the payment may spend are worth `available`, which does not cover `required`, the amount plus the fee. All
-   * amounts are in smallest units of `tokenId`.
+   * The account does not have enough spendable funds. `available` is the value of the outputs that the payment may
+   * spend, and `required` is the amount plus the fee. All amounts are in smallest units of `tokenId`.
    * @remedy Pay less, or receive funds first. `maxSpendable` returns the largest possible amount.
    * @retryable no
    */
@@ -51,8 +54,9 @@ export interface SdkErrorData {
     readonly available: bigint;
   };
   /**
-   * The account has enough funds, but they are spread over more outputs than one transaction can spend. It first needs
-   * `merges` payments to itself, each of which costs `mergeFee`. The amount of the first one is `mergeAmount`.
+   * The account has enough funds, but they are spread over more outputs than one transaction can spend. The account
+   * must first merge its outputs by sending payments to itself. `merges` is the number of such payments, `mergeFee` is
+   * the fee for each, and `mergeAmount` is the amount of the first payment.
    * @remedy Call `merge`, then retry the payment.
    * @retryable no
    */
@@ -74,8 +78,9 @@ export interface SdkErrorData {
    */
   readonly IdempotencyKeyReused: ErrorData;
   /**
-   * The ledger contains the lock output of this idempotency key but not the payees' outputs, and the wallet cannot determine whether
-   * the account created it or a holder of its view key forged it. Nothing was paid by this call.
+   * The ledger contains the lock output for this idempotency key, but not the payees' outputs. The wallet cannot
+   * determine whether the account created the lock or someone with the account's view key forged it. This call paid
+   * nothing.
    * @remedy Over Fog, call `recover` and retry. If the error persists, check the account's activity, and use a new key if the payment was not made.
    * @retryable no
    */
@@ -137,8 +142,8 @@ export interface SdkErrorData {
    */
   readonly FogKeyUnavailable: ErrorData;
   /**
-   * No server of a service responds, the servers belong to another network, or they block this client's address or
-   * country.
+   * A service is unavailable because none of its servers responds, or because the servers belong to another network
+   * or block this client's address or country.
    * @remedy Check the internet connection and retry later. If access is blocked, use other servers or another network
    * connection.
    * @retryable unless the servers denied access

@@ -39,13 +39,13 @@ export class DirectoryLock {
         return await task();
       } finally {
         lock.release();
-        // Yield, so that back-to-back tasks starve neither other lock users nor the event loop.
+        // Yield, so that back-to-back tasks do not starve other lock users or the event loop.
         await setImmediate();
       }
     });
   }
 
-  /** Closes the lock file after the last queued task. A later task reopens it. */
+  /** Closes the lock file once all queued tasks have finished. A later task reopens the file. */
   close(): Promise<void> {
     return this.#queue.run(async () => {
       this.#lock?.close();
@@ -78,8 +78,8 @@ export class DirectoryLock {
 }
 
 /**
- * Flushes a directory, so that new and renamed files are durable. Windows does this automatically and cannot open
- * directories.
+ * Flushes a directory to disk, so that new and renamed files are durable. On Windows, this happens automatically, and
+ * directories cannot be opened for flushing.
  */
 export async function syncDirectory(directory: string): Promise<void> {
   if (process.platform === "win32") return;

@@ -5,7 +5,7 @@ import { DirectoryLock, syncDirectory } from "./directory-lock.ts";
 import { diskFailure } from "./disk-failure.ts";
 
 const ENDING = ".record";
-/** The temporary file to which the lock holder writes a record before renaming it. */
+/** The name of the temporary file. The lock holder writes a record to this file and then renames the file. */
 const NEXT_FILE = "next";
 
 /**

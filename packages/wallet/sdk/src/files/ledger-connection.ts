@@ -65,7 +65,8 @@ export class LedgerConnection extends StoreAccess implements AsyncDisposable {
     const { blockIndex, blockVersion, minimumFees } = await this.#nodes.lastBlockInfo();
     const { blockCount, txOutCount } = await this.heights();
     return {
-      // Use the node's block count if it is ahead, because the node decides whether a transaction has expired.
+      // Use the node's block count if it is higher than the local ledger's, because the node decides whether a
+      // transaction has expired.
       blockCount: blockIndex + 1n > blockCount ? blockIndex + 1n : blockCount,
       ...{ txOutCount, blockVersion, minimumFees },
     };

@@ -10,7 +10,7 @@ import { diskFailure } from "./disk-failure.ts";
 /** The name of the only table. It also identifies an LMDB environment as a wallet store. */
 const TABLE = "wallet_records";
 
-/** Sorts after every character that is allowed in a record name. */
+/** An upper bound for range scans. This character sorts after every character that is allowed in a record name. */
 const AFTER_NAMES = "\x7f";
 
 /**
@@ -45,7 +45,7 @@ export async function openRecords(
   { readOnly }: { readonly readOnly: boolean },
 ): Promise<Opened> {
   const { hasEnvironment, openEnvironment } = await import("@mobilecoin-ts/ledger-store");
-  // Validate the file first, because `lmdb` crashes the process on a corrupt one.
+  // Validate the database file first, because `lmdb` crashes the process if the file is corrupt.
   hasEnvironment(directory);
   const root = openEnvironment(directory, { readOnly, maxTables: 1, mark: TABLE });
   return { root, records: root.openDB({ name: TABLE, keyEncoding: "binary", encoding: "binary" }) };

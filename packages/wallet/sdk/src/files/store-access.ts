@@ -12,13 +12,16 @@ import type { ScannedBlock } from "../network/scanned-block.ts";
 import type { ScanThreads } from "../scan/thread-checker.ts";
 import { nodeThreads } from "./node-threads.ts";
 
-/** The highest token id that test ledgers use for outputs of tokens that were never minted. */
+/** The highest token id that a test ledger can contain without the token having been minted. */
 const MAX_TEST_TOKEN_ID = 2n ** 32n - 1n;
 
 /** The number of blocks to read before yielding to the event loop. */
 const BLOCKS_PER_YIELD = 64;
 
-/** The read side of `LedgerAccess` for a local ledger. Subclasses implement the calls that need a consensus node. */
+/**
+ * Implements the read methods of `LedgerAccess` for a local ledger. Subclasses implement the methods that need a
+ * consensus node.
+ */
 export abstract class StoreAccess implements LedgerAccess {
   readonly scanThreads: ScanThreads;
 
@@ -35,7 +38,7 @@ export abstract class StoreAccess implements LedgerAccess {
     return {
       blockCount: store.blockCount(),
       txOutCount: store.txOutCount(),
-      // New tokens are created only by minting, so the mint configurations bound the token ids.
+      // New tokens are created only by minting, so the mint configurations give an upper bound on token ids.
       highestTokenId: [...store.allActiveMintConfigs().keys()].reduce(
         (a, b) => (a > b ? a : b),
         MAX_TEST_TOKEN_ID,
@@ -69,7 +72,10 @@ export abstract class StoreAccess implements LedgerAccess {
   abstract propose(tx: Tx, options?: ProposeOptions): Promise<ProposeOutcome>;
 }
 
-/** Returns a block whose outputs are decoded lazily. Most belong to other accounts and are never accessed. */
+/**
+ * Returns a block whose outputs are decoded lazily, because most outputs belong to other accounts and are never
+ * accessed.
+ */
 function scannedBlock(store: LedgerStore, index: bigint): ScannedBlock {
   const encodedOutputs = store.encodedTxOutsOfBlock(index);
   let outputs: readonly TxOut[] | undefined;

@@ -12,7 +12,7 @@ import { FogSource } from "../sync/fog-source.ts";
 import type { WalletState } from "../sync/wallet-state.ts";
 import { WatchSource } from "../sync/watch-source.ts";
 
-/** The retry delays for outputs that Fog ledger does not have yet, in milliseconds. */
+/** The delays between retries, in milliseconds, when Fog ledger does not have the requested outputs yet. */
 const BEHIND_DELAYS_MS = [50, 100, 200, 400, 800, 1600];
 
 export interface FogNetworkOptions extends FogServices {
@@ -63,7 +63,8 @@ export class FogNetwork implements FogAccess {
       this.#options.consensus.lastBlockInfo(options),
     ]);
     return {
-      // Use the node's block count if it is ahead, because the node decides whether a transaction has expired.
+      // Use the node's block count if it is higher than Fog's, because the node decides whether a transaction has
+      // expired.
       blockCount: blockIndex + 1n > standing.blockCount ? blockIndex + 1n : standing.blockCount,
       txOutCount: standing.txOutCount,
       blockVersion: Math.max(standing.latestBlockVersion, blockVersion),
@@ -74,7 +75,7 @@ export class FogNetwork implements FogAccess {
   /**
    * Fetches outputs and their membership proofs by global index.
    *
-   * @throws SdkError `FogUnavailable`, which includes the case that Fog ledger does not catch up with Fog view.
+   * @throws SdkError `FogUnavailable` if the request fails or Fog ledger does not catch up with Fog view.
    */
   provenTxOuts(indices: readonly bigint[], options?: CallOptions): Promise<readonly ProvenTxOut[]> {
     const { clock = systemClock } = this.#options;

@@ -46,7 +46,7 @@ export function fogUnavailable(error: unknown): unknown {
   });
 }
 
-/** Returns the retryable error for a server that is behind the wallet, or that returned an incomplete block. */
+/** Returns the retryable error to throw if a server is behind the wallet or has returned an incomplete block. */
 export function missingBlock(code: "FogUnavailable" | "NodeUnavailable", index: bigint): SdkError {
   const data = { code: "Unavailable", taken: "unknown" };
   return new SdkError(code, `the server does not have all of block ${index} yet; retry later`, {

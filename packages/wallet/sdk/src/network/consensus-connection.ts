@@ -13,7 +13,9 @@ import { BlockchainAPI, ProposeTxResult } from "@mobilecoin-ts/wire/gen/consensu
 import { nodeUnavailable } from "./call-failure.ts";
 import type { ProposeOptions, ProposeOutcome } from "./ledger-access.ts";
 
-/** The retry delays, in milliseconds, for a node that does not yet have all outputs in a transaction's rings. */
+/**
+ * The delays between retries, in milliseconds, when a node does not yet have all the outputs in a transaction's rings.
+ */
 const BEHIND_DELAYS_MS = [20, 50, 100, 200, 400, 800, 1600];
 
 /** The options of a `ConsensusConnection`. `transport` and `responderId` refer to the node's client endpoint. */
@@ -68,7 +70,8 @@ export class ConsensusConnection {
     for (let tried = 0; ; tried++) {
       const outcome = await this.#proposeOnce(tx, signal);
       const delay = BEHIND_DELAYS_MS[tried];
-      // The proofs came from a server that is a block ahead of this node, which will catch up shortly.
+      // This result code means that the membership proofs came from a server that is a block ahead of this node. The
+      // node will catch up shortly.
       if (outcome.accepted || outcome.result !== "LedgerTxOutIndexOutOfBounds" || delay === undefined)
         return outcome;
       await pause(systemClock, delay, signal);

@@ -4,14 +4,14 @@ import { SdkError } from "../error.ts";
 import type { ConsensusConnection, LastBlockInfo } from "./consensus-connection.ts";
 import type { ProposeOptions, ProposeOutcome } from "./ledger-access.ts";
 
-/** The result codes that mean that the transaction, or a conflicting one, is already in the ledger. */
+/** The result codes indicating that the transaction, or a conflicting transaction, is already in the ledger. */
 const IN_LEDGER: ReadonlySet<string> = new Set(["ContainsSpentKeyImage", "ContainsExistingOutputPublicKey"]);
 
-/** Several consensus nodes of one network, used like a single connection with failover. */
+/** A group of consensus nodes on the same network that acts as a single connection with failover. */
 export class ConsensusNodes {
   readonly #nodes: NodeChoice<ConsensusConnection>;
 
-  /** @param preferred The index of the node to try first for as long as it responds. */
+  /** @param preferred The index of the node to try first. That node remains preferred for as long as it responds. */
   constructor(nodes: readonly ConsensusConnection[], preferred = 0) {
     this.#nodes = new NodeChoice(nodes, preferred);
   }
@@ -42,8 +42,8 @@ export class ConsensusNodes {
         const outcome = await node.propose(tx, { signal });
         if (outcome.accepted || outcome.result !== "LedgerTxOutIndexOutOfBounds") {
           this.#nodes.prefer(node);
-          // A node whose response was lost may have accepted the transaction despite this rejection, so try the
-          // remaining nodes.
+          // If an earlier node's response was lost, that node may have accepted the transaction even though this node
+          // rejected it. In that case, try the remaining nodes.
           if (outcome.accepted || IN_LEDGER.has(outcome.result) || lost === undefined) return outcome;
         } else {
           behind = outcome;

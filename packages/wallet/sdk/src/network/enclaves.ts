@@ -1,7 +1,10 @@
 import type { MrEnclaveIdentity } from "@mobilecoin-ts/attestation";
 import { hexToBytes } from "@mobilecoin-ts/crypto";
 
-/** Returns the trusted identity of a published enclave, whose code mitigates the listed hardening advisories. */
+/**
+ * Returns the trusted identity of a published enclave. The identity lists the hardening advisories that the enclave's
+ * code mitigates.
+ */
 export function published(mrEnclave: string): readonly [MrEnclaveIdentity] {
   const identity: MrEnclaveIdentity = {
     kind: "mrEnclave",
@@ -15,8 +18,8 @@ export function published(mrEnclave: string): readonly [MrEnclaveIdentity] {
 }
 
 /**
- * The Fog enclaves of release 7.0.0. They contain no network-specific configuration, so both public networks run the
- * same ones.
+ * The Fog enclaves of release 7.0.0. They contain no network-specific configuration, so mainnet and testnet run the
+ * same enclaves.
  *
  * Sources: mobilecoinfoundation/mobilecoin 7.0.0, tools/release/README.md (an example from the release's own build);
  * signalapp/Signal-Android, MobileCoinMainNetConfig.java and MobileCoinTestNetConfig.java, and signalapp/Signal-iOS,

@@ -25,8 +25,8 @@ export interface NetworkState extends LedgerHeights {
   /** The minimum fee of each fee token in its smallest unit, by token id. */
   readonly minimumFees: ReadonlyMap<bigint, bigint>;
   /**
-   * Set if no node reported `minimumFees`. Transactions then omit the fee map digest, because a node rejects a digest
-   * that differs from its own.
+   * Whether `minimumFees` is assumed instead of reported by a node. If so, transactions omit the fee map digest,
+   * because a node rejects a digest that differs from its own.
    */
   readonly areFeesAssumed?: boolean;
 }
@@ -47,19 +47,19 @@ export type ProposeOutcome =
 
 export interface ProposeOptions {
   /**
-   * The number of times this transaction was proposed before. If it is above 0, a connection with several nodes tries a
-   * different node first.
+   * The number of times this transaction was proposed before. If the number is above 0, a connection with several nodes
+   * tries a different node first.
    */
   readonly attempt?: number;
-  /** Stops waiting for the response. */
+  /** A signal that cancels the wait for the response. */
   readonly signal?: AbortSignal | undefined;
 }
 
 /** The network calls that a wallet needs to send payments, regardless of how it finds its outputs. */
 export interface PaymentAccess {
   /**
-   * Returns the current network parameters. They must not be cached, because the wallet checks for new requirements
-   * after a rejection.
+   * Returns the current network parameters. Implementations must not cache them, because the wallet calls this method
+   * after a rejection to check whether the requirements have changed.
    */
   networkState(options?: CallOptions): Promise<NetworkState>;
   /** Returns outputs by global index in the requested order, with membership proofs against a single ledger state. */
@@ -80,15 +80,16 @@ export interface PaymentAccess {
   ): Promise<FogResolver>;
   /**
    * Returns the index of the block that spent a key image (32 bytes), or undefined if it is unspent. The wallet calls
-   * it for outputs of other accounts, such as gifts, and scans the blocks if the method is missing.
+   * this method for outputs of other accounts, such as gifts. If the method is not implemented, the wallet scans the
+   * blocks instead.
    *
-   * @param blockCount If the response covers fewer blocks than this, throw a retryable error instead of reporting
-   * "unspent".
+   * @param blockCount The minimum number of blocks that the response must cover. If it covers fewer, throw a retryable
+   * error instead of reporting "unspent".
    */
   spentIn?(keyImage: Uint8Array, blockCount?: BlockCount): Promise<BlockIndex | undefined>;
   /**
-   * Returns the global index of the output with this public key (32 bytes), if there is one. If the method is missing,
-   * the wallet scans the blocks.
+   * Returns the global index of the output with this public key (32 bytes), if that output exists. If this method is
+   * not implemented, the wallet scans the blocks instead.
    */
   txOutIndex?(publicKey: Uint8Array): Promise<bigint | undefined>;
 }
@@ -114,6 +115,6 @@ export interface LedgerAccess extends PaymentAccess {
  */
 export interface FogAccess extends PaymentAccess {
   openAccount(options: AccountSourceOptions): AccountSource;
-  /** Returns a source for a view-only account, which scans all blocks after those that `outputs` already covers. */
+  /** Returns a source for a view-only account. The source scans every block that `outputs` does not cover yet. */
   watchAccount?(outputs: WalletState): AccountSource;
 }

@@ -6,10 +6,12 @@ import { MAX_FILE_LENGTH, parseNetwork } from "./network-file.ts";
 /** The default URL of a devnet's network description. */
 export const LOCAL_NETWORK = "http://127.0.0.1:3100/network.json";
 
-/** The request timeout. It is needed because another process may be listening on the port and never respond. */
+/**
+ * The request timeout. A timeout is needed because an unrelated process may be listening on the port and never respond.
+ */
 const TIMEOUT_MS = 5_000;
 
-/** An absolute HTTP URL, or a path that a browser resolves against the page. */
+/** Matches an absolute HTTP URL, or a path that a browser resolves against the page's URL. */
 const HTTP_URL = /^(?:https?:\/|\.{0,2})\//i;
 
 const URL_HINT = "pass the URL that `mobilecoin devnet` prints";
@@ -85,7 +87,7 @@ async function readText(response: Response): Promise<string> {
   let text = "";
   for await (const chunk of streamChunks(response.body)) {
     text += decoder.decode(chunk, { stream: true });
-    // `parseNetwork` rejects anything longer.
+    // Stop reading at the length limit, because `parseNetwork` rejects longer input.
     if (text.length > MAX_FILE_LENGTH) break;
   }
   return text;

@@ -50,7 +50,7 @@ const filledLine = checked(line, (value) => {
   if (value.trim() === "") throw refuseValue("is empty");
 });
 
-/** A calendar date in the format `2026-12-01`. */
+/** The schema for a calendar date, such as `2026-12-01`. */
 export const day: Shape<string> = checked(text, (value) => {
   if (!isDay(value)) throw refuseValue("is not a date such as 2026-12-01");
 });
@@ -77,7 +77,7 @@ function uri(kind: ServiceKind): Shape<string> {
   });
 }
 
-/** Base64-encoded DER. */
+/** The schema for base64-encoded DER data. */
 const der: Shape<Uint8Array> = mapped(
   text,
   (value) => {
@@ -99,7 +99,10 @@ const certificate = checked(der, (value) => {
   }
 });
 
-/** An unsigned 64-bit integer encoded as a string, because many JSON parsers would round a number. */
+/**
+ * The schema for an unsigned 64-bit integer. It is encoded as a string, because many JSON parsers would round a large
+ * number.
+ */
 const u64Text: Shape<bigint> = mapped(
   text,
   (value) => {
@@ -193,8 +196,9 @@ function requireLocal(root: AttestationRoot, chainId: string): void {
 }
 
 /**
- * Parses a network description in the JSON format of `formatNetwork`. Unknown fields are ignored, so that installed
- * wallets can read files from newer versions. Set `strict` to reject them when you author such a file.
+ * Parses a network description in the JSON format that `formatNetwork` produces. Unknown fields are ignored, so that
+ * installed wallets can read files from newer versions. When you write a network file yourself, set `strict` to reject
+ * unknown fields.
  *
  * @throws SdkError `InvalidNetwork`, with the line, column and field of the problem.
  */

@@ -24,9 +24,12 @@ export type NetworkEnclave = "consensus" | "fogIngest" | "fogView" | "fogLedger"
 /** The description of a network: the URIs of its services, its tokens, and the enclaves that a wallet trusts. */
 export interface Network {
   readonly name: string;
-  /** The chain id, which must match that of the servers unless it is empty. */
+  /** The chain id. If it is not empty, it must match the servers' chain id. */
   readonly chainId: string;
-  /** The date (`2026-12-01`) on which this description was current. A later description supersedes an earlier one. */
+  /**
+   * The date on which this description was current, such as `2026-12-01`. A later description supersedes an earlier
+   * one.
+   */
   readonly asOf: string;
   /**
    * The URIs of interchangeable consensus nodes, such as `mc://node1.example.com:443/` or
@@ -40,7 +43,10 @@ export interface Network {
   /** The Fog information for the addresses of new accounts. Absent if the network has no Fog. */
   readonly fog?: FogOfAddresses;
   readonly tokens: readonly Token[];
-  /** The trusted identities of each enclave. An enclave must match one of them, so an empty list trusts nothing. */
+  /**
+   * The trusted identities for each enclave. An enclave must match an identity in its list, so an empty list means that
+   * no enclave is trusted.
+   */
   readonly trust: { readonly [Enclave in NetworkEnclave]: readonly TrustedIdentity[] };
   /** The DER root certificate for simulated attestation evidence. Only local networks have one. */
   readonly developmentRoot?: Uint8Array;

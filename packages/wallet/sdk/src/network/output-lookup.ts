@@ -4,11 +4,15 @@ import { missingBlock } from "./call-failure.ts";
 import type { LedgerAccess, PaymentAccess } from "./ledger-access.ts";
 import type { ScannedBlock } from "./scanned-block.ts";
 
-/** Looks up outputs of other accounts. It queries the network if that is supported, and scans the blocks otherwise. */
+/**
+ * Looks up outputs of other accounts. It queries the network if the network supports such lookups, and scans the blocks
+ * otherwise.
+ */
 export class OutputLookup {
   readonly #network: PaymentAccess | LedgerAccess;
   /**
-   * The scan progress for each hex-encoded key image: the next block to read or, if `isFound`, the block that spent it.
+   * The scan progress for each hex-encoded key image. `next` is the next block to read or, if `isFound` is true, the
+   * block that spent the key image.
    */
   readonly #searches = new Map<string, { readonly next: BlockIndex; readonly isFound: boolean }>();
 

@@ -7,7 +7,7 @@ export interface ScannedBlock {
   readonly firstTxOutIndex: bigint;
   readonly outputs: readonly TxOut[];
   /**
-   * The serialized outputs, if the source has them. Wallets then decode only the fields that they need from other
+   * The serialized outputs, if the source has them. They let a wallet decode only the fields that it needs from other
    * accounts' outputs.
    */
   readonly encodedOutputs?: readonly Uint8Array[];

@@ -58,14 +58,18 @@ const signedFileShape = struct<SignedFile>({
 });
 
 export interface SignNetworkOptions {
-  /** The Ed25519 private keys to sign with, 32 bytes each. An app needs to have pinned only one of them. */
+  /**
+   * The Ed25519 private keys to sign with, 32 bytes each. An app accepts the file if it has pinned the public key of at
+   * least one of them.
+   */
   readonly privateKeys: readonly Uint8Array[];
   /** The last day (UTC) on which apps accept the file, such as `2027-12-31`. */
   readonly expires: string;
 }
 
 /**
- * Returns a signed file with which `updatedNetwork` replaces the network description of installed apps.
+ * Signs a network description and returns the signed file. Installed apps pass this file to `updatedNetwork` to replace
+ * their network description.
  *
  * @throws SdkError `InvalidNetwork` if apps would not be able to parse the file.
  */

@@ -13,7 +13,8 @@ export interface CheckRequest {
 }
 
 /**
- * A scan thread's response: `CheckedOutputs` as plain data, because class instances do not survive structured cloning.
+ * A scan thread's response. It holds `CheckedOutputs` as plain data, because class instances do not survive structured
+ * cloning.
  */
 export interface CheckReply extends Omit<CheckedOutputs, "opened"> {
   readonly opened: readonly (Omit<OpenedOutput, "amount"> & {

@@ -8,14 +8,14 @@ import {
   type UnmaskedAmount,
 } from "@mobilecoin-ts/transaction";
 
-/** An output that a view key opens. */
+/** An output that was successfully decrypted (opened) with a view key. */
 export interface OpenedOutput {
   /** The output's index among the checked outputs. */
   readonly position: number;
   readonly amount: UnmaskedAmount;
   /** The shared secret, 32 bytes. */
   readonly sharedSecret: Uint8Array;
-  /** The spend public key of the subaddress that received it, 32 bytes. */
+  /** The spend public key of the subaddress that received the output, 32 bytes. */
   readonly spendPublicKey: Uint8Array;
 }
 
@@ -23,12 +23,12 @@ export interface OpenedOutput {
 export interface CheckedOutputs {
   /** The number of outputs that were checked. */
   readonly count: number;
-  /** The outputs that the view key opens, in order. */
+  /** The outputs that were decrypted with the view key, in order. */
   readonly opened: readonly OpenedOutput[];
   /**
-   * Empty if the highest token id is known. Otherwise, `opened` omits outputs with token ids of 2^32 or more, and this
-   * array has 32 bytes per checked output: the recovered spend public key of an output that was not opened, or zeros if
-   * there is none.
+   * The spend public keys recovered from outputs that were not opened. This array is empty if the highest token id is
+   * known. Otherwise, `opened` omits outputs with token ids of 2^32 or more, and this array has 32 bytes per checked
+   * output. An entry is all zeros if the output was opened or no key was recovered.
    */
   readonly spendPublicKeys: Uint8Array;
 }

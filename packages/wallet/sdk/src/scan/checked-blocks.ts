@@ -9,8 +9,8 @@ export interface CheckedBlock {
 }
 
 /**
- * Checks blocks in batches, because most blocks have few outputs, and reads ahead while the checker works. Yields the
- * batches in order, and buffers no more of them than the checker can process.
+ * Checks blocks with the view key and yields the results in order. Blocks are checked in batches, because most blocks
+ * have few outputs. Further batches are read ahead while the checker works, but no more than the checker can process.
  */
 export async function* checkedBlocks(
   blocks: AsyncIterable<ScannedBlock> | Iterable<ScannedBlock>,

@@ -7,7 +7,7 @@ interface OutputList<T> {
 }
 
 /**
- * Two codecs for the same wire format. One handles serialized outputs, and the other handles only the fields that
+ * The codec for a list of serialized outputs. A second codec for the same wire format handles only the fields that
  * scanning needs.
  */
 const encodedListCodec: Codec<OutputList<Uint8Array>> = message("Outputs", { outputs: f.repeatedBytes(1) });

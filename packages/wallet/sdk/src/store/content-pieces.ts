@@ -1,6 +1,9 @@
-/** An immutable piece of a large record. The same object always encodes to the same bytes. */
+/** An immutable piece of a large record. A given piece object always encodes to the same bytes. */
 export interface ContentPiece {
-  /** 32 bytes that identify the content. If present, a piece that is already stored is recognized without encoding it. */
+  /**
+   * A 32-byte digest that identifies the content. If it is set, a piece that is already stored can be recognized
+   * without being encoded.
+   */
   readonly digest?: Uint8Array;
   encode(): Uint8Array;
 }
@@ -17,7 +20,10 @@ export class PiecedList<T> {
     this.#encode = encode;
   }
 
-  /** Returns pieces that hold the items in any order. Removing an item changes only the piece that held it. */
+  /**
+   * Splits the list into pieces, without preserving the order of the items. Removing an item changes only the piece
+   * that held it.
+   */
   piecesOf(list: readonly T[]): readonly ContentPiece[] {
     const loose = new Set(list);
     const pieces = this.#pieces.filter(

@@ -7,8 +7,8 @@ const DATABASE_VERSION = 1;
 const TABLE = "records";
 
 /**
- * The names of the errors with which browsers abort a transaction after losing the file that holds a large record. Such
- * a record is read as empty, so that it is treated as damaged.
+ * The names of the errors that browsers use to abort a transaction if they have lost the file that holds a large
+ * record. Such a record is read as empty, so that it is treated as damaged.
  */
 const LOST_RECORD_ERRORS = ["NotReadableError", "NotFoundError"];
 const LOST = new Error("the browser has lost the record");
@@ -79,7 +79,8 @@ class IndexedDbStore implements Store {
       readRecord(records.get(name), giveUp, (current) => {
         next = change(current);
         if (next === undefined) records.delete(name);
-        // Copy a partial view, because the browser would store its entire underlying buffer.
+        // If the value is a view of part of a buffer, copy it. Otherwise, the browser would store the entire underlying
+        // buffer.
         else records.put(next.byteLength === next.buffer.byteLength ? next : next.slice(), name);
       });
     });

@@ -30,7 +30,10 @@ const NAME_PART_LENGTH = 16;
 
 const SALT = "mobilecoin-ts wallet store";
 
-/** Derives the names of one wallet's records and encrypts their contents, using keys derived from its secret. */
+/**
+ * Derives the names of a wallet's records and encrypts their contents. The keys for both are derived from the wallet's
+ * secret.
+ */
 export class RecordCipher {
   readonly #nameKey: Uint8Array;
   readonly #versionKey: Uint8Array;
@@ -126,8 +129,8 @@ export class RecordCipher {
   }
 
   /**
-   * Returns the Web Crypto key, which encrypts off the main thread. Returns undefined in React Native and on pages
-   * without HTTPS.
+   * Returns the Web Crypto key, which allows encryption to run off the main thread. Returns undefined if Web Crypto is
+   * unavailable, as in React Native and on pages without HTTPS.
    */
   #key(): Promise<CryptoKey> | undefined {
     this.#webKey ??= globalThis.crypto?.subtle?.importKey(

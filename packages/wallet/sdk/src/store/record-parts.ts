@@ -7,14 +7,14 @@ import type { Store } from "./store.ts";
 import { unshared } from "./unshared.ts";
 
 /**
- * The size of the parts into which larger contents are split. This keeps each step from blocking a page, and lets a
- * write skip unchanged parts.
+ * The size of each part of a large record, in bytes. Splitting a record keeps any single step from blocking the web
+ * page, and lets a write skip unchanged parts.
  */
 const PART_LENGTH = 512 * 1024;
 
 /**
- * The first byte of a decrypted record. It is followed by the content, or by one `id (16 bytes) ‖ digest (32 bytes)`
- * entry per part.
+ * A value of the format tag, which is the first byte of a decrypted record. Depending on the tag, the rest of the
+ * record is either the whole content or one `id (16 bytes) ‖ digest (32 bytes)` entry per part.
  */
 const WHOLE = 0;
 const IN_PARTS = 1;
@@ -48,8 +48,8 @@ export function isReservation(opened: Uint8Array): boolean {
 }
 
 /**
- * Reads and writes record contents. Small ones are stored inline, and large ones are split into separately stored
- * parts.
+ * Reads and writes record contents. Small contents are stored inline, and large contents are split into separately
+ * stored parts.
  */
 export class RecordParts {
   readonly #store: Store;
@@ -77,10 +77,10 @@ export class RecordParts {
   }
 
   /**
-   * Stores the parts of a content that are not stored yet, and returns the plaintext of the record. Pieces that are
+   * Writes any parts of `content` that are not already stored, and returns the record's plaintext. Pieces that are
    * already stored are not encoded again.
    *
-   * @param earlier The decrypted record that this one replaces.
+   * @param earlier The decrypted record that is being replaced.
    */
   async write(name: string, content: Content, earlier: Uint8Array | undefined): Promise<Uint8Array> {
     if (content instanceof Uint8Array && !isLong(content)) return concat(Uint8Array.of(WHOLE), content);
@@ -110,8 +110,8 @@ export class RecordParts {
   }
 
   /**
-   * Marks the start of a write that adds or removes parts. Listing a store's names can be slow, so the search for
-   * orphaned parts runs only if an interrupted, failed or concurrent write has left its marker in the store.
+   * Stores a marker at the start of a write that adds or removes parts. Listing a store's names can be slow, so the
+   * search for orphaned parts runs only if the store contains a marker from an interrupted, failed or concurrent write.
    *
    * @param earlier The decrypted record that the write replaces.
    * @returns A function that removes the unused parts. Call it with the new decrypted record once that record is
@@ -140,7 +140,10 @@ export class RecordParts {
     };
   }
 
-  /** Removes the parts that `write` added for a record that was not stored because another writer won the race. */
+  /**
+   * Removes the parts that `write` added. Call this if the record itself was not stored because another writer won the
+   * race.
+   */
   discard(name: string, opened: Uint8Array | undefined, earlier: Uint8Array | undefined): Promise<void> {
     return this.#remove(namesOf(name, opened), namesOf(name, earlier));
   }

@@ -29,16 +29,17 @@ interface FoundRecord {
   readonly content: Uint8Array | undefined;
 }
 
-/** The maximum number of pieces that are concatenated instead of being stored as separate parts. */
+/** Content with at most this many pieces is concatenated, instead of being stored as one part per piece. */
 const FEW_PIECES = 4;
 
 /** Signals that a record changed after it was read. */
 const CHANGED = new Error("the record was modified concurrently");
 
 /**
- * The encrypted, authenticated and versioned records of one wallet, in a store that may hold several wallets. Anyone
- * who reads the store learns the number of kinds, the number of records of each kind and their sizes, but not the
- * kinds, ids or wallets. Rolling a record back to an older version is not detected.
+ * Holds one wallet's encrypted, authenticated and versioned records, in a store that may be shared by several wallets.
+ * Anyone who reads the store can see how many record kinds there are, how many records each kind has, and how large the
+ * records are. They cannot identify the kinds, ids or wallets. Rolling a record back to an older version is not
+ * detected.
  *
  * A damaged record is quarantined under another name and then treated as absent, so that it is rebuilt from the
  * network. Methods propagate errors from the underlying store.
@@ -82,11 +83,11 @@ export class SealedStore {
   }
 
   /**
-   * Overwrites a record with a large content. Pieces that this instance has already stored are neither encoded nor
-   * written again, and only the list of parts is read.
+   * Overwrites a record with large content. Pieces that this instance has already stored are not encoded or written
+   * again. From the existing record, only the list of parts is read.
    *
-   * @param keeps Called with the stored content if another writer has changed it. If it returns true, nothing is
-   * written.
+   * @param keeps Called with the stored content if another writer has changed it. If this callback returns true,
+   * nothing is written.
    */
   replace(
     kind: string,
@@ -112,11 +113,11 @@ export class SealedStore {
   }
 
   /**
-   * Encrypts the content first and then performs a compare-and-swap, so that the store is locked as briefly as
-   * possible. If there are concurrent writers, one of them always succeeds, which guarantees progress. Writers within a
-   * process are queued.
+   * Writes a record. The content is encrypted first and then stored with a compare-and-swap, so that the store is
+   * locked as briefly as possible. If there are concurrent writers, one of them always succeeds, which guarantees
+   * progress. Writers within a process are queued.
    *
-   * @returns False, without changing the record, if it no longer matches `found`.
+   * @returns False, without changing the record, if the stored record no longer matches `found`.
    */
   async #write(
     kind: string,
@@ -137,8 +138,9 @@ export class SealedStore {
       return false;
     }
     this.#seen.set(kind, sealed);
-    // Any writer that was about to reuse one of these parts read an older record, so its swap will fail: a replaced
-    // record never reappears. Parts that cannot be removed now are removed by a later update.
+    // It is safe to remove the unused parts. A writer that was about to reuse one of them must have read an older
+    // record, and a replaced record never reappears, so that writer's compare-and-swap will fail. Parts that cannot be
+    // removed now are removed by a later update.
     await finish?.(opened).catch(() => {});
     return true;
   }
@@ -169,7 +171,7 @@ export class SealedStore {
       if (opened !== undefined) {
         const content = isReservation(opened) ? undefined : await this.#parts.read(name, opened);
         if (content !== undefined || isReservation(opened)) return { sealed, opened, content };
-        // Missing parts are not damage if the record was replaced in the meantime.
+        // Missing parts do not indicate damage if the record was replaced in the meantime.
         if (!isSame(await this.#store.get(name), sealed)) continue;
       }
       await this.#quarantine(kind, name, sealed);
@@ -177,7 +179,8 @@ export class SealedStore {
   }
 
   async #quarantine(kind: string, name: string, damaged: Uint8Array): Promise<void> {
-    // Name the copy after its content, so that an interrupted or concurrent quarantine stores it only once.
+    // Derive the copy's name from its content, so that an interrupted or concurrent quarantine does not create a
+    // duplicate.
     const keptAs = `damaged-${name}-${bytesToHex(blake2b256("", damaged).subarray(0, 8))}`;
     await this.#store.update(keptAs, () => damaged);
     if (await this.#replace(name, damaged, undefined)) this.#onDamage({ kind, keptAs });

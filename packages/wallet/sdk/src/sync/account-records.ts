@@ -12,8 +12,8 @@ export const ACCOUNT_STATE = "account";
 const ISSUED_SUBADDRESSES = "subaddresses";
 
 /**
- * Returns the record id for both record kinds. Wallets over Fog use separate records, so that switching between Fog and
- * a ledger loses nothing.
+ * Returns the record id for the synced state and for the issued subaddresses. Wallets that sync through Fog use a
+ * separate id, so that no data is lost when switching between Fog and a ledger.
  */
 export function recordIdOf(isOverFog: boolean): string {
   return isOverFog ? "fog" : "";
@@ -24,8 +24,8 @@ export async function loadIssued(records: WalletRecords, id: string): Promise<re
 }
 
 /**
- * Adds subaddresses to the stored set. Does nothing if they equal `saved`, which is the value that the previous call
- * returned.
+ * Adds the issued subaddresses to the stored set, and returns them in encoded form. Pass the previous call's result as
+ * `saved`. If the subaddresses have not changed since that call, nothing is written.
  */
 export async function saveIssued(
   records: WalletRecords,

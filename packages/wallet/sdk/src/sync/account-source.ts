@@ -18,9 +18,14 @@ export interface AccountSourceOptions {
   readonly subaddresses: Iterable<Subaddresses>;
   readonly gapLimit: bigint | undefined;
   readonly stored: Uint8Array | undefined;
-  /** The first block that can contain the account's outputs. Over Fog, only the recovery scan uses it. */
+  /**
+   * The first block that can contain the account's outputs. If the wallet syncs through Fog, only the recovery scan
+   * uses this value.
+   */
   readonly firstBlock?: bigint | undefined;
-  /** The subaddresses that earlier sessions on the same store issued, over Fog and over a ledger. */
+  /**
+   * The subaddresses issued by earlier sessions on the same store, grouped by whether the session used Fog or a ledger.
+   */
   readonly issued?: { readonly overFog: readonly IndexRange[]; readonly overLedger: readonly IndexRange[] };
 }
 
@@ -33,7 +38,7 @@ export interface ServiceHeights {
   readonly known: BlockCount;
 }
 
-/** The source from which a wallet learns its account's outputs. */
+/** The source that a wallet uses to find its account's outputs. */
 export interface AccountSource {
   /** The account's outputs as of the last `sync`. */
   readonly outputs: OwnedOutputs;
@@ -43,21 +48,21 @@ export interface AccountSource {
   /** Fetches new outputs and spends. It is never called concurrently. */
   sync(options: SyncOptions): Promise<void>;
   /**
-   * Scans blocks for outputs that `sync` cannot find, and returns the block count that it reached. The next `sync`
-   * reports those outputs. This method can run concurrently with `sync`. Sources that read all blocks do not implement
-   * it.
+   * Scans blocks for outputs that `sync` cannot find, and returns the block count that the scan reached. The next
+   * `sync` reports those outputs. This method can run concurrently with `sync`. Sources that read all blocks do not
+   * implement this method.
    */
   recover?(options: SyncOptions): Promise<BlockCount>;
-  /** Returns all outputs of a synced block, with which a wallet checks that a payment reached its payees. */
+  /** Returns all outputs in a synced block. The wallet uses them to check that a payment reached its payees. */
   readBlock?(index: BlockIndex): Promise<BlockOutputs>;
   /**
-   * Adds the key images of unverified outputs together with their spends, so that a spent output never looks unspent. A
-   * source needs this only if it does not see the key images of blocks.
+   * Adds key images for unverified outputs, and records any spends at the same time, so that a spent output never
+   * appears unspent. A source needs this method only if it does not see the key images in each block.
    */
   verify?(txos: readonly SyncedTxo[], signal: AbortSignal | undefined): Promise<void>;
   /**
-   * Queries the spends of outputs whose key images were supplied since the last `sync`. A source needs this only if it
-   * does not detect those spends itself.
+   * Checks whether the outputs whose key images were supplied since the last `sync` have been spent. A source needs
+   * this method only if it does not detect those spends itself.
    */
   learnSpent?(): Promise<void>;
   /**

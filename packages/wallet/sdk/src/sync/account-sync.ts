@@ -13,14 +13,14 @@ import { coversMore } from "./stored-state.ts";
 /** The minimum time between automatic saves of the synced state, in milliseconds. */
 const SAVE_INTERVAL_MS = 10_000;
 
-/** The number of subaddresses that every source accepts in one call. */
+/** The number of subaddresses to track per call. Every source accepts this many at a time. */
 const TRACKING_STEP = 1000n;
 
 export interface AccountSyncOptions {
   readonly source: AccountSource;
   /** Supplies key images for a view-only account. */
   readonly signer: TransactionSigner | undefined;
-  /** The synced state is not saved if this is undefined. */
+  /** The records in which the synced state is saved. If this is undefined, the state is not saved. */
   readonly records: WalletRecords | undefined;
   readonly binding?: LedgerBinding;
   readonly clock: Clock;
@@ -55,7 +55,10 @@ export class AccountSync {
     return this.#signerFailure;
   }
 
-  /** Returns and clears the error of the last background save. Payments use other records and are not affected. */
+  /**
+   * Returns and clears the error from the last background save. A failed save does not affect payments, which are
+   * stored in separate records.
+   */
   takeSaveFailure(): unknown {
     const failure = this.#saveFailure;
     this.#saveFailure = undefined;
@@ -91,10 +94,12 @@ export class AccountSync {
   }
 
   /**
-   * Scans the blocks that no earlier call has scanned for outputs that Fog cannot find, then syncs and saves. Syncs and
-   * payments continue during the scan. For a source that reads all blocks, this only syncs.
+   * Runs a recovery scan for outputs that Fog cannot find, then syncs and saves. Blocks that an earlier call has
+   * scanned are skipped. Syncs and payments continue during the scan. If the source already reads all blocks, this
+   * method only syncs.
    *
-   * @throws SdkError `FogUnavailable`, or the signal's reason. The next call continues from the last scanned block.
+   * @throws SdkError `FogUnavailable`, or the signal's abort reason. The next call continues from the last scanned
+   * block.
    */
   recover(options: SyncOptions = {}): Promise<void> {
     const { source } = this;
@@ -111,9 +116,10 @@ export class AccountSync {
   }
 
   /**
-   * Checks that the store belongs to the network's ledger, unless the network is unreachable.
+   * Checks that the store was synced with the same ledger that the network uses. The check is skipped if the network is
+   * unreachable.
    *
-   * @throws SdkError `StoredState`.
+   * @throws SdkError `StoredState` if the ledgers differ.
    */
   async checkLedger(signal?: AbortSignal): Promise<void> {
     await this.#options.binding?.check(signal).catch((error: unknown) => {
@@ -173,7 +179,7 @@ export class AccountSync {
     );
   }
 
-  /** Tracks the subaddresses that other processes on this store have issued. */
+  /** Starts tracking the subaddresses issued by other processes that share this store. */
   async reloadIssued(): Promise<void> {
     const { source, records } = this.#options;
     if (records === undefined) return;

@@ -14,7 +14,10 @@ import { readMemo, type UnverifiedTxOut, type WalletTxOut } from "./wallet-tx-ou
 export interface Counterparty {
   /** The short address hash, 16 bytes. */
   readonly addressHash: Uint8Array;
-  /** The name of the contact with this address. If the contact is the sender, the memo's MAC authenticates them. */
+  /**
+   * The name of the contact with this address. For a received payment, the memo's MAC proves that the contact is the
+   * sender.
+   */
   readonly contact: string | undefined;
 }
 
@@ -41,7 +44,8 @@ export type ActivityEntry = {
       /** The fee. If no memo records it, this is 0 and `amount` includes the fee. */
       readonly fee: bigint;
       /**
-       * The number of recipients, of which `counterparty` is the last. It is 0 if only a fee was paid, as in a merge.
+       * The number of recipients. `counterparty` is the last recipient. The number is 0 if only a fee was paid, as in a
+       * merge.
        */
       readonly recipients: number;
     }
@@ -109,7 +113,8 @@ export function activityOf(
       if (stated === undefined) continue;
       const { recipientHash, ...sent } = stated;
       const outlay = sent.amount + sent.fee;
-      // A memo that claims more than was spent is wrong, regardless of who wrote it.
+      // Ignore a memo that claims a larger outlay than the account spent. Such a memo is wrong, regardless of who wrote
+      // it.
       if (outlay + amount.value > spentElsewhere && !mayHaveSpentMore) continue;
       spentElsewhere -= outlay + amount.value;
       unexplained -= outlay;
@@ -159,8 +164,8 @@ function turnoversOf(
 }
 
 /**
- * Returns the destination memo of change that was returned to the paying subaddress. Anyone who knows the address can
- * forge it, so trust it only if that subaddress spent an output in the same block.
+ * Returns the destination memo of a change output that was sent back to the paying subaddress. Anyone who knows the
+ * address can forge such a memo, so trust it only if that subaddress spent an output in the same block.
  */
 export function returnMemoOf({ subaddressIndex, memoPayload }: UnverifiedTxOut): Memo | undefined {
   if (subaddressIndex === CHANGE_SUBADDRESS) return undefined;

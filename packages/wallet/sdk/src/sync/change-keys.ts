@@ -4,19 +4,19 @@ import { hasPaymentTag, isUnusedMemo } from "./lock-output.ts";
 import { readMemo } from "./wallet-tx-out.ts";
 
 /**
- * The maximum number of subaddresses that are listed because they received an output with an unused memo. Any sender
- * can create such an output, so only the first subaddresses are listed.
+ * The maximum number of subaddresses that are recorded as possible change recipients because they received an output
+ * with the "unused" memo type. Any sender can create such an output, so further subaddresses are ignored.
  */
 const MAX_WITH_UNUSED_MEMO = 100;
 
 export interface StoredChangeKeys {
   /** The spend public keys, 32 bytes each. */
   readonly keys: readonly Uint8Array[];
-  /** The number of keys that are listed because of an unused memo. */
+  /** The number of keys that were recorded because their subaddress received an output with the "unused" memo type. */
   readonly withUnusedMemo: number;
 }
 
-/** The spend public keys of the subaddresses that may have received change from release 9ddaf5b. */
+/** The spend public keys of the subaddresses to which release 9ddaf5b may have sent change. */
 export class ChangeKeys {
   /** The keys in hex. */
   readonly #keys: Set<string>;
@@ -31,7 +31,10 @@ export class ChangeKeys {
     return { keys: [...this.#keys].map((key) => hexToBytes(key)), withUnusedMemo: this.#withUnusedMemo };
   }
 
-  /** Records an output that was paid to any subaddress other than the change subaddress. */
+  /**
+   * Records the spend public key of an output's subaddress if the memo suggests that the output may be change. Call
+   * this for outputs paid to any subaddress other than the change subaddress.
+   */
   note(memoPayload: Uint8Array, spendPublicKey: () => Uint8Array): void {
     if (hasPaymentTag(memoPayload)) return;
     const isUnused = isUnusedMemo(memoPayload);

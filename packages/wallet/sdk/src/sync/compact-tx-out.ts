@@ -1,8 +1,9 @@
 import type { TxOut } from "@mobilecoin-ts/transaction";
 
 /**
- * Returns a copy of an output whose byte fields share one buffer. A wallet retains all its outputs, and the overhead of a
- * separate buffer is larger than any of these fields. The buffer holds only public ledger data.
+ * Returns a copy of an output whose byte fields share one buffer. This saves memory, because a wallet retains all its
+ * outputs and the overhead of a separate buffer is larger than any of these fields. The buffer holds only public ledger
+ * data.
  */
 export function compactTxOut({ maskedAmount, targetKey, publicKey, eFogHint, eMemo }: TxOut): TxOut {
   const fields = [

@@ -35,7 +35,7 @@ export async function* fogBlocks(
     }
     if (blocks.length === 0) return;
     yield blocks;
-    // A few large blocks must not slow down the rest of the chain.
+    // Grow the batch size again, so that a few large blocks do not slow down the rest of the download.
     if (count < MAX_BLOCKS) count++;
   }
 }

@@ -8,7 +8,10 @@ import { OwnedOutputs } from "./owned-outputs.ts";
 import { EMPTY_STATE, type StoredState } from "./stored-state.ts";
 import { type FoundTxOut, readTxOut, type WalletTxOut } from "./wallet-tx-out.ts";
 
-/** A placeholder for the Fog hint, because Fog does not store hints. Rings use the ledger's copy of an output. */
+/**
+ * A placeholder for an output's Fog hint, which Fog does not store. The placeholder never appears in a ring, because
+ * rings use the ledger's copy of the output.
+ */
 const NO_HINT = new Uint8Array(ENCRYPTED_FOG_HINT_LENGTH);
 
 /** An account's outputs, as Fog and recovery scans report them. */
@@ -17,7 +20,7 @@ export class FogOutputs extends OwnedOutputs {
   readonly firstBlock: BlockIndex;
   #blockCount: BlockCount;
   #recoveredBlockCount: BlockCount;
-  /** The key images, in hex, of outputs that are unspent at `blockCount` and were spent in a later block. */
+  /** The hex-encoded key images of outputs that were unspent at `blockCount` but were spent in a later block. */
   #spentSince: ReadonlySet<string> = new Set();
 
   constructor(view: ViewAccountKey, stored: StoredState, firstBlock: BlockIndex) {
@@ -56,7 +59,7 @@ export class FogOutputs extends OwnedOutputs {
     for (const lock of locks) if (!this.has(lock.publicKey)) this.putLock(lock);
   }
 
-  /** Applies a snapshot and returns true, unless the snapshot is older than this state. */
+  /** Applies a snapshot and returns true. If the snapshot is older than this state, ignores it and returns false. */
   take({ blockCount, recoveredBlockCount, txOuts, markers, unclaimed }: FogSnapshot): boolean {
     if (blockCount < this.#blockCount) return false;
     this.takeLocks(markers);

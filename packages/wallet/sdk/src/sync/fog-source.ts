@@ -15,12 +15,15 @@ import { GAP_LIMIT, rangeOf, SubaddressBook, type Subaddresses } from "./subaddr
 import { WalletState } from "./wallet-state.ts";
 
 /**
- * The maximum number of subaddresses that one `lookAt` call can add. It is also the total up to which the wallet adds
- * subaddresses automatically. Each subaddress costs two search keys whenever there are new blocks.
+ * The maximum number of subaddresses that one `lookAt` call can add. The wallet also stops adding subaddresses
+ * automatically once it tracks this many. Each subaddress requires two search keys whenever there are new blocks.
  */
 const MAX_SUBADDRESSES = 1000n;
 
-/** The maximum number of recent blocks that the server may be missing for a recovery scan to count as complete. */
+/**
+ * The maximum lag for a recovery scan, in blocks. The scan still counts as complete if the server is missing up to this
+ * many recent blocks.
+ */
 const MAX_RECOVERY_LAG = 10n;
 
 /** Queries Fog for an account's outputs. */
@@ -33,16 +36,16 @@ export class FogSource implements AccountSource {
   readonly #subaddresses: SubaddressBook;
   readonly #encoder: StateEncoder;
   /**
-   * The gap limit of the recovery scan, or undefined to use the default of a ledger scan. A smaller gap limit for Fog
-   * does not reduce it.
+   * The gap limit for the recovery scan, or undefined to use the default for ledger scans. Configuring a smaller gap
+   * limit for Fog does not reduce this limit.
    */
   readonly #recoveryGapLimit: bigint | undefined;
   /**
-   * The subaddresses that were issued over a ledger. The recovery scan checks all of them, even those that Fog view is
-   * not queried for.
+   * The subaddresses that were issued while the wallet synced from a ledger. The recovery scan checks all of them, even
+   * if the wallet does not query Fog view for them.
    */
   readonly #issuedOverLedger: readonly IndexRange[];
-  /** The state of the recovery scan. Its findings are not used or queried until the scan completes. */
+  /** The state of the recovery scan. The outputs that it finds are not used or queried until the scan completes. */
   #scan: WalletState | undefined;
   #isScanComplete = false;
 
@@ -69,7 +72,7 @@ export class FogSource implements AccountSource {
     this.#issuedOverLedger = issued?.overLedger ?? [];
     this.#recoveryGapLimit = gapLimit > GAP_LIMIT ? options.gapLimit : undefined;
     if (known.recovery.length > 0) this.#scan = this.#openScan(joinPieces(known.recovery));
-    // An empty scan makes the next save store the corrected `firstBlock`.
+    // Open an empty scan, so that the next save stores the corrected `firstBlock`.
     else if (restartsRecovery) this.#scan = this.#openScan();
     this.#fog = new FogAccount({
       account,
@@ -137,7 +140,10 @@ export class FogSource implements AccountSource {
     return new WalletState(this.#view, [], this.#recoveryGapLimit, stored, this.outputs.firstBlock);
   }
 
-  /** Passes the findings of a completed scan to the Fog client, which reports them once it knows which are spent. */
+  /**
+   * Passes the outputs found by a completed scan to the Fog client. The client reports them once it has determined
+   * which are spent.
+   */
   #adoptFindings(): void {
     if (!this.#isScanComplete || this.#scan === undefined) return;
     const findings = findingsOf(this.#view, this.#scan);
@@ -149,8 +155,8 @@ export class FogSource implements AccountSource {
   }
 
   /**
-   * Tracks these subaddresses, in order, until the wallet tracks `MAX_SUBADDRESSES`. Reserved subaddresses have no Fog
-   * address.
+   * Starts tracking these subaddresses in order, and stops once the wallet tracks `MAX_SUBADDRESSES` in total. Reserved
+   * subaddresses are skipped, because they have no Fog address.
    */
   #trackWithinLimit(ranges: readonly IndexRange[]): void {
     let room = this.#subaddresses.ranges.reduce((left, { from, to }) => left - (to - from), MAX_SUBADDRESSES);
@@ -173,7 +179,8 @@ export class FogSource implements AccountSource {
   }
 
   /**
-   * Tracks the subaddresses within the gap limit of those that have received a payment. Returns whether any were added.
+   * Starts tracking the subaddresses that are within the gap limit of a paid subaddress. Returns whether any
+   * subaddresses were added.
    */
   #extendGapLimit(paid: ReadonlySet<bigint>): boolean {
     const isGrown = [...paid].filter((index) => this.#subaddresses.noteUse(index)).length > 0;

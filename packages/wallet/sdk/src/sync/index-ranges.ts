@@ -13,7 +13,7 @@ export class IndexRanges {
     return this.#ranges;
   }
 
-  /** Adds a range, and returns the parts of it that were not in the set, in order. */
+  /** Adds a range to the set. Returns the subranges that were not already in the set, in order. */
   add({ from, to }: IndexRange): IndexRange[] {
     if (from >= to) return [];
     const first = this.#findFirst((range) => range.to >= from);

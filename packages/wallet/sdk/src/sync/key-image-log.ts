@@ -15,7 +15,10 @@ export interface LoggedBlock {
   readonly packed: Uint8Array;
 }
 
-/** A log of the key images of blocks. They are stored packed, because they are numerous and rarely searched. */
+/**
+ * A log of the key images in each block. The key images are stored in packed form, because they are numerous and rarely
+ * searched.
+ */
 export class KeyImageLog {
   readonly #blocks: LoggedBlock[];
 
@@ -34,7 +37,7 @@ export class KeyImageLog {
     this.#blocks.push({ spending: { spentIn: index, spentAt: signedAt }, packed });
   }
 
-  /** Returns the spend of each of these hex-encoded key images that is in the log. */
+  /** Looks up hex-encoded key images, and returns the spending block for each key image that is in the log. */
   find(wanted: ReadonlySet<string>): ReadonlyMap<string, Spending> {
     const found = new Map<string, Spending>();
     const beginnings = new Set([...wanted].map((hex) => Number.parseInt(hex.slice(0, 8), 16)));

@@ -4,7 +4,7 @@ import { SdkError } from "../error.ts";
 import type { PaymentAccess } from "../network/ledger-access.ts";
 import type { WalletRecords } from "../store/wallet-records.ts";
 
-/** The kind of the record that holds the public key of the ledger's first output. */
+/** The record kind for the ledger binding, which is the public key of the ledger's first output. */
 const LEDGER = "ledger";
 
 /** An output that identifies a ledger. */
@@ -19,8 +19,8 @@ interface LedgerBindingOptions {
   /** Whether to replace the stored binding instead of checking it. */
   readonly rebinds: boolean;
   /**
-   * Returns an output that an open payment refers to. Checking this output protects payments from release 9ddaf5b,
-   * which stored no binding.
+   * Returns an output that an open payment refers to. Release 9ddaf5b stored no binding, so this output is checked
+   * instead to protect the payments that it created.
    */
   readonly landmark: () => Landmark | undefined;
 }
@@ -53,7 +53,8 @@ export class LedgerBinding {
   }
 
   /**
-   * Runs a sync after `check`, and binds the store if the sync succeeds. If binding fails, the next call retries it.
+   * Calls `check` and then runs `sync`. If the sync succeeds, binds the store to the ledger. If binding fails, the next
+   * call retries it.
    */
   async guard(sync: () => Promise<void>, signal: AbortSignal | undefined): Promise<void> {
     await this.check(signal);
@@ -76,7 +77,7 @@ export class LedgerBinding {
       const [found] = await abortable(network.provenTxOuts([index], { signal }), signal);
       if (found !== undefined) return found.txOut.publicKey;
     } catch (error) {
-      // A local ledger that is still being downloaded rejects the index.
+      // A local ledger that is still being downloaded may not have this output yet, in which case it throws.
       if (error instanceof SdkError || signal?.aborted || !("blocks" in network)) throw error;
       cause = error;
     }

@@ -12,7 +12,10 @@ import type { BlockOutputs } from "./read-block.ts";
 import type { Subaddresses } from "./subaddress-book.ts";
 import type { WalletState } from "./wallet-state.ts";
 
-/** The number of outputs below which scanning is faster than starting threads. */
+/**
+ * The minimum number of outputs for a multithreaded scan. With fewer outputs, starting the threads takes longer than
+ * the scan itself.
+ */
 const MIN_OUTPUTS_FOR_THREADS = 20_000n;
 
 /** Scans every block for an account's outputs. */
@@ -58,7 +61,10 @@ export class LedgerSource implements AccountSource {
     }
   }
 
-  /** Checks a state that has no `LedgerBinding`, such as the result of `Wallet.store()`. */
+  /**
+   * Checks that the state was synced from this ledger. This is needed for a state that has no `LedgerBinding`, such as
+   * the result of `Wallet.store()`.
+   */
   async #requireSameLedger(): Promise<void> {
     if (this.#isLedgerChecked) return;
     if (this.outputs.blockCount > 0n) {

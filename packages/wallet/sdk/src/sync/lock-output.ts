@@ -1,7 +1,7 @@
 import { CHANGE_SUBADDRESS } from "@mobilecoin-ts/account";
 import type { UnverifiedTxOut } from "./wallet-tx-out.ts";
 
-/** A payment's tag fills the last 24 bytes of a 66-byte memo payload. */
+/** The offset of the payment tag, which fills the last 24 bytes of the 66-byte memo payload. */
 const TAG_OFFSET = 42;
 
 /** Returns whether a memo payload has type 0x0000. */
@@ -14,7 +14,7 @@ export function hasPaymentTag(memoPayload: Uint8Array): boolean {
   return memoPayload.subarray(TAG_OFFSET).some((byte) => byte !== 0);
 }
 
-/** Returns whether an output is a lock: a marker without value that a payment leaves in the ledger. */
+/** Returns whether an output is a lock, which is a zero-value output that a payment adds to the ledger as a marker. */
 export function isLockOutput({
   subaddressIndex,
   amount,

@@ -12,14 +12,14 @@ import type { FoundTxOut, UnclaimedTxOut, UnverifiedTxOut, WalletTxOut } from ".
 /** An account's output in its current state. */
 export type AccountOutput =
   | { readonly state: "owned"; readonly output: WalletTxOut }
-  /** Its key image is unknown, so it may have been spent. */
+  /** The output's key image is unknown, so the output may have been spent. */
   | { readonly state: "unverified"; readonly output: UnverifiedTxOut }
-  /** It belongs to a subaddress that the wallet does not track. */
+  /** The output belongs to a subaddress that the wallet does not track. */
   | { readonly state: "unclaimed"; readonly output: FoundTxOut };
 
 /** The part of the stored state that all sources share. */
 export interface StoredOutputs {
-  /** The unspent outputs. In states from release 9ddaf5b, this also has spent outputs and locks. */
+  /** The unspent outputs. In a state saved by release 9ddaf5b, this list also contains spent outputs and locks. */
   readonly outputs: readonly WalletTxOut[];
   readonly unclaimed: readonly UnclaimedTxOut[];
   readonly history: StoredHistory;
@@ -27,16 +27,19 @@ export interface StoredOutputs {
   readonly changeKeys: StoredChangeKeys;
 }
 
-/** An account's outputs at a block count. Only `outputs`, `balancesBySubaddress` and `watch` decode its spent history. */
+/**
+ * An account's outputs as of a given block count. The full history of spent outputs is decoded only by `outputs`,
+ * `balancesBySubaddress` and `watch`.
+ */
 export abstract class OwnedOutputs {
   /** @internal The subaddresses that the caller has asked to track, without those that the gap limit added. */
   readonly issued: IndexRanges = new IndexRanges();
   readonly #view: ViewAccountKey;
-  /** By key image, in hex. */
+  /** The unspent outputs, keyed by hex key image. */
   readonly #unspent = new Map<string, WalletTxOut>();
-  /** The unspent outputs by public key, in hex. */
+  /** The unspent outputs, keyed by hex public key. */
   readonly #unspentByPublicKey = new Map<string, WalletTxOut>();
-  /** By public key, in hex. */
+  /** The outputs sent to subaddresses that the wallet does not track, keyed by hex public key. */
   readonly #unclaimed = new Map<string, UnclaimedTxOut>();
   /** The block index of each nonzero-value output whose key image is unknown, keyed by the output's hex public key. */
   readonly #untracked = new Map<string, BlockIndex>();
@@ -90,7 +93,10 @@ export abstract class OwnedOutputs {
     return this.captureOutputs()();
   }
 
-  /** Returns a function that lists `outputs` as they are now. The spent history is decoded when it is first called. */
+  /**
+   * Captures the current value of `outputs`, and returns a function that lists it. The spent history is not decoded
+   * until that function is first called.
+   */
   captureOutputs(): () => readonly WalletTxOut[] {
     if (this.#captured === undefined) {
       const history = this.#history.stored;
@@ -110,7 +116,10 @@ export abstract class OwnedOutputs {
     return oldestFirst(unspent.filter(({ amount }) => tokenId === undefined || amount.tokenId === tokenId));
   }
 
-  /** Returns the unspent outputs that are not known to have been spent after `blockCount`. */
+  /**
+   * Returns the outputs that are unspent at `blockCount`, excluding any that are known to have been spent in a later
+   * block.
+   */
   spendable(tokenId?: bigint): WalletTxOut[] {
     return this.unspent(tokenId);
   }
@@ -168,8 +177,8 @@ export abstract class OwnedOutputs {
   }
 
   /**
-   * Returns false only if the account certainly spent nothing in this block. An earlier output with an unknown key
-   * image may have been spent there.
+   * Returns whether the account may have spent an output in this block. The result is false only if it certainly spent
+   * nothing. An earlier output whose key image is unknown counts as a possible spend.
    */
   maySpendIn(blockIndex: BlockIndex): boolean {
     if (this.#history.hasSpendIn(blockIndex)) return true;
@@ -214,7 +223,7 @@ export abstract class OwnedOutputs {
     this.#revision++;
   }
 
-  /** Records a lock output, which only `blockOf` reports. */
+  /** Records a lock output. Locks are not listed with the other outputs, and are reported only by `blockOf`. */
   protected putLock({ publicKey, blockIndex }: Lock): void {
     this.#history.addLock({ publicKey: publicKey.slice(), blockIndex });
   }
@@ -287,7 +296,7 @@ function earlier(a: BlockIndex, b: BlockIndex): BlockIndex {
   return a < b ? a : b;
 }
 
-/** Sorts in place. The lists are nearly sorted already, so this takes linear time. */
+/** Sorts outputs in place, oldest first. The input is already nearly sorted, so this takes linear time. */
 function oldestFirst(outputs: WalletTxOut[]): WalletTxOut[] {
   return outputs.sort((a, b) => (a.globalIndex < b.globalIndex ? -1 : 1));
 }

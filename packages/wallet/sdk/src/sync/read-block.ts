@@ -9,7 +9,7 @@ export type BlockOutputs = Pick<ScannedBlock, "firstTxOutIndex" | "outputs">;
 /**
  * Downloads one block from Fog ledger.
  *
- * @throws SdkError `FogUnavailable`, which includes the case that the server is behind.
+ * @throws SdkError `FogUnavailable` if the request fails or the server does not have the block yet.
  */
 export async function readFogBlock(
   ledger: Pick<LedgerClient, "blocks">,

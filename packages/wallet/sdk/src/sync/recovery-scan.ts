@@ -12,8 +12,8 @@ import { decodeStoredState, joinPieces, StateEncoder } from "./stored-state.ts";
 import type { WalletState } from "./wallet-state.ts";
 
 /**
- * Downloads the blocks below `to` that Fog ledger has, and applies them to `scan`, a view-only state. The requests do
- * not depend on what is found, so they do not reveal which blocks contain the account's outputs.
+ * Downloads the available blocks before index `to` from Fog ledger, and applies them to the view-only state `scan`. The
+ * requests do not depend on the scan's results, so they do not reveal which blocks contain the account's outputs.
  */
 export async function scanFogBlocks(
   ledger: Pick<LedgerClient, "blocks">,
@@ -40,8 +40,9 @@ export function recoveryIsBehind(): SdkError {
 interface Findings extends RecoveredOutputs {
   readonly locks: readonly Lock[];
   /**
-   * The stored state for the next scan. It keeps the position, the subaddress ranges, and the unclaimed outputs, which
-   * later payments can bring within the gap limit.
+   * The stored state from which the next scan continues. It contains the scan position, the subaddress ranges and the
+   * unclaimed outputs. Those outputs are retained because later payments can bring their subaddresses within the gap
+   * limit.
    */
   readonly remainder: Uint8Array;
 }

@@ -6,7 +6,7 @@ import { type ActivityEntry, activityOf } from "./activity.ts";
 import type { Coverage } from "./coverage.ts";
 import type { UnverifiedTxOut, WalletTxOut } from "./wallet-tx-out.ts";
 
-/** The number of blocks by which a snapshot can trail before it is reported as lagging. */
+/** The number of blocks by which a snapshot can be behind without being reported as lagging. */
 const LAG_LIMIT = 2n;
 
 /** Describes how up to date a snapshot and the wallet's services are. */
@@ -27,8 +27,8 @@ export interface Balance {
    */
   readonly spendable: bigint;
   /**
-   * The sum of received outputs that may or may not be spent, which `total` excludes. It is nonzero only for a
-   * view-only wallet, until a signer supplies the key images.
+   * The sum of received outputs that may or may not be spent. This amount is not included in `total`. It is nonzero
+   * only for a view-only wallet, until a signer supplies the key images.
    */
   readonly unverified: bigint;
 }
@@ -39,7 +39,7 @@ interface SnapshotOptions {
   /** Returns all outputs. The list includes spent outputs, so this function is called only on demand. */
   readonly outputs: () => readonly WalletTxOut[];
   readonly unspent: readonly WalletTxOut[];
-  /** The tokens of `outputs`. */
+  /** The ids of the tokens that occur in `outputs`. */
   readonly tokenIds: readonly bigint[];
   readonly unverified: readonly UnverifiedTxOut[];
   readonly heights: ServiceHeights;
@@ -81,7 +81,10 @@ export class Snapshot {
     this.balances = balancesOf(sharesOf(unspent, options), options.tokenIds);
   }
 
-  /** All outputs received in these blocks, oldest first. The first access decodes the account's spent history. */
+  /**
+   * All outputs received in the blocks that this snapshot covers, oldest first. The first access decodes the account's
+   * spent history.
+   */
   get outputs(): readonly WalletTxOut[] {
     return this.#options.outputs();
   }

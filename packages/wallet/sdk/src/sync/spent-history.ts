@@ -12,7 +12,10 @@ import {
 } from "./output-record.ts";
 import type { WalletTxOut } from "./wallet-tx-out.ts";
 
-/** The number of spent outputs and locks in a chunk: about 250 KB if every payment leaves one of each. */
+/**
+ * The number of spent outputs and locks per chunk. A chunk is about 250 KB if every payment adds one spent output and
+ * one lock.
+ */
 const CHUNK_SIZE = 1024;
 
 interface Entries {
@@ -32,7 +35,7 @@ export interface HistoryChunk {
   readonly body: Uint8Array;
 }
 
-/** The chunks, and the recent entries that do not fill a chunk yet. */
+/** The stored form of the history: the encoded chunks, and the recent entries that do not fill a chunk yet. */
 export interface StoredHistory extends Entries {
   readonly chunks: readonly HistoryChunk[];
 }
@@ -64,7 +67,7 @@ export class SpentHistory {
     this.#chunks = chunks;
   }
 
-  /** A copy that later additions do not change. */
+  /** A copy of the history in its stored form. Later additions do not change the copy. */
   get stored(): StoredHistory {
     return { chunks: this.#chunks, spent: [...this.#spent], locks: [...this.#locks] };
   }
@@ -79,7 +82,10 @@ export class SpentHistory {
     this.#index(lock.publicKey);
   }
 
-  /** Returns the spent output with this key image or public key, depending on `keyOf`. */
+  /**
+   * Returns the spent output that matches `key`. `keyOf` selects whether the key is compared with the key image or the
+   * public key.
+   */
   findSpent(key: Uint8Array, keyOf: (output: WalletTxOut) => Uint8Array): WalletTxOut | undefined {
     return this.#search(key, ({ spent }) => spent.find((output) => equalBytes(keyOf(output), key)));
   }

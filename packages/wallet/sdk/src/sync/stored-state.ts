@@ -35,19 +35,24 @@ export interface StoredState extends StoredOutputs {
   readonly firstPublicKey: Uint8Array;
   /** The tracked subaddresses. */
   readonly subaddresses: readonly IndexRange[];
-  /** Outputs whose key images are unknown because the spend key is elsewhere. */
+  /** The outputs whose key images are unknown because the wallet does not have the spend key. */
   readonly unverified: readonly SubaddressTxOut[];
-  /** The number of key images that signers have supplied. The network cannot restore them. */
+  /** The number of key images that signers have supplied. These key images cannot be recovered from the network. */
   readonly verifiedCount: bigint;
-  /** The key images of the blocks since the first unclaimed or unverified output. */
+  /** The key images in all blocks since the first unclaimed or unverified output. */
   readonly keyImages: readonly LoggedBlock[];
   /** The state of the Fog client; undefined for a wallet that reads blocks. */
   readonly fog: Uint8Array | undefined;
-  /** Over Fog, the number of blocks whose recovered outputs are included. */
+  /**
+   * For a wallet that uses Fog, the block count up to which this state includes the outputs found by recovery scans.
+   */
   readonly recoveredBlockCount: BlockCount;
-  /** Over Fog, the block count that the recovery scan has reached. */
+  /** For a wallet that uses Fog, the block count that the recovery scan has reached. */
   readonly scannedBlockCount: BlockCount;
-  /** Over Fog, the state of the recovery scan, which is a stored state itself; empty if no scan has started. */
+  /**
+   * For a wallet that uses Fog, the state of the recovery scan, encoded as a nested `StoredState`. Empty if no scan has
+   * started.
+   */
   readonly recovery: readonly ContentPiece[];
 }
 
@@ -58,10 +63,16 @@ export const EMPTY_STATE: StoredState = {
   ...{ fog: undefined, recoveredBlockCount: 0n, scannedBlockCount: 0n, recovery: [], verifiedCount: 0n },
 };
 
-/** Versions below 16 belong to wallets over Fog. Version 1 is the Fog client's own format, without this envelope. */
+/**
+ * The version of a state in the Fog client's own format, which does not have this envelope. All versions below 16 are
+ * for wallets that use Fog.
+ */
 const FOG_CLIENT_VERSION = 1;
 const FOG_VERSION = 2;
-/** Versions 16 and 17 have no history chunks: they list spent outputs together with unspent ones. */
+/**
+ * The first state version for wallets that scan a ledger. Versions 16 and 17 have no history chunks, and list spent
+ * outputs together with unspent outputs.
+ */
 const FIRST_LEDGER_VERSION = 16;
 const LEDGER_VERSION = 18;
 
@@ -78,7 +89,10 @@ interface Head
     | "verifiedCount"
   > {
   readonly version: number;
-  /** The short hash of the default address without Fog, 16 bytes. It identifies the account. */
+  /**
+   * The 16-byte short hash of the account's default address, computed without Fog information. It identifies the
+   * account.
+   */
   readonly addressHash: Uint8Array;
   readonly subaddresses: readonly { readonly first: bigint; readonly last: bigint }[];
   readonly changeKeys: StoredChangeKeys;
@@ -183,7 +197,7 @@ export function coversMore(stored: Uint8Array, pieces: readonly ContentPiece[]):
   return (differences.find((difference) => difference !== 0n) ?? 0n) > 0n;
 }
 
-/** Returns the measures of a state's coverage, most significant first. */
+/** Returns the values by which states are ranked for coverage, most significant first. */
 function rankOf({
   firstBlock = 1n << 64n,
   recoveredBlockCount,
@@ -238,7 +252,7 @@ export class StateEncoder {
     this.#outputs.piecesOf(loaded.outputs);
   }
 
-  /** Returns the pieces of a state. A piece that has not changed is the same object, or has the same digest. */
+  /** Splits a state into pieces. An unchanged piece is either the same object as before or has the same digest. */
   piecesOf(state: StoredState): readonly ContentPiece[] {
     const { fog, history } = state;
     const head = headCodec.encode({

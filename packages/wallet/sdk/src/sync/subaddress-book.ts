@@ -8,8 +8,8 @@ import { type IndexRange, IndexRanges } from "./index-ranges.ts";
 export type Subaddresses = bigint | IndexRange;
 
 /**
- * The default gap limit: the number of subaddresses tracked automatically from index 0 and after each one that was
- * paid.
+ * The default gap limit. The wallet automatically tracks this many subaddresses starting at index 0, and this many
+ * after each subaddress that has received a payment.
  */
 export const GAP_LIMIT = 100n;
 
@@ -36,7 +36,8 @@ export class SubaddressBook {
   readonly #table: SubaddressTable;
   readonly #known = new IndexRanges();
   /**
-   * The ranges whose keys are not derived yet, in the order in which they were added, which puts the most likely first.
+   * The ranges whose keys have not been derived yet. They are in insertion order, so the ranges most likely to match an
+   * output come first.
    */
   #underived: IndexRange[] = [];
   #derivedRanges = 0;
@@ -81,13 +82,15 @@ export class SubaddressBook {
     return this.extend(range);
   }
 
-  /** Records that a subaddress was paid, and returns whether the gap limit now covers new ones. */
+  /**
+   * Records that a subaddress received a payment. Returns whether this brought new subaddresses within the gap limit.
+   */
   noteUse(index: bigint): boolean {
     if (index >= FIRST_RESERVED_SUBADDRESS) return false;
     return this.extend({ from: index + 1n, to: index + 1n + this.#gapLimit });
   }
 
-  /** Adds a range that was validated earlier, of any size. Returns whether any index was new. */
+  /** Adds a previously validated range without applying the size limit. Returns whether any index was new. */
   extend(range: IndexRange): boolean {
     const added = this.#known.add(range);
     for (const { from, to } of added) {

@@ -18,7 +18,7 @@ export function keyImageQueriesFor(outputs: readonly UnverifiedTxOut[]): readonl
 
 /** An account's outputs whose key images are unknown, so the wallet cannot determine whether they are spent. */
 export class UnverifiedOutputs {
-  /** By public key, in hex. */
+  /** The unverified outputs, keyed by hex public key. */
   readonly #found = new Map<string, SubaddressTxOut & { readonly opened: UnverifiedTxOut }>();
   /** A cache of the outputs, oldest first. Undefined after a change. */
   #outputs: readonly UnverifiedTxOut[] | undefined;

@@ -31,13 +31,13 @@ import {
 } from "./wallet-tx-out.ts";
 
 /**
- * An account's outputs at a block count. Outputs are found with the view key, and are marked as spent when their key
- * images appear. Blocks are applied in order, once each. If a subaddress is tracked late, its earlier payments are
- * found too, so the result does not depend on when tracking started. For a view-only account, outputs are `unverified`
- * until a signer supplies their key images.
+ * An account's outputs as of a given block count. Outputs are found with the view key, and are marked as spent when
+ * their key images appear in a block. Each block is applied once, in order. If the wallet starts tracking a subaddress
+ * later, earlier payments to that subaddress are found too, so the result does not depend on when tracking started. For
+ * a view-only account, outputs are `unverified` until a signer supplies their key images.
  */
 export class WalletState extends OwnedOutputs {
-  /** Undefined for a view-only account. */
+  /** The account's keys, including the spend key. Undefined for a view-only account. */
   readonly #account: AccountKey | undefined;
   readonly #view: ViewAccountKey;
   readonly #encoder: StateEncoder;
@@ -77,7 +77,8 @@ export class WalletState extends OwnedOutputs {
   ) {
     const view = viewKeyOf(account);
     const decoded = stored === undefined ? undefined : decodeStoredState(view, stored);
-    // A state from a wallet over Fog, or one that starts too late, may lack outputs, so scanning starts over.
+    // Restart the scan if the stored state came from a Fog wallet or starts after `firstBlock`, because it may be
+    // missing outputs.
     const start = firstBlock ?? 0n;
     const known =
       decoded === undefined ||
@@ -97,8 +98,8 @@ export class WalletState extends OwnedOutputs {
     this.#firstPublicKey = known.firstPublicKey;
     this.#firstBlock = startOf(known, start);
     for (const output of known.unclaimed) this.#addUnclaimed(output);
-    // If the spend key is available now, these outputs are verified immediately. In states from release 9ddaf5b, they
-    // include locks.
+    // If the spend key is now available, the stored unverified outputs are verified immediately. In a state saved by
+    // release 9ddaf5b, those outputs include locks.
     this.#ownAll(
       known.unverified.filter(({ found, subaddressIndex }) => !this.#takeIfLock(found, subaddressIndex)),
     );
@@ -116,7 +117,7 @@ export class WalletState extends OwnedOutputs {
       : { kind: "fromBlock", firstBlock: this.#firstBlock };
   }
 
-  /** The number of outputs of all accounts in the applied blocks. */
+  /** The total number of outputs in the applied blocks, across all accounts. */
   get txOutCount(): bigint {
     return this.#txOutCount;
   }
@@ -133,7 +134,10 @@ export class WalletState extends OwnedOutputs {
     return joinPieces(this.storedPieces());
   }
 
-  /** Returns the result of `store` in pieces. A piece that is the same object as in an earlier call is unchanged. */
+  /**
+   * Returns the result of `store` in pieces. If a piece is the same object as in an earlier call, its content has not
+   * changed.
+   */
   storedPieces(): readonly ContentPiece[] {
     return this.#encoder.piecesOf({
       ...EMPTY_STATE,
@@ -149,7 +153,10 @@ export class WalletState extends OwnedOutputs {
     });
   }
 
-  /** Returns whether this state belongs to a different ledger than the one that starts with this block. */
+  /**
+   * Returns whether this state was synced from a different ledger. The argument is the first block of the ledger to
+   * compare with.
+   */
   isOfOtherThan({ outputs }: ScannedBlock): boolean {
     const [first] = outputs;
     const known = this.#firstPublicKey;
@@ -231,7 +238,7 @@ export class WalletState extends OwnedOutputs {
     this.#putLate(verified.map(({ found, ...own }) => readTxOut(found, own)));
   }
 
-  /** Records a spend that the caller learned about from a source other than its block. */
+  /** Marks an output as spent. Use this if the spend was discovered by some means other than applying its block. */
   noteSpent(keyImage: Uint8Array, spending: Spending): void {
     this.#spend(keyImage, spending);
   }
@@ -243,7 +250,7 @@ export class WalletState extends OwnedOutputs {
     if (this.#subaddresses.noteUse(subaddressIndex)) this.#claim();
   }
 
-  /** Records the output and returns true if it is a lock. */
+  /** If the output is a lock, records it and returns true. Otherwise, returns false. */
   #takeIfLock(found: FoundTxOut, subaddressIndex: bigint): boolean {
     return found.amount.value === 0n && this.takeLock(openTxOut(found, subaddressIndex));
   }
@@ -260,7 +267,7 @@ export class WalletState extends OwnedOutputs {
     else others.push(output);
   }
 
-  /** Claims the unclaimed outputs of newly tracked subaddresses. */
+  /** Adds the unclaimed outputs of newly tracked subaddresses to the account's outputs. */
   #claim(): void {
     if (this.#unclaimed.size === 0) return;
     const claimed: SubaddressTxOut[] = [];
@@ -303,9 +310,9 @@ export class WalletState extends OwnedOutputs {
 }
 
 /**
- * Returns the block at which a state's scan started. Release 9ddaf5b did not store this block. If that release skipped
- * block 0, the result is the caller's `firstBlock` or, failing that, the earliest block that the state is known to
- * include.
+ * Returns the block at which a state's scan started. Release 9ddaf5b did not store this value, so it is inferred for
+ * states from that release. If such a state skipped block 0, the result is the caller's `firstBlock` if that is above
+ * 0, and otherwise the earliest block that the state is known to include.
  */
 function startOf(state: StoredState, firstBlock: bigint): bigint {
   if (state.firstBlock !== undefined) return state.firstBlock;

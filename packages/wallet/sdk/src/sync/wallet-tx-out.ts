@@ -35,10 +35,10 @@ export interface WalletTxOut {
   readonly spentAt?: bigint | undefined;
 }
 
-/** An output of a view-only account whose key image is unknown, so it may have been spent. */
+/** A view-only account's output that may have been spent, because its key image is unknown. */
 export type UnverifiedTxOut = Omit<WalletTxOut, "keyImage" | "spentIn" | "spentAt">;
 
-/** An output that the account's view key opens, regardless of its subaddress. */
+/** An output that was decrypted with the account's view key, regardless of which subaddress received it. */
 export interface FoundTxOut
   extends Pick<WalletTxOut, "txOut" | "globalIndex" | "blockIndex" | "receivedAt" | "amount"> {
   /** The shared secret, 32 bytes. */
@@ -47,7 +47,7 @@ export interface FoundTxOut
 
 /** An output for a subaddress that the wallet does not track. */
 export interface UnclaimedTxOut extends FoundTxOut {
-  /** The spend public key of that subaddress, 32 bytes. */
+  /** The spend public key of the untracked subaddress, 32 bytes. */
   readonly spendPublicKey: Uint8Array;
 }
 
@@ -79,7 +79,8 @@ export function openTxOut({ sharedSecret, ...found }: FoundTxOut, subaddressInde
 }
 
 /**
- * Parses a decrypted memo. Returns undefined if it is invalid, or if anyone could have forged it for this subaddress.
+ * Parses a decrypted memo. Returns undefined if the memo is invalid, or if it cannot be trusted on this subaddress
+ * because anyone could have forged it.
  */
 export function readMemo(payload: Uint8Array, subaddressIndex: bigint): Memo | undefined {
   try {

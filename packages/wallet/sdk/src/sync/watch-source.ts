@@ -13,8 +13,9 @@ import type { WalletState } from "./wallet-state.ts";
 const MAX_KEY_IMAGES = 2000;
 
 /**
- * Syncs a view-only account on a network with Fog. Fog view cannot serve it, because search keys are derived from subaddress view
- * private keys, which would reveal the spend key. This source scans all blocks from Fog ledger instead, and queries its enclave for spends.
+ * Syncs a view-only account on a network with Fog. Such an account cannot use Fog view, because search keys are derived
+ * from the subaddress view private keys, and those keys would reveal the spend key. Instead, this source scans all
+ * blocks from Fog ledger, and queries the Fog ledger enclave for spends.
  */
 export class WatchSource implements AccountSource {
   readonly outputs: WalletState;
@@ -70,8 +71,8 @@ export class WatchSource implements AccountSource {
   }
 
   /**
-   * Queries the key images of the unspent outputs. Records the spends that are in blocks already read, and returns all
-   * spends.
+   * Checks whether any of the unspent outputs have been spent, and returns all spends that it finds. Spends in blocks
+   * that the wallet has already read are also recorded.
    */
   async #querySpends(signal: AbortSignal | undefined): Promise<ReadonlyMap<string, Spending>> {
     const { blockCount, spent } = await this.#query(
@@ -89,7 +90,10 @@ export class WatchSource implements AccountSource {
     }
   }
 
-  /** Returns the spends by key image in hex, and the block count that all of the responses cover. */
+  /**
+   * Queries the status of key images. Returns the spends, keyed by hex key image, and the block count that all of the
+   * responses cover.
+   */
   async #query(keyImages: readonly Uint8Array[], signal: AbortSignal | undefined) {
     const spent = new Map<string, Spending>();
     let covered: BlockCount | undefined;

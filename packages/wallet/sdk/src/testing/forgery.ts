@@ -27,7 +27,8 @@ export function outputTo(
 }
 
 /**
- * Returns an output that has this public key and that no view key opens. Creating such an output requires no secret.
+ * Returns an output with the given public key that cannot be decrypted with any view key. Anyone can create such an
+ * output, because no secret is required.
  */
 export function squatter({ publicKey }: Pick<TxOut, "publicKey">): TxOut {
   return { ...outputTo(AccountKey.random().defaultSubaddress, 1n), publicKey };

@@ -6,7 +6,7 @@ import { encryptFogHint, type FogResolver, type TxOut } from "@mobilecoin-ts/tra
 import { FogNetwork } from "../fog/fog-network.ts";
 import { MemoryLedger } from "./memory-ledger.ts";
 
-/** An in-memory ledger with a Fog service that follows it. Wallets can use either one. */
+/** An in-memory ledger with a Fog service that follows it. Wallets can sync from either the ledger or Fog. */
 export class MemoryFogNetwork extends MemoryLedger {
   readonly view = new MemoryView();
   readonly ledgerService = new MemoryLedgerService();

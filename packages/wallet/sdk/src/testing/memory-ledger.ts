@@ -78,7 +78,7 @@ export class MemoryLedger implements LedgerAccess {
     return fakeFogHint();
   }
 
-  /** Appends a block that pays each of `values` to one address. */
+  /** Appends a block that contains one output to `recipient` for each amount in `values`. */
   fund(recipient: PublicAddress, values: readonly bigint[], tokenId = 0n): void {
     this.append(
       values.map(

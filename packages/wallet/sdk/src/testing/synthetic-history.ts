@@ -4,12 +4,14 @@ import type { Lock } from "../sync/lock-output.ts";
 import { SpentHistory, type StoredHistory } from "../sync/spent-history.ts";
 import type { WalletTxOut } from "../sync/wallet-tx-out.ts";
 
-/** Synthetic payments are placed after this block and output index, so that they do not collide with real ones. */
+/**
+ * The offset for the block and output indexes of synthetic payments. It keeps them from colliding with real payments.
+ */
 const OFFSET = 1_000_000n;
 
 /**
- * Returns what `count` payments leave behind, without the cost of real cryptography: each has a lock and a spent change
- * output, which is a copy of `template` with random keys.
+ * Returns a synthetic history of `count` payments, without the cost of real cryptography. Each payment has a lock and a
+ * spent change output. The change output is a copy of `template` with random keys.
  */
 export function syntheticHistory(template: WalletTxOut, count: number) {
   const history = new SpentHistory([]);

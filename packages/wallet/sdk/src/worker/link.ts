@@ -42,12 +42,15 @@ type Outcome =
   | { readonly kind: "aborted" };
 
 /**
- * A message between the two ends. Each id is assigned by the side that owns the function or signal. `release` is sent
- * by the other side when it no longer needs a function.
+ * A message between the two ends of a link. The id of a function or signal is assigned by the side that owns it. The
+ * other side sends `release` when it no longer needs a function.
  */
 type Message =
   | { readonly kind: "call"; readonly call: number; readonly id: number; readonly args: readonly Packed[] }
-  /** If the call was a method call on an object that has `toJSON`, `receiver` is that object's state after the call. */
+  /**
+   * The outcome of a call. If a method was called on an object that has `toJSON`, `receiver` is that object's state
+   * after the call.
+   */
   | (Outcome & { readonly call: number; readonly receiver: PackedObject | undefined })
   | { readonly kind: "abort"; readonly id: number; readonly reason: Packed }
   | { readonly kind: "forget" | "release"; readonly id: number };
@@ -153,7 +156,9 @@ export class Link {
     }
   }
 
-  /** Removes a call that has settled, and updates the object that it was made on. */
+  /**
+   * Removes a settled call from the pending calls, and updates the local copy of the object whose method was called.
+   */
   #take({
     call: id,
     receiver,
@@ -181,8 +186,10 @@ export class Link {
   }
 
   /**
-   * @param signals collects the abort signals found in `value`
-   * @param receiver if `value` is a method, the object whose state is sent back after each call
+   * Converts a value to a form that can be sent to the other side.
+   *
+   * @param signals Collects the abort signals found in `value`.
+   * @param receiver If `value` is a method, the object whose state is sent back after each call.
    */
   #pack(value: unknown, signals: AbortSignal[] = [], receiver?: object): Packed {
     const pack = (part: unknown) => this.#pack(part, signals);
@@ -224,7 +231,11 @@ export class Link {
     };
   }
 
-  /** @param copy if `packed` is a method, the object that it belongs to */
+  /**
+   * Reconstructs a value that the other side sent.
+   *
+   * @param copy If `packed` is a method, the local copy of the object that it belongs to.
+   */
   #unpack(packed: Packed, copy?: object): unknown {
     if (typeof packed !== "object" || packed === null) return packed;
     if (!("kind" in packed)) return packed;
@@ -248,7 +259,8 @@ export class Link {
   }
 
   #unpackInto(copy: object, packed: PackedObject): object {
-    // Assignment would treat a field named `__proto__` as the prototype, and would throw if the caller has frozen the copy.
+    // Define properties instead of assigning them. Assignment would treat a field named `__proto__` as the prototype,
+    // and would throw if the caller has frozen the copy.
     const define = (name: string, value: unknown, enumerable = false) =>
       Reflect.defineProperty(copy, name, { value, enumerable, writable: true, configurable: true });
     const { fields, text, json } = packed;

@@ -49,7 +49,7 @@ async function walletBehind(
 ): Promise<PageWallet> {
   let state: ReturnType<typeof stateOf>;
   const wanted = { ...options, subaddresses: [...(options.subaddresses ?? [])] };
-  // The result is the return value of `serveWallet`.
+  // `begin` calls `serveWallet` in the worker, and resolves with its return value.
   const { methods, state: first } = (await link.begin(wanted, (received: ReceivedState) => {
     state = stateOf(received);
   })) as ServedWallet;

@@ -11,8 +11,8 @@ import type { ReadCode } from "./read-code.ts";
 export interface PageWalletOptions
   extends Pick<OpenWalletOptions, "gapLimit" | "subaddresses" | "tombstoneDistance"> {
   /**
-   * The account, which is sent to the worker once and not retained in the page. If the worker manages accounts, pass
-   * the string that identifies one.
+   * The account, which is sent to the worker once and not retained in the page. If the worker manages accounts itself,
+   * pass a string that identifies the account.
    */
   readonly account: Exclude<WalletAccount, AccountKey | ViewAccountKey>;
   /** A network description such as `mainnet`, or the URL of a devnet such as `LOCAL_NETWORK`. */
@@ -32,8 +32,8 @@ type AnyFunction = (...args: never) => unknown;
 type Value = undefined | null | boolean | number | bigint | string | Uint8Array | Date | Error | AbortSignal;
 
 /**
- * The type of an argument as a page passes it to the worker. For objects with methods, such as payments, the page
- * passes the copy that it received.
+ * The type of an argument that a page passes to the worker. For an object with methods, such as a payment, the page
+ * passes the copy that it received from the worker.
  */
 type ToWorker<T> = T extends Value | AnyFunction ? T : { [Name in keyof T]: T[Name] };
 
@@ -54,7 +54,7 @@ export type FromWorker<T> = T extends Value
         ? ReadonlyMap<Key, FromWorker<Part>>
         : { readonly [Name in keyof T]: Name extends "toJSON" ? T[Name] : FromWorker<T[Name]> };
 
-/** An `OpenWallet` in a worker. */
+/** The page's interface to an `OpenWallet` that runs in a worker. */
 export type PageWallet = FromWorker<Omit<OpenWallet, typeof Symbol.asyncDispose>> &
   AsyncDisposable & {
     /**

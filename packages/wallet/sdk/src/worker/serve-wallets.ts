@@ -12,7 +12,7 @@ import { readCode } from "./read-code.ts";
 import type { SentSnapshot } from "./sent-snapshot.ts";
 import { WALLET_WANTED } from "./served-wallet.ts";
 
-/** The target that receives a page's messages, normally the worker's global scope. */
+/** The event target that receives a page's messages, normally the worker's global scope. */
 export interface MessageTarget {
   addEventListener(
     type: "message",
@@ -87,7 +87,7 @@ async function serveWallet(
   const warmUp = () => {
     if (isWarm) return;
     isWarm = true;
-    // If this fails, the first payment does the work instead.
+    // If the warm-up fails, its work is done during the first payment instead.
     setTimeout(() => wallet.warmUp().catch(() => {}));
   };
   const methodsOf = (thing: object): Readonly<Record<string, Method>> =>

@@ -2,7 +2,7 @@ import type { WalletEvent } from "../wallet/wallet-events.ts";
 import type { FromWorker, PageWallet } from "./page-wallet.ts";
 import type { ReceivedSnapshot } from "./sent-snapshot.ts";
 
-/** The message that a page posts to a worker, with a port, to request a wallet. */
+/** The message that a page posts to a worker to request a wallet. The page sends a message port along with it. */
 export const WALLET_WANTED = "mobilecoin-wallet";
 
 type Received<T> = T extends { readonly snapshot: unknown }

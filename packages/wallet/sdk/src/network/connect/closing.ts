@@ -5,7 +5,10 @@ export class Closing {
   readonly #controller = new AbortController();
   readonly #error: () => Error;
 
-  /** @param error Creates the error for each interrupted call. Abort signals cannot carry a reason in React Native. */
+  /**
+   * @param error Creates the error for each interrupted call. An abort reason is not used for this, because abort
+   * signals cannot carry a reason in React Native.
+   */
   constructor(error: () => Error) {
     this.#error = error;
   }
@@ -18,7 +21,10 @@ export class Closing {
     this.#controller.abort();
   }
 
-  /** Runs `work`, and rejects as soon as the connection closes. If it is already closed, `work` does not start. */
+  /**
+   * Runs `work`, and rejects immediately if the connection closes in the meantime. If the connection is already closed,
+   * `work` does not start.
+   */
   async run<T>(work: () => Promise<T>): Promise<T> {
     if (this.isClosed) throw this.#error();
     try {

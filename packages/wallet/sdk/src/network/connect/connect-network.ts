@@ -57,7 +57,8 @@ export function connectNetwork(network: Network, options: ConnectOptions = {}): 
 
 /**
  * A wallet's connection to a network with Fog. Create one with `connectNetwork`. Failed reads are retried, on another
- * server if there is one. Transactions are proposed only once, because only the payer knows when to propose them again.
+ * server if one is available. Transaction proposals are not retried, because only the payer knows when a transaction
+ * should be proposed again.
  *
  * Methods throw the same errors as `serviceError` and `FogNetwork`.
  */
@@ -169,8 +170,8 @@ export class NetworkConnection implements FogAccess, AsyncDisposable {
   }
 
   /**
-   * Returns a node with an attested session. If no such node is available, throws an error that reports that nothing
-   * was proposed.
+   * Returns a node with an attested session. If no such node is available, throws an error indicating that the
+   * transaction was not proposed.
    */
   async #attestedNode(options: ReadOptions): Promise<Endpoint<ConsensusConnection>> {
     try {

@@ -20,8 +20,9 @@ export class CredentialCache {
   }
 
   /**
-   * Makes a call with an `authorization` header. If the service rejects it, repeats the identical call once with fresh
-   * credentials. A service does not process a message that fails authentication, so an attested session remains valid.
+   * Makes a call with an `authorization` header. If the service rejects the credentials, repeats the identical call
+   * once with fresh credentials. An attested session remains valid, because a service does not process a message that
+   * fails authentication.
    */
   async use<T>(call: (authorization: string) => Promise<T>): Promise<T> {
     const used = this.#current();

@@ -8,7 +8,7 @@ import {
 } from "@mobilecoin-ts/attestation";
 import type { NetworkEnclave } from "../network.ts";
 
-/** The properties of an enclave that its verified attestation evidence proves. */
+/** The properties of an enclave, as proven by its verified attestation evidence. */
 export interface EnclaveProof {
   /** The enclave's measurement (MRENCLAVE), 32 bytes. */
   readonly mrEnclave: Uint8Array;
@@ -34,8 +34,8 @@ export interface EnclaveRefusal {
 }
 
 /**
- * The result of verifying an enclave's evidence, which happens before anything is sent to the enclave or encrypted for
- * it.
+ * The result of verifying an enclave's attestation evidence. The evidence is verified before any data is sent to the
+ * enclave or encrypted for it.
  */
 export interface EnclaveCheck {
   readonly enclave: NetworkEnclave;
@@ -51,7 +51,7 @@ export interface EnclaveCheck {
     | { readonly isProven: false; readonly refusal: EnclaveRefusal };
 }
 
-/** Converts the verifier's result or error to an outcome. */
+/** Converts the verifier's result or error to the `outcome` field of an `EnclaveCheck`. */
 export function outcomeOf(result: VerifiedEvidence | AttestationError): EnclaveCheck["outcome"] {
   if (result instanceof AttestationError) return { isProven: false, refusal: refusalOf(result) };
   const { reportBody, identity, tcbStatus, advisories } = result;

@@ -1,8 +1,8 @@
 import { CookieJar } from "@mobilecoin-ts/wire";
 
 /**
- * Sends the requests of one session, which a load balancer pins to one server with cookies. Browsers manage cookies and
- * hide them from scripts. In Node.js and React Native, this class manages them.
+ * Sends the HTTP requests for one session. A load balancer uses cookies to pin the session to one server. Browsers
+ * manage these cookies and hide them from scripts. In Node.js and React Native, this class manages the cookies.
  */
 export class HttpRequests {
   readonly #fetch: typeof fetch;

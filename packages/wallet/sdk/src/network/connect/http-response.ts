@@ -2,7 +2,7 @@ import { Code, ConnectError } from "@connectrpc/connect";
 import { concat } from "@mobilecoin-ts/crypto";
 import { type Codec, f, message, WireError } from "@mobilecoin-ts/wire";
 
-/** The limits on the size of an error response and on the length of the reason that is reported. */
+/** The maximum size of an error response, in bytes, and the maximum length of the error reason that is reported. */
 const MAX_ERROR_BYTES = 64 * 1024;
 const MAX_REASON_LENGTH = 300;
 
@@ -15,7 +15,7 @@ const statusCodec: Codec<{ readonly code: number; readonly message: string }> = 
   message: f.string(2),
 });
 
-/** The RPC codes for HTTP statuses that come from a proxy or gateway instead of the service. */
+/** Maps HTTP statuses to RPC codes, for responses that come from a proxy or gateway instead of the service. */
 const CODES: ReadonlyMap<number, Code> = new Map([
   [401, Code.Unauthenticated],
   [404, Code.Unimplemented],
@@ -28,7 +28,10 @@ const CODES: ReadonlyMap<number, Code> = new Map([
   [504, Code.DeadlineExceeded],
 ]);
 
-/** Statuses with which a proxy or firewall blocks a client, for example because of its country. */
+/**
+ * The HTTP statuses that a proxy or firewall returns when it blocks a client, for example because of the client's
+ * country.
+ */
 const BLOCKED_STATUSES = [403, 451];
 const BLOCKED_HINT =
   "the operator may block this country, IP address or app; try another server or contact the operator";
@@ -72,7 +75,7 @@ export async function refusalOf(response: Response): Promise<ConnectError> {
   const headers = new Headers(response.headers);
   const rpcStatus = statusIn(await readBody(response, MAX_ERROR_BYTES).catch(() => new Uint8Array(0)));
   // Browsers hide the status of a redirect. The server may have processed the request, so the error code must not imply
-  // a rejection.
+  // that the request was rejected.
   if (response.type === "opaqueredirect" || (status >= 300 && status < 400)) {
     const reason = "the server responded with a redirect, which is never followed (check the service URI)";
     return new ConnectError(reason, Code.Unavailable, headers);
@@ -81,7 +84,8 @@ export async function refusalOf(response: Response): Promise<ConnectError> {
   if (rpcStatus !== undefined && status !== 404) {
     return new ConnectError(rpcStatus.message.slice(0, MAX_REASON_LENGTH), rpcStatus.code, headers);
   }
-  // `Unauthenticated` would refresh the credentials and `PermissionDenied` would start a new attested session. Neither helps here.
+  // Avoid `Unauthenticated`, which would trigger a credential refresh, and `PermissionDenied`, which would start a new
+  // attested session. Neither action helps a blocked client.
   if (BLOCKED_STATUSES.includes(status)) {
     return new ConnectError(`HTTP status ${status}: ${BLOCKED_HINT}`, Code.FailedPrecondition, headers);
   }

@@ -60,10 +60,10 @@ export class NetworkServices {
   }
 
   /**
-   * Opens a service on all servers that the network lists for it.
+   * Opens a service on all servers that the network description lists for it.
    *
-   * @param connect Creates the client for one server. Each session has its own transport, because a load balancer pins
-   * the session to a server with cookies, which are cleared when the session is lost.
+   * @param connect Creates the client for one server. Each session has its own transport, because a load balancer uses
+   * cookies to pin the session to a server. The cookies are cleared when the session is lost.
    * @throws WireError if a URI is not valid for the service. AttestationError `InvalidTrust`.
    */
   open<Client>(name: ServiceName, connect: (session: () => FogEndpoint) => Client): Service<Client> {

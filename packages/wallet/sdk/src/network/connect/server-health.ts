@@ -53,14 +53,14 @@ export class ServerHealth {
     return this.#consecutiveFailures === 0 && this.busyMs === 0;
   }
 
-  /** The remainder of the delay that the server requested, in milliseconds. */
+  /** The time remaining in the retry delay that the server requested, in milliseconds. */
   get busyMs(): number {
     return Math.max(0, this.#busyUntil - this.#clock.now());
   }
 
   /**
-   * The expected cost of a call in milliseconds. It is 0 for an unused server, and highest while the server is in
-   * backoff.
+   * The expected cost of a call to this server, in milliseconds. The cost is 0 if the server has not been used yet, and
+   * is highest while the server is in backoff.
    */
   get expectedMs(): number {
     const restMs = Math.max(0, this.#backoffUntil - this.#clock.now());

@@ -4,7 +4,7 @@ import { retryAfterOf } from "@mobilecoin-ts/runtime";
 import { SdkError, type SdkErrorCode } from "../../error.ts";
 import { isBlocked } from "./http-response.ts";
 
-/** The services of a network that a wallet calls. */
+/** The names of the network services that a wallet calls. */
 export type ServiceName = "consensus" | "fogView" | "fogLedger";
 
 /** The server that received a call. */
@@ -44,7 +44,7 @@ export function remedyFor(error: unknown): Remedy {
   return REMEDIES.get(error.code) ?? "none";
 }
 
-/** Returns the retry delay that a server requested in milliseconds, if any. */
+/** Returns the retry delay in milliseconds, if the server requested one. */
 export function requestedRetryDelay(error: unknown): number | undefined {
   return error instanceof ConnectError ? retryAfterOf(error.metadata) : undefined;
 }
@@ -128,7 +128,7 @@ export function serviceError(error: unknown, { service, uri }: Server): unknown 
   }
 }
 
-/** Returns the actual and expected identities from the first error in the chain of causes that has them. */
+/** Searches an error's chain of causes for the actual and expected enclave identities, and returns the first match. */
 function refusedIdentity(
   error: AttestationError,
 ): { readonly found: string; readonly expected: string } | undefined {
@@ -139,7 +139,7 @@ function refusedIdentity(
   return undefined;
 }
 
-/** Returns the error for a service that the network does not provide. */
+/** Returns the error to throw if the network does not provide a service. */
 export function noServer(service: ServiceName): SdkError {
   const text = `the network description does not list a server for ${NAMES[service]}; use a description that does`;
   return new SdkError("ServiceUnavailable", text, { data: { service, uri: "", taken: "no" } });

@@ -29,7 +29,8 @@ export interface ServiceOptions<Client> {
   readonly endpoints: readonly Endpoint<Client>[];
   readonly clock: Clock;
   /**
-   * Returns a uniform value in [0, 1) for load balancing and jitter. It does not need to be cryptographically secure.
+   * Returns a uniformly distributed random number in [0, 1), for load balancing and jitter. It does not need to be
+   * cryptographically secure.
    */
   readonly random: () => number;
   readonly closing: Closing;
@@ -37,12 +38,13 @@ export interface ServiceOptions<Client> {
 
 export interface ReadOptions {
   readonly signal?: AbortSignal | undefined;
-  /** Whether to use a different server than the previous call did, if there is one. */
+  /** Whether to avoid the server that the previous call used, if another server is available. */
   readonly elsewhere?: boolean;
 }
 
 /**
- * A service with several servers. Sessions are tied to a server, so the same one is used for as long as it is healthy.
+ * A service with several servers. Sessions are tied to a server, so calls go to the same server for as long as it is
+ * healthy.
  */
 export class Service<Client> {
   readonly #options: ServiceOptions<Client>;
@@ -57,9 +59,9 @@ export class Service<Client> {
   }
 
   /**
-   * Performs a read and retries it if that may help, on another server if possible.
+   * Performs a read. If the read fails and a retry may succeed, retries it, on another server if possible.
    *
-   * @throws The error that `serviceError` returns, or the signal's reason.
+   * @throws The error that `serviceError` returns, or the signal's abort reason.
    */
   read<T>(
     ask: (client: Client, endpoint: Endpoint<Client>) => Promise<T>,
