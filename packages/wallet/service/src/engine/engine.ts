@@ -31,11 +31,11 @@ export type * from "./types/sync.ts";
 export type * from "./types/txos.ts";
 
 /**
- * The core on which all APIs of the wallet service are built: many accounts that share one ledger and one store. Reads
- * are served synchronously from memory, and reflect the most recently scanned blocks. Ids are the same as in
- * full-service, in hex. Amounts are in smallest units.
+ * The core of the wallet service, on which all its APIs are built. It manages many accounts that share one ledger and
+ * one store. Reads are served synchronously from memory, and reflect the most recently scanned blocks. Ids are hex
+ * strings with the same values as in full-service. Amounts are in smallest units.
  *
- * Any method can throw a `WalletServiceError`. Payment methods also throw the `SdkError`s of `OpenWallet.pay`.
+ * Any method can throw a `WalletServiceError`. Payment methods also throw the same `SdkError`s as `OpenWallet.pay`.
  */
 export interface WalletEngine extends AsyncDisposable {
   readonly heights: EngineHeights;
@@ -46,20 +46,21 @@ export interface WalletEngine extends AsyncDisposable {
 
   /** The accounts, in the order in which they were added. */
   readonly accounts: readonly ServiceAccount[];
-  /** @throws WalletServiceError `AccountNotFound` */
+  /** Returns the account with this id. @throws WalletServiceError `AccountNotFound` */
   account(id: string): ServiceAccount;
   /** Creates an account from a new mnemonic. */
   createAccount(options?: AccountOptions): Promise<ServiceAccount>;
   /**
-   * Imports an account, and scans the ledger from its first block.
+   * Imports an account, and scans the ledger starting at the account's first block.
    *
-   * @throws WalletServiceError `AccountExists` if an account has the same keys, whatever its Fog settings or kind;
-   * `InvalidArgument` for an account without Fog on a service without a ledger; AccountError for invalid keys
+   * @throws WalletServiceError `AccountExists` if an account with the same keys exists, regardless of its Fog settings
+   * or kind; `InvalidArgument` if the account does not use Fog and the service has no ledger; AccountError if the keys
+   * are invalid.
    */
   importAccount(keys: ImportedKeys, options?: AccountOptions): Promise<ServiceAccount>;
   /**
-   * Migrates an account and its history from other wallet software. Payments that can still land are tracked until they
-   * are final. Existing data is left unchanged, so the call is safe to repeat.
+   * Migrates an account and its history from other wallet software. Payments that can still enter the ledger are
+   * tracked until they are final. Existing data is left unchanged, so the call is safe to repeat.
    */
   takeOver(account: TakenAccount): Promise<ServiceAccount>;
   /** Removes an account with its addresses and transaction logs. Published deposits stay in the feed. */
@@ -67,9 +68,9 @@ export interface WalletEngine extends AsyncDisposable {
   /** Finds an address among the assigned addresses of all accounts. */
   findAddress(address: PublicAddress): AssignedAddress | undefined;
 
-  /** @throws WalletServiceError `TxoNotFound` */
+  /** Returns the output with this id or public key. @throws WalletServiceError `TxoNotFound` */
   txo(by: { readonly id: string } | { readonly publicKey: Uint8Array }): Txo;
-  /** @throws WalletServiceError `TransactionLogNotFound` */
+  /** Returns the transaction log with this id. @throws WalletServiceError `TransactionLogNotFound` */
   transactionLog(id: string): TransactionLog;
   /** Returns the matching logs, most recently submitted first. Unsubmitted logs come last. */
   transactionLogs(filter?: LogFilter): readonly TransactionLog[];
@@ -101,7 +102,10 @@ export interface WalletEngine extends AsyncDisposable {
    * service is catching up, and `redeliver` afterwards.
    */
   deposits(after?: DepositCursor, limit?: number): readonly Deposit[];
-  /** The cursor after which only future deposits follow; undefined while the feed is empty. */
+  /**
+   * The cursor at the end of the feed. Resuming from it returns only future deposits. Undefined while the feed is
+   * empty.
+   */
   readonly lastDepositCursor: DepositCursor | undefined;
   /**
    * Returns the outputs that may be either deposits or change, in ledger order. An output that turns out to be a
@@ -129,12 +133,15 @@ export interface WalletEngine extends AsyncDisposable {
 export interface EngineHeights {
   /** The network's last known block count. */
   readonly network: BlockCount;
-  /** The block count of the local ledger. Over Fog, the highest block count that Fog has served to an account. */
+  /**
+   * The block count of the local ledger. If the service syncs through Fog, this is the highest block count that Fog has
+   * served to any account.
+   */
   readonly local: BlockCount;
 }
 
 export type EngineEvent =
-  /** All synced accounts have scanned this many blocks. */
+  /** Reports that all synced accounts have scanned `blockCount` blocks. */
   | { readonly type: "blocks"; readonly blockCount: BlockCount }
   | { readonly type: "deposit"; readonly deposit: Deposit }
   | { readonly type: "transactionLog"; readonly log: TransactionLog }
@@ -142,17 +149,21 @@ export type EngineEvent =
   | { readonly type: "unreachable"; readonly error: unknown };
 
 /**
- * The keys of an account to import. `mnemonic` and `rootEntropy` are full-service's key derivation versions 2 and 1.
+ * The keys of an account to import. `mnemonic` corresponds to full-service's key derivation version 2, and
+ * `rootEntropy` to version 1.
  */
 export type ImportedKeys =
   | { readonly mnemonic: string }
-  /** 32 bytes. */
+  /** The account's 32-byte root entropy. */
   | { readonly rootEntropy: Uint8Array }
   | { readonly accountKey: AccountKey }
-  /** A view-only account, which finds incoming payments while its spend key stays elsewhere. */
+  /** The keys of a view-only account. The service can detect incoming payments, but the spend key is kept elsewhere. */
   | {
       readonly viewAccountKey: ViewAccountKey;
-      /** Required for an account with Fog, because deriving a Fog address needs the spend key. */
+      /**
+       * The account's main address. It is required for a Fog account, because a Fog address cannot be derived without
+       * the spend key.
+       */
       readonly mainAddress?: PublicAddress;
     };
 
@@ -185,13 +196,14 @@ export interface TakenTransaction {
 }
 
 /**
- * An account's secrets, which control its funds. `mnemonic` or `rootEntropy` is set if the keys were derived from it.
+ * An account's secrets, which control its funds. If the keys were derived from a mnemonic or from root entropy, the
+ * corresponding field is set.
  */
 export interface AccountSecrets {
   readonly name: string;
   readonly mnemonic?: string;
   readonly rootEntropy?: Uint8Array;
-  /** Undefined for a view-only account. */
+  /** The full account key, or undefined for a view-only account. */
   readonly accountKey: AccountKey | undefined;
   readonly viewAccountKey: ViewAccountKey;
 }
@@ -229,11 +241,12 @@ export interface ServiceAccount {
   /** Returns whether a subaddress is assigned, was passed to `lookAt`, or is the change subaddress. */
   isTracked(subaddressIndex: bigint): boolean;
   /**
-   * Returns any address, whether or not it is assigned. @throws WalletServiceError `InvalidArgument` if the index is
-   * not a u64.
+   * Returns the address at a subaddress index, whether or not that address is assigned.
+   *
+   * @throws WalletServiceError `InvalidArgument` if the index is not a u64.
    */
   addressAt(subaddressIndex: bigint): PublicAddress;
-  /** @throws WalletServiceError `AddressNotFound` */
+  /** Returns the assigned address at a subaddress index. @throws WalletServiceError `AddressNotFound` */
   assignedAddress(subaddressIndex: bigint): AssignedAddress;
   /** Returns the assigned addresses in index order, with the change address last. */
   addresses(page?: Page): readonly AssignedAddress[];
@@ -248,8 +261,8 @@ export interface ServiceAccount {
   txos(filter?: TxoFilter): readonly Txo[];
 
   /**
-   * Builds and stores a transaction without submitting it. Its log is `signed`, or `built` if the spend key is
-   * elsewhere.
+   * Builds and stores a transaction without submitting it. The status of its log is `signed`, or `built` if the spend
+   * key is kept elsewhere.
    */
   build(order: ServiceOrder): Promise<BuiltTransaction>;
   /** Accepts the signed form of a transaction that this service built. @throws SdkError `ForeignAnswer` */
@@ -260,18 +273,26 @@ export interface ServiceAccount {
    * @throws WalletServiceError `TransactionLogNotFound`, `TransactionFailed`
    */
   submit(logId: string, options?: SubmitOptions): Promise<TransactionLog>;
-  /** Builds and submits a payment. An idempotency key pays at most once, even across retries and service instances. */
+  /**
+   * Builds and submits a payment. At most one payment is made per idempotency key, even across retries and service
+   * instances.
+   */
   pay(order: ServiceOrder, options?: SubmitOptions): Promise<TransactionLog>;
 
   /**
-   * Claims a gift code or a legacy transfer code, minus the fee. The call is safe to repeat.
+   * Claims a gift code or a legacy transfer code. The account receives the gift's value minus the fee. The call is safe
+   * to repeat.
    *
    * @throws SdkError `InvalidGift`, `GiftUnavailable`, and any error from `pay`.
    */
   claimGift(code: string, options?: ClaimOptions): Promise<TransactionLog>;
   /** Stores a transaction that was built outside the engine, and returns its log. Pass the log's id to `submit`. */
   register(transaction: FinishedTransaction): Promise<TransactionLog>;
-  /** Returns the transaction of a log with its inputs and outputs. @throws WalletServiceError `TransactionLogNotFound` */
+  /**
+   * Returns a log's transaction, together with the transaction's inputs and outputs.
+   *
+   * @throws WalletServiceError `TransactionLogNotFound`
+   */
   describe(logId: string): Promise<BuiltTransaction>;
   /**
    * Returns the funds that a logged transaction moves out of the account.
@@ -279,10 +300,17 @@ export interface ServiceAccount {
    * @throws WalletServiceError `TransactionLogNotFound`
    */
   outflowOf(logId: string): Outflow;
-  /** Returns whether the owner of an address wrote the sender memo of a received output. @throws WalletServiceError `ViewOnly` */
+  /**
+   * Returns whether a received output's sender memo was written by the owner of `address`.
+   *
+   * @throws WalletServiceError `ViewOnly`
+   */
   isSenderOf(txo: Txo, address: PublicAddress): boolean;
 
-  /** Returns the outputs that need key images from the holder of the spend key. A full account has none. */
+  /**
+   * Returns the outputs whose key images must be supplied by the holder of the spend key. For a full account, the list
+   * is empty.
+   */
   unsyncedTxos(): readonly UnsyncedTxo[];
   /** Imports key images, which determine whether outputs are spent. @throws SdkError `ForeignAnswer` */
   acceptKeyImages(txos: readonly SyncedTxo[]): Promise<void>;

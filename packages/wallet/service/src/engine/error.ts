@@ -4,7 +4,7 @@ export type WalletServiceErrorCode =
   | "AccountNotFound"
   /** An account with the same keys exists. */
   | "AccountExists"
-  /** No account has assigned this address. */
+  /** The address is not an assigned address of any account. */
   | "AddressNotFound"
   | "TxoNotFound"
   | "TransactionLogNotFound"
@@ -25,7 +25,7 @@ export type WalletServiceErrorCode =
   | "InUse"
   /** The passphrase does not decrypt the store. */
   | "WrongPassphrase"
-  /** A newer version of the service wrote the store. Nothing was changed. */
+  /** The store was written by a newer version of the service. Nothing was changed. */
   | "StoreTooNew"
   | "StoreDamaged"
   | "BackupDamaged"
@@ -50,8 +50,8 @@ export type WalletServiceErrorCode =
   /** The payment would exceed the API key's spending limit. */
   | "LimitExceeded"
   /**
-   * Another API key must approve the payment, after which the same call succeeds. `data.approval` identifies the
-   * approval.
+   * Another API key must approve the payment. After approval, repeating the call succeeds. `data.approval` identifies
+   * the approval request.
    */
   | "ApprovalNeeded"
   | "ApprovalRefused"

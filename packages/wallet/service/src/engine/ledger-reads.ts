@@ -2,7 +2,10 @@ import type { Block, BlockData, BlockSignature } from "@mobilecoin-ts/ledger";
 import type { ProvenTxOut } from "@mobilecoin-ts/sdk";
 import type { BlockIndex, TxOut } from "@mobilecoin-ts/transaction";
 
-/** A block's signature, and the archive that a watcher found it in. Both strings are empty for the ledger's own signature. */
+/**
+ * A block signature, together with the archive in which a watcher found it. If the signature comes from the ledger
+ * itself, both string fields are empty.
+ */
 export interface ArchivedSignature {
   readonly sourceUrl: string;
   readonly archiveFilename: string;
@@ -17,7 +20,7 @@ export interface SignatureSource {
 /** The public contents of a block. */
 export interface LedgerBlock {
   readonly index: BlockIndex;
-  /** Undefined if the ledger source does not provide headers. */
+  /** The block header, or undefined if the ledger source does not provide headers. */
   readonly header: Block | undefined;
   /** The complete block, including minting transactions. Available only with a local ledger. */
   readonly data: BlockData | undefined;
@@ -26,20 +29,20 @@ export interface LedgerBlock {
   readonly outputs: readonly TxOut[];
   /** The global index of the first output in `outputs`. */
   readonly firstTxOutIndex: bigint;
-  /** The signing time in Unix seconds, if the ledger has it. */
+  /** The time at which the block was signed, in Unix seconds, if the ledger records it. */
   readonly signedAt: bigint | undefined;
   readonly signatures?: readonly ArchivedSignature[];
 }
 
-/** Ledger queries. Over Fog, the Fog servers see what is requested. */
+/** Read-only queries of the ledger. If the queries go through Fog, the Fog servers can see what is requested. */
 export interface LedgerReads {
-  /** True if there is no ledger, in which case `block` and `blockOfTxOut` throw `BlockNotFound`. */
+  /** Whether the service uses Fog instead of a ledger. If so, `block` and `blockOfTxOut` throw `BlockNotFound`. */
   readonly isOverFog?: boolean;
-  /** @throws WalletServiceError `BlockNotFound` */
+  /** Returns the block at an index. @throws WalletServiceError `BlockNotFound` */
   block(index: BlockIndex): Promise<LedgerBlock>;
   /** Returns the index of the block that contains the output with this 32-byte public key. */
   blockOfTxOut(publicKey: Uint8Array): Promise<BlockIndex | undefined>;
-  /** Returns the index of the block that spent this 32-byte key image. */
+  /** Returns the index of the block in which this 32-byte key image was spent. */
   spentIn(keyImage: Uint8Array): Promise<BlockIndex | undefined>;
   /** Returns outputs with their membership proofs, in the requested order. @throws WalletServiceError `TxoNotFound` */
   proofs(publicKeys: readonly Uint8Array[]): Promise<readonly ProvenTxOut[]>;

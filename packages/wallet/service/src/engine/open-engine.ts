@@ -23,21 +23,29 @@ export interface EngineOptions {
    * engine.
    */
   readonly store: Store;
-  /** The passphrase that decrypts the store. For an empty store, this sets the passphrase. */
+  /** The passphrase that decrypts the store. If the store is empty, this value becomes its passphrase. */
   readonly passphrase: string;
   /** A ledger to scan, or a network with Fog. The caller closes it after closing the engine. */
   readonly network: LedgerAccess | FogAccess;
-  /** Supplies block signatures and timestamps, which a ledger that is synced from archives does not store. */
+  /**
+   * A source of block signatures and timestamps. A ledger that is synced from archives does not store this data itself.
+   */
   readonly watcher?: SignatureSource;
   /** The interval between checks for new blocks, in milliseconds. Defaults to 200, or 1,000 over Fog. */
   readonly pollInterval?: number;
   /** The number of blocks after which a transaction expires. */
   readonly tombstoneDistance?: bigint;
-  /** Enables automatic merging of small outputs, within these limits by token id. Disabled by default. */
+  /**
+   * The limits for automatically merging small outputs, keyed by token id. Setting this option enables merging, which
+   * is disabled by default.
+   */
   readonly merging?: MergingLimits;
   /** The base-2 logarithm of the scrypt cost for a new store. Defaults to 17. */
   readonly scryptCostLog2?: number;
-  /** Returns the signer of an account that has a spend key. By default, the service signs with that key. */
+  /**
+   * Returns the signer to use for an account that has a spend key. By default, the service signs with the spend key
+   * directly.
+   */
   readonly signerFor?: (account: AccountKey) => TransactionSigner;
   readonly clock?: Clock;
 }

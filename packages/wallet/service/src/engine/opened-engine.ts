@@ -55,12 +55,12 @@ const FIRST_ASSIGNED = 2n;
 /** The interval between queries of the network's fees and height, in milliseconds. */
 const STATE_INTERVAL_MS = 2_000;
 
-/** The number of blocks by which a healthy Fog can trail consensus on a busy network. */
+/** The number of blocks by which a healthy Fog service can lag behind consensus on a busy network. */
 const USUAL_FOG_LAG = 2n;
 
 /**
- * How an account was added. `migrated` accounts come from other wallet software, whose database may contain the same
- * keys twice.
+ * How an account was added. A `migrated` account comes from other wallet software, whose database may contain two
+ * accounts with the same keys.
  */
 type AccountOrigin = "created" | "imported" | "migrated";
 
@@ -82,7 +82,7 @@ export class OpenedEngine implements WalletEngine {
   readonly #table: PagedTable<AccountRecord>;
   readonly #logs: TransactionLogs;
   readonly #ids = new TxoIds();
-  /** The accounts by their position in the table. */
+  /** The accounts, keyed by their position in the account table. */
   readonly #accounts = new Map<number, ManagedAccount>();
   readonly #feed: DepositFeed;
   readonly #collector: DepositCollector;
@@ -325,12 +325,13 @@ export class OpenedEngine implements WalletEngine {
       if (this.#isOverFog) requireVisibleToFog(owner);
       const position = this.#table.add(record);
       try {
-        // Persist first, because a new account's keys exist nowhere else.
+        // Persist the record before opening the account, because a new account's keys exist nowhere else.
         await this.#table.flush();
-        // A removed account leaves its synced state behind, and that state may start at a later block.
+        // Rescan unless the account is new. If the account was removed earlier, its synced state is still stored, and
+        // that state may start at a later block.
         return await this.#open(record, position, options.nextSubaddressIndex, !isNew);
       } catch (error) {
-        // An account that cannot be opened would prevent the next start.
+        // Remove the record, because an account that cannot be opened would prevent the service from restarting.
         this.#table.set(position, undefined);
         await this.#table.flush();
         await (await AssignedAddresses.open(this.#options.records, owner)).clear();
@@ -459,7 +460,7 @@ export class OpenedEngine implements WalletEngine {
     }
   }
 
-  /** Publishes the deposits and the block count that all synced accounts have reached. */
+  /** Publishes new deposits, and reports the block count that all synced accounts have reached. */
   async #publishProgress(): Promise<void> {
     const { accounts } = this;
     await this.#publishDeposits();
@@ -498,7 +499,7 @@ function newRecord(imported: ImportedKeys, options: AccountOptions, isNew: boole
   };
 }
 
-/** @throws AccountError */
+/** Converts imported keys to an account's keys. @throws AccountError if the keys are invalid. */
 function importedKeys(imported: ImportedKeys, fog: AccountOptions["fog"]): AccountKeys {
   if ("mnemonic" in imported) return AccountKey.fromMnemonic(imported.mnemonic, 0, fog);
   if ("rootEntropy" in imported) return AccountKey.fromRootEntropy(imported.rootEntropy, fog);

@@ -9,29 +9,29 @@ const MAX_LAG_MS = 5_000;
  */
 const MAX_BLOCKS_BEHIND = 10n;
 
-/** The network counts as unreachable after this long without a response. */
+/** The time without a response after which the network is considered unreachable, in milliseconds. */
 const MAX_SILENCE_MS = 15_000;
 
 /**
- * How long a reported height is remembered. Remembering heights prevents a lagging node from hiding a block, and the
- * time limit lets an incorrect height expire.
+ * How long a reported network height is remembered, in milliseconds. Remembering heights keeps a lagging node from
+ * hiding a block that was already reported. The time limit allows an incorrect height to expire.
  */
 const HEIGHT_MEMORY_MS = 10_000;
 
 export interface SyncProgress {
   readonly heights: EngineHeights;
   readonly accounts: readonly { readonly scannedBlockCount: bigint; readonly isInStep: boolean }[];
-  /** Whether some outputs have yet to be considered for the deposit feed. */
+  /** Whether some outputs have not yet been processed for the deposit feed. */
   readonly hasBacklog: boolean;
 }
 
-/** Derives the sync status from the engine's progress, and measures how long it has been behind. */
+/** Derives the sync status from the engine's progress, and measures how long the engine has been behind the network. */
 export class SyncMonitor {
   readonly #clock: Clock;
   #respondedAt: number;
   /**
-   * The recent height reports that are higher than every later report. The first entry is both the highest and the
-   * oldest.
+   * The recent reports of the network height. A report is kept only if it is higher than every later report, so the
+   * first entry is both the highest and the oldest.
    */
   #reports: readonly { readonly blockCount: bigint; readonly at: number }[] = [];
   #hasCaughtUp = false;
@@ -77,7 +77,7 @@ export class SyncMonitor {
     else if (heights.local < heights.network) state = "ledgerBehind";
     else if (blocksBehind > 0n || isRescanning || hasBacklog) state = "scanning";
     const isSynced = state === "synced";
-    // On a busy network, Fog may always be a block behind.
+    // Reaching the target also counts as catching up, because Fog may always be a block behind on a busy network.
     this.#hasCaughtUp ||= isSynced || (hasReachedTarget && hasResponse && !hasBacklog);
     const isKeepingUp = lagMs <= MAX_LAG_MS && blocksBehind <= MAX_BLOCKS_BEHIND && !isRescanning;
     return {

@@ -19,18 +19,18 @@ export interface ApiKeySettings {
   /** The maximum number of calls per minute. Unlimited by default. */
   readonly callsPerMinute: number | undefined;
   /**
-   * The most that the key may spend per UTC day, by token id. Tokens that are not listed cannot be spent. Unlimited by
-   * default.
+   * The maximum amount that the key may spend per UTC day, keyed by token id. If this is set, tokens that are not
+   * listed cannot be spent. By default, there is no limit.
    */
   readonly dailyLimits: ReadonlyMap<bigint, bigint> | undefined;
   /**
-   * The amount above which a payment needs another key's approval, by token id. Every payment in an unlisted token
-   * needs approval. By default, no payment does.
+   * The amount above which a payment needs another key's approval, keyed by token id. If this is set, every payment in
+   * an unlisted token needs approval. By default, no payment needs approval.
    */
   readonly approvalAbove: ReadonlyMap<bigint, bigint> | undefined;
   /**
-   * The printable addresses that the key may pay, in addition to the paying account's own. By default, it may pay any
-   * address.
+   * The printable addresses that the key may pay, in addition to the paying account's own addresses. By default, the
+   * key may pay any address.
    */
   readonly allowedAddresses: readonly string[] | undefined;
   /**
@@ -42,7 +42,7 @@ export interface ApiKeySettings {
 
 export interface ApiKey extends ApiKeySettings {
   readonly id: string;
-  /** Milliseconds since the Unix epoch. */
+  /** When the key was created, in milliseconds since the Unix epoch. */
   readonly createdAt: number;
   readonly revokedAt: number | undefined;
 }
@@ -85,24 +85,32 @@ export function hasPayoutRules({
   return [dailyLimits, approvalAbove, allowedAddresses, maxFees].some((rule) => rule !== undefined);
 }
 
-/** Returns whether earlier payments determine what the key may pay. */
+/**
+ * Returns whether a key's rules depend on its earlier payments, which is the case for daily limits and approval
+ * thresholds.
+ */
 export function dependsOnHistory({ dailyLimits, approvalAbove }: ApiKeySettings): boolean {
   return dailyLimits !== undefined || approvalAbove !== undefined;
 }
 
-/** @throws WalletServiceError `Forbidden` if the key has payout rules. */
+/** Checks that a key has no payout rules. @throws WalletServiceError `Forbidden` if it has any. */
 export function requireUnrestricted(key: ApiKey, action: string): void {
   if (!hasPayoutRules(key)) return;
   throw new WalletServiceError("Forbidden", `API key ${key.id} has payout limits, so it may not ${action}`);
 }
 
-/** Generates a key of the form `mc_ID_SECRET`. The id is used for lookup, and the rest encodes 32 random bytes. */
+/**
+ * Generates an API key of the form `mc_ID_SECRET`. `ID` is used to look up the key, and `SECRET` encodes 32 random
+ * bytes.
+ */
 export function newSecret(): { readonly id: string; readonly secret: string } {
   const id = randomBytes(6).toString("hex");
   return { id, secret: `mc_${id}_${randomBytes(32).toString("base64url")}` };
 }
 
-/** Returns the id in a presented key, or undefined if the key has a different format. */
+/**
+ * Extracts the id from an API key that a caller supplied. Returns undefined if the key is not in the expected format.
+ */
 export function idOfSecret(secret: string): string | undefined {
   return /^mc_([0-9a-f]{12})_/.exec(secret)?.[1];
 }

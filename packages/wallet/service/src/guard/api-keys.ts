@@ -21,7 +21,8 @@ export interface NewApiKey {
 }
 
 /**
- * Returns an identity with all permissions. It is used for the startup key, and for every caller while no keys exist.
+ * Returns an identity with all permissions. It represents the API key that is set at startup. If the service has no
+ * keys, every caller gets such an identity.
  */
 const operator = (id: string): ApiKey => ({
   ...{ id, name: id, scopes: SCOPES, createdAt: 0, revokedAt: undefined },
@@ -48,7 +49,11 @@ export class ApiKeys {
     this.#operatorHash = operatorKey === undefined ? undefined : hashOfSecret(operatorKey);
   }
 
-  /** @param operatorKey The startup key, which has all permissions, as in full-service. */
+  /**
+   * Loads the stored API keys.
+   *
+   * @param operatorKey The API key that is set at startup. As in full-service, it has all permissions.
+   */
   static async open(records: EngineRecords, clock: Clock, operatorKey?: string): Promise<ApiKeys> {
     const keys = new ApiKeys(records, clock, operatorKey);
     keys.#keys = (await keys.#stored.get()) ?? [];
@@ -60,7 +65,7 @@ export class ApiKeys {
     return this.#keys;
   }
 
-  /** @throws WalletServiceError `Unauthorized` */
+  /** Returns the API key that matches a caller's secret. @throws WalletServiceError `Unauthorized` */
   identify(secret: string | undefined): ApiKey {
     const isOpen = this.#operatorHash === undefined && this.#keys.length === 0;
     if (isOpen) return ANYBODY;
@@ -74,7 +79,11 @@ export class ApiKeys {
     return key;
   }
 
-  /** Creates a key. @throws WalletServiceError `InvalidArgument` if no key could manage the service afterwards. */
+  /**
+   * Creates an API key.
+   *
+   * @throws WalletServiceError `InvalidArgument` if the result would leave no key that can manage the service.
+   */
   async create(settings: ApiKeySettings): Promise<NewApiKey> {
     const { id, secret } = newSecret();
     const key = { ...settings, id, createdAt: this.#clock.now(), revokedAt: undefined };

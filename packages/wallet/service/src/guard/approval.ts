@@ -10,7 +10,7 @@ export interface Approval {
   /** The id of the API key that requested the payment. */
   readonly by: string;
   readonly payout: Payout;
-  /** Milliseconds since the Unix epoch. */
+  /** When the approval was requested, in milliseconds since the Unix epoch. */
   readonly askedAt: number;
   readonly expiresAt: number;
   readonly status: (typeof STATUSES)[number];

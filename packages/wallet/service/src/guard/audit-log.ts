@@ -15,7 +15,8 @@ export interface ApprovalChange {
 }
 
 /**
- * The permanent record of who did what. It also derives today's payout totals and approvals from its recent entries.
+ * The permanent record of the actions taken with each API key. Today's payout totals and the approvals are derived from
+ * its recent entries.
  */
 export class AuditLog {
   readonly payouts = new PayoutTracker();
@@ -29,7 +30,11 @@ export class AuditLog {
     this.#clock = clock;
   }
 
-  /** @param clock The clock, in milliseconds since the Unix epoch. */
+  /**
+   * Opens the audit log.
+   *
+   * @param clock The source of the current time, in milliseconds since the Unix epoch.
+   */
   static async open(records: EngineRecords, clock: Clock): Promise<AuditLog> {
     const journal = await Journal.open(records, "audit-log", guardEntry);
     const log = new AuditLog(journal, clock);

@@ -1,6 +1,7 @@
 /**
- * Returns a view of the engine that is restricted to one API key. Every member is listed here, so the compiler requires a decision about each new one,
- * and everything that moves money goes through the payment service.
+ * Returns a view of the engine that is restricted to what one API key allows. Every operation that moves funds goes
+ * through the payment service. All engine members are listed explicitly, so adding a member causes a compile error
+ * until it is handled here.
  */
 import type { PaymentAccess } from "@mobilecoin-ts/sdk";
 import type { ServiceAccount, WalletEngine } from "../engine/engine.ts";
@@ -100,13 +101,13 @@ function accountForKey(account: ServiceAccount, payments: PaymentService, key: A
     describe: (logId) => payments.describe(key, id, logId),
     secrets() {
       const secrets = account.secrets();
-      // The spend key would bypass every limit.
+      // Withhold the spend key from API keys with payout rules, because it would let them bypass every limit.
       if (!hasPayoutRules(key)) return secrets;
       return { name: secrets.name, accountKey: undefined, viewAccountKey: secrets.viewAccountKey };
     },
     async acceptKeyImages(txos) {
-      // A key image cannot be verified. An incorrect key image makes a payment appear to have failed, so its amount
-      // would no longer count against the limit.
+      // A supplied key image cannot be verified. An incorrect key image would make a payment appear to have failed, and
+      // the payment's amount would then no longer count against the limit.
       requireUnrestricted(key, "supply key images");
       await account.acceptKeyImages(txos);
     },

@@ -8,7 +8,7 @@ const ACTIONS = [
   "called",
   /** A payment was allowed, and counts towards the key's limits. */
   "payout_allowed",
-  /** A payment was not made and never will be, so it no longer counts. */
+  /** A payment was not made and never will be, so it no longer counts towards the key's limits. */
   "payout_void",
   "payout_refused",
   /** The ledger shows spending that the store has no record of. It counts towards the limits of every key. */
@@ -26,14 +26,17 @@ const ACTIONS = [
 
 /** An audit log entry for an action or a rejection. It contains no secrets. */
 export interface GuardEntry {
-  /** Milliseconds since the Unix epoch. */
+  /** When the entry was recorded, in milliseconds since the Unix epoch. */
   readonly at: number;
-  /** The id of the API key. It is `operator` for the startup key, and `anybody` if the service has no keys. */
+  /**
+   * The id of the API key that performed the action. The id is `operator` for the key that is set at startup, and
+   * `anybody` if the service has no keys.
+   */
   readonly by: string;
   readonly action: (typeof ACTIONS)[number];
   /** The API method that was called. */
   readonly method?: string | undefined;
-  /** The code of the error with which the action was rejected. */
+  /** The error code, if the action was rejected. */
   readonly refusal?: string | undefined;
   readonly payout?: Payout | undefined;
   /** The id of the approval, which is the position of the entry that requested it. */

@@ -15,7 +15,7 @@ const auditLogQuery = z.object({ from: queryCount.default(0), limit: pageLimit }
 
 const json = (members: Readonly<Record<string, Document>>) => jsonLine(membersOf(members));
 
-/** Returns the routes with which operators manage API keys and approvals, and read the audit log. */
+/** Returns the HTTP routes that operators use to manage API keys and approvals and to read the audit log. */
 export function guardRoutes(guard: Guard): GuardedRoutes {
   return {
     "GET /keys": () => json({ keys: guard.keys.map(apiKey.write) }),

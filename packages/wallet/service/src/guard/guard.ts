@@ -24,11 +24,11 @@ import { RateLimiter } from "./rate-limiter.ts";
 export interface GuardOptions {
   readonly engine: WalletEngine;
   /**
-   * The startup key, which has all permissions, as in full-service. If it is not set and no other key exists, every
-   * caller has all permissions.
+   * The API key that is set at startup. As in full-service, it has all permissions. If it is not set and no other key
+   * exists, every caller has all permissions.
    */
   readonly apiKey?: string;
-  /** The clock, in milliseconds since the Unix epoch. */
+  /** The source of the current time, in milliseconds since the Unix epoch. */
   readonly clock?: Clock;
   readonly logger?: Logger;
 }
@@ -119,8 +119,8 @@ export class Guard implements Disposable {
   }
 
   /**
-   * Authorizes a call like `admit`, but returns the key. Use it for calls that need no engine and write their own audit
-   * log entries.
+   * Authorizes a call in the same way as `admit`, but returns the caller's API key. Use it for calls that do not need
+   * the engine and that write their own audit log entries.
    */
   async identify({ caller, method, scope }: GuardedCall): Promise<ApiKey> {
     const key = this.#keys.identify(caller.apiKey);
@@ -136,10 +136,11 @@ export class Guard implements Disposable {
   }
 
   /**
-   * Works like `identify`, for an API that moves money without the engine that `admit` returns. Keys with payout rules
-   * may only read. Throws the same `WalletServiceError`s as `admit`.
+   * Authorizes a call in the same way as `identify`. It is intended for an API that moves funds without using the
+   * engine that `admit` returns, so keys with payout rules are limited to read access. Throws the same
+   * `WalletServiceError`s as `admit`.
    *
-   * @deprecated Use `admit`, whose engine enforces the key's rules.
+   * @deprecated Use `admit`, which returns an engine that enforces the key's rules.
    */
   async admitOwner(call: GuardedCall): Promise<ApiKey> {
     const key = await this.identify(call);
@@ -167,7 +168,11 @@ export class Guard implements Disposable {
     return this.#keys.all;
   }
 
-  /** Creates an API key. @throws WalletServiceError `InvalidArgument` if no key could manage the others afterwards. */
+  /**
+   * Creates an API key.
+   *
+   * @throws WalletServiceError `InvalidArgument` if the result would leave no key that can manage API keys.
+   */
   async createKey(by: ApiKey, settings: ApiKeySettings): Promise<NewApiKey> {
     const created = await this.#keys.create(settings);
     await this.#note(by, "key_created", created.key.id);
@@ -192,12 +197,16 @@ export class Guard implements Disposable {
     await this.log.add({ by: by.id, action, subject });
   }
 
-  /** @throws WalletServiceError `ApprovalNotFound`, `Forbidden`, `InvalidArgument` */
+  /**
+   * Approves or rejects a payment that another API key requested.
+   *
+   * @throws WalletServiceError `ApprovalNotFound`, `Forbidden`, `InvalidArgument`
+   */
   decide(by: ApiKey, approval: number, isApproved: boolean): Promise<Approval> {
     return this.#payouts.decide(by, approval, isApproved);
   }
 
-  /** Stops watching the engine, which stays open. */
+  /** Stops watching the engine. The engine itself stays open. */
   [Symbol.dispose](): void {
     this.#unwatch();
     this.#offlineSpending[Symbol.dispose]();

@@ -4,7 +4,7 @@ import { z } from "zod";
 import { printableAddress } from "../records/shapes.ts";
 import { type ApiKeySettings, SCOPES } from "./api-key.ts";
 
-/** A public address, converted to its canonical code. */
+/** The schema for a public address. Parsing converts the address to its canonical encoding. */
 const address = z.string().transform((code, context) => {
   try {
     const content = decodePrintable(code);
@@ -22,7 +22,7 @@ const valuesByToken = z
   .record(tokenId, u64String)
   .transform((values) => new Map(Object.entries(values).map(([id, value]) => [BigInt(id), value])));
 
-/** The settings of an API key, as operators send them. */
+/** The schema for the API key settings in an operator's request. */
 export const keySettingsRequest = z
   .object({
     name: z.string().min(1).max(100),
@@ -34,7 +34,7 @@ export const keySettingsRequest = z
     max_fees: valuesByToken.nullish(),
   })
   .transform(
-    // Every setting is listed, so that changing a key clears the ones that are omitted.
+    // List every setting explicitly, so that updating a key clears any setting that the request omits.
     (body): Required<ApiKeySettings> => ({
       name: body.name,
       scopes: body.scopes,

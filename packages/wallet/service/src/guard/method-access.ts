@@ -3,7 +3,10 @@ import type { Scope } from "./api-key.ts";
 /** The permissions that an API key needs in order to call a method. */
 export interface MethodAccess {
   readonly scope: Scope;
-  /** Whether keys with payout rules are excluded, because the method reveals or destroys funds in a way that no limit can measure. */
+  /**
+   * Whether the method is forbidden for keys with payout rules. This applies to methods that expose or destroy funds in
+   * a way that spending limits cannot measure.
+   */
   readonly needsUnrestrictedKey: boolean;
 }
 
@@ -12,7 +15,7 @@ const unrestricted = (scope: Scope): MethodAccess => ({ scope, needsUnrestricted
 
 /** The access rule of every method. A method that is missing here cannot be called. */
 export const METHOD_ACCESS = {
-  // JSON-RPC. A method has the same rule in both API versions.
+  // JSON-RPC methods. Each method has the same rule in both API versions.
   assign_address_for_account: scope("build"),
   build_and_submit_transaction: scope("submit"),
   build_burn_transaction: scope("build"),

@@ -9,7 +9,7 @@ import { hasSameTerms, payoutOf } from "./payout.ts";
 import { dayOf, EVERY_KEY } from "./payout-tracker.ts";
 import { type BlockRange, unloggedSpending } from "./unlogged-spending.ts";
 
-/** How often the block count is stored, in milliseconds. */
+/** The interval at which the block count is persisted, in milliseconds. */
 const CHECKPOINT_INTERVAL_MS = 10_000;
 
 /** Blocks that were added while this store was not in use. */
@@ -35,7 +35,10 @@ interface Options {
  */
 export class OfflineSpending implements Disposable {
   readonly #options: Options;
-  /** The block count up to which every block was either processed by a running service or is in a stored gap. */
+  /**
+   * The block count at the last checkpoint. Every earlier block either was processed by a running service or is part of
+   * a stored gap.
+   */
   readonly #checkpoint: StoredValue<bigint>;
   readonly #storedGaps: StoredValue<readonly Gap[]>;
   readonly #queue = new TaskQueue();
@@ -60,7 +63,8 @@ export class OfflineSpending implements Disposable {
   static async open(options: Options): Promise<OfflineSpending> {
     const { engine, hasLimits } = options;
     const spending = new OfflineSpending(options);
-    // Stores of release 9ddaf5b have no checkpoint. Gaps are recorded even without limits, because a restore can lose a key's limit.
+    // Stores written by release 9ddaf5b have no checkpoint. Gaps are recorded even if no key has limits, because a
+    // key's limit may have been lost in a restore.
     const fallback = hasLimits
       ? (engine.transactionLogs({ limit: 1 })[0]?.submittedBlockIndex ?? 0n)
       : undefined;
@@ -74,10 +78,12 @@ export class OfflineSpending implements Disposable {
   }
 
   /**
-   * Brings the audit log up to date with the spending in today's gaps. An account is counted again if it has been imported, or
-   * if new addresses or key images have revealed more of its outputs.
+   * Updates the audit log with the spending in today's gaps (the blocks added while this store was not in use). An
+   * account's spending is recounted if the account has been imported, or if new addresses or key images have revealed
+   * more of its outputs.
    *
-   * @throws WalletServiceError `NotSynced` until the restored accounts have scanned the gaps; SdkError `NodeUnavailable`.
+   * @throws WalletServiceError `NotSynced` until the restored accounts have scanned the gaps; SdkError
+   * `NodeUnavailable`.
    */
   count(): Promise<void> {
     return this.#queue.run(async () => {

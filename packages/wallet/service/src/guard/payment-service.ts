@@ -15,9 +15,9 @@ import { type ApiKey, requireUnrestricted } from "./api-key.ts";
 import type { PayoutGuard } from "./payout-guard.ts";
 
 /**
- * The only path through which the APIs move funds or reveal a transaction that could move them. Every method takes the
- * caller's API key, and otherwise works like the engine method of the same name. The methods also throw any error from
- * `PayoutGuard.run`.
+ * The single entry point through which the APIs move funds or reveal a transaction that could move funds. Each method
+ * takes the caller's API key, and otherwise works like the engine method of the same name. The methods can also throw
+ * the same errors as `PayoutGuard.run`.
  */
 export class PaymentService {
   readonly #engine: WalletEngine;
@@ -43,7 +43,7 @@ export class PaymentService {
   }
 
   async register(key: ApiKey, accountId: string, transaction: FinishedTransaction): Promise<TransactionLog> {
-    // Only a transaction's builder knows who its outputs pay.
+    // The payees of a caller-built transaction cannot be checked, because only the builder knows who its outputs pay.
     if (transaction.origin === "caller")
       requireUnrestricted(key, "submit a transaction that was built elsewhere");
     return this.#guard.run(
@@ -69,7 +69,10 @@ export class PaymentService {
     return this.#engine.account(accountId).claimGift(code, options);
   }
 
-  /** Proposes a transaction that belongs to none of the accounts, as far as the service can see. */
+  /**
+   * Proposes a transaction to the network if, as far as the service can determine, it does not belong to any of the
+   * accounts.
+   */
   async relay(
     key: ApiKey,
     ...proposal: Parameters<PaymentAccess["propose"]>
@@ -93,7 +96,7 @@ export class PaymentService {
     step: (checked: ServiceOrder) => Promise<T>,
   ): Promise<T> {
     const { idempotencyKey = generatedKey(), changeSubaddress } = order;
-    // Only the caller would know where to look for the change after a restore.
+    // If the change went to an untracked subaddress, only the caller would know where to find it after a restore.
     if (changeSubaddress !== undefined && !this.#engine.account(accountId).isTracked(changeSubaddress)) {
       requireUnrestricted(key, "send change to a subaddress that is neither assigned nor monitored");
     }
@@ -103,8 +106,8 @@ export class PaymentService {
   }
 
   /**
-   * Reads a stored transaction. Anyone who has a signed transaction can send it, so reading an unsubmitted transaction
-   * is treated like building it.
+   * Reads a stored transaction. Anyone who has a signed transaction can submit it, so reading an unsubmitted
+   * transaction is subject to the same checks as building it.
    */
   async #reveal<T>(key: ApiKey, logId: string, read: () => Promise<T>): Promise<T> {
     const log = this.#engine.transactionLog(logId);
@@ -118,8 +121,8 @@ export class PaymentService {
   }
 
   /**
-   * Runs a step for a stored transaction. If the transaction has not been submitted yet, it is first counted against
-   * the key's limits.
+   * Runs a payment step for a stored transaction. If the transaction has not been submitted yet, it is first counted
+   * against the API key's limits.
    */
   #withLog<T>(
     key: ApiKey,

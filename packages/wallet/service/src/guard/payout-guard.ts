@@ -25,9 +25,9 @@ import type { CountedPayout } from "./payout-tracker.ts";
 type Fees = ReadonlyMap<bigint, bigint>;
 
 /**
- * Enforces each API key's payout rules before a transaction is signed or sent. Decisions are serialized, and each is
- * written to the audit log before it takes effect. They therefore survive a restart, and concurrent payments cannot
- * together exceed a limit.
+ * Enforces each API key's payout rules before a transaction is signed or sent. Decisions are made one at a time, so
+ * concurrent payments cannot together exceed a limit. Each decision is written to the audit log before it takes effect,
+ * so it survives a restart.
  */
 export class PayoutGuard {
   readonly #engine: WalletEngine;
@@ -44,11 +44,11 @@ export class PayoutGuard {
   }
 
   /**
-   * Runs a step of a payment. `step` must pass each transaction to `authorize` before that transaction can reach
-   * anyone.
+   * Runs a step of a payment under the API key's payout rules. `step` must pass each transaction to `authorize` before
+   * sending or revealing that transaction.
    *
-   * @param idempotencyKey The key under which the payment is stored. `request` contains the caller's idempotency key,
-   * which is the one that approvals refer to.
+   * @param idempotencyKey The key under which the payment is stored. Approvals refer to the caller's idempotency key
+   * instead, which is in `request`.
    * @throws WalletServiceError `PayeeNotAllowed`, `LimitExceeded`, `ApprovalNeeded`, `ApprovalRefused`, `NotSynced`,
    * and any error from `step`.
    */
@@ -67,7 +67,8 @@ export class PayoutGuard {
         const wanted = payoutOf(request, outflow);
         const counted = this.#log.payouts.counted(key.id, { ...wanted, idempotencyKey });
         const terms = counted !== undefined && request.isStored ? withDetailsOf(counted, wanted) : wanted;
-        // The key's settings may have changed since the payment was counted.
+        // Check the rules even if the payment was already counted, because the key's settings may have changed since
+        // then.
         if (minimumFees !== undefined)
           await this.#requireRules(key, { ...wanted, idempotencyKey }, minimumFees);
         if (counted !== undefined && isAtMost(wanted, counted) && hasSameTerms(counted, terms)) return;
@@ -80,14 +81,18 @@ export class PayoutGuard {
       return await step(authorize).finally(() => this.#countCalls(payment, -1));
     } catch (error) {
       const mayBeSent = error instanceof SdkError && error.code === "OutcomeUnknown";
-      // If this cannot be stored, the payment continues to count, which errs on the safe side.
-      // An earlier call's payment may have been made even if it has no log, because removing an account deletes its logs.
+      // Release the payment only if this call was the first to count it. An earlier call may have made the payment even
+      // if there is no log, because removing an account deletes its logs. If the release cannot be stored, the payment
+      // continues to count against the limits, which errs on the safe side.
       if (isFirstCount && !mayBeSent) await this.releaseIfUnpaid(payment).catch(() => {});
       throw error;
     }
   }
 
-  /** Stops counting a payment if nothing was built for it, or if all its transactions have failed permanently. */
+  /**
+   * Stops counting a payment against the limits if no transaction was built for it, or if all its transactions have
+   * failed permanently.
+   */
   async releaseIfUnpaid(payout: Pick<Payout, "accountId" | "idempotencyKey">): Promise<void> {
     await this.#decisions.run(async () => {
       if (
@@ -101,12 +106,18 @@ export class PayoutGuard {
     });
   }
 
-  /** Stops counting the payments that failed while the service was not running. */
+  /**
+   * Releases the payments that failed while the service was not running, so that they no longer count against the
+   * limits.
+   */
   async releaseFailed(): Promise<void> {
     await this.#decisions.run(() => this.#discountFailed());
   }
 
-  /** Stops counting payouts whose transactions have all failed. Returns whether there were any. */
+  /**
+   * Stops counting a payout against the limits if all its transactions have failed. Returns whether any payout was
+   * released.
+   */
   async #discountFailed(): Promise<boolean> {
     const failed = [...this.#log.payouts.allCounted].filter(({ payout }) => {
       const logs = this.#logsOf(payout);
@@ -161,7 +172,8 @@ export class PayoutGuard {
       requireWithinLimits(key, payout, (tokenId) => this.#log.spentToday(key.id, tokenId, payout));
     } catch (error) {
       if (!(error instanceof WalletServiceError)) throw error;
-      // A log can show a failure shortly before the arrival of the event that releases the payment's amount.
+      // A log can show that a payment failed shortly before the event that releases its amount arrives. Release any
+      // failed payments now, and check again.
       if (error.code === "LimitExceeded" && (await this.#discountFailed()))
         return this.#requireRules(key, payout, minimumFees);
       await this.#log.add({ by: key.id, action: "payout_refused", refusal: error.code, payout });

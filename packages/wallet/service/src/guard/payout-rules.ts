@@ -2,7 +2,7 @@ import { WalletServiceError } from "../engine/error.ts";
 import type { ApiKey } from "./api-key.ts";
 import { type Payout, valuesOf } from "./payout.ts";
 
-/** @throws WalletServiceError `PayeeNotAllowed` */
+/** Checks that the API key is allowed to pay every payee. @throws WalletServiceError `PayeeNotAllowed` */
 export function requireAllowedPayees({ id, allowedAddresses }: ApiKey, { payees }: Payout): void {
   if (allowedAddresses === undefined) return;
   if (payees.every(({ address }) => allowedAddresses.includes(address))) return;
@@ -39,7 +39,7 @@ export function requireWithinLimits(
 /** The default maximum fee for a key with payout rules, as a multiple of the network's minimum fee. */
 const DEFAULT_FEE_FACTOR = 10n;
 
-/** @throws WalletServiceError `LimitExceeded` */
+/** Checks that a payout's fee does not exceed the API key's maximum fee. @throws WalletServiceError `LimitExceeded` */
 export function requireAcceptableFee(
   key: ApiKey,
   { fee }: Payout,

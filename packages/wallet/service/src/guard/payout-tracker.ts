@@ -5,13 +5,22 @@ import { isApprovedBy, type Payout, valuesOf } from "./payout.ts";
 
 const DAY_MS = 86_400_000;
 
-/** How long an approval can be granted and used after it is requested. */
+/**
+ * How long an approval request remains valid, in milliseconds. The approval must be both granted and used within this
+ * time.
+ */
 const APPROVAL_MS = DAY_MS;
 
-/** How long entries are kept in memory. Older ones affect neither today's totals nor any usable approval. */
+/**
+ * How long audit log entries are kept in memory, in milliseconds. Older entries do not affect today's totals or any
+ * approval that can still be used.
+ */
 export const MEMORY_MS = 2 * DAY_MS;
 
-/** The pseudo key id for spending that cannot be attributed to one API key. It counts against all of them. */
+/**
+ * The pseudo key id for spending that cannot be attributed to a specific API key. Such spending counts against the
+ * limits of every key.
+ */
 export const EVERY_KEY = "*";
 
 export interface CountedPayout {
@@ -22,14 +31,17 @@ export interface CountedPayout {
   readonly approval: number | undefined;
 }
 
-/** The payouts that count towards limits, and the requested approvals, as derived from the recent audit log. */
+/**
+ * Tracks the approval requests and the payouts that count towards limits. Both are derived from recent audit log
+ * entries.
+ */
 export class PayoutTracker {
   readonly #counted = new Map<string, CountedPayout>();
   /** The totals of `#counted` by API key, day and token. */
   readonly #spent = new Map<string, bigint>();
   readonly #approvals = new Map<number, Approval>();
 
-  /** Applies the next log entry. Returns the approval that it changed, if any. */
+  /** Applies the next audit log entry. If the entry changed an approval, returns that approval. */
   add({ position, value }: JournalEntry<GuardEntry>): Approval | undefined {
     const { at, by, action, payout, approval } = value;
     this.#forget(at);
@@ -39,8 +51,8 @@ export class PayoutTracker {
     }
     if (action === "outflow_found" && payout !== undefined) {
       this.#count({ by: EVERY_KEY, at, payout, approval: undefined });
-      // The unlogged spending may have used an approval. Only an idempotency key would prevent that approval from being
-      // paid again, so expire the approvals that have none.
+      // The unlogged spending may have used an approval. Without an idempotency key, nothing would prevent the approved
+      // payment from being made again, so expire the approvals that have no idempotency key.
       for (const one of this.#approvals.values()) {
         const isAtRisk = one.payout.accountId === payout.accountId && one.payout.idempotencyKey === undefined;
         if (isAtRisk && one.status === "approved") this.#decide(one.id, { status: "expired" });
@@ -49,7 +61,7 @@ export class PayoutTracker {
     }
     if (action === "payout_void" && payout !== undefined) {
       this.#discount(nameOf(by, payout));
-      // Another attempt can reuse the approval.
+      // Restore the approval so that another attempt at the payment can use it.
       return this.#decide(approval, { status: "approved" });
     }
     if (action === "approval_asked" && payout !== undefined) {
@@ -72,7 +84,8 @@ export class PayoutTracker {
   }
 
   #count(counted: CountedPayout): void {
-    // At most one transaction of a payment can land, so a more expensive one replaces the earlier one.
+    // At most one of a payment's transactions can enter the ledger, so a more expensive transaction replaces the
+    // earlier one in the totals.
     this.#discount(nameOf(counted.by, counted.payout));
     this.#counted.set(nameOf(counted.by, counted.payout), counted);
     this.#addToSums(counted, 1n);
@@ -119,7 +132,10 @@ export class PayoutTracker {
     return [...this.#counted.values()].filter(({ by }) => by !== EVERY_KEY);
   }
 
-  /** Returns how much of a token counts against an API key today (UTC), apart from the payment `except`. */
+  /**
+   * Returns the amount of a token that counts against an API key's limit for the current UTC day, excluding the payment
+   * `except`.
+   */
   spentToday(by: string, tokenId: bigint, now: number, except?: Payout): bigint {
     const sum = (key: string, at: number) => this.#spent.get(sumName(key, at, tokenId)) ?? 0n;
     const own = except && this.#counted.get(nameOf(by, except));

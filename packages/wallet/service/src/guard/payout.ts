@@ -8,18 +8,18 @@ import { amount, jsonLine, printableAddress, shortText } from "../records/shapes
 /** The funds that leave an account in one payment. */
 export interface Payout {
   readonly accountId: string;
-  /** Undefined if the request had no idempotency key. */
+  /** The request's idempotency key, or undefined if the request did not specify one. */
   readonly idempotencyKey: string | undefined;
   /** The payees, excluding the paying account itself. */
   readonly payees: readonly Payee[];
-  /** The fee. Release 9ddaf5b recorded it only if the caller chose it. */
+  /** The transaction fee. Release 9ddaf5b recorded the fee only if the caller specified it. */
   readonly fee: Amount | undefined;
   /** The redemption memo, in hex. It determines who is credited for a burn. */
   readonly redemptionMemo?: string | undefined;
 }
 
 interface Payee {
-  /** A printable address, `gift code` or `unknown`. */
+  /** The payee's printable address, or one of the placeholders `gift code` and `unknown`. */
   readonly address: string;
   readonly amount: Amount;
 }
@@ -38,7 +38,7 @@ export const payout: Shape<Payout> = struct<Payout>({
 const GIFT = "gift code";
 const UNKNOWN = "unknown";
 
-/** The parts of a request that its transaction does not show. */
+/** The details of a payment request that cannot be determined from its transaction. */
 export interface PayoutRequest extends Pick<ServiceOrder, "memo" | "isGift"> {
   readonly accountId: string;
   readonly idempotencyKey?: string | undefined;
@@ -71,7 +71,10 @@ export function valuesOf({ payees, fee }: Payout): ReadonlyMap<bigint, bigint> {
   return values;
 }
 
-/** Returns whether an approval of `approved` covers `wanted`: the same terms, and no higher fee. */
+/**
+ * Returns whether an approval of the payout `approved` also covers the payout `wanted`. It does if the terms are the
+ * same and the fee is not higher.
+ */
 export function isApprovedBy(approved: Payout, wanted: Payout): boolean {
   return (
     approved.accountId === wanted.accountId &&
@@ -86,8 +89,8 @@ export function hasSameTerms(a: Payout, b: Payout): boolean {
 }
 
 /**
- * Returns a stored transaction's payout, adding the details that were known only to the request that built it.
- * `counted` is that request's payout.
+ * Returns a stored transaction's payout, completed with the details that only the original build request specified.
+ * `counted` is the payout that was recorded for that request.
  */
 export function withDetailsOf(counted: Payout, stored: Payout): Payout {
   const isGift = counted.payees.some(({ address }) => address === GIFT);

@@ -21,7 +21,7 @@ export class RateLimiter {
     this.#clock = clock;
   }
 
-  /** @throws WalletServiceError `RateLimited` */
+  /** Counts a call against an API key's rate limit. @throws WalletServiceError `RateLimited` */
   count({ id, callsPerMinute }: ApiKey): void {
     if (callsPerMinute === undefined) return;
     const now = this.#clock.now();

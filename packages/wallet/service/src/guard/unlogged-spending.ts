@@ -3,16 +3,16 @@ import { type Amount, decryptMemo, parseMemo, TransactionError } from "@mobileco
 import type { ServiceAccount, TransactionLog, Txo, WalletEngine } from "../engine/engine.ts";
 import { dayOf } from "./payout-tracker.ts";
 
-/** Blocks `from` to `to - 1`. */
+/** The range of blocks from `from` (inclusive) to `to` (exclusive). */
 export interface BlockRange {
   readonly from: bigint;
   readonly to: bigint;
 }
 
 /**
- * Returns the amounts, by token, that an account spent in a range of blocks through transactions that this store did
- * not submit. Blocks from before the UTC day of `now` do not add to the totals. Returns undefined if there is no such
- * spending on any day.
+ * Returns the amounts, by token, that an account spent in a range of blocks through transactions that were not
+ * submitted from this store. Spending before the UTC day that contains `now` is excluded from the totals. Returns
+ * undefined if the range contains no such spending on any day.
  */
 export function unloggedSpending(
   engine: WalletEngine,
@@ -48,9 +48,10 @@ export function unloggedSpending(
 }
 
 /**
- * Returns whether a log accounts for the spending of its inputs. The transaction must have landed; otherwise, a later
- * payment may have spent the inputs. This store must also have submitted the transaction before it landed; otherwise,
- * the API key that submitted it has not been charged.
+ * Returns whether a log accounts for the spending of its inputs, which requires two conditions. First, the transaction
+ * must be in the ledger, because otherwise a later payment may have spent the inputs. Second, it must have been
+ * submitted from this store before it entered the ledger, because otherwise it was never counted against the submitting
+ * API key.
  */
 function wasChargedAndLanded(engine: WalletEngine, log: TransactionLog): boolean {
   const { status, outputs, change, submittedBlockIndex, finalizedBlockIndex } = log;
@@ -63,9 +64,9 @@ function wasChargedAndLanded(engine: WalletEngine, log: TransactionLog): boolean
 }
 
 /**
- * Returns the value of the outputs that are certain to be change. Outputs on reserved subaddresses always count,
- * because payers do not know those subaddresses. On any other subaddress, a payer can forge a change memo, so those
- * outputs count only if all such memos add up to the inputs.
+ * Returns the total value of the outputs that are certain to be change. Outputs on reserved subaddresses are always
+ * included, because payers do not know those subaddresses. On any other subaddress, a payer can forge a change memo.
+ * Outputs there are therefore included only if the totals in all such memos add up to the value of the inputs.
  */
 function changeAmong(outputs: readonly Txo[], spent: bigint): bigint {
   const isReserved = ({ subaddressIndex = 0n }: Txo) => subaddressIndex >= FIRST_RESERVED_SUBADDRESS;
@@ -75,7 +76,8 @@ function changeAmong(outputs: readonly Txo[], spent: bigint): bigint {
 }
 
 /**
- * Returns the amount that a transaction spent apart from this output, according to the output's change or merge memo.
+ * Returns the amount that a transaction spent, excluding this output's own value, according to the output's change or
+ * merge memo.
  */
 function outlayOf({ txOut, sharedSecret }: Txo): bigint | undefined {
   try {

@@ -12,7 +12,7 @@ export class OwnTxo {
   reservedBy: string | undefined;
   #id: string | undefined;
 
-  /** The public key, in hex. */
+  /** The output's public key, in hex. */
   readonly name: string;
 
   constructor(found: AccountOutput, name: string) {
@@ -63,9 +63,9 @@ class TxoList {
 
 /** All outputs that an account received. Running totals make balance queries independent of the number of outputs. */
 export class AccountTxos {
-  /** The outputs by public key, in hex. */
+  /** The account's outputs, keyed by hex public key. */
   readonly #txos = new Map<string, OwnTxo>();
-  /** The public keys by key image, both in hex. */
+  /** Maps each key image to the public key of its output. Both are in hex. */
   readonly #keyImages = new Map<string, string>();
   readonly #reservations = new Map<string, readonly OwnTxo[]>();
   readonly #all = new TxoList();
@@ -125,7 +125,7 @@ export class AccountTxos {
     this.#count(txo, "add");
   }
 
-  /** Adds an amount to the total paid to others, or subtracts it from that total. */
+  /** Adds an amount to the `secreted` balance (the total paid to others), or subtracts the amount from that balance. */
   countSecreted(amount: Amount, change: "add" | "remove"): void {
     this.#all.sheet[change]("secreted", amount);
   }
@@ -133,7 +133,8 @@ export class AccountTxos {
   balances(fees: ReadonlyMap<bigint, bigint>, subaddress?: bigint): ReadonlyMap<bigint, TokenBalance> {
     const { sheet } = this.#all;
     if (subaddress === undefined) return sheet.balances(fees);
-    // As in full-service, a subaddress reports every token of its account, even with a zero balance.
+    // As in full-service, a subaddress's balances include every token that the account has held, even if the balance at
+    // that subaddress is zero.
     return (this.#bySubaddress.get(subaddress)?.sheet ?? new BalanceSheet()).balances(fees, sheet.tokenIds);
   }
 
@@ -181,7 +182,10 @@ function isWanted(txo: OwnTxo, { status, tokenId, spentBlockIndex }: TxoFilter):
   );
 }
 
-/** Returns the position of the first output that satisfies a predicate. All later outputs must satisfy it too. */
+/**
+ * Returns the position of the first output that satisfies a predicate. The list must be ordered so that all later
+ * outputs satisfy the predicate too.
+ */
 function partitionPoint(txos: readonly OwnTxo[], holds: (txo: OwnTxo) => boolean): number {
   let low = 0;
   let high = txos.length;

@@ -27,7 +27,7 @@ export interface AccountContext {
   readonly onFailure: (error: unknown) => void;
 }
 
-/** The account that owns a wallet, and the block at which its scan starts. */
+/** Describes the account that owns a wallet, including the block at which scanning starts. */
 export interface WalletOwner {
   readonly id: string;
   readonly keys: AccountKeys;
@@ -49,17 +49,26 @@ export class AccountWallet {
   readonly #syncs = new TaskQueue();
   readonly #closing = new AbortController();
   #needsSync = true;
-  /** The block count at the end of the last `sync`. */
+  /** The wallet's block count when the last `sync` finished. */
   #settledCount: BlockCount | undefined;
-  /** The number of `lookAt` calls, which lets a sync detect a call that happens while the sync is running. */
+  /**
+   * The number of `lookAt` calls so far. A sync uses this counter to detect whether `lookAt` was called while it was
+   * running.
+   */
   #lookups = 0;
-  /** The callers' comments on payments in progress, by idempotency key. */
+  /** The comments that callers attached to payments in progress, keyed by idempotency key. */
   readonly #comments = new Map<string, string>();
   /** The payments whose logs are out of date because the ledger or the journal could not be read. */
   readonly #outdated = new Set<string>();
-  /** Whether a transaction that this store did not submit may have landed since the failed logs were last checked. */
+  /**
+   * Whether a transaction that was not submitted from this store may have entered the ledger since the logs of failed
+   * payments were last checked.
+   */
   #hasUnexplainedSpend = true;
-  /** The public keys, in hex, of the paid outputs that have been counted. Several logs can share an output. */
+  /**
+   * The hex public keys of the payee outputs that have already been counted in the `secreted` balance. Several logs can
+   * list the same output.
+   */
   readonly #secreted = new Set<string>();
 
   private constructor(owner: WalletOwner, context: AccountContext, wallet: OpenWallet) {
@@ -97,13 +106,16 @@ export class AccountWallet {
     return this.wallet.blockCount;
   }
 
-  /** Whether a sync has work to do even without a new block: new subaddresses over Fog, outdated logs or unsettled payments. */
+  /**
+   * Whether a sync is needed even if there is no new block. This is the case if there are new subaddresses to look up
+   * through Fog, outdated logs, or unsettled payments.
+   */
   get needsSync(): boolean {
     // Sending a payment also syncs the wallet, but settles only that payment.
     return this.#needsSync || this.#outdated.size > 0 || this.#settledCount !== this.blockCount;
   }
 
-  /** Tracks these subaddresses, and finds earlier payments to them by the next sync. */
+  /** Starts tracking these subaddresses. Earlier payments to them are found no later than the next sync. */
   lookAt(subaddresses: Subaddresses): void {
     this.wallet.lookAt(subaddresses);
     this.#lookups++;
@@ -125,7 +137,7 @@ export class AccountWallet {
   /** Logs a payment's current status, and resolves once the log is stored. */
   note(payment: Payment, built: BuiltPayment | undefined): Promise<void> {
     const { logs, ledger, heights, onLog } = this.#context;
-    // By the time that the queue runs, the payment may already be in a block.
+    // Read the block count now, because the payment may already be in a block by the time the queued task runs.
     const blockCount = max(heights().network, this.blockCount);
     return this.#notes.run(async () => {
       const known = logs.ofPayment(this.owner.id, payment.id);
@@ -134,7 +146,7 @@ export class AccountWallet {
         const isLost = log.status === "failed" && known !== undefined;
         const finalizedBlockIndex = isLost ? await blockOfEquivalentPayment(ledger, known) : undefined;
         if (finalizedBlockIndex === undefined) return log;
-        // The transaction that landed has its own inputs and change.
+        // The payees were paid by a different transaction, so this log's inputs and change do not apply.
         return { ...log, status: "succeeded", finalizedBlockIndex, inputs: [], change: [] };
       };
       const now = await read().catch((error: unknown) => {
@@ -168,8 +180,8 @@ export class AccountWallet {
   /**
    * Resumes the payments of a migrated account.
    *
-   * @param logs The logs of transactions that can still land.
-   * @param added The logs that this wallet has not seen.
+   * @param logs The logs of transactions that can still enter the ledger.
+   * @param added The logs that are new to this wallet.
    */
   async takeOver(
     logs: readonly { readonly log: LogRecord; readonly tx: Tx }[],
@@ -206,8 +218,8 @@ export class AccountWallet {
   }
 
   /**
-   * Marks failed logs as outdated if their payees were in fact paid by a retry that was sent after this store was
-   * backed up.
+   * Rechecks the logs of failed payments. A log is marked as outdated if a retry did in fact pay its payees. This can
+   * happen if the retry was sent after this store was backed up.
    */
   async #recheckFailures(): Promise<void> {
     const { logs, ledger } = this.#context;
@@ -237,7 +249,10 @@ export class AccountWallet {
     await this.#notes.run(async () => {});
   }
 
-  /** Updates the logs of payments whose outcome was stored, but not yet logged, when the process exited. */
+  /**
+   * Updates the logs that were left out of date because the process exited after storing a payment's outcome but before
+   * logging it.
+   */
   async #catchUpLogs(): Promise<void> {
     const open = new Set(this.wallet.openPayments.map(({ id }) => id));
     for (const { accountId, idempotencyKey, status } of this.#context.logs.all) {

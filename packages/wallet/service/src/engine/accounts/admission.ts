@@ -11,7 +11,11 @@ export function isInvisibleToFog({ keys, mainAddress }: AddressOwner): boolean {
   return keys instanceof AccountKey && mainAddress.fogReportUrl === "";
 }
 
-/** Checks that a service without a ledger can serve an account. @throws WalletServiceError `InvalidArgument` */
+/**
+ * Checks that an account can be used on a service that has no ledger.
+ *
+ * @throws WalletServiceError `InvalidArgument` if payments to the account would be missed.
+ */
 export function requireVisibleToFog(owner: AddressOwner): void {
   if (!isInvisibleToFog(owner)) return;
   throw new WalletServiceError(

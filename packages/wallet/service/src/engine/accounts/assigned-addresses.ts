@@ -15,10 +15,10 @@ const CHANGE_COMMENT = "Change";
 /** The number of keys that are derived in one batch. */
 const BATCH_SIZE = 1024;
 
-/** An assigned subaddress. Its row number is its index. */
+/** The stored record of an assigned subaddress. The row number is the subaddress index. */
 interface AddressRow {
   readonly comment: string;
-  /** 32 bytes. */
+  /** The subaddress's 32-byte spend public key. */
   readonly spendPublicKey: Uint8Array;
 }
 
@@ -65,7 +65,7 @@ export class AssignedAddresses {
     return this.at(index);
   }
 
-  /** Assigns all remaining addresses below `end`. */
+  /** Assigns every unassigned address whose index is below `end`. */
   async assignBefore(end: bigint): Promise<void> {
     while (this.next < end) {
       const count = Math.min(Number(end - this.next), BATCH_SIZE);
@@ -77,7 +77,10 @@ export class AssignedAddresses {
     await this.#table.flush();
   }
 
-  /** Assigns all addresses up to the highest index in `comments`, and sets the comments of those that have none. */
+  /**
+   * Assigns all addresses up to the highest index in `comments`. The comments are applied only to addresses that do not
+   * have a comment yet.
+   */
   async takeOver(comments: ReadonlyMap<bigint, string>): Promise<void> {
     let end = 0n;
     for (const index of comments.keys()) if (index >= end) end = index + 1n;
@@ -89,7 +92,7 @@ export class AssignedAddresses {
     await this.#table.flush();
   }
 
-  /** @throws WalletServiceError `AddressNotFound` */
+  /** Returns the assigned address at an index. @throws WalletServiceError `AddressNotFound` */
   at(index: bigint): AssignedAddress {
     const row = index < this.next ? this.#table.rows[Number(index)] : undefined;
     if (index !== CHANGE_SUBADDRESS && row === undefined) {
@@ -149,7 +152,7 @@ export class AssignedAddresses {
   }
 }
 
-/** Returns any subaddress of an account, whether or not it is assigned. */
+/** Returns an account's subaddress at an index, whether or not that subaddress is assigned. */
 export function addressOf({ keys, mainAddress }: AddressOwner, index: bigint): PublicAddress {
   return index === 0n ? mainAddress : keys.subaddress(index);
 }

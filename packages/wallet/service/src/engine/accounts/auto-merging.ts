@@ -9,13 +9,13 @@ const DAY_MS = 24 * 60 * 60 * 1_000;
 const MERGE_ID = "merge ";
 
 /**
- * The limits on merging small outputs automatically, so that a large payment does not have to wait. Amounts are in
- * smallest units.
+ * The limits on automatic merging. Small outputs are merged in advance so that a large payment does not have to wait
+ * for a merge. Amounts are in smallest units.
  */
 export interface MergingLimit {
   /** The amount that an account should be able to pay in one transaction, if its balance is sufficient. */
   readonly payable: bigint;
-  /** The most that an account spends on merge fees in 24 hours. */
+  /** The maximum amount that an account may spend on merge fees in 24 hours. */
   readonly dailyFees: bigint;
 }
 
@@ -35,7 +35,8 @@ export class AutoMerging {
 
   /** Merges an account's outputs if that is needed. Throws the same errors as `OpenWallet.pay`. */
   async run(account: ManagedAccount, signal: AbortSignal): Promise<void> {
-    // Merging would move funds out of the customers' subaddresses.
+    // Accounts that require a spend subaddress are skipped, because merging would move funds out of the customers'
+    // subaddresses.
     const isAllowed = account.kind === "full" && account.isInStep && !account.requiresSpendSubaddress;
     if (!isAllowed || this.#busy.has(account.id)) return;
     this.#busy.add(account.id);
@@ -56,7 +57,7 @@ export class AutoMerging {
         await step.approve();
       }
     } catch (error) {
-      // The fees would exceed the value of the outputs.
+      // Ignore `InsufficientFunds`, which means that the fees would exceed the value of the outputs.
       if (!(error instanceof SdkError && error.is("InsufficientFunds"))) throw error;
     }
   }
@@ -72,7 +73,10 @@ export class AutoMerging {
   }
 }
 
-/** Returns whether an account has the target amount, but cannot pay it in one transaction. */
+/**
+ * Returns whether an account needs a merge: its balance covers the `payable` amount, but it cannot pay that amount in
+ * one transaction.
+ */
 function isDue(account: ServiceAccount, tokenId: bigint, { payable }: MergingLimit): boolean {
   const balance = account.balances().get(tokenId);
   return balance !== undefined && balance.maxSpendable < payable && balance.unspent > payable;

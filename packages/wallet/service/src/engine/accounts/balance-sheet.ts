@@ -28,7 +28,7 @@ export class BalanceSheet {
     if (isSpendable(category)) spendable.remove(value);
   }
 
-  /** The tokens that were ever counted, in ascending order. */
+  /** The ids of all tokens that were ever added to this balance sheet, in ascending order. */
   get tokenIds(): readonly bigint[] {
     return [...this.#tokens.keys()].sort((a, b) => Number(a - b));
   }

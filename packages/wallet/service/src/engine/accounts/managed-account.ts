@@ -35,7 +35,7 @@ const U64_LIMIT = 1n << 64n;
 const MAX_FOG_RANGE = 1000n;
 
 export interface ManagedAccountContext extends PaymentsContext {
-  /** The fees of payments, by token id. */
+  /** Returns the transaction fee for each token, keyed by token id. */
   readonly fees: () => ReadonlyMap<bigint, bigint>;
   readonly openAddresses: (owner: {
     readonly id: string;
@@ -46,7 +46,7 @@ export interface ManagedAccountContext extends PaymentsContext {
   readonly save: (account: ManagedAccount) => Promise<void>;
 }
 
-/** An account of the service. */
+/** An account that the wallet service manages. */
 export class ManagedAccount implements ServiceAccount {
   readonly id: string;
   readonly keys: AccountKeys;
@@ -75,8 +75,10 @@ export class ManagedAccount implements ServiceAccount {
   }
 
   /**
-   * @param nextSubaddressIndex Addresses below it count as assigned.
-   * @param rescans Whether to discard any synced state that is stored for these keys.
+   * Opens an account.
+   *
+   * @param nextSubaddressIndex Addresses below this index count as assigned.
+   * @param rescans Whether to discard any synced state that is stored for the account's keys.
    */
   static async open(
     record: AccountRecord,
@@ -130,8 +132,8 @@ export class ManagedAccount implements ServiceAccount {
   }
 
   /**
-   * The number of blocks that count as scanned. This equals `nextBlockIndex`, except that a new account that syncs
-   * through Fog counts the blocks before its first block as scanned.
+   * The number of blocks that count as scanned. This normally equals `nextBlockIndex`. For a new account that syncs
+   * through Fog, the blocks before the account's first block also count as scanned.
    */
   get scannedBlockCount(): BlockIndex {
     return this.nextBlockIndex === 0n ? this.firstBlockIndex : this.nextBlockIndex;
@@ -313,8 +315,8 @@ function walletOwner(
 }
 
 /**
- * Returns the ranges of subaddresses below `next`. For a Fog account, each range is small enough for a wallet that
- * syncs through Fog.
+ * Returns ranges that cover all subaddress indices below `next`. For a Fog account, each range stays within the size
+ * limit of a wallet that syncs through Fog.
  */
 function assignedRanges({ fogReportUrl }: PublicAddress, next: bigint): readonly Subaddresses[] {
   const size = fogReportUrl === "" ? next : MAX_FOG_RANGE;
@@ -326,7 +328,11 @@ function assignedRanges({ fogReportUrl }: PublicAddress, next: bigint): readonly
 
 type Range = AccountRecord["lookedAt"][number];
 
-/** @throws WalletServiceError `InvalidArgument` */
+/**
+ * Converts a subaddress index or a half-open range of indices to an inclusive range.
+ *
+ * @throws WalletServiceError `InvalidArgument` if the range is empty or out of bounds.
+ */
 function rangeOf(subaddresses: Subaddresses): Range {
   const { from, to } =
     typeof subaddresses === "bigint" ? { from: subaddresses, to: subaddresses + 1n } : subaddresses;
@@ -335,7 +341,8 @@ function rangeOf(subaddresses: Subaddresses): Range {
 }
 
 /**
- * Adds a range, merging it with overlapping and adjacent ones. Returns `ranges` itself if it already covers the range.
+ * Returns `ranges` with a new range added, merging any ranges that overlap or are adjacent. If the new range is already
+ * covered, returns the same `ranges` array.
  */
 function withRange(ranges: readonly Range[], { first, last }: Range): readonly Range[] {
   if (ranges.some((range) => range.first <= first && last <= range.last)) return ranges;

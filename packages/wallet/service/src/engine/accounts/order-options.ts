@@ -2,16 +2,16 @@ import type { MemoOptions, Payee, PayOptions } from "@mobilecoin-ts/sdk";
 import type { OrderMemo, ServiceOrder } from "../engine.ts";
 import { WalletServiceError } from "../error.ts";
 
-/** An order, expressed as the arguments of an SDK payment. */
+/** A payment order, expressed as the arguments of an SDK payment. */
 export interface WalletOrder {
   readonly payees: readonly Payee[];
   readonly options: PayOptions;
 }
 
 /**
- * Converts an order to the arguments of an SDK payment.
+ * Converts a payment order to the arguments of an SDK payment.
  *
- * @param publicKeyOf Returns the public key of the output with an id.
+ * @param publicKeyOf Looks up an output's public key by the output's id.
  * @throws WalletServiceError `InvalidArgument`, and any error from `publicKeyOf`.
  */
 export function walletOrderOf(

@@ -1,4 +1,4 @@
-/** A chunk that grows beyond this size is split in half. */
+/** The maximum number of values per chunk. A chunk that grows beyond this size is split in half. */
 const CHUNK_SIZE = 512;
 
 /** A multiset of values in descending order. Insertion and removal stay fast at any size. */
@@ -40,8 +40,8 @@ export class SortedValues {
   }
 
   /**
-   * Returns the index of the first chunk that holds this value or a smaller one, or the number of chunks if there is
-   * none.
+   * Returns the index of the first chunk that contains a value less than or equal to `value`. If there is no such
+   * chunk, returns the number of chunks.
    */
   #chunkOf(value: bigint): number {
     let low = 0;

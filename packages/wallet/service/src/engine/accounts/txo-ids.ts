@@ -4,9 +4,12 @@ import type { OwnTxo } from "./account-txos.ts";
 /** The number of ids to compute before yielding to the event loop. Each takes about 30 microseconds. */
 const IDS_PER_TURN = 50;
 
-/** An index of outputs by id. Ids are computed in the background, because a large account has many outputs. */
+/**
+ * An index for looking up outputs by id. Ids are computed in the background, because computing them all for a large
+ * account takes time.
+ */
 export class TxoIds {
-  /** The 32-byte public keys, by id. */
+  /** Maps each output id to the output's 32-byte public key. */
   readonly #publicKeys = new Map<string, Uint8Array>();
   #waiting: OwnTxo[] = [];
   #isWorking = false;

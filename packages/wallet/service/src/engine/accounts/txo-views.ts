@@ -38,9 +38,9 @@ export function receivedTxo(
 }
 
 /**
- * Parses the memo of an output that this service built. The SDK hides destination memos outside the change subaddress,
- * because any sender could forge them there. However, a `spend_subaddress` payment sends its change outside the change
- * subaddress, so this function reads the memo directly.
+ * Parses the memo of an output that this service built. The SDK hides destination memos on any subaddress other than
+ * the change subaddress, because any sender could forge such a memo. However, a `spend_subaddress` payment sends its
+ * change to a different subaddress, so this function reads the raw memo instead.
  */
 function ownMemo(payload: Uint8Array): Memo | undefined {
   try {
@@ -51,7 +51,7 @@ function ownMemo(payload: Uint8Array): Memo | undefined {
   }
 }
 
-/** Describes an output that an account created for someone else, or that is not in a block yet. */
+/** Describes an output that an account created, if the output was sent to someone else or is not in a block yet. */
 export function createdTxo({ log, output }: CreatedOutput): Txo {
   const { txoId: id, txOut, value, tokenId, confirmationNumber } = output;
   return {

@@ -21,21 +21,27 @@ export interface DepositOwner extends AddressOwner {
   readonly hasUnscannedPast: boolean;
 }
 
-/** Tracks which of an account's outputs await classification, and the facts that classify them. It stores nothing. */
+/**
+ * Tracks which of an account's outputs still need to be classified, along with the information needed to classify them.
+ * This state is not persisted.
+ */
 export class AccountDeposits {
   readonly #owner: DepositOwner;
   readonly #txos: AccountTxos;
   #arrivals: OwnTxo[] = [];
-  /** The outputs that each block spent. */
+  /** The account's spent outputs, grouped by the block in which they were spent. */
   readonly #spends = new Map<BlockIndex, OwnTxo[]>();
-  /** The funds whose key images are unknown, by `fundsKey`. */
+  /** The totals of outputs whose key images are unknown, keyed by `fundsKey`. */
   readonly #unknownFunds = new Map<string, UnknownFunds>();
   readonly #uncertain = new Map<OwnTxo, UncertaintyReason>();
-  /** The uncertain outputs that are not already queued to be classified again. */
+  /** The outputs whose classification is uncertain, excluding those that are already queued for reclassification. */
   readonly #parked = new Set<OwnTxo>();
   #hasNewFacts = false;
   readonly #addressHashes = new LruMap<Uint8Array>(MAX_CACHED_ADDRESS_HASHES);
-  /** The classifiers of the block that was used last, by token. Outputs are classified in ledger order. */
+  /**
+   * The classifiers for the most recently used block, keyed by token id. Caching one block is enough because outputs
+   * are classified in ledger order.
+   */
   #block: { readonly index: BlockIndex; readonly classifiers: Map<bigint, BlockClassifier> } | undefined;
 
   constructor(owner: DepositOwner, txos: AccountTxos) {
@@ -73,8 +79,8 @@ export class AccountDeposits {
   }
 
   /**
-   * Returns the outputs that are new since the last call. Also returns the uncertain outputs if new facts may resolve
-   * them.
+   * Returns the outputs that have arrived since the last call. Outputs with an uncertain classification are also
+   * returned if new information may resolve them.
    */
   takeArrivals(): readonly OwnTxo[] {
     const arrivals = this.#hasNewFacts ? [...this.#arrivals, ...this.#parked] : this.#arrivals;
@@ -84,7 +90,7 @@ export class AccountDeposits {
     return arrivals;
   }
 
-  /** Classifies an output of a completely scanned block. Returns its record if it is a deposit. */
+  /** Classifies an output from a fully scanned block. If the output is a deposit, returns its deposit record. */
   classify(txo: OwnTxo): DepositRecord | undefined {
     if (txo.found.state === "unclaimed") return undefined;
     const { output } = txo.found;
@@ -123,7 +129,7 @@ export class AccountDeposits {
     return classifier;
   }
 
-  /** Returns the sums that an output counts towards in this state. */
+  /** Returns the `UnknownFunds` totals that include an output, given the output's state. */
   #fundsOf({ state, output }: AccountOutput): readonly UnknownFunds[] {
     if (state === "owned") return [];
     const scopes: FundsScope[] = state === "unclaimed" ? [state] : [state, output.subaddressIndex];

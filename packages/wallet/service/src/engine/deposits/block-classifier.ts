@@ -13,18 +13,27 @@ import type { UnverifiedTxOut } from "@mobilecoin-ts/sdk";
 import { MAX_INPUTS, type Memo, parseMemo, TransactionError } from "@mobilecoin-ts/transaction";
 import type { UncertaintyReason } from "../engine.ts";
 
-/** Older wallets send the change of any payment to this subaddress or to the default one. */
+/**
+ * The subaddress index for legacy change. Older wallets send the change from every payment either to this subaddress or
+ * to the default subaddress.
+ */
 const LEGACY_CHANGE_SUBADDRESS = 1n;
 
 export type Verdict = "deposit" | "internal" | UncertaintyReason;
 
-/** The facts that an account's keys reveal about one token in one block. Amounts are in that token. */
+/**
+ * The information that an account's keys reveal about the account's activity in one block, for a single token. All
+ * amounts are in that token.
+ */
 export interface BlockFacts {
   /** The account's outputs that are known to have been spent in the block. */
   readonly inputs: readonly UnverifiedTxOut[];
   /** Lists the outputs that the account received in the block. */
   readonly outputs: () => readonly UnverifiedTxOut[];
-  /** Returns the value of earlier outputs that await key images, on one subaddress or on all. */
+  /**
+   * Returns the total value of earlier outputs whose key images are still unknown. If `subaddressIndex` is set, only
+   * the outputs of that subaddress count.
+   */
   readonly unverified: (subaddressIndex?: bigint) => bigint;
   /** The value of earlier outputs on subaddresses that are not tracked. */
   readonly orphaned: bigint;
@@ -33,8 +42,8 @@ export interface BlockFacts {
   /** Returns the hash that identifies one of the account's addresses in memos. */
   readonly addressHash: (subaddressIndex: bigint) => Uint8Array;
   /**
-   * Returns whether the receiving address itself wrote an output's sender memo, or undefined if the account has only
-   * view keys.
+   * Returns whether an output's sender memo was written by the same address that received the output. Returns undefined
+   * if the account has only view keys.
    */
   readonly isSelfAuthenticated: (output: UnverifiedTxOut) => boolean | undefined;
 }
@@ -45,20 +54,23 @@ interface ReadOutput {
   readonly memo: Memo | undefined;
 }
 
-/** A breakdown of which outputs explain the block's inputs. */
+/** A breakdown of how the account's outputs in a block account for the inputs that it spent in that block. */
 interface Accounting {
-  /** The value of the inputs that memos on the change subaddress do not explain. */
+  /** The input value that is not accounted for by memos on the change subaddress. */
   readonly unexplained: bigint;
   /**
-   * The maximum that a transaction without a memo on the change subaddress can have spent, including funds with unknown
-   * key images.
+   * The maximum amount that a transaction could have spent without leaving a memo on the change subaddress. It includes
+   * funds whose key images are unknown.
    */
   readonly room: bigint;
-  /** Outputs on ordinary subaddresses with a change memo that matches some of the inputs. */
+  /**
+   * The outputs on ordinary subaddresses that claim to be change: each has a change memo that matches some of the
+   * inputs.
+   */
   readonly claims: readonly ReadOutput[];
-  /** Whether the claims explain exactly the remaining inputs. */
+  /** Whether the outputs in `claims` account for exactly the remaining inputs. */
   readonly isBalanced: boolean;
-  /** Outputs without a memo that the inputs of their own subaddress could have funded. */
+  /** The outputs that have no memo and could have been funded by inputs from the same subaddress. */
   readonly candidates: readonly ReadOutput[];
   readonly reserved: readonly ReadOutput[];
 }
@@ -84,7 +96,7 @@ export class BlockClassifier {
     if (subaddressIndex >= FIRST_RESERVED_SUBADDRESS) return this.#classifyReserved(read);
     const cost = claimedCost(read);
     if (cost !== undefined) return this.#classifyClaim(cost);
-    // The account cannot have created an output that is worth as much as everything it may have spent.
+    // An output that is worth at least as much as everything the account may have spent cannot be the account's own.
     if (value >= this.#spent + this.#unknown || memo?.kind === "giftCodeSender") return "deposit";
     if (memo === undefined || !("senderHash" in memo)) return this.#classifyUnmarked(read);
     if (!equalBytes(memo.senderHash, this.#facts.addressHash(subaddressIndex))) return "deposit";
@@ -114,8 +126,8 @@ export class BlockClassifier {
   }
 
   /**
-   * Classifies an output on a reserved subaddress. Other wallets claim gifts to the change subaddress, and such a claim
-   * is a deposit unless the account funded the gift.
+   * Classifies an output on a reserved subaddress. When other wallets claim a gift, they send the funds to the change
+   * subaddress. Such an output is a deposit unless the account funded the gift itself.
    */
   #classifyReserved({ subaddressIndex, value, memo }: ReadOutput): Verdict {
     if (subaddressIndex !== CHANGE_SUBADDRESS || memo?.kind !== "giftCodeSender") return "internal";
@@ -138,7 +150,7 @@ export class BlockClassifier {
     return mayBeFunded ? "unknownSpends" : "deposit";
   }
 
-  /** Classifies an output whose memo does not say whether it is a payment or change. */
+  /** Classifies an output that no memo identifies as either a payment or change. */
   #classifyUnmarked(output: ReadOutput): Verdict {
     const { subaddressIndex, value } = output;
     const { unexplained, room, claims, isBalanced, candidates, reserved } = this.#account();
@@ -152,10 +164,12 @@ export class BlockClassifier {
       return "unknownSpends";
     const claimed = sum(claims.map((claim) => claimedCost(claim) ?? 0n));
     const remaining = claimed > unexplained ? unexplained : unexplained - claimed;
-    // A transaction that no memo explains may also have spent outputs of unassigned addresses.
+    // If some inputs are not accounted for by a memo, their transaction may also have spent outputs of unassigned
+    // addresses.
     if (remaining > 0n && this.#facts.orphaned > 0n) return "unknownSpends";
-    // The rules below may mistake another customer's deposit for the change, and credit the change instead. They do so only if that
-    // deposit is worth at least as much, so the total credited never exceeds the total received.
+    // The rules below may mistake another customer's deposit for the change, and credit the change instead. This
+    // happens only if the deposit is worth at least as much as the change, so the total credited never exceeds the
+    // total received.
     const total = sum(candidates.map((candidate) => candidate.value));
     if (value < spentHere) {
       return isBalanced && claims.every((claim) => total <= claim.value) ? "deposit" : this.#uncertain;
@@ -165,8 +179,8 @@ export class BlockClassifier {
   }
 
   /**
-   * Returns whether a change memo is consistent with an address having paid this output to itself. The change memo is
-   * used because offline signers write no sender memos.
+   * Returns whether a change memo suggests that this output is a payment from an address to itself. The check relies on
+   * the change memo because offline signers do not write sender memos.
    */
   #recordsPaymentToSelf(change: ReadOutput, output: ReadOutput): boolean {
     const payer = change.subaddressIndex === CHANGE_SUBADDRESS ? DEFAULT_SUBADDRESS : change.subaddressIndex;
@@ -191,7 +205,8 @@ export class BlockClassifier {
     const reserved = outputs.filter(({ subaddressIndex }) => subaddressIndex >= FIRST_RESERVED_SUBADDRESS);
     const ordinary = outputs.filter(({ subaddressIndex }) => subaddressIndex < FIRST_RESERVED_SUBADDRESS);
     const costs = reserved.map(trustedCost);
-    // If the memos state more than was spent, some inputs are unknown and the memos rule nothing out.
+    // If the memos add up to more than the known inputs, some inputs must be unknown, so the memos cannot rule anything
+    // out.
     let unexplained = sum(costs) > this.#spent ? this.#spent : this.#spent - sum(costs);
     // Every transaction needs an input. If the known change outputs account for all inputs, no input remains for a
     // transaction whose change went elsewhere.
@@ -218,7 +233,7 @@ export class BlockClassifier {
     return sum(inputs.map(({ amount }) => amount.value));
   }
 
-  /** Returns false only if no selection of the inputs has this total. */
+  /** Returns whether some subset of the inputs may add up to `total`. Returns false only if no such subset exists. */
   #isSumOfInputs(total: bigint): boolean {
     const { inputs } = this.#facts;
     if (total === 0n || total > this.#spent) return false;
@@ -251,7 +266,10 @@ function claimedCost({ value, memo }: ReadOutput): bigint | undefined {
   return value + (memo.kind === "defragmentation" ? memo.fee : memo.totalOutlay);
 }
 
-/** Returns the value of the inputs that an output on a reserved subaddress explains. Payers do not know these addresses. */
+/**
+ * Returns the input value that an output on a reserved subaddress accounts for. Such an output can be trusted because
+ * payers do not know the reserved addresses.
+ */
 function trustedCost(output: ReadOutput): bigint {
   const { subaddressIndex, value, memo } = output;
   if (subaddressIndex === GIFT_CODE_SUBADDRESS) return value;

@@ -1,7 +1,7 @@
 /** The formats of deposit cursors. A cursor identifies a set of deposits, so it has the same meaning in every store. */
 import type { DepositRecord } from "./deposit-record.ts";
 
-/** The deposits that a reader has received. */
+/** Identifies the set of deposits that a feed reader has received. */
 export interface ReceivedSet {
   readonly count: number;
   /**
@@ -10,7 +10,9 @@ export interface ReceivedSet {
   readonly digest: bigint;
 }
 
-/** A cursor of release 9ddaf5b, which identifies only the number of deposits and the last one. */
+/**
+ * A cursor in the format of release 9ddaf5b. It identifies only the number of deposits received and the last deposit.
+ */
 export interface LegacyMark {
   readonly count: number;
   /** The first 8 bytes of the last deposit's public key, in hex. */
@@ -19,7 +21,10 @@ export interface LegacyMark {
 
 export type Mark = ReceivedSet | LegacyMark;
 
-/** Identifies a reordering of the first `length` rows in which the deposits of `origin` come first. */
+/**
+ * Identifies an alternative order for the feed's first `length` rows. In this order, the deposits that `origin`
+ * identifies come first.
+ */
 export interface Detour {
   readonly origin: Mark;
   readonly length: number;
@@ -36,9 +41,13 @@ const WITH_DETOUR = /^([^~]+)~([^~]+)~(\d{1,15})$/;
 
 const weightBytes = new DataView(new ArrayBuffer(16));
 
-/** Returns a deposit's term in a digest: the first 16 bytes of its public key. */
+/**
+ * Returns a deposit's weight, which is the value that it adds to a digest. The weight is the first 16 bytes of the
+ * deposit's public key.
+ */
 export function weightOf({ publicKey }: DepositRecord): bigint {
-  // Reading `publicKey.buffer` would make V8 move each small array into a separate native allocation.
+  // Copy byte by byte, because reading `publicKey.buffer` would make V8 move each small array into a separate native
+  // allocation.
   for (let i = 0; i < 16; i++) weightBytes.setUint8(i, publicKey[i]!);
   return (weightBytes.getBigUint64(0) << 64n) | weightBytes.getBigUint64(8);
 }

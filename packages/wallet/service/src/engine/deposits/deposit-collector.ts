@@ -20,7 +20,7 @@ const LATE_PER_TURN = 128;
 export class DepositCollector {
   readonly #feed: DepositFeed;
   readonly #queue = new TaskQueue();
-  /** Outputs of blocks that some synced account has not scanned yet. */
+  /** The outputs that are held back because at least one synced account has not scanned their block yet. */
   #waiting: readonly Arrival[] = [];
   /**
    * Outputs from blocks that the feed has already passed, for example after an import. The next output to process is at
@@ -32,7 +32,7 @@ export class DepositCollector {
     this.#feed = feed;
   }
 
-  /** Whether `collect` should be called again immediately. */
+  /** Whether outputs from earlier blocks are still queued. If so, `collect` should be called again immediately. */
   get hasLate(): boolean {
     return this.#late.length > 0;
   }
@@ -48,15 +48,17 @@ export class DepositCollector {
   }
 
   /**
-   * Appends the deposits of blocks that all synced accounts have scanned, and some late ones. Returns the new deposits.
+   * Appends to the feed the deposits from blocks that all synced accounts have scanned, along with a batch of deposits
+   * that were found late. Returns the new deposits.
    *
-   * @param passed The number of blocks that the feed has already passed.
+   * @param passed The number of blocks that the feed has already processed.
    */
   collect(accounts: readonly ManagedAccount[], passed: BlockCount): Promise<readonly Deposit[]> {
     return this.#queue.run(() => {
       const arrivals = accounts.flatMap((account) => {
         const tracker = account.opened.deposits;
-        // After a restart or a rescan, every output arrives again.
+        // Skip outputs that are already in the feed, because every output is reported again after a restart or a
+        // rescan.
         const txos = tracker.takeArrivals().filter(({ name }) => !this.#feed.has(name));
         return txos.map((txo) => ({ account, tracker, txo }));
       });

@@ -9,7 +9,7 @@ import { FeedOrder } from "./feed-order.ts";
 const DEFAULT_LIMIT = 100;
 
 export interface FeedContext {
-  /** Returns the comment of a subaddress, or an empty string. */
+  /** Returns the comment on a deposit's subaddress, or an empty string if there is no comment. */
   readonly commentOf: (record: DepositRecord) => string;
   /** Returns whether the feed has every deposit that the service can currently find. */
   readonly isSynced: () => boolean;
@@ -20,7 +20,7 @@ export class DepositFeed {
   readonly #table: PagedTable<DepositRecord>;
   readonly #context: FeedContext;
   readonly #published: FeedOrder;
-  /** The public keys of all rows, in hex. */
+  /** The hex public keys of all deposits in the table. */
   readonly #known = new Set<string>();
   #wait = Promise.withResolvers<void>();
   #isClosed = false;
@@ -33,7 +33,7 @@ export class DepositFeed {
     this.#publish(table.length);
   }
 
-  /** Loads the table that the constructor takes. */
+  /** Loads the table of stored deposits to pass to the constructor. */
   static load(records: EngineRecords): Promise<PagedTable<DepositRecord>> {
     return PagedTable.open(records, "deposits", depositRecordCodec);
   }
@@ -47,7 +47,7 @@ export class DepositFeed {
     return this.#table.length > this.#published.length;
   }
 
-  /** Returns whether the feed has the output with this public key, in hex. */
+  /** Returns whether the feed contains the output with this hex public key. */
   has(publicKey: string): boolean {
     return this.#known.has(publicKey);
   }

@@ -6,18 +6,18 @@ import type { Deposit, DepositCursor } from "../engine.ts";
 export interface DepositRecord {
   readonly accountId: string;
   readonly txoId: string;
-  /** 32 bytes. */
+  /** The output's 32-byte public key. */
   readonly publicKey: Uint8Array;
   readonly subaddressIndex: bigint;
   readonly value: bigint;
   readonly tokenId: bigint;
   readonly blockIndex: bigint;
   readonly receivedAt: bigint | undefined;
-  /** The output's position in the ledger. Undefined in records that release 9ddaf5b wrote. */
+  /** The output's position in the ledger. Undefined in records written by release 9ddaf5b. */
   readonly globalIndex: bigint | undefined;
   /**
-   * Whether the account appears to have sent the transaction. Release 9ddaf5b omitted deposits from transactions that
-   * it had built itself.
+   * Whether the receiving account appears to have sent the transaction itself. Release 9ddaf5b omitted deposits from
+   * transactions that the service had built.
    */
   readonly isOwnTransfer: boolean;
 }

@@ -16,7 +16,10 @@ import { hasKeyPrefix, lengthsToTry, reorder } from "./reorder.ts";
 /** The number of rows between cached digests of the feed. */
 const CHECKPOINT_INTERVAL = 32;
 
-/** The maximum number of cached positions for cursors from differently ordered feeds. */
+/**
+ * The maximum number of cursor positions to cache. The cache is for cursors issued by feeds that order the deposits
+ * differently.
+ */
 const MAX_CACHED_PLACES = 16;
 
 /**
@@ -33,15 +36,18 @@ export interface FeedEntry {
 }
 
 /**
- * The sequence of published deposits. It issues cursors, and can resume from cursors issued by any feed of the same
- * ledger.
+ * The sequence of published deposits. It issues cursors, and can resume from a cursor issued by any deposit feed that
+ * is based on the same ledger.
  */
 export class FeedOrder {
   readonly #isSynced: () => boolean;
   readonly #rows: DepositRecord[] = [];
   readonly #checkpoints: bigint[] = [0n];
   #digest = 0n;
-  /** Maps each cursor to its position or, if the search failed, to the feed length at the time of the search. */
+  /**
+   * Maps each cursor to its position. If the search for a cursor's position failed, the value is instead the feed's
+   * length at the time of that search.
+   */
   readonly #places = new LruMap<Place | number>(MAX_CACHED_PLACES);
 
   /** @param isSynced Returns whether the feed has every deposit that the service can currently find. */
@@ -53,7 +59,7 @@ export class FeedOrder {
     return this.#rows.length;
   }
 
-  /** The cursor of a reader that has received everything; undefined if the feed is empty. */
+  /** The cursor that a reader holds after receiving every deposit, or undefined if the feed is empty. */
   get lastCursor(): DepositCursor | undefined {
     return this.length === 0 ? undefined : formatCursor({ count: this.length, digest: this.#digest });
   }
@@ -78,7 +84,8 @@ export class FeedOrder {
       const record = this.#rows[detour?.order[count] ?? count]!;
       count++;
       digest = toDigest(digest + weightOf(record));
-      // At the end of a detour, the reader has the same deposits as one that followed the feed's own order.
+      // At the end of a detour, the reader has received the same deposits as a reader that followed the feed's own
+      // order.
       const remaining = detour !== undefined && count < detour.length ? detour : undefined;
       entries.push({ record, cursor: formatCursor({ count, digest }, remaining) });
     }

@@ -10,8 +10,8 @@ import type { DepositRecord } from "./deposit-record.ts";
 const MAX_EARLIER_STATES = 4;
 
 /**
- * Returns the positions of `rows`, reordered so that the deposits of `mark` come first and the others keep their order.
- * Returns undefined if the rows do not reveal which deposits those are.
+ * Returns the positions of `rows` in a new order: the deposits that `mark` identifies come first, and the remaining
+ * deposits keep their relative order. Returns undefined if the identified deposits cannot be determined from the rows.
  */
 export function reorder(rows: readonly DepositRecord[], mark: Mark): readonly number[] | undefined {
   if (mark.count > rows.length) return undefined;
@@ -27,8 +27,8 @@ export function reorder(rows: readonly DepositRecord[], mark: Mark): readonly nu
 }
 
 /**
- * Returns the feed lengths at which to try `reorder`: first the current length, then the lengths just before the most
- * recent late deposits.
+ * Returns the feed lengths at which to try `reorder`. The current length comes first, followed by the lengths that the
+ * feed had just before its most recent late deposits were appended.
  */
 export function lengthsToTry(rows: readonly DepositRecord[]): readonly number[] {
   const lengths = [rows.length];
@@ -84,9 +84,9 @@ function findRange(
 }
 
 /**
- * Accepts a cursor from release 9ddaf5b if its count matches the ledger without the account's own transfers, which that
- * release omitted. A count that includes those transfers is rejected, because the difference could equally be due to
- * deposits that are missing from this feed.
+ * Tries to match a cursor from release 9ddaf5b. That release omitted the account's own transfers, so the cursor is
+ * accepted if its count matches the deposits in the ledger without those transfers. A count that includes the transfers
+ * is rejected, because the difference could also be caused by deposits that are missing from this feed.
  */
 function findLegacy(rows: readonly DepositRecord[], sorted: readonly number[], mark: LegacyMark) {
   const last = sorted.findIndex((position) => hasKeyPrefix(rows[position]!, mark));

@@ -1,7 +1,7 @@
 import type { BlockIndex } from "@mobilecoin-ts/transaction";
 import type { OwnTxo } from "../accounts/account-txos.ts";
 
-/** Sums outputs whose key images are unknown, and which may therefore have been spent in any later block. */
+/** Totals the outputs whose key images are unknown. Any such output may have been spent in any later block. */
 export class UnknownFunds {
   readonly #state: "unverified" | "unclaimed";
   /** The outputs, which are in ledger order unless `#isStale` is set. */
@@ -10,7 +10,7 @@ export class UnknownFunds {
   #totals: bigint[] = [];
   #isStale = false;
 
-  /** @param state An output counts for as long as it is in this state. */
+  /** @param state The output state to total. An output is included for as long as it is in this state. */
   constructor(state: "unverified" | "unclaimed") {
     this.#state = state;
   }
@@ -22,12 +22,12 @@ export class UnknownFunds {
     this.#addTotal(txo);
   }
 
-  /** Records that an output has left the state. */
+  /** Records that an output is no longer in the state that this instance totals. */
   invalidate(): void {
     this.#isStale = true;
   }
 
-  /** Returns the total value of the outputs in earlier blocks. */
+  /** Returns the total value of the outputs that were received before the block at `blockIndex`. */
   before(blockIndex: BlockIndex): bigint {
     if (this.#isStale) this.#rebuild();
     let low = 0;

@@ -57,7 +57,8 @@ export class LedgerLookups implements LedgerReads {
     const txOutIndex = await this.#outputs.txOutIndex(publicKey);
     if (txOutIndex === undefined) return undefined;
     if (this.#store !== undefined) return this.#store.blockIndexOfTxOut(txOutIndex);
-    // The output is usually recent, so the search starts at the newest block and takes growing steps back.
+    // The output is usually recent, so the search starts at the newest block and moves backward in increasingly large
+    // steps.
     let [low, high] = [0n, (await this.#heights()).blockCount];
     for (let step = 1n; low < high; step *= 2n) {
       const middle = high - step > (low + high) / 2n ? high - step : (low + high) / 2n;
@@ -69,7 +70,10 @@ export class LedgerLookups implements LedgerReads {
     throw nodeIsBehind();
   }
 
-  /** Returns the global indices of a block's outputs. They are cached, so that a retry continues an interrupted search. */
+  /**
+   * Returns the range of global indices of a block's outputs. Results are cached so that a retry can continue an
+   * interrupted search.
+   */
   async #outputRangeOf(index: BlockIndex): Promise<OutputRange> {
     const cached = this.#ranges.get(String(index));
     if (cached !== undefined) return cached;
@@ -107,7 +111,7 @@ export class LedgerLookups implements LedgerReads {
   }
 }
 
-/** Returns the error for a public key that no output in the ledger has. */
+/** Returns the error to throw if the ledger has no output with this public key. */
 export function notInLedger(publicKey: Uint8Array): WalletServiceError {
   return new WalletServiceError("TxoNotFound", "the ledger has no output with this public key", {
     data: { id: bytesToHex(publicKey), searched: "ledger" },

@@ -2,7 +2,8 @@ import { LruMap } from "@mobilecoin-ts/runtime";
 import { type LedgerAccess, type ScannedBlock, SdkError } from "@mobilecoin-ts/sdk";
 
 /**
- * The number of cached blocks. Longer ranges bypass the cache, because they belong to an account that is catching up.
+ * The number of blocks to cache. Requests for longer ranges bypass the cache, because they come from an account that is
+ * catching up.
  */
 const CACHED_BLOCKS = 64;
 

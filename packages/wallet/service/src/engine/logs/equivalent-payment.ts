@@ -4,9 +4,9 @@ import type { LedgerReads } from "../ledger-reads.ts";
 import type { LogRecord } from "./log-record.ts";
 
 /**
- * Returns the block in which another transaction created all of a log's payee outputs, if there is such a block.
- * Transactions built with the same idempotency key share those outputs, so a saved transaction can fail even though its
- * payees were paid. This check is not possible over Fog.
+ * Returns the index of the block in which another transaction created all of a log's payee outputs, if there is such a
+ * block. Transactions built with the same idempotency key have the same payee outputs, so a saved transaction can fail
+ * even though its payees were paid. This check is not possible over Fog.
  */
 export async function blockOfEquivalentPayment(
   ledger: LedgerReads,

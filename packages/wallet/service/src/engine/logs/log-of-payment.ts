@@ -48,8 +48,8 @@ export interface BuiltOutputs {
 }
 
 /**
- * Returns a payment's outputs with the details that its account knows. Locks and other parties' swap outputs are
- * omitted.
+ * Returns a payment's outputs, with the details that are known to the paying account. Lock outputs and other parties'
+ * swap outputs are omitted.
  */
 export function builtOutputsOf(
   account: AddressOwner,
@@ -125,7 +125,9 @@ export async function logOfPayment(
   };
 }
 
-/** Returns the outputs of a payment whose transaction was built elsewhere, or before a restore. */
+/**
+ * Returns the outputs of a payment whose transaction was built elsewhere or was built before the store was restored.
+ */
 async function outputsInLedger(
   ledger: LedgerReads,
   { status, transactionOutputs }: Payment,
@@ -168,8 +170,8 @@ function statusOf({ status }: Payment): TransactionStatus {
 }
 
 /**
- * Returns whether the account's view key can decrypt payments to an address. Lookalike addresses also pass this test,
- * so spending limits use `openOwnOutput` instead.
+ * Returns whether the account's view key can decrypt payments to an address. Lookalike addresses, whose outputs the
+ * account can decrypt but not spend, also pass this test. Spending limits therefore use `openOwnOutput` instead.
  */
 export function isAddressOf({ keys }: Pick<AddressOwner, "keys">, address: PublicAddress): boolean {
   const spendPublicKey = Point.tryDecode(address.spendPublicKey);

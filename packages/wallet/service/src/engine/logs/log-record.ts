@@ -7,7 +7,7 @@ export interface LogRecord {
   readonly id: string;
   readonly accountId: string;
   readonly idempotencyKey: string;
-  /** A `TransactionStatus`. */
+  /** The log's status, which is a `TransactionStatus` value. */
   readonly status: string;
   readonly inputs: readonly LogInput[];
   readonly outputs: readonly LogOutput[];
@@ -17,7 +17,7 @@ export interface LogRecord {
   readonly submittedBlockIndex: bigint | undefined;
   readonly tombstoneBlockIndex: bigint | undefined;
   readonly finalizedBlockIndex: bigint | undefined;
-  /** Milliseconds since the Unix epoch. */
+  /** When the log was created, in milliseconds since the Unix epoch. */
   readonly createdAt: bigint;
   readonly comment: string;
   /** See `TransactionLog.isSubmittedElsewhere`. */
@@ -33,7 +33,7 @@ interface LogInput {
 export interface LogOutput extends LogInput {
   readonly txOut: TxOut;
   readonly recipient: PublicAddress;
-  /** 32 bytes. */
+  /** The output's 32-byte confirmation number. */
   readonly confirmationNumber: Uint8Array;
   /** Whether the output belongs to the paying account. */
   readonly isOwn: boolean;

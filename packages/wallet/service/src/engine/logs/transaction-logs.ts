@@ -11,25 +11,28 @@ export interface CreatedOutput {
   readonly output: LogOutput;
 }
 
-/** The log statuses in ascending order of precedence, for choosing among logs with the same payee outputs. */
+/**
+ * The log statuses in ascending order of precedence. If several logs have the same payee outputs, this order determines
+ * which log is chosen.
+ */
 const PROGRESS: readonly string[] = ["failed", "built", "signed", "pending", "succeeded"];
 
 /** The transaction logs of all accounts. */
 export class TransactionLogs {
   readonly #table: PagedTable<LogRecord>;
   readonly #byId = new Map<string, number>();
-  /** The positions by account and idempotency key. */
+  /** The position of each log in the table, keyed by account and idempotency key. */
   readonly #byKey = new Map<string, number>();
   /** The positions of the submitted logs, in submission order. */
   readonly #submitted: number[] = [];
   readonly #unsubmitted = new Set<number>();
   readonly #pending = new Set<number>();
   /**
-   * The positions of duplicate logs, indexed by their output keys. A duplicate uses its transaction hash as its id,
-   * because another log already has the usual id.
+   * The table positions of duplicate logs, indexed by their output keys. A duplicate is a log whose usual id is already
+   * taken by another log, so it uses its transaction hash as its id instead.
    */
   readonly #duplicates = new Map<string, Set<number>>();
-  /** The created outputs, by id and by public key in hex. */
+  /** The outputs that the accounts created. Each is indexed by both its id and its hex public key. */
   readonly #createdOutputs = new Map<string, CreatedOutput>();
 
   private constructor(table: PagedTable<LogRecord>) {
@@ -42,8 +45,8 @@ export class TransactionLogs {
   }
 
   /**
-   * Returns the log that callers see. If several transactions have the same payee outputs, this is the log of the
-   * transaction that progressed furthest.
+   * Returns the log to show to callers for this id. If several transactions have the same payee outputs, returns the
+   * log of the transaction that progressed furthest.
    */
   find(id: string): LogRecord | undefined {
     const log = this.stored(id);
@@ -51,7 +54,7 @@ export class TransactionLogs {
     return group === undefined ? log : { ...group.leader, id: group.id };
   }
 
-  /** Returns the log of one particular transaction. */
+  /** Returns the log that is stored under this exact id, ignoring other logs with the same payee outputs. */
   stored(id: string): LogRecord | undefined {
     return this.#at(this.#byId.get(id));
   }
@@ -89,13 +92,13 @@ export class TransactionLogs {
     return this.#table.rows.filter((log) => log !== undefined);
   }
 
-  /** Adds a log, or replaces the log of the same payment. Resolves once it is stored. */
+  /** Adds a log, replacing any existing log for the same payment. Resolves once the log is stored. */
   async put(log: LogRecord): Promise<void> {
     const known = this.#byKey.get(keyOf(log.accountId, log.idempotencyKey));
     const holder = this.#byId.get(log.id);
     const other = holder === known ? undefined : this.#at(holder);
-    // A log's id is the public key of a payee output. If a registered transaction holds that id, reassign the id to the
-    // payment that can recreate the output.
+    // A log's id is the public key of a payee output. If the log of a registered transaction already uses that id,
+    // reassign the id to the payment that can recreate the output.
     if (holder !== undefined && other !== undefined && isKeyOfTransaction(other.idempotencyKey)) {
       this.#replace(holder, { ...other, id: hashInKey(other.idempotencyKey) });
     }
@@ -152,7 +155,8 @@ export class TransactionLogs {
         if (log.idempotencyKey === idempotencyKey) yield log;
         continue;
       }
-      // Clients show every listed log as money sent, so a gift claim appears only as a received output, as in full-service.
+      // Omit gift claims, because clients show every listed log as money sent. As in full-service, a claim appears only
+      // as a received output.
       if (isKeyOfClaim(log.idempotencyKey)) continue;
       const group = this.#groupOf(log);
       if (group === undefined) yield log;
@@ -224,7 +228,7 @@ export class TransactionLogs {
   }
 }
 
-/** @throws WalletServiceError `TransactionLogNotFound` */
+/** Returns `log` if it is defined. @throws WalletServiceError `TransactionLogNotFound` */
 export function required(log: LogRecord | undefined, id: string): LogRecord {
   if (log !== undefined) return log;
   throw new WalletServiceError("TransactionLogNotFound", "no transaction log has this id", {
@@ -235,7 +239,8 @@ export function required(log: LogRecord | undefined, id: string): LogRecord {
 /** Converts a stored log to the form that the APIs use. */
 export function transactionLogOf(log: LogRecord): TransactionLog {
   const { fee, feeTokenId, createdAt, status, inputs, ...rest } = log;
-  // Claims and merges pay only the account itself. Clients expect every log to have an output.
+  // Gift claims and merges pay only the account itself. Clients expect every log to have an output, so the change is
+  // listed as the output.
   const [outputs, change] = log.outputs.length > 0 ? [log.outputs, log.change] : [log.change, []];
   const values = new Map<bigint, bigint>();
   for (const { tokenId, value } of outputs) values.set(tokenId, (values.get(tokenId) ?? 0n) + value);

@@ -25,10 +25,10 @@ import { notSynced } from "./not-synced.ts";
 import { type Movement, openOwnOutput, outflowOf, type Spender } from "./outflow.ts";
 import { generatedKey, isKeyOfClaim, isKeyOfTransaction, keyOfTransaction } from "./payment-ids.ts";
 
-/** Errors that more blocks can resolve. */
+/** The error codes that may no longer occur once the account has scanned more blocks. */
 const FUNDS_ERRORS: ReadonlySet<string> = new Set(["InsufficientFunds", "WouldNeedDefragmentation"]);
 
-/** The parts of an account that its payments use. */
+/** The account members that the payment methods need. */
 interface PayingAccount
   extends Omit<Spender, "otherSubaddresses">,
     Pick<ServiceAccount, "kind" | "isTracked" | "lookAt" | "nextBlockIndex" | "requiresSpendSubaddress"> {
@@ -36,13 +36,13 @@ interface PayingAccount
 }
 
 export interface PaymentsContext extends AccountContext {
-  /** Queries the network, and returns the last known heights if it is unreachable. */
+  /** Queries the current heights from the network. If the network is unreachable, returns the last known heights. */
   readonly currentHeights: () => Promise<EngineHeights>;
-  /** @throws WalletServiceError `TxoNotFound` */
+  /** Returns the public key of the output with this id. @throws WalletServiceError `TxoNotFound` */
   readonly publicKeyOf: (txoId: string) => Uint8Array;
 }
 
-/** Implements the payment methods of `ServiceAccount` on the SDK's payment pipeline. */
+/** Implements the payment methods of `ServiceAccount` using the SDK's payment pipeline. */
 export class AccountPayments {
   readonly #account: PayingAccount;
   readonly #context: PaymentsContext;
@@ -76,7 +76,8 @@ export class AccountPayments {
   async submit(logId: string, { comment, signal }: SubmitOptions = {}): Promise<TransactionLog> {
     const { idempotencyKey, status } = this.#log(logId);
     const shown = () => transactionLogOf(required(this.#context.logs.find(logId), logId));
-    // The SDK does not know that another transaction may have created the same payee outputs, or may still create them.
+    // Check the logs first. Another transaction may have created the same payee outputs, or may still create them, and
+    // the SDK is not aware of that transaction.
     const isSettled =
       status === "failed"
         ? shown().status !== "failed"
@@ -89,7 +90,8 @@ export class AccountPayments {
         { data: { id: logId } },
       );
     }
-    // The SDK's record is invalid if a transaction that is missing from this store created the same payee outputs.
+    // The SDK considers the payment void if the same payee outputs were created by a transaction that is missing from
+    // this store. In that case, return the successful log.
     if (
       status === "succeeded" &&
       (await this.#account.opened.wallet.payment(idempotencyKey))?.status.state === "void"
@@ -138,7 +140,8 @@ export class AccountPayments {
     const spender = this.#spender(inputs, changeSubaddress);
     const movement = movementOf(spender, tx.prefix, inputs, payees);
     await authorize?.(outflowOf(spender, movement));
-    // Transactions with a caller's `tx_private_key` share an output key, but each needs its own log.
+    // Transactions built with the same caller-supplied `tx_private_key` share an output key, but each transaction needs
+    // its own log.
     const [first] = payees.map(({ txOut }) => txOut.publicKey).sort(compareBytes);
     const isTaken = first === undefined || logs.find(bytesToHex(first)) !== undefined;
     await logs.addNew([
@@ -194,7 +197,11 @@ export class AccountPayments {
     });
   }
 
-  /** @throws WalletServiceError `SpendSubaddressRequired`, `InvalidArgument`, and any error from `walletOrderOf`. */
+  /**
+   * Converts a payment order to the arguments of an SDK payment.
+   *
+   * @throws WalletServiceError `SpendSubaddressRequired`, `InvalidArgument`, and any error from `walletOrderOf`.
+   */
   async #walletOrder(order: ServiceOrder) {
     const {
       spendSubaddress,
@@ -253,7 +260,7 @@ export class AccountPayments {
     };
   }
 
-  /** Makes sure that a rescan finds outputs of this subaddress too. */
+  /** Starts tracking a subaddress if it is not tracked yet, so that a rescan also finds its outputs. */
   async #track(index: bigint | undefined): Promise<void> {
     if (index !== undefined && !this.#account.isTracked(index)) await this.#account.lookAt(index);
   }
@@ -267,7 +274,12 @@ export class AccountPayments {
     return required(log?.accountId === this.#account.id ? log : undefined, logId);
   }
 
-  /** Runs a step of a payment and returns its log. @throws WalletServiceError `NotSynced` if lag may explain missing funds. */
+  /**
+   * Runs a step of a payment and returns the payment's log.
+   *
+   * @throws WalletServiceError `NotSynced` if the funds may be insufficient only because the account is behind the
+   * network.
+   */
   async #logged(...step: Parameters<AccountWallet["logOf"]>): Promise<TransactionLog> {
     for (let isRetry = false; ; isRetry = true) {
       // Coin selection sees at least this many blocks. Read the count first, so that a sync that finishes after coin

@@ -6,25 +6,28 @@ import { type AddressOwner, type AssignedAddresses, addressOf } from "../account
 import type { BuiltOutput, Outflow } from "../engine.ts";
 import { openWithViewKey } from "../logs/log-of-payment.ts";
 
-/** An account, with the subaddresses that a transaction uses besides the assigned ones. */
+/**
+ * The account that spends a transaction's inputs. `otherSubaddresses` lists the subaddresses that the transaction uses
+ * in addition to the assigned ones.
+ */
 export interface Spender extends AddressOwner {
   readonly assigned: Pick<AssignedAddresses, "indexOf">;
   readonly otherSubaddresses: readonly bigint[];
 }
 
-/** The parts of a transaction that determine what leaves the account. */
+/** The parts of a transaction that determine which funds leave the account. */
 export interface Movement {
   /** The account's inputs. */
   readonly inputs: readonly Amount[];
   readonly payees: readonly Pick<BuiltOutput, "txOut" | "recipient" | "amount">[];
-  /** The other outputs that `openOwnOutput` has accepted. */
+  /** The amounts of the non-payee outputs that `openOwnOutput` has confirmed the account can spend. */
   readonly change: readonly Amount[];
   readonly fee: Amount;
 }
 
 /**
- * Decrypts an output if the account can spend it. The view key alone is not a sufficient test, because it also decrypts
- * outputs that belong to lookalike addresses.
+ * Decrypts an output if the account can spend it. Successful decryption alone does not prove ownership, because the
+ * view key also decrypts outputs that belong to lookalike addresses.
  */
 export function openOwnOutput(spender: Spender, txOut: TxOut): BuiltOutput | undefined {
   const opened = openWithViewKey(spender, txOut);
@@ -41,8 +44,8 @@ export function openOwnOutput(spender: Spender, txOut: TxOut): BuiltOutput | und
  * listed without an address.
  */
 export function outflowOf(spender: Spender, { inputs, payees, change, fee }: Movement): Outflow {
-  // Compare the whole address. Paying an address that has the account's keys but not its Fog settings would hide the
-  // output from a service that uses Fog.
+  // Compare the whole address. If an address has the account's keys but different Fog settings, a service that uses Fog
+  // would not find the outputs paid to that address.
   const isOwn = (txOut: TxOut, to: PublicAddress) => {
     const own = openOwnOutput(spender, txOut);
     return own !== undefined && addressesEqual(own.recipient, to);

@@ -3,8 +3,8 @@ import { systemRandom } from "@mobilecoin-ts/curve";
 import { type Tx, txHash } from "@mobilecoin-ts/transaction";
 
 /**
- * Generates an idempotency key for a request that has none. The SDK recognizes this key format, and never reports an
- * error that would prompt the caller to pay a second time.
+ * Generates an idempotency key for a request that does not specify one. The SDK recognizes keys in this format. For
+ * such a key, it never reports an error that would prompt the caller to pay a second time.
  */
 export function generatedKey(): string {
   return `generated-${bytesToHex(systemRandom(16))}`;

@@ -8,9 +8,11 @@ import { findTxo } from "../find-txo.ts";
 import { isKeyOfTransaction, keyOfTransaction } from "./payment-ids.ts";
 
 export interface Submission extends Pick<FinishedTransaction, "tx" | "payees"> {
-  /** The paying account. Defaults to the one that built the transaction or owns its inputs. */
+  /**
+   * The id of the paying account. Defaults to the account that built the transaction or owns the transaction's inputs.
+   */
   readonly accountId?: string | undefined;
-  /** If it is set, the transaction must have been built under this key. */
+  /** The expected idempotency key. If set, the transaction must have been built with this key. */
   readonly idempotencyKey?: string | undefined;
   readonly comment?: string | undefined;
 }
@@ -25,8 +27,9 @@ const ALREADY_LANDED: ReadonlySet<string> = new Set([
 ]);
 
 /**
- * Submits a signed transaction that a caller supplies, wherever it was built, and returns its log. Returns undefined if it
- * belongs to none of the accounts: it is then relayed to a node and not tracked.
+ * Submits a caller-supplied signed transaction, regardless of where it was built, and returns its log. If the
+ * transaction does not belong to any of the accounts, it is relayed to a node without being tracked, and the result is
+ * undefined.
  *
  * @throws WalletServiceError `InvalidArgument`, and any error from `ServiceAccount.submit`.
  */
@@ -46,7 +49,7 @@ export async function submitTransaction(
   const accountId = submission.accountId ?? payer;
   if (accountId === undefined) return relay(engine, tx);
   const account = engine.account(accountId);
-  // A view-only account does not recognize its inputs before it has their key images.
+  // A view-only account cannot recognize its own inputs until their key images have been imported.
   if (payer === undefined ? account.kind === "full" && !isBehind(engine, accountId) : payer !== accountId) {
     throw new WalletServiceError("InvalidArgument", "the transaction does not spend funds of account_id");
   }
@@ -55,14 +58,17 @@ export async function submitTransaction(
   return account.submit(log.id, comment === undefined ? {} : { comment });
 }
 
-/** Finds a log by the transaction itself, because a caller's description of it cannot be trusted. */
+/**
+ * Finds a transaction's log using only the transaction's contents, because the details that a caller supplies cannot be
+ * trusted.
+ */
 function findLog(engine: WalletEngine, tx: Tx): TransactionLog | undefined {
   const idempotencyKey = keyOfTransaction(tx);
   const [registered] = engine.accounts.flatMap(({ id }) =>
     engine.transactionLogs({ accountId: id, idempotencyKey }),
   );
   if (registered !== undefined) return registered;
-  // The id of any other log is the public key of one of its outputs.
+  // If the transaction was not registered, its log id is the public key of one of its outputs.
   for (const { publicKey } of tx.prefix.outputs) {
     try {
       const log = engine.transactionLog(bytesToHex(publicKey));

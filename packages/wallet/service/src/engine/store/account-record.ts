@@ -15,12 +15,15 @@ export type AccountKeys = AccountKey | ViewAccountKey;
 /** The stored record of an account. */
 export interface AccountRecord {
   readonly name: string;
-  /** Exactly one of `accountKey` and `viewAccountKey` is set. `keysOf` decodes it. */
+  /**
+   * The encoded account key. Exactly one of `accountKey` and `viewAccountKey` is set, and `keysOf` decodes whichever is
+   * present.
+   */
   readonly accountKey: Uint8Array | undefined;
   readonly viewAccountKey: Uint8Array | undefined;
   /** The mnemonic from which the keys were derived, if it is known. */
   readonly mnemonic: string | undefined;
-  /** 32 bytes. */
+  /** The account's 32-byte root entropy, if any. */
   readonly rootEntropy: Uint8Array | undefined;
   readonly mainAddress: PublicAddress;
   readonly firstBlockIndex: bigint;
@@ -31,7 +34,10 @@ export interface AccountRecord {
   readonly isResyncing: boolean;
   /** Whether the account has caught up with the ledger since it was added or last rescanned. */
   readonly isInStep: boolean;
-  /** Whether the keys existed before the account was added, so that it may have funds before its first block. */
+  /**
+   * Whether the keys existed before the account was added. If so, the account may have received funds before its first
+   * block.
+   */
   readonly isImported: boolean;
 }
 
@@ -50,7 +56,7 @@ export const accountRecordCodec: Codec<AccountRecord> = message("Account", {
   isImported: f.bool(12),
 });
 
-/** @throws WireError */
+/** Decodes the keys in an account record. @throws WireError */
 export function keysOf({ accountKey, viewAccountKey }: AccountRecord): AccountKeys {
   return accountKey === undefined
     ? decodeViewAccountKey(viewAccountKey ?? new Uint8Array(0))

@@ -13,7 +13,10 @@ const KEY_LENGTH = 32;
 const SALT_LENGTH = 32;
 const NONCE_LENGTH = 12;
 
-/** The base-2 logarithm of the scrypt cost. Each guess takes half a second and 128 MiB. */
+/**
+ * The base-2 logarithm of the scrypt cost. At this cost, each passphrase guess takes half a second and 128 MiB of
+ * memory.
+ */
 const COST_LOG2 = 17;
 
 /**

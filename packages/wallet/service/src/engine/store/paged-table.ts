@@ -9,7 +9,7 @@ const PAGE_SIZE = 64;
 /** The number of pages that are read concurrently. */
 const READ_AHEAD = 32;
 
-/** The page format version. It changes when older releases can no longer read the pages. */
+/** The page format version. It changes whenever the format changes in a way that older releases cannot read. */
 const VERSION = 1;
 
 interface Page<T> {

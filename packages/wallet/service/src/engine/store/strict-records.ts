@@ -2,12 +2,12 @@ import { SealedStore, type Store } from "@mobilecoin-ts/sdk";
 import { WalletServiceError } from "../error.ts";
 import type { EngineRecords } from "./paged-table.ts";
 
-/** Extracts the original name of a damaged record that `SealedStore` has quarantined. */
+/** Matches the name of a damaged record that `SealedStore` has quarantined, and captures the record's original name. */
 const QUARANTINED_NAME = /^damaged-(.+)-[0-9a-f]{16}$/;
 
 /**
- * The engine's own records, such as account keys. They cannot be rebuilt, so a damaged record is never treated as
- * absent: it is left in place, and reading it throws.
+ * Stores the engine's own records, such as account keys. These records cannot be rebuilt, so a damaged record is never
+ * treated as missing. Instead, it is left in place, and reading it throws an error.
  */
 export class StrictRecords implements EngineRecords {
   readonly #store: Store;

@@ -12,7 +12,7 @@ export interface Deposit {
   readonly comment: string;
   readonly amount: Amount;
   readonly blockIndex: BlockIndex;
-  /** Unix seconds, if the ledger has a timestamp for the block. */
+  /** When the deposit was received, in Unix seconds, if the ledger has a timestamp for the block. */
   readonly receivedAt: bigint | undefined;
   /** The output's 32-byte public key, which is unique in the ledger. */
   readonly publicKey: Uint8Array;

@@ -6,37 +6,42 @@ import type { Txo } from "./txos.ts";
 
 export interface ServiceOrder {
   readonly payees: readonly { readonly to: PublicAddress; readonly amount: Amount }[];
-  /** Identifies the payment, which is made at most once. Defaults to a random key. */
+  /** The key that identifies the payment. At most one payment is made per key. Defaults to a random key. */
   readonly idempotencyKey?: string;
   /** The ids of the exact outputs to spend. */
   readonly inputs?: readonly string[];
-  /** Spends only outputs of this subaddress, and returns the change to it. */
+  /** The subaddress to spend from. Only its outputs are used as inputs, and it receives the change. */
   readonly spendSubaddress?: bigint;
   /** Overrides the subaddress that receives the change. */
   readonly changeSubaddress?: bigint;
-  /** Defaults to the network's minimum fee in the payment's token. */
+  /** The transaction fee. Defaults to the network's minimum fee in the payment's token. */
   readonly fee?: Amount;
   /** The first block that can no longer contain the transaction. Defaults to 50 blocks ahead. */
   readonly tombstoneBlock?: BlockIndex;
-  /** Excludes outputs that are worth more than this, in smallest units, from coin selection. */
+  /** The maximum value of an input, in smallest units. Coin selection skips outputs that are worth more. */
   readonly maxSpendableValue?: bigint;
   readonly memo?: OrderMemo;
   readonly comment?: string;
   /** Whether the payee is a new gift code, whose address differs in every request. */
   readonly isGift?: boolean;
-  /** Makes `build` leave the transaction unsigned although the account has a spend key. */
+  /** Whether `build` should leave the transaction unsigned even if the account has a spend key. */
   readonly isUnsigned?: boolean;
   readonly authorize?: Authorize;
 }
 
-/** Everything that a transaction takes out of its account. Outputs that the account can spend are not included. */
+/**
+ * All funds that a transaction moves out of the paying account. Outputs that the account can spend are not included.
+ */
 export interface Outflow {
-  /** `to` is undefined for value whose destination is unknown. */
+  /** The amounts paid and their recipients. `to` is undefined if an amount's destination is unknown. */
   readonly payees: readonly { readonly to: PublicAddress | undefined; readonly amount: Amount }[];
   readonly fee: Amount;
 }
 
-/** Called for each transaction before it is stored or sent. The callback rejects the transaction by throwing. */
+/**
+ * A callback that runs for each transaction before the transaction is stored or sent. It rejects the transaction by
+ * throwing.
+ */
 export type Authorize = (outflow: Outflow) => Promise<void>;
 
 /** A signed transaction that did not come from `ServiceAccount.build`. */
@@ -45,7 +50,7 @@ export interface FinishedTransaction
   readonly tx: Tx;
   /** The outputs that are not change. */
   readonly payees: readonly Omit<BuiltOutput, "sharedSecret">[];
-  /** `service` means that this process built the transaction, so `payees` is known to be true. */
+  /** Who built the transaction. `service` means that this process built it, so `payees` is known to be accurate. */
   readonly origin: "service" | "caller";
 }
 
@@ -54,7 +59,7 @@ export interface ClaimOptions {
   readonly subaddress?: bigint;
 }
 
-/** The memos of a payment's outputs. Defaults to `history`. */
+/** Specifies the memos to attach to a payment's outputs. Defaults to `history`. */
 export type OrderMemo =
   | {
       readonly kind: "history";
@@ -64,7 +69,10 @@ export type OrderMemo =
       readonly senderSubaddress?: bigint;
     }
   | { readonly kind: "none" }
-  /** The memo has 64 bytes for the party that redeems the burn. Every payee must be the burn address. */
+  /**
+   * A burn memo, which carries 64 bytes of data for the party that redeems the burn. Every payee must be the burn
+   * address.
+   */
   | { readonly kind: "burn"; readonly redemptionMemo: Uint8Array };
 
 export interface SubmitOptions {
@@ -74,7 +82,10 @@ export interface SubmitOptions {
 
 export interface BuiltTransaction {
   readonly log: TransactionLog;
-  /** Undefined if the transaction is unsigned, or if the payment was made elsewhere or before a restore. */
+  /**
+   * The signed transaction. Undefined if the transaction is not signed yet, or if the payment was made elsewhere or
+   * before a restore.
+   */
   readonly tx: Tx | undefined;
   /** The transaction to pass to a signer. Undefined once it is signed. */
   readonly unsigned: UnsignedTx | undefined;
@@ -88,9 +99,9 @@ export interface BuiltOutput {
   readonly txOut: TxOut;
   readonly amount: Amount;
   readonly recipient: PublicAddress;
-  /** 32 bytes. */
+  /** The output's 32-byte confirmation number. */
   readonly confirmationNumber: Uint8Array;
-  /** 32 bytes. It decrypts the amount and the memo. */
+  /** The 32-byte shared secret that decrypts the output's amount and memo. */
   readonly sharedSecret: Uint8Array;
 }
 
@@ -99,7 +110,10 @@ export type TransactionStatus = "built" | "signed" | "pending" | "succeeded" | "
 export interface TransactionLog {
   readonly id: string;
   readonly accountId: string;
-  /** `failed` means that the transaction can never land. Retry with the same idempotency key. */
+  /**
+   * The transaction's status. `failed` means that the transaction can never enter the ledger. In that case, retry the
+   * payment with the same idempotency key.
+   */
   readonly status: TransactionStatus;
   readonly idempotencyKey: string;
   readonly inputs: readonly LoggedTxo[];
@@ -112,10 +126,13 @@ export interface TransactionLog {
   readonly submittedBlockIndex: BlockIndex | undefined;
   readonly tombstoneBlockIndex: BlockIndex | undefined;
   readonly finalizedBlockIndex: BlockIndex | undefined;
-  /** Milliseconds since the Unix epoch. */
+  /** When the log was created, in milliseconds since the Unix epoch. */
   readonly createdAt: number;
   readonly comment: string;
-  /** Set if the transaction landed without having been pending in this store, for example because the store is an older backup. */
+  /**
+   * Whether the transaction entered the ledger without ever being recorded as pending in this store. This can happen if
+   * the store was restored from an older backup.
+   */
   readonly isSubmittedElsewhere?: boolean | undefined;
 }
 
@@ -125,17 +142,17 @@ export interface LoggedTxo {
 }
 
 export interface LoggedOutput extends LoggedTxo {
-  /** 32 bytes. */
+  /** The output's 32-byte public key. */
   readonly publicKey: Uint8Array;
   readonly recipient: PublicAddress;
-  /** 32 bytes. */
+  /** The output's 32-byte confirmation number. */
   readonly confirmationNumber: Uint8Array;
 }
 
 export interface LogFilter extends Page {
   readonly accountId?: string;
   readonly status?: TransactionStatus;
-  /** An account has one log per key, which describes the latest attempt. */
+  /** Selects logs by idempotency key. An account has one log per key, and that log describes the latest attempt. */
   readonly idempotencyKey?: string;
   /** Inclusive bounds on `submittedBlockIndex`. */
   readonly minBlockIndex?: BlockIndex;

@@ -17,13 +17,16 @@ export interface SyncStatus {
   readonly state: SyncState;
   /** Whether `state` is `synced`. This is false for a moment after every new block. */
   readonly isSynced: boolean;
-  /** Whether the service should receive traffic. Unlike `isSynced`, this tolerates the few seconds that a new block takes. */
+  /**
+   * Whether the service is ready to receive traffic. Unlike `isSynced`, this stays true during the few seconds needed
+   * to process a new block.
+   */
   readonly isReady: boolean;
   readonly networkBlockCount: BlockCount;
-  /** The lowest block count of the ledger and all accounts. */
+  /** The lowest block count among the ledger and all accounts. */
   readonly syncedBlockCount: BlockCount;
   readonly blocksBehind: bigint;
-  /** How long the service has been waiting to reach a block that the network was seen to have. */
+  /** How long the service has been trying to catch up to a block that the network reported, in seconds. */
   readonly lagSeconds: number;
   /**
    * The ids of the stored non-Fog accounts, if the service has no ledger. Payments to these accounts are not detected.

@@ -17,21 +17,21 @@ export interface Txo {
   readonly status: TxoStatus;
   readonly amount: Amount;
   readonly txOut: TxOut;
-  /** The receiving account. Undefined for outputs sent to others. */
+  /** The id of the receiving account. Undefined for outputs sent to others. */
   readonly accountId: string | undefined;
-  /** Undefined for orphaned outputs and for outputs sent to others. */
+  /** The index of the receiving subaddress. Undefined for orphaned outputs and for outputs sent to others. */
   readonly subaddressIndex: bigint | undefined;
-  /** 32 bytes, if it is known. */
+  /** The output's 32-byte key image, if it is known. */
   readonly keyImage: Uint8Array | undefined;
   readonly receivedBlockIndex: BlockIndex | undefined;
   readonly spentBlockIndex: BlockIndex | undefined;
-  /** Unix seconds, if the ledger has a timestamp for the block. */
+  /** When the output was received, in Unix seconds, if the ledger has a timestamp for the block. */
   readonly receivedAt: bigint | undefined;
-  /** 32 bytes. Defined only for outputs that one of the service's accounts created. */
+  /** The 32-byte confirmation number. Defined only for outputs that one of the service's accounts created. */
   readonly confirmationNumber: Uint8Array | undefined;
-  /** 32 bytes. Undefined for outputs sent to others. */
+  /** The 32-byte shared secret. Undefined for outputs sent to others. */
   readonly sharedSecret: Uint8Array | undefined;
-  /** Undefined if the output has no memo that can be trusted. */
+  /** The output's memo, or undefined if the output has no memo that can be trusted. */
   readonly memo: Memo | undefined;
 }
 
