@@ -257,8 +257,8 @@ const COMMAND_GROUPS: readonly CommandGroup[] = [
 ];
 
 /**
- * Builds the `mobilecoin` program. Only the command that `words` selects is fully loaded. The others get just their
- * line in the command list.
+ * Builds the `mobilecoin` program. Only the command that `words` selects is fully loaded. The other commands are only
+ * added to the command list in the help text.
  */
 export async function buildProgram(words: readonly string[], context: CommandContext): Promise<Command> {
   const program = new Command("mobilecoin")
@@ -292,8 +292,8 @@ export async function buildProgram(words: readonly string[], context: CommandCon
 }
 
 /**
- * Runs one command line. Help and version output count as success. Usage errors are already printed and only set the
- * exit code.
+ * Runs one command line. Printing the help text or the version counts as success. A usage error only sets the exit
+ * code, because the parser has already printed it.
  */
 export async function runWords(words: readonly string[], context: CommandContext): Promise<void> {
   try {

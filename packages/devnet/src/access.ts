@@ -1,4 +1,5 @@
-// The client side of a network, for wallets. It loads in half the time of the code that runs a network.
+// The client-side entry point, which wallets use to access a network. It loads in half the time that the code for
+// running a network takes.
 export { connectDevnet, type DevnetConnection, newestLedgerFolder } from "./connect-devnet.ts";
 export {
   DEVNET_ACCOUNT_COUNT,

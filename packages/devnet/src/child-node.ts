@@ -8,8 +8,8 @@ import type { NodeHost, NodeReply, NodeRequest, NodeStatus } from "./node-host.t
 import type { NetworkPlan, NodePlan } from "./plan-types.ts";
 
 /**
- * The node startup timeout, in milliseconds. It is generous because a failing node reports its error and the machine
- * may be busy.
+ * The node startup timeout, in milliseconds. It is long because the machine may be busy. A node that fails reports its
+ * error without waiting for the timeout.
  */
 const START_TIMEOUT_MS = 180_000;
 
@@ -25,8 +25,8 @@ function nodeFlags(nodes: number): string[] {
 }
 
 /**
- * Memory limits for the C allocator: threads share a few arenas, and allocations above 128 KiB always go back to the
- * system as soon as they are freed.
+ * Environment variables that limit the C allocator's memory use. Threads share a few arenas, and allocations above 128
+ * KiB are always returned to the system as soon as they are freed.
  */
 const NODE_ENVIRONMENT = {
   MALLOC_ARENA_MAX: "2",
@@ -97,7 +97,7 @@ export class ChildNode implements NodeHost {
     try {
       await host.#ready(node);
     } catch (error) {
-      // Stop gracefully, because the node may still be logging the cause.
+      // Stop the node gracefully, because it may still be logging the cause of the failure.
       await host.stop();
       throw error;
     }

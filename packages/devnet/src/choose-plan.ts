@@ -17,8 +17,8 @@ export interface PlanOptions {
 }
 
 /**
- * Returns the plan of the network in a data directory, creating it on first use and applying the requested block
- * version.
+ * Returns the plan of the network in a data directory, with the requested block version applied. Creates the plan on
+ * first use.
  *
  * @throws DevnetError `UnknownTopology`, `TopologyDiffers` or `BlockVersionLowered`.
  */

@@ -6,7 +6,7 @@ import type { Controlled } from "./control-app.ts";
 /** Lets other local processes that know the token inspect a running network and inject faults. */
 export class ControlServer {
   readonly #server: HttpServer;
-  /** 64 hex digits that every caller must send. */
+  /** The bearer token that every caller must send, as 64 hex digits. */
   readonly token: string;
 
   private constructor(server: HttpServer, token: string) {
@@ -16,7 +16,7 @@ export class ControlServer {
 
   /** Listens on a free port of the loopback interface. */
   static async listen(controlled: Controlled): Promise<ControlServer> {
-    // Loaded here so that nodes and commands that only use a network do not wait for Hono and zod.
+    // Import lazily, so that nodes and commands that only use a network do not have to load Hono and zod.
     const { startHttpServer } = await import("@mobilecoin-ts/service/http");
     const { controlApp } = await import("./control-app.ts");
     const token = bytesToHex(systemRandom(32));

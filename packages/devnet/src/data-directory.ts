@@ -5,7 +5,10 @@ import { DevnetError } from "./error.ts";
 import { isNetworkFile } from "./network-file.ts";
 import { isNodeFile } from "./node-file.ts";
 
-/** Returns the directory of the development root, which anchors all attestation evidence of a local network. */
+/**
+ * Returns the directory of the development root, which is the trust anchor for all of a local network's attestation
+ * evidence.
+ */
 export function authorityFolder(dataDir: string): string {
   return join(dataDir, "attestation");
 }
@@ -47,7 +50,8 @@ const CLUTTER: ReadonlySet<string> = new Set([
 ]);
 
 /**
- * Files allowed in a data directory without a network: accounts created earlier, and files that `removeNetwork` keeps.
+ * The files that a data directory may contain even if it has no network. These are previously created accounts and the
+ * files that `removeNetwork` keeps.
  */
 const ALLOWED_WITHOUT_NETWORK: ReadonlyMap<string, RegExp> = new Map([
   ["accounts", /\.(?:json|subaddresses)$/i],
@@ -66,8 +70,8 @@ const MAX_NAMES = 3;
  */
 export function requireDevnetFolder(dataDir: string): void {
   if (!existsSync(dataDir) || existsSync(join(dataDir, MARK_FILE))) return;
-  // Networks from the first release have no marker file. If such a network was killed at startup, only `node.json`
-  // remains.
+  // Networks created by the first release have no marker file. If such a network was killed during startup, its
+  // directory contains only `node.json`.
   if (isNodeFile(dataDir) || isNetworkFile(dataDir)) return;
   const foreign = namesIn(dataDir).filter((name) => !isOurs(dataDir, name));
   if (foreign.length === 0) return;
@@ -113,7 +117,7 @@ const REASONS: Readonly<Record<string, string>> = {
 };
 
 /**
- * Runs `use`, which works on a data directory, and returns its result.
+ * Runs `use`, an operation on a data directory, and returns its result.
  *
  * @throws DevnetError `FolderUnusable` with the reason if a file system operation fails. Other errors are rethrown.
  */
@@ -123,7 +127,7 @@ export async function usingFolder<T>(dataDir: string, use: () => Promise<T>): Pr
   } catch (cause) {
     const code = cause instanceof Error && "code" in cause ? String(cause.code) : "";
     const reason = REASONS[code];
-    // Port and process errors use the same codes but have no path.
+    // Port and process errors have the same codes as file system errors, but they have no `path`.
     if (reason === undefined || !(cause instanceof Error && "path" in cause)) throw cause;
     throw new DevnetError(
       "FolderUnusable",

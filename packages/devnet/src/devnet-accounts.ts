@@ -11,8 +11,8 @@ export const DEVNET_TEST_PHRASE =
   "abandon abandon abandon abandon abandon abandon abandon abandon abandon abandon abandon art";
 
 /**
- * The view private key of the fee recipient, which is the same as the reference's. The reference's tests publish this
- * key. The devnet cannot spend the fees.
+ * The fee recipient's view private key. It is the same key that the reference implementation publishes in its tests.
+ * The devnet cannot spend the fees.
  */
 export const DEVNET_FEE_VIEW_KEY = Scalar.fromBytes(
   hexToBytes("159863fb8c02329a02abbc3ca3f3ccc3f14ecc55ca34faf2d7f7af3b79b96f08"),

@@ -10,7 +10,10 @@ import type { NetworkPlan } from "./plan-types.ts";
 /** The number of outputs per funded account in the origin block, enough for rings and concurrent payments. */
 export const OUTPUTS_PER_ACCOUNT = 16;
 
-/** Creates each missing node ledger with the same origin block, which distributes all MOB among the funded accounts. */
+/**
+ * Creates a ledger for each node that does not have one. All ledgers get the same origin block, which distributes all
+ * MOB among the funded accounts.
+ */
 export async function writeOriginBlocks(plan: NetworkPlan): Promise<void> {
   const missing = plan.nodes.filter((node) => !existsSync(join(nodeLedgerFolder(node), "data.mdb")));
   if (missing.length === 0) return;
@@ -24,9 +27,10 @@ export async function writeOriginBlocks(plan: NetworkPlan): Promise<void> {
 }
 
 /**
- * Copies missing blocks from the longest ledger to every other node. A network can stop or crash when only the fastest
- * node has a block. The consensus state for that block is then lost, and the other nodes do not trust a single peer, so
- * the network would deadlock. A ledger that has forked from the longest one is left unchanged.
+ * Copies missing blocks from the longest ledger to the ledger of every other node. A network can stop or crash while
+ * only the fastest node has the latest block. The consensus state for that block is then lost, and the other nodes do
+ * not accept a block from a single peer, so the network would deadlock without this step. A ledger that has forked from
+ * the longest one is left unchanged.
  */
 export async function syncLedgers(plan: NetworkPlan): Promise<void> {
   const stores = plan.nodes.map((node) => LedgerStore.open(nodeLedgerFolder(node)));

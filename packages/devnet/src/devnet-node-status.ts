@@ -1,5 +1,5 @@
 import type { NodeStatus } from "./node-host.ts";
 import type { Standing } from "./standing.ts";
 
-/** A node's status and its quorum standing in the network. */
+/** A node's status, combined with its connectivity and quorum state. */
 export type DevnetNodeStatus = NodeStatus & Standing;

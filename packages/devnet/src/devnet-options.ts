@@ -6,7 +6,10 @@ export interface DevnetOptions {
   readonly topology?: string;
   /** The block version for new blocks. An existing network keeps its version unless a higher one is specified. */
   readonly blockVersion?: BlockVersion;
-  /** The root that anchors the enclaves' evidence from now on. Defaults to the root stored in the data directory. */
+  /**
+   * The attestation root to use for the enclaves' evidence from now on. Defaults to the root stored in the data
+   * directory.
+   */
   readonly simulationRoot?: DevelopmentAuthority;
   /**
    * Makes the consensus enclaves report the identity in this SIGSTRUCT (`.css`) from now on. Use it with prebuilt
@@ -38,10 +41,11 @@ export interface DevnetOptions {
    */
   readonly databaseUrl?: string;
   /**
-   * Whether a new network uses arbitrary free ports instead of the default ones, so that many can start concurrently.
+   * Whether a new network uses arbitrary free ports instead of the default ports. This lets many networks start
+   * concurrently.
    */
   readonly anyPorts?: boolean;
-  /** Called for likely mistakes in the configuration files, and if Fog is not ready at startup. */
+  /** Called with a warning if a configuration file contains a likely mistake, or if Fog is not ready at startup. */
   readonly onWarning?: (warning: string) => void;
   /** Called when a node or a Fog service stops unexpectedly. */
   readonly onNodeFailure?: (node: string, error: unknown) => void;

@@ -37,8 +37,8 @@ import { openWalletService } from "./wallet-service.ts";
 const START_ATTEMPTS = 3;
 
 /**
- * A local network: validators with simulated enclaves and one ledger each, plus a control server for other local
- * processes.
+ * A local network. It consists of validators, each with a simulated enclave and its own ledger, and a control server
+ * that other local processes can call.
  */
 export class Devnet implements AsyncDisposable {
   readonly ledger: NetworkAccess;
@@ -48,8 +48,8 @@ export class Devnet implements AsyncDisposable {
   readonly faucet: Faucet | undefined;
   readonly #nodes: RunningNodes;
   /**
-   * The nodes, the directory lock and the control server. The server closes last, because other processes do not claim
-   * the directory as long as the server responds.
+   * The resources to dispose of: the nodes, the directory lock and the control server. The server closes last, because
+   * other processes do not claim the directory as long as the server responds.
    */
   readonly #parts: AsyncDisposableStack;
   #plan: NetworkPlan;
@@ -84,7 +84,8 @@ export class Devnet implements AsyncDisposable {
         try {
           return await Devnet.#start(dataDir, options);
         } catch (error) {
-          // Networks that start at the same time can choose the same port. The next attempt moves to a free one.
+          // Networks that start at the same time can choose the same port. In that case, the next attempt uses a free
+          // port.
           const isRace = isPortTaken(error) && !(error instanceof DevnetError && error.code === "PortTaken");
           if (!isRace || attempt === START_ATTEMPTS) throw error;
         }
@@ -162,7 +163,7 @@ export class Devnet implements AsyncDisposable {
     return this.plan.dataDir;
   }
 
-  /** The ledger of the node that has the most blocks, for reading. */
+  /** The ledger of the node that has the most blocks. Use it only for reading. */
   get store(): LedgerStore {
     return this.ledger.store;
   }
@@ -233,7 +234,7 @@ export class Devnet implements AsyncDisposable {
     await this.#applyCutOff();
   }
 
-  /** Adds faults to all nodes, including those started later, until `heal` is called. */
+  /** Injects faults into all nodes, including nodes that start later. The faults stay active until `heal` is called. */
   failNodes(faults: NodeFaults): Promise<void> {
     return this.#putNodeFaults({ ...this.#nodeFaults, ...faults });
   }

@@ -22,12 +22,15 @@ export function jsonApp(routes: string): HttpApp {
     });
 }
 
-/** Reads the body regardless of its content type, because curl labels everything as a form. @throws HttpError */
+/**
+ * Reads a request body regardless of its content type, because curl labels every body as form data by default. @throws
+ * HttpError
+ */
 export function readBody(c: HttpContext): Promise<string> {
   return readText(c.env.incoming, MAX_BODY_BYTES);
 }
 
-/** @throws HttpError `InvalidJson` */
+/** Parses a request body as JSON. @throws HttpError `InvalidJson` */
 export function parseBody(body: string): unknown {
   return plainJson(parseJsonDocument(body));
 }

@@ -94,7 +94,7 @@ export class NetworkAccess extends StoreAccess implements AsyncDisposable {
     return new NetworkAccess(plan, root, nodes, preferred);
   }
 
-  /** The ledger that has the most blocks, for reading. */
+  /** The ledger that has the most blocks. Use it only for reading. */
   get store(): LedgerStore {
     if (this.#isClosed) throw new SdkError("NodeUnavailable", "the connection to the network was closed");
     return this.#nodes
@@ -102,7 +102,7 @@ export class NetworkAccess extends StoreAccess implements AsyncDisposable {
       .reduce((longest, store) => (store.blockCount() > longest.blockCount() ? store : longest));
   }
 
-  /** The ledgers of all nodes, for reading, in the order of the plan. */
+  /** The ledgers of all nodes, in the order in which the network plan lists the nodes. Use them only for reading. */
   get stores(): readonly LedgerStore[] {
     return this.#nodes.map(({ store }) => store);
   }
@@ -113,8 +113,8 @@ export class NetworkAccess extends StoreAccess implements AsyncDisposable {
   }
 
   /**
-   * Waits until every node has a block. A confirmed block is in the fastest node's ledger, but the others may lag. If a
-   * node is stopped, this waits until the signal aborts.
+   * Waits until every node has the specified block. A block counts as confirmed once it is in the fastest node's
+   * ledger, so the other nodes may not have it yet. If a node is stopped, this method waits until the signal aborts.
    */
   async heldByAll(blockIndex: bigint, signal: AbortSignal): Promise<void> {
     while (this.stores.some((store) => store.blockCount() <= blockIndex)) {
@@ -129,8 +129,8 @@ export class NetworkAccess extends StoreAccess implements AsyncDisposable {
   }
 
   /**
-   * Proposes a transaction using `ConsensusNodes.propose`. After a rejection, `networkState` returns the rejecting
-   * node's rules.
+   * Proposes a transaction using `ConsensusNodes.propose`. If a node rejects the transaction, later calls to
+   * `networkState` return that node's rules.
    */
   async propose(tx: Tx, options?: ProposeOptions): Promise<ProposeOutcome> {
     const outcome = await this.#consensus.propose(tx, options);
@@ -152,7 +152,7 @@ export class NetworkAccess extends StoreAccess implements AsyncDisposable {
     return this.#reports.resolverFor(addresses, tombstoneBlock);
   }
 
-  /** Refreshes the fees and block version, which may have changed since this access was opened. */
+  /** Refreshes the fees and block version, which may have changed since this instance was opened. */
   async #learnRules(): Promise<void> {
     try {
       this.#rules = await this.#consensus.lastBlockInfo();

@@ -18,13 +18,13 @@ export type NetworkCommand =
   | { readonly command: "fail-nodes"; readonly faults: NodeFaults }
   /** Injects a fault into Fog. */
   | { readonly command: "fail-fog"; readonly fault: FogFault }
-  /** Rotates the ingress key that Fog hints are encrypted to. */
+  /** Rotates the ingress key, which senders use to encrypt Fog hints. */
   | { readonly command: "rotate-fog-key" }
   /** Restarts the nodes with new rules. */
   | { readonly command: "change-rules"; readonly rules: NetworkRules }
   /** Pays from the faucet. `to` is a printable code, and `amount` is in the token's smallest unit. */
   | { readonly command: "pay"; readonly to: string; readonly amount: bigint; readonly tokenId: bigint }
-  /** Creates a block that affects no other account. */
+  /** Creates a block without affecting any account other than the faucet's. */
   | { readonly command: "make-block" }
   /** Reconnects all nodes and clears every node and Fog fault. */
   | { readonly command: "heal" };

@@ -26,7 +26,10 @@ import { topologyOf } from "./topology.ts";
 /** The chain id of a local network, so that `main` and `test` clients do not mistake it for their own network. */
 export const DEVNET_CHAIN_ID = "local";
 
-/** The version of the data directory's layout. Directories that specify none have version 1 (docs/stored-data.md). */
+/**
+ * The version of the data directory's layout. A directory that does not specify a version has version 1
+ * (docs/stored-data.md).
+ */
 const FORMAT_VERSION = 1;
 
 const formatVersionField = ["format_version", withDefault(u32, () => 1)] as const;

@@ -14,7 +14,7 @@ import { replaceFile } from "./replace-file.ts";
 import { settleTokens } from "./tokens-file.ts";
 import { topologyOf } from "./topology.ts";
 
-/** The ports of node 0, matching the reference's local network. Node `i` adds `i` to each. */
+/** The ports of node 0, which match the reference's local network. Node `i` uses these port numbers plus `i`. */
 const FIRST_PORTS = { client: 3200, peer: 3300, admin: 3400 } as const;
 
 /** Returns a node's ledger directory. */
@@ -56,12 +56,12 @@ export function makeNetworkPlan(dataDir: string, topology: string, blockVersion:
   return storeNetworkPlan({ dataDir, topology, blockVersion, services: undefined }, nodes);
 }
 
-/** Stores and returns the plan with Fog enabled at the given URLs. */
+/** Enables Fog in a plan, using the given service URLs. Stores and returns the updated plan. */
 export function withServices(plan: NetworkPlan, services: ServiceUrls): NetworkPlan {
   return storeNetworkPlan({ ...plan, services }, plan.nodes);
 }
 
-/** Stores and returns the plan with a new block version. */
+/** Changes a plan's block version. Stores and returns the updated plan. */
 export function withBlockVersion(plan: NetworkPlan, blockVersion: BlockVersion): NetworkPlan {
   settleTokens(plan.dataDir, plan.blockVersion, blockVersion);
   return storeNetworkPlan({ ...plan, blockVersion }, plan.nodes);

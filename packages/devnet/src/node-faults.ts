@@ -44,7 +44,8 @@ export function faultInterceptor(faults: () => NodeFaults, blockCount: () => big
         errMsg: refusal === undefined ? "" : "rejected by a fault injected into the local network",
         blockCount: blockCount(),
       });
-      // The enclave never sees this message, so the next call finds the session out of sync and opens a new one.
+      // The enclave never sees the intercepted request, so the next call finds the session out of sync and opens a new
+      // session.
       return { stream: false, service, method, header: new Headers(), trailer: new Headers(), message };
     }
     const answer = await next(request);

@@ -36,7 +36,7 @@ export function removeNodeFile(dataDir: string): void {
   rmSync(path(dataDir), { force: true });
 }
 
-/** Returns the node running in a data directory, or undefined if there is none. */
+/** Returns the node file of the network that is running in a data directory, or undefined if no network is running. */
 export async function findNode(dataDir: string): Promise<NodeFile | undefined> {
   const file = readNodeFile(dataDir);
   return file !== undefined && (await answers(file)) ? file : undefined;
@@ -65,8 +65,9 @@ export async function requireFree(dataDir: string): Promise<void> {
 }
 
 /**
- * Returns whether the node is listening on the recorded port, since a dead node's process id may have been reused. A
- * server that accepts the connection but times out is assumed to be the node.
+ * Returns whether the node is listening on the recorded port. Checking the process id is not enough, because the id may
+ * have been reused after the node died. If a server accepts the connection but the request times out, it is assumed to
+ * be the node.
  */
 async function answers({ port, token }: NodeFile): Promise<boolean> {
   try {

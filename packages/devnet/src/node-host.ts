@@ -10,17 +10,19 @@ export interface NodeStatus {
   readonly blockCount: BlockCount | undefined;
   /** The id of the latest block, as 64 hex digits. */
   readonly lastBlockId: string | undefined;
-  /** The number of peers with an attested connection, and the number that the node dials. */
+  /** The number of peers with an attested connection, and the number of peers that the node tries to connect to. */
   readonly peers: { readonly connected: number; readonly dialled: number } | undefined;
   /** The number of cached transactions. `pendingValues` is the number of values waiting for a block. */
   readonly cachedTxs: number | undefined;
   readonly pendingValues: number | undefined;
-  /** The last slot externalized since startup. Fetched blocks do not count. */
+  /** The last slot that the node has externalized since startup. Blocks that it fetched to catch up do not count. */
   readonly lastSlot: bigint | undefined;
   /** The node's latest SCP phase in the current slot. */
   readonly phase: string | undefined;
   readonly behind: boolean | undefined;
-  /** The CPU time of the node's process in milliseconds, or undefined if it shares a process. */
+  /**
+   * The CPU time used by the node's process, in milliseconds, or undefined if the node does not have its own process.
+   */
   readonly cpuMs: number | undefined;
 }
 

@@ -1,5 +1,5 @@
-// The entry point of a node's child process. It takes commands from the network's process and exits when that process
-// does.
+// The entry point of a node's child process. The child receives commands from the network's process and exits when that
+// process exits.
 import { compileEarly, usefulValidationThreads } from "@mobilecoin-ts/consensus/node";
 import { reasonOf } from "@mobilecoin-ts/runtime";
 import { readNetworkPlan } from "./network-file.ts";

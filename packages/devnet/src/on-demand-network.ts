@@ -18,25 +18,29 @@ import { NetworkAccess } from "./network-access.ts";
 import { readNetworkPlan } from "./network-file.ts";
 import { findNode } from "./node-file.ts";
 
-/** The polling interval and timeout while another process starts or stops the network, in milliseconds. */
+/**
+ * The polling interval and the timeout when waiting for another process to start or stop the network, in milliseconds.
+ */
 const PAUSE_MS = 200;
 const TIMEOUT_MS = 60_000;
 
-/** The number of retries against a network that appears to be up but is unreachable, as happens during shutdown. */
+/**
+ * The maximum number of retries if the network appears to be running but is unreachable, which happens during shutdown.
+ */
 const MAX_RETRIES = 3;
 
 /**
- * A network that may or may not be running. Reads go directly to its ledgers. Transactions go to the process that hosts
- * it; if there is none, the first proposal starts the network in this process.
+ * Provides access to a network that may or may not be running. Reads go directly to the ledgers. Transactions go to the
+ * process that hosts the network. If no process hosts it, the first proposal starts the network in this process.
  */
 export class OnDemandNetwork implements LedgerAccess {
   readonly scanThreads = nodeThreads();
   readonly #dataDir: string;
-  /** The ledger to read from. The promise is pending while it is being replaced. */
+  /** The ledger to read from. The promise is pending while the ledger is being replaced. */
   #ledger: Promise<NetworkAccess>;
   /** The network that this process runs. */
   #own: Devnet | undefined;
-  /** The control token of the network whose ledger is open, if another process runs that network. */
+  /** The network's control token, if another process is running the network whose ledger is open. */
   #foreign: string | undefined;
   #joining: Promise<NetworkAccess> | undefined;
 
@@ -88,13 +92,14 @@ export class OnDemandNetwork implements LedgerAccess {
   }
 
   async fogResolver(addresses: readonly PublicAddress[], tombstoneBlock: bigint): Promise<FogResolver> {
-    // The report server is part of the network, which the payment would start anyway.
+    // Resolving Fog keys requires the report server, so start the network if necessary. The payment would start it
+    // anyway.
     return (await this.#joined()).fogResolver(addresses, tombstoneBlock);
   }
 
   /**
-   * Proposes a transaction. Throws the same errors as `NetworkAccess.propose`, and reports a failure to start the
-   * network as one of those errors.
+   * Proposes a transaction. Throws the same errors as `NetworkAccess.propose`. A failure to start the network is also
+   * reported as one of those errors.
    */
   async propose(tx: Tx, options?: ProposeOptions): Promise<ProposeOutcome> {
     const end = performance.now() + TIMEOUT_MS;
@@ -113,7 +118,7 @@ export class OnDemandNetwork implements LedgerAccess {
     }
   }
 
-  /** Returns false while another process is starting or stopping the network, and after it has stopped. */
+  /** Returns whether the network is running. Returns false while another process is starting or stopping it. */
   async #isUp(): Promise<boolean> {
     try {
       return (await devnetStatus(this.#dataDir)).some(({ running }) => running);

@@ -1,15 +1,15 @@
 import { createServer, type Server } from "node:net";
 
 /**
- * The range to search for free ports. It lies below the ephemeral range (32768 and up), where an outgoing connection
- * could take a port between probing and listening.
+ * The port range to search for free ports. It is below the ephemeral range (32768 and up), because an outgoing
+ * connection could take an ephemeral port after it is probed but before a server listens on it.
  */
 const FIRST = 10_000;
 const COUNT = 22_000;
 
 const HOST = "127.0.0.1";
 
-/** Returns `count` distinct free ports. Each is held until all have been found. */
+/** Returns `count` distinct free ports. Each port is kept open until all of them have been found. */
 export async function freePorts(count: number): Promise<number[]> {
   const held = new Map<number, Server>();
   while (held.size < count) {

@@ -7,7 +7,7 @@ import { pause, systemClock } from "@mobilecoin-ts/runtime";
  */
 const PAUSE_MS = 200;
 
-/** The maximum delay after the first block of a burst, in milliseconds. */
+/** The maximum time by which publishing is delayed after the first block of a burst, in milliseconds. */
 const MAX_PAUSE_MS = 5_000;
 
 /** Publishes a ledger's new blocks to an archive directory, one export at a time. */
@@ -42,8 +42,8 @@ export class Publisher implements AsyncDisposable {
         this.#onError(error);
       }
     }
-    // Clear this synchronously after the last check, or the next block would not be published until another one
-    // arrives.
+    // Clear this field synchronously after the last check. Otherwise, a block that arrives in between would not be
+    // published until the following block arrives.
     this.#running = undefined;
   }
 

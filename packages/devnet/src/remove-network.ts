@@ -16,7 +16,7 @@ const NETWORK_FILES: readonly RegExp[] = [
   /^nodes\/[^/]+\/archive\/(?:merged-\d+\/)?(?:[0-9a-f]{2}\/){7}[0-9a-f]{16}\.pb(?:\.part)?$/,
 ];
 
-/** The subdirectories that contain those files. */
+/** The subdirectories that contain a network's configuration and state files. */
 const NETWORK_DIRECTORIES = ["explorer", "fog", "governors", "nodes", "wallet-service"];
 
 /**
@@ -40,7 +40,8 @@ export function removeNetwork(dataDir: string): Promise<readonly string[]> {
 }
 
 /**
- * Deletes the network's files in a directory, and the directory itself if that empties it. Returns the remaining files.
+ * Deletes the network's files from a directory, and then deletes the directory if it is empty. Returns the remaining
+ * files.
  */
 function clear(dataDir: string, folder: string): string[] {
   if (!existsSync(folder)) return [];

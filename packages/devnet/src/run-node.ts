@@ -32,7 +32,10 @@ import { readStatedEnclave } from "./trusted-enclave.ts";
 /** How long a node may lag before it fetches blocks, in milliseconds. It is short because all peers are local. */
 const BEHIND_GRACE_MS = 2_000;
 
-/** Allows any origin: nothing here has value, and apps under development can be served from anywhere. */
+/**
+ * The CORS policy that allows any origin. This is safe because nothing on a devnet has value, and apps under
+ * development can be served from anywhere.
+ */
 export const ANY_ORIGIN: CorsPolicy = { origins: "*" };
 
 /**
@@ -100,8 +103,8 @@ export async function runNode(
   };
   const validator = await startValidator(options).catch((error: unknown) => {
     if (!isSealedElsewhere(error)) throw error;
-    // A different enclave version sealed the key. Nothing on a devnet depends on a stable block-signing key, so replace
-    // it.
+    // The key was sealed by a different enclave version. Replace the key, because nothing on a devnet depends on a
+    // stable block-signing key.
     logger.warn("the enclave has changed: the node will sign blocks with a new key");
     rmSync(sealedKeyFile.path);
     return startValidator(options);

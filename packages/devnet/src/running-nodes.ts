@@ -29,7 +29,7 @@ export class RunningNodes {
   }
 
   /**
-   * Starts all nodes of a network, or none if one fails.
+   * Starts all nodes of a network. If any node fails to start, none is left running.
    *
    * @throws DevnetError `PortTaken` if port conflicts were the only failures, and otherwise `NodeFailed`.
    */

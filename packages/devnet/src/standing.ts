@@ -2,7 +2,7 @@ import type { PlannedNode } from "./topology.ts";
 
 /** A node's connectivity and quorum state, given which nodes are running and which are partitioned. */
 export interface Standing {
-  /** The number of dialed peers that the node can reach. */
+  /** The number of reachable peers, out of those that the node tries to connect to. */
   readonly reachablePeers: number;
   readonly dialledPeers: number;
   /** Whether the node has been deliberately partitioned from others. */
@@ -14,7 +14,7 @@ export interface Standing {
   readonly hasQuorum: boolean;
 }
 
-/** Returns the standing of each node, in plan order. */
+/** Returns the connectivity and quorum state of each node, in the order in which the network plan lists the nodes. */
 export function standingsOf(
   nodes: readonly PlannedNode[],
   runs: (name: string) => boolean,

@@ -7,8 +7,8 @@ import type { RunningNodes } from "./running-nodes.ts";
 const PORT_ATTEMPTS = 3;
 
 /**
- * Starts all nodes and returns the final plan. If a port is taken between probing and listening, the whole network
- * moves to other ports.
+ * Starts all nodes and returns the final plan. If another process takes a port after it is probed but before a node
+ * listens on it, the whole network moves to other ports.
  */
 export async function startNodes(nodes: RunningNodes, settled: NetworkPlan): Promise<NetworkPlan> {
   let plan = settled;

@@ -29,7 +29,7 @@ const MINTED_TOKEN_FEE = 1024n;
 
 const NEW_MOB_ENTRY = { token_id: 0, minimum_fee: Number(DEFAULT_MINIMUM_FEE) };
 
-/** Returns the path of the PEM key that governs and mints a token. */
+/** Returns the path of the PEM file with a token's governor key, which is also used to mint the token. */
 export function governorKeyFile(dataDir: string, tokenId: bigint): string {
   return join(dataDir, "governors", `token-${tokenId}.pem`);
 }
@@ -51,8 +51,8 @@ export function devnetConfig({ dataDir, blockVersion }: NetworkPlan): Blockchain
 }
 
 /**
- * Updates `tokens.json` to match the block version, so that every node interprets it the same way: below version 2,
- * blocks support only MOB (04 section 2.14.4). The file is otherwise left unchanged.
+ * Updates `tokens.json` to match the block version, so that every node interprets the file the same way. Below block
+ * version 2, blocks support only MOB (04 section 2.14.4). The file is otherwise left unchanged.
  *
  * @param before The network's previous block version.
  * @throws DevnetError `TokensDiffer` if the user added tokens that this block version does not support.
@@ -86,7 +86,7 @@ export function writeMinimumFee(dataDir: string, minimumFee: bigint): void {
   replaceFile(tokensFile(dataDir), `${JSON.stringify(tokens, undefined, 2)}\n`);
 }
 
-/** Returns the file's current MOB entry, including any user edits. */
+/** Returns the current MOB entry in `tokens.json`, including any user edits. */
 function mobEntry(dataDir: string): object {
   const { tokens } = JSON.parse(readTextFile(tokensFile(dataDir)));
   return tokens.find((entry: { readonly token_id: number }) => entry.token_id === 0);
@@ -94,7 +94,8 @@ function mobEntry(dataDir: string): object {
 
 function writeTokens(dataDir: string, mob: object, version: BlockVersion): void {
   const ids = supports(version, "maskedTokenId") ? MINTED_TOKENS : [];
-  // Create the keys for older block versions too, so that operators can sign transactions that such a network rejects.
+  // Create the keys even if the block version does not support minting, so that operators can sign transactions and see
+  // the network reject them.
   const keys = new Map(MINTED_TOKENS.map((tokenId) => [tokenId, governorOf(dataDir, tokenId)]));
   const governors = new Map(
     ids.map((tokenId) => [

@@ -65,8 +65,8 @@ function abc(): PlannedNode[] {
 }
 
 /**
- * Returns a ring in which each node trusts the next and dials both neighbors. It broadcasts to the previous one only if
- * `bothWays` is set.
+ * Returns a ring topology in which each node trusts the next node and connects to both neighbors. A node broadcasts to
+ * the previous node only if `bothWays` is set.
  */
 function ring(size: number, bothWays: boolean): PlannedNode[] {
   return Array.from({ length: size }, (_, i) => {

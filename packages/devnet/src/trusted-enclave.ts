@@ -27,8 +27,8 @@ function trustedIdentitiesFile(dataDir: string): string {
 }
 
 /**
- * Returns the path of the consensus enclave's SIGSTRUCT, which reference binaries use. It also sets the identity that
- * the network's enclaves report.
+ * Returns the path of the consensus enclave's SIGSTRUCT file. Reference binaries use this file, and it also determines
+ * the identity that the network's enclaves report.
  */
 export function sigStructFile(dataDir: string): string {
   return join(dataDir, "consensus-enclave.css");

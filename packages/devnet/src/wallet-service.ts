@@ -8,12 +8,12 @@ import { clientResponderId } from "./network-plan.ts";
 import type { NetworkPlan } from "./plan-types.ts";
 
 /**
- * The index of the service's funded account. The first two accounts fund the Fog accounts, and the last one funds the
- * faucet.
+ * The index of the funded account that the wallet service uses. The first two funded accounts supply the Fog accounts,
+ * and the last one supplies the faucet.
  */
 const ACCOUNT = 2;
 
-/** The wallet password, which is as public as the keys it protects. */
+/** The wallet password. It is not secret, because the keys that it protects are public too. */
 const PASSPHRASE = "devnet";
 
 /**

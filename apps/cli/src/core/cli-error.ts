@@ -15,7 +15,8 @@ export class CliError extends Error {
 }
 
 /**
- * The maximum number of lines in an error report. More lines would scroll the first and most useful ones out of view.
+ * The maximum number of lines in an error report. In a longer report, the first lines, which are the most useful, would
+ * scroll out of view.
  */
 const MAX_LINES = 24;
 
@@ -48,7 +49,7 @@ export function exitCodeOf(failure: unknown): number {
   return first instanceof CliError ? first.exitCode : 1;
 }
 
-/** Returns the original failure, unwrapping any errors that were thrown during cleanup. */
+/** Returns the original failure, stripping away any cleanup errors that wrap it. */
 function firstFailure(failure: unknown): unknown {
   return failure instanceof SuppressedError ? firstFailure(failure.suppressed) : failure;
 }
@@ -62,7 +63,7 @@ function collect(failure: unknown, indent: number, label: string, lines: Line[],
     return;
   }
   const message = messageOf(failure);
-  // A message may already include its cause, for readers who see only the message.
+  // Some errors repeat their cause in their own message, for callers that show only the message. Do not print it twice.
   const isAlreadyShown = message === "" || lines.some(({ text }) => text.includes(message));
   if (!isAlreadyShown) lines.push({ indent, text: `${label}${message}${codeOf(failure, message)}` });
   if (failure instanceof AggregateError) {

@@ -1,7 +1,8 @@
 import { userPath } from "../options/user-path.ts";
 
 /**
- * Returns the directory of the local network and its accounts: the option, `MOBILECOIN_DATA_DIR`, or `./devnet-data`.
+ * Returns the data directory, which holds the local network and its accounts. Uses the option if it is set, then
+ * `MOBILECOIN_DATA_DIR`, and finally `./devnet-data`.
  */
 export function dataDirOf(option: string | undefined): string {
   return userPath(option ?? (process.env.MOBILECOIN_DATA_DIR || "devnet-data"));

@@ -46,7 +46,8 @@ function readNetwork(terminal: Terminal, path: string): Network {
   const { network, expires, signers } = readNetworkFile(path);
   if (signers === undefined) return network;
   const keys = signers.map(bytesToHex).join(", ") || "no valid key";
-  // Only the description goes to standard output, so that it can be edited and signed again.
+  // Print the signers to standard error. Standard output contains only the description, so that it can be edited and
+  // signed again.
   terminal.err.write(`Signed by ${keys}; apps accept it until ${expires}.\n`);
   return network;
 }

@@ -14,18 +14,21 @@ import { basename, dirname, join } from "node:path";
 import type { Command } from "commander";
 import { CliError } from "../core/cli-error.ts";
 
-/** The maximum size of an existing file to inspect. A larger file cannot be earlier output of a command. */
+/**
+ * The size of the largest existing file that is inspected before being overwritten. A larger file cannot be the output
+ * of an earlier command.
+ */
 const MAX_RESULT_BYTES = 64n * 1024n * 1024n;
 
 /** The rule that decides which existing files a command may overwrite. */
 export interface OutputRule {
-  /** The files that the command reads, including secrets. They are never overwritten, under any name. */
+  /** The files that the command reads, including secrets. They are never overwritten, even through a different path. */
   readonly inputs?: readonly (string | undefined)[];
   /** The one input that the command may update in place. */
   readonly updates?: string;
   /**
-   * Returns whether the content is earlier output of the command that can be replaced without losing data. An exception
-   * is treated as false.
+   * Returns whether the content was written by an earlier run of the command and can be replaced without losing data.
+   * If this function throws, the result is treated as false.
    */
   readonly isOwn?: (content: Uint8Array) => boolean;
   /** Whether the user allows replacing any file. Present only for commands that have `--overwrite`. */
@@ -106,8 +109,8 @@ function isRenameForbidden(error: unknown): boolean {
 }
 
 /**
- * Returns a file's metadata, or undefined if the path is missing or inaccessible. The subsequent write reports the
- * reason.
+ * Returns a file's metadata, or undefined if the path is missing or inaccessible. If it is inaccessible, the write that
+ * follows reports the reason.
  */
 function statOf(path: string): BigIntStats | undefined {
   try {

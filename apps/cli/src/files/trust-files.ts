@@ -72,8 +72,8 @@ export function trustedFile(enclaves: readonly string[], { release, signer }: Tr
 }
 
 /**
- * Reads a SIGSTRUCT (`.css`) and returns an identity that matches every enclave with its signer and product, at its
- * version or later.
+ * Reads a SIGSTRUCT (`.css`) and returns a trusted identity. The identity matches any enclave that has the same signer
+ * and product as the SIGSTRUCT, and the same or a later version.
  *
  * @throws CliError
  */

@@ -4,7 +4,10 @@ import type { Closeable, Logger, MetricsRegistry } from "@mobilecoin-ts/service"
 import { archiveUrl } from "./archive-url.ts";
 import type { NetworkSourceOptions } from "./network-source.ts";
 
-/** Records in a watcher database who signed the blocks of each archive (03 section 2.13), until the result is closed. */
+/**
+ * Starts recording the signers of each archive's blocks in a watcher database (03 section 2.13). Close the returned
+ * object to stop.
+ */
 export function watchArchives(
   directory: string,
   { txSourceUrl, pollInterval }: Pick<NetworkSourceOptions, "txSourceUrl" | "pollInterval">,

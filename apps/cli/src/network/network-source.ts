@@ -18,7 +18,10 @@ import { userPath } from "../options/user-path.ts";
 import { openBlockSources } from "./block-sources.ts";
 
 export interface NetworkSourceOptions {
-  /** The wallet directory. A ledger that the service syncs itself is stored inside it unless `ledgerDb` is set. */
+  /**
+   * The wallet directory. If the service syncs its own ledger, the ledger is stored in this directory unless `ledgerDb`
+   * is set.
+   */
   readonly walletDb: string;
   readonly ledgerDb?: string;
   readonly txSourceUrl: readonly string[];
@@ -46,8 +49,8 @@ export async function networkNamed(name: string): Promise<Network> {
 }
 
 /**
- * Opens the first available block source: a ledger that the service syncs from archives, a ledger that another process
- * syncs, or Fog, which finds only payments to Fog accounts.
+ * Opens the first available block source. In order of preference, these are a ledger that the service syncs from
+ * archives, a ledger that another process syncs, and Fog. Fog finds only payments to Fog accounts.
  *
  * @throws CliError if none of these is configured
  */

@@ -9,12 +9,14 @@ export interface NodeConnection extends AsyncDisposable {
   readonly client: Pick<ConsensusNodeClient, "lastBlockInfo" | "propose">;
 }
 
-/** Opens a node connection. Commands take this as a parameter so that tests can run without a network. */
+/**
+ * A function that opens a node connection. Commands accept it as a parameter so that tests can run without a network.
+ */
 export type OpenNode = (uri: string, chainId: string) => NodeConnection;
 
 /**
- * Opens a connection that is established on the first call. Sends the URI's username and password as credentials, and
- * the chain id if it is not empty.
+ * Returns a node connection that connects on its first call. Calls send the URI's username and password as credentials.
+ * They also send the chain id, unless it is empty.
  */
 export const openNode: OpenNode = (text, chainId) => {
   const uri = readNodeUri(text);

@@ -15,7 +15,10 @@ const ASSUMED_FEES: ReadonlyMap<bigint, bigint> = new Map([
 export class OfflineLedger extends StoreAccess implements Closeable {
   readonly store: LedgerStore;
 
-  /** @param create Whether to create an empty ledger if the directory has none, which is enough to create accounts and addresses. */
+  /**
+   * @param create Whether to create an empty ledger if the directory has none. An empty ledger is sufficient for
+   * creating accounts and addresses.
+   */
   constructor(directory: string, { create = false } = {}) {
     super();
     try {
@@ -33,7 +36,7 @@ export class OfflineLedger extends StoreAccess implements Closeable {
   }
 
   async propose(): Promise<never> {
-    // Clients of full-service match on the first sentence.
+    // Clients of full-service depend on the exact wording of this message's first sentence.
     const message =
       "Cannot complete this action in offline mode. Submit the transaction through a service that runs without --offline.";
     throw new SdkError("NodeUnavailable", message, { data: { code: "unavailable", taken: "no" } });

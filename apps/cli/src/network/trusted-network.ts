@@ -11,8 +11,9 @@ export interface TrustedNetworkOptions {
 }
 
 /**
- * Returns `--network`, which replaces the trusted enclaves that are compiled into the reference programs. The option
- * does not read `MC_NETWORK`, because a consensus node in the same environment may use that variable for its peer file.
+ * Returns the `--network` option, which specifies the trusted enclaves. In the reference programs, these are compiled
+ * in. The option does not read `MC_NETWORK`, because a consensus node in the same environment may use that variable for
+ * its peer file.
  */
 export function networkOption(): Option {
   return new Option(
@@ -30,7 +31,10 @@ export async function trustedNetwork(options: TrustedNetworkOptions): Promise<Ne
   return withOverrides(await networkNamed(network), options);
 }
 
-/** Returns a network with the chain id, nodes and Fog ingest enclave that the options specify. @throws CliError for an invalid SIGSTRUCT. */
+/**
+ * Returns a copy of a network in which the options override the chain id, the nodes and the Fog ingest enclave. @throws
+ * CliError for an invalid SIGSTRUCT.
+ */
 export function withOverrides(known: Network, options: TrustedNetworkOptions): Network {
   const { chainId, peer = [], fogIngestEnclaveCss: css } = options;
   return {

@@ -30,7 +30,10 @@ export function allowFalseVariables(command: Command): void {
   for (const inner of command.commands) allowFalseVariables(inner);
 }
 
-/** Treats blank variables as unset, because container templates define every variable whether or not it has a value. */
+/**
+ * Treats blank environment variables as unset, because container templates define every variable whether or not it has
+ * a value.
+ */
 export function ignoreBlankVariables(command: Command, except: readonly string[]): void {
   for (const option of command.options) {
     const { envVar = "" } = option;
@@ -52,8 +55,8 @@ export class VariableArgument extends Argument {
 }
 
 /**
- * Returns a parser for a repeatable option whose values may be comma-separated lists. The name of an existing file or
- * directory is never split.
+ * Returns a parser for a repeatable option whose values may be comma-separated lists. A value is not split if it is the
+ * name of an existing file or directory.
  */
 export function collectList(parse: (text: string) => string = (text) => text) {
   return (text: string, before: readonly string[] = []): readonly string[] => {

@@ -33,8 +33,8 @@ export function allowOptionsBeforeSubcommand(tool: Command, ...flags: readonly s
 }
 
 /**
- * Rejects options that are passed twice with different values, for commands that move money. In other commands the last
- * value wins, so that scripts can override inherited options.
+ * Makes a command reject any option that is passed twice with different values. Use it for commands that move funds. In
+ * other commands, the last value wins, so that scripts can override inherited options.
  */
 export function rejectRepeatedOptions(command: Command): Command {
   for (const option of command.options) {

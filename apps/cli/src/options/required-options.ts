@@ -7,7 +7,7 @@ export function requireOptionIf(command: Command, flag: string, isRequired: () =
   conditions.set(command, { flag, isRequired });
 }
 
-/** Returns whether a command, as it has been configured, needs a value for an option. */
+/** Returns whether an option is required in the command's current configuration. */
 export function isRequired(command: Command, option: Option): boolean {
   const condition = conditions.get(command);
   return (

@@ -8,7 +8,9 @@ export function required(flags: string, description: string, env: string): Optio
   return new Option(flags, description).env(env).makeOptionMandatory();
 }
 
-/** Returns a parser for service URIs. It uses the first of `kinds` that accepts the URI's scheme. */
+/**
+ * Returns a parser for service URIs. The parser uses the first service kind in `kinds` that accepts the URI's scheme.
+ */
 export function uriOf(...kinds: readonly ServiceKind[]): (text: string) => ServiceUri {
   return (text) => {
     let reason = "invalid service URI";

@@ -6,7 +6,10 @@ import type { Command } from "commander";
 const FILE_URL = /^file:\/\//i;
 const SERVER_URL = /^(?!file:)[a-z][a-z0-9+.-]+:\/\//i;
 
-/** The placeholder names that mark a value as a path. An archive may also be a URL, and evidence may be a node URI. */
+/**
+ * The placeholder names that mark an option or argument as a path. An `archive` value may also be a URL, and an
+ * `evidence` value may also be a node URI.
+ */
 const PATH_PLACEHOLDERS = /^(path|file|folder|ledger|archive|evidence)s?$/;
 
 /**
@@ -22,7 +25,10 @@ export function userPath(text: string): string {
   return /^~(?=$|\/)/.test(text) ? join(homedir(), text.slice(1)) : resolve(text);
 }
 
-/** Escapes `?`, `#` and any unpaired `%`. Files have no query or fragment, so the user means these literally. */
+/**
+ * Escapes `?`, `#` and any `%` that does not start an escape sequence. A file URL has no query or fragment, so these
+ * characters must be part of the path.
+ */
 function plainFileUrl(text: string): string {
   return text
     .replace(/%(?![0-9a-f]{2})/gi, "%25")

@@ -1,6 +1,6 @@
 /**
- * The ways in which programs and options differ from the reference, keyed by name. They are published in the operator
- * manual.
+ * The differences from the reference implementation, keyed by program or option name. They are published in the
+ * operator manual.
  */
 export const DIFFERENCES: Readonly<Record<string, string>> = {
   "dump-ledger": "prints bytes as hex",

@@ -3,15 +3,18 @@ export interface ReferenceProgram {
   /** The equivalent command, with words separated by spaces. */
   readonly command: string;
   /**
-   * The environment variables that reproduce the reference program's defaults if they differ from the command's.
-   * Variables that are already set are left unchanged.
+   * Environment variables that apply the reference program's defaults, for settings whose default differs in the
+   * equivalent command. Variables that are already set are left unchanged.
    */
   readonly environment?: Readonly<Record<string, string>>;
 }
 
-/** The reference servers log to standard output. */
+/** The environment for servers. It sends logs to standard output, as the reference servers do. */
 const SERVER = { MC_LOG_STDERR: "0" };
-/** The reference servers have no enclave options, so simulated enclaves need a default directory. */
+/**
+ * The environment for servers that have an enclave. It sets a default directory for simulated enclaves, because the
+ * reference servers have no enclave options.
+ */
 const ENCLAVE_SERVER = { ...SERVER, MC_SIMULATION_DIR: "~/.mobilecoin-simulation" };
 
 /** The reference programs, keyed by the executable names that scripts call. */
@@ -67,8 +70,8 @@ export interface ResolvedCommand extends Disposable {
 }
 
 /**
- * Replaces a leading reference program name with the equivalent command. Sets the environment variables for that
- * program's defaults until the result is disposed.
+ * If a command line starts with the name of a reference program, replaces the name with the equivalent command. Also
+ * sets the environment variables that apply that program's defaults. They stay set until the result is disposed.
  */
 export function resolveCommand(words: readonly string[]): ResolvedCommand {
   const [name = "", ...rest] = words;

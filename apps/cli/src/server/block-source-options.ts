@@ -5,7 +5,7 @@ import { type Command, Option } from "commander";
 import { CliError } from "../core/cli-error.ts";
 import { uriOf } from "../options/service-options.ts";
 
-/** The options that select where Fog servers read the ledger from (06 section 2.10). */
+/** The options that select the ledger source for Fog servers (06 section 2.10). */
 export interface BlockSourceOptions {
   readonly ledgerDb?: string;
   readonly watcherDb?: string;

@@ -11,7 +11,10 @@ import { userPath } from "../options/user-path.ts";
 /** The enclave flags for the examples in help texts. */
 export const EXAMPLE_ENCLAVE_FLAGS = "--development-root attestation --seal-folder seal";
 
-/** Intel's collateral service. The revocation list for its root is hosted separately. */
+/**
+ * The location of Intel's attestation collateral service. The revocation list for Intel's root certificate is hosted
+ * separately.
+ */
 const INTEL_PCS = {
   url: "https://api.trustedservices.intel.com",
   rootCrlUrl: "https://certificates.trustedservices.intel.com/IntelSGXRootCA.der",
@@ -122,7 +125,10 @@ function collateralService(url: string | undefined, caFile: string | undefined) 
   throw new CliError("--pccs-ca requires --pccs-url");
 }
 
-/** Rejects options for another enclave mode, which suggest that the operator expects a different kind of enclave. */
+/**
+ * Rejects options that belong to a different enclave mode. Passing such an option suggests that the operator expects a
+ * different kind of enclave.
+ */
 function rejectOptionsOfOtherMode(
   others: Readonly<Partial<Record<keyof EnclaveOptions, string>>>,
   options: EnclaveOptions,

@@ -9,7 +9,7 @@ export type LedgerOptions = RouterOrStoreOptions & BlockSourceOptions;
 
 export interface MapOptions {
   readonly omapCapacity: number;
-  /** Spelled with underscores to match the reference flag. */
+  /** The polling interval, in milliseconds. The name uses underscores to match the reference program's flag. */
   readonly poll_interval_ms: number;
 }
 

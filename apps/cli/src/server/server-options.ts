@@ -24,7 +24,10 @@ import { parseWholeNumber } from "../options/shared-options.ts";
 /** The upper bound for counts and durations that have no meaningful limit. */
 export const MAX_INTEGER_OPTION = 999_999_999;
 
-/** Returns a factory for integer options with a minimum of `least`, an environment variable and a default. */
+/**
+ * Returns a factory for integer options. Each option has a minimum of `least`, an environment variable and a default
+ * value.
+ */
 export function numberOptions(least: number) {
   return (flags: string, description: string, variable: string, defaultValue: number): Option =>
     new Option(flags, description)
@@ -86,8 +89,8 @@ export function addServerOptions(command: Command, ...kinds: readonly ServiceKin
 /**
  * Returns the `--admin-listen-uri` option that all servers share.
  *
- * @param variable The environment variable. Servers that share a consensus node's environment use a different one to
- * avoid a port conflict.
+ * @param variable The option's environment variable. Servers that share an environment with a consensus node use a
+ * different variable to avoid a port conflict.
  */
 export function adminOption(variable = "MC_ADMIN_LISTEN_URI"): Option {
   return new Option("--admin-listen-uri <uri>", "URI to listen on for admin tools (default: disabled)")
@@ -96,7 +99,9 @@ export function adminOption(variable = "MC_ADMIN_LISTEN_URI"): Option {
 }
 
 export interface TokenOptions {
-  /** Validated separately, because the argument parser's errors would echo the secret. */
+  /**
+   * The client token secret. It is validated after argument parsing, because the parser's errors would echo the secret.
+   */
   readonly clientAuthTokenSecret?: string;
   readonly clientAuthTokenMaxLifetime: number;
 }
@@ -148,7 +153,7 @@ export interface ServerRun {
   readonly options: Pick<ServerOptions, "adminListenUri" | "log">;
   /** The configuration that the admin API reports. It must not contain secrets. */
   readonly config: object;
-  /** Stops the server when its work is finished. By default, the server runs until Ctrl-C. */
+  /** A signal that stops the server when its work is finished. By default, the server runs until Ctrl-C. */
   readonly ended?: AbortSignal;
   /** Starts the server's components, and resolves with any extra admin routes. */
   readonly start: (parts: {

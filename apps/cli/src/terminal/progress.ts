@@ -1,10 +1,13 @@
 /**
- * Shows the progress of slow work: one line that is redrawn on a terminal, or a new line every few seconds otherwise.
+ * Shows the progress of a slow operation. On a terminal, a single line is redrawn in place. Otherwise, a new line is
+ * printed every few seconds.
  */
 export class Progress {
   readonly #stream: NodeJS.WriteStream;
   readonly #interval: number;
-  /** The time of the last display. It is initialized to the current time, so that fast work prints nothing. */
+  /**
+   * The time at which progress was last shown. It starts at the current time, so that a fast operation prints nothing.
+   */
   #shownAt = performance.now();
   #open = false;
 

@@ -5,7 +5,9 @@ import { decodeText } from "@mobilecoin-ts/documents";
 import { CliError } from "../core/cli-error.ts";
 import type { Terminal } from "./terminal.ts";
 
-/** The input limit. A recovery phrase has a few hundred bytes, and a key file a few thousand. */
+/**
+ * The maximum input size, in bytes. A recovery phrase is a few hundred bytes long, and a key file is a few thousand.
+ */
 const MAX_BYTES = 1024 * 1024;
 
 /** The maximum gap between lines that were pasted together, in milliseconds. */
@@ -19,10 +21,10 @@ const INTERRUPTED = 130;
 export type SecretSource = Readable & { readonly isTTY?: boolean };
 
 /**
- * Reads a secret from standard input. On a terminal, prompts for it without echo. A file or pipe is read to the end,
- * however slow it is.
+ * Reads a secret from standard input. On a terminal, prompts for the secret without echoing it. A file or pipe is read
+ * to the end, no matter how long that takes.
  *
- * @param isComplete Returns whether the text needs no more lines.
+ * @param isComplete Returns whether the text entered so far is complete.
  * @throws CliError on Ctrl-C; DocumentError if the input is not valid text
  */
 export async function readSecret(
@@ -47,7 +49,7 @@ async function readToEnd(input: SecretSource): Promise<string> {
     const bytes = Buffer.from(chunk);
     chunks.push(bytes);
     length += bytes.length;
-    // Stop after one chunk beyond the limit, which `decodeText` rejects below.
+    // Stop reading as soon as the limit is exceeded. `decodeText` rejects the oversized input below.
     if (length > MAX_BYTES) break;
   }
   return decodeText(Buffer.concat(chunks), { name: "standard input", maxBytes: MAX_BYTES });

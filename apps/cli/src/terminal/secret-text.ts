@@ -1,8 +1,8 @@
 import { CliError } from "../core/cli-error.ts";
 
 /**
- * Removes what editors, shells and secret stores add around a passphrase: a BOM, blank lines, the final line break and carriage
- * returns. Spaces on the passphrase's own line are kept, because they may be part of it.
+ * Removes the characters that editors, shells and secret stores add around a passphrase: a BOM, blank lines, the final
+ * line break and carriage returns. Spaces on the same line as the passphrase are kept, because they may be part of it.
  */
 export function normalizePassphrase(text: string): string {
   const lines = text.replace(/^\uFEFF+/, "").split(/\r\n|\r|\n/);
@@ -11,10 +11,11 @@ export function normalizePassphrase(text: string): string {
 }
 
 /**
- * Returns an API key without surrounding white space, which an HTTP header cannot carry. Returns undefined if the value is unset or empty.
+ * Returns an API key with surrounding whitespace removed, because an HTTP header cannot carry it. Returns undefined if
+ * the value is unset or empty.
  *
  * @param name The variable or option, for error messages.
- * @throws CliError if no client could send the key.
+ * @throws CliError if the key cannot be sent in an HTTP header.
  */
 export function normalizeApiKey(text: string | undefined, name: string): string | undefined {
   if (text === undefined || text === "") return undefined;

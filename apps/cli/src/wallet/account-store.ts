@@ -35,8 +35,9 @@ export interface NamedAccount {
 }
 
 /**
- * The accounts in a data directory. These are the key files under `accounts/`, which only their owner can read, and the
- * devnet's funded accounts, which are derived from the public test phrase and need no files.
+ * The accounts in a data directory. Accounts that the user adds are stored under `accounts/`, in key files that only
+ * their owner can read. The devnet's funded accounts need no files, because they are derived from the public test
+ * phrase.
  */
 export class AccountStore {
   readonly #dataDir: string;
@@ -85,7 +86,7 @@ export class AccountStore {
     }
   }
 
-  /** Returns all accounts that can be opened, and calls `onFailure` for each of the others. */
+  /** Returns all accounts that can be opened. Calls `onFailure` for each account that cannot be opened. */
   openAll(onFailure: (error: unknown) => void = () => {}): readonly NamedAccount[] {
     return this.names().flatMap((name) => {
       try {
@@ -97,7 +98,7 @@ export class AccountStore {
     });
   }
 
-  /** Saves a new account without ever replacing one. @throws CliError if the name is invalid or in use. */
+  /** Saves a new account. Never overwrites an existing account. @throws CliError if the name is invalid or in use. */
   add(name: string, keyFile: KeyFile): NamedAccount {
     this.requireFree(name);
     const text = formatKeyFile(keyFile);
@@ -130,7 +131,7 @@ export class AccountStore {
     });
   }
 
-  /** Returns the record of the subaddresses created for an account. */
+  /** Returns the store that records an account's subaddresses. */
   subaddressesOf(name: string): SubaddressStore {
     return new SubaddressStore(join(this.#directory, `${name}.subaddresses`));
   }

@@ -1,9 +1,10 @@
 import type { LedgerAccess } from "@mobilecoin-ts/sdk";
 
 /**
- * Wraps a ledger for the duration of one command. An open wallet resubmits pending payments in the background, and a submission
- * starts the devnet if it is stopped. This wrapper blocks submissions unless `canSubmit` is set, and waits for them when it is
- * disposed, so that the connection is not closed while the devnet is starting.
+ * Wraps a ledger for the duration of one command. An open wallet resubmits pending payments in the background, and a
+ * submission starts the devnet if it is stopped. This wrapper therefore rejects submissions unless `canSubmit` is set.
+ * Disposing the wrapper waits for any submissions in progress, so that the connection is not closed while the devnet is
+ * starting.
  */
 export function sessionLedger(ledger: LedgerAccess, canSubmit: boolean): LedgerAccess & AsyncDisposable {
   const submissions: Promise<unknown>[] = [];

@@ -12,12 +12,12 @@ export interface StoredSubaddress {
 
 const FILE = /^(\d{1,19})\.json$/;
 
-/** A valid name is a single line that is neither a number nor a path. */
+/** The pattern for a valid subaddress name: a single line that is neither a number nor a path. */
 const NAME = /^(?!\d+$)[^\p{C}\p{Zl}\p{Zp}/]{1,64}$/u;
 
 /**
- * Records an account's subaddresses and their names. Each one is a small file named after its index, so two processes
- * can never create the same subaddress.
+ * Records an account's subaddresses and their names. Each subaddress is stored in a small file named after its index,
+ * so two processes can never create the same subaddress.
  */
 export class SubaddressStore {
   readonly #directory: string;
@@ -40,8 +40,8 @@ export class SubaddressStore {
   }
 
   /**
-   * Creates the first unused subaddress after the default one. Indices are sequential, so a wallet restored from only
-   * the recovery phrase still finds the funds.
+   * Creates the first unused subaddress after the default one. Indices are assigned sequentially, so that a wallet
+   * restored from the recovery phrase alone still finds the funds.
    *
    * @throws CliError if the name is invalid or in use
    */
@@ -110,7 +110,7 @@ export class SubaddressStore {
     }
   }
 
-  /** Returns the subaddress name, if any. An unreadable file still reserves its index. */
+  /** Returns a subaddress's name, if it has one. If its file is unreadable, the index still counts as used. */
   #nameOf(index: bigint): string | undefined {
     try {
       const note: unknown = JSON.parse(readTextFile(join(this.#directory, `${index}.json`)));

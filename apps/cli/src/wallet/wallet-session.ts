@@ -33,7 +33,10 @@ import { AccountStore, type NamedAccount } from "./account-store.ts";
 import { sessionLedger } from "./session-ledger.ts";
 import { prepareStoreDirectory, walletStoreDirectory } from "./wallet-stores.ts";
 
-/** The default gap limit of full-ledger wallets. Fog wallets use it too, so that both report the same balance. */
+/**
+ * The default gap limit of wallets that scan the full ledger. Fog wallets use the same limit, so that both kinds of
+ * wallet report the same balance.
+ */
 const GAP_LIMIT = 100n;
 
 /** The number of blocks by which the wallet may lag before a warning is printed. */
@@ -42,13 +45,16 @@ const MAX_LAG = 10n;
 interface WalletSessionOptions extends FogOptions {
   readonly account: string;
   readonly dataDir?: string;
-  /** Set by the `send` command. Without it, the session never submits a transaction. */
+  /**
+   * The details of the payment being sent, which the `send` command provides. If undefined, the session never submits a
+   * transaction.
+   */
   readonly sending?: { readonly idempotencyKey: string; readonly interruptAdvice: string };
 }
 
 /**
  * Opens and syncs the persistent wallet of a named account, runs `use`, and saves the wallet. The wallet syncs through
- * Fog if the account uses Fog. Pending payments from other calls are reported on standard error.
+ * Fog if the account uses Fog. Any payments that are still pending from other commands are reported on standard error.
  */
 export async function withWallet<T>(
   context: CommandContext,
@@ -68,7 +74,8 @@ export async function withWallet<T>(
     await using cleanup = new AsyncDisposableStack();
     const store = storeIn(await walletStoreDirectory(dataDir, ledger, account.key), sending !== undefined);
     cleanup.defer(() => store.close());
-    // A failure to save the scan must not turn a completed payment into a failed command: payments are stored before they are sent.
+    // If the scan results cannot be saved, only warn, so that a completed payment is not reported as a failed command.
+    // This is safe because payments are stored before they are sent.
     const close = (wallet: OpenWallet) =>
       wallet.close().catch((error: unknown) => {
         terminal.err.write(`warning: the wallet state was not saved: ${reasonOf(error)}\n`);
@@ -105,7 +112,10 @@ export async function withWallet<T>(
   });
 }
 
-/** Returns the store in a directory. Commands that only read also work in a read-only data directory, by rescanning. */
+/**
+ * Returns the wallet store for a directory. If the directory is read-only and `mustPersist` is false, returns an
+ * in-memory store instead, and the wallet rescans the ledger.
+ */
 function storeIn(directory: string | undefined, mustPersist: boolean): Store {
   if (directory === undefined) return memoryStore();
   return prepareStoreDirectory(directory) || mustPersist ? fileStore(directory) : memoryStore();
@@ -165,8 +175,8 @@ async function sync(wallet: OpenWallet, terminal: Terminal, signal: AbortSignal)
 }
 
 /**
- * Returns the addresses of all readable local accounts by name, for labeling the payment history. Subaddresses are
- * named `account/name` or `account/number`.
+ * Returns the addresses of all readable local accounts, keyed by name. They are used to label the payment history.
+ * Subaddresses are named `account/name` or `account/number`.
  */
 export function contactsOf(store: AccountStore): ReadonlyMap<string, PublicAddress> {
   const contacts = store.openAll().flatMap(({ name, key }) => [
@@ -176,6 +186,6 @@ export function contactsOf(store: AccountStore): ReadonlyMap<string, PublicAddre
       .list()
       .map((noted) => [`${name}/${noted.name ?? noted.index}`, key.subaddress(noted.index)] as const),
   ]);
-  // The last name for an address wins, so reverse the list to let the funded accounts keep their names.
+  // If an address has several names, the last one wins. Reverse the list so that the funded accounts keep their names.
   return new Map(contacts.reverse());
 }

@@ -17,9 +17,9 @@ const WALLETS = "wallets";
 const STORE_NAME = /^[0-9a-f]{32}-[0-9a-f]{32}$/;
 
 /**
- * Returns the directory of an account's wallet store, or undefined if the ledger is empty. The directory name
- * identifies the ledger by its first output, so a devnet that was reset never reuses the outputs and payments of its
- * predecessor. The name identifies the account by its address, because an account name can be reassigned to other keys.
+ * Returns the directory of an account's wallet store, or undefined if the ledger is empty. The directory name includes
+ * the ledger's first output, so that a devnet that was reset never reuses the old network's outputs and payments. It
+ * identifies the account by address, because an account name can be reassigned to other keys.
  */
 export async function walletStoreDirectory(
   dataDir: string,
@@ -49,7 +49,7 @@ export function prepareStoreDirectory(directory: string): boolean {
   }
 }
 
-/** Deletes the wallet stores of a data directory, and keeps any other files next to them. */
+/** Deletes the wallet stores in a data directory. Any other files are left in place. */
 export function removeWalletStores(dataDir: string): void {
   const parent = join(dataDir, WALLETS);
   if (statSync(parent, { throwIfNoEntry: false })?.isDirectory() !== true) return;

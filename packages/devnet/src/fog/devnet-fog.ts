@@ -77,7 +77,10 @@ export class DevnetFog implements AsyncDisposable {
     this.#parts = parts;
   }
 
-  /** Starts all services, or none if one fails. Fog addresses can be paid as soon as it returns. */
+  /**
+   * Starts all Fog services. If any of them fails to start, none is left running. Fog addresses can receive payments as
+   * soon as this method returns.
+   */
   static async start(options: DevnetFogOptions): Promise<DevnetFog> {
     const { folder, urls, authority, ledger, database, onFailure } = options;
     mkdirSync(folder, { recursive: true });
@@ -181,7 +184,7 @@ export class DevnetFog implements AsyncDisposable {
     this.#holdsBlocksBack = false;
   }
 
-  /** Rotates the ingress key that Fog hints are encrypted to, as operators do before replacing an enclave. */
+  /** Rotates the ingress key, which senders use to encrypt Fog hints. Operators do this before replacing an enclave. */
   rotateKey(): Promise<void> {
     return this.#ingest.rotate();
   }

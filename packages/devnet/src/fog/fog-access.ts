@@ -67,8 +67,8 @@ export function openFog(uris: FogUris, trust: FogTrust, chainId: string): FogCon
 }
 
 /**
- * Returns a mobile wallet's view of a local network: Fog finds outputs, while `network` accepts transactions and
- * resolves Fog keys.
+ * Returns access to a local network as a mobile wallet would have it. Fog finds the wallet's outputs, while `network`
+ * accepts transactions and resolves Fog keys.
  */
 export function fogAccessOf(
   services: FogServices,

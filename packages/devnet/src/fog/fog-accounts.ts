@@ -12,7 +12,7 @@ export function devnetFogAccountName(index: number): string {
   return `fog-${index}`;
 }
 
-/** Returns an account derived from the test mnemonic whose address points to the given Fog report server. */
+/** Returns a Fog account derived from the test mnemonic. Its address points to the given Fog report server. */
 export function devnetFogAccount(index: number, fog: FogInfo): AccountKey {
   return AccountKey.fromMnemonic(DEVNET_TEST_PHRASE, FIRST_INDEX + index, fog);
 }

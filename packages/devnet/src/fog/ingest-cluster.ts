@@ -22,21 +22,24 @@ export interface IngestClusterOptions {
   readonly onFailure: (error: unknown) => void;
 }
 
-/** The number of blocks for which a report is valid. Wallets need 50, the lifetime of a payment. */
+/**
+ * The number of blocks for which a report is valid. Wallets require at least 50 blocks, which is the lifetime of a
+ * payment.
+ */
 const EXPIRY_WINDOW = 100n;
 
-/** The polling interval, in milliseconds, while a server decides whether it can resume. */
+/** The polling interval while waiting for a server to determine whether it can resume, in milliseconds. */
 const RESUMING_MS = 10;
 
 const STATE_FILE = /^server-(\d+)$/;
 
 /**
- * The ingest servers that scan blocks. There is normally one; after a key rotation there are two until the old key
- * expires.
+ * The ingest servers that scan blocks. There is normally one server. After a key rotation, there are two until the old
+ * key expires.
  */
 export class IngestCluster {
   readonly #options: IngestClusterOptions;
-  /** The servers by number. Reports carry the key of the highest-numbered one. */
+  /** The servers, keyed by number. Reports contain the key of the highest-numbered server. */
   readonly #servers = new Map<number, IngestServer>();
 
   constructor(options: IngestClusterOptions) {
@@ -88,7 +91,8 @@ export class IngestCluster {
         metrics,
         onFatal: onFailure,
       });
-    // A different enclave version cannot unseal the key. The server has then moved the key aside, so retry.
+    // If a different enclave version sealed the key, unsealing fails and the server moves the key aside. A second
+    // attempt can then succeed.
     const server = await start().catch((error: unknown) => {
       if (error instanceof EnclaveError && error.code === "CallFailed") return start();
       throw error;
@@ -98,8 +102,8 @@ export class IngestCluster {
   }
 
   /**
-   * Reports keys that no server holds as lost, because wallets would otherwise wait for them forever. Also removes
-   * servers whose keys are finished.
+   * Reports an ingress key as lost if no server holds it, because wallets would otherwise wait forever for its blocks
+   * to be scanned. Also removes servers whose keys are retired and have no blocks left to scan.
    */
   async #reportLostKeys(): Promise<void> {
     const { database, folder } = this.#options;

@@ -13,8 +13,8 @@ import type { LedgerStore } from "@mobilecoin-ts/ledger-store";
 import type { BlockIndex } from "@mobilecoin-ts/transaction";
 
 /**
- * Provides blocks from the node that has the most, so that Fog keeps working while nodes are stopped. It can be frozen
- * at a block to simulate a lagging ledger.
+ * Provides blocks from the node with the longest ledger, so that Fog keeps working while some nodes are stopped. The
+ * provider can be frozen at a block to simulate a lagging ledger.
  */
 export class LiveBlocks implements BlockProvider {
   readonly #newest: () => LedgerStore;

@@ -8,8 +8,8 @@ import { replaceFile } from "../replace-file.ts";
 import { REPORT_CHAIN_FILE } from "./fog-info.ts";
 
 /**
- * Loads the report server's signing key and certificate chain, creating them on first use. They are persisted because
- * Fog addresses contain a signature over the root, as they do in production.
+ * Loads the report server's signing key and certificate chain, creating them on first use. They must be persisted
+ * because, as in production, each Fog address contains a signature over the chain's root.
  */
 export async function loadOrCreateReportSigner(folder: string): Promise<ReportSigner> {
   const chainFile = join(folder, REPORT_CHAIN_FILE);

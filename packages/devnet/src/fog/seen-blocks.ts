@@ -13,7 +13,7 @@ const POLL_INTERVAL_MS = 20;
 
 type FogState = Pick<DevnetFog, "info" | "holdsBlocksBack">;
 
-/** Determines which blocks Fog wallets can see by querying Fog as they do. */
+/** Determines which blocks are visible to Fog wallets by querying Fog the same way a wallet does. */
 export class SeenBlocks implements AsyncDisposable {
   readonly #fog: FogState;
   readonly #source: AccountSource;
@@ -46,8 +46,8 @@ export class SeenBlocks implements AsyncDisposable {
   async until(blockIndex: bigint, options: { readonly signal?: AbortSignal } = {}): Promise<void> {
     while (!this.#fog.holdsBlocksBack) {
       await this.#syncs.run(() => this.#source.sync(options));
-      // This account has no outputs, so its view is limited only by Fog view. Other accounts also wait for Fog ledger,
-      // so check both.
+      // This account has no outputs, so its block count depends only on Fog view. Accounts with outputs also have to
+      // wait for Fog ledger, so check both services.
       const { outputs, heights } = this.#source;
       if (outputs.blockCount > blockIndex && heights.ledger > blockIndex) return;
       await sleep(POLL_INTERVAL_MS, options.signal);

@@ -2,7 +2,9 @@ import { freePorts, isFree } from "../ports.ts";
 
 /** The URLs of the services that have a dedicated port. */
 interface OwnPorts {
-  /** The report server named in Fog addresses. It publishes the key that hints are encrypted to. */
+  /**
+   * The URL of the report server that Fog addresses refer to. It publishes the key that senders use to encrypt hints.
+   */
   readonly fogReport: string;
   readonly fogView: string;
   readonly fogLedger: string;
@@ -18,12 +20,14 @@ interface OwnPorts {
 export interface ServiceUrls extends OwnPorts {
   /** The faucet endpoint, or undefined in a data directory written by an earlier version. */
   readonly faucet: string | undefined;
-  /** The web wallet and the explorer, if the network serves them. */
+  /** The URLs of the web wallet and the explorer, if the network serves them. */
   readonly wallet: string | undefined;
   readonly explorer: string | undefined;
 }
 
-/** The default ports: those of the reference's local network, plus the gateway port that apps expect. */
+/**
+ * The default ports. They match the reference's local network, with the addition of the gateway port that apps expect.
+ */
 const FIRST_PORTS: Readonly<Record<keyof OwnPorts, number>> = {
   fogReport: 6200,
   fogView: 5200,
@@ -41,7 +45,7 @@ export function portOf(url: string): number {
 }
 
 export interface WantedServices {
-  /** Whether services without a previous port use arbitrary free ports. */
+  /** Whether to choose arbitrary free ports for services that have not been assigned a port before. */
   readonly anyPorts: boolean;
   /** Whether to run a wallet service. Defaults to the previous setting. */
   readonly walletService: boolean | undefined;
@@ -49,7 +53,10 @@ export interface WantedServices {
   readonly webApps: boolean;
 }
 
-/** Returns the network's previous URLs, or the defaults. A service whose port is in use moves to a free one. */
+/**
+ * Returns the service URLs that the network used before, or the defaults. If a service's port is in use, the service
+ * moves to a free port.
+ */
 export async function settledUrls(
   before: ServiceUrls | undefined,
   { anyPorts, walletService = before?.walletService !== undefined, webApps }: WantedServices,

@@ -20,7 +20,7 @@ export interface AppGatewayOptions {
   readonly faucet: FaucetRequests;
   /** Handles the paths under `/api/v1/`. */
   readonly explorer: NodeHandler;
-  /** Served at `/metrics/SERVICE`. */
+  /** The metrics registries, keyed by service name. Each registry is served at `/metrics/SERVICE`. */
   readonly metrics: Readonly<Record<string, MetricsRegistry>>;
   /** The directory of the built web apps, if they are served. */
   readonly webApps: string | undefined;
@@ -39,7 +39,7 @@ export async function startAppGateway(options: AppGatewayOptions): Promise<Async
     return send(c, answer?.status ?? 200, "text/html; charset=utf-8", page);
   };
   const app = jsonApp("GET /network.json and POST /faucet; see / for more");
-  /** Passes the paths under `/name/` to a handler, and redirects `/name` there so that relative links work. */
+  /** Routes the paths under `/name/` to a handler. Also redirects `/name` to `/name/`, so that relative links work. */
   const mount = (name: string, handler: NodeHandler): void => {
     app.use(`/${name}`, async (c, next) =>
       c.env.incoming.url?.startsWith(`/${name}/`) ? next() : c.redirect(`/${name}/`, 308),

@@ -5,16 +5,19 @@ import { HttpError, u64String, validate } from "@mobilecoin-ts/service/http";
 import { z } from "zod";
 import type { Faucet, FaucetPayment } from "./faucet.ts";
 
-/** The limits per request and per day, in the smallest unit of any token. For MOB, they are 10,000 and 10 million. */
+/**
+ * The payout limits per request and per day, in the token's smallest unit. They are the same for every token. For MOB,
+ * they equal 10,000 MOB and 10 million MOB.
+ */
 const MAX_PER_REQUEST = 10_000n * 10n ** 12n;
 const MAX_PER_DAY = 1_000n * MAX_PER_REQUEST;
 
 const DAY_MS = 24 * 60 * 60 * 1000;
 
 const REQUEST = z.object({
-  /** A printable code or `mob:` URI. */
+  /** The recipient, as a printable code or `mob:` URI. */
   address: z.string(),
-  /** In whole tokens, such as `"12.5"`. */
+  /** The amount in whole tokens, such as `"12.5"`. */
   amount: z.string().default("100"),
   tokenId: u64String.default(0n),
 });
@@ -81,8 +84,8 @@ export class FaucetRequests {
     }
     if (address === undefined)
       throw new Refusal(400, "address is a valid code but does not contain a public address");
-    // Any web page can call the faucet, so it must not be able to make this machine fetch Fog reports from an arbitrary
-    // host.
+    // Reject addresses that use another Fog service. Any web page can call the faucet, and a page must not be able to
+    // make this machine fetch Fog reports from an arbitrary host.
     if (address.fogReportUrl !== "" && address.fogReportUrl !== this.#fog.reportUrl) {
       const { reportUrl } = this.#fog;
       throw new Refusal(
@@ -93,7 +96,7 @@ export class FaucetRequests {
     return address;
   }
 
-  /** Counts a payment against the limits. @throws Refusal if it exceeds one. */
+  /** Counts a payment against the faucet's limits. @throws Refusal if the payment exceeds a limit. */
   #count({ amount, tokenId }: FaucetPayment): void {
     if (amount > MAX_PER_REQUEST) throw new Refusal(400, "amount exceeds the limit per request (10000 MOB)");
     if (this.#now() - this.#dayStart > DAY_MS) {

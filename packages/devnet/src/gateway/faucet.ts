@@ -16,7 +16,10 @@ export interface FaucetPayment {
   readonly tokenId: bigint;
 }
 
-/** Pays out test funds on a local network: MOB from the last funded account, and other tokens minted on demand. */
+/**
+ * Pays out test funds on a local network. MOB comes from the last funded account, and other tokens are minted on
+ * demand.
+ */
 export class Faucet {
   readonly #plan: NetworkPlan;
   readonly #seen: Pick<SeenBlocks, "until">;

@@ -20,8 +20,8 @@ import type { NodePlan } from "../plan-types.ts";
 import { governorKeyFile } from "../tokens-file.ts";
 
 /**
- * The amount per mint and the total limit per configuration, in the token's smallest unit. These amounts are enough for
- * years of use.
+ * The amount to mint at a time, and the total limit of each mint configuration, in the token's smallest unit. These
+ * amounts are enough for years of use.
  */
 const AMOUNT = 10n ** 15n;
 const LIMIT = 10n ** 18n;

@@ -14,7 +14,8 @@ const KNOWN_TOKENS: readonly Token[] = [
 ];
 
 /**
- * Returns the description that apps need to connect to a local network with Fog. It stays valid while the network runs.
+ * Returns the network description that apps need to connect to a local network with Fog. The description stays valid as
+ * long as the network is running.
  */
 export async function servedNetwork(plan: NetworkPlan, fog: FogInfo): Promise<Network> {
   const { dataDir, services, nodes } = plan;

@@ -43,7 +43,7 @@ export async function startGateway(
   await waitForFog(seen, ledger.store.blockCount() - 1n, { onWarning });
   const faucet = new Faucet(plan, ledger, seen);
   const explorer = parts.use(new ExplorerRoutes(plan, ledger, status));
-  // Loaded here so that nodes and commands that only use a network do not wait for Hono and zod.
+  // Import lazily, so that nodes and commands that only use a network do not have to load Hono and zod.
   const { startAppGateway } = await import("./app-gateway.ts");
   const { FaucetRequests } = await import("./faucet-requests.ts");
   parts.use(

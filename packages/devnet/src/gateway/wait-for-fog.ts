@@ -15,8 +15,8 @@ interface WaitOptions {
 }
 
 /**
- * Waits until wallets can see a block, so that the first wallet does not find a funded account empty. If Fog is slow or
- * fails, this reports a warning and lets the network start.
+ * Waits until wallets can see a block, so that funded accounts do not appear empty to the first wallet that connects.
+ * If Fog is slow or fails, reports a warning and lets the network start anyway.
  */
 export async function waitForFog(
   seen: Pick<SeenBlocks, "until">,

@@ -13,8 +13,8 @@ export interface TestNetworkOptions {
 }
 
 /**
- * Starts a new network with Fog in a child process and a temporary directory. Both are removed when the network is
- * closed or when this process exits for any reason.
+ * Starts a new network with Fog. It runs in a child process and stores its files in a temporary directory. The process
+ * is stopped and the directory is deleted when the network is closed, or when this process exits for any reason.
  *
  * @throws DevnetError `NodeFailed` with the reason.
  */

@@ -1,5 +1,5 @@
-// The entry point of a test network's process. A separate process isolates the network from fake timers and busy
-// threads in tests. It exits when its owner does, for any reason.
+// The entry point of a test network's process. Running in a separate process isolates the network from fake timers and
+// busy threads in tests. The process exits whenever its owner process exits, whatever the reason.
 import { rmSync } from "node:fs";
 import { reasonOf, sleep } from "@mobilecoin-ts/runtime";
 import { blockVersion } from "@mobilecoin-ts/transaction";
@@ -38,7 +38,9 @@ async function start({ folder, topology, blockVersion: version }: NetworkProcess
   }
 }
 
-/** Waits for the `owner` process to exit or, if there is none, for the parent process to exit or disconnect. */
+/**
+ * Waits for the `owner` process to exit. If `owner` is undefined, waits for the parent process to exit or disconnect.
+ */
 async function ended(owner: number | undefined): Promise<void> {
   if (owner !== undefined) while (isAlive(owner)) await sleep(POLL_INTERVAL_MS);
   else if (process.connected) await new Promise<void>((resolve) => process.once("disconnect", resolve));
@@ -54,7 +56,7 @@ async function main(options: NetworkProcessOptions): Promise<void> {
     await reply({ kind: "ready" });
     await ended(options.owner);
   } catch (error) {
-    // Another process owns the directory.
+    // Do not delete the directory if another process is using it.
     if (isInUse(error)) throw error;
     rmSync(options.folder, { recursive: true, force: true });
     throw error;

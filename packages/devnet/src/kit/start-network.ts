@@ -9,7 +9,7 @@ export interface NetworkProcessOptions {
   readonly folder: string;
   readonly topology: string;
   readonly blockVersion?: number;
-  /** The id of the process whose exit stops the network. Defaults to the calling process. */
+  /** The id of the owner process. The network stops when that process exits. Defaults to the calling process. */
   readonly owner?: number;
 }
 

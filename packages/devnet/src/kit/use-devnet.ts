@@ -14,15 +14,16 @@ const POLL_INTERVAL_MS = 50;
 /** The environment variables that hold the worker number in Vitest, Jest and Node.js. */
 const WORKER_NUMBERS = ["VITEST_POOL_ID", "JEST_WORKER_ID", "NODE_TEST_WORKER_ID"];
 
-/** Returns the network directory for this worker, given the id of the process that started it. */
+/** Returns the network directory for this test worker. `owner` is the id of the process that started the worker. */
 export function folderForWorkerOf(owner: number): string {
   const worker = WORKER_NUMBERS.map((name) => process.env[name]).find((number) => number !== undefined);
   return join(tmpdir(), `mobilecoin-devnet-${owner}-${worker ?? 0}`);
 }
 
 /**
- * Returns this test worker's network. It starts on first use, is shared by all files that the worker runs, and is
- * healed on each call. It stops automatically when the test run ends for any reason, so there is no need to close it.
+ * Returns this test worker's network. The network starts on first use and is shared by all test files that the worker
+ * runs. Each call clears any injected faults by calling `heal`. The network stops automatically when the test run ends
+ * for any reason, so there is no need to close it.
  *
  * @throws DevnetError `NodeFailed` with the reason.
  */

@@ -177,8 +177,8 @@ function findSubaddress(
 }
 
 /**
- * Returns whether the input is complete. A full-length phrase with a typo counts as complete, so that the parser can
- * report the error.
+ * Returns whether the user has finished entering a secret. A full-length recovery phrase with a typo counts as
+ * complete, so that the parser can report the error.
  */
 function isCompleteSecret(text: string): boolean {
   if ((text.match(/\p{L}+/gu)?.length ?? 0) >= MAX_WORDS) return true;

@@ -26,7 +26,10 @@ const RESERVED: ReadonlyMap<bigint, string> = new Map([
   [GIFT_CODE_SUBADDRESS, "(gift codes)"],
 ]);
 
-/** Returns rows for the default subaddress, all created subaddresses, and any others that received funds. */
+/**
+ * Returns a row for the default subaddress, for each subaddress that the user created, and for any other subaddress
+ * that has received funds.
+ */
 export function subaddressRows(
   snapshot: Snapshot,
   { key }: NamedAccount,

@@ -41,7 +41,9 @@ function recipientsOf(entry: ActivityEntry & { readonly kind: "sent" }): string 
   return `to ${nameOf(entry, "recipient")}${others}`;
 }
 
-/** Formats the fee. Some wallets send payments without memos, so the fee of those payments is not recorded. */
+/**
+ * Formats the fee of a sent payment. The fee is unknown if the payment came from a wallet that does not write memos.
+ */
 function feeOf({ fee, tokenId }: ActivityEntry & { readonly kind: "sent" }): string {
   return fee === 0n ? "fee included" : `fee ${formatTokenAmount(fee, tokenId)}`;
 }

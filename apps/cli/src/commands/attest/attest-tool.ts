@@ -69,7 +69,10 @@ function isUri(source: string): boolean {
   return source.includes("://");
 }
 
-/** Returns the session key that the evidence itself claims, because a file has no handshake to compare it with. */
+/**
+ * Returns the session key that the evidence itself claims. Evidence that is read from a file has no handshake from
+ * which to get the expected key.
+ */
 function keyOf(evidence: AttestationEvidence): Uint8Array {
   if (evidence.case === "dcapEvidence") return evidence.value.reportData?.key ?? new Uint8Array(0);
   throw new CliError("a legacy (EPID) report does not include a separate session key", {

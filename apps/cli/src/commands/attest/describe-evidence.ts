@@ -14,7 +14,7 @@ import {
 import { bytesToHex } from "@mobilecoin-ts/crypto";
 import { reasonOf } from "@mobilecoin-ts/runtime";
 
-/** Labeled rows for display. A list value is shown under a single label. */
+/** Rows for display, keyed by label. If a value is a list, all of its items are shown under the same label. */
 export type Description = Record<string, string | number | readonly string[]>;
 
 /** Describes the claims in the evidence without verifying them. */
@@ -119,8 +119,8 @@ function memberOf(value: unknown, name: string): unknown {
 }
 
 /**
- * Returns the platform status as seen by a client that trusts this measurement, every advisory, and the root that the
- * quote itself carries. This checks only that the evidence is well formed.
+ * Returns the platform status that a client would see if it trusted this measurement, every advisory, and the root
+ * certificate in the quote itself. This only checks that the evidence is well formed.
  */
 function statusUnder(evidence: DcapEvidence, quote: Quote, last: X509Certificate | undefined): string {
   if (last === undefined) return "unknown: the quote has no certificate chain";

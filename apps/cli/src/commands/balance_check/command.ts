@@ -16,7 +16,7 @@ interface BalanceOptions {
   readonly network?: string;
 }
 
-/** Adds `balance_check`, the client that the Fog conformance tests drive. */
+/** Adds `balance_check`, the client that the Fog conformance tests use to check balances. */
 export function addBalanceCheckCommand(program: Command, { terminal }: CommandContext): void {
   program
     .command("balance_check")
@@ -45,7 +45,7 @@ export function addBalanceCheckCommand(program: Command, { terminal }: CommandCo
     });
 }
 
-/** Formats a balance as the reference does, with integers at full precision. */
+/** Formats a balance as the reference implementation does, with integers at full precision. */
 function describe({ balances, blockCount }: Snapshot): string {
   const entries = [...balances].map(([tokenId, { total }]) => `"${tokenId}":${total}`);
   return `{"balance":{${entries.join(",")}},"block_count":${blockCount}}`;

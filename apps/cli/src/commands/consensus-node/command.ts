@@ -48,7 +48,9 @@ export interface NodeOptions extends EnclaveOptions, TokenOptions {
   readonly chainId: string;
   readonly peerResponderId: string;
   readonly clientResponderId: string;
-  /** Validated separately, because the argument parser's errors would echo the key. */
+  /**
+   * The message-signing key. It is validated after argument parsing, because the parser's errors would echo the key.
+   */
   readonly msgSignerKey: string;
   readonly network: string;
   readonly peerListenUri: ServiceUri;

@@ -144,7 +144,7 @@ async function lastIndices(
   return indices.length === nodes.length ? indices : undefined;
 }
 
-/** Formats a status as the reference does, with integers at full precision. */
+/** Formats a node's status as the reference implementation does, with integers at full precision. */
 function formatStatus({ index, minimumFees, networkBlockVersion }: LastBlockInfo): string {
   const fees = [...minimumFees].map(([tokenId, fee]) => `    "${tokenId}": ${fee}`);
   return [

@@ -4,7 +4,7 @@ import type { ScpEvent } from "@mobilecoin-ts/consensus/node";
 type Message = Extract<ScpEvent, { readonly message: unknown }>["message"]["message"];
 type Ballot = Extract<Message["topic"], { readonly kind: "commit" }>["b"];
 
-/** The number of values to list. Any further values are only counted. */
+/** The maximum number of values to list individually. Any further values are only counted. */
 const NAMED_VALUES = 3;
 const DIGITS = 8;
 /** The ballot counter that represents infinity. */

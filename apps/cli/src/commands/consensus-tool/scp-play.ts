@@ -85,7 +85,9 @@ function playSlot(node: ScpNode<ConsensusValue>, slot: RecordedSlot, terminal: T
   return isSame;
 }
 
-/** Applies an input event to the node. Returns undefined for events that were outputs of the logged node. */
+/**
+ * Applies a logged input event to the replaying node. Returns undefined if the event is an output of the original node.
+ */
 function give(
   node: ScpNode<ConsensusValue>,
   event: ScpEvent,
@@ -136,8 +138,8 @@ function ballotsOf(topic: ScpMessage["topic"]): readonly (readonly ConsensusValu
 }
 
 /**
- * Returns rules that reuse the logged order of ballot values. The real order depends on the transactions, which the log
- * omits.
+ * Returns value rules that order each ballot's values as they appear in the log. The order cannot be recomputed,
+ * because it depends on the transactions, which the log omits.
  */
 function recordedRules(messages: readonly ScpMessage[]): ValueRules<ConsensusValue> {
   const keyOf = (values: readonly ConsensusValue[]) => values.map(consensusValueKey).sort().join();

@@ -60,7 +60,10 @@ export async function unspentInput(devnet: Devnet, attacker: Actor): Promise<Own
   return input;
 }
 
-/** Forges an output of any amount and substitutes it for the leaf in the proof of a real output. */
+/**
+ * Forges an output of any amount. Its membership proof is copied from a real output, with the forged output as the
+ * leaf.
+ */
 export async function inventedInput(devnet: Devnet, attacker: Actor, value: bigint): Promise<ClaimedInput> {
   const { blockVersion: version } = await devnet.ledger.networkState();
   const { txOut } = createTxOut({
@@ -107,14 +110,14 @@ export async function unsignedPayment(
   return builder.buildUnsigned();
 }
 
-/** Signs as an honest wallet does, rejecting a transaction that does not balance. */
+/** Signs a transaction as an honest wallet would. Throws if the transaction does not balance. */
 export function signHonestly(unsigned: UnsignedTx, { account }: Pick<Actor, "account">): Tx {
   return signUnsignedTx(unsigned, { signer: new LocalRingSigner(account) });
 }
 
 /**
- * Signs a single-input transaction without checking that it balances. The range proof and ring signature are genuine
- * and the blindings add up, so only the sum of the amounts can reveal the forgery.
+ * Signs a single-input transaction without checking that it balances. The range proof and ring signature are valid and
+ * the blinding factors add up, so only the sum of the amounts can reveal the forgery.
  */
 export function signUnbalanced(unsigned: UnsignedTx, { account }: Actor): Tx {
   const { txPrefix, rings, txOutUnblindingData } = unsigned;

@@ -17,7 +17,7 @@ export interface Actor {
   readonly wallet: Wallet;
 }
 
-/** The accounts in the demo: the network's funded accounts, and one that starts empty. */
+/** The accounts in the demo: the network's funded accounts, and a new account that starts with no funds. */
 export interface Cast {
   readonly funded: readonly Actor[];
   readonly newcomer: Actor;
@@ -33,7 +33,7 @@ export function allActors({ funded, newcomer }: Cast): readonly Actor[] {
   return [...funded, newcomer];
 }
 
-/** Creates the demo accounts and prints their balances, found by view key scanning. */
+/** Creates the demo accounts, scans the ledger with their view keys, and prints their balances. */
 export async function introduceCast(narrator: Narrator, devnet: Devnet): Promise<Cast> {
   narrator.step("A local network and its accounts");
   narrator.say(
@@ -74,7 +74,8 @@ export async function introduceCast(narrator: Narrator, devnet: Devnet): Promise
 }
 
 /**
- * Returns a second wallet for an account, as on another device. It is unaware of the first wallet's pending payments.
+ * Returns a second wallet for an account, as if on another device. This wallet is unaware of the first wallet's pending
+ * payments.
  */
 export function secondWallet(devnet: Devnet, { account }: Actor): Wallet {
   return new Wallet({ account, ledger: devnet.ledger });

@@ -22,7 +22,7 @@ export class Narrator {
     this.#print(`  ${line}`);
   }
 
-  /** Prints a detail of the previous line. */
+  /** Prints a line that adds detail to the previous line. */
   detail(line: string): void {
     this.#print(`      ${line}`);
   }
@@ -46,7 +46,7 @@ export function milliseconds(ms: number): string {
   return ms < 10 ? `${ms.toFixed(1)} ms` : `${Math.round(ms)} ms`;
 }
 
-/** Returns a hex prefix of the bytes that is long enough to distinguish them. */
+/** Abbreviates bytes to a hex prefix that is long enough to distinguish them from other values. */
 export function shortHex(bytes: Uint8Array, length = 8): string {
   return bytes.length <= length ? bytesToHex(bytes) : `${bytesToHex(bytes.subarray(0, length))}…`;
 }

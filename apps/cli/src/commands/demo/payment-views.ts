@@ -7,7 +7,7 @@ import type { Actor, Cast } from "./cast.ts";
 import { count, expectThat, type Narrator, shortHex } from "./narrator.ts";
 import type { Paid } from "./payments.ts";
 
-/** Shows one payment as an outsider, the payer and the payee see it. */
+/** Shows a payment from three points of view: an outsider's, the payer's and the payee's. */
 export function showViews(narrator: Narrator, devnet: Devnet, cast: Cast, paid: Paid): void {
   narrator.step("Who can see what in the first payment");
   showOutsiderView(narrator, devnet, paid);

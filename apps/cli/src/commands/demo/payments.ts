@@ -9,7 +9,7 @@ import { type BlockIndex, RING_SIZE, txCodec } from "@mobilecoin-ts/transaction"
 import { type Actor, type Cast, mobOf } from "./cast.ts";
 import { count, expectThat, milliseconds, type Narrator, timed } from "./narrator.ts";
 
-/** The maximum time by which the slowest node may trail the fastest in confirming a payment, in milliseconds. */
+/** How long the slowest node may take to confirm a payment after the fastest node has confirmed it, in milliseconds. */
 const LAG_LIMIT_MS = 120_000;
 
 /** A confirmed payment. */
@@ -21,7 +21,7 @@ export interface Paid {
   readonly blockIndex: BlockIndex;
 }
 
-/** Pays the newcomer, who pays part of the amount back. Returns the first payment. */
+/** Sends a payment to the new account, which then pays part of the amount back. Returns the first payment. */
 export async function showPayments(narrator: Narrator, devnet: Devnet, cast: Cast): Promise<Paid> {
   narrator.step("Private payments");
   const payer = cast.funded[1]!;

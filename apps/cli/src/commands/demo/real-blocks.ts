@@ -80,7 +80,7 @@ function requireGenuine({ block, contents, signatures }: PublishedBlock): void {
   }
 }
 
-/** Counts the block's signatures that would still verify with one bit of its id flipped. */
+/** Counts how many of a block's signatures would still be valid if one bit of the block id were flipped. */
 function signaturesOverChanged({ block, signatures }: PublishedBlock): number {
   const id = Uint8Array.from(block.id);
   id[0] = id[0]! ^ 1;

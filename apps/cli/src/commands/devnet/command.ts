@@ -107,7 +107,7 @@ Other terminals can run the full commands, which find the running network throug
       }
       const started = performance.now();
       const reopened = hasNetworkPlan(dataDir);
-      /** Messages for the live status view, which would overwrite them if they were printed directly. */
+      /** Messages to show in the live status view. If they were printed directly, the view would overwrite them. */
       const notices: string[] = [];
       await using devnet = await Devnet.start(dataDir, {
         ...(topology === undefined ? {} : { topology }),
@@ -282,7 +282,7 @@ async function serve(context: CommandContext, runLine: RunLine): Promise<void> {
         isBusy = true;
         if (words.length > 0) await runLine(words, context);
       } catch (failure) {
-        // A failed command does not stop the network. Without a terminal, report it through the exit code.
+        // A failed command does not stop the network. If there is no terminal, the exit code reports the failure.
         context.terminal.err.write(`${describeFailure(failure)}\n`);
         if (!isTerminal) process.exitCode = 1;
       } finally {

@@ -26,7 +26,10 @@ interface StatusOptions extends SharedOptions {
 /** Adds `mobilecoin devnet status` and the subcommands that control a running network. */
 export function addDevnetControlCommands(devnet: Command, context: CommandContext): void {
   const { terminal } = context;
-  /** Merges in the parent's options, because a shared option belongs to the parent if it precedes the subcommand. */
+  /**
+   * Returns a subcommand's options merged with its parent's. A shared option is parsed by the parent command if it
+   * appears before the subcommand name.
+   */
   const optionsOf = <Options extends SharedOptions>(command: Command) => {
     const options = command.optsWithGlobals<Options>();
     return { ...options, dataDir: dataDirFor(context, options.dataDir) };

@@ -15,8 +15,8 @@ export class LivePage {
   }
 
   /**
-   * Replaces the previous lines. Truncates them to fit the screen, because wrapped or scrolled lines could not be
-   * redrawn.
+   * Replaces the displayed lines. The new lines are truncated to fit the screen, because lines that wrap or scroll
+   * cannot be redrawn.
    */
   show(lines: readonly string[]): void {
     const { columns = 80, rows = 24 } = this.#screen;

@@ -11,7 +11,7 @@ import type { Command } from "commander";
 import { CliError } from "../../core/cli-error.ts";
 import { userPath } from "../../options/user-path.ts";
 
-/** The `--simulation-root` value that selects the root trusted by the reference programs. */
+/** The `--simulation-root` value that selects the attestation root that the reference programs trust. */
 export const REFERENCE_ROOT = "reference";
 
 /**

@@ -75,7 +75,8 @@ function agreementOf(running: readonly DevnetNodeStatus[]): string {
 }
 
 /**
- * Shows the node status every second until the signal aborts. Redraws in place on a terminal, and appends otherwise.
+ * Shows the node status every second until the signal aborts. On a terminal, the table is redrawn in place. Otherwise,
+ * each update is appended to the output.
  *
  * @param status Returns the current status, or undefined to stop.
  * @param footer The usage hint shown on a terminal.

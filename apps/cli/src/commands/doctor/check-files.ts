@@ -9,8 +9,8 @@ import type { Findings } from "./findings.ts";
 const DAY_MS = 86_400_000;
 const RENEW_DAYS = 30;
 /**
- * The minimum free disk space, below which databases fail within hours. A warning is reported below ten times this
- * amount.
+ * The minimum free disk space, in bytes. With less space, databases fail within hours. The doctor starts to warn when
+ * less than ten times this amount is free.
  */
 const MIN_FREE_BYTES = 1_000_000_000;
 const PRIVATE_KEY = /-----BEGIN [A-Z ]*PRIVATE KEY-----/;

@@ -32,7 +32,7 @@ export async function checkNode(findings: Findings, options: Partial<NodeOptions
           "generate one with: mobilecoin network new-key messages.pem",
         );
   const tokens = checkTokens(findings, options);
-  // Problems with the directories themselves are reported by the option checks.
+  // The option checks report any problems with the directories themselves.
   const stateOf = async (folder: string | undefined) =>
     folder === undefined ? undefined : checkLedger(new Findings(), "", folder, false);
   const ledger = (await stateOf(ledgerPath)) ?? (await stateOf(originBlockPath));

@@ -8,9 +8,9 @@ import { checkDirectory, checkFile, checkTlsFiles } from "./check-files.ts";
 import { checkLedger } from "./check-ledger.ts";
 import type { Findings } from "./findings.ts";
 
-/** The options for files that a server creates if they are missing. */
+/** The options that specify a file that the server creates if it is missing. */
 const CREATED_BY_SERVERS = new Set(["--sealed-block-signing-key", "--state-file"]);
-/** The options for ledgers that a server only reads. */
+/** The options that specify a ledger that the server reads but never writes. */
 const READ_ONLY_LEDGERS = new Set(["--ledger-db", "--origin-block-path"]);
 
 /** Checks the files, directories, certificates and ports in any server's options. */

@@ -16,8 +16,8 @@ import type { Findings } from "./findings.ts";
 
 const TIME_LIMIT_MS = 5_000;
 /**
- * The maximum tolerated clock skew. A skew of several minutes causes evidence and signatures to be rejected, and a skew
- * of several seconds already shows that a clock is not synchronized.
+ * The maximum tolerated clock skew. Evidence and signatures are rejected only if the skew reaches several minutes, but
+ * a skew of several seconds already shows that a clock is not synchronized.
  */
 const MAX_CLOCK_DIFFERENCE_MS = 10_000;
 /** The number of blocks by which a healthy node can briefly lag. */
@@ -44,7 +44,10 @@ export async function checkServers(
   compareNodes(findings, nodes);
 }
 
-/** Checks one server. Returns a consensus node's state, or undefined for other servers and failed requests. */
+/**
+ * Checks one server. If it is a consensus node, returns its state. Returns undefined for other servers, or if a request
+ * fails.
+ */
 export async function checkServer(
   findings: Findings,
   uri: ServiceUri,
@@ -143,8 +146,8 @@ async function queryPeer(uri: ServiceUri, transport: GrpcTransport): Promise<Nod
 }
 
 /**
- * Returns the unverified measurement that a node's enclave reports, or undefined if it reports none. Attestation is the
- * only call that rejects a mismatched chain id.
+ * Returns the unverified measurement that a node's enclave reports, or undefined if it reports none. This also tests
+ * the chain id, because attestation is the only call that rejects a mismatch.
  */
 async function measurementOf(uri: ServiceUri, transport: GrpcTransport): Promise<string | undefined> {
   try {
@@ -238,7 +241,8 @@ async function checkHealth(transport: GrpcTransport): Promise<void> {
 async function checkServerCertificate(findings: Findings, uri: ServiceUri): Promise<void> {
   const name = uri.tlsHostnameOverride ?? uri.host;
   const { promise, resolve } = Promise.withResolvers<void>();
-  // This connection only inspects the certificate. The actual calls decide whether to trust it.
+  // This connection only inspects the certificate. The connections that carry the actual calls decide whether to trust
+  // it.
   const socket = connect({ host: uri.host, port: uri.port, servername: name, rejectUnauthorized: false });
   socket.setTimeout(TIME_LIMIT_MS, () => socket.destroy());
   socket.once("secureConnect", () => {

@@ -8,13 +8,16 @@ import { resolveCommand } from "../../reference/programs.ts";
 import { checkOptions } from "./check-options.ts";
 import { Findings } from "./findings.ts";
 
-/** The exit status when problems are found, distinct from both success and a failure of the command itself. */
+/**
+ * The exit status if the doctor finds problems. It differs from the statuses for success and for a failure of the
+ * command itself.
+ */
 const PROBLEMS_FOUND = 3;
 
 const URI = /^[a-z][a-z0-9-]*:\/\//;
 const KINDS = Object.keys(SERVICES) as readonly ServiceKind[];
 
-/** Builds the program with the full definition of the command that the arguments select. */
+/** A function that builds the program and fully loads the command that the arguments select. */
 export type BuildProgram = (words: readonly string[], context: CommandContext) => Promise<Command>;
 
 /** Adds `mobilecoin doctor`, which diagnoses a server's configuration or running servers and suggests fixes. */
@@ -72,7 +75,7 @@ async function checkConfiguration(
 ): Promise<void> {
   const server = commandOf(program, words);
   const mandatory = server.options.filter((option) => option.mandatory);
-  // Report missing options together with all other problems.
+  // Make every option optional while parsing, so that missing options are reported together with all other problems.
   for (const option of mandatory) option.mandatory = false;
   server.configureOutput({ writeErr: () => {}, outputError: () => {} }).showHelpAfterError(false);
   server.action(() => {});

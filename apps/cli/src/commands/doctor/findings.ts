@@ -3,7 +3,10 @@ import { printJson, printLine, type Terminal } from "../../terminal/terminal.ts"
 
 /** An issue that the doctor found. */
 export interface Finding {
-  /** A problem stops a server from working, now or later. A warning may be intentional. */
+  /**
+   * The severity. A problem stops a server from working, now or later. A warning is about something that may be
+   * intentional.
+   */
   readonly kind: "problem" | "warning";
   /** The affected option, file or server. */
   readonly about: string;
@@ -25,12 +28,12 @@ export class Findings {
     this.all.push({ kind: "warning", about, what, advice });
   }
 
-  /** Records a checked item, so that a clean report shows what it covers. */
+  /** Records that an item was checked, so that a report with no issues still shows what was covered. */
   checked(what: string): void {
     this.#checked.push(what);
   }
 
-  /** Returns the result of `read`, or records its error as a problem and returns undefined. */
+  /** Calls `read` and returns its result. If it throws, records the error as a problem and returns undefined. */
   trying<T>(about: string, read: () => T, advice: string): T | undefined {
     try {
       return read();

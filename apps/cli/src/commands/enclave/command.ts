@@ -16,7 +16,7 @@ import { printJson, printTable } from "../../terminal/terminal.ts";
 
 const GIB = 2n ** 30n;
 
-/** The steps from a manifest to a running server. */
+/** The help text that lists the steps from a manifest to a running server. */
 const NEXT_STEPS = `
 Then, on the signing machine:
   $ gramine-manifest consensus.manifest.template consensus.manifest

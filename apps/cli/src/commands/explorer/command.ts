@@ -34,7 +34,10 @@ interface ExplorerOptions {
   readonly txSourceUrl: readonly string[];
   readonly peer: readonly ServiceUri[];
   readonly chainId?: string;
-  /** Validated separately, because the argument parser's errors would echo the key. */
+  /**
+   * The fee recipient's view key. It is validated after argument parsing, because the parser's errors would echo the
+   * key.
+   */
   readonly feeViewKey?: string;
   readonly pages?: string;
   readonly listenHost: string;
@@ -173,7 +176,9 @@ function pagesOf({ pages }: ExplorerOptions): string | undefined {
   });
 }
 
-/** Opens the sources of block signatures: an external watcher's database, a watcher in this process, or both. */
+/**
+ * Opens the sources of block signatures. These are an external watcher's database, a watcher in this process, or both.
+ */
 function openSources(
   { watcherDb, txSourceUrl, indexDb }: ExplorerOptions,
   { keep, stop, logger: log, metrics }: Omit<Parameters<ServerRun["start"]>[0], "onFatal">,

@@ -134,7 +134,7 @@ class Distribution {
     this.#log = log;
   }
 
-  /** Sends the payments and returns their number. */
+  /** Sends the payments and returns how many were sent. */
   async run(payers: readonly AccountKey[], signal: AbortSignal): Promise<number> {
     const left = [...payers];
     const seeds = this.#payees.length * this.#options.numSeedTransactionsPerDestinationAccount;

@@ -24,8 +24,8 @@ interface RecordOptions extends ConnectionOptions {
 
 /** Adds `mobilecoin fog-ingest-client`. Its commands, options and output match the reference (06 section 2.7.9). */
 export function addFogIngestClientCommands(program: Command, { terminal }: CommandContext): void {
-  // Accept the server URI on either side of the subcommand: reference scripts put it before, and people tend to put it
-  // after.
+  // Accept the server URI on either side of the subcommand name. Reference scripts put it before the name, while users
+  // tend to put it after.
   const tool = program
     .command("fog-ingest-client")
     .description("control a Fog ingest server and print its responses as JSON")
@@ -146,7 +146,7 @@ function retryOption(flags: string): Option {
   );
 }
 
-/** Calls the server that is specified in the options of either the parent command or the subcommand. */
+/** Calls the ingest server. Its URI may be an option of either the parent command or the subcommand. */
 async function callIngestServer<T>(
   tool: Command,
   command: Command,

@@ -29,7 +29,7 @@ interface IngestServerOptions extends BlockSourceOptions, DatabaseOptions, Encla
   readonly peerCheckupPeriod: number;
   readonly watcherTimeout: number;
   readonly stateFile: string;
-  /** Spelled with underscores to match the reference flag. */
+  /** The polling interval, in milliseconds. The name uses underscores to match the reference program's flag. */
   readonly poll_interval_ms: number;
   readonly enclaveWorkers: number;
   readonly log: string;

@@ -16,8 +16,8 @@ interface RouterOptions extends LedgerOptions {
 }
 
 /**
- * Adds `mobilecoin fog-ledger-router`, which serves wallets from key image stores in other processes (07 section
- * 2.9.3).
+ * Adds `mobilecoin fog-ledger-router`, which answers wallet requests by querying key image stores that run in other
+ * processes (07 section 2.9.3).
  */
 export function addFogLedgerRouterCommand(program: Command, { terminal }: CommandContext): void {
   const command = program

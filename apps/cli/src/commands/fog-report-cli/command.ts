@@ -39,8 +39,8 @@ interface ReportCliOptions {
 const PAUSE_MS = 500;
 
 /**
- * Adds `mobilecoin fog-report-cli`, which prints the key that a payment to an address would encrypt its Fog hint to.
- * Its options and output match the reference.
+ * Adds `mobilecoin fog-report-cli`, which prints the public key that a sender would use to encrypt the Fog hint for an
+ * address. Its options and output match the reference.
  */
 export function addFogReportCliCommand(program: Command, { terminal }: CommandContext): void {
   program

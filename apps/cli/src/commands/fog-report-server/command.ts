@@ -13,7 +13,9 @@ interface ReportServerOptions extends ServerOptions, DatabaseOptions {
   readonly signingKey: string;
 }
 
-/** Adds `mobilecoin fog-report-server`, which publishes the key that senders encrypt Fog hints to (07 section 2.3). */
+/**
+ * Adds `mobilecoin fog-report-server`, which publishes the key that senders use to encrypt Fog hints (07 section 2.3).
+ */
 export function addFogReportServerCommand(program: Command, { terminal }: CommandContext): void {
   const command = addServerOptions(program.command("fog-report-server"), "fogReport")
     .description("publish signed reports with the ingress key that senders encrypt Fog hints to")

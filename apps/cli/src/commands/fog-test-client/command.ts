@@ -44,7 +44,7 @@ interface TestOptions {
   readonly log: string;
 }
 
-/** Adds `test_client`, which probes a Fog network by sending payments around a ring of accounts. */
+/** Adds `test_client`, which tests a Fog network by having each account in a list pay the next one. */
 export function addFogTestClientCommand(program: Command, { terminal }: CommandContext): void {
   const number = numberOptions(0);
   const seconds = (flags: string, description: string, variable: string, defaultValue: number) =>
@@ -193,7 +193,7 @@ async function networkOf(options: TestOptions) {
 
 type Connection = ReturnType<typeof connectNetwork>;
 
-/** The metrics, named as in the reference test client. */
+/** The test client's metrics. Their names match those of the reference test client. */
 type ProbeMetrics = OpMetrics<{
   readonly gauge: "last_polling_successful";
   readonly counter: "tx_success_count" | "tx_failure_count";

@@ -13,7 +13,10 @@ import {
   runRouterOrStore,
 } from "../../server/shard-server.ts";
 
-/** Adds `mobilecoin fog-view-router`, which serves wallets from stores in other processes (06 section 2.17). */
+/**
+ * Adds `mobilecoin fog-view-router`, which answers wallet requests by querying view stores that run in other processes
+ * (06 section 2.17).
+ */
 export function addFogViewRouterCommand(program: Command, { terminal }: CommandContext): void {
   const command = program
     .command("fog-view-router")

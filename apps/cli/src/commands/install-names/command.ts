@@ -89,7 +89,10 @@ function contentOf(path: string): string | undefined {
   }
 }
 
-/** Returns a script that runs the current program, whether installed or in a clone, under the specified name. */
+/**
+ * Returns a launcher script that runs this program under the specified name. It works both for an installed package and
+ * for a clone of the repository.
+ */
 function launcher(name: string): string {
   const words = [process.execPath, realpathSync(process.argv[1] ?? ""), name];
   if (IS_WINDOWS) return `@rem ${MARK}\r\n@${words.map((word) => `"${word}"`).join(" ")} %*\r\n`;

@@ -24,7 +24,8 @@ interface SyncOptions {
 }
 
 /**
- * Adds `mobilecoin ledger-sync`, which keeps a verified copy of a network's ledger synced (03 sections 2.11 and 2.12).
+ * Adds `mobilecoin ledger-sync`, which maintains an up-to-date, verified copy of a network's ledger (03 sections 2.11
+ * and 2.12).
  */
 export function addLedgerSyncCommand(program: Command, { terminal }: CommandContext): void {
   withEnvironment(program.command("ledger-sync"), {

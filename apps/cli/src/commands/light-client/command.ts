@@ -38,7 +38,8 @@ const ENVIRONMENT = {
 };
 
 /**
- * Adds `mobilecoin light-client`, which verifies blocks from a quorum's signatures, without a ledger (03 section 2.15).
+ * Adds `mobilecoin light-client`, which verifies blocks without a ledger by checking that a quorum signed them (03
+ * section 2.15).
  */
 export function addLightClientCommands(program: Command, { terminal }: CommandContext): void {
   const lightClient = program
@@ -157,8 +158,8 @@ function addFetchBlocks(lightClient: Command, terminal: Terminal): void {
 }
 
 /**
- * Returns whether a file contains copies of one block. Archive files do not qualify, because they contain either a
- * range of blocks or a bare block.
+ * Returns whether a file contains only copies of a single block. Files from an archive do not qualify, because they
+ * contain either a range of blocks or a single block that is not in a list.
  */
 function isFetchedBlock(content: Uint8Array): boolean {
   const isJson = content[0] === "[".charCodeAt(0);

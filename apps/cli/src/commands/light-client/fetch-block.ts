@@ -22,7 +22,10 @@ export interface SourcedBlock {
   readonly data: BlockData;
 }
 
-/** Fetches a block from every archive. Warns about and skips archives whose copy is missing or invalid. */
+/**
+ * Fetches a block from every archive. If an archive's copy is missing or invalid, prints a warning and skips that
+ * archive.
+ */
 export async function fetchFromAll(
   { txSourceUrl, blockIndex }: Pick<SourceOptions, "txSourceUrl" | "blockIndex">,
   terminal: Terminal,
@@ -56,7 +59,10 @@ export async function fetchFromAll(
   return found;
 }
 
-/** Explains why an archive lacks a block, if the archive has a gap or is empty. */
+/**
+ * Returns the reason that a block is missing from an archive, if the archive has a gap or is empty. Otherwise, returns
+ * an empty string.
+ */
 async function explainMissingBlock(
   source: ContentsSource,
   blockIndex: BlockIndex,

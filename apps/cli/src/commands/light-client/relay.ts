@@ -7,7 +7,7 @@ import type { WatcherDb } from "@mobilecoin-ts/ledger-sync";
 import { type Logger, type MetricsRegistry, OpMetrics } from "@mobilecoin-ts/service";
 import { type BlockIndex, openTxOuts, type TxOut } from "@mobilecoin-ts/transaction";
 
-/** The metrics, named as in the reference relayer. */
+/** The relayer's metrics. Their names match those of the reference relayer. */
 type RelayMetrics = OpMetrics<{
   readonly gauge: "last_processed_block_index";
   readonly counter: "blocks_processed_count";
@@ -39,8 +39,8 @@ export interface RelayOptions {
 }
 
 /**
- * Scans a ledger, including newly appended blocks, for outputs to the burn address. Relays each such block once a light
- * client would accept it. Resolves when the signal aborts.
+ * Scans a ledger, including newly appended blocks, for outputs sent to the burn address. Relays each block that has
+ * such an output as soon as a light client would accept the block. Resolves when the signal aborts.
  */
 export async function relayBurns({
   store,
@@ -86,7 +86,7 @@ export async function relayBurns({
     metrics.gauge("last_processed_block_index", Number(index));
     metrics.count("blocks_processed_count");
     index += 1n;
-    // Yield to the event loop, because existing blocks are read without any waiting.
+    // Yield to the event loop periodically, because reading existing blocks never yields.
     if (index % 64n === 0n) await new Promise(setImmediate);
   }
 }

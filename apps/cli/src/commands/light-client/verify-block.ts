@@ -17,7 +17,10 @@ export interface VerifiedBlock {
   readonly verifier: LightClientVerifier;
   readonly blocks: readonly SourcedBlock[];
   readonly data: BlockData;
-  /** The responder ids of the signers, taken from the configuration because the ids in the metadata prove nothing. */
+  /**
+   * The responder ids of the signers. They come from the configuration, because the ids in the block metadata cannot be
+   * trusted.
+   */
   readonly signers: readonly string[];
 }
 

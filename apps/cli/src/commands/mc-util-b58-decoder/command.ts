@@ -28,7 +28,7 @@ export function addB58DecoderCommand(program: Command, { terminal }: CommandCont
     });
 }
 
-/** Formats a decoded code. Scripts match on these lines. */
+/** Formats the contents of a decoded b58 code. Scripts depend on the exact wording of these lines. */
 function describe(content: Printable): readonly string[] {
   const found = (kind: string) => `B58 decoded successfully to a PrintableWrapper with a ${kind}`;
   switch (content.kind) {

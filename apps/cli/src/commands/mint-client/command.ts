@@ -45,7 +45,8 @@ const SUBCOMMAND_VARIABLES: Readonly<Record<string, object>> = {
   "submit-mint-tx": { "--tx-file": "MC_MINTING_TX_FILES" },
   "sign-governors": { "--signing-key": "MC_MINTING_SIGNING_KEY" },
   "check-sig": { "--signature": "MC_MINTING_SIGNATURE", "--hash": "MC_MINTING_HASH" },
-  // `sign` updates its input file by default, regardless of the output variable for generated files.
+  // By default, `sign` updates its input file. It ignores the environment variable that sets the output path for
+  // generated files.
   sign: { "--out": undefined },
 };
 
@@ -164,7 +165,10 @@ function withConfigFile(command: Command): Command {
   );
 }
 
-/** Adds `--nonce` and `--tombstone`. For a mint configuration, they override the values in its file. */
+/**
+ * Adds `--nonce` and `--tombstone`. For a mint configuration, these options override the values in the configuration
+ * file.
+ */
 function withNonceAndTombstone(command: Command): Command {
   return command
     .option("--nonce <hex>", "unique nonce, 128 hex digits (default: random)", readNonce)

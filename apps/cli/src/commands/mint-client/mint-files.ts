@@ -58,7 +58,9 @@ export interface MintFileMaker {
   readonly unsigned: boolean;
 }
 
-/** Returns whether a file is earlier output of the command that can be replaced without losing a signature. */
+/**
+ * Returns whether a file was written by an earlier run of the command and can be replaced without losing a signature.
+ */
 export function isEarlierResult(content: Uint8Array, maker: MintFileMaker): boolean {
   const old = parseMintTransaction(decodeText(content));
   const { signature: signatures } = old.tx;

@@ -11,7 +11,7 @@ export interface NodeOptions {
 
 /** The transaction prefix fields that both kinds of mint transaction share. */
 interface PrefixOptions {
-  /** 128 hex digits. */
+  /** The nonce, as 128 hex digits. */
   readonly nonce?: string;
   readonly tombstone?: bigint;
 }
@@ -48,7 +48,7 @@ export interface TxFileOptions {
 /** The options of `check-sig`: either a transaction file, or a hash and one signature. */
 export interface CheckOptions {
   readonly txFile?: string;
-  /** 64 hex digits. */
+  /** The signed hash, as 64 hex digits. */
   readonly hash?: string;
   readonly signature?: string;
   readonly publicKey: readonly string[];

@@ -46,11 +46,11 @@ import type {
 const MAYBE_ACCEPTED =
   "the node may still have accepted the transaction: check the ledger for its nonce before you retry";
 
-/** A transaction that is yet to be built. */
+/** A request to build a mint transaction. */
 interface Request {
   /** Whether the request specifies a tombstone block. If not, the caller must supply one. */
   readonly namesTombstone: boolean;
-  /** Builds the transaction. @param tombstoneBlock The fallback if the request specifies none. */
+  /** Builds the transaction. @param tombstoneBlock The tombstone block to use if the request does not specify one. */
   readonly make: (tombstoneBlock?: bigint) => MintTransaction;
 }
 
@@ -285,7 +285,7 @@ function signedBy(transaction: MintTransaction, { signingKey, signature }: Signi
     .reduce(signMintTransaction, withSignatures(transaction, signature.map(readSignature)));
 }
 
-/** Returns a copy of a value with all bytes encoded as hex. */
+/** Returns a copy of a value in which every byte array is encoded as hex. */
 function readable(value: unknown): unknown {
   if (value instanceof Uint8Array) return bytesToHex(value);
   if (Array.isArray(value)) return value.map(readable);

@@ -121,8 +121,8 @@ class Faucet {
   readonly #fees: ReadonlyMap<bigint, bigint>;
   readonly #amounts: ReadonlyMap<bigint, bigint>;
   /**
-   * The outputs that are worth exactly the payout amount, by token id. `#taken` holds the keys of outputs that have
-   * been used.
+   * The outputs that are worth exactly the payout amount, keyed by token id. The keys of outputs that have already been
+   * used are tracked in `#taken`.
    */
   readonly #ready = new Map<bigint, UnspentTxOut[]>();
   readonly #taken = new Set<string>();

@@ -9,7 +9,10 @@ import { allowedHostOption } from "../../server/allowed-callers.ts";
 import { runServer } from "../../server/server-options.ts";
 import { printLine } from "../../terminal/terminal.ts";
 
-/** Adds `mobilecoind-json`, which serves any mobilecoind's API as JSON over HTTP (03 section 2.17). */
+/**
+ * Adds `mobilecoind-json`, a gateway that serves the API of any mobilecoind instance as JSON over HTTP (03 section
+ * 2.17).
+ */
 export function addMobilecoindJsonCommand(program: Command, { terminal }: CommandContext): void {
   addGatewayOptions(program.command("mobilecoind-json"))
     .description("serve a mobilecoind API as JSON (the wallet service has this built in)")

@@ -42,7 +42,8 @@ interface MobilecoindOptions {
 }
 
 /**
- * Adds `mobilecoind`, which serves the mobilecoind API over its own ledger, with the reference options and variables.
+ * Adds `mobilecoind`, which serves the mobilecoind API from its own copy of the ledger. It accepts the reference
+ * program's options and environment variables.
  */
 export function addMobilecoindCommand(program: Command, { terminal }: CommandContext): void {
   withEnvironment(program.command("mobilecoind"), {

@@ -19,7 +19,7 @@ import { reasonOf } from "@mobilecoin-ts/runtime";
 import { ServiceUri } from "@mobilecoin-ts/wire";
 import { readPublicKey } from "../../files/key-files.ts";
 
-/** The format of a network description, for the help text. */
+/** The help text that explains the format of a network description. */
 export const DESCRIPTION_HELP = `
 Description format (TOML; paths are relative to its directory):
   threshold = 2                             peers that must agree with a node (default: two thirds)
@@ -53,7 +53,7 @@ interface DescribedToken {
   readonly threshold: number | undefined;
 }
 
-/** The definition of a new network that its operators agree on. */
+/** The definition of a new network, as agreed on by its operators. */
 export interface NetworkDescription {
   readonly threshold: number;
   readonly nodes: readonly DescribedNode[];
@@ -90,7 +90,10 @@ function descriptionShape(folder: string) {
   });
 }
 
-/** Returns a schema that parses a string with `read`. Descriptions are never written, so there is no real encoder. */
+/**
+ * Returns a schema that parses a string with `read`. The schema has no working encoder, because descriptions are only
+ * ever read.
+ */
 function checked<T>(inner: Shape<string>, read: (value: string) => T): Shape<T> {
   return mapped(
     inner,

@@ -46,8 +46,8 @@ export class NetworkGenerator {
   }
 
   /**
-   * Generates an Ed25519 key pair. Only the owner can read the private key file, and the public key is written next to
-   * it.
+   * Generates an Ed25519 key pair. Writes the private key to a file that only its owner can read, and the public key to
+   * a file next to it.
    */
   makeKey(file: string): void {
     const seed = systemRandom(32);
@@ -92,7 +92,7 @@ export class NetworkGenerator {
     const description = readDescription(file);
     const networks = description.nodes.map((node) => {
       const config = networkOf(node, description);
-      // Report a configuration that a node would reject before writing any files.
+      // Before writing any files, check that a node would accept this configuration.
       resolveNetworkConfig(config, node.peerUri.address);
       return { path: join(output, node.name, "network.toml"), content: formatNetworkConfig(config, "toml") };
     });

@@ -53,7 +53,7 @@ export function addRemoteWalletCommand(program: Command, context: CommandContext
       ),
     )
     .action(async (options: RemoteWalletOptions) => {
-      // Report invalid options at startup instead of to the first caller.
+      // Validate the options at startup. Otherwise, the first caller would receive the error.
       urisOf("fog://localhost/", options);
       const trust = await trustOf(context, options);
       const service = new RemoteWalletService((fogUri, chainId) =>

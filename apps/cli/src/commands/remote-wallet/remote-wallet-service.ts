@@ -6,8 +6,8 @@ import { WireError } from "@mobilecoin-ts/wire";
 import { RemoteWalletApi } from "@mobilecoin-ts/wire/gen/remote_wallet_pb";
 
 /**
- * Connects to the Fog service at a `fog://` or `insecure-fog://` URI. The chain id may be empty. Throws WireError if
- * the URI is invalid.
+ * A function that connects to the Fog service at a `fog://` or `insecure-fog://` URI. The chain id may be empty. It
+ * throws WireError if the URI is invalid.
  */
 export type OpenFog = (fogUri: string, chainId: string) => FogConnection;
 

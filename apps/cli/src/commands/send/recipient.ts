@@ -8,18 +8,18 @@ import {
 import { CliError } from "../../core/cli-error.ts";
 import type { AccountStore } from "../../wallet/account-store.ts";
 
-/** A payment recipient, with the details from a payment request if there is one. */
+/** A payment recipient. If it was parsed from a payment request, it includes the request's details. */
 export interface Recipient {
   readonly address: PublicAddress;
-  /** The requested amount in smallest units, or undefined if the code specifies none. */
+  /** The requested amount in the token's smallest unit, or undefined if no amount was requested. */
   readonly amount: bigint | undefined;
   readonly tokenId: bigint | undefined;
   readonly paymentRequestId: bigint | undefined;
 }
 
 /**
- * Parses a recipient: a local account name, `account/subaddress` with a name or an index, an address code, a payment
- * request code, or a `mob:` URI for either code.
+ * Parses a recipient. Accepts a local account name, `account/subaddress` (where the subaddress is a name or an index),
+ * an address code, a payment request code, or a `mob:` URI for either kind of code.
  *
  * @throws CliError if the text is not a payable recipient.
  */

@@ -28,7 +28,7 @@ export interface SendOptions extends SharedOptions, FogOptions {
 
 const MOB = 0n;
 
-/** The error codes which mean that a submitted payment has failed without paying anyone. */
+/** The error codes that indicate that a submitted payment has failed and no funds were transferred. */
 const DEFINITE_FAILURES: ReadonlySet<string> = new Set([
   "TombstonePassed",
   "SpentByAnotherPayment",
@@ -39,9 +39,9 @@ const DEFINITE_FAILURES: ReadonlySet<string> = new Set([
 /** A payment that has been accepted by a node or is already in the ledger. */
 interface SendResult {
   readonly payment: Payment;
-  /** Undefined if the command did not wait for confirmation. */
+  /** The index of the block that contains the payment, or undefined if the command did not wait for confirmation. */
   readonly blockIndex: bigint | undefined;
-  /** Whether the ledger held the payment before this command started. */
+  /** Whether the payment was already in the ledger before this command started. */
   readonly alreadyPaid: boolean;
 }
 
@@ -81,7 +81,7 @@ export async function sendPayment(context: CommandContext, options: SendOptions)
         else printResult(terminal, result);
       } catch (cause) {
         if (cause instanceof CliError) throw cause;
-        // A node accepted the payment, so only a definite failure means that nothing was paid.
+        // A node has accepted the payment, so it may still succeed unless the error is a definite failure.
         const hasFailed = cause instanceof SdkError && DEFINITE_FAILURES.has(cause.code);
         throw hasFailed ? explain(cause, account, idempotencyKey) : unknownOutcome(cause, idempotencyKey);
       }
@@ -89,7 +89,7 @@ export async function sendPayment(context: CommandContext, options: SendOptions)
   );
 }
 
-/** Returns a callback that reports each distinct reason for a retry once. */
+/** Returns a callback that prints the reason for a retry. Each distinct reason is printed only once. */
 function retryReporter(terminal: Terminal): (reason: unknown) => void {
   const reported = new Set<string>();
   return (reason) => {
@@ -164,7 +164,7 @@ function amountToPay(
   return { amount, tokenId };
 }
 
-/** Returns the error to show for a failed payment: whether anything was paid, and what to do next. */
+/** Returns the error to show for a failed payment. The error explains whether anything was paid and what to do next. */
 function explain(cause: unknown, account: string, key: string): unknown {
   if (!(cause instanceof SdkError)) return cause;
   const code: string = cause.code;

@@ -82,7 +82,10 @@ function parseSubaddresses(text: string, earlier: readonly bigint[] = []): reado
   return [...earlier, ...indices];
 }
 
-/** Applies the option and the default file name of full-service's signer. */
+/**
+ * Determines which secrets file to use. For compatibility with full-service's signer, also accepts
+ * `--account-secrets-file` and that signer's default file name.
+ */
 function resolveSecretsFile(command: Command): void {
   const { secretFile, accountSecretsFile } = command.opts<{
     secretFile: string;

@@ -3,7 +3,7 @@ import { CliError } from "../../core/cli-error.ts";
 import { INTERRUPTED } from "../../core/interruptible.ts";
 import type { Terminal } from "../../terminal/terminal.ts";
 
-/** Returns whether a person can both see a question and answer it. */
+/** Returns whether the terminal is interactive, meaning that a user can both see a prompt and respond to it. */
 export function isInteractive({ err, input = process.stdin }: Terminal): boolean {
   return err.isTTY === true && input.isTTY === true;
 }

@@ -13,7 +13,7 @@ import { tableLines } from "../../terminal/terminal.ts";
 export function describeSignRequest(outputs: readonly ReviewedOutput[], prefix: TxPrefix): string[] {
   const fee = { value: prefix.fee, tokenId: prefix.feeTokenId };
   const leaving = outputs.filter(({ kind }) => kind !== "own");
-  // Wallets add zero-value outputs to themselves for bookkeeping.
+  // Skip zero-value outputs to the sender's own account, which wallets add for bookkeeping.
   const kept = outputs.filter(({ kind, amount }) => kind === "own" && amount.value > 0n);
   const rows = [
     ...[...leaving, ...kept].map((output) => [

@@ -67,7 +67,8 @@ export function writeKeyImages({ terminal }: CommandContext, options: SignerRequ
   const { request, formatResponse } = readSyncRequest(readJsonFile(options.input), options.input);
   if (!equalBytes(request.accountId, signerAccountId(account.defaultSubaddress))) {
     rejectIfSibling(request.accountId, options);
-    // The id of an account with Fog also depends on its Fog settings, which the signer does not know.
+    // This is only a warning, because a Fog account's id also depends on its Fog settings, which the signer does not
+    // know.
     terminal.err.write(
       `Warning: the request is for account ${bytesToHex(request.accountId)}, which is either a Fog account or not this signer's. ` +
         "Key images from the wrong account make spent funds look unspent. Check --secret-file and --account before you import them.\n",
@@ -76,7 +77,11 @@ export function writeKeyImages({ terminal }: CommandContext, options: SignerRequ
   write(formatResponse(syncTxos(account, request)));
 }
 
-/** @throws CliError if the id belongs to one of the first accounts of the same recovery phrase. */
+/**
+ * Checks whether a request is for a different account index of the same recovery phrase.
+ *
+ * @throws CliError if the id belongs to one of the phrase's first `SIBLING_ACCOUNTS` accounts.
+ */
 function rejectIfSibling(accountId: Uint8Array, options: SignerOptions): void {
   const secrets = readSecrets(options);
   for (let index = 0; index < SIBLING_ACCOUNTS; index++) {
@@ -105,7 +110,7 @@ export async function writeSignedTransaction(
       isResponseWith(json, ["tx_proposal", "tx_proto"]) || txSignResponseFile.parse(json) !== undefined,
   );
   const account = accountOf(options);
-  // The file is read once, so the transaction that is signed is the one that was shown.
+  // Read the file only once, so that the signed transaction is the same one that the user reviewed.
   const { request, formatResponse } = readSignRequest(readJsonFile(options.input), options.input);
   const outputs = verified(options.input, () => reviewSignRequest(account, request, options.subaddress));
   terminal.err.write(`${describeSignRequest(outputs, request.txPrefix).join("\n")}\n`);
@@ -159,7 +164,10 @@ function readSecrets({ secretFile }: SignerOptions): SignerSecrets {
   return signerSecretsFile.parse(readJsonFile(secretFile), { name: secretFile });
 }
 
-/** Returns a function that writes the result. Rejects an output path that is in use before any input is read. */
+/**
+ * Returns a function that writes the result to the output file. The path is checked immediately, so that a path that is
+ * in use is rejected before any input is read.
+ */
 function resultWriter(
   { secretFile, output, overwrite, ...rest }: SignerOptions & { readonly input?: string },
   isResult: (json: string) => boolean,

@@ -31,9 +31,10 @@ import {
 import { WireError } from "@mobilecoin-ts/wire";
 import { CliError } from "../../core/cli-error.ts";
 
-// The signer reads its own request files, as well as results from the wallet service and full-service. The response
-// format follows the request format. For a JSON-RPC message, the signer writes the JSON-RPC request to send next. For a
-// result, it writes only the params of that next request. For a bare value, it writes a bare value.
+// The signer reads its own request files, as well as results from the wallet service and full-service. The format of
+// its output depends on the format of its input. If the input is a JSON-RPC message, the signer writes the JSON-RPC
+// request to send next. If the input is only a result, it writes only the params of that next request. If the input is
+// a bare value, it writes a bare value.
 
 /** A request, and the function that writes the response in the matching format. */
 export interface SignerRequest<Request, Response> {
@@ -129,8 +130,8 @@ function protobuf<T>(decode: (bytes: Uint8Array) => T): Shape<T> {
 }
 
 /**
- * The schema of an object that is copied to the response unchanged. The summary is verified against the transaction and
- * does not use such objects.
+ * The schema of an object that is copied to the response unchanged. These objects do not affect the transaction
+ * summary, which is verified against the transaction itself.
  */
 const verbatim: Shape<Fields> = { read: mapOf, write: (fields) => fields };
 

@@ -24,7 +24,10 @@ const networkOf = (given: WalletServiceOptions) =>
 const lacksNetwork = (given: WalletServiceOptions) =>
   networkOf(given) === undefined && given.offline !== true;
 
-/** Adds `mobilecoin wallet-service`, which replaces full-service and mobilecoind and accepts full-service's options and variables. */
+/**
+ * Adds `mobilecoin wallet-service`, a replacement for full-service and mobilecoind. It accepts full-service's options
+ * and environment variables.
+ */
 export function addWalletServiceCommand(program: Command, { terminal }: CommandContext): void {
   const command = withEnvironment(program.command("wallet-service"), {
     "--network": "MC_WALLET_NETWORK",
@@ -151,8 +154,8 @@ MC_API_KEY sets the API key that has all scopes. For restricted keys, see: mobil
       return runWalletService(network === undefined ? given : { ...given, network }, terminal);
     });
   requireOptionIf(command, "--network", () => lacksNetwork(command.opts()));
-  // These variables are exempt, because falling back to their defaults would silently open a different wallet or
-  // ledger.
+  // Blank variables are treated as unset, except for the ones listed here. Falling back to their defaults would
+  // silently open a different wallet or ledger.
   ignoreBlankVariables(command, ["MC_WALLET_DB", "MC_LEDGER_DB", "MC_PASSPHRASE_FILE"]);
   addMaintenanceCommands(command, terminal);
   addWalletServiceKeyCommands(command, terminal);

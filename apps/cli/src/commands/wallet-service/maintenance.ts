@@ -20,7 +20,7 @@ interface PassphraseOptions extends WalletDirectoryOptions {
 
 /** Adds the commands that back up, restore and re-encrypt a wallet directory, and that preview a migration. */
 export function addMaintenanceCommands(service: Command, terminal: Terminal): void {
-  // The parent command defines options with the same names and receives their values.
+  // The parent command defines options with the same names, so the values are parsed into the parent's options.
   const add = (name: string, description: string) =>
     service
       .command(name)

@@ -16,7 +16,8 @@ export async function readWalletToMigrate(path: string): Promise<ForeignWallet> 
   const password = process.env[VARIABLE] ?? "";
   const entry = statSync(path, { throwIfNoEntry: false });
   if (entry === undefined) throw new CliError(`${path} does not exist`);
-  // full-service uses its variable verbatim, so a line break may really be part of the password.
+  // Try the password unchanged first. full-service uses its variable verbatim, so a line break may be part of the
+  // password.
   const normalized = normalizePassphrase(password);
   const passwords = normalized === password ? ([password] as const) : ([password, normalized] as const);
   if (entry.isFile()) return tryPassphrases(passwords, (candidate) => readFullService(path, candidate));

@@ -3,8 +3,8 @@ import { readTextFile } from "@mobilecoin-ts/documents/files";
 import { userPath } from "../../options/user-path.ts";
 
 /**
- * Returns the network in `MC_NETWORK`, the fallback for `MC_WALLET_NETWORK`. Returns undefined for a peer file, which
- * is meant for a consensus node in the same environment.
+ * Returns the network specified by `MC_NETWORK`, which is the fallback for `MC_WALLET_NETWORK`. Returns undefined if
+ * the variable is unset or points to a peer file. A peer file is meant for a consensus node in the same environment.
  */
 export function networkInEnvironment(): string | undefined {
   const { MC_NETWORK: named } = process.env;

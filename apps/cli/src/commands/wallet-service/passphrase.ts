@@ -16,8 +16,8 @@ export type Passphrases = readonly [string, ...string[]];
 
 /**
  * Reads the wallet service's passphrase from a file, the environment or the terminal. The passphrase is never accepted
- * as an argument, because other users of the machine could read it there. Returns the normalized passphrase, followed
- * by the form that release 9ddaf5b used to encrypt stores.
+ * as a command-line argument, because other users of the machine can read arguments. Returns the normalized passphrase,
+ * followed by the unnormalized form if it differs. Release 9ddaf5b encrypted stores with the unnormalized form.
  *
  * @throws CliError if there is no passphrase, or if a file or the terminal supplies an empty passphrase for a new
  * store.
@@ -41,7 +41,7 @@ export async function readPassphrases(
 
   const passphrase = normalizePassphrase(text);
   if (passphrase === "") {
-    // An empty variable is how full-service is configured to run without encryption.
+    // Allow an empty environment variable, because full-service users set it that way to run without encryption.
     if (isNew && variable === undefined) throw emptyPassphrase(file);
     terminal.err.write(
       "warning: the passphrase is empty, so anyone who can read the wallet's files can spend its funds; " +
@@ -65,7 +65,10 @@ export async function readNewPassphrase(file: string | undefined, terminal: Term
   return passphrase;
 }
 
-/** Returns the passphrase to change to at startup. As in full-service, that requires both variables to be set. */
+/**
+ * Returns the new passphrase if the environment requests a passphrase change at startup. As in full-service, the
+ * variables for both the current and the new passphrase must be set.
+ */
 export function changedPassphrase(file: string | undefined): string | undefined {
   const [current, changed] = [VARIABLE, NEW_VARIABLE].map((name) =>
     normalizePassphrase(process.env[name] ?? ""),
@@ -73,7 +76,10 @@ export function changedPassphrase(file: string | undefined): string | undefined 
   return file === undefined && current !== "" && changed !== "" ? changed : undefined;
 }
 
-/** Calls `open` with each passphrase until one is correct, and returns its result. Throws the error of the last call. */
+/**
+ * Calls `open` with each passphrase in turn until it finds the correct one, and returns the result. If no call
+ * succeeds, throws the error from the last call.
+ */
 export async function tryPassphrases<T>(
   [passphrase, next, ...rest]: Passphrases,
   open: (passphrase: string) => T | Promise<T>,

@@ -101,7 +101,8 @@ export async function runWalletService(options: WalletServiceOptions, terminal: 
             mobilecoindJson: { host, port: options.mobilecoindJsonPort },
           }),
         });
-      // After a restart with the same environment, the store already has the changed passphrase.
+      // Also try the new passphrase. If the service restarts with the same environment, the store is already encrypted
+      // with it.
       const { service, passphrase } = await tryPassphrases(
         changed === undefined ? passphrases : [...passphrases, changed],
         async (passphrase) => ({ service: keep(await start(passphrase)), passphrase }),
@@ -126,7 +127,7 @@ export async function runWalletService(options: WalletServiceOptions, terminal: 
   });
 }
 
-/** Returns why the options cannot be used together, or undefined if they can. */
+/** Returns a description of the conflict if the options cannot be used together. Otherwise, returns undefined. */
 export function conflictOf(options: WalletServiceOptions): string | undefined {
   const { offline, peer, txSourceUrl, quorumSet, watcherDb, t3Uri, t3ApiKey } = options;
   if (options.validator !== undefined) {

@@ -11,8 +11,8 @@ export interface ServiceNetworkOptions {
 }
 
 /**
- * Returns the network that a chain id or a list of peers implies. full-service has its network compiled in, so its
- * start scripts specify only those options.
+ * Infers the network from the chain id or the list of peers. Startup scripts for full-service specify only those
+ * options, because its network is compiled in.
  */
 export function impliedNetwork({ chainId, peer }: ServiceNetworkOptions): string | undefined {
   if (chainId) return ["main", "test", "local"].includes(chainId) ? chainId : undefined;

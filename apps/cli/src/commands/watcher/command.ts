@@ -35,7 +35,10 @@ import { adminOption, runServer } from "../../server/server-options.ts";
 import { Progress } from "../../terminal/progress.ts";
 import { printJson, printLine, printTable, type Terminal } from "../../terminal/terminal.ts";
 
-/** The exit status when a rule is violated, distinct from both success and a failure of the command itself. */
+/**
+ * The exit status if a rule is violated. It differs from the statuses for success and for a failure of the command
+ * itself.
+ */
 const VIOLATIONS_FOUND = 3;
 /** The exit status when an archive could not be read completely. */
 const SOURCE_FAILED = 1;
@@ -69,7 +72,10 @@ interface WatchOptions {
   readonly log: string;
 }
 
-/** Adds `mobilecoin watcher`, which checks what nodes publish against the trusted identities (03 section 2.13). */
+/**
+ * Adds `mobilecoin watcher`, which verifies the data that nodes publish against the trusted enclave identities (03
+ * section 2.13).
+ */
 export function addWatcherCommands(program: Command, { terminal }: CommandContext): void {
   const watcher = program
     .command("watcher")
@@ -346,7 +352,10 @@ async function verify(
   );
 }
 
-/** Returns the verdict for a signer. One valid piece of evidence for its key is enough. */
+/**
+ * Returns the attestation verdict for a block signer. The signer passes if at least one piece of valid evidence matches
+ * its key.
+ */
 function verdictOn({ signer, evidence, firstSignedAt }: SignerRecord, judge: EvidenceJudge): string {
   let verdict: string = "no evidence";
   for (const entry of evidence) {

@@ -1,5 +1,5 @@
-// Simulates a test runner with one process per test file. It starts two files concurrently and prints the network each
-// one gets.
+// Simulates a test runner that uses one process per test file. It starts two test files concurrently and prints which
+// network each file receives.
 import { spawn } from "node:child_process";
 import { useDevnet } from "../use-devnet.ts";
 
