@@ -17,7 +17,10 @@ export const BUILT_FOLDER = "lib";
 /** The combined package's directory of public entry points, within the built files. */
 const ENTRIES_FOLDER = "entries";
 
-/** Matches import specifiers. The compiler emits double quotes, and declarations keep the quotes of the sources. */
+/**
+ * Matches double-quoted import specifiers. The compiler emits double quotes in JavaScript, and declaration files keep
+ * the quote style of the source files.
+ */
 const LINK = /(\bfrom |^import |\bimport\()"([^"\n]+)"/gm;
 const PROGRAM = /(\bnew URL\("\.[^"\n]+)\.ts(?=", import\.meta\.url\))/g;
 

@@ -7,7 +7,7 @@ export interface DevnetOptions {
   /** The block version for new blocks. An existing network keeps its version unless a higher one is specified. */
   readonly blockVersion?: BlockVersion;
   /**
-   * The attestation root to use for the enclaves' evidence from now on. Defaults to the root stored in the data
+   * The attestation root for enclave evidence in this run and later runs. Defaults to the root stored in the data
    * directory.
    */
   readonly simulationRoot?: DevelopmentAuthority;

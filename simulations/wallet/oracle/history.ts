@@ -69,8 +69,8 @@ export interface KeyErrorReport {
   readonly key: string;
   readonly code: string;
   /**
-   * Whether the same key had already been used with different terms. The value is `sameStore` if that request went
-   * through the same store, and `anywhere` if it came from any device.
+   * Whether the same key had already been used with different terms. The value is `sameStore` if the earlier request
+   * went through the same store, `anywhere` if it went through another store, and `none` if there was no such request.
    */
   readonly otherTerms: "none" | "anywhere" | "sameStore";
   /** The intent of the call that failed, or undefined if this report records a status instead of an error. */

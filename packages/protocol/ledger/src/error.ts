@@ -1,7 +1,7 @@
 import { CodedError } from "@mobilecoin-ts/runtime";
 /** The ledger error codes, grouped by area (03 section 3). The codes have the same names as in the protocol. */
 export interface LedgerErrorCodes {
-  /** Converting external records (03 sections 2.6 and 2.8.3). */
+  /** Errors from converting external records (03 sections 2.6 and 2.8.3). */
   conversion:
     | "ArrayCastError"
     | "InvalidContents"
@@ -11,7 +11,7 @@ export interface LedgerErrorCodes {
     | "ObjectMissing"
     | "Other"
     | "UnsupportedBlockVersion";
-  /** Appending a block to a store (03 sections 2.9.1 and 2.9.2). */
+  /** Errors from appending a block to a store (03 sections 2.9.1 and 2.9.2). */
   store:
     | "BlockMetadataRequired"
     | "CannotLock"
@@ -40,9 +40,9 @@ export interface LedgerErrorCodes {
     | "TotalMintedAmountCannotDecrease"
     | "TxOutIndexOutOfBounds"
     | "VersionIncompatible";
-  /** The Merkle tree of TxOuts (03 section 2.7). */
+  /** Errors from the TxOut Merkle tree (03 section 2.7). */
   merkle: "CapacityExceeded" | "NoOutputs" | "TxOutIndexOutOfBounds";
-  /** Checking that a block's metadata is signed by a key authorized for that block (03 section 2.6.1). */
+  /** Errors from checking that a block's metadata is signed by a key authorized for that block (03 section 2.6.1). */
   metadataSigners:
     | "InvalidConfig"
     | "InvalidPemTag"
@@ -51,7 +51,7 @@ export interface LedgerErrorCodes {
     | "Signature"
     | "UnknownPubKey"
     | "UnrecognizedExtension";
-  /** Verifying a chain, which involves more checks than appending a block does. */
+  /** Errors from chain verification, which runs more checks than appending a block. */
   chain:
     | "BlockIndex"
     | "BlockMetadata"
@@ -64,7 +64,7 @@ export interface LedgerErrorCodes {
     | "RootElement"
     | "BlockID"
     | "BlockVersion";
-  /** The light client (03 section 2.15). */
+  /** Errors from the light client (03 section 2.15). */
   lightClient:
     | "BlockContentHashMismatch"
     | "BlockDataMismatch"
@@ -76,7 +76,7 @@ export interface LedgerErrorCodes {
     | "NoMatchingValidatorSet"
     | "NotAQuorum"
     | "TxOutNotFound";
-  /** Reading and writing archives (03 section 2.8). */
+  /** Errors from reading and writing archives (03 section 2.8). */
   archive:
     | "BlockMissing"
     | "DestinationMismatch"

@@ -34,7 +34,7 @@ export class SignerIndex {
   readonly #next: Table;
   /** The first block that each signer signed, keyed by the combined id of the signer and source. */
   readonly #firstBlocks: Table;
-  /** The signer rows, in descending order of first block. */
+  /** The signer rows, sorted by the first block that each signer signed, newest first. */
   readonly #rows: Table;
 
   /** Opens the tables. The caller must wrap writes in a transaction. */

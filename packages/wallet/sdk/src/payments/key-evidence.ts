@@ -26,9 +26,9 @@ export type KeyVerdict = Omit<Verdict, "failures">;
 export interface KeyQuery {
   /** The number of generations that earlier checks found to be taken. */
   readonly generation: number;
-  /** Whether to ask the network about locks that the account's sync has not found. */
+  /** Whether to query the network for locks that were not found while syncing the account. */
   readonly probes: boolean;
-  /** Whether to ask the network about the legacy lock even if `probes` is false. */
+  /** Whether to query the network for the legacy lock even if `probes` is false. */
   readonly probesLegacyLock?: boolean;
   /** Whether to check every subaddress to which release 9ddaf5b may have sent the change. */
   readonly isThorough: boolean;
