@@ -65,7 +65,7 @@ export class AccountTool {
     }
     const text = file === undefined ? await this.#askForPhrase() : readTextFile(file);
     const imported = store.add(name, readKeyFile(text, accountIndex, file));
-    this.#print(`Imported the account "${name}"../../wallet`);
+    this.#print(`Imported the account "${name}".`);
     this.#print(`Address: ${codeOf(imported.key.defaultSubaddress)}`);
   }
 

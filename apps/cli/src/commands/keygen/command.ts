@@ -11,7 +11,7 @@ export function addKeygenCommand(program: Command, { terminal }: CommandContext)
       "write an account's recovery phrase and address to NAME.json, NAME.pub and NAME.b58pub; anyone who knows the seed controls the account",
     )
     .argument("<name>", "base name of the files")
-    .action((name: string, { outputDir = "../../reference", ...options }: KeyOptions) => {
+    .action((name: string, { outputDir = ".", ...options }: KeyOptions) => {
       printLine(terminal, `Writing to ${JSON.stringify(outputDir)}`);
       for (const { file } of sampleKeys(1, fogOf(options), options.seed))
         writeKeyFiles(outputDir, { name, file });

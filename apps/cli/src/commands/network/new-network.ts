@@ -54,7 +54,7 @@ The second line of the file is the key in the format that consensus-node expects
     network
       .command("configure <file>")
       .description("write NAME/network.toml for each node of a new network, and a shared tokens.json")
-      .option("--output <folder>", "output directory", ".."),
+      .option("--output <folder>", "output directory", "."),
   )
     .addHelpText("after", `${examples("mobilecoin network configure description.toml")}${DESCRIPTION_HELP}`)
     .action(async (file: string, options: ConfigureOptions) => (await load()).configure(file, options));
