@@ -49,7 +49,7 @@ export function addWalletServiceKeyCommands(service: Command, terminal: Terminal
     )
     .option(
       "--daily-limit <token:value...>",
-      "maximum amount to pay per day, in smallest units: 0:5000000000000",
+      "daily spending limit per token, in smallest units (for example, 0:5000000000000)",
       valueOfToken,
     )
     .option(

@@ -95,7 +95,7 @@ export async function tryPassphrases<T>(
 
 function emptyPassphrase(file: string | undefined): CliError {
   return new CliError(`the passphrase${file === undefined ? "" : ` in ${file}`} is empty`, {
-    advice: "choose a passphrase, because it encrypts the wallet's keys; nothing was changed",
+    advice: "enter a non-empty passphrase to encrypt the wallet's keys; nothing was changed",
   });
 }
 
