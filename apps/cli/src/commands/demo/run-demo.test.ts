@@ -49,7 +49,10 @@ function archiveFiles(): string[] {
 
 function expectFullDemo(): void {
   const text = lines.join("\n");
-  const codes = [...text.matchAll(/refused: (\w+) \((\d+)\)/g)].map(([, name, code]) => [name, Number(code)]);
+  const codes = [...text.matchAll(/rejected: (\w+) \((\d+)\)/g)].map(([, name, code]) => [
+    name,
+    Number(code),
+  ]);
   expect(codes).toEqual(
     (
       [
