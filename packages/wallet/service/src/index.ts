@@ -9,10 +9,6 @@ export type { LedgerBlock, LedgerReads } from "./engine/ledger-reads.ts";
 export { type EngineOptions, openEngine } from "./engine/open-engine.ts";
 export { isWebhookGenuine } from "./feed/webhooks/signature.ts";
 export { type JsonRpcOptions, startJsonRpc } from "./json-rpc/start-json-rpc.ts";
-export { readFullService } from "./migration/full-service/read-full-service.ts";
-export { takeOver } from "./migration/migrate.ts";
-export { readMobilecoind } from "./migration/mobilecoind/read-mobilecoind.ts";
-export type { ForeignAccount, ForeignMonitor, ForeignWallet } from "./migration/source-wallet.ts";
 export { EngineLock, type EngineLockOptions } from "./mobilecoind/engine-lock.ts";
 export { type MobilecoindJsonOptions, startMobilecoindJson } from "./mobilecoind/json/gateway.ts";
 export { Mobilecoind, type MobilecoindOptions } from "./mobilecoind/mobilecoind.ts";
@@ -30,3 +26,7 @@ export {
   type WalletService,
   type WalletServiceOptions,
 } from "./run/start-wallet-service.ts";
+export { readFullService } from "./takeover/full-service/read-full-service.ts";
+export { takeOver } from "./takeover/migrate.ts";
+export { readMobilecoind } from "./takeover/mobilecoind/read-mobilecoind.ts";
+export type { ForeignAccount, ForeignMonitor, ForeignWallet } from "./takeover/source-wallet.ts";

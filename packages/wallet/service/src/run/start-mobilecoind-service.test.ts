@@ -42,7 +42,7 @@ test("a new database is unlocked until it gets a password", async () => {
 });
 
 test("a database of the reference's mobilecoind is migrated exactly once", async () => {
-  const fixture = join(import.meta.dirname, "../migration/testing/mobilecoind.mdb.gz");
+  const fixture = join(import.meta.dirname, "../takeover/testing/mobilecoind.mdb.gz");
   writeFileSync(join(folder, "data.mdb"), gunzipSync(readFileSync(fixture)));
   {
     await using before = await start();

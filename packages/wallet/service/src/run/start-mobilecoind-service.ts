@@ -8,12 +8,12 @@ import { lockDirectory, storeDirectoryOf } from "../backup/service-directory.ts"
 import type { WalletEngine } from "../engine/engine.ts";
 import { WalletServiceError } from "../engine/error.ts";
 import { type EngineOptions, openEngine } from "../engine/open-engine.ts";
-import { takeOver } from "../migration/migrate.ts";
-import { readMobilecoind } from "../migration/mobilecoind/read-mobilecoind.ts";
 import { EngineLock } from "../mobilecoind/engine-lock.ts";
 import { Mobilecoind, type MobilecoindOptions } from "../mobilecoind/mobilecoind.ts";
 import { type MobilecoindServerOptions, startMobilecoind } from "../mobilecoind/start-mobilecoind.ts";
 import { startT3Reports, type T3ReportOptions } from "../mobilecoind/t3/t3-reports.ts";
+import { takeOver } from "../takeover/migrate.ts";
+import { readMobilecoind } from "../takeover/mobilecoind/read-mobilecoind.ts";
 
 /**
  * The name of the reference mobilecoind's database file. The next constant names the marker file that indicates that

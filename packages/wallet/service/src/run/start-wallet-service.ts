@@ -2,8 +2,8 @@ import { lmdbStore } from "@mobilecoin-ts/sdk/files";
 import { lockDirectory, storeDirectoryOf, waitForFolder } from "../backup/service-directory.ts";
 import type { WalletEngine } from "../engine/engine.ts";
 import { type EngineOptions, openEngine } from "../engine/open-engine.ts";
-import { takeOver } from "../migration/migrate.ts";
-import type { ForeignWallet } from "../migration/source-wallet.ts";
+import { takeOver } from "../takeover/migrate.ts";
+import type { ForeignWallet } from "../takeover/source-wallet.ts";
 import { type ServeOptions, serveEngine } from "./serve-engine.ts";
 
 export interface WalletServiceOptions
