@@ -18,8 +18,8 @@ export interface OtherCommit {
   /** The path of the commit's pinned Node.js. */
   readonly node: string;
   /**
-   * Copies a file or directory from this checkout into the other commit, where it can import that commit's packages.
-   * Returns the new path.
+   * Copies a file or directory from this checkout into the other commit's checkout, so that the copied code imports
+   * that commit's packages. Returns the path of the copy.
    */
   readonly lend: (path: string, into?: string) => string;
 }

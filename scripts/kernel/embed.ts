@@ -10,7 +10,7 @@ const DIGITS = Array.from({ length: 95 }, (_, i) => String.fromCharCode(32 + i))
   .filter((character) => !"\"'`\\$<".includes(character))
   .join("");
 
-/** Number of digits that encode a byte on their own. The remaining two start a two-character code. */
+/** The number of digits used as single-character codes. The other two digits are prefixes for two-character codes. */
 const SINGLE_DIGITS = DIGITS.length - 2;
 
 /**

@@ -9,8 +9,8 @@ import { type LedgerAccess, Wallet } from "@mobilecoin-ts/sdk";
 import { type Payment, PreparedLedger } from "./prepared-ledger.ts";
 
 /**
- * The number of payments per account. Each payment has `INPUTS` inputs. Accounts are funded with exactly the number
- * of outputs that these payments need, because the payments would otherwise merge the extra outputs.
+ * The number of payments per account. Each payment has `INPUTS` inputs. Each account is funded with exactly as many
+ * outputs as its payments need, because a payment would merge any surplus outputs.
  */
 const PAYMENTS = 8;
 const INPUTS = 2;

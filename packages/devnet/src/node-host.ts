@@ -12,8 +12,9 @@ export interface NodeStatus {
   readonly lastBlockId: string | undefined;
   /** The number of peers with an attested connection, and the number of peers that the node tries to connect to. */
   readonly peers: { readonly connected: number; readonly dialled: number } | undefined;
-  /** The number of cached transactions. `pendingValues` is the number of values waiting for a block. */
+  /** The number of cached transactions. */
   readonly cachedTxs: number | undefined;
+  /** The number of values waiting to be included in a block. */
   readonly pendingValues: number | undefined;
   /** The last slot that the node has externalized since startup. Blocks that it fetched to catch up do not count. */
   readonly lastSlot: bigint | undefined;

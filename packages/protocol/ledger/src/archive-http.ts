@@ -26,10 +26,10 @@ const NOT_FOUND = [404, 410];
 const MAX_REASON_BYTES = 4_096;
 
 /**
- * Opens a file over HTTP, following redirects and sending any credentials in the URL.
+ * Opens a file over HTTP, following redirects. If the URL contains credentials, they are sent with the request.
  *
- * @throws LedgerError (area `archive`) `ReqwestError`, with `data.status` if there was a response, or the signal's
- * abort reason.
+ * @throws LedgerError (area `archive`) `ReqwestError` if the request fails, with `data.status` set if the server
+ * responded. If the signal is aborted, throws its abort reason instead.
  */
 export async function openOverHttp(
   url: URL,

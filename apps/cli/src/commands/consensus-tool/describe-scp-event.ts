@@ -24,7 +24,7 @@ export function describeScpEvent(event: ScpEvent): string {
   }
 }
 
-/** Describes a consensus message without the event that it belongs to. */
+/** Returns a one-line description of a consensus message: its sender, kind and topic. */
 export function describeMessage({ sender, topic }: Message): string {
   return `${sender.responderId}  ${topic.kind}  ${describeTopic(topic)}`;
 }

@@ -47,7 +47,7 @@ export function readSignature(text: string): Uint8Array {
   return file === undefined ? parseSignature(text) : parseFile(file, parseSignature);
 }
 
-/** A description of the transaction files that a command produces. */
+/** The properties of a command's transaction files, used to recognize the output of an earlier run. */
 export interface MintFileMaker {
   readonly kind: MintTransaction["kind"];
   /** The signatures that the new file will always contain. */

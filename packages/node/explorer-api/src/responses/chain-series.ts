@@ -3,7 +3,7 @@ import type { ExplorerContext } from "../explorer-context.ts";
 import { timeAnswer } from "./blocks.ts";
 
 export interface SeriesRange {
-  /** The first block of the range that ends at `to`. By default, the range covers the whole chain. */
+  /** The first block of the range. If both `from` and `to` are omitted, the range covers the whole chain. */
   readonly from?: bigint | undefined;
   readonly to?: bigint | undefined;
   readonly points: number;

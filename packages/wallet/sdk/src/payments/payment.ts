@@ -32,7 +32,7 @@ export type PaymentStatus =
    * `IdempotencyKeyContested` error.
    */
   | { readonly state: "undecided" }
-  /** The ledger contains an output for every payee, with the right amount, in this block. */
+  /** The block at `blockIndex` contains an output with the correct amount for every payee. */
   | { readonly state: "paid"; readonly blockIndex: BlockIndex }
   /** None of the payment's transactions can ever enter the ledger. */
   | { readonly state: "void"; readonly reason: VoidReason };

@@ -167,7 +167,7 @@ export class FogSource implements AccountSource {
     }
   }
 
-  /** Moves spent outputs and locks from the Fog client to `outputs`, so that later syncs do not process them. */
+  /** Moves the Fog client's locks and spent outputs into `this.outputs`, so that later syncs skip them. */
   #takeSnapshot(): void {
     if (this.outputs.take(this.#fog.snapshot)) this.#fog.prune();
   }
@@ -179,8 +179,8 @@ export class FogSource implements AccountSource {
   }
 
   /**
-   * Starts tracking the subaddresses that are within the gap limit of a paid subaddress. Returns whether any
-   * subaddresses were added.
+   * Starts tracking the subaddresses that are within the gap limit of a subaddress that has received a payment.
+   * Returns whether any subaddresses were added.
    */
   #extendGapLimit(paid: ReadonlySet<bigint>): boolean {
     const isGrown = [...paid].filter((index) => this.#subaddresses.noteUse(index)).length > 0;
