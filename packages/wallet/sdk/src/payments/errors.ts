@@ -66,12 +66,12 @@ export function keyContested(): SdkError {
   return new SdkError(
     "IdempotencyKeyContested",
     "the ledger contains an output for this idempotency key, but does not show whether the account created it, so " +
-      "nothing was paid now; scan all blocks (call recover, or omit firstBlock) and retry, and if this error persists, check the account's activity before you use a new key",
+      "this call did not send a payment. Scan all blocks (call recover, or omit firstBlock) and retry. If this error persists, check the account's activity before you use a new key",
   );
 }
 
 export function outcomeUnknown(reason: string, cause?: unknown): SdkError {
-  const advice = "so the payment may or may not be made; retry only with the same idempotency key";
+  const advice = "so the payment's outcome is unknown; retry only with the same idempotency key";
   return new SdkError("OutcomeUnknown", `${reason}, ${advice}`, { cause });
 }
 
