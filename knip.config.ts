@@ -21,7 +21,7 @@ const config: KnipConfig = {
         "bench/main.ts",
         "bench/explorer/main.ts",
         "bench/fog/main.ts",
-        "bench/ledger/{main,part-maker,verify-process}.ts",
+        "bench/ledger/{main,part-worker,verify-process}.ts",
         "bench/wallet-{history,service}/main.ts",
         "bench/browser/{main,page}.ts",
         "bench/apps/main.ts",
