@@ -1,19 +1,14 @@
 import { defineConfig } from "vitest/config";
 import { BaseSequencer, type TestSpecification } from "vitest/node";
 
-/** Tests that start a devnet in their own process. */
-const NETWORKS = [
-  "integration/{consensus-results,fog-wallet,minting,released-data,released-wallets}.test.ts",
-  "packages/devnet/src/{devnet*,fog/*}.test.ts",
-];
-
-/** Tests that build and install the package, drive a browser, or run many processes. `npm run test:e2e` runs them. */
+/** Tests that run whole networks, install the package or drive a browser. `npm run test:e2e` runs them. */
 const END_TO_END = [
-  "integration/{browser,cli,consensus-node,fog-balance,installed-package,ledger-readers,ledger-sync-kill,readme-examples}.test.ts",
+  "integration/{attest,browser,cli,consensus-node,consensus-results,fog-balance,fog-wallet,installed-package}.test.ts",
+  "integration/{ledger-readers,ledger-sync-kill,minting,readme-examples,released-data,released-wallets}.test.ts",
   "integration/{apps,operators}/*.test.ts",
-  "apps/cli/src/**/demo/*.test.ts",
-  "packages/devnet/src/kit/*.test.ts",
-  "simulations/{fog-payments,hostile-requests}.test.ts",
+  "apps/cli/src/commands/demo/*.test.ts",
+  "packages/devnet/src/{devnet*,fog/*,kit/*}.test.ts",
+  "simulations/{fog-payments,hostile-requests,kill/kill-test}.test.ts",
 ];
 
 // Timeouts catch hangs and do not measure speed. A busy machine can be ten times slower than an idle one.
@@ -75,7 +70,7 @@ export default defineConfig({
             "conformance/**/*.test.ts",
             "integration/**/*.test.ts",
           ],
-          exclude: [...NETWORKS, ...END_TO_END, ...FRESH_MODULES],
+          exclude: [...END_TO_END, ...FRESH_MODULES],
         },
       },
       {
@@ -87,9 +82,15 @@ export default defineConfig({
         },
       },
       // These run last, with more workers than cores, because their processes often wait for each other.
-      ...Object.entries({ networks: NETWORKS, "end to end": END_TO_END }).map(([name, include]) => ({
-        test: { ...common, name, include, sequence: { groupOrder: 1 }, maxWorkers: "150%" },
-      })),
+      {
+        test: {
+          ...common,
+          name: "end to end",
+          include: END_TO_END,
+          sequence: { groupOrder: 1 },
+          maxWorkers: "150%",
+        },
+      },
     ],
   },
 });

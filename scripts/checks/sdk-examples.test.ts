@@ -37,7 +37,10 @@ function examplesIn(path: string): Example[] {
   }));
 }
 
-const examples = globSync("{wallet/sdk,protocol/account}/src/**/*.ts", { cwd: sources }).flatMap(examplesIn);
+const examples = globSync("{wallet/sdk,protocol/account}/src/**/*.ts", {
+  cwd: sources,
+  exclude: ["**/*.test.ts"],
+}).flatMap(examplesIn);
 
 test("every SDK example is a fenced TypeScript block", () => {
   expect(examples.length).toBeGreaterThan(0);
