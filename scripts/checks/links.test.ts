@@ -2,6 +2,7 @@ import { existsSync, globSync, readFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { expect, test } from "vitest";
+import { githubSlug } from "../../.vitepress/markdown.ts";
 
 const root = fileURLToPath(new URL("../..", import.meta.url));
 const PAGES = ["*.md", "docs/**/*.md", "apps/*/*.md", "packages/*/*.md", "packages/*/*/*.md", "bench/*.md"];
@@ -10,10 +11,7 @@ const PAGES = ["*.md", "docs/**/*.md", "apps/*/*.md", "packages/*/*.md", "packag
 function anchorsOf(page: string): ReadonlySet<string> {
   const seen = new Map<string, number>();
   const anchors = [...page.matchAll(/^#+ (.+)$/gm)].map(([, heading = ""]) => {
-    const anchor = heading
-      .toLowerCase()
-      .replace(/[^\p{L}\p{N} _-]/gu, "")
-      .replaceAll(" ", "-");
+    const anchor = githubSlug(heading);
     const count = seen.get(anchor) ?? 0;
     seen.set(anchor, count + 1);
     return count === 0 ? anchor : `${anchor}-${count}`;

@@ -236,8 +236,8 @@ export class Host {
   #sendPastSlots(to: number, slotIndex: bigint): void {
     const first = Number(slotIndex - FIRST_SLOT);
     for (const [i, values] of this.#ledger.slice(first, first + MAX_SLOTS_PER_RESPONSE).entries()) {
-      const told = slotIndex + BigInt(i);
-      this.#options.send(to, { kind: "tell", from: this.#options.index, slotIndex: told, values });
+      const pastSlot = slotIndex + BigInt(i);
+      this.#options.send(to, { kind: "tell", from: this.#options.index, slotIndex: pastSlot, values });
     }
   }
 

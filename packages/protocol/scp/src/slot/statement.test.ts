@@ -49,10 +49,11 @@ test("remembers the highest announced ballot for each list of values, up to 32",
     cn: 0,
     hn: 0,
   });
-  let told = updateAnnounced([], prepare(ballot(4, 2), ballot(3, 1)), compare);
-  told = updateAnnounced(told, prepare(ballot(5, 1), ballot(2, 2)), compare);
-  expect(told).toEqual([ballot(4, 2), ballot(5, 1)]);
-  expect(updateAnnounced(told, { kind: "nominate", x: [1], y: [] }, compare)).toBe(told);
-  for (let n = 1; n <= 40; n++) told = updateAnnounced(told, prepare(ballot(10 + n, 10 + n)), compare);
-  expect(told.map(({ counter }) => counter)).toEqual(Array.from({ length: 32 }, (_, i) => i + 19));
+  let announced = updateAnnounced([], prepare(ballot(4, 2), ballot(3, 1)), compare);
+  announced = updateAnnounced(announced, prepare(ballot(5, 1), ballot(2, 2)), compare);
+  expect(announced).toEqual([ballot(4, 2), ballot(5, 1)]);
+  expect(updateAnnounced(announced, { kind: "nominate", x: [1], y: [] }, compare)).toBe(announced);
+  for (let n = 1; n <= 40; n++)
+    announced = updateAnnounced(announced, prepare(ballot(10 + n, 10 + n)), compare);
+  expect(announced.map(({ counter }) => counter)).toEqual(Array.from({ length: 32 }, (_, i) => i + 19));
 });

@@ -43,16 +43,16 @@ export function clampedPrepared<V>(
 const MAX_ANNOUNCED = 32;
 
 /**
- * Returns `told` updated with a new statement. For each list of values, the result holds the highest ballot that the
- * node has accepted as prepared and announced.
+ * Adds a statement's prepared ballots to `announced`. For each list of values, the result holds the highest ballot that
+ * the node has accepted as prepared and announced.
  */
 export function updateAnnounced<V>(
-  told: readonly Ballot<V>[],
+  announced: readonly Ballot<V>[],
   topic: Topic<V>,
   compare: Compare<V>,
 ): readonly Ballot<V>[] {
-  if (topic.kind !== "prepare" && topic.kind !== "nominatePrepare") return told;
-  let all = told;
+  if (topic.kind !== "prepare" && topic.kind !== "nominatePrepare") return announced;
+  let all = announced;
   for (const ballot of [topic.p, topic.pp]) {
     if (ballot === undefined) continue;
     const known = all.find((other) => compatible(other, ballot, compare));

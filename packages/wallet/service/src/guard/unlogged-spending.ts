@@ -26,7 +26,7 @@ export function unloggedSpending(
   if (inRange.length === 0) return undefined;
   const landed = engine
     .transactionLogs({ accountId: account.id })
-    .filter((log) => log.inputs.length > 0 && wasChargedAndLanded(engine, log));
+    .filter((log) => log.inputs.length > 0 && isCountedPayment(engine, log));
   const logged = new Set(
     landed.flatMap(({ outputs, change }) => [...outputs, ...change]).map(({ txoId }) => txoId),
   );
@@ -53,7 +53,7 @@ export function unloggedSpending(
  * submitted from this store before it entered the ledger, because otherwise it was never counted against the submitting
  * API key.
  */
-function wasChargedAndLanded(engine: WalletEngine, log: TransactionLog): boolean {
+function isCountedPayment(engine: WalletEngine, log: TransactionLog): boolean {
   const { status, outputs, change, submittedBlockIndex, finalizedBlockIndex } = log;
   if (status === "failed" || submittedBlockIndex === undefined || log.isSubmittedElsewhere) return false;
   const blocks =
