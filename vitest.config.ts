@@ -3,7 +3,7 @@ import { BaseSequencer, type TestSpecification } from "vitest/node";
 
 /** Tests that run whole networks, install the package or drive a browser. `npm run test:e2e` runs them. */
 const END_TO_END = [
-  "integration/{attest,browser,cli,consensus-node,consensus-results,fog-balance,fog-wallet,installed-package}.test.ts",
+  "integration/{attest,browser,cli,consensus-node,consensus-results,fog-balance,fog-failover,fog-wallet,installed-package}.test.ts",
   "integration/{ledger-readers,ledger-sync-kill,minting,readme-examples,released-data,released-wallets}.test.ts",
   "integration/{apps,operators}/*.test.ts",
   "apps/cli/src/commands/demo/*.test.ts",

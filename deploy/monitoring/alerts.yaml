@@ -109,6 +109,14 @@ groups:
         annotations:
           summary: Ingest is {{ $value }} blocks behind the ledger
           runbook_url: "{{ with $externalLabels.manual }}{{ . }}{{ else }}docs/operators{{ end }}/alerts.md#ingestisbehind"
+      - alert: RecoveryDatabaseLostBlocks
+        expr: increase(fog_ingest{op="blocks_lost_count"}[1h]) > 0
+        for: 1m
+        labels:
+          severity: warning
+        annotations:
+          summary: The recovery database lost blocks that {{ $labels.instance }} had stored
+          runbook_url: "{{ with $externalLabels.manual }}{{ . }}{{ else }}docs/operators{{ end }}/alerts.md#recoverydatabaselostblocks"
       - alert: ReportsRunOut
         expr: max by (network) (fog_ingest_gauge{op="last_published_pubkey_expiry"}) - on (network) max by (network) (ledger_db_gauge{op="num_blocks"}) < 5
         for: 2m

@@ -58,6 +58,15 @@ export const fogAlerts: AlertGroup = {
       },
     },
     {
+      name: "RecoveryDatabaseLostBlocks",
+      when: 'increase(fog_ingest{op="blocks_lost_count"}[1h]) > 0',
+      lasting: "1m",
+      severity: "warning",
+      summary: "The recovery database lost blocks that {{ $labels.instance }} had stored",
+      todo: "This is expected after a restore or a failover to a lagging replica, and ingest scans the blocks again automatically. Complete the [checks after a database failover](deployment-fog.md#fail-over-the-database). If there was no restore or failover, check that `DATABASE_URL` leads to a single primary.",
+      example: { 'fog_ingest{op="blocks_lost_count",instance="a"}': "0x5 2x30" },
+    },
+    {
       name: "ReportsRunOut",
       when: `max by (network) (${ingest("last_published_pubkey_expiry")}) - on (network) ${NETWORK_BLOCKS} < 5`,
       lasting: "2m",

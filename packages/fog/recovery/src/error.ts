@@ -7,6 +7,8 @@ export type RecoveryErrorCode =
   | "MissingIngressKey"
   /** The ingress key already exists. */
   | "IngressKeyUnsuccessfulInsert"
+  /** The database has lost an ingest server's blocks or key, or the server's invocation is decommissioned. */
+  | "StaleScanPosition"
   | "UserEventSchemaViolation"
   | "IngestedBlockSchemaViolation"
   /** A stored value is malformed. */

@@ -5,4 +5,5 @@ export type { IngestableRange, NewInvocation } from "./invocations.ts";
 export type { PostgresOptions } from "./postgres.ts";
 export { RecoveryDatabase } from "./recovery-database.ts";
 export type { NewReport, StoredReport } from "./reports.ts";
+export type { ScanPosition } from "./scan-position.ts";
 export { NO_EVENTS, type UserEvent, type UserEvents } from "./user-events.ts";

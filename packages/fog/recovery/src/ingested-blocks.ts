@@ -4,6 +4,7 @@ import { WireError } from "@mobilecoin-ts/wire";
 import { RecoveryError } from "./error.ts";
 import { beginInvocation, type NewInvocation, touchInvocation } from "./invocations.ts";
 import { blockRecordsCodec } from "./records.ts";
+import { checkScanPosition, type ScanPosition } from "./scan-position.ts";
 import { bytesOf, i64Of, isNull, isUniqueViolation, type Queries, type Sql, toBigint, u64Of } from "./sql.ts";
 
 /** A block scanned with one ingress key. */
@@ -36,11 +37,13 @@ export async function addBlocks(
   sql: Sql,
   invocation: bigint | NewInvocation,
   blocks: readonly IngestedBlock[],
+  position?: ScanPosition,
 ): Promise<AddedBlock> {
   const last = blocks.at(-1);
   if (last === undefined) throw new RangeError("expected at least one block to store");
   try {
     return await sql.transaction(async (queries): Promise<AddedBlock> => {
+      if (position !== undefined) await checkScanPosition(queries, position);
       const id = typeof invocation === "bigint" ? invocation : await beginInvocation(queries, invocation);
       for (let start = 0; start < blocks.length; start += MAX_ROWS_PER_INSERT) {
         await insertBlocks(queries, id, blocks.slice(start, start + MAX_ROWS_PER_INSERT));
@@ -136,6 +139,8 @@ export interface BlockRecords {
   /** The number of blocks that the records come from. */
   readonly blockCount: number;
   readonly records: readonly EncryptedTxOutRecord[];
+  /** The invocation that scanned the last of these blocks, or undefined if there is no block. */
+  readonly lastInvocation?: bigint;
 }
 
 /** The number of bytes after which `recordsOfKey` includes no further block. */
@@ -152,9 +157,11 @@ export async function recordsOfKey(
   limit: number,
 ): Promise<BlockRecords> {
   const [row] = await sql.query(
-    `SELECT count(*)::text AS block_count, string_agg(data, ''::bytea ORDER BY block_number) AS data
+    `SELECT count(*)::text AS block_count, string_agg(data, ''::bytea ORDER BY block_number) AS data,
+       (max(ARRAY[block_number, ingest_invocation_id]))[2]::text AS last_invocation
      FROM (
-       SELECT block_number, proto_ingested_block_data AS data, row_number() OVER blocks AS position,
+       SELECT block_number, ingest_invocation_id, proto_ingested_block_data AS data,
+         row_number() OVER blocks AS position,
          sum(length(proto_ingested_block_data)) OVER blocks AS bytes
        FROM ingested_blocks
        WHERE ingress_public_key = $1 AND block_number >= $2 AND block_number < $2 + $3::bigint
@@ -171,6 +178,7 @@ export async function recordsOfKey(
   return {
     blockCount,
     records: recordsOf(bytesOf(row, "data"), `${blockCount} blocks from block ${startBlock}`),
+    lastInvocation: i64Of(row, "last_invocation"),
   };
 }
 

@@ -1,3 +1,4 @@
+import { nextId } from "./next-id.ts";
 import { boolOf, i64Of, isNull, type Queries, type Sql, toBigint, u64Of } from "./sql.ts";
 import { addEvent } from "./user-events.ts";
 
@@ -34,15 +35,16 @@ export async function beginInvocation(queries: Queries, invocation: NewInvocatio
   // Egress keys are random and never reused, so this invocation was created before the connection was lost.
   if (known !== undefined) return i64Of(known, "id");
   if (previous !== undefined) await endInvocation(queries, previous);
-  const [row] = await queries.query(
-    `INSERT INTO ingest_invocations (ingress_public_key, egress_public_key, last_active_at, start_block, rng_version)
-     VALUES ($1, $2, ${NOW}, $3, $4) RETURNING id::text`,
+  const id = await nextId(queries, "ingest_invocations");
+  await queries.query(
+    `INSERT INTO ingest_invocations (id, ingress_public_key, egress_public_key, last_active_at, start_block, rng_version)
+     VALUES ($1, $2, $3, ${NOW}, $4, $5)`,
+    toBigint(id),
     ingressPublicKey,
     egressPublicKey,
     toBigint(startBlock),
     rngVersion,
   );
-  const id = i64Of(row ?? {}, "id");
   await addEvent(queries, { kind: "newInvocation", invocation: id });
   return id;
 }

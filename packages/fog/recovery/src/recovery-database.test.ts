@@ -138,16 +138,49 @@ describe.each(kinds)("the recovery database, $kind", ({ kind, skipped, open }) =
     await database.addBlock(added.invocation, block(start + 2n));
     expect(await database.blocksOfKey(ingress, start, 10)).toHaveLength(1);
     expect(await database.blocksOfKey(ingress, start + 1n, 10)).toHaveLength(0);
-    expect(await database.recordsOfKey(ingress, start, 10)).toEqual({ blockCount: 1, records: [] });
+    expect(await database.recordsOfKey(ingress, start, 10)).toEqual({
+      blockCount: 1,
+      records: [],
+      lastInvocation: added.invocation,
+    });
     expect(await database.recordsOfKey(ingress, start + 1n, 10)).toEqual({ blockCount: 0, records: [] });
+  });
+
+  test("stores no block from a position that would leave a gap in the blocks or search keys", async () => {
+    const { ingress, start, invocation } = await scanningKey();
+    const [first, second] = [
+      await database.newIngestInvocation(invocation),
+      await database.newIngestInvocation({ ...invocation, egressPublicKey: key(), startBlock: start + 1n }),
+    ];
+    const add = (id: bigint, nextBlock: bigint, ingressPublicKey = ingress) =>
+      database.addBlocks(id, [block(nextBlock)], { ingressPublicKey, nextBlock, invocation: id });
+    await expect(add(first, start, key())).rejects.toThrow("the ingress key is missing");
+    await expect(add(first, start + 1n)).rejects.toThrow(`blocks ${start} to ${start} are missing`);
+    await add(first, start);
+    await add(second, start + 1n);
+    await expect(add(first, start + 2n)).rejects.toThrow(`invocation ${first} are missing`);
+    await database.decommissionIngestInvocation(second);
+    await expect(add(second, start + 2n)).rejects.toThrow(`invocation ${second} is decommissioned`);
+    // A retry of a committed block still succeeds.
+    expect(await add(second, start + 1n)).toEqual({ kind: "added", invocation: second });
+    expect(await database.lastScannedBlock(ingress)).toBe(start + 1n);
+  });
+
+  test("issues ids from the clock, so that a restored database does not repeat them", async () => {
+    // The margin allows for a server whose clock differs from this machine's.
+    const anHourAgo = BigInt(Date.now() - 3_600_000);
+    expect(await database.newIngestInvocation((await scanningKey()).invocation)).toBeGreaterThan(anHourAgo);
+    expect((await database.userEvents(0n)).next).toBeGreaterThan(anHourAgo);
   });
 
   test("returns the records of several blocks in order", async () => {
     const { ingress, start, invocation } = await scanningKey();
     const blocks = [block(start, 1, 2), block(start + 1n), block(start + 2n, 3), block(start + 3n, 4)];
-    await database.addBlocks(invocation, blocks);
+    await database.addBlocks(invocation, blocks.slice(0, 2));
+    await database.addBlocks({ ...invocation, egressPublicKey: key() }, blocks.slice(2));
     expect(await database.recordsOfKey(ingress, start, 3)).toEqual({
       blockCount: 3,
+      lastInvocation: await database.invocationOfBlock(ingress, start + 2n),
       records: [1, 2, 3].map(record),
     });
   });

@@ -36,6 +36,7 @@ import {
 import { migrate } from "./migrations.ts";
 import { type PostgresOptions, postgres } from "./postgres.ts";
 import { allReports, type NewReport, publishReport, removeReport, type StoredReport } from "./reports.ts";
+import { checkScanPosition, type ScanPosition } from "./scan-position.ts";
 import type { Sql } from "./sql.ts";
 import { type UserEvents, userEvents } from "./user-events.ts";
 
@@ -140,9 +141,24 @@ export class RecoveryDatabase implements AsyncDisposable {
   /**
    * Stores one or more consecutive blocks like `addBlock`, either all of them or none. After a failure, retry with the
    * same blocks.
+   *
+   * @param position If given, the same transaction first performs `checkScanPosition`.
    */
-  addBlocks(invocation: bigint | NewInvocation, blocks: readonly IngestedBlock[]): Promise<AddedBlock> {
-    return addBlocks(this.#sql, invocation, blocks);
+  addBlocks(
+    invocation: bigint | NewInvocation,
+    blocks: readonly IngestedBlock[],
+    position?: ScanPosition,
+  ): Promise<AddedBlock> {
+    return addBlocks(this.#sql, invocation, blocks, position);
+  }
+
+  /**
+   * Checks that a server can continue scanning from a position without leaving a gap in the blocks or search keys.
+   *
+   * @throws RecoveryError `StaleScanPosition`
+   */
+  checkScanPosition(position: ScanPosition): Promise<void> {
+    return checkScanPosition(this.#sql, position);
   }
 
   /** Returns up to `limit` consecutive blocks scanned with a key, starting at `startBlock`. */

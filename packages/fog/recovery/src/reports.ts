@@ -39,9 +39,10 @@ export function publishReport(sql: Sql, report: NewReport): Promise<IngressKeySt
       throw new RecoveryError("MissingIngressKey", "ingress key not found in the recovery database");
     }
     if (status.retired || status.lost) return status;
+    // The database may have lost the invocation in a failover.
     await queries.query(
       `INSERT INTO reports (ingress_public_key, ingest_invocation_id, fog_report_id, report, pubkey_expiry)
-       VALUES ($1, $2, $3, $4, $5)
+       VALUES ($1, (SELECT id FROM ingest_invocations WHERE id = $2), $3, $4, $5)
        ON CONFLICT (fog_report_id) DO UPDATE SET ingress_public_key = excluded.ingress_public_key,
          ingest_invocation_id = excluded.ingest_invocation_id, report = excluded.report,
          pubkey_expiry = excluded.pubkey_expiry`,

@@ -1,4 +1,5 @@
 import { RecoveryError } from "./error.ts";
+import { nextId } from "./next-id.ts";
 import { bytesOf, i64Of, isNull, type Queries, type Row, type Sql, textOf, toBigint, u64Of } from "./sql.ts";
 
 /** An event that every wallet receives, in order (06 sections 2.9 and 2.13). */
@@ -29,31 +30,30 @@ type NewEvent =
 /** The cursor value that requests no events. */
 export const NO_EVENTS = 2n ** 63n - 1n;
 
-/**
- * Adds an event within a transaction. Transactions that add events are serialized, so that events become visible in id
- * order. A wallet that has seen event 9 requests only later events, so it would miss event 8 if that became visible
- * afterwards.
- */
+/** Adds an event within a transaction. */
 export async function addEvent(queries: Queries, event: NewEvent): Promise<void> {
-  await queries.query("SELECT pg_advisory_xact_lock(hashtext('user_events'))");
+  const id = toBigint(await nextId(queries, "user_events"));
   switch (event.kind) {
     case "newInvocation":
       await queries.query(
-        "INSERT INTO user_events (event_type, new_ingest_invocation_id) VALUES ('new_ingest_invocation', $1)",
+        "INSERT INTO user_events (id, event_type, new_ingest_invocation_id) VALUES ($1, 'new_ingest_invocation', $2)",
+        id,
         toBigint(event.invocation),
       );
       return;
     case "decommissioned":
       await queries.query(
-        `INSERT INTO user_events (event_type, decommission_ingest_invocation_id)
-         VALUES ('decommission_ingest_invocation', $1)`,
+        `INSERT INTO user_events (id, event_type, decommission_ingest_invocation_id)
+         VALUES ($1, 'decommission_ingest_invocation', $2)`,
+        id,
         toBigint(event.invocation),
       );
       return;
     case "missingBlocks":
       await queries.query(
-        `INSERT INTO user_events (event_type, missing_blocks_start, missing_blocks_end)
-         VALUES ('missing_blocks', $1, $2)`,
+        `INSERT INTO user_events (id, event_type, missing_blocks_start, missing_blocks_end)
+         VALUES ($1, 'missing_blocks', $2, $3)`,
+        id,
         toBigint(event.startBlock),
         toBigint(event.endBlock),
       );

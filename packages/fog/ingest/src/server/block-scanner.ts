@@ -1,7 +1,14 @@
 import { remoteRefusalOf } from "@mobilecoin-ts/enclave";
 import type { EncryptedTxOutRecord, KexRngPublicKey } from "@mobilecoin-ts/fog";
 import type { BlockProvider } from "@mobilecoin-ts/fog-blocks";
-import type { AddedBlock, IngestedBlock, NewInvocation, RecoveryDatabase } from "@mobilecoin-ts/recovery";
+import {
+  type AddedBlock,
+  type IngestedBlock,
+  type NewInvocation,
+  type RecoveryDatabase,
+  RecoveryError,
+  type ScanPosition,
+} from "@mobilecoin-ts/recovery";
 import { type Logger, linearDelays, retry, sleep } from "@mobilecoin-ts/service";
 import { IngestError } from "../error.ts";
 import { type BlockToScan, readBatch } from "./block-batch.ts";
@@ -14,13 +21,16 @@ import type { ServerState } from "./server-state.ts";
 const AFTER_ERROR_MS = 1_000;
 const PROGRESS_INTERVAL_MS = 10_000;
 
+/** The number of polls without a new block after which the server checks that the database still has its blocks. */
+const POLLS_PER_CHECK = 8;
+
 /** The maximum number of outputs in a batch of several blocks. Larger batches are hardly faster. */
 const MAX_BATCH_TX_OUTS = 512;
 
 export interface BlockScannerOptions {
   readonly enclave: TrustedHalf;
   readonly state: ServerState;
-  readonly controller: Pick<IngestController, "retreat">;
+  readonly controller: Pick<IngestController, "retreat" | "rewindToDatabase">;
   readonly publisher: ReportPublisher;
   readonly database: RecoveryDatabase;
   readonly blocks: BlockProvider;
@@ -56,9 +66,12 @@ export class BlockScanner {
   /** The last block of a batch that failed. Blocks up to it are scanned singly, so that a bad one delays no earlier one. */
   #failedThrough = -1n;
   #progressLoggedAt = Number.NEGATIVE_INFINITY;
+  #emptyPolls = 0;
 
   constructor(options: BlockScannerOptions) {
     this.#options = options;
+    // Prometheus detects an increase only if the counter already exists.
+    options.metrics.count("blocks_lost_count", 0);
   }
 
   /** Scans blocks until the signal is aborted or the enclave's user table breaks. */
@@ -91,14 +104,48 @@ export class BlockScanner {
       state.nextBlock > this.#failedThrough ? Math.min(MAX_BATCH_TX_OUTS, maxTxOuts, userCapacity / 4) : 0;
     const batch = await readBatch(state.nextBlock, { ...this.#options, maxTxOuts: limit });
     const last = batch.at(-1);
-    if (last === undefined) return false;
     try {
-      await metrics.time("process_next_block_time", () => this.#process(batch));
+      if (last === undefined) await this.#checkDatabase();
+      else await metrics.time("process_next_block_time", () => this.#process(batch));
+      return last !== undefined;
     } catch (error) {
-      if (batch.length > 1) this.#failedThrough = last.blockIndex;
+      if (isStalePosition(error)) {
+        await this.#rewind(error);
+        return true;
+      }
+      if (last !== undefined && batch.length > 1) this.#failedThrough = last.blockIndex;
       throw error;
     }
-    return true;
+  }
+
+  get #position(): ScanPosition {
+    const { enclave, state } = this.#options;
+    const { nextBlock, invocation } = state;
+    return { ingressPublicKey: enclave.keys.ingressPublicKey, nextBlock, invocation };
+  }
+
+  /** Checks the position periodically, so that lost blocks are restored without waiting for a new block. */
+  async #checkDatabase(): Promise<void> {
+    if (this.#emptyPolls++ % POLLS_PER_CHECK !== 0) return;
+    try {
+      await this.#options.database.checkScanPosition(this.#position);
+    } catch (error) {
+      // An outage is harmless until there is a block to store, and is logged then.
+      if (!(error instanceof RecoveryError && error.retryable)) throw error;
+    }
+  }
+
+  /** Continues after the last block in the database, with a new egress key so that no search key is used twice. */
+  async #rewind(reason: unknown): Promise<void> {
+    const { state, controller, metrics, logger } = this.#options;
+    const { nextBlock } = state;
+    this.#hasUnstoredRecords = true;
+    await controller.rewindToDatabase();
+    const log = { err: reason, block: state.nextBlock.toString() };
+    if (state.nextBlock < nextBlock) {
+      metrics.count("blocks_lost_count", Number(nextBlock - state.nextBlock));
+      logger.error(log, "the recovery database has lost blocks; scanning them again");
+    } else logger.warn(log, "the ingest invocation is no longer valid; rotating the egress key");
   }
 
   async #process(batch: readonly BlockToScan[]): Promise<void> {
@@ -110,7 +157,11 @@ export class BlockScanner {
     scanning.catch(() => undefined);
     const key = await this.#insist("warn", "Could not publish report to DB", () =>
       publisher.publish(batch.at(-1)!.blockIndex),
-    );
+    ).catch(async (error: unknown) => {
+      // The scan must finish before the egress key is rotated, or it could advance the new key's counters.
+      await scanning.catch(() => undefined);
+      throw error;
+    });
     const count = key.lost
       ? 0
       : batch.filter(({ blockIndex }) => !key.retired || blockIndex <= key.publicKeyExpiry).length;
@@ -215,18 +266,22 @@ export class BlockScanner {
     const invocation = last === undefined ? state.invocation : invocationOf(last);
     if (invocation === undefined) throw new TypeError("cannot store a block without an egress key");
     return this.#insist("fatal", "add_block_data failed", () =>
-      metrics.time("db_add_block_data_time", () => database.addBlocks(invocation, blocks)),
+      metrics.time("db_add_block_data_time", () => database.addBlocks(invocation, blocks, this.#position)),
     );
   }
 
-  /** Retries `work` until it succeeds, because scanning cannot continue without it. Logs each failure. */
+  /**
+   * Retries `work` until it succeeds, because scanning cannot continue without it. Logs each failure.
+   *
+   * @throws RecoveryError if the server's position is stale, which no retry can fix
+   */
   #insist<T>(level: "warn" | "fatal", what: string, work: () => Promise<T>): Promise<T> {
     const { logger, signal } = this.#options;
     const attempt = async (): Promise<T> => {
       try {
         return await work();
       } catch (error) {
-        logger[level]({ err: error }, `${what}, retrying`);
+        if (!isStalePosition(error)) logger[level]({ err: error }, `${what}, retrying`);
         throw error;
       }
     };
@@ -235,6 +290,10 @@ export class BlockScanner {
       maxAttempts: Number.POSITIVE_INFINITY,
       jitter: false,
     };
-    return retry(attempt, policy, { signal });
+    return retry(attempt, policy, { signal, isRetryable: (error) => !isStalePosition(error) });
   }
+}
+
+function isStalePosition(error: unknown): boolean {
+  return error instanceof RecoveryError && ["StaleScanPosition", "MissingIngressKey"].includes(error.code);
 }

@@ -155,6 +155,23 @@ test("rotates the egress key after a failed scan, and stops if the user table is
   await expect.poll(() => onFatal.mock.calls).toMatchObject([[{ code: "UserTableBroken" }]]);
 });
 
+test("rotates the egress key if an operator decommissions its invocation", async () => {
+  const { database } = cluster;
+  // Without the periodic check, the server must notice in the transaction that stores the block.
+  vi.spyOn(database, "checkScanPosition").mockResolvedValue();
+  await using server = await cluster.start("cleaned up");
+  const user = new FogUser();
+  const key = keyOf(await server.client.activate());
+  payInBlocks(user, key, [1n]);
+  await caughtUp(server);
+  const { ingestInvocationId } = await server.client.status();
+  await database.decommissionIngestInvocation(ingestInvocationId);
+  const blockIndex = cluster.chain.add(user.output(2n, key, VERSION));
+  await caughtUp(server);
+  expect(await database.invocationOfBlock(key, blockIndex)).toBeGreaterThan(ingestInvocationId);
+  expect(await cluster.valuesOf(user)).toEqual([1n, 2n]);
+});
+
 test("keeps scanning with a retired key until it expires", async () => {
   await using server = await cluster.start("retired", { pubkeyExpiryWindow: 2n });
   const active = await server.client.activate();

@@ -159,6 +159,27 @@ export class IngestController {
     await state.save();
   }
 
+  /**
+   * Moves an active server's position back to the end of the database, and registers its key again if that was lost.
+   * The caller must rotate the egress key before it scans. @throws RecoveryError
+   */
+  async rewindToDatabase(): Promise<void> {
+    const { state, enclave, database, publisher } = this.#options;
+    const { ingressPublicKey } = enclave.keys;
+    const known = await database.ingressKeyStatus(ingressPublicKey);
+    // A database without the key is older than the key, so its first unscanned block precedes every use of the key.
+    const startBlock = known?.startBlock ?? (await database.newIngressKey(ingressPublicKey, 1n));
+    const unscanned = await this.#firstUnscanned(ingressPublicKey, startBlock);
+    // If another server has advanced in the meantime, keep the position so that this one backs off at its next block.
+    let { nextBlock } = state;
+    if (unscanned < nextBlock) nextBlock = unscanned;
+    state.endedInvocation = await database.invocationOfBlock(ingressPublicKey, nextBlock - 1n);
+    state.invocation = undefined;
+    state.nextBlock = nextBlock;
+    await state.save();
+    if (known === undefined) await publisher.publish(nextBlock);
+  }
+
   /** Generates new ingress and egress keys. @throws IngestError `ServerNotIdle` */
   async newKeys(): Promise<void> {
     const { state, enclave } = this.#options;

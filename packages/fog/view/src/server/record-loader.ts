@@ -32,7 +32,7 @@ type FetchOutcome = "loaded" | "caughtUp" | "gap";
 export interface RecordLoaderOptions {
   readonly database: Pick<
     RecoveryDatabase,
-    "ingressKeyRecords" | "recordsOfKey" | "userEvents" | "blockFacts"
+    "ingressKeyRecords" | "recordsOfKey" | "userEvents" | "blockFacts" | "ingestableRanges"
   >;
   readonly enclave: Pick<ViewEnclave, "addRecords" | "finishLoading" | "publish">;
   readonly status: StoreStatus;
@@ -90,7 +90,7 @@ export class RecordLoader {
         // Read the keys after loading blocks. A sender can use a key only once it is in the database, so this list
         // includes every key that may have been used in the loaded blocks.
         const keys = await this.#ingressKeys();
-        await this.#publish(keys);
+        if (!(await this.#publish(keys))) continue;
         if (status.hasStopped) return;
         const outcomes: FetchOutcome[] = [];
         for (const key of keys) {
@@ -117,9 +117,12 @@ export class RecordLoader {
     );
   }
 
-  /** Publishes the store's height and all events to the enclave. */
-  async #publish(keys: readonly IngressKeyRecord[]): Promise<void> {
-    const { metrics, database, enclave, status } = this.#options;
+  /**
+   * Publishes the store's height and all events to the enclave. Returns false without publishing if the database has
+   * lost blocks, because `keys` may then be outdated.
+   */
+  async #publish(keys: readonly IngressKeyRecord[]): Promise<boolean> {
+    const { metrics, database, enclave, status, log } = this.#options;
     const { blockCount, knownBlockCount, waitsFor } = this.#progress.height(keys);
     const before = this.#state;
     this.#warnIfStuck(blockCount, waitsFor);
@@ -130,7 +133,15 @@ export class RecordLoader {
     const { events } = await metrics.time("load_missing_block_ranges_time", () =>
       database.userEvents(isFurther ? 0n : last),
     );
-    if (!isFurther && events.length === 0) return;
+    // Lost blocks are either still missing or have been scanned again, which always adds an event.
+    const mayHaveLost = this.#progress.isAheadOf(keys) || (events.at(-1)?.id ?? last) !== last;
+    if (mayHaveLost && this.#progress.discardLost(await database.ingestableRanges())) {
+      log.warn(
+        "the recovery database has lost blocks; they will be loaded again after ingest has rescanned them",
+      );
+      return false;
+    }
+    if (!isFurther && events.length === 0) return true;
 
     const known = await this.#factsBefore(knownBlockCount);
     const own = blockCount === knownBlockCount ? known : await this.#factsBefore(blockCount);
@@ -147,6 +158,7 @@ export class RecordLoader {
     metrics.gauge("highest_processed_block_count", Number(blockCount));
     metrics.gauge("last_known_block_count", Number(knownBlockCount));
     metrics.gauge("last_known_block_cumulative_txo_count", Number(state.knownTxOutCount));
+    return true;
   }
 
   /** Returns the facts for the last block below `blockCount`. */
@@ -180,10 +192,10 @@ export class RecordLoader {
     if (missing === undefined || lastScannedBlock < missing.startBlock) return "caughtUp";
     const { startBlock, endBlock } = missing;
     const count = endBlock - startBlock < batchSize ? Number(endBlock - startBlock) : batchSize;
-    const { blockCount, records } = await metrics.time("get_tx_outs_by_block_time", () =>
+    const { blockCount, records, lastInvocation } = await metrics.time("get_tx_outs_by_block_time", () =>
       database.recordsOfKey(ingressPublicKey, startBlock, count),
     );
-    if (blockCount === 0) {
+    if (lastInvocation === undefined) {
       const block = `${startBlock}`;
       log.warn(
         { block, ingressKey: bytesToHex(ingressPublicKey) },
@@ -194,7 +206,7 @@ export class RecordLoader {
     metrics.count("blocks_fetched_count", blockCount);
     metrics.count("txos_fetched_count", records.length);
     await this.#add(records, signal);
-    this.#progress.loaded(key, startBlock + BigInt(blockCount - 1));
+    this.#progress.loaded(key, startBlock + BigInt(blockCount - 1), lastInvocation);
     this.#loadedAt = this.#now;
     status.added(records.length);
     metrics.count("blocks_added_count", blockCount);

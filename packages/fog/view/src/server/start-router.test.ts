@@ -58,7 +58,13 @@ describe("Fog view in one process", () => {
     await upToDate(wallet);
     expect(await wallet.codes([...keys, systemRandom(16)])).toEqual([1, 1, 1, 2]);
     const { rngs, lastEventId, blockTimestamp, knownTxOutCount } = await wallet.ask();
-    expect([rngs.length, lastEventId, blockTimestamp, knownTxOutCount]).toEqual([1, 1n, 1_700_000_000n, 10n]);
+    const { next } = await database.userEvents(0n);
+    expect([rngs.length, lastEventId, blockTimestamp, knownTxOutCount]).toEqual([
+      1,
+      next,
+      1_700_000_000n,
+      10n,
+    ]);
   });
 
   test("responds to a stream in order, and ends it at an invalid request", async () => {

@@ -1,0 +1,47 @@
+import type { BlockIndex } from "@mobilecoin-ts/transaction";
+import { RecoveryError } from "./error.ts";
+import { ingressKeyStatus, lastScannedBlock } from "./ingress-keys.ts";
+import { boolOf, type Queries, toBigint, u64Of } from "./sql.ts";
+
+/** The point from which an ingest server continues scanning. */
+export interface ScanPosition {
+  /** The 32-byte ingress public key. */
+  readonly ingressPublicKey: Uint8Array;
+  readonly nextBlock: BlockIndex;
+  /** The invocation whose search keys the server continues, or undefined if its egress key is unused. */
+  readonly invocation: bigint | undefined;
+}
+
+/**
+ * Checks that the database has everything that precedes a position. Within a transaction, it also keeps the invocation
+ * from being decommissioned until the commit.
+ *
+ * @throws RecoveryError `StaleScanPosition`
+ */
+export async function checkScanPosition(queries: Queries, position: ScanPosition): Promise<void> {
+  const { ingressPublicKey, nextBlock, invocation } = position;
+  const last = await lastScannedBlock(queries, ingressPublicKey);
+  const expected =
+    last === undefined ? (await ingressKeyStatus(queries, ingressPublicKey))?.startBlock : last + 1n;
+  if (expected === undefined) throw stale("the ingress key is missing");
+  if (expected < nextBlock) throw stale(`blocks ${expected} to ${nextBlock - 1n} are missing`);
+  // If the next block is already stored, the attempt to store it again determines which server did so.
+  if (expected > nextBlock || invocation === undefined) return;
+  const [row] = await queries.query(
+    `SELECT decommissioned, coalesce(
+       (SELECT max(block_number) + 1 FROM ingested_blocks WHERE ingest_invocation_id = $1), start_block)::text AS next
+     FROM ingest_invocations WHERE id = $1 FOR NO KEY UPDATE`,
+    toBigint(invocation),
+  );
+  if (row === undefined || u64Of(row, "next") !== nextBlock) {
+    throw stale(`records of ingest invocation ${invocation} are missing`);
+  }
+  if (boolOf(row, "decommissioned")) throw stale(`ingest invocation ${invocation} is decommissioned`);
+}
+
+function stale(reason: string): RecoveryError {
+  return new RecoveryError(
+    "StaleScanPosition",
+    `cannot continue scanning: ${reason} in the recovery database`,
+  );
+}
