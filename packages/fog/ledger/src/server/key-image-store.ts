@@ -26,7 +26,7 @@ const DEFAULT_CAPACITY = 2 ** 20;
 
 /** Holds the key images for a block range in an enclave, and serves router queries. */
 export class KeyImageStore implements StoreConnection, AsyncDisposable {
-  /** The enclave calls to use for direct client queries, which must not reach the map while it is loading. */
+  /** The enclave calls to use for direct client queries, which must not reach a map that is loading or full. */
   readonly guardedEnclave: LedgerEnclave;
   readonly #options: KeyImageStoreOptions;
   readonly #status: StoreStatus;
@@ -35,7 +35,7 @@ export class KeyImageStore implements StoreConnection, AsyncDisposable {
   private constructor(options: KeyImageStoreOptions, capacity: number) {
     this.#options = options;
     this.#status = new StoreStatus({ ...options, capacity });
-    this.guardedEnclave = this.#status.guard(options.enclave);
+    this.guardedEnclave = this.#status.guard(options.enclave, { rejectIfStopped: true });
     this.#feed = new KeyImageFeed({ ...options, status: this.#status });
   }
 

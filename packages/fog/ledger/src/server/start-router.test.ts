@@ -89,14 +89,16 @@ beforeAll(async () => {
 });
 afterAll(() => parts.disposeAsync());
 
-test("combines shard results, and never reports a height beyond a gap between shards", async () => {
+test("combines shard results, and returns UNAVAILABLE while there is a gap between shards", async () => {
   const ask = () => wallet.checkKeyImages(ledger.spentIn(3), ledger.spentIn(1), UNSPENT);
   const { spent, notSpent } = KEY_IMAGE_CODES;
-  await eventually(async () => expect((await ask()).results[0]?.code).toBe(spent));
   // No store covers blocks 0 and 1.
-  const alone = await ask();
-  expect(alone).toMatchObject({ blockCount: 0n, txOutCount: 0n });
-  expect(alone.results.map(({ code }) => code)).toEqual([spent, notSpent, notSpent]);
+  await eventually(() =>
+    expect(ask()).rejects.toMatchObject({
+      code: Code.Unavailable,
+      rawMessage: expect.stringContaining("0 of 4"),
+    }),
+  );
 
   await admin.addShard({ shardUri: `${first.uri}` });
   await eventually(async () => expect((await ask()).blockCount).toBe(4n));

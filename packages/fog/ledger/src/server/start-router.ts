@@ -10,6 +10,7 @@ import {
 import { LedgerRouterAdminAPI } from "@mobilecoin-ts/wire/gen/fog_ledger_pb";
 import { KEY_IMAGE_QUERY_BYTES } from "../calls/index.ts";
 import { addClientServices } from "./client-services.ts";
+import { LedgerHeight } from "./ledger-height.ts";
 import { startLedgerServer } from "./ledger-server.ts";
 import { keyImageShard } from "./remote-store.ts";
 
@@ -39,16 +40,22 @@ export async function startLedgerRouter(options: LedgerRouterOptions): Promise<R
   const { server, service } = await startLedgerServer(options, {
     async begin({ enclave }) {
       const shards = options.shardUris.map(shardOf);
+      await using parts = new AsyncDisposableStack();
+      const height = parts.use(new LedgerHeight(provider, log));
       const queries = new ShardRouter({
         enclave,
         shards,
         ...tries,
         bytesPerLookup: KEY_IMAGE_QUERY_BYTES,
+        // Wallets draw mixins from the reported outputs, so a stale count would expose the real input of a ring.
+        ledgerHeight: () => height.blockCount,
         service: "fog_ledger",
         metrics,
         log,
       });
-      return { enclave, queries, isReady: () => true, [Symbol.asyncDispose]: () => queries.close() };
+      parts.defer(() => queries.close());
+      const running = parts.move();
+      return { enclave, queries, isReady: () => true, [Symbol.asyncDispose]: () => running.disposeAsync() };
     },
     isReady: ({ isReady }) => isReady(),
     routes: (rpc, running, checks) => addClientServices(rpc, { service: running, provider, checks, log }),

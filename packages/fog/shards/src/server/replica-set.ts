@@ -32,15 +32,15 @@ export class ReplicaSet {
     return best;
   }
 
-  /** Starts refreshing the health and height of every replica. A single store is probed only while it is down. */
-  probe(): void {
-    if (this.replicas.length < 2 && this.replicas[0]?.health !== "down") return;
+  /** Starts refreshing the health and height of every replica. A single store is probed only if it needs it. */
+  probe(failoverMs: number): void {
+    if (this.replicas.length < 2 && !this.replicas[0]?.needsProbe) return;
     this.#expectedHeight = this.#latestHeight;
     this.#latestHeight = 0n;
     for (const replica of this.replicas) {
       const { health, blockCount } = replica;
       if (health === "up" && blockCount > this.#latestHeight) this.#latestHeight = blockCount;
-      void replica.probe();
+      void replica.probe(failoverMs);
     }
   }
 

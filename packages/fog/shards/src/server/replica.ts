@@ -7,6 +7,9 @@ import type { RouterMetrics } from "./router-metrics.ts";
 import type { Shard } from "./shard.ts";
 import type { StoreAnswer, StoreReply } from "./store-connection.ts";
 
+/** The time that a store gets for each lookup that it has been sent, in addition to `failoverMs`. */
+const MS_PER_LOOKUP = 0.1;
+
 /** The outcome of a query at a replica. A replica that is unreachable or misconfigured has the status `unknown`. */
 export type ReplicaAnswer = StoreAnswer | { readonly status: "overloaded" };
 
@@ -21,7 +24,9 @@ export class Replica {
   #responderId = "";
   #blockCount = 0n;
   #reportedBlocks: BlockRange | undefined;
-  #isProbing = false;
+  /** The timer that marks the store as down. It is defined while a probe is pending. */
+  #probeTimer: NodeJS.Timeout | undefined;
+  #wasQueryCanceled = false;
 
   constructor(shard: Shard, metrics: RouterMetrics, log: Logger) {
     this.shard = shard;
@@ -55,6 +60,16 @@ export class Replica {
     return this.#blockCount;
   }
 
+  /** Whether the store is down, or may have hung because a query was canceled after the store's last response. */
+  get needsProbe(): boolean {
+    return this.#health === "down" || this.#wasQueryCanceled;
+  }
+
+  /** Returns the milliseconds for which the store may stay silent, allowing for its outstanding work. */
+  timeLimit(failoverMs: number): number {
+    return failoverMs + this.outstandingCost * MS_PER_LOOKUP;
+  }
+
   /** Sends a query to the store and returns the outcome. Throws only if the signal is aborted. */
   async query(messages: readonly NonceMessage[], cost: number, signal?: AbortSignal): Promise<ReplicaAnswer> {
     const { name, store } = this.shard;
@@ -65,7 +80,10 @@ export class Replica {
       this.#metrics.store(name, answer.status === "success" ? "ok" : answer.status, started);
       return answer;
     } catch (error) {
-      if (signal?.aborted) throw error;
+      if (signal?.aborted) {
+        this.#wasQueryCanceled = true;
+        throw error;
+      }
       this.#metrics.store(name, Code[ConnectError.from(error).code], started);
       return this.#observeFailure(error);
     } finally {
@@ -73,16 +91,23 @@ export class Replica {
     }
   }
 
-  /** Refreshes the store's health and height with a request that contains no query. Never throws. */
-  async probe(): Promise<void> {
-    if (this.#isProbing) return;
-    this.#isProbing = true;
+  /**
+   * Refreshes the store's health and height with a request that contains no query. Marks the store as down if it stays
+   * silent beyond its time limit while that request is pending. Never throws.
+   */
+  async probe(failoverMs: number): Promise<void> {
+    if (this.#probeTimer !== undefined) return;
+    this.#probeTimer = setTimeout(
+      () => this.markDown("a store is not responding to health probes"),
+      this.timeLimit(failoverMs),
+    ).unref();
     try {
       this.#observe(await this.shard.store.query([]));
     } catch (error) {
       this.#observeFailure(error);
     } finally {
-      this.#isProbing = false;
+      clearTimeout(this.#probeTimer);
+      this.#probeTimer = undefined;
     }
   }
 
@@ -93,6 +118,8 @@ export class Replica {
   }
 
   #observe({ answer, responderId, blocks, headerBlocks, blockCount = 0n }: StoreReply): ReplicaAnswer {
+    this.#probeTimer?.refresh();
+    this.#wasQueryCanceled = false;
     const [has, wanted] = [
       formatShardBlocks(blocks ?? this.shard.blocks),
       formatShardBlocks(this.shard.blocks),

@@ -37,6 +37,7 @@ const range = (startBlock: bigint, endBlock: bigint) => ({ startBlock, endBlock 
 async function startRouter(
   shards = [shard(odd, range(0n, 100n)), shard(even)],
   metrics = new MetricsRegistry(),
+  options: { ledgerHeight?: () => bigint } = {},
 ): Promise<[ShardRouter, NumbersClient]> {
   for (const store of [odd, even])
     Object.assign(store, { script: undefined, handshakes: 0, queries: 0, ciphertexts: 0, blockCount: 0n });
@@ -46,6 +47,7 @@ async function startRouter(
     service: "test",
     metrics,
     log: silentLogger,
+    ...options,
   });
   onTestFinished(() => router.close());
   return [router, await network.startClient(ROUTER, enclave)];
@@ -278,4 +280,46 @@ test.each([
   odd.blockCount = blockCount;
   even.script = new Error("no connection");
   await expect(router.query(client.ask(1))).rejects.toMatchObject(UNANSWERED);
+});
+
+test("avoids a replica whose probe hangs, without waiting for a query to time out", async () => {
+  const { fourQueries, probe } = await startReplicas();
+  const hang = Promise.withResolvers<undefined>();
+  Object.assign(odd, { script: hang.promise, ciphertexts: 0 });
+  for (let i = 0; i < 4; i++) await probe();
+  expect(await fourQueries()).toEqual(ONLY_EVEN);
+  expect(odd.ciphertexts).toBe(0);
+  hang.resolve(undefined);
+  await probe();
+  expect(await fourQueries()).toEqual(BOTH);
+});
+
+const NOT_READY = { status: "notReady" } as const;
+
+test.each([
+  ["the newest range is not ready", 100n, NOT_READY, 100n, 150n],
+  ["the newest range is not ready and the ledger height is unknown", 100n, NOT_READY, 100n, 0n],
+  ["the newest store is ready but lags far behind", 100n, undefined, 100n, 201n],
+  ["an older store is ready but lags far behind", 99n, undefined, 300n, 300n],
+  ["the ledger has outgrown the last range", 100n, undefined, 500n, 501n],
+])("returns UNAVAILABLE instead of a stale height if %s", async (_, older, script, newer, height) => {
+  const shards = [shard(odd, range(0n, 100n)), shard(even, range(100n, 500n))];
+  const [router, client] = await startRouter(shards, undefined, { ledgerHeight: () => height });
+  odd.blockCount = older;
+  Object.assign(even, { script, blockCount: newer });
+  await expect(router.query(client.ask(1))).rejects.toMatchObject({ code: Code.Unavailable });
+});
+
+test.each([
+  ["the range that is not ready is in the future", 99n, NOT_READY, 100n, 99n],
+  ["the newest range has no blocks yet", 100n, undefined, 100n, 100n],
+  ["the newest store lags only slightly", 100n, undefined, 100n, 200n],
+  ["the last range ends at the latest block", 100n, undefined, 500n, 500n],
+  ["the stores do not report their height", 0n, undefined, 0n, 300n],
+])("does not treat the height as stale if %s", async (_, older, script, newer, height) => {
+  const shards = [shard(odd, range(0n, 100n)), shard(even, range(100n, 500n))];
+  const [router, client] = await startRouter(shards, undefined, { ledgerHeight: () => height });
+  odd.blockCount = older;
+  Object.assign(even, { script, blockCount: newer });
+  expect(client.read(await router.query(client.ask(1)))[0]).toBe(1);
 });

@@ -6,7 +6,7 @@ import { ShardError } from "../error.ts";
 import { formatShardBlocks } from "../shard-blocks.ts";
 import { type ClientQueries, clientErrorOf, invalidQuery } from "./client-queries.ts";
 import { QueryQueue, queryCost } from "./query-queue.ts";
-import { isCovered } from "./range-coverage.ts";
+import { checkHeight, isCovered } from "./range-coverage.ts";
 import { Replica, type ReplicaAnswer } from "./replica.ts";
 import { ReplicaSet } from "./replica-set.ts";
 import { RouterMetrics } from "./router-metrics.ts";
@@ -20,9 +20,6 @@ const DEFAULT_PROBE_INTERVAL_MS = 1_000;
 
 /** The number of handshakes that one query may need with each store. They do not count as store failures. */
 const HANDSHAKES_PER_STORE = 2;
-
-/** The time that a store gets for each lookup that it has been sent, in addition to `failoverMs`. */
-const MS_PER_LOOKUP = 0.1;
 
 export interface ShardRouterOptions {
   readonly enclave: Pick<
@@ -39,6 +36,11 @@ export interface ShardRouterOptions {
   readonly probeIntervalMs?: number;
   /** The size of one lookup in a query, from which the query's cost is estimated. Defaults to 18 bytes. */
   readonly bytesPerLookup?: number;
+  /**
+   * Returns the number of blocks in the ledger, or 0 if that is unknown. Specify it if a stale response would harm
+   * clients: queries then fail with UNAVAILABLE if a needed range is not ready, is missing or lags far behind.
+   */
+  readonly ledgerHeight?: () => bigint;
   /** The metric name prefix, such as `fog_view`. */
   readonly service: string;
   readonly metrics: MetricsRegistry;
@@ -71,6 +73,7 @@ interface RangeOutcome {
  * Sends each client query to one replica of every block range, and has the enclave combine their replies (06 section
  * 2.17.2, 07 section 2.9.3). Every range receives every query, regardless of which one has the result. Ranges that are
  * not ready are reported to the enclave, not skipped, and so are unreachable ranges that the others make unnecessary.
+ * With the `ledgerHeight` option, a needed range that is not ready fails the query instead.
  */
 export class ShardRouter implements ClientQueries {
   readonly #options: ShardRouterOptions;
@@ -94,7 +97,7 @@ export class ShardRouter implements ClientQueries {
     this.#queue = new QueryQueue({ service, metrics, workers: () => this.#redundancy });
     for (const shard of shards) this.add(shard);
     this.#probes = setInterval(() => {
-      for (const range of this.#regroup()) range.probe();
+      for (const range of this.#regroup()) range.probe(this.#failoverMs);
     }, probeIntervalMs).unref();
   }
 
@@ -129,6 +132,10 @@ export class ShardRouter implements ClientQueries {
     await Promise.all(this.#replicas.map(({ shard }) => shard.store.close()));
   }
 
+  get #failoverMs(): number {
+    return this.#options.failoverMs ?? DEFAULT_FAILOVER_MS;
+  }
+
   /** Returns the replica sets, after rebuilding them if a store was added or has reported a different range. */
   #regroup(): readonly ReplicaSet[] {
     const keys = this.#replicas.map(({ groupKey }) => groupKey);
@@ -145,7 +152,7 @@ export class ShardRouter implements ClientQueries {
     cost: number,
     signal: AbortSignal | undefined,
   ): Promise<AttestedMessage> {
-    const { enclave } = this.#options;
+    const { enclave, ledgerHeight } = this.#options;
     const ranges = this.#regroup();
     const chosen = ranges.map((range) => range.choose()!);
     const sessionCount = this.#sessions.count;
@@ -172,14 +179,22 @@ export class ShardRouter implements ClientQueries {
       ),
     );
     const responders = outcomes.flatMap(({ replica, reply }) => (reply.reply === undefined ? [] : [replica]));
-    if (
-      outcomes.some(({ replica, isUnreachable }) => isUnreachable && !isCovered(responders, replica.blocks))
-    ) {
+    const missing = outcomes.filter(
+      ({ replica, reply }) => reply.reply === undefined && !isCovered(responders, replica.blocks),
+    );
+    if (missing.some(({ isUnreachable }) => isUnreachable)) {
       throw new ConnectError("a store did not respond", Code.Internal);
     }
     this.#metrics.query(started);
     if (responders.length === 0) {
       throw new ConnectError("no store is ready yet", Code.Unavailable);
+    }
+    if (ledgerHeight !== undefined) {
+      if (missing[0] !== undefined) {
+        const blocks = formatShardBlocks(missing[0].reply.blocks);
+        throw new ConnectError(`no store for block range ${blocks} is ready; retry later`, Code.Unavailable);
+      }
+      checkHeight(responders, ledgerHeight());
     }
     return enclave.collate({ sealedQuery, replies: outcomes.map(({ reply }) => reply) });
   }
@@ -266,17 +281,13 @@ export class ShardRouter implements ClientQueries {
     hasFallback: () => boolean,
     request: Promise<T>,
   ): Promise<T | undefined> {
-    const { failoverMs = DEFAULT_FAILOVER_MS } = this.#options;
     return new Promise((resolve, reject) => {
-      const timer = setInterval(
-        () => {
-          if (!hasFallback()) return;
-          clearInterval(timer);
-          replica.markDown("a store is not responding; using a replica");
-          resolve(undefined);
-        },
-        failoverMs + replica.outstandingCost * MS_PER_LOOKUP,
-      );
+      const timer = setInterval(() => {
+        if (!hasFallback()) return;
+        clearInterval(timer);
+        replica.markDown("a store is not responding; using a replica");
+        resolve(undefined);
+      }, replica.timeLimit(this.#failoverMs));
       request.then(resolve, reject).finally(() => clearInterval(timer));
     });
   }

@@ -135,11 +135,14 @@ export class StoreStatus implements Disposable {
 
   /**
    * Returns `enclave` with a guard on direct client queries, which fail with UNAVAILABLE during the initial load. A
-   * full store still responds to them, with the height that it has reached.
+   * full store still responds to them, with the height that it has reached, unless `rejectIfStopped` is set.
    */
-  guard<Enclave extends Pick<ShardEnclave, "answerClient">>(enclave: Enclave): Enclave {
+  guard<Enclave extends Pick<ShardEnclave, "answerClient">>(
+    enclave: Enclave,
+    { rejectIfStopped = false }: { readonly rejectIfStopped?: boolean } = {},
+  ): Enclave {
     const answerClient: ShardEnclave["answerClient"] = async (query) => {
-      if (!this.isLoaded && this.#failure === "rejected") {
+      if ((rejectIfStopped || !this.isLoaded) && this.#failure === "rejected") {
         throw new ConnectError(
           "the server stopped loading because its oblivious map is full or rejected an entry; the operator must check the log and restart it with a larger --omap-capacity",
           Code.Unavailable,
