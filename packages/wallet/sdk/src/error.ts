@@ -120,8 +120,8 @@ export interface SdkErrorData {
   readonly OutcomeUnknown: ErrorData;
   /**
    * The ledger has too few outputs to fill a transaction's rings with mixins (decoys).
-   * @remedy Wait until the ledger has more outputs. This happens only on new networks.
-   * @retryable no
+   * @remedy Wait until the ledger has more outputs. This happens only on new networks, or if the ledger is behind.
+   * @retryable if the ledger does not include the inputs yet
    */
   readonly NotEnoughMixins: ErrorData;
   /**
@@ -132,7 +132,7 @@ export interface SdkErrorData {
    */
   readonly NodeUnavailable: { readonly code: string; readonly taken: "no" | "unknown" };
   /**
-   * Fog is unreachable or returned an invalid response.
+   * Fog is unreachable, is behind the network, or returned an invalid response.
    * @remedy Retry later. Until then, the wallet reports its last synced state.
    * @retryable unless Fog denied access
    */

@@ -29,6 +29,7 @@ export type {
   LedgerAccess,
   LedgerHeights,
   NetworkState,
+  NetworkStateOptions,
   PaymentAccess,
   ProposeOptions,
   ProposeOutcome,

@@ -3,10 +3,17 @@ import { bytesToHex, equalBytes } from "@mobilecoin-ts/crypto";
 import { FogError } from "@mobilecoin-ts/fog";
 import type { CallOptions, FogServices, ProvenTxOut, ReportSource } from "@mobilecoin-ts/fog/client";
 import { type Clock, systemClock } from "@mobilecoin-ts/runtime";
-import type { BlockIndex, FogResolver, Tx } from "@mobilecoin-ts/transaction";
-import { fogUnavailable, missingBlock } from "../network/call-failure.ts";
+import type { BlockCount, BlockIndex, FogResolver, Tx } from "@mobilecoin-ts/transaction";
+import { SdkError } from "../error.ts";
+import { fogUnavailable } from "../network/call-failure.ts";
 import type { ConsensusConnection } from "../network/consensus-connection.ts";
-import type { FogAccess, NetworkState, ProposeOptions, ProposeOutcome } from "../network/ledger-access.ts";
+import type {
+  FogAccess,
+  NetworkState,
+  NetworkStateOptions,
+  ProposeOptions,
+  ProposeOutcome,
+} from "../network/ledger-access.ts";
 import type { AccountSource, AccountSourceOptions } from "../sync/account-source.ts";
 import { FogSource } from "../sync/fog-source.ts";
 import type { WalletState } from "../sync/wallet-state.ts";
@@ -14,9 +21,12 @@ import { WatchSource } from "../sync/watch-source.ts";
 
 /**
  * The retry delays for a lagging Fog ledger server, in milliseconds. They apply if the server does not have the
- * requested outputs yet.
+ * requested outputs or blocks yet.
  */
 const BEHIND_DELAYS_MS = [50, 100, 200, 400, 800, 1600];
+
+/** How many blocks Fog ledger can be behind the consensus node before its outputs are too outdated to build rings. */
+const MAX_LEDGER_LAG = 10n;
 
 export interface FogNetworkOptions extends FogServices {
   /** The consensus connection used to propose transactions. */
@@ -48,7 +58,13 @@ export class FogNetwork implements FogAccess {
    * @throws FogError `StoredState`, or the same RangeError as `Wallet.addressAt`.
    */
   openAccount(options: AccountSourceOptions): AccountSource {
-    return new FogSource(this.#options, options);
+    return new FogSource(
+      {
+        ...this.#options,
+        currentBlockCount: async (call) => (await this.#state(call, (lag) => lag <= 0n)).blockCount,
+      },
+      options,
+    );
   }
 
   watchAccount(outputs: WalletState): AccountSource {
@@ -56,19 +72,38 @@ export class FogNetwork implements FogAccess {
   }
 
   /**
-   * Returns the network's fees, block version and ledger size.
+   * Returns the network's fees, block version and ledger size. `txOutCount` comes from Fog ledger, and may be outdated
+   * unless `minTxOutCount` is set.
    *
    * @throws SdkError `FogUnavailable`, or any error from `ConsensusConnection.lastBlockInfo`.
    */
-  async networkState(options?: CallOptions): Promise<NetworkState> {
-    const [standing, { blockIndex, blockVersion, minimumFees }] = await Promise.all([
-      withFogErrors(() => this.#options.fogLedger.checkKeyImages([], options)),
+  networkState({ minTxOutCount, ...options }: NetworkStateOptions = {}): Promise<NetworkState> {
+    return this.#state(
+      options,
+      (lag, txOutCount) =>
+        minTxOutCount === undefined || lag <= 0n || (lag <= MAX_LEDGER_LAG && txOutCount >= minTxOutCount),
+    );
+  }
+
+  /** Returns the network state once `isRecent` accepts Fog ledger's lag, in blocks, and its output count. */
+  async #state(
+    options: CallOptions,
+    isRecent: (lag: bigint, txOutCount: bigint) => boolean,
+  ): Promise<NetworkState> {
+    const query = () => withFogErrors(() => this.#options.fogLedger.checkKeyImages([], options));
+    let [standing, { blockIndex, blockVersion, minimumFees }] = await Promise.all([
+      query(),
       this.#options.consensus.lastBlockInfo(options),
     ]);
+    const nodeBlockCount = blockIndex + 1n;
+    for (let tried = 0; !isRecent(nodeBlockCount - standing.blockCount, standing.txOutCount); tried++) {
+      await this.#backOff(tried, ledgerIsBehind(standing.blockCount, nodeBlockCount), options);
+      standing = await query();
+    }
     return {
       // Use the node's block count if it is higher than Fog's, because the node decides whether a transaction has
       // expired.
-      blockCount: blockIndex + 1n > standing.blockCount ? blockIndex + 1n : standing.blockCount,
+      blockCount: nodeBlockCount > standing.blockCount ? nodeBlockCount : standing.blockCount,
       txOutCount: standing.txOutCount,
       blockVersion: Math.max(standing.latestBlockVersion, blockVersion),
       minimumFees,
@@ -81,15 +116,13 @@ export class FogNetwork implements FogAccess {
    * @throws SdkError `FogUnavailable` if the request fails or Fog ledger does not catch up with Fog view.
    */
   provenTxOuts(indices: readonly bigint[], options?: CallOptions): Promise<readonly ProvenTxOut[]> {
-    const { clock = systemClock } = this.#options;
     return withFogErrors(async () => {
       for (let tried = 0; ; tried++) {
         try {
           return await this.#options.fogLedger.provenTxOuts(indices, options);
         } catch (error) {
-          const delay = BEHIND_DELAYS_MS[tried];
-          if (!(error instanceof FogError && error.code === "Behind") || delay === undefined) throw error;
-          await clock.sleep(delay, options?.signal);
+          if (!(error instanceof FogError && error.code === "Behind")) throw error;
+          await this.#backOff(tried, error, options);
         }
       }
     });
@@ -110,32 +143,33 @@ export class FogNetwork implements FogAccess {
   }
 
   /**
-   * Returns the index of the block that spent a key image, or undefined if it is unspent.
+   * Returns the index of the block that spent a key image, or undefined if it is unspent. See `PaymentAccess.spentIn`.
    *
-   * @throws SdkError `FogUnavailable`.
+   * @throws SdkError `FogUnavailable`, or any error from `ConsensusConnection.lastBlockInfo`.
    */
-  spentIn(keyImage: Uint8Array, blockCount = 0n): Promise<BlockIndex | undefined> {
-    return withFogErrors(async () => {
+  spentIn(keyImage: Uint8Array, blockCount?: BlockCount): Promise<BlockIndex | undefined> {
+    return this.#findBlock(blockCount, async () => {
       const { spendings, blockCount: covered } = await this.#options.fogLedger.checkKeyImages([keyImage]);
       const key = bytesToHex(keyImage);
       if (!spendings.has(key)) throw new FogError("BadAnswer", "Fog ledger could not look up a key image");
-      const blockIndex = spendings.get(key)?.blockIndex;
-      if (blockIndex === undefined && covered < blockCount) throw missingBlock("FogUnavailable", covered);
-      return blockIndex;
+      return { blockIndex: spendings.get(key)?.blockIndex, covered };
     });
   }
 
   /**
    * Returns the global index of the output with this public key, if there is one. The request reveals the public key to
-   * the server.
+   * the server. See `PaymentAccess.txOutIndex`.
    *
-   * @throws SdkError `FogUnavailable`.
+   * @throws SdkError `FogUnavailable`, or any error from `ConsensusConnection.lastBlockInfo`.
    */
-  txOutIndex(publicKey: Uint8Array): Promise<bigint | undefined> {
+  async txOutIndex(publicKey: Uint8Array, blockCount?: BlockCount): Promise<bigint | undefined> {
+    const { fogLedger } = this.#options;
+    const startBlock = await this.#findBlock(blockCount, async () => {
+      const { blockIndices, blockCount: covered } = await fogLedger.findTxOuts([publicKey]);
+      return { blockIndex: blockIndices[0], covered };
+    });
+    if (startBlock === undefined) return undefined;
     return withFogErrors(async () => {
-      const { fogLedger } = this.#options;
-      const [startBlock] = (await fogLedger.findTxOuts([publicKey])).blockIndices;
-      if (startBlock === undefined) return undefined;
       const [block] = await fogLedger.blocks([{ startBlock, endBlock: startBlock + 1n }]);
       const position = block?.outputs.findIndex((txOut) => equalBytes(txOut.publicKey, publicKey)) ?? -1;
       if (block === undefined || position < 0) {
@@ -144,6 +178,40 @@ export class FogNetwork implements FogAccess {
       return block.firstTxOutIndex + BigInt(position);
     });
   }
+
+  /**
+   * Runs a Fog ledger search, and returns undefined only if the search covered `blockCount` blocks. Without
+   * `blockCount`, the search must cover the node's blocks. Fog ledger normally receives those slightly later than the
+   * node, so the search is then retried briefly.
+   */
+  async #findBlock(
+    blockCount: BlockCount | undefined,
+    search: () => Promise<{ blockIndex: BlockIndex | undefined; covered: BlockCount }>,
+  ): Promise<BlockIndex | undefined> {
+    let required = blockCount;
+    for (let tried = 0; ; tried++) {
+      const { blockIndex, covered } = await withFogErrors(search);
+      if (blockIndex !== undefined) return blockIndex;
+      required ??= (await this.#options.consensus.lastBlockInfo()).blockIndex + 1n;
+      if (covered >= required) return undefined;
+      const error = ledgerIsBehind(covered, required);
+      if (blockCount !== undefined) throw error;
+      await this.#backOff(tried, error);
+    }
+  }
+
+  /** Waits before the next request to a lagging Fog ledger server. Throws `error` if no retries are left. */
+  async #backOff(tried: number, error: Error, options?: CallOptions): Promise<void> {
+    const { clock = systemClock } = this.#options;
+    const delay = BEHIND_DELAYS_MS[tried];
+    if (delay === undefined) throw error;
+    await clock.sleep(delay, options?.signal);
+  }
+}
+
+function ledgerIsBehind(covered: BlockCount, required: BlockCount): SdkError {
+  const message = `Fog ledger is behind the network: it has ${covered} of ${required} blocks; retry later`;
+  return new SdkError("FogUnavailable", message, { retryable: true });
 }
 
 async function withFogErrors<T>(request: () => Promise<T>): Promise<T> {

@@ -28,7 +28,8 @@ export async function findGift(core: PaymentContext, text: string): Promise<Gift
   const giftCode = await readGiftCode(core, text);
   if (giftCode === undefined) return undefined;
   const { globalIndex, onetimePrivateKey, sharedSecret } = giftCode;
-  if (globalIndex >= (await core.network.networkState()).txOutCount) return undefined;
+  const { txOutCount } = await core.network.networkState({ minTxOutCount: globalIndex + 1n });
+  if (globalIndex >= txOutCount) return undefined;
   const [found] = await core.network.provenTxOuts([globalIndex]);
   const { maskedAmount, targetKey } = found!.txOut;
   const keyMatches = equalBytes(Point.multiplyBase(onetimePrivateKey).encode(), targetKey);

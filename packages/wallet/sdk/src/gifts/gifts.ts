@@ -6,6 +6,7 @@ import {
   GiftCodeSenderMemoBuilder,
 } from "@mobilecoin-ts/transaction";
 import { SdkError } from "../error.ts";
+import { missingBlock } from "../network/call-failure.ts";
 import { type AmountInput, idempotencyKeyOf, isGeneratedKey, positiveAmount } from "../payments/arguments.ts";
 import type { PaymentContext } from "../payments/context.ts";
 import { type Intent, sweepIntent } from "../payments/intent.ts";
@@ -130,7 +131,8 @@ export class Gifts {
   /**
    * Returns a gift's amount and state. If the wallet uses Fog, the server learns which output was requested.
    *
-   * @throws SdkError `InvalidGift`, and any error from `OpenWallet.sync`. AccountError if the code is malformed.
+   * @throws SdkError `InvalidGift`, a retryable `FogUnavailable` if the state depends on blocks that Fog does not have
+   * yet, and any error from `OpenWallet.sync`. AccountError if the code is malformed.
    * @example
    * ```ts
    * const status = await wallet.gifts.inspect(giftCode);
@@ -141,12 +143,24 @@ export class Gifts {
     const gift = await findGift(this.#core, code);
     if (gift === undefined) return { state: "pending" };
     const { source, pipeline, sync } = this.#core;
-    await sync();
+    const { ledger } = pipeline;
     const { value, tokenId } = gift.amount;
-    const own = source.outputs.find(gift.keyImage);
-    if (own !== undefined) return { state: giftStateOf(source.outputs, own), value, tokenId };
-    const isSpent = (await pipeline.ledger.lookup.spentIn(gift.keyImage)) !== undefined;
-    return { state: isSpent ? "claimed" : "claimable", value, tokenId };
+    const ownState = async () => {
+      await sync();
+      const own = source.outputs.find(gift.keyImage);
+      return own && giftStateOf(source.outputs, own);
+    };
+    const synced = await ownState();
+    // Over Fog, the gift may have been spent in a block that the sync did not reach.
+    const isFinal = synced !== undefined && (synced !== "claimable" || !ledger.isRemote);
+    if (isFinal) return { state: synced, value, tokenId };
+    const spentIn = await ledger.lookup.spentIn(gift.keyImage);
+    if (spentIn === undefined) return { state: "claimable", value, tokenId };
+    if (synced === undefined) return { state: "claimed", value, tokenId };
+    // Only the synced block shows whether the account's own gift was claimed or cancelled.
+    const state = await ownState();
+    if (state === undefined || state === "claimable") throw missingBlock("FogUnavailable", spentIn);
+    return { state, value, tokenId };
   }
 
   /**

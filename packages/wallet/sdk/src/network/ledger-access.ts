@@ -31,6 +31,17 @@ export interface NetworkState extends LedgerHeights {
   readonly areFeesAssumed?: boolean;
 }
 
+export interface NetworkStateOptions extends CallOptions {
+  /**
+   * The number of outputs that the caller needs `txOutCount` to include. Set it before selecting mixins, or before
+   * concluding that an output does not exist.
+   *
+   * Over Fog, the call then waits briefly until Fog ledger has this many outputs and is at most 10 blocks behind the
+   * consensus node, or until it has all of the node's blocks. Otherwise, it throws a retryable `FogUnavailable`.
+   */
+  readonly minTxOutCount?: bigint;
+}
+
 /** A node's response to a proposed transaction. */
 export type ProposeOutcome =
   | {
@@ -61,7 +72,7 @@ export interface PaymentAccess {
    * Returns the current network parameters. Implementations must not cache them, because the wallet calls this method
    * after a rejection to check whether the requirements have changed.
    */
-  networkState(options?: CallOptions): Promise<NetworkState>;
+  networkState(options?: NetworkStateOptions): Promise<NetworkState>;
   /**
    * Returns the outputs at these global indexes, in the requested order, with their membership proofs. All proofs refer
    * to the same ledger state.
@@ -89,14 +100,17 @@ export interface PaymentAccess {
    * blocks instead.
    *
    * @param blockCount The minimum number of blocks that the response must cover. If it covers fewer, throw a retryable
-   * error instead of reporting "unspent".
+   * error instead of reporting "unspent". Over Fog, it defaults to the consensus node's block count.
    */
   spentIn?(keyImage: Uint8Array, blockCount?: BlockCount): Promise<BlockIndex | undefined>;
   /**
    * Returns the global index of the output with this public key (32 bytes), if that output exists. If this method is
    * not implemented, the wallet scans the blocks instead.
+   *
+   * @param blockCount The minimum number of blocks that the response must cover. If it covers fewer, throw a retryable
+   * error instead of reporting "not found". Over Fog, it defaults to the consensus node's block count.
    */
-  txOutIndex?(publicKey: Uint8Array): Promise<bigint | undefined>;
+  txOutIndex?(publicKey: Uint8Array, blockCount?: BlockCount): Promise<bigint | undefined>;
 }
 
 /**

@@ -1,5 +1,5 @@
 import { bytesToHex, equalBytes } from "@mobilecoin-ts/crypto";
-import type { BlockIndex } from "@mobilecoin-ts/transaction";
+import type { BlockCount, BlockIndex } from "@mobilecoin-ts/transaction";
 import { missingBlock } from "./call-failure.ts";
 import type { LedgerAccess, PaymentAccess } from "./ledger-access.ts";
 import type { ScannedBlock } from "./scanned-block.ts";
@@ -21,7 +21,7 @@ export class OutputLookup {
   }
 
   /** Returns the index of the block that spent a key image. See `PaymentAccess.spentIn`. */
-  async spentIn(keyImage: Uint8Array, blockCount = 0n): Promise<BlockIndex | undefined> {
+  async spentIn(keyImage: Uint8Array, blockCount?: BlockCount): Promise<BlockIndex | undefined> {
     if (this.#network.spentIn !== undefined) return this.#network.spentIn(keyImage, blockCount);
     const key = bytesToHex(keyImage);
     let { next, isFound } = this.#searches.get(key) ?? { next: 0n, isFound: false };
@@ -32,13 +32,13 @@ export class OutputLookup {
       if (isFound) break;
     }
     this.#searches.set(key, { next, isFound });
-    if (!isFound && next < blockCount) throw missingBlock("NodeUnavailable", next);
+    if (!isFound && next < (blockCount ?? 0n)) throw missingBlock("NodeUnavailable", next);
     return isFound ? next : undefined;
   }
 
   /** Returns the global index of an output. See `PaymentAccess.txOutIndex`. */
-  async txOutIndex(publicKey: Uint8Array): Promise<bigint | undefined> {
-    if (this.#network.txOutIndex !== undefined) return this.#network.txOutIndex(publicKey);
+  async txOutIndex(publicKey: Uint8Array, blockCount?: BlockCount): Promise<bigint | undefined> {
+    if (this.#network.txOutIndex !== undefined) return this.#network.txOutIndex(publicKey, blockCount);
     for await (const { firstTxOutIndex, outputs } of this.#blocksFrom(0n)) {
       const position = outputs.findIndex((txOut) => equalBytes(txOut.publicKey, publicKey));
       if (position >= 0) return firstTxOutIndex + BigInt(position);

@@ -77,7 +77,7 @@ export class LedgerReader {
   async locate(publicKey: Uint8Array): Promise<BlockIndex | undefined> {
     const known = this.owned.blockOf(publicKey);
     if (known !== undefined) return known;
-    const globalIndex = await this.lookup.txOutIndex(publicKey);
+    const globalIndex = await this.lookup.txOutIndex(publicKey, this.owned.blockCount);
     if (globalIndex === undefined) return undefined;
     // The output is usually recent, so search backwards from the newest block in increasing steps.
     let low = 0n;
@@ -106,7 +106,7 @@ export class LedgerReader {
   }
 
   async #fetch(publicKey: Uint8Array): Promise<TxOut | undefined> {
-    const globalIndex = await this.lookup.txOutIndex(publicKey);
+    const globalIndex = await this.lookup.txOutIndex(publicKey, this.owned.blockCount);
     return globalIndex === undefined
       ? undefined
       : (await this.#network.provenTxOuts([globalIndex]))[0]?.txOut;

@@ -10,6 +10,7 @@ import type { Intent } from "./intent.ts";
 import type { Payment } from "./payment.ts";
 import { minimumFeeOf } from "./planner.ts";
 import type { WaitOptions } from "./prepared-payment.ts";
+import { stateForRings } from "./rings.ts";
 
 export interface MergeGoal {
   /** The amount to be paid once merging is complete, excluding the fee for that payment. */
@@ -89,7 +90,7 @@ function planMerge(core: PaymentContext, goal: MergeGoal) {
   const { drafter, planner } = core.pipeline;
   return drafter.exclusively(async (): Promise<MergePlan | undefined> => {
     const free = planner.available(tokenId);
-    const network = await core.network.networkState();
+    const network = await stateForRings(core.network);
     const fee = minimumFeeOf(network, tokenId);
     const limit = mostInputs(network.txOutCount);
     const maxOutputs = Math.min(outputs, limit);

@@ -13,12 +13,18 @@ export function randomBelow(limit: bigint, random: RandomBytes): bigint {
   }
 }
 
+/** Returns the number of outputs that a ledger must have to contain all of these global indexes. */
+export function txOutCountFor(indices: readonly bigint[]): bigint {
+  return indices.reduce((count, index) => (index < count ? count : index + 1n), 0n);
+}
+
 /**
  * Selects the mixins (decoys) for each real input: ten distinct global indexes, drawn uniformly from the whole ledger.
  * Selecting by age or amount would reveal the real input.
  *
  * @param others The members of existing rings. No output may appear in two rings of a transaction.
- * @throws SdkError `NotEnoughMixins` if the ledger has too few outputs.
+ * @throws SdkError `NotEnoughMixins` if the ledger has too few outputs. It is retryable if `txOutCount` does not include
+ * a real input, because that input would be identifiable as the newest member of its ring.
  */
 export function chooseMixins(
   realIndices: readonly bigint[],
@@ -26,6 +32,10 @@ export function chooseMixins(
   random: RandomBytes,
   others: readonly bigint[] = [],
 ): readonly (readonly bigint[])[] {
+  if (txOutCount < txOutCountFor(realIndices)) {
+    const message = `the ledger is behind: its ${txOutCount} outputs do not include all of the payment's inputs; retry later`;
+    throw new SdkError("NotEnoughMixins", message, { data: { found: txOutCount }, retryable: true });
+  }
   const needed = BigInt(realIndices.length * RING_SIZE + others.length);
   if (txOutCount < needed) {
     throw new SdkError(

@@ -12,6 +12,7 @@ import type { Intent } from "./intent.ts";
 import type { LedgerReader } from "./ledger-reader.ts";
 import { randomBelow } from "./mixins.ts";
 import type { Reservations } from "./reservations.ts";
+import { stateForRings } from "./rings.ts";
 
 /** Everything that determines a transaction, apart from its output keys and randomness. */
 export interface PaymentPlan {
@@ -115,7 +116,7 @@ export class Planner {
     const { tokenId, purpose } = terms;
     const named = intent.inputs?.();
     await this.#requireUnspent(named ?? [], intent);
-    const network = await this.#options.network.networkState();
+    const network = await stateForRings(this.#options.network);
     this.consensusHeight = network.blockCount;
     const fee = intent.fee ?? minimumFeeOf(network, taken?.tokenId ?? tokenId);
     requireAcceptableFee(fee, intent);

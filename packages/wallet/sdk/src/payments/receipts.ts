@@ -11,6 +11,7 @@ import {
   TransactionError,
 } from "@mobilecoin-ts/transaction";
 import { WireError } from "@mobilecoin-ts/wire";
+import type { PaymentAccess } from "../network/ledger-access.ts";
 import type { AccountKeys } from "../signing/account-keys.ts";
 import type { AccountSource } from "../sync/account-source.ts";
 import { prefixOf } from "./attempt.ts";
@@ -20,6 +21,7 @@ import { canonicalLeg, type PaymentTerms, payeesOf } from "./terms.ts";
 /** The wallet internals needed to verify a receipt. */
 interface Recipient {
   readonly account: AccountKeys;
+  readonly network: PaymentAccess;
   readonly source: AccountSource;
   readonly sync: () => Promise<void>;
 }
@@ -131,7 +133,10 @@ export async function verifyReceipt(core: Recipient, bytes: Uint8Array): Promise
     return { state: "received", value, tokenId, blockIndex: output.blockIndex, publicKey };
   }
   if (receipt.tombstoneBlock <= outputs.blockCount) return { state: "expired" };
-  const isPossible = receipt.tombstoneBlock <= heights.known + MAX_TOMBSTONE_BLOCKS;
+  const minBlockCount = receipt.tombstoneBlock - MAX_TOMBSTONE_BLOCKS;
+  // The synced services may be behind, so check the node's block count before rejecting the receipt.
+  const isPossible =
+    minBlockCount <= heights.known || minBlockCount <= (await core.network.networkState()).blockCount;
   return isPossible ? { state: "pending" } : { state: "invalid", why: "tombstone" };
 }
 

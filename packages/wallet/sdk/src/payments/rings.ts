@@ -4,7 +4,7 @@ import { SdkError } from "../error.ts";
 import type { NetworkState, PaymentAccess } from "../network/ledger-access.ts";
 import { OutputLookup } from "../network/output-lookup.ts";
 import type { PaymentInput, TakenOffer } from "./inputs.ts";
-import { chooseMixins } from "./mixins.ts";
+import { chooseMixins, txOutCountFor } from "./mixins.ts";
 
 /**
  * The maximum number of witnesses, which are outputs added to a ring so that consensus checks that they exist (see
@@ -13,9 +13,19 @@ import { chooseMixins } from "./mixins.ts";
 const MAX_WITNESSES = (RING_SIZE - 1) / 2;
 
 /**
+ * Returns the network state for selecting inputs and mixins.
+ *
+ * @throws SdkError `FogUnavailable` if Fog ledger is far behind, or any error from `PaymentAccess.networkState`.
+ */
+export function stateForRings(network: PaymentAccess): Promise<NetworkState> {
+  return network.networkState({ minTxOutCount: BigInt(RING_SIZE) });
+}
+
+/**
  * Returns a ring for each input, with the real output first. If the payment accepts an offer, also returns the
  * membership proofs for the offer's ring, which the offer does not include. All proofs refer to the same ledger state.
  *
+ * @param state The result of `stateForRings`. It is requested again if it has too few outputs for these inputs.
  * @param witnesses Outputs that must exist for the payment to be safe. If the wallet uses Fog, they are included as
  * ring members, so that consensus rejects the transaction if Fog fabricated them.
  * @throws SdkError `NotEnoughMixins`, `FogUnavailable`.
@@ -23,7 +33,7 @@ const MAX_WITNESSES = (RING_SIZE - 1) / 2;
 export async function ringsOf(
   inputs: readonly PaymentInput[],
   taken: TakenOffer | undefined,
-  { txOutCount }: NetworkState,
+  state: NetworkState,
   ledger: PaymentAccess,
   random: RandomBytes,
   witnesses: readonly TxOut[] = [],
@@ -36,7 +46,12 @@ export async function ringsOf(
   const forced = found
     .filter((index) => index !== undefined)
     .filter((index) => ![...real, ...offered].includes(index));
-  const mixins = chooseMixins(real, txOutCount, random, [...offered, ...forced]);
+  const others = [...offered, ...forced];
+  const members = BigInt(real.length * RING_SIZE + others.length);
+  const minTxOutCount = txOutCountFor([...real, members - 1n]);
+  const { txOutCount } =
+    state.txOutCount < minTxOutCount ? await ledger.networkState({ minTxOutCount }) : state;
+  const mixins = chooseMixins(real, txOutCount, random, others);
   const rings = real.map((index, i) =>
     [index, ...(i === 0 ? forced : []), ...mixins[i]!].slice(0, RING_SIZE),
   );

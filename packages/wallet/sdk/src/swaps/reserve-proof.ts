@@ -65,7 +65,8 @@ export async function proveReserve(
  * Verifies a proof of reserve from `OpenWallet.proveReserve` or the mobile SDKs, and returns its status. A proof is a
  * swap offer that reveals its input and can never be accepted.
  *
- * @throws SdkError `FogUnavailable` or `NodeUnavailable`.
+ * @throws SdkError `FogUnavailable` or `NodeUnavailable`. Over Fog, a retryable `FogUnavailable` is also thrown if the
+ * status depends on blocks that Fog ledger does not have yet.
  */
 export async function verifyReserve(
   proof: Uint8Array,
@@ -77,7 +78,7 @@ export async function verifyReserve(
     if (reason !== undefined) return { state: "invalid", why: reason };
     const [globalIndex] = offer.txOutGlobalIndices;
     const [output] = offer.txIn.ring;
-    const { txOutCount } = await network.networkState();
+    const { txOutCount } = await network.networkState({ minTxOutCount: globalIndex! + 1n });
     const [found] = globalIndex! < txOutCount ? await network.provenTxOuts([globalIndex!]) : [];
     if (found === undefined || !txOutEquals(found.txOut, output!)) {
       return { state: "invalid", why: "the output is not in the ledger" };

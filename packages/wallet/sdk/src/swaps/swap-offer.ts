@@ -14,7 +14,7 @@ import type { PaymentContext } from "../payments/context.ts";
 import { insufficientFunds } from "../payments/errors.ts";
 import { credentialsOf } from "../payments/inputs.ts";
 import { minimumFeeOf } from "../payments/planner.ts";
-import { ringsOf } from "../payments/rings.ts";
+import { ringsOf, stateForRings } from "../payments/rings.ts";
 import { requireSpendKey } from "../signing/account-keys.ts";
 import type { WalletTxOut } from "../sync/wallet-tx-out.ts";
 
@@ -38,7 +38,7 @@ export async function signOffer(
   { give, want, payTo, minFill, tombstoneDistance }: OfferTerms,
 ): Promise<SignedContingentInput> {
   const account = requireSpendKey(keys);
-  const state = await network.networkState();
+  const state = await stateForRings(network);
   const output = free
     .filter(({ amount }) => amount.value >= give.value)
     .reduce<WalletTxOut | undefined>(

@@ -9,6 +9,7 @@ import {
 import { SdkError } from "../error.ts";
 import type { PaymentContext } from "../payments/context.ts";
 import { requiredOutputsOf } from "../payments/inputs.ts";
+import { txOutCountFor } from "../payments/mixins.ts";
 import { invalidOffer, type SwapTerms } from "./swap-terms.ts";
 
 /**
@@ -26,15 +27,16 @@ export async function offerStateOf(
   // Use the synced block count. Consensus may be further ahead, but only the synced blocks are checked for the key
   // image.
   const { blockCount } = source.outputs;
-  const { txOutCount, blockVersion, blockCount: height } = await network.networkState();
+  const { txIn, txOutGlobalIndices } = offer;
+  const minTxOutCount = txOutCountFor(txOutGlobalIndices);
+  const { txOutCount, blockVersion, blockCount: height } = await network.networkState({ minTxOutCount });
   // Blocks that the wallet has not synced yet may contain the offer's input or the swap that accepted the offer.
   const requireSynced = () => {
     if (blockCount >= height) return;
     const message = `the offer cannot be checked yet, because the wallet has synced only ${blockCount} of ${height} blocks; retry shortly`;
     throw new SdkError("FogUnavailable", message, { retryable: true });
   };
-  const { txIn, txOutGlobalIndices } = offer;
-  const isKnown = txOutGlobalIndices.every((index) => index < txOutCount);
+  const isKnown = minTxOutCount <= txOutCount;
   if (!isKnown) requireSynced();
   const members = isKnown ? await network.provenTxOuts(txOutGlobalIndices) : [];
   if (!txIn.ring.every((txOut, i) => members[i] !== undefined && txOutEquals(txOut, members[i].txOut))) {

@@ -1,5 +1,10 @@
 import { DEFAULT_SUBADDRESS, FIRST_RESERVED_SUBADDRESS, type ViewAccountKey } from "@mobilecoin-ts/account";
-import { FogAccount, type FogAccountOptions, type FogServices } from "@mobilecoin-ts/fog/client";
+import {
+  type CallOptions,
+  FogAccount,
+  type FogAccountOptions,
+  type FogServices,
+} from "@mobilecoin-ts/fog/client";
 import { type BlockCount, decryptMemo } from "@mobilecoin-ts/transaction";
 import { fogUnavailable } from "../network/call-failure.ts";
 import type { ContentPiece } from "../store/content-pieces.ts";
@@ -21,8 +26,16 @@ import { WalletState } from "./wallet-state.ts";
  */
 const MAX_SUBADDRESSES = 1000n;
 
-/** How many blocks the server can be behind before a recovery scan is reported as incomplete. */
+/**
+ * How many blocks a complete recovery scan can be behind the highest block count that Fog has reported. The scan must
+ * always cover the consensus node's blocks.
+ */
 const MAX_RECOVERY_LAG = 10n;
+
+export interface FogSourceServices extends FogServices, Pick<FogAccountOptions, "onProblem"> {
+  /** Returns the network's block count once Fog ledger has reached it. Throws a retryable error if it stays behind. */
+  readonly currentBlockCount: (options: CallOptions) => Promise<BlockCount>;
+}
 
 /** Queries Fog for an account's outputs. */
 export class FogSource implements AccountSource {
@@ -30,6 +43,7 @@ export class FogSource implements AccountSource {
   readonly pollInterval = 500;
   readonly #view: ViewAccountKey;
   readonly #ledger: FogServices["fogLedger"];
+  readonly #currentBlockCount: FogSourceServices["currentBlockCount"];
   readonly #fog: FogAccount;
   readonly #subaddresses: SubaddressBook;
   readonly #encoder: StateEncoder;
@@ -52,7 +66,7 @@ export class FogSource implements AccountSource {
 
   /** @throws SdkError or FogError `StoredState`, or the same RangeError as `lookAt`. */
   constructor(
-    { queryView, fogLedger, onProblem }: FogServices & Pick<FogAccountOptions, "onProblem">,
+    { queryView, fogLedger, onProblem, currentBlockCount }: FogSourceServices,
     options: AccountSourceOptions,
   ) {
     const { account, subaddresses, gapLimit = 0n, stored, firstBlock, issued } = options;
@@ -65,6 +79,7 @@ export class FogSource implements AccountSource {
       : loaded;
     this.outputs = new FogOutputs(this.#view, known, known.firstBlock ?? firstBlock ?? 0n);
     this.#ledger = fogLedger;
+    this.#currentBlockCount = currentBlockCount;
     this.#encoder = new StateEncoder(this.#view, known);
     this.#subaddresses = new SubaddressBook(this.#view, gapLimit, [
       ...known.subaddresses,
@@ -122,17 +137,16 @@ export class FogSource implements AccountSource {
     const scan = this.#scan ?? this.#openScan();
     this.#scan = scan;
     scan.track([...this.#subaddresses.ranges, ...this.#issuedOverLedger]);
-    let end: BlockCount;
     try {
-      const { blockCount } = await this.#ledger.checkKeyImages([], { signal });
-      end = blockCount;
+      const required = await this.#currentBlockCount({ signal });
+      let end = required;
       for (const seen of [this.heights.known, this.outputs.blockCount]) if (seen > end) end = seen;
       await scanFogBlocks(this.#ledger, this.#view, scan, end, options);
+      if (scan.blockCount < required || scan.blockCount + MAX_RECOVERY_LAG < end) throw recoveryIsBehind();
     } catch (error) {
       signal?.throwIfAborted();
       throw fogUnavailable(error);
     }
-    if (scan.blockCount + MAX_RECOVERY_LAG < end) throw recoveryIsBehind();
     this.#isScanComplete = true;
     return scan.blockCount;
   }

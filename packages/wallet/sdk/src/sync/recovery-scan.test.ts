@@ -162,7 +162,7 @@ test("recovered outputs are not shown until they are known to be unspent, even a
   ]);
 });
 
-test("recovery respects the server's size limit, and fails if the server is far behind", async () => {
+test("recovery respects the server's size limit, and fails if the server is behind", async () => {
   appendEmptyBlocks(40);
   payWithoutHint(0n, 1n);
   const { client } = network.ledgerService;
@@ -176,7 +176,7 @@ test("recovery respects the server's size limit, and fails if the server is far 
   await using wallet = await open();
   await expect(wallet.recover()).rejects.toMatchObject({ code: "FogUnavailable", retryable: true });
   available = 41n;
-  expect((await wallet.recover()).coverage).toMatchObject({ blockCount: 41n });
+  await expect(wallet.recover()).rejects.toMatchObject({ code: "FogUnavailable", retryable: true });
   available = 42n;
   expect((await wallet.recover()).balance().total).toBe(1n);
 });

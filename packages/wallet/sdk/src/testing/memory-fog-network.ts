@@ -2,6 +2,7 @@ import type { PublicAddress } from "@mobilecoin-ts/account";
 import type { FogError } from "@mobilecoin-ts/fog";
 import { ReportSource } from "@mobilecoin-ts/fog/client";
 import { MemoryLedgerService, MemoryReports, MemoryView } from "@mobilecoin-ts/fog/testing";
+import { systemClock } from "@mobilecoin-ts/runtime";
 import { encryptFogHint, type FogResolver, type TxOut } from "@mobilecoin-ts/transaction";
 import { FogNetwork } from "../fog/fog-network.ts";
 import { MemoryLedger } from "./memory-ledger.ts";
@@ -16,6 +17,8 @@ export class MemoryFogNetwork extends MemoryLedger {
   readonly problems: FogError[] = [];
   /** Whether new blocks are withheld from Fog view and Fog ledger until `feed` delivers them. */
   isHeldBack = false;
+  /** If set, it is called instead of each delay in which `fog` waits for Fog ledger to catch up. */
+  onWait: (() => void) | undefined;
   readonly #held = { view: [] as (() => void)[], ledger: [] as (() => void)[] };
 
   private constructor(reports: MemoryReports) {
@@ -33,6 +36,11 @@ export class MemoryFogNetwork extends MemoryLedger {
       },
       reports: new ReportSource({ ...reports.trust, connect: () => reports.transport }),
       onProblem: (problem) => this.problems.push(problem),
+      clock: {
+        ...systemClock,
+        sleep: async (ms, signal) =>
+          this.onWait === undefined ? systemClock.sleep(ms, signal) : this.onWait(),
+      },
     });
   }
 

@@ -255,6 +255,8 @@ export class OpenWallet implements AsyncDisposable {
    * phrase. Returns a snapshot in which those funds are spendable. Progress is saved, so the next call continues where
    * this one stopped, even after a restart. If the wallet reads the ledger itself, this is equivalent to `sync`.
    *
+   * @throws A retryable SdkError `FogUnavailable` if Fog does not have all of the consensus node's blocks yet, or any
+   * error from `PaymentAccess.networkState`.
    * @throws The same errors as `sync`, the signal's reason, or an `AbortError` if the wallet is closed.
    * @example
    * ```ts

@@ -40,8 +40,12 @@ export interface LedgerReads {
   readonly isOverFog?: boolean;
   /** Returns the block at an index. @throws WalletServiceError `BlockNotFound` */
   block(index: BlockIndex): Promise<LedgerBlock>;
-  /** Returns the index of the block that contains the output with this 32-byte public key. */
-  blockOfTxOut(publicKey: Uint8Array): Promise<BlockIndex | undefined>;
+  /**
+   * Returns the index of the block that contains the output with this 32-byte public key.
+   *
+   * @param blockCount The number of blocks that the search must cover. See `PaymentAccess.txOutIndex`.
+   */
+  blockOfTxOut(publicKey: Uint8Array, blockCount?: bigint): Promise<BlockIndex | undefined>;
   /** Returns the index of the block in which this 32-byte key image was spent. */
   spentIn(keyImage: Uint8Array): Promise<BlockIndex | undefined>;
   /** Returns outputs with their membership proofs, in the requested order. @throws WalletServiceError `TxoNotFound` */

@@ -71,7 +71,7 @@ function withHeaders(engine: WalletEngine): WalletEngine {
       const block = await reads.block(index);
       return { ...block, header: { ...makeOriginBlock(block.outputs).block, index } };
     },
-    blockOfTxOut: (publicKey) => reads.blockOfTxOut(publicKey),
+    blockOfTxOut: (...args) => reads.blockOfTxOut(...args),
     spentIn: (keyImage) => reads.spentIn(keyImage),
     proofs: (publicKeys) => reads.proofs(publicKeys),
     mixins: (count, excluded) => reads.mixins(count, excluded),

@@ -93,7 +93,7 @@ describe("a network connection", () => {
     "retries a Fog query in a new session if an overloaded server rejects it with code %i",
     async (code) => {
       await using connection = connect({}, [first]);
-      const query = () => connection.spentIn(new Uint8Array(32));
+      const query = () => connection.spentIn(new Uint8Array(32), 0n);
       await query();
       first.calls.length = 0;
       first.onCall = vi.fn().mockImplementationOnce(failWith(code));

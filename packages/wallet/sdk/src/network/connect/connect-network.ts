@@ -21,6 +21,7 @@ import { ConsensusConnection, type LastBlockInfo } from "../consensus-connection
 import type {
   FogAccess,
   NetworkState,
+  NetworkStateOptions,
   ProposeOptions,
   ProposeOutcome,
   ProvenTxOut,
@@ -113,7 +114,7 @@ export class NetworkConnection implements FogAccess, AsyncDisposable {
     return this.#nodes.read((node) => node.lastBlockInfo(options), options);
   }
 
-  networkState(options?: CallOptions): Promise<NetworkState> {
+  networkState(options?: NetworkStateOptions): Promise<NetworkState> {
     return this.#access.networkState(options);
   }
 
@@ -144,8 +145,8 @@ export class NetworkConnection implements FogAccess, AsyncDisposable {
     return this.#access.spentIn(keyImage, blockCount);
   }
 
-  txOutIndex(publicKey: Uint8Array): Promise<bigint | undefined> {
-    return this.#access.txOutIndex(publicKey);
+  txOutIndex(publicKey: Uint8Array, blockCount?: bigint): Promise<bigint | undefined> {
+    return this.#access.txOutIndex(publicKey, blockCount);
   }
 
   /** Cancels all calls and closes all connections. A proposal that is in flight may still be accepted. */

@@ -17,3 +17,14 @@ test("an output's block is found, and is never guessed if the node is behind", a
   Object.assign(network, { heights: vi.fn().mockResolvedValue(behind) });
   await expect(lookups.blockOfTxOut(network.newest.publicKey)).rejects.toMatchObject({ retryable: true });
 });
+
+test("mixins are never drawn from a range that excludes an input", async () => {
+  const network = ledgerOfStrangers();
+  const { txOutCount } = await network.networkState();
+  network.fund(AccountKey.random().defaultSubaddress, [1n]);
+  const stale = { ...(await network.networkState()), txOutCount };
+  const networkState = vi.spyOn(network, "networkState").mockResolvedValue(stale);
+  const mixins = new LedgerLookups(network).mixins(10, [network.newest.publicKey]);
+  await expect(mixins).rejects.toMatchObject({ retryable: true });
+  expect(networkState).toHaveBeenLastCalledWith({ minTxOutCount: txOutCount + 1n });
+});

@@ -1,14 +1,23 @@
 import { bytesToHex } from "@mobilecoin-ts/crypto";
 import type { LedgerStore } from "@mobilecoin-ts/ledger-store";
 import { LruMap } from "@mobilecoin-ts/runtime";
-import { type LedgerAccess, OutputLookup, type PaymentAccess, type ProvenTxOut } from "@mobilecoin-ts/sdk";
-import type { BlockIndex } from "@mobilecoin-ts/transaction";
+import {
+  type LedgerAccess,
+  type NetworkStateOptions,
+  OutputLookup,
+  type PaymentAccess,
+  type ProvenTxOut,
+} from "@mobilecoin-ts/sdk";
+import type { BlockCount, BlockIndex } from "@mobilecoin-ts/transaction";
 import { WalletServiceError } from "../error.ts";
 import type { LedgerBlock, LedgerReads, SignatureSource } from "../ledger-reads.ts";
-import { chooseOutputs } from "./choose-outputs.ts";
+import { chooseOutputs, outputsNeeded } from "./choose-outputs.ts";
 import { nodeIsBehind } from "./shared-ledger.ts";
 
 const CACHED_RANGES = 1024;
+
+/** An output count that no ledger reaches. Requesting it requires Fog ledger to have all of the node's blocks. */
+const ALL_OUTPUTS = 1n << 64n;
 
 interface OutputRange {
   readonly first: bigint;
@@ -53,8 +62,8 @@ export class LedgerLookups implements LedgerReads {
     throw noBlock(index, "the ledger did not return it");
   }
 
-  async blockOfTxOut(publicKey: Uint8Array): Promise<BlockIndex | undefined> {
-    const txOutIndex = await this.#outputs.txOutIndex(publicKey);
+  async blockOfTxOut(publicKey: Uint8Array, blockCount?: BlockCount): Promise<BlockIndex | undefined> {
+    const txOutIndex = await this.#outputs.txOutIndex(publicKey, blockCount);
     if (txOutIndex === undefined) return undefined;
     if (this.#store !== undefined) return this.#store.blockIndexOfTxOut(txOutIndex);
     // The output is usually recent, so the search starts at the newest block and moves backward in increasingly large
@@ -96,7 +105,9 @@ export class LedgerLookups implements LedgerReads {
 
   async mixins(count: number, excluded: readonly Uint8Array[]): Promise<readonly ProvenTxOut[]> {
     const taken = await Promise.all(excluded.map((publicKey) => this.#positionOf(publicKey)));
-    const { txOutCount } = await this.#heights();
+    // The excluded outputs are the caller's inputs. If there are none, any output could be an input.
+    const minTxOutCount = taken.length === 0 ? ALL_OUTPUTS : outputsNeeded(count, taken);
+    const { txOutCount } = await this.#heights({ minTxOutCount });
     return this.#network.provenTxOuts(chooseOutputs(count, txOutCount, taken));
   }
 
@@ -106,8 +117,8 @@ export class LedgerLookups implements LedgerReads {
     throw notInLedger(publicKey);
   }
 
-  #heights() {
-    return ("heights" in this.#network && this.#network.heights?.()) || this.#network.networkState();
+  #heights(options?: NetworkStateOptions) {
+    return ("heights" in this.#network && this.#network.heights?.()) || this.#network.networkState(options);
   }
 }
 

@@ -6,6 +6,7 @@ import { ArchiveBlockSchema } from "@mobilecoin-ts/wire/gen/blockchain_pb";
 import { TxOutResultCode } from "@mobilecoin-ts/wire/gen/fog_ledger_pb";
 import { TimestampResultCode } from "@mobilecoin-ts/wire/gen/watcher_pb";
 import type { WalletEngine } from "../../engine/engine.ts";
+import { outputsNeeded } from "../../engine/ledger/choose-outputs.ts";
 import type { LedgerBlock } from "../../engine/ledger-reads.ts";
 import { blockToApi, provenTxOutToApi, txOutToApi } from "../api-messages.ts";
 import type { Daemon } from "../daemon.ts";
@@ -97,7 +98,7 @@ export function ledgerCalls(daemon: Daemon) {
         throw invalidArgument("request", "cannot provide both outputs and indices");
       }
       if (indices.length > 0) {
-        const { txOutCount } = await network.networkState();
+        const { txOutCount } = await network.networkState({ minTxOutCount: outputsNeeded(0, indices) });
         const beyond = indices.find((index) => index >= txOutCount);
         if (beyond !== undefined) throw notFound(`tx_out ${beyond} not found`);
         return { outputList: (await network.provenTxOuts(indices)).map(provenTxOutToApi) };

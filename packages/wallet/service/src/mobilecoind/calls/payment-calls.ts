@@ -135,7 +135,9 @@ async function payOnce(
   for (const { txOutIndex } of proposal.outlays) {
     const { publicKey } = proposal.tx.prefix.outputs[txOutIndex]!;
     const isPending = findTxo(open.engine, publicKey)?.status === "pending";
-    if (isPending || (await open.engine.ledger.blockOfTxOut(publicKey)) !== undefined) throw outlayExists();
+    // Consensus also rejects duplicate outputs, so this check does not wait for a lagging Fog ledger.
+    if (isPending || (await open.engine.ledger.blockOfTxOut(publicKey, 0n)) !== undefined)
+      throw outlayExists();
   }
   const paying = payer.account(monitor.accountId);
   const { changeSubaddress } = order;
