@@ -121,7 +121,7 @@ export const fogAlerts: AlertGroup = {
       lasting: "1m",
       severity: "critical",
       summary: "{{ $labels.instance }} has stopped loading blocks and is not ready",
-      todo: "The store's oblivious map is full, or its enclave rejected an invalid record. The `Failed adding` log message has the reason. Routers no longer use the store, so users see no payments from the start of its block range onward unless a replica is ready. Restart it with a larger `--omap-capacity`, or [split its block range](tasks/08-scale.md).",
+      todo: "The store's oblivious map is full, or its enclave rejected an invalid record. The `Failed adding` log message has the reason. Routers no longer use the store, so unless a replica is ready, users see no payments from the start of a view store's block range onward, and a full key image store makes every sync fail. Restart it with a larger `--omap-capacity`, or [split its block range](tasks/08-scale.md).",
       example: { [view("loading_has_stopped", ',instance="v"')]: "1x30" },
     },
     {
