@@ -1,6 +1,13 @@
 import { defineConfig } from "vitest/config";
 import { BaseSequencer, type TestSpecification } from "vitest/node";
 
+declare module "vitest" {
+  interface ProvidedContext {
+    /** Whether the tests in `SOAK_TESTS` run at full size. */
+    isFullSize: boolean;
+  }
+}
+
 /** Tests that run whole networks, install the package or drive a browser. `npm run test:e2e` runs them. */
 const END_TO_END = [
   "integration/{attest,browser,cli,consensus-node,consensus-results,fog-balance,fog-failover,fog-wallet,installed-package}.test.ts",
@@ -9,6 +16,12 @@ const END_TO_END = [
   "apps/cli/src/commands/demo/*.test.ts",
   "packages/devnet/src/{devnet*,fog/*,kit/*}.test.ts",
   "simulations/{fog-payments,hostile-requests,kill/kill-test,wallet-ui/walk}.test.ts",
+];
+
+/** Long randomized tests. `npm test` runs a sample of each, and `npm run test:e2e` runs them at full size. */
+const SOAK_TESTS = [
+  "packages/fog/oblivious/src/oblivious-map.test.ts",
+  "packages/protocol/scp/src/{quorum-search,simulator/simulation,slot/slot}.test.ts",
 ];
 
 // Timeouts catch hangs and do not measure speed. A busy machine can be ten times slower than an idle one.
@@ -25,6 +38,7 @@ const SLOWEST = [
   "simulations/wallet-ui/walk.test.ts",
   "integration/cli.test.ts",
   "integration/fog-balance.test.ts",
+  "simulations/exchange/exchange-day.test.ts",
   "packages/protocol/scp/src/simulator/simulation.test.ts",
 ];
 
@@ -72,6 +86,7 @@ export default defineConfig({
             "integration/**/*.test.ts",
           ],
           exclude: [...END_TO_END, ...FRESH_MODULES],
+          provide: { isFullSize: false },
         },
       },
       {
@@ -87,7 +102,8 @@ export default defineConfig({
         test: {
           ...common,
           name: "end to end",
-          include: END_TO_END,
+          include: [...END_TO_END, ...SOAK_TESTS],
+          provide: { isFullSize: true },
           sequence: { groupOrder: 1 },
           maxWorkers: "150%",
         },

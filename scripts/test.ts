@@ -5,8 +5,10 @@
  * - `npm test -- FILE... -t NAME` runs any tests whose path contains a FILE and whose name matches NAME.
  * - `npm run test:e2e` runs the end-to-end tests, and `npm run test:conformance` runs the reference's vectors.
  */
-import { spawnSync } from "node:child_process";
+import { spawn, spawnSync } from "node:child_process";
+import { once } from "node:events";
 import { mkdirSync, rmSync } from "node:fs";
+import { constants, getPriority, setPriority } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { parseArgs } from "node:util";
@@ -36,8 +38,13 @@ const END_TO_END = "end to end";
 let passed = 0;
 const skipped: string[] = [];
 const failures: Failure[] = [];
+/** The output of the static checks. It is printed after the tests, because Vitest redraws the terminal while it runs. */
+let checkOutput = "";
 
+const tests = runTests(conformanceOnly && filters.length === 0 ? ["conformance"] : filters);
 if (!conformanceOnly && !options.e2e && isWhole) {
+  // The checks inherit this priority, so they mostly use the CPU time that waiting tests leave idle.
+  setPriority(Math.max(getPriority(), constants.priority.PRIORITY_BELOW_NORMAL));
   check("type check", () => tool("typescript/bin/tsc", ["-p", "."]));
   check("lint and format", () => tool("@biomejs/biome/bin/biome", ["check", "--error-on-warnings", "."]));
   check("unused code", () => tool("knip/bin/knip.js", []));
@@ -45,14 +52,15 @@ if (!conformanceOnly && !options.e2e && isWhole) {
   check("import cycles", () => checkImportCycles(root).join("\n"));
   check("enclave imports", () => checkEnclaveImports(root).join("\n"));
 }
-runTests(conformanceOnly && filters.length === 0 ? ["conformance"] : filters);
+await tests;
 
+process.stdout.write(checkOutput);
 for (const name of skipped) process.stdout.write(`skipped: ${name}\n`);
 for (const { where, reason } of failures) {
   process.stdout.write(`\nFAILED ${where}\n${reason.replace(/^/gm, "  ")}\n`);
 }
 process.stdout.write(`\n${passed} passed, ${failures.length} failed, ${skipped.length} skipped\n`);
-process.exit(failures.length === 0 ? 0 : 1);
+process.exitCode = failures.length === 0 ? 0 : 1;
 
 /**
  * Runs a check and records its result. The callback returns a description of the problems, or an empty string on
@@ -62,12 +70,12 @@ function check(name: string, findProblems: () => string): void {
   const start = performance.now();
   const found = findProblems();
   const seconds = ((performance.now() - start) / 1000).toFixed(1);
-  process.stdout.write(`${found === "" ? "ok    " : "FAILED"} ${name} (${seconds} s)\n`);
+  checkOutput += `${found === "" ? "ok    " : "FAILED"} ${name} (${seconds} s)\n`;
   if (found === "") {
     passed += 1;
     return;
   }
-  process.stdout.write(`${found}\n`);
+  checkOutput += `${found}\n`;
   failures.push({ where: name, reason: found.split("\n").slice(0, MAX_REPEATED_LINES).join("\n") });
 }
 
@@ -82,20 +90,19 @@ function tool(script: string, args: readonly string[]): string {
   return status === 0 ? "" : `${stdout}${stderr}`.trim() || `exited with ${signal ?? status}`;
 }
 
-function runTests(only: readonly string[]): void {
+/** Starts the tests in a child process immediately, and records their results when it exits. */
+async function runTests(only: readonly string[]): Promise<void> {
   const path = join(root, ".state/test-report.jsonl");
   mkdirSync(join(root, ".state"), { recursive: true });
   rmSync(path, { force: true });
   const main = fileURLToPath(new URL("./test-run/main.ts", import.meta.url));
   const project = options.e2e ? END_TO_END : isWhole ? `!${END_TO_END}` : "*";
-  const { status, signal } = spawnSync(
-    process.execPath,
-    [main, path, project, options.testNamePattern ?? "", ...only],
-    {
-      cwd: root,
-      stdio: "inherit",
-    },
-  );
+  const child = spawn(process.execPath, [main, path, project, options.testNamePattern ?? "", ...only], {
+    cwd: root,
+    stdio: "inherit",
+  });
+  await once(child, "exit");
+  const { exitCode: status, signalCode: signal } = child;
   const report = readReport(path);
   passed += report.passed;
   skipped.push(...report.skipped);

@@ -1,5 +1,5 @@
 import { bytesToHex } from "@mobilecoin-ts/crypto";
-import { describe, expect, test } from "vitest";
+import { describe, expect, inject, test } from "vitest";
 import { LOOK_UP_CODES, ObliviousMap, outsideMemory } from "./index.ts";
 import { items, range, seeded } from "./testing/fixtures.ts";
 
@@ -46,9 +46,10 @@ function compare(
 }
 
 describe("an oblivious map", () => {
-  test("matches a Map over a million operations", () => {
+  test("matches a Map over a long sequence of operations", () => {
+    const operations = inject("isFullSize") ? 1_000_000 : 50_000;
     const random = seeded(1);
-    compare(new ObliviousMap({ capacity: 40, keySize: 8, valueSize: 8, random }), 1_000_000, 50, random);
+    compare(new ObliviousMap({ capacity: 40, keySize: 8, valueSize: 8, random }), operations, 50, random);
   });
 
   test("matches a Map when the position map is recursive", () => {

@@ -1,5 +1,5 @@
 import * as fc from "fast-check";
-import { describe, expect, test } from "vitest";
+import { describe, expect, inject, test } from "vitest";
 import type { Ballot } from "./ballot.ts";
 import { acceptsCommit, acceptsPrepared, type Message, votesOrAcceptsNominated } from "./message.ts";
 import { ballotsIn, type Narrow, rangeIn, valuesIn, when } from "./narrowing.ts";
@@ -140,7 +140,7 @@ function expectSameAsNaive<State, Part>(
 }
 
 describe("the search finds the same quorum as the unbounded search", () => {
-  const runs = { numRuns: 3000 };
+  const runs = { numRuns: inject("isFullSize") ? 3000 : 500 };
 
   test("with a stateless predicate", () => {
     const topic = arbitraryValues.map((x): Topic<number> => ({ kind: "nominate", x, y: [] }));

@@ -1,4 +1,4 @@
-import { describe, expect, test } from "vitest";
+import { describe, expect, inject, test } from "vitest";
 import { simulate } from "./simulation.ts";
 
 /**
@@ -7,10 +7,12 @@ import { simulate } from "./simulation.ts";
  */
 const LARGE_AGAIN = new Set([104, 170, 228, 231]);
 
-// These are the first few hundred seeds, and `npm run simulate -- --seeds 10000` runs more. The listed seeds are
-// regressions that once wedged.
+const SEED_COUNT = inject("isFullSize") ? 240 : 66;
+
+// These are the first seeds, and `npm run simulate -- --seeds 10000` runs more. The listed seeds are regressions that
+// once wedged.
 const SEEDS = [
-  ...Array.from({ length: 240 }, (_, i) => i + 1).filter((seed) => !LARGE_AGAIN.has(seed)),
+  ...Array.from({ length: SEED_COUNT }, (_, i) => i + 1).filter((seed) => !LARGE_AGAIN.has(seed)),
   ...[335, 455, 663, 1426, 1853, 1865, 2351, 3302, 3581, 4382, 4672, 4885, 7964],
 ];
 

@@ -1,5 +1,5 @@
 import * as fc from "fast-check";
-import { describe, expect, test } from "vitest";
+import { describe, expect, inject, test } from "vitest";
 import { type Ballot, compareBallots, MAX_COUNTER } from "../ballot.ts";
 import { isValidMessage, type Message } from "../message.ts";
 import { idOf, numberRules, setOf } from "../testing/test-nodes.ts";
@@ -105,7 +105,7 @@ const byKey = ({ messages, ...rest }: Slot<number>["state"]) => ({
   ...rest,
   messages: new Map(messages.map((each) => [each.sender.responderId, each])),
 });
-const runs = { numRuns: 1500 };
+const runs = { numRuns: inject("isFullSize") ? 1500 : 200 };
 
 describe("a slot with arbitrary input", () => {
   test("sends only well-formed statements about valid values", () => {
