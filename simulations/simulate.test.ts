@@ -6,14 +6,18 @@ const script = fileURLToPath(new URL("./simulate.ts", import.meta.url));
 const simulate = (...args: string[]): SpawnSyncReturns<string> =>
   spawnSync(process.execPath, [script, ...args], { encoding: "utf8" });
 
+/** A module that makes intervals five times shorter, so that the command reports its progress sooner. */
+const SHORT_INTERVALS =
+  "data:text/javascript,const set = setInterval; globalThis.setInterval = (run, ms) => set(run, ms / 5);";
+
 describe("npm run simulate", () => {
   test("prints the same JSON report for any number of threads", () => {
     const report = (workers: string) => {
-      const { stdout, status } = simulate("--seeds", "12", "--from", "30", "--workers", workers, "--json");
+      const { stdout, status } = simulate("--seeds", "12", "--from", "14", "--workers", workers, "--json");
       expect(status).toBe(0);
       const { seconds, slowest, ...rest } = JSON.parse(stdout);
       expect(seconds).toBeGreaterThan(0);
-      expect(slowest.seed).toBeGreaterThanOrEqual(30);
+      expect(slowest.seed).toBeGreaterThanOrEqual(14);
       return rest;
     };
     const one = report("1");
@@ -21,7 +25,7 @@ describe("npm run simulate", () => {
       runs: 12,
       divergences: 0,
       stalls: 0,
-      from: 30,
+      from: 14,
       interrupted: false,
       seeds: [],
     });
@@ -39,7 +43,8 @@ describe("npm run simulate", () => {
   });
 
   test("reports the completed runs when interrupted", async () => {
-    const child = spawn(process.execPath, [script, "--seeds", "100000", "--workers", "1", "--json"]);
+    const args = ["--seeds", "100000", "--workers", "1", "--json"];
+    const child = spawn(process.execPath, ["--import", SHORT_INTERVALS, script, ...args]);
     let output = "";
     child.stdout.on("data", (chunk) => {
       output += chunk;

@@ -1,8 +1,9 @@
 import { AccountKey } from "@mobilecoin-ts/account";
 import { SdkError } from "@mobilecoin-ts/sdk";
-import { MemoryLedger } from "@mobilecoin-ts/sdk/test-ledger";
+import type { MemoryLedger } from "@mobilecoin-ts/sdk/test-ledger";
 import { beforeEach, expect, test, vi } from "vitest";
 import { statusOf } from "../payments/status.ts";
+import { ledgerWithDecoys } from "../session/testing/decoys.ts";
 import { TestBrowser } from "../session/testing/test-browser.ts";
 import { Merging } from "./merging.ts";
 import { PayFlow, type PayFlowOptions } from "./pay-flow.ts";
@@ -17,9 +18,8 @@ const fund = (values: readonly bigint[]) =>
   ledger.fund(AccountKey.fromMnemonic(browser.words).defaultSubaddress, values);
 
 beforeEach(() => {
-  ledger = new MemoryLedger();
+  ledger = ledgerWithDecoys();
   browser = new TestBrowser(ledger);
-  ledger.fund(AccountKey.random().defaultSubaddress, Array<bigint>(200).fill(1n));
   fund([3n * MOB]);
 });
 

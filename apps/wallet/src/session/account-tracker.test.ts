@@ -1,9 +1,10 @@
 import { AccountKey, encodePrintable, GIFT_CODE_SUBADDRESS, generateMnemonic } from "@mobilecoin-ts/account";
 import { mainnet, openWallet } from "@mobilecoin-ts/sdk";
-import { MemoryLedger } from "@mobilecoin-ts/sdk/test-ledger";
+import type { MemoryLedger } from "@mobilecoin-ts/sdk/test-ledger";
 import { beforeEach, describe, expect, test, vi } from "vitest";
 import { statusOf } from "../payments/status.ts";
 import type { OpenAccount } from "./session.ts";
+import { ledgerWithDecoys } from "./testing/decoys.ts";
 import { TestBrowser } from "./testing/test-browser.ts";
 
 const MOB = 10n ** 12n;
@@ -15,12 +16,10 @@ let bob: AccountKey;
 let bobCode: string;
 
 beforeEach(() => {
-  ledger = new MemoryLedger();
+  ledger = ledgerWithDecoys();
   browser = new TestBrowser(ledger);
   bob = AccountKey.random();
   bobCode = encodePrintable({ kind: "publicAddress", address: bob.defaultSubaddress });
-  for (const tokenId of [0n, 1n])
-    ledger.fund(AccountKey.random().defaultSubaddress, Array<bigint>(100).fill(1n), tokenId);
   ledger.fund(AccountKey.fromMnemonic(browser.words).defaultSubaddress, [20n * MOB]);
 });
 

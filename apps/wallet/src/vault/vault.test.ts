@@ -15,6 +15,14 @@ async function newVault(store = memoryStore()): Promise<Vault> {
   return vault;
 }
 
+/** Locks a vault whose worker does not respond, and skips the two seconds for which the page waits for it. */
+async function lockUnresponsive(vault: Vault): Promise<void> {
+  vi.useFakeTimers({ toFake: ["setTimeout"] });
+  const locked = vault.lock();
+  await vi.advanceTimersByTimeAsync(2_000).finally(() => vi.useRealTimers());
+  await locked;
+}
+
 describe("accounts", () => {
   test("creates an account, reveals its phrase only with the password and records verification", async () => {
     const vault = await newVault();
@@ -213,7 +221,7 @@ describe("storage that is cleared while the vault is unlocked", () => {
     await vault.checkStorage();
     const stalled = Promise.withResolvers<undefined>();
     store.get = () => stalled.promise;
-    await Promise.all([vault.saveToStorage().catch(() => {}), delay(50).then(() => vault.lock())]);
+    await Promise.all([vault.saveToStorage().catch(() => {}), delay(50).then(() => lockUnresponsive(vault))]);
     await vault.unlock(PASSWORD);
     expect([vault.isStorageCleared, await vault.words(id, PASSWORD)]).toEqual([true, PHRASE]);
     // Unlike a terminated worker, the simulated one still holds its Web Lock.
@@ -228,7 +236,7 @@ describe("storage that is cleared while the vault is unlocked", () => {
     vault.checkStorage().catch(() => {});
     await expect.poll(() => get).toHaveBeenCalled();
     if (isCleared) for (const name of await store.names("")) await store.update(name, () => undefined);
-    await vault.lock();
+    await lockUnresponsive(vault);
     await vault.unlock(PASSWORD);
     expect([vault.isStorageCleared, await vault.words(id, PASSWORD)]).toEqual([isCleared, PHRASE]);
   });

@@ -1,6 +1,6 @@
+import { Session } from "node:inspector/promises";
 import { setImmediate } from "node:timers/promises";
-import { queryObjects } from "node:v8";
-import { expect, test } from "vitest";
+import { expect, onTestFinished, test } from "vitest";
 import { TaskQueue } from "./task-queue.ts";
 
 test("runs tasks in order, also after one fails", async () => {
@@ -19,11 +19,13 @@ test("runs tasks in order, also after one fails", async () => {
 });
 
 test("does not retain the result of its last task", { timeout: 60_000 }, async () => {
-  class Result {}
   const queue = new TaskQueue();
-  await queue.run(async () => new Result()).then(() => {});
+  const result = await queue.run(async () => ({})).then((value) => new WeakRef(value));
   await setImmediate();
-  // `queryObjects` runs a full garbage collection first.
-  expect(queryObjects(Result, { format: "count" })).toBe(0);
+  const inspector = new Session();
+  inspector.connect();
+  onTestFinished(() => inspector.disconnect());
+  await inspector.post("HeapProfiler.collectGarbage");
+  expect(result.deref()).toBeUndefined();
   expect(await queue.run(async () => 1)).toBe(1);
 });

@@ -208,16 +208,16 @@ test("cuts off a response that is too large", async () => {
 });
 
 test("limits concurrent calls, and cancels the call of a client that disconnects", async () => {
-  const { post, auth, requests, metrics } = await start(() => {}, {
+  const { url, post, auth, requests, metrics } = await start(() => {}, {
     limits: { ...DEFAULT_LIMITS, clientMaxCalls: 1 },
   });
-  const abort = new AbortController();
-  const pending = post(auth, {}, { signal: abort.signal }).catch(() => {});
+  // An aborted `fetch` opens a new connection, which would delay the gateway's shutdown by four seconds.
+  const pending = request(`${url}/relay/${auth}`, { method: "POST", headers: PROTOBUF_TYPE, agent: false });
+  pending.on("error", () => {}).end("message");
   await expect.poll(() => requests.length).toBe(1);
   const { status, headers } = await post(auth);
   expect([status, headers.get("retry-after")]).toEqual([429, "1"]);
-  abort.abort();
-  await pending;
+  pending.destroy();
   await expect.poll(() => requests[0]?.socket.destroyed).toBe(true);
   await expect.poll(() => metrics.text()).toContain("gateway_calls_in_progress 0");
   expect(await metrics.text()).toContain('status="canceled"} 1');

@@ -15,16 +15,27 @@ function windowsOf(bytes: Uint8Array): Set<string> {
 
 /** Searches observed bytes for fragments of secrets. */
 export class LeakSearch {
-  readonly #seen = new Set<string>();
+  readonly #seen: Uint8Array[] = [];
 
   /** Records observed bytes. */
   see(bytes: Uint8Array): void {
-    for (const window of windowsOf(bytes)) this.#seen.add(window);
+    this.#seen.push(Uint8Array.from(bytes));
   }
 
   /** Returns the observed fragments of a secret, excluding those that also appear in public data. */
   leaked(secret: Uint8Array, known: readonly Uint8Array[] = []): string[] {
-    return [...secretWindows(secret, known)].filter((window) => this.#seen.has(window));
+    const windows = secretWindows(secret, known);
+    // Comparing the first three bytes as a number avoids creating a string for each of millions of observed windows.
+    const prefixes = new Set([...windows].map((window) => Number.parseInt(window.slice(0, 6), 16)));
+    const found = new Set<string>();
+    for (const bytes of this.#seen) {
+      for (let i = 0; i + WINDOW <= bytes.length; i++) {
+        if (!prefixes.has((bytes[i]! << 16) | (bytes[i + 1]! << 8) | bytes[i + 2]!)) continue;
+        const window = bytesToHex(bytes.subarray(i, i + WINDOW));
+        if (windows.has(window)) found.add(window);
+      }
+    }
+    return [...found];
   }
 }
 

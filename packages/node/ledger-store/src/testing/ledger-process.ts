@@ -10,6 +10,9 @@ import { LedgerStore } from "../ledger-store.ts";
 
 const NOBODY = 65_534;
 
+// If the LMDB library cannot get a reader slot, it retries 100 times and sleeps for ten seconds in total. Skip the sleeps.
+Atomics.wait = () => "timed-out";
+
 const [mode, directory = ""] = process.argv.slice(2);
 const writes = mode === "write";
 if (mode === "read" && process.getuid?.() === 0) process.seteuid?.(NOBODY);
