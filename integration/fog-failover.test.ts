@@ -4,12 +4,13 @@ import { ledgerBlocks, signatureTimestamps } from "@mobilecoin-ts/fog-blocks";
 import { startFogLedger } from "@mobilecoin-ts/fog-ledger";
 import { startFogView } from "@mobilecoin-ts/fog-view";
 import { RecoveryDatabase } from "@mobilecoin-ts/recovery";
-import { grpcTransport, MetricsRegistry } from "@mobilecoin-ts/service";
+import { grpcTransport, MetricsRegistry, silentLogger } from "@mobilecoin-ts/service";
 import { ServiceUri } from "@mobilecoin-ts/wire";
 import { expect, test } from "vitest";
 import { hasPostgres, temporaryPostgres } from "../bench/fog/temporary-postgres.ts";
+import { StateFile } from "../packages/fog/ingest/src/server/state-file.ts";
 import { FogUser } from "../packages/fog/ingest/src/testing/fog-user.ts";
-import { TestCluster } from "../packages/fog/ingest/src/testing/test-cluster.ts";
+import { makePeers, TestCluster } from "../packages/fog/ingest/src/testing/test-cluster.ts";
 import { TEST_AUTHORITY, testSite } from "../packages/fog/view/src/testing/test-site.ts";
 
 const VERSION = 2;
@@ -112,8 +113,21 @@ test("wallets miss no payment when PostgreSQL fails over to a lagging replica", 
   await restartIngest(() => beforeRestart.promote());
   await pay(128n);
 
-  // The replica lacks even the ingress key.
+  // The replica lacks even the ingress key, and only a backup server's state file remembers where the key starts.
+  const status = await database.ingressKeyStatus(key);
+  {
+    await using backup = await cluster.start("backup", { database });
+    await makePeers(ingest, backup);
+    await backup.client.syncKeysFromRemote(ingest.server.peerUri.href);
+    await expect
+      .poll(() => new StateFile(cluster.stateFile("backup")).readOrPutAside(silentLogger)?.ingressKeys)
+      .toMatchObject([status]);
+  }
+  await ingest[Symbol.asyncDispose]();
   beforeKey.promote();
+  ingest = await cluster.start("backup", { database });
+  await makePeers(ingest);
+  await ingest.client.activate();
   await pay(256n);
   expect(await database.reports()).toMatchObject([{ ingressPublicKey: key }]);
   expect(problems).toEqual([]);

@@ -1,6 +1,12 @@
 export { RecoveryError, type RecoveryErrorCode } from "./error.ts";
 export type { AddedBlock, BlockFacts, BlockRecords, IngestedBlock } from "./ingested-blocks.ts";
-export type { BlockRange, IngressKeyFilter, IngressKeyRecord, IngressKeyStatus } from "./ingress-keys.ts";
+export type {
+  BlockRange,
+  IngressKeyFilter,
+  IngressKeyRecord,
+  IngressKeyStatus,
+  SavedIngressKey,
+} from "./ingress-keys.ts";
 export type { IngestableRange, NewInvocation } from "./invocations.ts";
 export type { PostgresOptions } from "./postgres.ts";
 export { RecoveryDatabase } from "./recovery-database.ts";

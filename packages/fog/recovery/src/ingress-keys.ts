@@ -25,9 +25,13 @@ export interface IngressKeyStatus {
   readonly lost: boolean;
 }
 
-export interface IngressKeyRecord extends IngressKeyStatus {
+/** An ingress key and its status at some point in time. */
+export interface SavedIngressKey extends IngressKeyStatus {
   /** The 32-byte ingress public key. */
   readonly ingressPublicKey: Uint8Array;
+}
+
+export interface IngressKeyRecord extends SavedIngressKey {
   /** The index of the last block scanned with the key, or undefined if there is none. */
   readonly lastScannedBlock: bigint | undefined;
 }
@@ -139,13 +143,11 @@ export async function reportLostIngressKey(sql: Sql, key: Uint8Array): Promise<v
       if (row === undefined) {
         throw new RecoveryError("MissingIngressKey", "ingress key not found in the recovery database");
       }
-      const { startBlock, publicKeyExpiry, lost } = statusOf(row);
+      const status = statusOf(row);
       // The first attempt committed before the connection was lost.
-      if (lost && attempt > 1) return;
-      const last = await lastScannedBlock(queries, key);
-      const start = last === undefined || last + 1n < startBlock ? startBlock : last + 1n;
-      if (start >= publicKeyExpiry) return;
-      await addEvent(queries, { kind: "missingBlocks", startBlock: start, endBlock: publicKeyExpiry });
+      if (status.lost && attempt > 1) return;
+      const range = await unscannedRange(queries, key, status);
+      if (range !== undefined) await addEvent(queries, { kind: "missingBlocks", ...range });
     });
   } catch (error) {
     if (!isUniqueViolation(error)) throw error;
@@ -157,6 +159,45 @@ export async function reportLostIngressKey(sql: Sql, key: Uint8Array): Promise<v
   }
 }
 
+/** Returns the blocks that senders may have used with a key but that have not been scanned, if there are any. */
+async function unscannedRange(
+  queries: Queries,
+  key: Uint8Array,
+  { startBlock, publicKeyExpiry }: IngressKeyStatus,
+): Promise<BlockRange | undefined> {
+  const last = await lastScannedBlock(queries, key);
+  const start = last === undefined || last + 1n < startBlock ? startBlock : last + 1n;
+  return start < publicKeyExpiry ? { startBlock: start, endBlock: publicKeyExpiry } : undefined;
+}
+
+export function restoreIngressKey(sql: Sql, key: SavedIngressKey): Promise<boolean> {
+  const { ingressPublicKey, startBlock, publicKeyExpiry, retired, lost } = key;
+  return sql.transaction(async (queries) => {
+    const [row] = await queries.query(
+      `INSERT INTO ingress_keys AS stored (ingress_public_key, start_block, pubkey_expiry, retired, lost)
+       VALUES ($1, $2, $3, $4, $5)
+       ON CONFLICT (ingress_public_key) DO UPDATE SET pubkey_expiry = greatest(stored.pubkey_expiry, $3),
+         retired = stored.retired OR $4, lost = stored.lost OR $5
+       WHERE stored.pubkey_expiry < $3 OR ($5 AND NOT stored.lost)
+       RETURNING ${STATUS}`,
+      ingressPublicKey,
+      toBigint(startBlock),
+      toBigint(publicKeyExpiry),
+      retired,
+      lost,
+    );
+    if (row === undefined) return false;
+    const status = statusOf(row);
+    const range = status.lost ? await unscannedRange(queries, ingressPublicKey, status) : undefined;
+    if (range === undefined) return true;
+    const isReported = (await missedBlockRanges(queries)).some(
+      ({ startBlock, endBlock }) => startBlock === range.startBlock && endBlock === range.endBlock,
+    );
+    if (!isReported) await addEvent(queries, { kind: "missingBlocks", ...range });
+    return true;
+  });
+}
+
 /** A range of blocks that Fog missed and that wallets must scan themselves. */
 export interface BlockRange {
   readonly startBlock: bigint;
@@ -164,8 +205,8 @@ export interface BlockRange {
   readonly endBlock: bigint;
 }
 
-export async function missedBlockRanges(sql: Sql): Promise<readonly BlockRange[]> {
-  const rows = await sql.query(
+export async function missedBlockRanges(queries: Queries): Promise<readonly BlockRange[]> {
+  const rows = await queries.query(
     `SELECT missing_blocks_start::text, missing_blocks_end::text FROM user_events
      WHERE event_type = 'missing_blocks' ORDER BY id`,
   );

@@ -279,6 +279,28 @@ describe.each(kinds)("the recovery database, $kind", ({ kind, skipped, open }) =
     });
   });
 
+  test("restores a key's record, and extends the missed range of a lost key", async () => {
+    const ingressPublicKey = key();
+    const status = { startBlock: 9000n, publicKeyExpiry: 9005n, retired: false, lost: false };
+    const restore = (changes: object) =>
+      database.restoreIngressKey({ ingressPublicKey, ...status, ...changes });
+    expect([await restore({}), await restore({}), await restore({ retired: true })]).toEqual([
+      true,
+      false,
+      false,
+    ]);
+    expect(await database.ingressKeyStatus(ingressPublicKey)).toEqual(status);
+    await database.reportLostIngressKey(ingressPublicKey);
+    expect(await restore({ publicKeyExpiry: 9010n, retired: true })).toBe(true);
+    expect(await database.ingressKeyStatus(ingressPublicKey)).toEqual({
+      startBlock: 9000n,
+      publicKeyExpiry: 9010n,
+      retired: true,
+      lost: true,
+    });
+    expect((await database.missedBlockRanges()).at(-1)).toEqual({ startBlock: 9000n, endBlock: 9010n });
+  });
+
   test("filters keys by status", async () => {
     const { ingress, start, invocation } = await scanningKey();
     const mine = async (filter: object) =>

@@ -23,7 +23,9 @@ import {
   missedBlockRanges,
   newIngressKey,
   reportLostIngressKey,
+  restoreIngressKey,
   retireIngressKey,
+  type SavedIngressKey,
 } from "./ingress-keys.ts";
 import {
   decommissionIngestInvocation,
@@ -104,6 +106,14 @@ export class RecoveryDatabase implements AsyncDisposable {
    */
   reportLostIngressKey(key: Uint8Array): Promise<void> {
     return reportLostIngressKey(this.#sql, key);
+  }
+
+  /**
+   * Writes back a key's status if the database lacks the key, has an earlier expiry or does not know that the key is
+   * lost. For a lost key, it also reports the missed blocks. Returns whether anything changed.
+   */
+  restoreIngressKey(key: SavedIngressKey): Promise<boolean> {
+    return restoreIngressKey(this.#sql, key);
   }
 
   missedBlockRanges(): Promise<readonly BlockRange[]> {

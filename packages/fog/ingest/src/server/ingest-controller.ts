@@ -9,6 +9,7 @@ import { IngestError } from "../error.ts";
 import type { Backups } from "./backups.ts";
 import type { TrustedHalf } from "./enclave-handle.ts";
 import { IngestPeer } from "./ingest-peer.ts";
+import { syncKeyRecords } from "./key-records.ts";
 import type { ReportPublisher } from "./report-publisher.ts";
 import type { ServerState } from "./server-state.ts";
 
@@ -43,6 +44,7 @@ export class IngestController {
     await state.whileIdle(async () => {
       await enclave.refreshEvidence();
       await backups.prepare();
+      await syncKeyRecords(this.#options);
       const { ingressPublicKey } = enclave.keys;
       const known = await database.ingressKeyStatus(ingressPublicKey);
       if (known?.lost) throw keyReportedLost();
@@ -50,6 +52,8 @@ export class IngestController {
         known === undefined
           ? await this.#beginKey(ingressPublicKey)
           : await this.#firstUnscanned(ingressPublicKey, known.startBlock);
+      // Save the key's start block before senders can use the key.
+      await syncKeyRecords(this.#options);
       const { retired, lost, publicKeyExpiry } = await publisher.publish(state.nextBlock);
       if (lost) throw keyReportedLost();
       if (retired && state.nextBlock > publicKeyExpiry) {
@@ -160,16 +164,21 @@ export class IngestController {
   }
 
   /**
-   * Moves an active server's position back to the end of the database, and registers its key again if that was lost.
-   * The caller must rotate the egress key before it scans. @throws RecoveryError
+   * Moves an active server's position back to the end of the database, after restoring any lost key records. The
+   * caller must rotate the egress key before it scans. @throws RecoveryError
    */
   async rewindToDatabase(): Promise<void> {
-    const { state, enclave, database, publisher } = this.#options;
+    const { state, enclave, database } = this.#options;
     const { ingressPublicKey } = enclave.keys;
+    await syncKeyRecords(this.#options);
     const known = await database.ingressKeyStatus(ingressPublicKey);
-    // A database without the key is older than the key, so its first unscanned block precedes every use of the key.
-    const startBlock = known?.startBlock ?? (await database.newIngressKey(ingressPublicKey, 1n));
-    const unscanned = await this.#firstUnscanned(ingressPublicKey, startBlock);
+    if (known === undefined) {
+      throw new RecoveryError(
+        "MissingIngressKey",
+        "the ingress key is in neither the recovery database nor the state file; restore a newer backup",
+      );
+    }
+    const unscanned = await this.#firstUnscanned(ingressPublicKey, known.startBlock);
     // If another server has advanced in the meantime, keep the position so that this one backs off at its next block.
     let { nextBlock } = state;
     if (unscanned < nextBlock) nextBlock = unscanned;
@@ -177,7 +186,6 @@ export class IngestController {
     state.invocation = undefined;
     state.nextBlock = nextBlock;
     await state.save();
-    if (known === undefined) await publisher.publish(nextBlock);
   }
 
   /** Generates new ingress and egress keys. @throws IngestError `ServerNotIdle` */

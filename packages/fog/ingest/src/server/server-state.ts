@@ -1,4 +1,5 @@
 import type { MessageInitShape } from "@bufbuild/protobuf";
+import type { SavedIngressKey } from "@mobilecoin-ts/recovery";
 import type { Logger } from "@mobilecoin-ts/service";
 import { IngestControllerMode, type IngestSummarySchema } from "@mobilecoin-ts/wire/gen/ingest_common_pb";
 import { IngestError } from "../error.ts";
@@ -34,6 +35,8 @@ export class ServerState {
   invocation: bigint | undefined;
   /** The id of an invocation whose egress key was discarded but that has not been decommissioned yet. */
   endedInvocation: bigint | undefined;
+  /** The latest known status of every ingress key in the database, including those of other servers. */
+  ingressKeys: readonly SavedIngressKey[] = [];
 
   constructor(options: ServerStateOptions) {
     this.#options = options;
@@ -127,7 +130,10 @@ export class ServerState {
   async save(): Promise<void> {
     const { file, enclave, onFatal } = this.#options;
     try {
-      await file?.write({ summary: this.summary, sealedIngressKey: enclave.keys.sealedIngressKey });
+      await file?.write(
+        { summary: this.summary, sealedIngressKey: enclave.keys.sealedIngressKey },
+        this.ingressKeys,
+      );
     } catch (cause) {
       const why = cause instanceof Error ? cause.message : "unknown";
       onFatal(new IngestError("Io", `cannot write the state file: ${why}`, cause));

@@ -1,4 +1,6 @@
 import type { Measurement } from "@mobilecoin-ts/attestation";
+import { RecoveryError } from "@mobilecoin-ts/recovery";
+import { abortable } from "@mobilecoin-ts/runtime";
 import {
   healthRoutes,
   type ListenAddress,
@@ -20,6 +22,7 @@ import { BlockScanner } from "./block-scanner.ts";
 import { IngestController } from "./ingest-controller.ts";
 import type { IngestMetrics } from "./ingest-metrics.ts";
 import type { IngestServerOptions } from "./ingest-server-options.ts";
+import { syncKeyRecords } from "./key-records.ts";
 import { addOperatorService } from "./operator-service.ts";
 import { addPeerService } from "./peer-service.ts";
 import { PeerSet } from "./peer-set.ts";
@@ -27,6 +30,8 @@ import { ReportPublisher } from "./report-publisher.ts";
 import { ServerState } from "./server-state.ts";
 import { startTrustedHalf } from "./start-enclave.ts";
 import { StateFile } from "./state-file.ts";
+
+const KEY_RECORDS_INTERVAL_MS = 1_000;
 
 export interface IngestServer extends AsyncDisposable {
   /** The URI of the operator API. Pass it to `IngestClient`. */
@@ -87,6 +92,7 @@ export async function startIngestServer(options: IngestServerOptions): Promise<I
     onFatal,
   });
   if (saved?.summary !== undefined) restore(state, saved.summary, localNodeId, logger);
+  state.ingressKeys = saved?.ingressKeys ?? [];
   const { fogReportId = "" } = options;
   const publisher = new ReportPublisher({ enclave, state, database, fogReportId, metrics });
   const backups = new Backups({ enclave, state, logger });
@@ -144,6 +150,19 @@ export async function startIngestServer(options: IngestServerOptions): Promise<I
       startDelayed: true,
       logger,
     }),
+  );
+  parts.use(
+    new PeriodicTask(
+      async (signal) => {
+        // An earlier save would record an active server as idle while it is still resuming.
+        const syncing = resuming.then(() => syncKeyRecords({ state, database, logger }, signal));
+        await abortable(syncing, signal).catch((error: unknown) => {
+          // The active server logs an outage when it has a block to store.
+          if (!(error instanceof RecoveryError && error.retryable)) throw error;
+        });
+      },
+      { name: "ingress key records", intervalMs: KEY_RECORDS_INTERVAL_MS, logger },
+    ),
   );
   parts.defer(async () => {
     closing.abort();

@@ -1,9 +1,30 @@
 import { existsSync, readFileSync, renameSync } from "node:fs";
 import { open, rename } from "node:fs/promises";
 import { create, type MessageInitShape, toBinary } from "@bufbuild/protobuf";
+import { concat } from "@mobilecoin-ts/crypto";
+import type { SavedIngressKey } from "@mobilecoin-ts/recovery";
 import type { Logger } from "@mobilecoin-ts/service";
-import { decodeApiMessage } from "@mobilecoin-ts/wire";
+import { decodeApiMessage, f, message } from "@mobilecoin-ts/wire";
 import { type IngestStateFile, IngestStateFileSchema } from "@mobilecoin-ts/wire/gen/ingest_common_pb";
+
+/** The state that the reference implementation does not have. */
+export interface SavedKeys {
+  readonly ingressKeys: readonly SavedIngressKey[];
+}
+
+/** The fields that follow the reference's message in the file. Other readers skip them as unknown fields. */
+const savedKeysCodec = message<SavedKeys>("SavedKeys", {
+  ingressKeys: f.repeated(
+    100,
+    message<SavedIngressKey>("SavedIngressKey", {
+      ingressPublicKey: f.bytes(1),
+      startBlock: f.uint64(2),
+      publicKeyExpiry: f.uint64(3),
+      retired: f.bool(4),
+      lost: f.bool(5),
+    }),
+  ),
+});
 
 /** The file that persists a server's state across restarts (06 section 2.7.8). */
 export class StateFile {
@@ -19,7 +40,7 @@ export class StateFile {
    * Returns the saved state, or undefined if the file is missing or unusable. An unusable file is renamed to `.bak`,
    * because the server can start without it and fetch its key from a peer.
    */
-  readOrPutAside(logger: Logger): IngestStateFile | undefined {
+  readOrPutAside(logger: Logger): (IngestStateFile & SavedKeys) | undefined {
     try {
       return this.#read();
     } catch (error) {
@@ -29,9 +50,13 @@ export class StateFile {
     }
   }
 
-  #read(): IngestStateFile | undefined {
+  #read(): (IngestStateFile & SavedKeys) | undefined {
     if (!existsSync(this.path)) return undefined;
-    const state = decodeApiMessage(IngestStateFileSchema, new Uint8Array(readFileSync(this.path)));
+    const bytes = new Uint8Array(readFileSync(this.path));
+    const state = {
+      ...decodeApiMessage(IngestStateFileSchema, bytes),
+      ...savedKeysCodec.decode(bytes, { form: "wire" }),
+    };
     if (state.summary !== undefined && state.sealedIngressKey.length > 0) return state;
     throw new Error(`${this.path} is not a valid ingest state file`);
   }
@@ -46,8 +71,14 @@ export class StateFile {
   }
 
   /** Replaces the file atomically. Resolves when this state or a later one is on disk. */
-  write(state: MessageInitShape<typeof IngestStateFileSchema>): Promise<void> {
-    this.#newest = toBinary(IngestStateFileSchema, create(IngestStateFileSchema, state));
+  write(
+    state: MessageInitShape<typeof IngestStateFileSchema>,
+    ingressKeys: SavedKeys["ingressKeys"] = [],
+  ): Promise<void> {
+    this.#newest = concat(
+      toBinary(IngestStateFileSchema, create(IngestStateFileSchema, state)),
+      savedKeysCodec.encode({ ingressKeys }, "wire"),
+    );
     this.#written = this.#written.then(async () => {
       const bytes = this.#newest;
       this.#newest = undefined;

@@ -2,6 +2,7 @@ import {
   type BlockRange,
   blockRangeCodec,
   endedInvocationCodec,
+  type RngRecord,
   rngRecordCodec,
   type ViewAnswer,
 } from "@mobilecoin-ts/fog";
@@ -12,9 +13,16 @@ import { type Findings, findingsCodec } from "./findings.ts";
 /** The events that a client requested. */
 export type ViewEvents = Pick<ViewAnswer, "lastEventId" | "missedBlocks" | "rngs" | "endedInvocations">;
 
+/** The number of invocations that a store lists in each reply. */
+const RECENT_INVOCATIONS = 16;
+
+export type InvocationStart = Pick<RngRecord, "invocationId" | "startBlock">;
+
 /** A store's reply to its router. */
 export interface ViewPart extends ViewHeights, ViewEvents {
   readonly findings: Findings;
+  /** The latest invocations that the store knows, oldest first, regardless of the client's cursor. */
+  readonly recentInvocations: readonly InvocationStart[];
 }
 
 export const viewPartCodec: Codec<ViewPart> = message<ViewPart>("ViewPart", {
@@ -24,7 +32,30 @@ export const viewPartCodec: Codec<ViewPart> = message<ViewPart>("ViewPart", {
   rngs: f.repeated(7, rngRecordCodec),
   endedInvocations: f.repeated(8, endedInvocationCodec),
   findings: f.message(10, findingsCodec),
+  recentInvocations: f.repeated(
+    11,
+    message<InvocationStart>("InvocationStart", { invocationId: f.uint64(1), startBlock: f.uint64(2) }),
+  ),
 });
+
+export function recentInvocations({ events }: StoreState): readonly InvocationStart[] {
+  return events
+    .flatMap(({ event }) => (event?.case === "rng" ? [event.value] : []))
+    .slice(-RECENT_INVOCATIONS);
+}
+
+/**
+ * Returns a store's height, limited to the start of any newer invocation that other stores know. Such an invocation
+ * starts below the height only if ingest has rescanned lost blocks, whose new records the store does not have.
+ */
+export function verifiedHeight(part: ViewPart, parts: readonly ViewPart[]): bigint {
+  const newest = part.recentInvocations.at(-1)?.invocationId;
+  let height = part.blockCount;
+  for (const { invocationId, startBlock } of parts.flatMap((other) => other.recentInvocations)) {
+    if (newest !== undefined && invocationId > newest && startBlock < height) height = startBlock;
+  }
+  return height;
+}
 
 /** Returns the events after `cursor`, grouped by type for clients. Returns none for `NO_EVENTS`. */
 export function eventsBehind(cursor: bigint, { events }: StoreState): ViewEvents {

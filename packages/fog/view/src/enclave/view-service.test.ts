@@ -110,6 +110,20 @@ test("returns each event after the client's cursor exactly once", () => {
   expect(read(ask(stores, [], NO_EVENTS))).toMatchObject({ lastEventId: NO_EVENTS, endedInvocations: [] });
 });
 
+test("does not count the blocks of a store that is unaware that they were rescanned", () => {
+  const rng = (id: bigint, startBlock: bigint): StoreState["events"][number] => {
+    const egressKey = { publicKey: systemRandom(32), version: 0 };
+    return { id, event: { case: "rng", value: { invocationId: id, egressKey, startBlock } } };
+  };
+  const [outdated, current] = [storeOf(), storeOf()];
+  outdated.publish({ ...state, events: [rng(1n, 1n)] });
+  const heightWith = (startBlock: bigint, cursor: bigint) => {
+    current.publish({ ...state, blockCount: 2n, events: [rng(1n, 1n), rng(2n, startBlock)] });
+    return read(ask([outdated, current], [], cursor)).blockCount;
+  };
+  expect([heightWith(3n, 0n), heightWith(3n, 2n), heightWith(5n, 0n)]).toEqual([3n, 3n, 5n]);
+});
+
 test("rejects a query with too many keys", () => {
   const keys = Array.from({ length: 4097 }, () => new Uint8Array(16));
   expect(() => ask([storeOf()], keys)).toThrow(expect.objectContaining({ code: "Limit" }));

@@ -7,7 +7,15 @@ import { RecordError } from "./error.ts";
 import { joinFindings, nothingFound } from "./findings.ts";
 import { RecordStore } from "./record-store.ts";
 import { encodeSearchResults } from "./search-results.ts";
-import { eventsBehind, furthest, joinEvents, type ViewPart, viewPartCodec } from "./view-part.ts";
+import {
+  eventsBehind,
+  furthest,
+  joinEvents,
+  recentInvocations,
+  type ViewPart,
+  verifiedHeight,
+  viewPartCodec,
+} from "./view-part.ts";
 
 /**
  * The maximum number of keys per query. Clients send at most 500. A response for the maximum number of keys is close to
@@ -91,6 +99,7 @@ export class ViewService implements ShardedService<ViewRequest, ViewPart> {
       ...heights,
       ...eventsBehind(lastEventId, this.#state),
       findings: this.#store.find(searchKeys),
+      recentInvocations: recentInvocations(this.#state),
     };
   }
 
@@ -100,10 +109,10 @@ export class ViewService implements ShardedService<ViewRequest, ViewPart> {
     for (const other of others) joinFindings(findings, other);
     const { knownBlockCount, knownTxOutCount } =
       furthest(parts, (part) => part.knownBlockCount) ?? NOTHING_YET;
-    const heights = shards.map(({ blocks, part: { blockCount, blockTimestamp } = NOTHING_YET }) => ({
+    const heights = shards.map(({ blocks, part }) => ({
       blocks,
-      blockCount,
-      blockTimestamp,
+      blockCount: part === undefined ? 0n : verifiedHeight(part, parts),
+      blockTimestamp: part?.blockTimestamp ?? 0n,
     }));
     const answer = {
       // Never skip missed ranges: another ingress key may have records there, and a wallet that misses one record
