@@ -1,15 +1,5 @@
 import { RecoveryError } from "./error.ts";
-import {
-  boolOf,
-  bytesOf,
-  isNull,
-  isUniqueViolation,
-  type Queries,
-  type Row,
-  type Sql,
-  toBigint,
-  u64Of,
-} from "./sql.ts";
+import { boolOf, bytesOf, isNull, type Queries, type Row, type Sql, toBigint, u64Of } from "./sql.ts";
 import { addEvent } from "./user-events.ts";
 
 /** The lifecycle state of an ingress key (06 section 2.8.1). */
@@ -131,43 +121,46 @@ export async function ingressKeyRecords(
     );
 }
 
-export async function reportLostIngressKey(sql: Sql, key: Uint8Array): Promise<void> {
-  try {
-    await sql.transaction(async (queries, attempt) => {
-      const [row] = await queries.query(
-        `UPDATE ingress_keys AS new SET lost = true FROM ingress_keys AS old
-         WHERE new.ingress_public_key = $1 AND old.ingress_public_key = $1
-         RETURNING new.start_block::text, new.pubkey_expiry::text, new.retired, old.lost`,
-        key,
-      );
-      if (row === undefined) {
-        throw new RecoveryError("MissingIngressKey", "ingress key not found in the recovery database");
-      }
-      const status = statusOf(row);
-      // The first attempt committed before the connection was lost.
-      if (status.lost && attempt > 1) return;
-      const range = await unscannedRange(queries, key, status);
-      if (range !== undefined) await addEvent(queries, { kind: "missingBlocks", ...range });
-    });
-  } catch (error) {
-    if (!isUniqueViolation(error)) throw error;
-    throw new RecoveryError(
-      "UserEventSchemaViolation",
-      "this key, or another key with the same missed blocks, was already reported lost; nothing was changed",
-      error,
+export function reportLostIngressKey(sql: Sql, key: Uint8Array): Promise<void> {
+  return sql.transaction(async (queries, attempt) => {
+    const [row] = await queries.query(
+      `UPDATE ingress_keys AS new SET lost = true FROM ingress_keys AS old
+       WHERE new.ingress_public_key = $1 AND old.ingress_public_key = $1
+       RETURNING new.start_block::text, new.pubkey_expiry::text, new.retired, old.lost`,
+      key,
     );
-  }
+    if (row === undefined) {
+      throw new RecoveryError("MissingIngressKey", "ingress key not found in the recovery database");
+    }
+    const status = statusOf(row);
+    const outcome = await reportMissedBlocks(queries, key, status);
+    // On a later attempt, the first one may have committed before the connection was lost.
+    if (outcome === "alreadyReported" && status.lost && attempt === 1) {
+      throw new RecoveryError(
+        "UserEventSchemaViolation",
+        "this key was already reported lost; nothing was changed",
+      );
+    }
+  });
 }
 
-/** Returns the blocks that senders may have used with a key but that have not been scanned, if there are any. */
-async function unscannedRange(
+/**
+ * Notifies wallets of the blocks in which senders may have used a lost key but that have not been scanned. Several keys
+ * can miss the same range, which wallets need to scan only once.
+ */
+async function reportMissedBlocks(
   queries: Queries,
   key: Uint8Array,
-  { startBlock, publicKeyExpiry }: IngressKeyStatus,
-): Promise<BlockRange | undefined> {
+  { startBlock: first, publicKeyExpiry: endBlock }: IngressKeyStatus,
+): Promise<"reported" | "alreadyReported" | "noneMissed"> {
   const last = await lastScannedBlock(queries, key);
-  const start = last === undefined || last + 1n < startBlock ? startBlock : last + 1n;
-  return start < publicKeyExpiry ? { startBlock: start, endBlock: publicKeyExpiry } : undefined;
+  const startBlock = last === undefined || last + 1n < first ? first : last + 1n;
+  if (startBlock >= endBlock) return "noneMissed";
+  const ranges = await missedBlockRanges(queries);
+  if (ranges.some((range) => range.startBlock === startBlock && range.endBlock === endBlock))
+    return "alreadyReported";
+  await addEvent(queries, { kind: "missingBlocks", startBlock, endBlock });
+  return "reported";
 }
 
 export function restoreIngressKey(sql: Sql, key: SavedIngressKey): Promise<boolean> {
@@ -177,7 +170,7 @@ export function restoreIngressKey(sql: Sql, key: SavedIngressKey): Promise<boole
       `INSERT INTO ingress_keys AS stored (ingress_public_key, start_block, pubkey_expiry, retired, lost)
        VALUES ($1, $2, $3, $4, $5)
        ON CONFLICT (ingress_public_key) DO UPDATE SET pubkey_expiry = greatest(stored.pubkey_expiry, $3),
-         retired = stored.retired OR $4, lost = stored.lost OR $5
+         retired = CASE WHEN stored.pubkey_expiry < $3 THEN $4 ELSE stored.retired END, lost = stored.lost OR $5
        WHERE stored.pubkey_expiry < $3 OR ($5 AND NOT stored.lost)
        RETURNING ${STATUS}`,
       ingressPublicKey,
@@ -188,12 +181,7 @@ export function restoreIngressKey(sql: Sql, key: SavedIngressKey): Promise<boole
     );
     if (row === undefined) return false;
     const status = statusOf(row);
-    const range = status.lost ? await unscannedRange(queries, ingressPublicKey, status) : undefined;
-    if (range === undefined) return true;
-    const isReported = (await missedBlockRanges(queries)).some(
-      ({ startBlock, endBlock }) => startBlock === range.startBlock && endBlock === range.endBlock,
-    );
-    if (!isReported) await addEvent(queries, { kind: "missingBlocks", ...range });
+    if (status.lost) await reportMissedBlocks(queries, ingressPublicKey, status);
     return true;
   });
 }

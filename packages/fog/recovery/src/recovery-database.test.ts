@@ -156,6 +156,10 @@ describe.each(kinds)("the recovery database, $kind", ({ kind, skipped, open }) =
       database.addBlocks(id, [block(nextBlock)], { ingressPublicKey, nextBlock, invocation: id });
     await expect(add(first, start, key())).rejects.toThrow("the ingress key is missing");
     await expect(add(first, start + 1n)).rejects.toThrow(`blocks ${start} to ${start} are missing`);
+    const position = { ingressPublicKey: ingress, nextBlock: start, invocation: first, keyCount: 1000 };
+    await expect(database.addBlocks(first, [block(start)], position)).rejects.toThrow(
+      "an ingress key is missing",
+    );
     await add(first, start);
     await add(second, start + 1n);
     await expect(add(first, start + 2n)).rejects.toThrow(`invocation ${first} are missing`);
@@ -279,6 +283,17 @@ describe.each(kinds)("the recovery database, $kind", ({ kind, skipped, open }) =
     });
   });
 
+  test("reports two keys with the same missed range as lost", async () => {
+    const status = { startBlock: 8000n, publicKeyExpiry: 8005n, retired: false, lost: false };
+    const { next } = await database.userEvents(0n);
+    for (const ingressPublicKey of [key(), key()]) {
+      await database.restoreIngressKey({ ingressPublicKey, ...status });
+      await database.reportLostIngressKey(ingressPublicKey);
+      expect(await database.ingressKeyStatus(ingressPublicKey)).toMatchObject({ lost: true });
+    }
+    expect((await database.userEvents(next)).events).toMatchObject([{ startBlock: 8000n, endBlock: 8005n }]);
+  });
+
   test("restores a key's record, and extends the missed range of a lost key", async () => {
     const ingressPublicKey = key();
     const status = { startBlock: 9000n, publicKeyExpiry: 9005n, retired: false, lost: false };
@@ -290,6 +305,10 @@ describe.each(kinds)("the recovery database, $kind", ({ kind, skipped, open }) =
       false,
     ]);
     expect(await database.ingressKeyStatus(ingressPublicKey)).toEqual(status);
+    // A later expiry shows that the key was unretired afterwards.
+    await database.retireIngressKey(ingressPublicKey);
+    await restore({ publicKeyExpiry: 9006n });
+    expect(await database.ingressKeyStatus(ingressPublicKey)).toMatchObject({ retired: false });
     await database.reportLostIngressKey(ingressPublicKey);
     expect(await restore({ publicKeyExpiry: 9010n, retired: true })).toBe(true);
     expect(await database.ingressKeyStatus(ingressPublicKey)).toEqual({

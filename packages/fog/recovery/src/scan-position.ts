@@ -10,6 +10,11 @@ export interface ScanPosition {
   readonly nextBlock: BlockIndex;
   /** The invocation whose search keys the server continues, or undefined if its egress key is unused. */
   readonly invocation: bigint | undefined;
+  /**
+   * The number of ingress keys that the server has seen in the database. If one is missing, view stores would count a
+   * new block as complete without that key's records.
+   */
+  readonly keyCount?: number;
 }
 
 /**
@@ -19,7 +24,9 @@ export interface ScanPosition {
  * @throws RecoveryError `StaleScanPosition`
  */
 export async function checkScanPosition(queries: Queries, position: ScanPosition): Promise<void> {
-  const { ingressPublicKey, nextBlock, invocation } = position;
+  const { ingressPublicKey, nextBlock, invocation, keyCount = 0 } = position;
+  const [keys] = await queries.query("SELECT count(*)::text FROM ingress_keys");
+  if (u64Of(keys ?? {}, "count") < keyCount) throw stale("an ingress key is missing");
   const last = await lastScannedBlock(queries, ingressPublicKey);
   const expected =
     last === undefined ? (await ingressKeyStatus(queries, ingressPublicKey))?.startBlock : last + 1n;

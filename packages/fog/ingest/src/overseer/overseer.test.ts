@@ -91,3 +91,16 @@ test("keeps one server in the cluster active once enabled", async () => {
   expect(active()).toEqual([]);
   await Promise.all([one.server.close(), two.server.close()]);
 });
+
+test("reports a key as lost if it was registered but never published, because view stores wait for it", async () => {
+  await using own = await TestCluster.create();
+  const { database } = own;
+  const key = new Uint8Array(32).fill(7);
+  await database.newIngressKey(key, 1n);
+  await using ingest = await own.start("ingest");
+  const ingestClusterUris = [ingest.server.clientUri];
+  await using overseer = await startOverseer({ ...LOOPBACK, database, ingestClusterUris, intervalMs: 20 });
+  await fetch(new URL("enable", overseer.url), { method: "POST" });
+  await expect.poll(() => ingest.server.isActive).toBe(true);
+  expect(await database.ingressKeyStatus(key)).toMatchObject({ lost: true });
+});

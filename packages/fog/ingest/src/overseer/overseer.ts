@@ -129,14 +129,15 @@ export class Overseer {
     await this.#beginAnew();
   }
 
-  /** Returns the keys that senders may use, or may have used, in blocks that have not been scanned. */
+  /** Returns the keys whose remaining blocks view stores are waiting for. */
   async #outstandingKeys(): Promise<Uint8Array[]> {
     const records = await this.#options.database.ingressKeyRecords({ includeRetired: true });
     return records
-      .filter(({ lastScannedBlock: last, startBlock, publicKeyExpiry }) =>
-        // Include keys that were published but never used to scan. Otherwise wallets would wait forever for their
-        // blocks.
-        last === undefined ? publicKeyExpiry > startBlock : last < publicKeyExpiry,
+      .filter(
+        ({ lastScannedBlock: last, startBlock, publicKeyExpiry, retired }) =>
+          // Include keys that were never used to scan, or never even published. Otherwise wallets would wait forever for
+          // their blocks.
+          !retired || (last === undefined ? publicKeyExpiry > startBlock : last < publicKeyExpiry),
       )
       .map(({ ingressPublicKey }) => ingressPublicKey);
   }

@@ -120,8 +120,13 @@ export class BlockScanner {
 
   get #position(): ScanPosition {
     const { enclave, state } = this.#options;
-    const { nextBlock, invocation } = state;
-    return { ingressPublicKey: enclave.keys.ingressPublicKey, nextBlock, invocation };
+    const { nextBlock, invocation, ingressKeys } = state;
+    return {
+      ingressPublicKey: enclave.keys.ingressPublicKey,
+      nextBlock,
+      invocation,
+      keyCount: ingressKeys.length,
+    };
   }
 
   /** Checks the position periodically, so that lost blocks are restored without waiting for a new block. */
