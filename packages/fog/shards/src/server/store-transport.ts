@@ -5,10 +5,10 @@ import type { ServiceUri } from "@mobilecoin-ts/wire";
 const ANSWER_WITHIN_MS = 30_000;
 
 /**
- * The delay between connection attempts. It is shorter than a store's startup, so that a restarted replica is reachable
- * by the time it is ready and its peer may be stopped.
+ * There is no delay between connection attempts, because a replica may restart just before its peer stops. The router
+ * limits the attempts itself: it only probes a store that is down, unless a query has no other replica.
  */
-const RECONNECT_DELAY = { firstMs: 100, mostMs: 100 };
+const RECONNECT_DELAY = { firstMs: 0, mostMs: 0 };
 
 /** The settings that a router uses to call remote stores. */
 export interface StoreAccess {
