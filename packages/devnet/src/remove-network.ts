@@ -10,7 +10,7 @@ const NETWORK_FILES: readonly RegExp[] = [
   /^nodes\/[^/]+\/(?:network\.toml|sealed-block-signing-key)(?:\.next)?$/,
   /^nodes\/[^/]+\/node\.log$/,
   /^nodes\/[^/]+\/ledger\/[^/]+\.(?:mdb|lock)$/,
-  /^fog\/(?:funded|report-(?:key|chain)\.pem|ingest\/server-\d+(?:\.next|\.bak)?|database\/.+)$/,
+  /^fog\/(?:funded|report-(?:key|chain)\.pem|ingest\/server-\d+(?:\.next|\.bak(?:\.\d+)?)?|database\/.+)$/,
   /^explorer\/(?:data|lock)\.mdb$/,
   /^wallet-service\/(?:service\.lock|wallet\/[^/]+\.(?:mdb|lock))$/,
   /^nodes\/[^/]+\/archive\/(?:merged-\d+\/)?(?:[0-9a-f]{2}\/){7}[0-9a-f]{16}\.pb(?:\.part)?$/,

@@ -1,5 +1,5 @@
 import type { Measurement } from "@mobilecoin-ts/attestation";
-import { quotingAt, ReportCache, startOptionsAt } from "@mobilecoin-ts/enclave";
+import { quotingAt, ReportCache, remoteRefusalOf, startOptionsAt } from "@mobilecoin-ts/enclave";
 import type { Logger } from "@mobilecoin-ts/service";
 import type { IngestKeys } from "../enclave-api/index.ts";
 import { ingestEnclaveProgram } from "../enclave-host/index.ts";
@@ -71,8 +71,15 @@ async function initialise(calls: IngestEnclaveCalls, options: StartTrustedHalfOp
   try {
     return await calls.init({ responderId, userCapacity, sealedIngressKey });
   } catch (error) {
-    logger.error({ err: error }, "Enclave init failed, sealed key may have been rejected");
-    if (sealedIngressKey !== undefined) file?.putAside(logger);
+    // Any other failure, such as a lack of memory, must not cost the server its key.
+    const code = remoteRefusalOf(error)?.code;
+    if (code === "Unseal" || code === "Key") {
+      logger.error(
+        { err: error, file: file?.path },
+        "Enclave init failed, sealed key may have been rejected",
+      );
+      file?.putAside(logger);
+    }
     throw error;
   }
 }

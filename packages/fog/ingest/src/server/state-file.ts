@@ -61,10 +61,15 @@ export class StateFile {
     throw new Error(`${this.path} is not a valid ingest state file`);
   }
 
-  /** Renames the file to `.bak`, so that it does not block the next start. */
+  /**
+   * Renames the file to `.bak`, so that it does not block the next start. An earlier backup may hold the only copy of a
+   * key, so later ones are numbered.
+   */
   putAside(logger: Logger): void {
+    let backup = `${this.path}.bak`;
+    for (let number = 2; existsSync(backup); number++) backup = `${this.path}.bak.${number}`;
     try {
-      renameSync(this.path, `${this.path}.bak`);
+      renameSync(this.path, backup);
     } catch (error) {
       logger.error({ err: error, file: this.path }, "Could not move the state file to .bak");
     }

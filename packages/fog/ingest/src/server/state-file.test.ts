@@ -1,0 +1,24 @@
+import { existsSync, readFileSync } from "node:fs";
+import { silentLogger } from "@mobilecoin-ts/service";
+import { expect, test } from "vitest";
+import { TestCluster } from "../testing/test-cluster.ts";
+import { StateFile } from "./state-file.ts";
+
+test("moves a state file aside only if its key is rejected, and never overwrites an earlier backup", async () => {
+  await using cluster = await TestCluster.create();
+  await (await cluster.start("server"))[Symbol.asyncDispose]();
+  const file = new StateFile(cluster.stateFile("server"));
+  const original = readFileSync(file.path);
+  await expect(cluster.start("server", { userCapacity: 2 ** 31 })).rejects.toThrow("memory");
+  expect(readFileSync(file.path)).toEqual(original);
+
+  const saved = file.readOrPutAside(silentLogger)!;
+  const rejected: Buffer[] = [];
+  for (const length of [8, 200]) {
+    await file.write({ ...saved, sealedIngressKey: new Uint8Array(length) });
+    rejected.push(readFileSync(file.path));
+    await expect(cluster.start("server")).rejects.toThrow("unseal");
+    expect(existsSync(file.path)).toBe(false);
+  }
+  expect([".bak", ".bak.2"].map((suffix) => readFileSync(file.path + suffix))).toEqual(rejected);
+});
