@@ -156,6 +156,7 @@ export async function recordsOfKey(
   startBlock: bigint,
   limit: number,
 ): Promise<BlockRecords> {
+  // Arrays are compared by their first element first, so the greatest pair belongs to the last block.
   const [row] = await sql.query(
     `SELECT count(*)::text AS block_count, string_agg(data, ''::bytea ORDER BY block_number) AS data,
        (max(ARRAY[block_number, ingest_invocation_id]))[2]::text AS last_invocation

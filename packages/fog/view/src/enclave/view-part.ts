@@ -38,6 +38,7 @@ export const viewPartCodec: Codec<ViewPart> = message<ViewPart>("ViewPart", {
   ),
 });
 
+/** Returns the latest invocations among a store's events, oldest first. */
 export function recentInvocations({ events }: StoreState): readonly InvocationStart[] {
   return events
     .flatMap(({ event }) => (event?.case === "rng" ? [event.value] : []))

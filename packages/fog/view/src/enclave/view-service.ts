@@ -52,6 +52,7 @@ export class ViewService implements ShardedService<ViewRequest, ViewPart> {
   readonly part = viewPartCodec;
   #records: RecordStore | undefined;
   #state = NOTHING_YET;
+  #recentInvocations = recentInvocations(NOTHING_YET);
 
   /** Allocates the record store. @throws RecordError `EnclaveNotInitialized`; ObliviousError `Memory` */
   makeRoom(capacity: number): void {
@@ -76,6 +77,7 @@ export class ViewService implements ShardedService<ViewRequest, ViewPart> {
 
   publish(state: StoreState): void {
     this.#state = state;
+    this.#recentInvocations = recentInvocations(state);
   }
 
   get #store(): RecordStore {
@@ -99,7 +101,7 @@ export class ViewService implements ShardedService<ViewRequest, ViewPart> {
       ...heights,
       ...eventsBehind(lastEventId, this.#state),
       findings: this.#store.find(searchKeys),
-      recentInvocations: recentInvocations(this.#state),
+      recentInvocations: this.#recentInvocations,
     };
   }
 
