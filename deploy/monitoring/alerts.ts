@@ -1,7 +1,8 @@
 import type { AlertGroup } from "./alert.ts";
 import { consensusAlerts } from "./consensus-alerts.ts";
 import { fogAlerts } from "./fog-alerts.ts";
-import { archiveAlerts, explorerAlerts, serverAlerts, walletAlerts } from "./other-alerts.ts";
+import { archiveAlerts, explorerAlerts, walletAlerts } from "./other-alerts.ts";
+import { serverAlerts } from "./server-alerts.ts";
 
 export const ALERTS: readonly AlertGroup[] = [
   serverAlerts,

@@ -1,50 +1,6 @@
 import type { AlertGroup } from "./alert.ts";
 import { NETWORK_BLOCKS } from "./fog-alerts.ts";
 
-const EVIDENCE =
-  '{__name__=~"(consensus_scp|fog_ingest|fog_view|fog_ledger)_gauge",op="enclave_attestation_evidence_timestamp"}';
-const FAULTS = "2-UNKNOWN|8-RESOURCE_EXHAUSTED|13-INTERNAL|14-UNAVAILABLE|15-DATA_LOSS";
-const STATUSES = '__name__=~".+_grpc_num_status_code"';
-
-export const serverAlerts: AlertGroup = {
-  name: "servers",
-  title: "All servers",
-  alerts: [
-    {
-      name: "ServerIsDown",
-      when: "up == 0",
-      lasting: "2m",
-      severity: "critical",
-      summary: "{{ $labels.job }} {{ $labels.instance }} is not responding to Prometheus",
-      todo: "Check whether the process is running, and read the end of its log. If it is running, either Prometheus is scraping an address other than its `--admin-listen-uri`, or a firewall is blocking the connection.",
-      example: { 'up{job="consensus",instance="a"}': "0x30" },
-    },
-    {
-      name: "CallsFail",
-      when: `sum by (network, job, instance) (rate({${STATUSES},status_code=~"${FAULTS}"}[5m])) / sum by (network, job, instance) (rate({${STATUSES}}[5m])) > 0.1`,
-      lasting: "5m",
-      severity: "warning",
-      summary:
-        "{{ $labels.job }} {{ $labels.instance }} is failing {{ $value | humanizePercentage }} of requests",
-      todo: "The dashboard breaks the failures down by method and status. `UNAVAILABLE` means that the server is starting or behind. `INTERNAL` means an unexpected error, whose cause is in the [log](messages.md#all-servers).",
-      example: {
-        'fog_view_router_grpc_num_status_code{instance="v",method="m",status_code="0-OK"}': "0+10x30",
-        'fog_view_router_grpc_num_status_code{instance="v",method="m",status_code="13-INTERNAL"}': "0+10x30",
-      },
-    },
-    {
-      name: "EvidenceIsOld",
-      when: `time() - ${EVIDENCE} > 72000`,
-      lasting: "5m",
-      severity: "critical",
-      summary:
-        "The attestation evidence of {{ $labels.instance }} has not been refreshed for {{ $value | humanizeDuration }}",
-      todo: "Evidence is normally refreshed every 18 hours. Clients reject it once its collateral expires. Check that the quoting service and the collateral service (`--pccs-url`) are responding.",
-      example: { 'fog_view_gauge{instance="v",op="enclave_attestation_evidence_timestamp"}': "-80000x30" },
-    },
-  ],
-};
-
 export const archiveAlerts: AlertGroup = {
   name: "archives",
   title: "Distribution and watcher",
