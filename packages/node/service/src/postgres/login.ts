@@ -1,0 +1,131 @@
+/** Logs in to one address, with or without TLS as `sslmode` specifies. */
+import { Socket } from "node:net";
+import { abortable, reasonOf } from "@mobilecoin-ts/runtime";
+import pg from "pg";
+import { isConnectionFailure, PostgresError } from "./error.ts";
+import { passwordFor } from "./password-file.ts";
+import type { Host, Settings } from "./settings.ts";
+import { tlsOptions } from "./tls-options.ts";
+
+/** A host whose address is an IP address or the directory of a Unix socket. */
+export interface Endpoint extends Host {
+  readonly address: string;
+}
+
+export interface Connection {
+  readonly client: pg.Client;
+  /** Closes the socket immediately and discards unsent data, so that a statement cannot arrive late. */
+  destroy(): void;
+}
+
+/** Whether each successive attempt uses TLS. */
+const ATTEMPTS = {
+  disable: [false],
+  allow: [false, true],
+  prefer: [true, false],
+  require: [true],
+  "verify-ca": [true],
+  "verify-full": [true],
+} as const;
+
+/** The message of the driver's error, which has no code. */
+const TLS_IS_OFF = "The server does not support SSL connections";
+
+/** Returns a connection that is ready for statements. @throws PostgresError `CannotConnect`; `Rejected` */
+export async function logIn(
+  settings: Settings,
+  endpoint: Endpoint,
+  signal: AbortSignal,
+): Promise<Connection> {
+  const failures: unknown[] = [];
+  for (const usesTls of ATTEMPTS[isUnixSocket(endpoint) ? "disable" : settings.tls.mode]) {
+    try {
+      return await attempt(settings, endpoint, usesTls, signal);
+    } catch (error) {
+      failures.push(error);
+      if (signal.aborted || isNetworkFailure(error)) break;
+    }
+  }
+  const relevant = failures.filter((error) => failures.length === 1 || reasonOf(error) !== TLS_IS_OFF);
+  const cause = relevant.at(-1);
+  const isTemporary =
+    signal.aborted ||
+    isNetworkFailure(cause) ||
+    (cause instanceof pg.DatabaseError && isConnectionFailure(cause.code ?? ""));
+  const reasons = [...new Set(relevant.map(reasonOf))].join("; ");
+  throw new PostgresError(isTemporary ? "CannotConnect" : "Rejected", reasons, { cause });
+}
+
+function isUnixSocket({ address }: Endpoint): boolean {
+  return address.startsWith("/");
+}
+
+function isNetworkFailure(error: unknown): boolean {
+  if (!(error instanceof Error)) return false;
+  if ("syscall" in error && error.syscall === "connect") return true;
+  const isReset = "code" in error && ["ECONNRESET", "EPIPE", "ETIMEDOUT"].includes(String(error.code));
+  return isReset || error.message === "Connection terminated unexpectedly";
+}
+
+async function attempt(
+  settings: Settings,
+  endpoint: Endpoint,
+  usesTls: boolean,
+  signal: AbortSignal,
+): Promise<Connection> {
+  signal.throwIfAborted();
+  const socket = new Socket();
+  const destroy = (): void => {
+    if (socket.readyState === "open" && !isUnixSocket(endpoint)) socket.resetAndDestroy();
+    else socket.destroy();
+  };
+  const binding = { isOffered: false, isVerified: false };
+  const requireBinding = (isBound: boolean): void => {
+    if (settings.channelBinding !== "require" || isBound) return;
+    throw new Error(
+      "channel_binding=require needs TLS and SCRAM authentication, which the server did not use",
+    );
+  };
+  const config = {
+    stream: () => socket,
+    host: endpoint.address,
+    port: endpoint.port,
+    user: settings.user,
+    database: settings.database,
+    password: () => {
+      requireBinding(binding.isOffered);
+      return passwordFor(settings, endpoint);
+    },
+    ssl: usesTls && tlsOptions(settings.tls, endpoint.name),
+    sslnegotiation: usesTls ? settings.tls.negotiation : "postgres",
+    enableChannelBinding: usesTls && settings.channelBinding !== "disable",
+    options: settings.options,
+    application_name: settings.applicationName,
+    keepAlive: settings.keepAliveMs !== undefined,
+    keepAliveInitialDelayMillis: settings.keepAliveMs,
+  };
+  const client = new pg.Client(config);
+  // An error event without a listener would crash the process.
+  client.on("error", () => {});
+  client.connection
+    .on("authenticationSASL", ({ mechanisms }: { mechanisms: readonly string[] }) => {
+      binding.isOffered = usesTls && mechanisms.includes("SCRAM-SHA-256-PLUS");
+    })
+    // The driver fails the login if the server's signature in this message is wrong.
+    .on("authenticationSASLFinal", () => {
+      binding.isVerified = binding.isOffered;
+    });
+  try {
+    await abortable(client.connect(), signal);
+    requireBinding(binding.isVerified);
+    return { client, destroy };
+  } catch (error) {
+    socket.destroy();
+    throw error;
+  }
+}
+
+/** Closes a connection gracefully, or destroys it if the server does not respond within a second. */
+export async function logOut({ client, destroy }: Connection): Promise<void> {
+  await abortable(client.end(), AbortSignal.timeout(1000)).catch(destroy);
+}

@@ -1,0 +1,152 @@
+import { randomBytes } from "node:crypto";
+import { Socket } from "node:net";
+import { pause, reasonOf, systemClock, TaskQueue } from "@mobilecoin-ts/runtime";
+import pg from "pg";
+import { isConnectionFailure, PostgresError } from "./error.ts";
+import { type Connection, logOut } from "./login.ts";
+import type { PostgresQueries, PostgresRow, PostgresSession, PostgresValue } from "./session-types.ts";
+import { probeStatement } from "./statement-probe.ts";
+
+export interface SessionOptions {
+  readonly description: string;
+  readonly idleInTransactionMs: number;
+  /** Opens another connection to the same address. */
+  readonly connectAgain: (signal: AbortSignal) => Promise<Connection>;
+}
+
+/** How long a statement may go without network activity before the server is probed, and the interval between probes. */
+const SILENCE_MS = 2000;
+/** The delay before a second probe confirms that a statement is absent. Its response may have been in transit. */
+const CONFIRMATION_MS = 1000;
+/** How long a silent statement is awaited if the probes are inconclusive. */
+const MAX_UNKNOWN_MS = 60_000;
+
+/** Serialization failure and deadlock. */
+const RETRYABLE_STATES = new Set(["40001", "40P01"]);
+
+export class Session implements PostgresSession {
+  readonly description: string;
+  readonly closed: Promise<PostgresError | undefined>;
+  readonly #connection: Connection;
+  readonly #options: SessionOptions;
+  readonly #socket: Socket;
+  readonly #tag = `/* ${randomBytes(8).toString("hex")} */ `;
+  readonly #operations = new TaskQueue();
+  readonly #statements = new TaskQueue();
+  readonly #closing = new AbortController();
+  readonly #onClosed: (error: PostgresError | undefined) => void;
+  #failure: PostgresError | undefined;
+  #pending: Promise<unknown> | undefined;
+
+  constructor(connection: Connection, options: SessionOptions) {
+    const { stream } = connection.client.connection;
+    if (!(stream instanceof Socket)) throw new TypeError("expected the PostgreSQL driver to use a socket");
+    const closed = Promise.withResolvers<PostgresError | undefined>();
+    this.description = options.description;
+    this.closed = closed.promise;
+    this.#onClosed = closed.resolve;
+    this.#connection = connection;
+    this.#options = options;
+    this.#socket = stream;
+    connection.client.on("error", (error) => this.#lose(error));
+    // The socket's timer restarts whenever data is sent or received, so long transfers are not mistaken for silence.
+    stream.setTimeout(SILENCE_MS).on("timeout", () => void this.#investigateSilence());
+  }
+
+  get isOpen(): boolean {
+    return this.#failure === undefined;
+  }
+
+  query(text: string, values?: readonly PostgresValue[]): Promise<readonly PostgresRow[]> {
+    return this.#operations.run(async () => (await this.#send(text, values)).rows);
+  }
+
+  transaction<T>(work: (queries: PostgresQueries) => Promise<T>): Promise<T> {
+    return this.#operations.run(async () => {
+      try {
+        // These settings make the server end a transaction whose client has vanished. They are local to the
+        // transaction, because PgBouncer rejects them at login and shares sessions between clients.
+        await this.#send(
+          `BEGIN; SET LOCAL idle_in_transaction_session_timeout = ${Math.ceil(this.#options.idleInTransactionMs)};
+           SET LOCAL tcp_keepalives_idle = 10; SET LOCAL tcp_keepalives_interval = 2`,
+        );
+        const result = await work({ query: async (text, values) => (await this.#send(text, values)).rows });
+        if ((await this.#send("COMMIT")).command === "COMMIT") return result;
+        throw new PostgresError("Statement", "the transaction was rolled back because a statement failed", {
+          data: { sqlState: "25P02" },
+        });
+      } catch (error) {
+        await this.#send("ROLLBACK").catch((failure: unknown) => this.#lose(failure));
+        throw error;
+      }
+    });
+  }
+
+  async close(): Promise<void> {
+    if (!this.isOpen) return;
+    this.#end(new Error("the session was closed"));
+    this.#onClosed(undefined);
+    await logOut(this.#connection);
+  }
+
+  [Symbol.asyncDispose](): Promise<void> {
+    return this.close();
+  }
+
+  #send(text: string, values: readonly PostgresValue[] = []): Promise<pg.QueryResult<PostgresRow>> {
+    return this.#statements.run(async () => {
+      if (this.#failure !== undefined) throw this.#failure;
+      const result = this.#connection.client.query<PostgresRow>(this.#tag + text, [...values]);
+      this.#pending = result;
+      try {
+        return await result;
+      } catch (cause) {
+        const sqlState = cause instanceof pg.DatabaseError ? cause.code : undefined;
+        if (sqlState === undefined || isConnectionFailure(sqlState)) throw this.#lose(cause);
+        const retryable = RETRYABLE_STATES.has(sqlState);
+        throw new PostgresError("Statement", reasonOf(cause), { cause, data: { sqlState }, retryable });
+      } finally {
+        this.#pending = undefined;
+      }
+    });
+  }
+
+  /** Probes the server until the pending statement makes progress, and drops the connection if it cannot. */
+  async #investigateSilence(): Promise<void> {
+    const statement = this.#pending;
+    if (statement === undefined) return;
+    const { bytesRead } = this.#socket;
+    const { signal } = this.#closing;
+    const isSilent = () => this.isOpen && this.#pending === statement && this.#socket.bytesRead === bytesRead;
+    let lastSeenAt = systemClock.now();
+    let wasAbsent = false;
+    // If the event loop was blocked, the response may be waiting to be read.
+    await pause(systemClock, 1, signal);
+    while (isSilent()) {
+      const isConfirmed = (): boolean => wasAbsent && isSilent();
+      const result = await probeStatement(this.#options.connectAgain, this.#tag, signal, isConfirmed);
+      if (result === "running") lastSeenAt = systemClock.now();
+      const isOverdue = isSilent() && systemClock.now() - lastSeenAt > MAX_UNKNOWN_MS;
+      if (isOverdue || (result === "absent" && isConfirmed()))
+        this.#lose(new Error("the server stopped responding"));
+      wasAbsent = result === "absent";
+      await pause(systemClock, wasAbsent ? CONFIRMATION_MS : SILENCE_MS, signal);
+    }
+  }
+
+  /** Drops the connection if it is open, and returns the error that closed the session. */
+  #lose(cause: unknown): PostgresError {
+    if (this.#failure !== undefined) return this.#failure;
+    const failure = this.#end(cause);
+    this.#onClosed(failure);
+    this.#connection.destroy();
+    return failure;
+  }
+
+  #end(cause: unknown): PostgresError {
+    const message = `lost the connection to PostgreSQL at ${this.description}: ${reasonOf(cause)}`;
+    this.#failure = new PostgresError("ConnectionLost", message, { cause });
+    this.#closing.abort();
+    return this.#failure;
+  }
+}
