@@ -6,6 +6,7 @@ import {
   type CorsPolicy,
   createLogger,
   gracefulRun,
+  type HealthOptions,
   type Logger,
   MetricsRegistry,
   startAdminServer,
@@ -142,7 +143,7 @@ export function authenticatorOf(options: TokenOptions): Authenticator {
   return tokenAuthenticator({ secret, maxLifetimeSeconds: options.clientAuthTokenMaxLifetime });
 }
 
-export interface ServerRun {
+export interface ServerRun extends HealthOptions {
   /** The logger name, such as `mc_fog_report`. */
   readonly logName: string;
   /** The server name that the admin API reports, such as `Fog Report Service`. */
@@ -191,7 +192,14 @@ export async function runServer(run: ServerRun): Promise<void> {
         if (!stop.aborted) throw error;
       });
       if (options.adminListenUri === undefined || stop.aborted) return;
-      const admin = { name, id, config: () => config, metrics, logger };
+      const admin = {
+        name,
+        id,
+        config: () => config,
+        metrics,
+        logger,
+        ...(run.status && { status: run.status }),
+      };
       keep(
         await startAdminServer(options.adminListenUri, routes === undefined ? admin : { ...admin, routes }),
       );

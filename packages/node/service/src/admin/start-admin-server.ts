@@ -4,7 +4,7 @@ import { serviceMetrics } from "../server/service-metrics.ts";
 import { type RunningServer, startServer } from "../server/start-server.ts";
 import { type AdminOptions, adminRoutes } from "./admin.ts";
 import { buildInfoRoutes } from "./build-info.ts";
-import { healthRoutes } from "./health.ts";
+import { type HealthOptions, healthRoutes } from "./health.ts";
 
 /**
  * Starts the admin server. It uses a dedicated port because the admin API is unauthenticated. The same port serves
@@ -12,7 +12,7 @@ import { healthRoutes } from "./health.ts";
  */
 export function startAdminServer(
   listen: ServiceUri,
-  options: AdminOptions & { readonly routes?: Parameters<typeof startServer>[0]["routes"] },
+  options: AdminOptions & HealthOptions & { readonly routes?: Parameters<typeof startServer>[0]["routes"] },
 ): Promise<RunningServer> {
   return startServer({
     listen,
@@ -21,7 +21,7 @@ export function startAdminServer(
     pages: new Map([["/metrics", async () => metricsAnswer(await options.metrics.text())]]),
     routes: (router) => {
       adminRoutes(router, options);
-      healthRoutes(router);
+      healthRoutes(router, options);
       buildInfoRoutes(router);
       options.routes?.(router);
     },
