@@ -2,6 +2,8 @@ export {
   backUpWalletService,
   changeWalletServicePassphrase,
   restoreWalletService,
+  type StoreLocation,
+  walletServiceExists,
 } from "./backup/maintenance.ts";
 export type * from "./engine/engine.ts";
 export { WalletServiceError, type WalletServiceErrorCode } from "./engine/error.ts";
@@ -16,6 +18,7 @@ export { type MonitorRange, monitorIdOf } from "./mobilecoind/monitor.ts";
 export { type MobilecoindServerOptions, startMobilecoind } from "./mobilecoind/start-mobilecoind.ts";
 export { startT3Reports, type T3ReportOptions } from "./mobilecoind/t3/t3-reports.ts";
 export { type Guarded, type GuardedOptions, openGuarded } from "./open-guarded.ts";
+export type { DatabaseOptions } from "./run/claim-database.ts";
 export {
   type MobilecoindService,
   type MobilecoindServiceOptions,

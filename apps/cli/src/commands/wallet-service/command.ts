@@ -13,6 +13,7 @@ import { addMaintenanceCommands } from "./maintenance.ts";
 import { networkInEnvironment } from "./network-in-environment.ts";
 import { conflictOf, runWalletService, type WalletServiceOptions, warnAboutEnvFile } from "./run-service.ts";
 import { impliedNetwork } from "./service-network.ts";
+import { databaseUrlOption } from "./store-location.ts";
 import { addWebhookCommands } from "./webhooks.ts";
 
 type MergingLimits = NonNullable<WalletServiceOptions["merge"]>;
@@ -32,6 +33,7 @@ export function addWalletServiceCommand(program: Command, { terminal }: CommandC
   const command = withEnvironment(program.command("wallet-service"), {
     "--network": "MC_WALLET_NETWORK",
     "--wallet-db": "MC_WALLET_DB",
+    "--lease-seconds": "MC_WALLET_LEASE_SECONDS",
     "--passphrase-file": "MC_PASSPHRASE_FILE",
     "--ledger-db": "MC_LEDGER_DB",
     "--tx-source-url": "MC_TX_SOURCE_URL",
@@ -58,11 +60,22 @@ export function addWalletServiceCommand(program: Command, { terminal }: CommandC
     )
     .option("--chain-id <id>", "the network's chain id, such as main or test", (text: string) => text.trim())
     .option("--wallet-db <folder>", "directory of the encrypted wallet store", "wallet-service")
+    .addOption(databaseUrlOption())
+    .option(
+      "--lease-seconds <seconds>",
+      "with --wallet-database-url, the time after which a standby takes over from an unresponsive service",
+      parseWholeNumber(3, 3_600),
+      15,
+    )
     .option(
       "--passphrase-file <file>",
       "read the passphrase from this file (default: $MC_PASSWORD, or prompt)",
     )
-    .option("--standby", "wait until no other service uses the wallet directory, then start", false)
+    .option(
+      "--standby",
+      "wait until no other service uses the wallet directory or database, then start",
+      false,
+    )
     .option(
       "--take-over <path>",
       "migrate accounts, history and pending payments from full-service's database file or mobilecoind's directory (password: $MC_TAKE_OVER_PASSWORD)",
@@ -164,7 +177,12 @@ MC_API_KEY sets the API key that has all scopes. For restricted keys, see: mobil
   requireOptionIf(command, "--network", () => lacksNetwork(command.opts()));
   // Treat blank variables as unset, except for those listed here. If a blank path fell back to its default, the service
   // would silently open a different wallet or ledger.
-  ignoreBlankVariables(command, ["MC_WALLET_DB", "MC_LEDGER_DB", "MC_PASSPHRASE_FILE"]);
+  ignoreBlankVariables(command, [
+    "MC_WALLET_DB",
+    "MC_WALLET_DATABASE_URL",
+    "MC_LEDGER_DB",
+    "MC_PASSPHRASE_FILE",
+  ]);
   addMaintenanceCommands(command, terminal);
   addWalletServiceKeyCommands(command, terminal);
   addApprovalCommands(command, terminal);

@@ -7,37 +7,35 @@ import type { Command } from "commander";
 import { printLine, printTable, type Terminal } from "../../terminal/terminal.ts";
 import { readWalletToMigrate } from "./migration-source.ts";
 import { readNewPassphrase, readPassphrases, tryPassphrases } from "./passphrase.ts";
+import { databaseUrlOption, type StoreOptions, storeLocationOf, storeNameOf } from "./store-location.ts";
 
 /** The options inherited from the `wallet-service` command. */
-interface WalletDirectoryOptions {
-  readonly walletDb: string;
+interface PassphraseOptions extends StoreOptions {
   readonly passphraseFile?: string;
-}
-
-interface PassphraseOptions extends WalletDirectoryOptions {
   readonly newPassphraseFile?: string;
 }
 
-/** Adds the commands for backing up, restoring and re-encrypting a wallet directory, and for previewing a migration. */
+/** Adds the commands for backing up, restoring and re-encrypting a wallet store, and for previewing a migration. */
 export function addMaintenanceCommands(service: Command, terminal: Terminal): void {
   // The parent command defines options with the same names, so the values are parsed into the parent's options.
   const add = (name: string, description: string) =>
     service
       .command(name)
       .description(description)
-      .option("--wallet-db <folder>", "directory of the wallet store (default: wallet-service)");
+      .option("--wallet-db <folder>", "directory of the wallet store (default: wallet-service)")
+      .addOption(databaseUrlOption());
   add("backup", "back up the wallet store to one encrypted file, even while the service is running")
     .argument("<file>", "backup file; an existing file is replaced only once the new backup is complete")
     .action(async (file: string, _options: unknown, command: Command) => {
-      const { walletDb } = command.optsWithGlobals<WalletDirectoryOptions>();
-      printLine(terminal, `${await backUpWalletService(walletDb, file)} records in ${file}`);
+      const location = storeLocationOf(command.optsWithGlobals<StoreOptions>());
+      printLine(terminal, `${await backUpWalletService(location, file)} records in ${file}`);
     });
-  add("restore", "restore a backup into a directory that has no wallet")
+  add("restore", "restore a backup into a directory or database that has no wallet")
     .argument("<file>", "backup file to restore")
     .action(async (file: string, _options: unknown, command: Command) => {
-      const { walletDb } = command.optsWithGlobals<WalletDirectoryOptions>();
-      await restoreWalletService(file, walletDb);
-      printLine(terminal, `restored to ${walletDb}`);
+      const options = command.optsWithGlobals<StoreOptions>();
+      await restoreWalletService(file, storeLocationOf(options));
+      printLine(terminal, `restored to ${storeNameOf(options)}`);
     });
   add("change-passphrase", "change the passphrase of the wallet store, even while the service is running")
     .option(
@@ -50,10 +48,10 @@ export function addMaintenanceCommands(service: Command, terminal: Terminal): vo
     )
     .action(async (_options: unknown, command: Command) => {
       const options = command.optsWithGlobals<PassphraseOptions>();
-      const current = await readPassphrases(options.walletDb, options.passphraseFile, terminal);
+      const current = await readPassphrases(storeLocationOf(options), options.passphraseFile, terminal);
       const next = await readNewPassphrase(options.newPassphraseFile, terminal);
       await tryPassphrases(current, (passphrase) =>
-        changeWalletServicePassphrase(options.walletDb, passphrase, next),
+        changeWalletServicePassphrase(storeLocationOf(options), passphrase, next),
       );
       printLine(terminal, "passphrase changed; earlier backups still require the old passphrase");
     });

@@ -1,7 +1,5 @@
-import { existsSync } from "node:fs";
-import { join } from "node:path";
 import { readTextFile } from "@mobilecoin-ts/documents/files";
-import { WalletServiceError } from "@mobilecoin-ts/wallet-service";
+import { type StoreLocation, WalletServiceError, walletServiceExists } from "@mobilecoin-ts/wallet-service";
 import { CliError } from "../../core/cli-error.ts";
 import { readSecret } from "../../terminal/secret-input.ts";
 import { normalizePassphrase } from "../../terminal/secret-text.ts";
@@ -23,12 +21,13 @@ export type Passphrases = readonly [string, ...string[]];
  *   empty.
  */
 export async function readPassphrases(
-  directory: string,
+  location: StoreLocation,
   file: string | undefined,
   terminal: Terminal,
 ): Promise<Passphrases> {
   const variable = file === undefined ? process.env[VARIABLE] : undefined;
-  const isNew = !existsSync(join(directory, "wallet"));
+  // Checked only if needed, because a standby must be able to start while its database is unreachable.
+  const isNew = async () => !(await walletServiceExists(location));
   let text: string;
   if (file !== undefined) text = withoutLineEnd(readTextFile(file));
   else if (variable !== undefined) text = variable;
@@ -36,13 +35,14 @@ export async function readPassphrases(
     throw new CliError("the wallet service has no passphrase", {
       advice: `pass --passphrase-file, or set ${VARIABLE}`,
     });
-  } else if (isNew) text = await promptWithConfirmation("Passphrase for the new wallet service: ", terminal);
+  } else if (await isNew())
+    text = await promptWithConfirmation("Passphrase for the new wallet service: ", terminal);
   else text = await promptSecret("Passphrase: ", terminal);
 
   const passphrase = normalizePassphrase(text);
   if (passphrase === "") {
     // Allow an empty environment variable, because full-service users set it that way to run without encryption.
-    if (isNew && variable === undefined) throw emptyPassphrase(file);
+    if (variable === undefined && (await isNew())) throw emptyPassphrase(file);
     terminal.err.write(
       "warning: the passphrase is empty, so anyone who can read the wallet's files can spend its funds; " +
         "set one with: mobilecoin wallet-service change-passphrase\n",

@@ -2,7 +2,12 @@ import { statSync } from "node:fs";
 import { parseEnv } from "node:util";
 import { readTextFile } from "@mobilecoin-ts/documents/files";
 import { copyOriginLedger } from "@mobilecoin-ts/ledger-store";
-import { type EngineOptions, startT3Reports, startWalletService } from "@mobilecoin-ts/wallet-service";
+import {
+  type EngineOptions,
+  startT3Reports,
+  startWalletService,
+  WalletServiceError,
+} from "@mobilecoin-ts/wallet-service";
 import type { ServiceUri } from "@mobilecoin-ts/wire";
 import { CliError } from "../../core/cli-error.ts";
 import { watchArchives } from "../../network/archive-watcher.ts";
@@ -16,10 +21,12 @@ import { runServer } from "../../server/server-options.ts";
 import { normalizeApiKey } from "../../terminal/secret-text.ts";
 import { printLine, type Terminal } from "../../terminal/terminal.ts";
 import { readWalletToMigrate } from "./migration-source.ts";
-import { changedPassphrase, readPassphrases, tryPassphrases } from "./passphrase.ts";
+import { changedPassphrase, type Passphrases, readPassphrases, tryPassphrases } from "./passphrase.ts";
 import { offlineChainId, type ServiceNetworkOptions, serviceNetwork } from "./service-network.ts";
+import { type StoreOptions, storeLocationOf, storeNameOf } from "./store-location.ts";
 
-export interface WalletServiceOptions extends NetworkSourceOptions, ServiceNetworkOptions {
+export interface WalletServiceOptions extends NetworkSourceOptions, ServiceNetworkOptions, StoreOptions {
+  readonly leaseSeconds: number;
   readonly offline?: boolean;
   readonly validator?: string;
   readonly ledgerDbBootstrap?: string;
@@ -43,21 +50,39 @@ export interface WalletServiceOptions extends NetworkSourceOptions, ServiceNetwo
 
 /** Runs the wallet service until it is interrupted. @throws CliError for invalid options; any error from `startWalletService`. */
 export async function runWalletService(options: WalletServiceOptions, terminal: Terminal): Promise<void> {
+  const { passphraseFile } = options;
+  requireWalletDirectory(options.walletDb);
+  const read = () => readPassphrases(storeLocationOf(options), passphraseFile, terminal);
+  let passphrases = await read();
+  let { standby } = options;
+  while ((await serve({ ...options, standby }, passphrases, terminal)) === "leaseLost") {
+    standby = true;
+    // The passphrase may have been changed since the service started.
+    if (passphraseFile !== undefined) passphrases = await read();
+  }
+}
+
+/** Runs the wallet service until it is interrupted or loses the lease on its database. */
+async function serve(
+  options: WalletServiceOptions,
+  passphrases: Passphrases,
+  terminal: Terminal,
+): Promise<"stopped" | "leaseLost"> {
   const {
     walletDb,
+    walletDatabaseUrl,
     listenHost: host,
     listenPort: port,
     txSourceUrl,
     depositsWebhookUrl,
     offline = false,
   } = options;
-  requireWalletDirectory(walletDb);
   const apiKey = normalizeApiKey(process.env.MC_API_KEY, "MC_API_KEY");
   const t3ApiKey = normalizeApiKey(options.t3ApiKey, "--t3-api-key");
   const network =
     offline || options.network === undefined ? undefined : await serviceNetwork(options.network, options);
   const chainId = network?.chainId ?? (await offlineChainId(options));
-  const passphrases = await readPassphrases(walletDb, options.passphraseFile, terminal);
+  const leaseLost = new AbortController();
   const changed = changedPassphrase(options.passphraseFile);
   await runServer({
     logName: "mc_wallet_service",
@@ -66,11 +91,12 @@ export async function runWalletService(options: WalletServiceOptions, terminal: 
     id: walletDb,
     options,
     config: {},
+    ended: leaseLost.signal,
     async start({ keep, stop, logger, metrics }) {
       using migrationSource =
         options.takeOver === undefined ? undefined : await readWalletToMigrate(options.takeOver);
       if (options.standby)
-        printLine(terminal, `Standby: waiting until no other service is using ${walletDb}`);
+        printLine(terminal, `Standby: waiting until no other service is using ${storeNameOf(options)}`);
       const ledgerDb = ledgerDirectoryOf(options);
       if (options.ledgerDbBootstrap !== undefined) {
         await copyOriginLedger(ledgerDb, options.ledgerDbBootstrap, { signal: stop });
@@ -85,11 +111,19 @@ export async function runWalletService(options: WalletServiceOptions, terminal: 
       const watching =
         options.watcherDb &&
         keep(watchArchives(options.watcherDb, options, { log: logger, metrics, ledger: source?.ledger }));
+      const onLeaseLost = (error: unknown): void => {
+        if (stop.aborted) return;
+        logger.error({ err: error }, "lost the lease on the wallet database; continuing as a standby");
+        leaseLost.abort();
+      };
       const start = (passphrase: string) =>
         startWalletService({
           ...{ folder: walletDb, passphrase, network: access, logger, metrics },
           ...{ host, port, allowedHosts: options.allowedHost, allowedOrigins: options.allowedOrigin },
           facts: { offline, chainId, peers: network?.consensus ?? [], txSources: txSourceUrl },
+          ...(walletDatabaseUrl && {
+            database: { url: walletDatabaseUrl, leaseMs: options.leaseSeconds * 1_000, signal: stop },
+          }),
           ...(options.standby && { standby: { signal: stop } }),
           ...(watching && { watcher: watching.db }),
           ...(migrationSource && { takesOver: migrationSource }),
@@ -105,7 +139,12 @@ export async function runWalletService(options: WalletServiceOptions, terminal: 
       const { service, passphrase } = await tryPassphrases(
         changed === undefined ? passphrases : [...passphrases, changed],
         async (passphrase) => ({ service: keep(await start(passphrase)), passphrase }),
-      );
+      ).catch((error: unknown) => {
+        // This stops the server, which then ignores the error.
+        if (error instanceof WalletServiceError && error.code === "LeaseLost") onLeaseLost(error);
+        throw error;
+      });
+      service.leaseLost.addEventListener("abort", () => onLeaseLost(service.leaseLost.reason));
       if (changed !== undefined && changed !== passphrase) {
         await service.engine.changePassphrase(passphrase, changed);
         logger.info("the passphrase was changed to the value of MC_CHANGED_PASSWORD");
@@ -124,6 +163,7 @@ export async function runWalletService(options: WalletServiceOptions, terminal: 
       return undefined;
     },
   });
+  return leaseLost.signal.aborted ? "leaseLost" : "stopped";
 }
 
 /** Returns a description of the conflict if the options cannot be used together. Otherwise, returns undefined. */

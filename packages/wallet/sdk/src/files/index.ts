@@ -1,3 +1,4 @@
+export { requireStoreName } from "../store/store.ts";
 export { fileStore } from "./file-store.ts";
 export { connectLedger, type LedgerConnection } from "./ledger-connection.ts";
 export { lmdbStore } from "./lmdb-store.ts";

@@ -1,9 +1,21 @@
-import { existsSync, renameSync, rmSync } from "node:fs";
+import { renameSync, rmSync } from "node:fs";
 import { fillLmdbStore, lmdbStore, readLmdbStore } from "@mobilecoin-ts/sdk/files";
+import { fillDatabase, readDatabase } from "../database/database-copy.ts";
+import { WalletDatabase } from "../database/wallet-database.ts";
 import { WalletServiceError } from "../engine/error.ts";
-import { changePassphrase } from "../engine/store/keyring.ts";
+import { changePassphrase, KEYRING_NAME, reencryptKeyring } from "../engine/store/keyring.ts";
 import { readBackupFile, writeBackupFile } from "./backup-file.ts";
-import { lockDirectory, storeDirectoryOf } from "./service-directory.ts";
+import { hasStore, lockDirectory, storeDirectoryOf } from "./service-directory.ts";
+
+/** A service's directory, or the PostgreSQL database that holds its store. Functions throw PostgresError for a database. */
+export type StoreLocation = string | { readonly databaseUrl: string };
+
+/** Returns whether a directory or database contains a wallet service's store. */
+export async function walletServiceExists(location: StoreLocation): Promise<boolean> {
+  if (typeof location === "string") return hasStore(location);
+  await using database = new WalletDatabase(location.databaseUrl);
+  return await database.hasWallet();
+}
 
 /**
  * Writes a consistent snapshot of a service's store to a file. The service may be running. The file is encrypted like
@@ -12,23 +24,31 @@ import { lockDirectory, storeDirectoryOf } from "./service-directory.ts";
  * @returns The number of records.
  * @throws WalletServiceError `FolderEmpty`
  */
-export async function backUpWalletService(directory: string, file: string): Promise<number> {
-  requireStore(directory);
-  return writeBackupFile(file, readLmdbStore(storeDirectoryOf(directory)));
+export async function backUpWalletService(location: StoreLocation, file: string): Promise<number> {
+  await requireStore(location);
+  if (typeof location === "string") return writeBackupFile(file, readLmdbStore(storeDirectoryOf(location)));
+  await using database = new WalletDatabase(location.databaseUrl);
+  return await readDatabase(database, (records) => writeBackupFile(file, records));
 }
 
 /**
- * Restores a backup into a directory that has no wallet yet. A service can start from the restored directory
+ * Restores a backup into a directory or database that has no wallet yet. A service can start from it
  * immediately, regardless of the backup's age: the service catches up from the ledger, and does not repeat payments
  * that were sent with an idempotency key.
  *
  * @throws WalletServiceError `BackupDamaged`, `FolderTaken`, `InUse`
  */
-export async function restoreWalletService(file: string, directory: string): Promise<void> {
+export async function restoreWalletService(file: string, location: StoreLocation): Promise<void> {
+  if (typeof location === "string") return restoreDirectory(file, location);
+  await using database = new WalletDatabase(location.databaseUrl);
+  await fillDatabase(database, readBackupFile(file));
+}
+
+async function restoreDirectory(file: string, directory: string): Promise<void> {
   using lock = new DisposableStack();
   lock.adopt(lockDirectory(directory), (taken) => taken.close());
   const target = storeDirectoryOf(directory);
-  if (existsSync(target)) {
+  if (hasStore(directory)) {
     throw new WalletServiceError(
       "FolderTaken",
       `${directory} already contains a wallet: choose another directory, or move ${target} elsewhere`,
@@ -41,18 +61,27 @@ export async function restoreWalletService(file: string, directory: string): Pro
 }
 
 /**
- * Changes the passphrase of a service's directory. The service may be running. Earlier backups still need the old
+ * Changes the passphrase of a service's store. The service may be running. Earlier backups still need the old
  * passphrase.
  *
  * @throws WalletServiceError `WrongPassphrase`, `FolderEmpty`
  */
 export async function changeWalletServicePassphrase(
-  directory: string,
+  location: StoreLocation,
   current: string,
   next: string,
 ): Promise<void> {
-  requireStore(directory);
-  const store = lmdbStore(storeDirectoryOf(directory));
+  await requireStore(location);
+  if (typeof location !== "string") {
+    await using database = new WalletDatabase(location.databaseUrl);
+    // This write needs no lease, because the master key stays the same and no other record changes.
+    const keyring = await reencryptKeyring(await database.get(KEYRING_NAME), current, next);
+    await database.use("write", (session) =>
+      session.query("UPDATE wallet_service_records SET bytes = $2 WHERE name = $1", [KEYRING_NAME, keyring]),
+    );
+    return;
+  }
+  const store = lmdbStore(storeDirectoryOf(location));
   try {
     await changePassphrase(store, current, next);
   } finally {
@@ -60,11 +89,13 @@ export async function changeWalletServicePassphrase(
   }
 }
 
-/** Checks that the directory contains a wallet service store. @throws WalletServiceError `FolderEmpty` */
-function requireStore(directory: string): void {
-  if (existsSync(storeDirectoryOf(directory))) return;
+/** @throws WalletServiceError `FolderEmpty` if the location does not contain a store. */
+async function requireStore(location: StoreLocation): Promise<void> {
+  if (await walletServiceExists(location)) return;
   throw new WalletServiceError(
     "FolderEmpty",
-    `no wallet service store found in ${directory}: pass the service's directory as --wallet-db`,
+    typeof location === "string"
+      ? `no wallet service store found in ${location}: pass the service's directory as --wallet-db`
+      : "no wallet service store found in the database: check the database name in --wallet-database-url",
   );
 }

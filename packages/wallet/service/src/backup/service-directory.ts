@@ -1,4 +1,4 @@
-import { mkdirSync } from "node:fs";
+import { existsSync, mkdirSync } from "node:fs";
 import { join } from "node:path";
 import { type Clock, pause, systemClock } from "@mobilecoin-ts/runtime";
 import { FileLock } from "@mobilecoin-ts/runtime/files";
@@ -10,6 +10,11 @@ const POLL_INTERVAL_MS = 500;
 /** Returns the path of the store inside a service's directory. */
 export function storeDirectoryOf(directory: string): string {
   return join(directory, "wallet");
+}
+
+/** Returns whether a service's directory contains a store. */
+export function hasStore(directory: string): boolean {
+  return existsSync(storeDirectoryOf(directory));
 }
 
 /**

@@ -21,17 +21,19 @@ export type WalletServiceErrorCode =
   | "TransactionFailed"
   /** The cursor is malformed, or resuming from it would skip or repeat events. */
   | "UnknownCursor"
-  /** Another wallet service process is using the same directory. */
+  /** Another wallet service process is using the same directory or database. */
   | "InUse"
+  /** The service no longer holds the lease on its database, and has stopped. */
+  | "LeaseLost"
   /** The passphrase does not decrypt the store. */
   | "WrongPassphrase"
   /** The store was written by a newer version of the service. Nothing was changed. */
   | "StoreTooNew"
   | "StoreDamaged"
   | "BackupDamaged"
-  /** The target directory already contains a wallet. */
+  /** The directory or database already contains a wallet. */
   | "FolderTaken"
-  /** The directory does not contain a wallet. */
+  /** The directory or database does not contain a wallet. */
   | "FolderEmpty"
   /** The database to migrate from is damaged. */
   | "SourceDamaged"

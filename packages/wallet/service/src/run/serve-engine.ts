@@ -1,4 +1,5 @@
 import { type ListenAddress, MetricsRegistry, silentLogger } from "@mobilecoin-ts/service";
+import type { HttpServer } from "@mobilecoin-ts/service/http";
 import { ServiceUri } from "@mobilecoin-ts/wire";
 import type { WalletEngine } from "../engine/engine.ts";
 import type { ServiceServerOptions } from "../json-rpc/server/service-server.ts";
@@ -32,6 +33,8 @@ export interface ServedEngine extends AsyncDisposable {
   readonly mobilecoindJsonUrl: string | undefined;
   /** Stops accepting calls and waits for in-flight calls to finish. The engine stays open. */
   close(): Promise<void>;
+  /** Closes all ports and connections immediately, so that in-flight calls get no response. */
+  disconnect(): Promise<void>;
 }
 
 /**
@@ -51,7 +54,12 @@ export async function serveEngine(
   const { guard, upgrades } = guarded;
   const shared = { guard, logger, ...known({ allowedOrigins, allowedHosts }) };
   const pages = { ...guarded.pages, ...statusPages(engine, metrics, logger) };
-  const { url } = parts.use(
+  const servers: Pick<HttpServer, "close">[] = [];
+  const keep = <T extends Pick<HttpServer, "close"> & AsyncDisposable>(server: T): T => {
+    servers.push(server);
+    return parts.use(server);
+  };
+  const { url } = keep(
     await startJsonRpc({ ...shared, ...known({ host, port }), network: facts, metrics, pages, upgrades }),
   );
   let mobilecoindUri: ServiceUri | undefined;
@@ -65,17 +73,18 @@ export async function serveEngine(
     });
     if (mobilecoind !== undefined) {
       const server = await startMobilecoind({ ...shared, mobilecoind: daemon, listen: mobilecoind, metrics });
-      mobilecoindUri = parts.use(server).uri;
+      mobilecoindUri = keep(server).uri;
     }
     if (mobilecoindJson !== undefined) {
       const client = (apiKey: string | undefined) => daemon.clientFor(apiKey);
       const server = await startMobilecoindJson({ ...shared, ...known(mobilecoindJson), client });
-      mobilecoindJsonUrl = parts.use(server).url;
+      mobilecoindJsonUrl = keep(server).url;
     }
   }
   // Streams are ended first, because the servers would wait for them.
   parts.defer(() => guarded.close());
   const running = parts.move();
   const close = () => running.disposeAsync();
-  return { url, mobilecoindUri, mobilecoindJsonUrl, close, [Symbol.asyncDispose]: close };
+  const disconnect = async () => void (await Promise.all(servers.map((one) => one.close({ graceMs: 0 }))));
+  return { url, mobilecoindUri, mobilecoindJsonUrl, close, disconnect, [Symbol.asyncDispose]: close };
 }

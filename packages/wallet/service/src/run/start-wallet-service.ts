@@ -1,18 +1,24 @@
 import { lmdbStore } from "@mobilecoin-ts/sdk/files";
+import { MetricsRegistry, silentLogger } from "@mobilecoin-ts/service";
 import { lockDirectory, storeDirectoryOf, waitForFolder } from "../backup/service-directory.ts";
+import { LeasedStore } from "../database/leased-store.ts";
 import type { WalletEngine } from "../engine/engine.ts";
 import { type EngineOptions, openEngine } from "../engine/open-engine.ts";
+import { known } from "../json-rpc/values/known.ts";
 import { takeOver } from "../takeover/migrate.ts";
 import type { ForeignWallet } from "../takeover/source-wallet.ts";
-import { type ServeOptions, serveEngine } from "./serve-engine.ts";
+import { claimDatabase, type DatabaseOptions } from "./claim-database.ts";
+import { type ServedEngine, type ServeOptions, serveEngine } from "./serve-engine.ts";
 
 export interface WalletServiceOptions
   extends Pick<EngineOptions, "passphrase" | "network" | "watcher" | "merging" | "scryptCostLog2">,
     ServeOptions {
   /** The data directory, which is created if necessary. */
   readonly folder: string;
+  /** Stores the wallet in PostgreSQL instead of the data directory, so that a standby can run on another machine. */
+  readonly database?: DatabaseOptions;
   /**
-   * Enables standby mode. If another service holds the directory, this service waits for it to be released, then
+   * Enables standby mode. If another service holds the store, this service waits for it to be released, then
    * continues from the stored state. The signal aborts the wait.
    */
   readonly standby?: { readonly signal?: AbortSignal };
@@ -25,6 +31,11 @@ export interface WalletService extends AsyncDisposable {
   /** The URL of the JSON-RPC API, the feeds, `/ready` and `/metrics`. */
   readonly url: string;
   /**
+   * Aborts with WalletServiceError `LeaseLost` if the service loses the lease on its database. The service then drops
+   * all connections and closes itself. Start it again as a standby.
+   */
+  readonly leaseLost: AbortSignal;
+  /**
    * Stops accepting calls, waits for in-flight calls to finish and stores the state. Pending payments resume at the
    * next start.
    */
@@ -34,21 +45,42 @@ export interface WalletService extends AsyncDisposable {
 /**
  * Starts the whole wallet service: its engine, all its APIs with their guard, feeds, webhooks and metrics.
  *
- * @throws WalletServiceError `InUse` if another process holds the directory, and any error from `openEngine`;
- * ServiceError `Listen`, `AccessPolicy`
+ * @throws WalletServiceError `InUse` if another process holds the directory or database, `LeaseLost`, and any error
+ * from `openEngine`; ServiceError `Listen`, `AccessPolicy`; PostgresError
  */
 export async function startWalletService(options: WalletServiceOptions): Promise<WalletService> {
-  const { folder } = options;
+  const { folder, database, standby, metrics = new MetricsRegistry(), logger = silentLogger } = options;
   await using parts = new AsyncDisposableStack();
-  const lock =
-    options.standby === undefined ? lockDirectory(folder) : await waitForFolder(folder, options.standby);
-  parts.adopt(lock, (taken) => taken.close());
-  const store = lmdbStore(storeDirectoryOf(folder));
+  const claimed = database && parts.use(await claimDatabase({ ...options, database, metrics, logger }));
+  if (claimed === undefined) {
+    parts.adopt(standby ? await waitForFolder(folder, standby) : lockDirectory(folder), (lock) =>
+      lock.close(),
+    );
+  }
+  const leaseLost = claimed?.lease.lost ?? new AbortController().signal;
+  let served: ServedEngine | undefined;
+  // Clients must see a lost lease as a crash. An error response could be mistaken for a payment that was not made,
+  // although the next holder of the lease will resume it.
+  const disconnect = async () => served?.disconnect();
+  const store = claimed ? new LeasedStore(claimed.lease, disconnect) : lmdbStore(storeDirectoryOf(folder));
   parts.defer(() => store.close());
-  const engine = parts.use(await openEngine({ ...options, store }));
-  if (options.takesOver !== undefined) await takeOver(engine, options.takesOver);
-  const { url } = parts.use(await serveEngine(engine, options));
+  let engine: WalletEngine;
+  try {
+    engine = parts.use(await openEngine({ ...options, store }));
+    if (options.takesOver !== undefined) await takeOver(engine, options.takesOver);
+    const port = await claimed?.freePort();
+    served = parts.use(await serveEngine(engine, { ...options, metrics, ...known({ port }) }));
+    leaseLost.throwIfAborted();
+  } catch (error) {
+    throw leaseLost.aborted ? leaseLost.reason : error;
+  }
   const running = parts.move();
-  const close = () => running.disposeAsync();
-  return { engine, url, close, [Symbol.asyncDispose]: close };
+  let closing: Promise<void> | undefined;
+  const close = () => {
+    closing ??= running.disposeAsync();
+    return closing;
+  };
+  // A failure to close is reported to the caller of `close`.
+  leaseLost.addEventListener("abort", () => void Promise.allSettled([disconnect(), close()]));
+  return { engine, url: served.url, leaseLost, close, [Symbol.asyncDispose]: close };
 }

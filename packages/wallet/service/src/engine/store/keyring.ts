@@ -6,7 +6,7 @@ import { type Codec, f, message, WireError } from "@mobilecoin-ts/wire";
 import { WalletServiceError } from "../error.ts";
 
 /** The name of the keyring record, which is the only record that is not sealed. */
-const NAME = "keyring";
+export const KEYRING_NAME = "keyring";
 
 const VERSION = 1;
 const KEY_LENGTH = 32;
@@ -51,12 +51,17 @@ export async function openKeyring(
   passphrase: string,
   costLog2 = COST_LOG2,
 ): Promise<Uint8Array> {
-  const stored = await store.get(NAME);
-  if (stored !== undefined) return unsealed(readKeyring(stored), passphrase);
+  const stored = await store.get(KEYRING_NAME);
+  if (stored !== undefined) return unlockKeyring(stored, passphrase);
   const fresh = await sealed(systemRandom(KEY_LENGTH), passphrase, costLog2);
   // Another process may have initialized the empty store in the meantime.
-  const kept = await store.update(NAME, (current) => current ?? fresh);
-  return unsealed(readKeyring(kept ?? fresh), passphrase);
+  const kept = await store.update(KEYRING_NAME, (current) => current ?? fresh);
+  return unlockKeyring(kept ?? fresh, passphrase);
+}
+
+/** Returns the key in a keyring record. @throws WalletServiceError `WrongPassphrase`, `StoreTooNew`, `StoreDamaged` */
+export function unlockKeyring(record: Uint8Array, passphrase: string): Promise<Uint8Array> {
+  return unsealed(readKeyring(record), passphrase);
 }
 
 /**
@@ -65,11 +70,19 @@ export async function openKeyring(
  * @throws WalletServiceError `WrongPassphrase`, and the store's `SdkError`s.
  */
 export async function changePassphrase(store: Store, current: string, next: string): Promise<void> {
-  const stored = await store.get(NAME);
-  if (stored === undefined) throw damaged();
-  const keyring = readKeyring(stored);
-  const fresh = await sealed(await unsealed(keyring, current), next, keyring.costLog2);
-  await store.update(NAME, () => fresh);
+  const fresh = await reencryptKeyring(await store.get(KEYRING_NAME), current, next);
+  await store.update(KEYRING_NAME, () => fresh);
+}
+
+/** Returns a keyring record with the same key under a new passphrase. Throws the same errors as `unlockKeyring`. */
+export async function reencryptKeyring(
+  record: Uint8Array | undefined,
+  current: string,
+  next: string,
+): Promise<Uint8Array> {
+  if (record === undefined) throw damaged();
+  const keyring = readKeyring(record);
+  return sealed(await unsealed(keyring, current), next, keyring.costLog2);
 }
 
 function readKeyring(bytes: Uint8Array): Keyring {

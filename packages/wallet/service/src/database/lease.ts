@@ -1,0 +1,199 @@
+/**
+ * The lease that lets one service at a time use a database. It is a single row with the holder's random id and a
+ * version, which the holder increments with every write and renewal. No step compares clocks on different machines.
+ *
+ * - Fencing: each statement checks the id and the version atomically. It therefore has no effect once another service
+ *   holds the lease, or if the database has lost a write that it had confirmed.
+ * - Expiry: another service takes the lease after it has seen the same version for the whole duration. The holder stops
+ *   after two thirds of that time without a confirmed write, so it does not serve stale data either.
+ */
+
+import { randomUUID } from "node:crypto";
+import { setMaxListeners } from "node:events";
+import { abortable, pause, reasonOf, systemClock, TaskQueue } from "@mobilecoin-ts/runtime";
+import { PostgresError, type PostgresRow } from "@mobilecoin-ts/service/postgres";
+import { z } from "zod";
+import { WalletServiceError } from "../engine/error.ts";
+import type { WalletDatabase } from "./wallet-database.ts";
+
+export const DEFAULT_LEASE_MS = 15_000;
+
+const RENEWALS_PER_DURATION = 15;
+const USABLE_SHARE = 2 / 3;
+const RETRY_MS = 250;
+/** The time after which closing gives up on releasing the lease. The lease then expires instead. */
+const RELEASE_TIMEOUT_MS = 2_000;
+
+const LeaseRow = z.object({ holder: z.string().nullable(), version: z.string(), duration_ms: z.number() });
+
+/** One service's repeated attempts to take the lease. */
+export class LeaseClaim {
+  readonly #database: WalletDatabase;
+  readonly #durationMs: number;
+  readonly #id = randomUUID();
+  #seen: { readonly state: string; readonly since: number } | undefined;
+  #hasSeenRenewal = false;
+
+  constructor(database: WalletDatabase, durationMs = DEFAULT_LEASE_MS) {
+    this.#database = database;
+    this.#durationMs = durationMs;
+  }
+
+  /** Whether another service has renewed the lease since the first attempt, which shows that it is running. */
+  get hasSeenRenewal(): boolean {
+    return this.#hasSeenRenewal;
+  }
+
+  /** Takes the lease if it is free or has expired, and otherwise returns undefined. @throws PostgresError */
+  async attempt(): Promise<Lease | undefined> {
+    const [row] = await this.#database.read("SELECT holder, version, duration_ms FROM wallet_service_lease");
+    const { holder, version, duration_ms: heldMs } = LeaseRow.parse(row);
+    const now = systemClock.now();
+    const state = `${holder} ${version}`;
+    if (this.#seen?.state !== state) {
+      this.#hasSeenRenewal ||= this.#seen !== undefined;
+      this.#seen = { state, since: now };
+    }
+    // The holder is this claim if the response to an earlier attempt was lost.
+    if (holder !== null && holder !== this.#id && now - this.#seen.since < heldMs) return undefined;
+    const taken = await this.#database.use("write", (session) =>
+      session.query(
+        `UPDATE wallet_service_lease SET holder = $1, version = version + 1, duration_ms = $2
+         WHERE holder IS NOT DISTINCT FROM $3 AND version = $4 RETURNING 1`,
+        [this.#id, this.#durationMs, holder, version],
+      ),
+    );
+    if (taken.length === 0) return undefined;
+    return new Lease(
+      this.#database,
+      { id: this.#id, durationMs: this.#durationMs },
+      BigInt(version) + 1n,
+      now,
+    );
+  }
+}
+
+interface Holder {
+  readonly id: string;
+  readonly durationMs: number;
+}
+
+type Value = string | Uint8Array;
+
+/**
+ * A held lease, which renews itself. Its statements are retried until they succeed or the lease is lost, so after one
+ * has failed, all later ones fail too. They throw WalletServiceError `LeaseLost`, or `Closed` after disposal.
+ */
+export class Lease implements AsyncDisposable {
+  readonly #database: WalletDatabase;
+  readonly #holder: Holder;
+  readonly #writes = new TaskQueue();
+  readonly #lost = new AbortController();
+  readonly #released = new AbortController();
+  readonly #ended = AbortSignal.any([this.#lost.signal, this.#released.signal]);
+  /** The last version that the database confirmed, and the time at which the statement that wrote it was sent. */
+  #confirmed: { readonly version: bigint; readonly sentAt: number };
+  #lastFailure: PostgresError | undefined;
+
+  constructor(database: WalletDatabase, holder: Holder, version: bigint, sentAt: number) {
+    this.#database = database;
+    this.#holder = holder;
+    this.#confirmed = { version, sentAt };
+    // Every pending read listens to this signal.
+    setMaxListeners(0, this.#ended);
+    void this.#renew();
+    void this.#watchExpiry();
+  }
+
+  /** Aborts with WalletServiceError `LeaseLost` if the lease is lost. */
+  get lost(): AbortSignal {
+    return this.#lost.signal;
+  }
+
+  /** Returns the value of an SQL expression, whose parameters start at `$3`. */
+  async read(expression: string, ...values: Value[]): Promise<unknown> {
+    const text = `SELECT ${expression} AS value FROM wallet_service_lease WHERE holder = $1 AND version >= $2`;
+    const row = await this.#fenced("read", text, [String(this.#confirmed.version), ...values]);
+    return row.value;
+  }
+
+  /**
+   * Runs a statement, which must be idempotent and must take effect only if the table `fence` has a row. Its parameters
+   * start at `$3`.
+   */
+  write(statement: string, ...values: Value[]): Promise<void> {
+    return this.#writes.run(async () => {
+      const next = { version: this.#confirmed.version + 1n, sentAt: systemClock.now() };
+      // The new version is accepted too, because an attempt whose response was lost may have been applied.
+      const text = `WITH fence AS (
+          UPDATE wallet_service_lease SET version = $2 WHERE holder = $1 AND version IN ($2::bigint - 1, $2) RETURNING 1
+        ), change AS (${statement}) SELECT FROM fence`;
+      await this.#fenced("write", text, [String(next.version), ...values], () => {
+        next.sentAt = systemClock.now();
+      });
+      this.#confirmed = next;
+    });
+  }
+
+  /** Releases the lease, so that a standby need not wait for it to expire. */
+  async [Symbol.asyncDispose](): Promise<void> {
+    this.#released.abort(new WalletServiceError("Closed", "the wallet service is shutting down"));
+    const release = this.#database.use("write", (session) =>
+      session.query("UPDATE wallet_service_lease SET holder = NULL WHERE holder = $1", [this.#holder.id]),
+    );
+    await abortable(release, AbortSignal.timeout(RELEASE_TIMEOUT_MS)).catch(() => {});
+  }
+
+  async #fenced(
+    purpose: "read" | "write",
+    text: string,
+    values: readonly Value[],
+    onSend = () => {},
+  ): Promise<PostgresRow> {
+    for (;;) {
+      this.#ended.throwIfAborted();
+      try {
+        const query = this.#database.use(purpose, (session) => {
+          this.#ended.throwIfAborted();
+          onSend();
+          return session.query(text, [this.#holder.id, ...values]);
+        });
+        const [row] = await abortable(query, this.#ended);
+        this.#lastFailure = undefined;
+        if (row !== undefined) return row;
+        this.#lose("another service has taken over, or the database has lost recent writes");
+      } catch (error) {
+        if (error instanceof PostgresError && error.retryable) this.#lastFailure = error;
+        else this.#lose(reasonOf(error));
+        await pause(systemClock, RETRY_MS, this.#ended);
+      }
+    }
+  }
+
+  async #renew(): Promise<void> {
+    while (!this.#ended.aborted) {
+      await pause(systemClock, this.#holder.durationMs / RENEWALS_PER_DURATION, this.#ended);
+      // A failure is reported through `lost`.
+      await this.write("SELECT").catch(() => {});
+    }
+  }
+
+  async #watchExpiry(): Promise<void> {
+    const usableMs = this.#holder.durationMs * USABLE_SHARE;
+    while (!this.#ended.aborted) {
+      const remainingMs = this.#confirmed.sentAt + usableMs - systemClock.now();
+      if (remainingMs > 0) await pause(systemClock, remainingMs, this.#ended);
+      else {
+        const detail = this.#lastFailure === undefined ? "" : ` (${this.#lastFailure.message})`;
+        this.#lose(`it could not be renewed for ${Math.round(usableMs / 1000)} seconds${detail}`);
+      }
+    }
+  }
+
+  #lose(reason: string): void {
+    if (this.#ended.aborted) return;
+    this.#lost.abort(
+      new WalletServiceError("LeaseLost", `lost the lease on ${this.#database.description}: ${reason}`),
+    );
+  }
+}
