@@ -250,9 +250,10 @@ describe("ledger readers", () => {
     const valid = await verify("verify-block", ...sourcesOf(...archives), "--json");
     const names = devnet.plan.nodes.map(({ peerPort }) => `localhost:${peerPort}`);
     expect(JSON.parse(valid.out)).toMatchObject({ index: "3", signers: names });
+    expect(await verify("verify-block", ...sourcesOf(...archives.slice(1)))).toMatchObject({ status: 0 });
     const few = await verify(
       "verify-block",
-      ...sourcesOf(...archives.slice(1), urlOf(join(directory, "nowhere"))),
+      ...sourcesOf(...archives.slice(2), urlOf(join(directory, "nowhere"))),
     );
     expect(few).toMatchObject({ status: 1, out: "" });
     expect(few.err).toMatch(/nowhere\/ does not have the block[\s\S]*NotAQuorum/);

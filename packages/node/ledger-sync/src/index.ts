@@ -7,7 +7,7 @@ export {
   type LedgerSyncErrorOptions,
 } from "./error.ts";
 export { type NetworkStateOptions, NetworkStateTracker } from "./network/network-state.ts";
-export { networkOfPeers, parseQuorumSet } from "./network/quorum-set-json.ts";
+export { defaultQuorumSize, networkOfPeers, parseQuorumSet } from "./network/quorum-set-json.ts";
 export type { ArchiveDestination } from "./publish/archive-destination.ts";
 export { type OpenDestinationOptions, openDestination } from "./publish/destination.ts";
 export { fileDestination } from "./publish/file-destination.ts";
@@ -35,6 +35,7 @@ export {
   type LedgerSyncOptions,
   type SyncResult,
 } from "./sync/ledger-sync.ts";
+export type { SyncStall } from "./sync/sync-stall.ts";
 export { type EvidenceJudge, type EvidenceJudgeOptions, evidenceJudge } from "./watcher/evidence-verifier.ts";
 export { Watcher, type WatcherOptions } from "./watcher/watcher.ts";
 export { readWatcherConfig, type WatchedSource, type WatcherConfig } from "./watcher/watcher-config.ts";

@@ -17,6 +17,7 @@ export {
   type QuorumSet,
   type QuorumSetMember,
   quorumSetsEqual,
+  usualThreshold,
   type Weight,
   weightOf,
 } from "./quorum-set.ts";

@@ -45,6 +45,15 @@ export function isValidQuorumSet(set: QuorumSet): boolean {
   );
 }
 
+/**
+ * Returns the usual quorum set threshold for a node that trusts `others` peers equally: two thirds of them, rounded up.
+ * With two peers the threshold is 1, because a three-node network cannot tolerate a Byzantine node but should tolerate
+ * one node being offline.
+ */
+export function usualThreshold(others: number): number {
+  return others === 2 ? 1 : Math.ceil((others * 2) / 3);
+}
+
 /** Returns all nodes at any depth, keyed by `nodeKey`, in order of first appearance. */
 export function nodesOf(set: QuorumSet, into = new Map<string, NodeId>()): ReadonlyMap<string, NodeId> {
   for (const member of set.members) {

@@ -62,7 +62,7 @@ export function addLightClientCommands(program: Command, { terminal }: CommandCo
 function addGenerateConfig(lightClient: Command, terminal: Terminal): void {
   addOverwriteOption(withEnvironment(lightClient.command("generate-config"), ENVIRONMENT))
     .description(
-      "fetch the nodes' keys and write a configuration that requires every node's signature, starting at the latest block. Before you use it, check the keys against those that the operators publish",
+      "fetch the nodes' keys and write a configuration that requires the signatures of a quorum (2 of 3 nodes, otherwise more than two thirds), starting at the latest block. Before you use it, check the keys against those that the operators publish",
     )
     .requiredOption(
       "--node <uri...>",

@@ -5,7 +5,7 @@ import {
   type LightClientConfig,
   parseLightClientConfig,
 } from "@mobilecoin-ts/ledger";
-import { fetchNodeIdentity, grpcBlockSource } from "@mobilecoin-ts/ledger-sync";
+import { defaultQuorumSize, fetchNodeIdentity, grpcBlockSource } from "@mobilecoin-ts/ledger-sync";
 import { grpcTransport } from "@mobilecoin-ts/service/client";
 import { CliError } from "../../core/cli-error.ts";
 import { readNodeUri } from "../../network/node-connection.ts";
@@ -17,13 +17,14 @@ export function isGeneratedConfig(content: Uint8Array): boolean {
   const { threshold, members } = config.trustedValidatorSet;
   return (
     text === `${formatLightClientConfig(config)}\n` &&
-    threshold === members.length &&
+    // Earlier releases required the signatures of all nodes.
+    [defaultQuorumSize(members.length), members.length].includes(threshold) &&
     config.historicalValidatorSets.length === 0
   );
 }
 
 /**
- * Builds a configuration that requires signatures from all of the nodes.
+ * Builds a configuration that requires signatures from the default quorum of the nodes.
  *
  * @throws CliError if a node does not respond or is listed twice
  */
@@ -63,7 +64,7 @@ export async function configOfNodes(
   const highest = responses.map(({ index }) => index).sort((a, b) => (a < b ? 1 : -1))[0]!;
   return {
     trustedValidatorSet: {
-      threshold: responses.length,
+      threshold: defaultQuorumSize(responses.length),
       members: responses.map(({ node }) => ({ kind: "node", node })),
     },
     trustedValidatorSetStartBlock: startBlock ?? highest,

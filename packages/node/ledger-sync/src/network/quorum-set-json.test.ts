@@ -7,9 +7,36 @@ const observed = (network: ReturnType<typeof networkOfPeers>, ...names: readonly
   return network.isBehind(4n);
 };
 
-test("requires all peers to agree by default", () => {
-  expect(observed(networkOfPeers(["a:1", "b:1"]), "a:1")).toBe(false);
-  expect(observed(networkOfPeers(["a:1", "b:1"]), "a:1", "b:1")).toBe(true);
+test.each([
+  [1, 1],
+  [2, 2],
+  [3, 2],
+  [4, 3],
+  [5, 4],
+  [10, 7],
+])("with %i peers, %i must agree by default", (count, needed) => {
+  const names = Array.from({ length: count }, (_, i) => `node${i}:1`);
+  expect(observed(networkOfPeers(names), ...names.slice(0, needed - 1))).toBe(false);
+  expect(observed(networkOfPeers(names), ...names.slice(0, needed))).toBe(true);
+});
+
+test("a minority never suffices, whatever the threshold", () => {
+  for (let count = 1; count <= 12; count++) {
+    const names = Array.from({ length: count }, (_, i) => `node${i}:1`);
+    const half = names.slice(0, Math.floor(count / 2));
+    for (const threshold of [undefined, ...names.map((_, i) => i + 1)])
+      expect(networkOfPeers(names, threshold).isBlockingAndQuorum(half)).toBe(false);
+  }
+});
+
+test("a peer never counts twice", () => {
+  const names = ["a:1", "b:1", "c:1"];
+  expect(observed(networkOfPeers(names), "a:1", "a:1")).toBe(false);
+  const inner = { type: "InnerSet", args: { threshold: 1, members: [node("a:1")] } };
+  for (const again of [node("a:1"), inner]) {
+    const set = parseQuorumSet(JSON.stringify({ threshold: 2, members: [node("a:1"), again, node("b:1")] }));
+    expect(() => networkOfPeers(names, set)).toThrow("a:1 appears twice in the quorum set");
+  }
 });
 
 test("applies a quorum set with inner sets as specified", () => {

@@ -1,5 +1,5 @@
 import { reasonOf } from "@mobilecoin-ts/runtime";
-import { isValidQuorumSet, type QuorumSet, type QuorumSetMember } from "@mobilecoin-ts/scp";
+import { isValidQuorumSet, type QuorumSet, type QuorumSetMember, usualThreshold } from "@mobilecoin-ts/scp";
 import { parseResponderId } from "@mobilecoin-ts/wire";
 import { LedgerSyncError } from "../error.ts";
 import { NetworkStateTracker } from "./network-state.ts";
@@ -34,22 +34,44 @@ export function parseQuorumSet(json: string): QuorumSet {
 }
 
 /**
- * Creates a network state tracker for polled nodes. By default, all of them must agree.
+ * Returns how many of `nodes` equally trusted nodes must agree on a block by default. This is the size of the quorum
+ * that these nodes usually need among themselves (a node plus its threshold), which is always a strict majority.
+ */
+export function defaultQuorumSize(nodes: number): number {
+  return usualThreshold(nodes - 1) + 1;
+}
+
+/**
+ * Creates a network state tracker for polled nodes.
  *
  * @param names the responder ids of the nodes.
+ * @param quorum a quorum set, or the number of nodes that must agree. Defaults to `defaultQuorumSize`.
  * @throws LedgerSyncError area `sync`: `InvalidQuorumSet` if a node is listed twice, a member is not one of the nodes,
  * or the threshold is 0.
  */
-export function networkOfPeers(names: readonly string[], quorumSet?: QuorumSet): NetworkStateTracker {
-  if (new Set(names).size !== names.length) throw invalidQuorumSet("two peers have the same responder id");
-  const trusted = quorumSet ?? { threshold: names.length, members: names.map((name) => memberNamed(name)) };
+export function networkOfPeers(
+  names: readonly string[],
+  quorum: QuorumSet | number = defaultQuorumSize(names.length),
+): NetworkStateTracker {
+  if (names.length === 0) throw invalidQuorumSet("at least one peer is required");
+  requireDistinct(names, "the list of peers");
+  const trusted =
+    typeof quorum === "number" ? { threshold: quorum, members: names.map(memberNamed) } : quorum;
   if (trusted.threshold === 0)
     throw invalidQuorumSet("the quorum set threshold must be at least 1, because 0 is always satisfied");
   // The consensus package's `nodesOf` deduplicates by key, and these nodes have no keys.
-  const unknownMember = namesIn(trusted).find((name) => !names.includes(name));
+  const members = namesIn(trusted);
+  requireDistinct(members, "the quorum set");
+  const unknownMember = members.find((name) => !names.includes(name));
   if (unknownMember !== undefined)
     throw invalidQuorumSet(`quorum set member ${unknownMember} is not one of the peers`);
   return new NetworkStateTracker({ localNode: CLIENT, quorumSet: trusted });
+}
+
+function requireDistinct(names: readonly string[], list: string): void {
+  const repeated = names.find((name, i) => names.indexOf(name) !== i);
+  if (repeated !== undefined)
+    throw invalidQuorumSet(`${repeated} appears twice in ${list} and would count twice; list it only once`);
 }
 
 function memberNamed(responderId: string): QuorumSetMember {

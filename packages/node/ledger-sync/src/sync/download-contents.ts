@@ -1,5 +1,11 @@
 import { compareBytes } from "@mobilecoin-ts/crypto";
-import { type Block, type BlockData, blockContentsHash, blocksEqual } from "@mobilecoin-ts/ledger";
+import {
+  type Block,
+  type BlockData,
+  blockContentsHash,
+  blocksEqual,
+  shownAddress,
+} from "@mobilecoin-ts/ledger";
 import { abortable, type Clock, reasonOf, type TimeLimit, withTimeLimit } from "@mobilecoin-ts/runtime";
 import type { Logger } from "@mobilecoin-ts/service";
 import type { ContentsSource } from "../sources/contents-source.ts";
@@ -57,7 +63,7 @@ export class SourceRotation {
 
   /** Returns a one-line summary of the last error of each failing source. */
   reasons(): string {
-    return [...this.#failures].map(([{ name }, { reason }]) => `${name}: ${reason}`).join("; ");
+    return [...this.#failures].map(([source, { reason }]) => `${loggedName(source)}: ${reason}`).join("; ");
   }
 
   #failuresOf(source: ContentsSource): number {
@@ -201,17 +207,26 @@ async function fetchFromAny(
         return data;
       }
       sources.failed(source, reason ?? "block not found");
-      log.debug({ source: source.name, block: expected.index.toString(), reason }, "trying the next source");
+      log.debug(
+        { source: loggedName(source), block: expected.index.toString(), reason },
+        "trying the next source",
+      );
     } catch (error) {
       if (signal.aborted) return undefined;
       sources.failed(source, reasonOf(error));
       log.warn(
-        { source: source.name, block: expected.index.toString(), reason: reasonOf(error) },
+        { source: loggedName(source), block: expected.index.toString(), reason: reasonOf(error) },
         "failed to fetch a valid block from a source",
       );
     }
   }
   return undefined;
+}
+
+/** Returns a source's name without the credentials that its URL may contain. */
+function loggedName({ name }: ContentsSource): string {
+  const url = URL.parse(name);
+  return url === null ? name : shownAddress(url);
 }
 
 function findBlockError(expected: Block, { block, contents }: BlockData): string | undefined {

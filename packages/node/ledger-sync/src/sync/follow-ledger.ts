@@ -1,8 +1,10 @@
-import { abortable, type Clock, reasonOf, systemClock, withTimeLimit } from "@mobilecoin-ts/runtime";
-import { type Logger, silentLogger } from "@mobilecoin-ts/service";
+import { type Clock, pause, reasonOf, systemClock } from "@mobilecoin-ts/runtime";
+import { type MetricsRegistry, silentLogger } from "@mobilecoin-ts/service";
 import { LedgerSyncError } from "../error.ts";
 import type { PolledBlockSource } from "../sources/block-source.ts";
-import { DEFAULT_SYNC_LIMIT, LedgerSync, type LedgerSyncOptions } from "./ledger-sync.ts";
+import { LedgerSync, type LedgerSyncOptions } from "./ledger-sync.ts";
+import { PeerPoller } from "./peer-poller.ts";
+import { STALL_CAUSES, StallDetector, type SyncStall } from "./sync-stall.ts";
 
 export interface FollowLedgerOptions extends Omit<LedgerSyncOptions, "peers" | "metadataFor"> {
   /** The nodes to poll for their latest block and for headers. Their names must match those in the quorum set. */
@@ -11,11 +13,16 @@ export interface FollowLedgerOptions extends Omit<LedgerSyncOptions, "peers" | "
   readonly pollIntervalMs?: number;
   readonly limit?: number;
   readonly signal: AbortSignal;
+  /** The registry in which `followLedger` reports `ledger_sync_stalled` and `ledger_sync_peer_up`. */
+  readonly metrics?: MetricsRegistry;
+  /** Called by `followLedger` when the ledger cannot follow the network, and with undefined when it recovers. */
+  readonly onStall?: (stall: SyncStall | undefined) => void;
 }
 
-const POLL_TIME_LIMIT_MS = 10_000;
+/** How long a round waits for slow nodes. Their polls continue in the background, so a hung node delays no block. */
+const POLL_WAIT_MS = 1_000;
 const MIN_FAILURE_WAIT_MS = 1_000;
-const MAX_FAILURE_WAIT_MS = 60_000;
+const MAX_FAILURE_WAIT_MS = 15_000;
 
 /**
  * Keeps a ledger synced with a network without participating in consensus. Polls the nodes for their latest block, and
@@ -23,27 +30,47 @@ const MAX_FAILURE_WAIT_MS = 60_000;
  * signal is aborted.
  */
 export async function followLedger(options: FollowLedgerOptions): Promise<void> {
-  const { network, peers, signal, log = silentLogger, clock = systemClock } = options;
-  const { pollIntervalMs = 1_000, limit = DEFAULT_SYNC_LIMIT } = options;
-  const sync = new LedgerSync(options);
+  const { store, signal, metrics, onStall, log = silentLogger, clock = systemClock } = options;
+  const { pollIntervalMs = 1_000 } = options;
+  const poller = new PeerPoller({ ...options, clock, log });
+  const detector = new StallDetector({ clock, log, onStall });
+  if (metrics !== undefined) observeFollower(metrics, options.peers, poller, detector);
+  const sync = new LedgerSync({
+    ...options,
+    onBlock(block) {
+      detector.succeeded();
+      options.onBlock?.(block);
+    },
+  });
   let failures = 0;
   while (!signal.aborted) {
-    let waitMs = pollIntervalMs;
-    try {
-      if (!sync.isBehind()) await pollNetwork({ network, peers, clock, log, signal });
-      if (sync.isBehind()) {
-        const { appended } = await sync.attempt(limit, signal);
-        if (appended > 0) waitMs = 0;
+    const startedAt = clock.now();
+    await waitBriefly(poller.poll(), clock, signal);
+    if (signal.aborted) return;
+    const noQuorum = poller.missingQuorum();
+    if (noQuorum !== undefined) {
+      detector.failed(noQuorum, startedAt);
+    } else if (sync.isBehind()) {
+      try {
+        await appendNext(sync, options);
+        failures = 0;
+        continue;
+      } catch (error) {
+        if (signal.aborted) return;
+        failures += 1;
+        log.warn({ reason: reasonOf(error), failures }, "ledger sync failed");
+        detector.failed(stallOf(error, poller), startedAt);
+        await pause(clock, Math.min(MIN_FAILURE_WAIT_MS * failures, MAX_FAILURE_WAIT_MS), signal);
+        continue;
       }
-      failures = 0;
-    } catch (error) {
-      if (signal.aborted) return;
-      failures += 1;
-      waitMs = Math.min(MIN_FAILURE_WAIT_MS * failures, MAX_FAILURE_WAIT_MS);
-      log.warn({ reason: reasonOf(error), failures }, "ledger sync failed");
-      await pollNetwork({ network, peers, clock, log, signal });
+    } else if (poller.mayBeCurrent(store.blockCount())) {
+      detector.succeeded();
+    } else {
+      const reason = `too few peers have block ${store.blockCount()} to form a quorum: ${poller.describe()}`;
+      // The next poll must confirm the disagreement, because a new block may only just be spreading.
+      detector.failed({ cause: "noAgreement", reason }, clock.now());
     }
-    if (waitMs > 0) await clock.sleep(waitMs, signal).catch(() => {});
+    await pause(clock, pollIntervalMs, signal);
   }
 }
 
@@ -55,51 +82,60 @@ export async function followLedger(options: FollowLedgerOptions): Promise<void> 
  * be appended. Also throws the same errors as `LedgerSync.attempt`.
  */
 export async function catchUp(options: FollowLedgerOptions): Promise<number> {
-  const { store, network, peers, signal, log = silentLogger, clock = systemClock } = options;
+  const { store, signal, log = silentLogger, clock = systemClock } = options;
   const before = store.blockCount();
-  await pollNetwork({ network, peers, clock, log, signal });
+  const poller = new PeerPoller({ ...options, clock, log });
+  await poller.poll();
   signal.throwIfAborted();
-  if (network.highestBlockIndex() === undefined) {
-    throw new LedgerSyncError(
-      "sync",
-      "NoSafeBlocks",
-      "too few nodes reported their latest block to form a quorum",
-    );
-  }
+  const noQuorum = poller.missingQuorum();
+  if (noQuorum !== undefined) throw new LedgerSyncError("sync", "NoSafeBlocks", noQuorum.reason);
   const sync = new LedgerSync(options);
-  while (sync.isBehind()) {
-    const { appended, targetBlockIndex } = await sync.attempt(options.limit, signal);
-    if (appended === 0) {
-      const text = `cannot sync to block ${targetBlockIndex}: block ${store.blockCount()} cannot follow the newest local block`;
-      throw new LedgerSyncError("sync", "InvalidBlockId", text);
-    }
-  }
+  while (sync.isBehind()) await appendNext(sync, options);
   return Number(store.blockCount() - before);
 }
 
-/** Polls every node for its latest block and records the results. A node that fails keeps its previous value. */
-async function pollNetwork(options: {
-  readonly network: LedgerSyncOptions["network"];
-  readonly peers: readonly PolledBlockSource[];
-  readonly clock: Clock;
-  readonly log: Logger;
-  readonly signal: AbortSignal;
-}): Promise<void> {
-  const { network, peers, clock, log, signal } = options;
-  await Promise.all(
-    peers.map(async (peer) => {
-      try {
-        const { index } = await withTimeLimit(
-          clock,
-          POLL_TIME_LIMIT_MS,
-          signal,
-          "the request timed out",
-          (limited) => abortable(peer.lastBlockInfo(limited), limited),
-        );
-        network.observe({ responderId: peer.name, publicKey: new Uint8Array(0) }, index, true);
-      } catch (error) {
-        if (!signal.aborted) log.warn({ peer: peer.name, reason: reasonOf(error) }, "failed to poll a node");
-      }
-    }),
-  );
+/** Appends at least one block. Throws the same errors as `catchUp`. */
+async function appendNext(sync: LedgerSync, { store, limit, signal }: FollowLedgerOptions): Promise<void> {
+  const { appended, targetBlockIndex } = await sync.attempt(limit, signal);
+  if (appended > 0) return;
+  const text = `cannot sync to block ${targetBlockIndex}: block ${store.blockCount()} cannot follow the newest local block`;
+  throw new LedgerSyncError("sync", "InvalidBlockId", text);
+}
+
+async function waitBriefly(polls: Promise<void>, clock: Clock, signal: AbortSignal): Promise<void> {
+  const finished = new AbortController();
+  await Promise.race([polls, pause(clock, POLL_WAIT_MS, AbortSignal.any([signal, finished.signal]))]);
+  finished.abort();
+}
+
+function stallOf(error: unknown, poller: PeerPoller): SyncStall {
+  const code = error instanceof LedgerSyncError ? error.code : undefined;
+  const reason = reasonOf(error);
+  if (code === "NoSafeBlocks")
+    return poller.missingQuorum() ?? { cause: "noAgreement", reason: `${reason}; ${poller.describe()}` };
+  return { cause: code === "NoTransactionData" ? "archivesUnreadable" : "appendFailed", reason };
+}
+
+function observeFollower(
+  metrics: MetricsRegistry,
+  peers: readonly PolledBlockSource[],
+  poller: PeerPoller,
+  detector: StallDetector,
+): void {
+  metrics.gauge({
+    name: "ledger_sync_stalled",
+    help: "1 if the ledger cannot follow the network because of this cause, otherwise 0",
+    labels: ["cause"],
+    collect(gauge) {
+      for (const cause of STALL_CAUSES) gauge.set({ cause }, Number(detector.stall?.cause === cause));
+    },
+  });
+  metrics.gauge({
+    name: "ledger_sync_peer_up",
+    help: "1 if the peer responded to its last poll, otherwise 0",
+    labels: ["peer"],
+    collect(gauge) {
+      for (const { name } of peers) gauge.set({ peer: name }, Number(poller.isUp(name)));
+    },
+  });
 }

@@ -1,0 +1,126 @@
+import { mkdtempSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { LedgerStore } from "@mobilecoin-ts/ledger-store";
+import { MetricsRegistry } from "@mobilecoin-ts/service";
+import { expect, onTestFinished, test } from "vitest";
+import { networkOfPeers } from "../network/quorum-set-json.ts";
+import type { PolledBlockSource } from "../sources/block-source.ts";
+import { archiveSource, type ContentsSource } from "../sources/contents-source.ts";
+import { FakeClock } from "../testing/fake-clock.ts";
+import { fakeArchive, fakePeer, never } from "../testing/fake-sources.ts";
+import { childOf, sampleChain } from "../testing/sample-chain.ts";
+import { followLedger } from "./follow-ledger.ts";
+import type { SyncStall } from "./sync-stall.ts";
+
+const chain = sampleChain(4);
+const fork = [chain[0]!, childOf(chain[0]!, chain[2]!.contents)];
+const NAMES = ["a:1", "b:1", "c:1"];
+
+const honest = fakePeer("", chain);
+const lagging = fakePeer("", chain.slice(0, 1));
+const lying = fakePeer("", fork);
+const refuse = () => Promise.reject(new Error("connection refused"));
+const down = { name: "", fetchBlocks: refuse, lastBlockInfo: refuse };
+const hung: PolledBlockSource = { name: "", fetchBlocks: never, lastBlockInfo: never };
+
+/** Follows three peers with the default quorum. A test may replace the elements of `peers` and `archives` at any time. */
+function follow(peers: PolledBlockSource[], archives: ContentsSource[] = [fakeArchive("honest", chain)]) {
+  const directory = mkdtempSync(join(tmpdir(), "follow-ledger-"));
+  const store = LedgerStore.open(directory, { create: true });
+  store.appendBlock(chain[0]!);
+  const stop = new AbortController();
+  const [clock, metrics] = [new FakeClock(), new MetricsRegistry()];
+  const stalls: (SyncStall | undefined)[] = [];
+  const following = followLedger({
+    ...{ store, clock, metrics, signal: stop.signal, network: networkOfPeers(NAMES) },
+    peers: NAMES.map((name, i) => ({
+      name,
+      fetchBlocks: (...call) => peers[i]!.fetchBlocks(...call),
+      lastBlockInfo: (signal) => peers[i]!.lastBlockInfo(signal),
+    })),
+    archives: archives.map(({ name }, i) => ({
+      name,
+      fetchBlock: (...call) => archives[i]!.fetchBlock(...call),
+    })),
+    onStall: (stall) => stalls.push(stall),
+  });
+  onTestFinished(async () => {
+    stop.abort();
+    await following;
+    await store.close();
+    rmSync(directory, { recursive: true });
+  });
+  return { store, metrics, stalls, wait: (seconds: number) => clock.sleep(seconds * 1_000) };
+}
+
+test.each(Object.entries({ down, hung, lagging, lying }))(
+  "follows promptly and stays healthy while one of three peers is %s",
+  async (_, faulty) => {
+    const { store, stalls, wait } = follow(
+      [faulty, honest, honest],
+      [fakeArchive("fork", fork), fakeArchive("honest", chain)],
+    );
+    await wait(3);
+    expect(store.latestBlock()).toEqual(chain[3]!.block);
+    await wait(60);
+    expect(stalls).toEqual([]);
+  },
+);
+
+test.each(Object.entries({ down, hung }))(
+  "names the peers if two of three are %s, and recovers",
+  async (_, faulty) => {
+    const peers = [honest, faulty, faulty];
+    const { store, metrics, stalls, wait } = follow(peers);
+    await wait(20);
+    const reason = "too few peers respond to form a quorum (1 of 3); no response from b:1, c:1";
+    expect([store.blockCount(), stalls]).toEqual([1n, [{ cause: "noQuorum", reason }]]);
+    expect((await metrics.text()).match(/^(ledger_sync_stalled.* 1|ledger_sync_peer_up.* 0)$/gm)).toEqual([
+      'ledger_sync_stalled{cause="noQuorum"} 1',
+      'ledger_sync_peer_up{peer="b:1"} 0',
+      'ledger_sync_peer_up{peer="c:1"} 0',
+    ]);
+    peers[1] = honest;
+    await wait(20);
+    expect([store.blockCount(), stalls.slice(1)]).toEqual([4n, [undefined]]);
+  },
+);
+
+test("does not report an outage of a few seconds", async () => {
+  const peers = [honest, down, down];
+  const { stalls, wait } = follow(peers);
+  await wait(3);
+  peers[1] = honest;
+  await wait(20);
+  expect(stalls).toEqual([]);
+});
+
+test.each(Object.entries({ honest, lagging }))(
+  "accepts no block from a lying peer if one peer is down and the other is %s",
+  async (_, other) => {
+    const { store, stalls, wait } = follow([lying, other, down], [fakeArchive("fork", fork)]);
+    await wait(20);
+    expect(store.blockCount()).toBe(1n);
+    expect(stalls).toEqual([
+      {
+        cause: "noAgreement",
+        reason: expect.stringMatching(/a:1 is at block 1, b:1 .* c:1 does not respond/),
+      },
+    ]);
+  },
+);
+
+test("names unreadable archives without their credentials, and recovers", async () => {
+  const fetch = async () => new Response(null, { status: 500 });
+  const archives = [archiveSource("https://ann:secret@archive.test/?token=secret", { fetch, attempts: 1 })];
+  const { store, stalls, wait } = follow([honest, honest, honest], archives);
+  await wait(40);
+  expect(stalls).toEqual([
+    { cause: "archivesUnreadable", reason: expect.stringContaining("https://archive.test/") },
+  ]);
+  expect(JSON.stringify(stalls)).not.toContain("secret");
+  archives[0] = fakeArchive("honest", chain);
+  await wait(40);
+  expect([store.blockCount(), stalls.slice(1)]).toEqual([4n, [undefined]]);
+});
