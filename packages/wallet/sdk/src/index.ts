@@ -37,7 +37,14 @@ export type {
 } from "./network/ledger-access.ts";
 export { type LocalNetworkOptions, localNetwork } from "./network/local-network.ts";
 export { mainnet } from "./network/mainnet.ts";
-export type { FogOfAddresses, Network, NetworkEnclave, NetworkGateway, Token } from "./network/network.ts";
+export type {
+  FogOfAddresses,
+  Network,
+  NetworkEnclave,
+  NetworkGateway,
+  NetworkQuorum,
+  Token,
+} from "./network/network.ts";
 export { formatNetwork, parseNetwork } from "./network/network-file.ts";
 export { OutputLookup } from "./network/output-lookup.ts";
 export type { ScannedBlock } from "./network/scanned-block.ts";

@@ -1,11 +1,13 @@
 import type { PublicAddress } from "@mobilecoin-ts/account";
 import { LedgerStore } from "@mobilecoin-ts/ledger-store";
+import { grpcTransport } from "@mobilecoin-ts/service/client";
 import type { FogResolver, Tx } from "@mobilecoin-ts/transaction";
 import {
   type ConnectOptions,
   connectNetwork,
   type NetworkConnection,
 } from "../network/connect/connect-network.ts";
+import { MAX_RESPONSE_BYTES } from "../network/connect/http-transport.ts";
 import type { NetworkState, ProposeOptions, ProposeOutcome } from "../network/ledger-access.ts";
 import type { Network } from "../network/network.ts";
 import type { ScanThreads } from "../scan/thread-checker.ts";
@@ -19,7 +21,7 @@ export interface ConnectLedgerOptions extends ConnectOptions {
 /**
  * Connects wallets to a local copy of the ledger and to a network's consensus nodes. Wallets find their outputs in the
  * local ledger without querying a server, and submit payments to the nodes. Fog is contacted only to fetch the keys for
- * addresses that use it.
+ * addresses that use it. If a server speaks only gRPC, the connection switches to gRPC for that server.
  *
  * @param ledger A directory that another process keeps synced (`mobilecoin ledger-sync`), or an open ledger that this
  * process syncs (`followLedger` in the ledger-sync package). The caller must close an open ledger.
@@ -39,7 +41,10 @@ export function connectLedger(
   network: Network,
   { scanThreads, ...options }: ConnectLedgerOptions = {},
 ): LedgerConnection {
-  const nodes = connectNetwork(network, options);
+  const nodes = connectNetwork(network, {
+    fallbackTransport: (uri) => grpcTransport(uri, { maxResponseBytes: MAX_RESPONSE_BYTES }),
+    ...options,
+  });
   return typeof ledger === "string"
     ? new LedgerConnection(LedgerStore.open(ledger, { readOnly: true }), nodes, true, scanThreads)
     : new LedgerConnection(ledger, nodes, false, scanThreads);

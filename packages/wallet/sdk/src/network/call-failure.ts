@@ -56,7 +56,8 @@ export function missingBlock(code: "FogUnavailable" | "NodeUnavailable", index: 
   });
 }
 
-function neverConnected(error: unknown): boolean {
+/** Returns whether an error shows that no connection was established. */
+export function neverConnected(error: unknown): boolean {
   for (let reason = error, depth = 0; reason instanceof Error && depth < 10; reason = reason.cause, depth++) {
     if ("code" in reason && NEVER_CONNECTED.has(reason.code)) return true;
   }

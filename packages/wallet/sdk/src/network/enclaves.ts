@@ -1,20 +1,32 @@
-import type { MrEnclaveIdentity } from "@mobilecoin-ts/attestation";
+import type { MrEnclaveIdentity, TrustedIdentity } from "@mobilecoin-ts/attestation";
 import { hexToBytes } from "@mobilecoin-ts/crypto";
+import type { Network } from "./network.ts";
 
-/**
- * Returns the trusted identity for a published enclave. The identity lists the Intel security advisories that the
- * enclave mitigates in software.
- */
+/** The Intel security advisories that the published enclaves mitigate in software. */
+const ADVISORIES = {
+  configAdvisories: [],
+  // mobilecoinfoundation/mobilecoin 7.0.0, consensus/enclave/measurement/src/lib.rs, and its Fog counterparts;
+  // signalapp/Signal-Android, MobileCoinMainNetConfig.java, MobileCoinTestNetConfig.java
+  hardeningAdvisories: ["INTEL-SA-00334", "INTEL-SA-00615", "INTEL-SA-00657"],
+} as const;
+
+/** Returns the trusted identity for a published enclave. */
 export function published(mrEnclave: string): readonly [MrEnclaveIdentity] {
-  const identity: MrEnclaveIdentity = {
-    kind: "mrEnclave",
-    mrEnclave: hexToBytes(mrEnclave),
-    configAdvisories: [],
-    // mobilecoinfoundation/mobilecoin 7.0.0, consensus/enclave/measurement/src/lib.rs, and its Fog counterparts;
-    // signalapp/Signal-Android, MobileCoinMainNetConfig.java, MobileCoinTestNetConfig.java
-    hardeningAdvisories: ["INTEL-SA-00334", "INTEL-SA-00615", "INTEL-SA-00657"],
+  return [{ kind: "mrEnclave", mrEnclave: hexToBytes(mrEnclave), ...ADVISORIES }];
+}
+
+/** Returns identities that match the enclaves of release 7.0.0, and later ones, if they have this signer. */
+export function signedBy(mrSigner: string): Network["trust"] {
+  const identity = (productId: number, minimumSvn: number): readonly TrustedIdentity[] => [
+    { kind: "mrSigner", mrSigner: hexToBytes(mrSigner), productId, minimumSvn, ...ADVISORIES },
+  ];
+  // mobilecoinfoundation/mobilecoin 7.0.0, consensus/enclave/measurement/build.rs, and its Fog counterparts
+  return {
+    consensus: identity(1, 10),
+    fogLedger: identity(2, 9),
+    fogView: identity(3, 9),
+    fogIngest: identity(4, 9),
   };
-  return [identity];
 }
 
 /**

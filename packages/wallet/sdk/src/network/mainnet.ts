@@ -1,5 +1,5 @@
 import { base64 } from "@scure/base";
-import { FOG_ENCLAVES, published } from "./enclaves.ts";
+import { FOG_ENCLAVES, published, signedBy } from "./enclaves.ts";
 import type { Network } from "./network.ts";
 
 /**
@@ -50,5 +50,35 @@ export const mainnet: Network = {
     // signalapp/Signal-Android, MobileCoinMainNetConfig.java; signalapp/Signal-iOS, MobileCoinAPI+Configuration.swift (20 July 2025)
     consensus: published("b7b40b173c6e42db3d4ab54b8080440238726581ab2f4235e27c1475cf494592"),
     ...FOG_ENCLAVES,
+  },
+  // mobilecoinfoundation/mobilecoin 7.0.0, tools/release/.shared_functions
+  signerTrust: signedBy("2c1a561c4ab64cbc04bfa445cdf7bed9b2ad6f6b04d38d3137f3622b29fdb30e"),
+  // mobilecoinfoundation/mobilecoin 7.0.0, .github/workflows/refresh-ledger-bootstrap.yaml (July 2025)
+  archives: [
+    "https://ledger.mobilecoinww.com/node1.prod.mobilecoinww.com/",
+    "https://ledger.mobilecoinww.com/node2.prod.mobilecoinww.com/",
+    "https://ledger.mobilecoinww.com/node3.prod.mobilecoinww.com/",
+    "https://s3-eu-central-1.amazonaws.com/production-namda-payments-ledger/node1.consensus.mob.production.namda.net/",
+    "https://s3-eu-central-1.amazonaws.com/production-namda-payments-ledger/node2.consensus.mob.production.namda.net/",
+    "https://bd-mobilecoin-ledger.s3.amazonaws.com/blockdaemon.mobilecoin.bdnodes.net/",
+    "https://bd-mobilecoin-ledger.s3.amazonaws.com/binance.mobilecoin.bdnodes.net/",
+    "https://bd-mobilecoin-ledger.s3.amazonaws.com/ideasbeyondborders.mobilecoin.bdnodes.net/",
+    "https://bd-mobilecoin-ledger.s3.amazonaws.com/ignite.mobilecoin.bdnodes.net/",
+    "https://s3-eu-west-1.amazonaws.com/dh-mobilecoin-eu/ams1-mc-node1.dreamhost.com/",
+  ],
+  quorum: {
+    threshold: 7,
+    nodes: [
+      "mc://node1.prod.mobilecoinww.com:443/",
+      "mc://node2.prod.mobilecoinww.com:443/",
+      "mc://node3.prod.mobilecoinww.com:443/",
+      "mc://node1.consensus.mob.production.namda.net:443/",
+      "mc://node2.consensus.mob.production.namda.net:443/",
+      "mc://blockdaemon.mobilecoin.bdnodes.net:443/",
+      "mc://binance.mobilecoin.bdnodes.net:443/",
+      "mc://ideasbeyondborders.mobilecoin.bdnodes.net:443/",
+      "mc://ignite.mobilecoin.bdnodes.net:443/",
+      "mc://ams1-mc-node1.dreamhost.com:3223/",
+    ],
   },
 };

@@ -22,7 +22,7 @@ import { reasonOf } from "@mobilecoin-ts/runtime";
 import { readServiceUri, type ServiceKind } from "@mobilecoin-ts/wire";
 import { base64 } from "@scure/base";
 import { SdkError } from "../error.ts";
-import type { FogOfAddresses, Network, NetworkGateway, Token } from "./network.ts";
+import type { FogOfAddresses, Network, NetworkGateway, NetworkQuorum, Token } from "./network.ts";
 
 /** The maximum number of characters in a network file. The main network's file has fewer than 10,000. */
 export const MAX_FILE_LENGTH = 1_000_000;
@@ -130,9 +130,31 @@ const tokens = checked(shortList(token), (all) => {
 
 const identities = shortList(trustedIdentityShape);
 
+const trust = struct<Network["trust"]>({
+  consensus: ["consensus", identities],
+  fogIngest: ["fog-ingest", identities],
+  fogView: ["fog-view", identities],
+  fogLedger: ["fog-ledger", identities],
+});
+
+const archiveUrl = checked(line, (value) => {
+  if (!URL.canParse(value)) throw refuseValue("is not an absolute URL");
+});
+
+const quorum = checked(
+  struct<NetworkQuorum>({
+    threshold: ["threshold", u32],
+    nodes: ["nodes", shortList(uri("consensusClient"))],
+  }),
+  ({ threshold, nodes: { length } }) => {
+    if (threshold * 2 <= length || threshold > length)
+      throw refuseValue(`has a threshold of ${threshold}, which is not a majority of its ${length} nodes`);
+  },
+);
+
 /** A variant of `Network` in which every field is present. Optional fields may hold undefined. */
 type NetworkParts = {
-  readonly [Part in keyof Network]-?: Part extends "fog" | "developmentRoot" | "gateway"
+  readonly [Part in keyof Network]-?: undefined extends Network[Part]
     ? Network[Part] | undefined
     : Network[Part];
 };
@@ -177,15 +199,10 @@ const partsShape = (baseUrl: string | undefined) =>
       ),
     ],
     tokens: ["tokens", tokens],
-    trust: [
-      "trust",
-      struct<Network["trust"]>({
-        consensus: ["consensus", identities],
-        fogIngest: ["fog-ingest", identities],
-        fogView: ["fog-view", identities],
-        fogLedger: ["fog-ledger", identities],
-      }),
-    ],
+    trust: ["trust", trust],
+    signerTrust: ["signer_trust", optional(trust)],
+    archives: ["archives", optional(shortList(archiveUrl))],
+    quorum: ["quorum", optional(quorum)],
     developmentRoot: ["development_root", optional(certificate)],
     gateway: [
       "gateway",
@@ -202,12 +219,15 @@ const partsShape = (baseUrl: string | undefined) =>
 const networkShapeAt = (baseUrl: string | undefined): Shape<Network> =>
   mapped(
     partsShape(baseUrl),
-    ({ fog, developmentRoot, gateway, ...parts }) => {
+    ({ fog, signerTrust, archives, quorum, developmentRoot, gateway, ...parts }) => {
       if (developmentRoot !== undefined)
         requireLocal({ der: developmentRoot, kind: "development" }, parts.chainId);
       return {
         ...parts,
         ...(fog === undefined ? {} : { fog }),
+        ...(signerTrust === undefined ? {} : { signerTrust }),
+        ...(archives === undefined ? {} : { archives }),
+        ...(quorum === undefined ? {} : { quorum }),
         ...(developmentRoot === undefined ? {} : { developmentRoot }),
         ...(gateway === undefined ? {} : { gateway }),
       };
@@ -215,6 +235,9 @@ const networkShapeAt = (baseUrl: string | undefined): Shape<Network> =>
     (network) => ({
       ...network,
       fog: network.fog,
+      signerTrust: network.signerTrust,
+      archives: network.archives,
+      quorum: network.quorum,
       developmentRoot: network.developmentRoot,
       gateway: network.gateway,
     }),

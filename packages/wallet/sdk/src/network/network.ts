@@ -37,6 +37,14 @@ export interface NetworkGateway {
 /** The enclaves that a wallet relies on, either by connecting to them or by encrypting Fog hints with their keys. */
 export type NetworkEnclave = "consensus" | "fogIngest" | "fogView" | "fogLedger";
 
+/** The nodes that vouch for new blocks, for a process that syncs its own copy of the ledger. */
+export interface NetworkQuorum {
+  /** The number of nodes that must agree on a block. It must be more than half of them. */
+  readonly threshold: number;
+  /** The client URIs of the nodes. */
+  readonly nodes: readonly string[];
+}
+
 /** The description of a network: the URIs of its services, its tokens, and the enclaves that a wallet trusts. */
 export interface Network {
   readonly name: string;
@@ -64,6 +72,15 @@ export interface Network {
    * no enclave is trusted.
    */
   readonly trust: { readonly [Enclave in NetworkEnclave]: readonly TrustedIdentity[] };
+  /**
+   * Identities that also match later releases: an enclave signer, a product id and a minimum security version. The
+   * wallet service and mobilecoind trust them in addition to `trust`. Wallets ignore them.
+   */
+  readonly signerTrust?: Network["trust"];
+  /** The URLs of the block archives. Their contents are verified, so they do not need to be trusted. */
+  readonly archives?: readonly string[];
+  /** The quorum that a synced ledger follows. If it is absent, the default quorum of the `consensus` nodes applies. */
+  readonly quorum?: NetworkQuorum;
   /** The DER root certificate for simulated attestation evidence. Only local networks have one. */
   readonly developmentRoot?: Uint8Array;
   /** The gateway through which the default transport sends all calls. If it is absent, calls go directly to the services. */

@@ -20,3 +20,17 @@ test("rejects a development root in a public network", () => {
   const local = { ...testnet, chainId: "local", developmentRoot: der };
   expect(parseNetwork(formatNetwork(local))).toEqual(local);
 });
+
+test.each([mainnet, testnet])(
+  "$name lists an archive for each node of its quorum",
+  ({ archives, quorum }) => {
+    const hosts = quorum?.nodes.map((node) => new URL(node).hostname);
+    expect(archives?.map((url) => url.split("/").at(-2))).toEqual(hosts);
+    expect(new Set(hosts).size).toBeGreaterThanOrEqual(5);
+  },
+);
+
+test.each([0, 5, 11])("rejects a quorum of %i of 10 nodes", (threshold) => {
+  const quorum = { threshold, nodes: mainnet.quorum?.nodes ?? [] };
+  expect(() => parseNetwork(formatNetwork({ ...mainnet, quorum }))).toThrow("not a majority of its 10 nodes");
+});

@@ -1,5 +1,5 @@
 import { base64 } from "@scure/base";
-import { FOG_ENCLAVES, published } from "./enclaves.ts";
+import { FOG_ENCLAVES, published, signedBy } from "./enclaves.ts";
 import type { Network } from "./network.ts";
 
 /**
@@ -48,5 +48,25 @@ export const testnet: Network = {
     // mobilecoinfoundation/mobilecoin 7.0.0, tools/release/README.md; signalapp/Signal-Android, MobileCoinTestNetConfig.java (July 2025)
     consensus: published("b31e1d01939df31d51855317eed5ab7be4e7c77bf13d51230e38c3f5cb9af332"),
     ...FOG_ENCLAVES,
+  },
+  // mobilecoinfoundation/mobilecoin 7.0.0, tools/release/.shared_functions
+  signerTrust: signedBy("bf7fa957a6a94acb588851bc8767e0ca57706c79f4fc2aa6bcb993012c3c386c"),
+  // mobilecoinfoundation/mobilecoin 7.0.0, .github/workflows/refresh-ledger-bootstrap.yaml (July 2025)
+  archives: [
+    "https://s3-us-west-1.amazonaws.com/mobilecoin.chain/node1.test.mobilecoin.com/",
+    "https://s3-us-west-1.amazonaws.com/mobilecoin.chain/node2.test.mobilecoin.com/",
+    "https://s3-us-west-1.amazonaws.com/mobilecoin.chain/node3.test.mobilecoin.com/",
+    "https://s3-eu-central-1.amazonaws.com/staging-namda-payments-ledger/node1.consensus.mob.staging.namda.net/",
+    "https://s3-eu-central-1.amazonaws.com/staging-namda-payments-ledger/node2.consensus.mob.staging.namda.net/",
+  ],
+  quorum: {
+    threshold: 3,
+    nodes: [
+      "mc://node1.test.mobilecoin.com:443/",
+      "mc://node2.test.mobilecoin.com:443/",
+      "mc://node3.test.mobilecoin.com:443/",
+      "mc://node1.consensus.mob.staging.namda.net:443/",
+      "mc://node2.consensus.mob.staging.namda.net:443/",
+    ],
   },
 };

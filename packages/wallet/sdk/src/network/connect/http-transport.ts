@@ -3,13 +3,24 @@ import { Code, ConnectError, createContextValues, type Transport } from "@connec
 import { runUnaryCall } from "@connectrpc/connect/protocol";
 import { reasonOf } from "@mobilecoin-ts/runtime";
 import { basicAuthorization, relayPath, type ServiceUri } from "@mobilecoin-ts/wire";
+import { neverConnected } from "../call-failure.ts";
 import { Closing } from "./closing.ts";
 import { HttpRequests } from "./http-requests.ts";
 import { readBody, refusalOf } from "./http-response.ts";
 
 const PROTOBUF = "application/x-protobuf";
-const TIMEOUT_MS = 30_000;
-const MAX_RESPONSE_BYTES = 32 * 1024 * 1024;
+export const TIMEOUT_MS = 30_000;
+export const MAX_RESPONSE_BYTES = 32 * 1024 * 1024;
+
+const GRPC_HINT =
+  "if the server speaks only gRPC, set the `fallbackTransport` option to `grpcTransport` in Node.js, or use a gateway elsewhere";
+
+/** Returns whether a call failed in a way that suggests that the server speaks only gRPC. */
+export function mayNeedGrpc(error: unknown): boolean {
+  return (
+    error instanceof ConnectError && error.code === Code.Unavailable && error.rawMessage.endsWith(GRPC_HINT)
+  );
+}
 
 export interface HttpTransportOptions {
   /** The function that sends requests. Defaults to the global `fetch`. */
@@ -48,14 +59,25 @@ export function httpTransport(uri: ServiceUri, options: HttpTransportOptions = {
     () => new ConnectError(`the connection to ${uri} was closed`, Code.Unavailable),
   );
 
+  let speaksHttp = gatewayUrl !== undefined;
+
   const post = async (url: string, headers: Headers, body: Uint8Array<ArrayBuffer>, signal: AbortSignal) => {
     try {
       const response = await requests.post(url, { headers, body, signal });
+      // A gRPC error has status 200 and no body, which would decode as a valid message.
+      if (response.headers.get("content-type")?.startsWith("application/grpc") || response.status === 415) {
+        await response.body?.cancel();
+        throw new Error("the server expects a gRPC request");
+      }
+      speaksHttp = true;
       if (response.status !== 200) throw await refusalOf(response);
       return { header: response.headers, body: await readBody(response, maxResponseBytes) };
     } catch (error) {
       if (error instanceof ConnectError || signal.aborted) throw error;
-      throw new ConnectError(describe(error), Code.Unavailable, undefined, undefined, error);
+      // A gRPC server sends an HTTP/2 frame in response to HTTP/1.1. With TLS, it just closes the connection, so a
+      // client cannot tell it from a failing server.
+      const hint = speaksHttp || neverConnected(error) ? "" : `; ${GRPC_HINT}`;
+      throw new ConnectError(describe(error) + hint, Code.Unavailable, undefined, undefined, error);
     }
   };
 
@@ -127,5 +149,5 @@ function headersOf(uri: ServiceUri, initialHeaders: HeadersInit | undefined): He
 /** Returns the reason for a failed request, which Node.js reports in the error's `cause`. */
 function describe(error: unknown): string {
   const cause = error instanceof Error ? error.cause : undefined;
-  return cause instanceof Error && cause.message !== "" ? cause.message : reasonOf(error);
+  return cause instanceof Error && cause.message !== "" ? cause.message.trim() : reasonOf(error);
 }

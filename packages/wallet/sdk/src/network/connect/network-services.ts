@@ -19,6 +19,7 @@ import { ServerHealth } from "./server-health.ts";
 import { Service } from "./service.ts";
 import { closedError, type ServiceName } from "./service-error.ts";
 import { type ServiceTransport, watchedTransport } from "./service-transport.ts";
+import { switchingTransport } from "./switching-transport.ts";
 
 export interface ServicesOptions {
   /**
@@ -31,6 +32,12 @@ export interface ServicesOptions {
    * disposed of when the connection closes. Node.js applications can use `grpcTransport` from the service package.
    */
   readonly transport?: (uri: ServiceUri) => ServiceTransport;
+  /**
+   * Creates the transport for a server that speaks only gRPC, such as a reference node without a gateway. In Node.js,
+   * pass `grpcTransport` from the service package, which is the default for `connectLedger`. This option has no effect
+   * if `transport` is set or the network has a gateway.
+   */
+  readonly fallbackTransport?: (uri: ServiceUri) => ServiceTransport;
   /** Called when a server is marked unhealthy, and when it recovers. */
   readonly onEndpoint?: (event: { readonly uri: string; readonly healthy: boolean }) => void;
   /** Called after each attestation check, with the enclave's verified identity or the reason why it was rejected. */
@@ -148,10 +155,15 @@ export class NetworkServices {
   }
 
   #transportTo(uri: ServiceUri): ServiceTransport {
-    const transport =
-      this.#options.transport?.(uri) ?? httpTransport(uri, { gatewayUrl: this.#network.gateway?.url });
+    const transport = this.#options.transport?.(uri) ?? this.#defaultTransport(uri);
     this.#transports.add(transport);
     return transport;
+  }
+
+  #defaultTransport(uri: ServiceUri): ServiceTransport {
+    const { fallbackTransport } = this.#options;
+    const http = httpTransport(uri, { gatewayUrl: this.#network.gateway?.url });
+    return fallbackTransport === undefined ? http : switchingTransport(http, () => fallbackTransport(uri));
   }
 
   #end(transport: ServiceTransport): void {

@@ -3,6 +3,7 @@ import { AttestationError } from "@mobilecoin-ts/attestation";
 import { retryAfterOf } from "@mobilecoin-ts/runtime";
 import { SdkError, type SdkErrorCode } from "../../error.ts";
 import { isBlocked } from "./http-response.ts";
+import { mayNeedGrpc } from "./http-transport.ts";
 
 /** The names of the network services that a wallet calls. */
 export type ServiceName = "consensus" | "fogView" | "fogLedger";
@@ -91,6 +92,8 @@ export function serviceError(error: unknown, { service, uri }: Server): unknown 
   if (!(error instanceof ConnectError)) return error;
   const { code, rawMessage: reason } = error;
   if (isBlocked(error)) return failure("ServiceUnavailable", `denied access with ${reason}`, false);
+  if (mayNeedGrpc(error))
+    return failure("ServiceUnavailable", `is not responding over HTTP: ${reason}`, true);
   switch (code) {
     case Code.Unauthenticated:
       return failure("Unauthenticated", `rejected the credentials: ${reason}; sign in again`, false);
