@@ -6,6 +6,24 @@ export const archiveAlerts: AlertGroup = {
   title: "Distribution and watcher",
   alerts: [
     {
+      name: "LedgerSyncIsStalled",
+      when: "ledger_sync_stalled == 1",
+      lasting: "2m",
+      severity: "critical",
+      summary: "{{ $labels.instance }} cannot follow the ledger, so it misses new blocks",
+      todo: "The `cause` label gives the cause, and the log message `the ledger cannot follow the network` names the peers or archives. See [A ledger copy is stalled](archives.md#a-ledger-copy-is-stalled). Syncing resumes automatically once the cause is removed.",
+      example: { 'ledger_sync_stalled{instance="s",cause="noQuorum"}': "1x30" },
+    },
+    {
+      name: "LedgerSyncPeerIsDown",
+      when: "ledger_sync_peer_up == 0",
+      lasting: "15m",
+      severity: "warning",
+      summary: "{{ $labels.instance }} is getting no response from one of the nodes that it follows",
+      todo: "The `peer` label names the node. Syncing continues while the other nodes form a [quorum](archives.md#the-quorum), but it now tolerates one failure fewer. Check the route to the node, and notify its operator. If the node was retired, replace it with another validator.",
+      example: { 'ledger_sync_peer_up{instance="s",peer="node1:443"}': "0x30" },
+    },
+    {
       name: "ArchiveIsBehind",
       when: 'ledger_db_gauge{op="num_blocks"} - on (network, instance) ledger_distribution_gauge{op="published_blocks"} > 5',
       lasting: "5m",
@@ -64,7 +82,7 @@ export const walletAlerts: AlertGroup = {
       severity: "critical",
       summary:
         "The wallet service {{ $labels.instance }} is {{ $value }} blocks behind, so deposits are detected late",
-      todo: "Check the service's log for nodes or archives that are not responding. A service that starts with an empty data directory must first sync the whole ledger.",
+      todo: "Request the service's `/health`, which names the nodes or archives that keep it from syncing. A service that starts with an empty data directory must first sync the whole ledger.",
       example: {
         'wallet_service_network_blocks{instance="s"}': "100+1x30",
         'wallet_service_local_blocks{instance="s"}': "80x30",
@@ -126,7 +144,7 @@ export const walletAlerts: AlertGroup = {
       lasting: "5m",
       severity: "warning",
       summary: "The wallet service {{ $labels.instance }} is getting no response from nodes or archives",
-      todo: "Check that they are reachable from the service's machine, and add more of them with `--peer` and `--tx-source-url`.",
+      todo: "Check that they are reachable from the service's machine; `mobilecoin doctor` with the service's URL names those that are not. Do not add peers as a quick fix: the [quorum](archives.md#the-quorum) grows with the number of peers, and each peer gets a vote on which blocks are valid. Adding archives with `--tx-source-url` is always safe.",
       example: { 'wallet_service_network_failures_total{instance="s"}': "0+5x40" },
     },
     {

@@ -7,7 +7,10 @@ import {
   type PolledBlockSource,
   parseQuorumSet,
 } from "@mobilecoin-ts/ledger-sync";
+import type { Network } from "@mobilecoin-ts/sdk";
 import { grpcTransport } from "@mobilecoin-ts/service";
+import type { ServiceUri } from "@mobilecoin-ts/wire";
+import { CliError } from "../core/cli-error.ts";
 import { archiveUrl } from "./archive-url.ts";
 import { readNodeUri } from "./node-connection.ts";
 
@@ -16,7 +19,9 @@ export interface BlockSourcesOptions {
   readonly peers: readonly string[];
   /** The archive directories and URLs. */
   readonly archives: readonly string[];
-  /** The quorum set as JSON. By default, all nodes must agree. */
+  /** The number of nodes that must agree on a block. Defaults to `defaultQuorumSize`. */
+  readonly threshold?: number | undefined;
+  /** The quorum set as JSON. It takes precedence over `threshold`. */
   readonly quorumSet?: string | undefined;
 }
 
@@ -27,11 +32,38 @@ export interface BlockSources extends Disposable {
   readonly archives: readonly ContentsSource[];
 }
 
-/** Opens connections to the nodes and archives. @throws CliError if a URI is invalid */
-export function openBlockSources({ peers, archives, quorumSet }: BlockSourcesOptions): BlockSources {
+/** The description of the default quorum, for the help of `--quorum-set`. */
+export const DEFAULT_QUORUM_HELP =
+  "default: the network's published quorum, or else 2 of 3 peers, or more than two thirds of any other number";
+
+/** Returns the nodes that a ledger follows in a network, and how many of them must agree. */
+export function peersOf({ quorum, consensus }: Network): Pick<BlockSourcesOptions, "peers" | "threshold"> {
+  return { peers: quorum?.nodes ?? consensus, threshold: quorum?.threshold };
+}
+
+/** Returns the specified archives or, if there are none, the network's. @throws CliError if it has none either */
+export function archivesOf(network: Network | undefined, specified: readonly string[]): readonly string[] {
+  const archives = specified.length > 0 ? specified : (network?.archives ?? []);
+  if (archives.length > 0) return archives;
+  throw new CliError(
+    "--tx-source-url is required, unless --network specifies a network that lists archives",
+    {
+      exitCode: 2,
+    },
+  );
+}
+
+/** Opens connections to the nodes and archives. @throws CliError if a URI is invalid or a node is listed twice */
+export function openBlockSources({
+  peers,
+  archives,
+  threshold,
+  quorumSet,
+}: BlockSourcesOptions): BlockSources {
   const uris = peers.map(readNodeUri);
+  requireDistinctServers(uris);
   const names = uris.map(({ responderId }) => responderId);
-  const network = networkOfPeers(names, quorumSet === undefined ? undefined : parseQuorumSet(quorumSet));
+  const network = networkOfPeers(names, quorumSet === undefined ? threshold : parseQuorumSet(quorumSet));
   const transports = uris.map((uri) => grpcTransport(uri));
   return {
     network,
@@ -42,4 +74,27 @@ export function openBlockSources({ peers, archives, quorumSet }: BlockSourcesOpt
       for (const transport of transports) transport.close();
     },
   };
+}
+
+function requireDistinctServers(uris: readonly ServiceUri[]): void {
+  const seen = new Map<string, ServiceUri>();
+  for (const uri of uris) {
+    const earlier = seen.get(serverOf(uri));
+    if (earlier !== undefined) {
+      throw new CliError(`${earlier} and ${uri} are the same node, which would count twice in the quorum`, {
+        advice: "list each node only once",
+        exitCode: 2,
+      });
+    }
+    seen.set(serverOf(uri), uri);
+  }
+}
+
+/**
+ * Returns a name that is equal for different spellings of one server's address. Names are not resolved, because
+ * different nodes may share the IP address of a load balancer.
+ */
+function serverOf({ useTls, tlsHostnameOverride, host, port }: ServiceUri): string {
+  const name = ((useTls ? tlsHostnameOverride : undefined) ?? host).toLowerCase().replace(/\.$/, "");
+  return `${["127.0.0.1", "[::1]"].includes(name) ? "localhost" : name}:${port}`;
 }

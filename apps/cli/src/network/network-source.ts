@@ -1,6 +1,6 @@
 import { join } from "node:path";
 import { LedgerStore } from "@mobilecoin-ts/ledger-store";
-import { followLedger, observeLedger } from "@mobilecoin-ts/ledger-sync";
+import { followLedger, observeLedger, type SyncStall } from "@mobilecoin-ts/ledger-sync";
 import {
   connectNetwork,
   type FogAccess,
@@ -11,11 +11,11 @@ import {
   testnet,
 } from "@mobilecoin-ts/sdk";
 import { connectLedger, nodeThreads } from "@mobilecoin-ts/sdk/files";
-import type { Closeable, Logger, MetricsRegistry } from "@mobilecoin-ts/service";
+import { type Closeable, grpcTransport, type Logger, type MetricsRegistry } from "@mobilecoin-ts/service";
 import { CliError } from "../core/cli-error.ts";
 import { readNetworkFile } from "../files/network-files.ts";
 import { userPath } from "../options/user-path.ts";
-import { openBlockSources } from "./block-sources.ts";
+import { openBlockSources, peersOf } from "./block-sources.ts";
 
 export interface NetworkSourceOptions {
   /**
@@ -26,6 +26,8 @@ export interface NetworkSourceOptions {
   readonly ledgerDb?: string;
   readonly txSourceUrl: readonly string[];
   readonly quorumSet?: string;
+  /** Whether to use Fog even though the network lists archives. */
+  readonly useFog?: boolean;
   readonly pollInterval: number;
   /** The number of threads that scan outputs. Defaults to the number of cores. */
   readonly numWorkers?: number;
@@ -36,6 +38,10 @@ export interface NetworkSource extends Closeable {
   readonly access: LedgerAccess | FogAccess;
   /** The ledger, if this process syncs it. */
   readonly ledger?: LedgerStore;
+  /** The archives from which this process syncs the ledger. */
+  readonly archives?: readonly string[];
+  /** Returns the reason why this process cannot sync the ledger, or undefined if it can. */
+  readonly syncStall?: () => SyncStall | undefined;
 }
 
 /**
@@ -50,7 +56,8 @@ export async function networkNamed(name: string): Promise<Network> {
 
 /**
  * Opens the first available block source. In order of preference, these are a ledger that the service syncs from
- * archives, a ledger that another process syncs, and Fog. Fog finds only payments to Fog accounts.
+ * the specified archives, a ledger that another process syncs, a ledger that the service syncs from the network's
+ * archives, and Fog. Fog finds only payments to Fog accounts.
  *
  * @throws CliError if none of these is configured
  */
@@ -60,12 +67,10 @@ export function openNetworkSource(
   logger: Logger,
   metrics: MetricsRegistry,
 ): NetworkSource {
-  const { ledgerDb, txSourceUrl } = options;
-  if (txSourceUrl.length > 0) {
-    const source = followedLedger(network, options, logger);
-    observeLedger(metrics, source.ledger);
-    return source;
-  }
+  const { ledgerDb, txSourceUrl, useFog = false } = options;
+  const hasOwnChoice = txSourceUrl.length > 0 || ledgerDb !== undefined || useFog;
+  const archives = hasOwnChoice ? txSourceUrl : (network.archives ?? []);
+  if (archives.length > 0) return followedLedger(network, archives, options, logger, metrics);
   if (ledgerDb === undefined && network.fogView.length === 0) {
     throw new CliError("the wallet service has no ledger to read", {
       advice:
@@ -73,7 +78,9 @@ export function openNetworkSource(
     });
   }
   const connection =
-    ledgerDb === undefined ? connectNetwork(network) : connectLedger(ledgerDb, network, threadsOf(options));
+    ledgerDb === undefined
+      ? connectNetwork(network, { fallbackTransport: grpcTransport })
+      : connectLedger(ledgerDb, network, threadsOf(options));
   return { access: connection, close: () => connection.close() };
 }
 
@@ -88,23 +95,32 @@ function threadsOf({ numWorkers }: NetworkSourceOptions) {
   return numWorkers === undefined ? {} : { scanThreads: nodeThreads(numWorkers) };
 }
 
-function followedLedger(network: Network, options: NetworkSourceOptions, log: Logger) {
-  const { txSourceUrl, pollInterval } = options;
-  const sources = openBlockSources({
-    peers: network.consensus,
-    archives: txSourceUrl,
-    quorumSet: options.quorumSet,
-  });
+function followedLedger(
+  network: Network,
+  archives: readonly string[],
+  options: NetworkSourceOptions,
+  log: Logger,
+  metrics: MetricsRegistry,
+): NetworkSource {
+  const sources = openBlockSources({ ...peersOf(network), archives, quorumSet: options.quorumSet });
   const store = LedgerStore.open(ledgerDirectoryOf(options), { create: true });
+  observeLedger(metrics, store);
   const stop = new AbortController();
+  let stall: SyncStall | undefined;
   const following = followLedger({
-    ...{ store, log, signal: stop.signal, acceptOrigin: true, pollIntervalMs: pollInterval * 1_000 },
+    ...{ store, log, metrics, signal: stop.signal, acceptOrigin: true },
     ...{ network: sources.network, peers: sources.peers, archives: sources.archives },
+    pollIntervalMs: options.pollInterval * 1_000,
+    onStall(current) {
+      stall = current;
+    },
   });
   const connection = connectLedger(store, network, threadsOf(options));
   return {
     access: connection,
     ledger: store,
+    archives,
+    syncStall: () => stall,
     async close() {
       stop.abort();
       await following;

@@ -1,4 +1,4 @@
-import type { Network } from "@mobilecoin-ts/sdk";
+import type { Network, NetworkEnclave } from "@mobilecoin-ts/sdk";
 import { Option } from "commander";
 import { readSignerIdentity } from "../files/trust-files.ts";
 import { networkNamed } from "./network-source.ts";
@@ -8,6 +8,8 @@ export interface TrustedNetworkOptions {
   readonly network?: string;
   readonly peer?: readonly string[];
   readonly fogIngestEnclaveCss?: string;
+  /** Whether to ignore the network's `signerTrust`, so that only the enclaves in its `trust` are accepted. */
+  readonly pinEnclaves?: boolean;
 }
 
 /**
@@ -22,6 +24,14 @@ export function networkOption(): Option {
   ).env("MC_TRUSTED_NETWORK");
 }
 
+/** Returns the `--pin-enclaves` option, which disables trust in the network's enclave signer. */
+export function pinEnclavesOption(): Option {
+  return new Option(
+    "--pin-enclaves",
+    "trust only the network's listed enclaves, and not later versions from their signer; payments then stop at an enclave upgrade",
+  ).env("MC_PIN_ENCLAVES");
+}
+
 /**
  * Returns the trusted network, with any overrides from the options applied.
  *
@@ -33,16 +43,26 @@ export async function trustedNetwork(options: TrustedNetworkOptions): Promise<Ne
 }
 
 /**
- * Returns a copy of a network with the chain id, nodes and Fog ingest enclave overridden by the options.
+ * Returns a copy of a network with the chain id, nodes and Fog ingest enclave overridden by the options. Like the
+ * reference's servers, it trusts the network's enclave signer, unless `pinEnclaves` is set.
  *
  * @throws CliError if a SIGSTRUCT is invalid.
  */
 export function withOverrides(known: Network, options: TrustedNetworkOptions): Network {
-  const { chainId, peer = [], fogIngestEnclaveCss: css } = options;
+  const { chainId, peer = [], fogIngestEnclaveCss: css, pinEnclaves = false } = options;
+  const { quorum: _, ...withoutQuorum } = known;
+  const trusted = (enclave: NetworkEnclave) => [
+    ...known.trust[enclave],
+    ...(pinEnclaves ? [] : (known.signerTrust?.[enclave] ?? [])),
+  ];
   return {
-    ...known,
+    ...(peer.length === 0 ? known : { ...withoutQuorum, consensus: peer }),
     chainId,
-    ...(peer.length === 0 ? {} : { consensus: peer }),
-    ...(css === undefined ? {} : { trust: { ...known.trust, fogIngest: [readSignerIdentity(css)] } }),
+    trust: {
+      consensus: trusted("consensus"),
+      fogIngest: css === undefined ? trusted("fogIngest") : [readSignerIdentity(css)],
+      fogView: trusted("fogView"),
+      fogLedger: trusted("fogLedger"),
+    },
   };
 }

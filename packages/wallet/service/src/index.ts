@@ -29,6 +29,7 @@ export {
   type WalletService,
   type WalletServiceOptions,
 } from "./run/start-wallet-service.ts";
+export type { HealthProblem } from "./run/status-routes.ts";
 export { readFullService } from "./takeover/full-service/read-full-service.ts";
 export { takeOver } from "./takeover/migrate.ts";
 export { readMobilecoind } from "./takeover/mobilecoind/read-mobilecoind.ts";

@@ -1,25 +1,39 @@
 import { bytesToHex } from "@mobilecoin-ts/crypto";
+import type { Block } from "@mobilecoin-ts/ledger";
 import { LedgerStore } from "@mobilecoin-ts/ledger-store";
-import { catchUp, followLedger } from "@mobilecoin-ts/ledger-sync";
-import { createLogger } from "@mobilecoin-ts/service";
+import { catchUp, type FollowLedgerOptions, followLedger, observeLedger } from "@mobilecoin-ts/ledger-sync";
+import { createLogger, type Logger } from "@mobilecoin-ts/service";
+import type { ServiceUri } from "@mobilecoin-ts/wire";
 import type { Command } from "commander";
 import { CliError } from "../../core/cli-error.ts";
 import type { CommandContext } from "../../core/command-context.ts";
 import { interruptible } from "../../core/interruptible.ts";
-import { openBlockSources } from "../../network/block-sources.ts";
+import {
+  archivesOf,
+  type BlockSources,
+  DEFAULT_QUORUM_HELP,
+  openBlockSources,
+  peersOf,
+} from "../../network/block-sources.ts";
+import { networkNamed } from "../../network/network-source.ts";
 import { collectList, logOption, withEnvironment } from "../../options/environment.ts";
 import { examples, parseSeconds } from "../../options/shared-options.ts";
 import { userPath } from "../../options/user-path.ts";
+import { adminOption, runServer } from "../../server/server-options.ts";
 import { Progress } from "../../terminal/progress.ts";
-import { printLine } from "../../terminal/terminal.ts";
+import { printLine, type Terminal } from "../../terminal/terminal.ts";
+
+const LOG_NAME = "mc_ledger_sync";
 
 interface SyncOptions {
   readonly ledgerDb: string;
-  readonly peer: readonly string[];
-  readonly txSourceUrl: readonly string[];
+  readonly network?: string;
+  readonly peer?: readonly string[];
+  readonly txSourceUrl?: readonly string[];
   readonly quorumSet?: string;
   readonly pollInterval: number;
   readonly once: boolean;
+  readonly adminListenUri?: ServiceUri;
   readonly log: string;
 }
 
@@ -30,6 +44,7 @@ interface SyncOptions {
 export function addLedgerSyncCommand(program: Command, { terminal }: CommandContext): void {
   withEnvironment(program.command("ledger-sync"), {
     "--ledger-db": "MC_LEDGER_DB",
+    "--network": "MC_LEDGER_SYNC_NETWORK",
     "--peer": "MC_PEER",
     "--tx-source-url": "MC_TX_SOURCE_URL",
     "--quorum-set": "MC_QUORUM_SET",
@@ -39,26 +54,32 @@ export function addLedgerSyncCommand(program: Command, { terminal }: CommandCont
       "sync a local ledger with a network: accept blocks that a quorum of nodes agrees on, download them from any archive, and verify them",
     )
     .requiredOption("--ledger-db <folder>", "ledger directory; created if missing, otherwise resumed")
-    .requiredOption(
+    .option(
+      "--network <name>",
+      "take the nodes, quorum and archives from mainnet, testnet or a network description file",
+    )
+    .option(
       "--peer <uri...>",
-      "consensus node, such as mc://node1.example:443/; may be repeated",
+      "consensus node, such as mc://node1.example:443/; may be repeated (default: the network's)",
       collectList(),
     )
-    .requiredOption(
+    .option(
       "--tx-source-url <archive...>",
-      "untrusted archive to download blocks from (a directory, or an http:, https: or s3: URL); may be repeated",
+      "untrusted archive to download blocks from (a directory, or an http:, https: or s3: URL); may be repeated (default: the network's)",
       collectList(userPath),
     )
     .option(
       "--quorum-set <json>",
-      '{"threshold":n,"members":[{"type":"Node","args":"host:port"},{"type":"InnerSet","args":{…}}]} (default: all peers must agree)',
+      `{"threshold":n,"members":[{"type":"Node","args":"host:port"},{"type":"InnerSet","args":{…}}]} (${DEFAULT_QUORUM_HELP})`,
     )
     .option("--poll-interval <seconds>", "seconds between polls once the ledger is synced", parseSeconds, 5)
     .option("--once", "catch up with the network and exit", false)
+    .addOption(adminOption("MC_LEDGER_SYNC_ADMIN_LISTEN_URI"))
     .addOption(logOption())
     .addHelpText(
       "after",
       examples(
+        "mobilecoin ledger-sync --ledger-db ./ledger --network mainnet",
         "mobilecoin ledger-sync --ledger-db ./ledger --peer mc://node1.example:443/ --peer mc://node2.example:443/ \\\n      --tx-source-url https://archive1.example/ --tx-source-url https://archive2.example/",
         "mobilecoin ledger-sync --ledger-db ./ledger --once --peer insecure-mc://localhost:3200/ \\\n      --tx-source-url /srv/devnet-data/nodes/node0/archive",
       ),
@@ -66,29 +87,65 @@ export function addLedgerSyncCommand(program: Command, { terminal }: CommandCont
     .action((options: SyncOptions) => sync(options, terminal));
 }
 
-async function sync(options: SyncOptions, terminal: CommandContext["terminal"]): Promise<void> {
-  const log = createLogger({ name: "mc_ledger_sync", level: options.log });
-  using sources = openBlockSources({
-    peers: options.peer,
-    archives: options.txSourceUrl,
-    quorumSet: options.quorumSet,
-  });
+async function sync(options: SyncOptions, terminal: Terminal): Promise<void> {
+  using sources = await openSources(options);
   await using store = LedgerStore.open(options.ledgerDb, { create: true });
+  const { network, peers, archives } = sources;
+  const task = { store, network, peers, archives, acceptOrigin: true };
+  await (options.once ? syncOnce(task, options, terminal) : follow(task, options));
+}
+
+type SyncTask = Omit<FollowLedgerOptions, "signal">;
+
+async function openSources(options: SyncOptions): Promise<BlockSources> {
+  const { peer, txSourceUrl = [], quorumSet } = options;
+  const network = options.network === undefined ? undefined : await networkNamed(options.network);
+  const nodes = peer === undefined ? network && peersOf(network) : { peers: peer };
+  if (nodes === undefined) throw new CliError("either --network or --peer is required", { exitCode: 2 });
+  return openBlockSources({ ...nodes, archives: archivesOf(network, txSourceUrl), quorumSet });
+}
+
+function logBlock(log: Logger, { index, id }: Block): void {
+  log.debug({ block: index.toString(), id: bytesToHex(id) }, "block appended");
+}
+
+function follow(task: SyncTask, options: SyncOptions): Promise<void> {
+  let isStalled = false;
+  return runServer({
+    ...{ logName: LOG_NAME, name: "Ledger Sync", id: options.ledgerDb, options, config: {} },
+    status: () => (isStalled ? "NOT_SERVING" : "SERVING"),
+    async start({ keep, logger: log, metrics, onFatal }) {
+      observeLedger(metrics, task.store);
+      const stop = new AbortController();
+      const following = followLedger({
+        ...{ ...task, log, metrics, signal: stop.signal, pollIntervalMs: options.pollInterval * 1_000 },
+        onBlock: (block) => logBlock(log, block),
+        onStall(stall) {
+          isStalled = stall !== undefined;
+        },
+      }).catch(onFatal);
+      keep({
+        close() {
+          stop.abort();
+          return following;
+        },
+      });
+      return undefined;
+    },
+  });
+}
+
+async function syncOnce(task: SyncTask, options: SyncOptions, terminal: Terminal): Promise<void> {
+  const { store } = task;
+  const log = createLogger({ name: LOG_NAME, level: options.log });
   using progress = new Progress();
+  const onBlock = (block: Block): void => {
+    logBlock(log, block);
+    progress.show(`block ${block.index} appended`);
+  };
   await interruptible("appended blocks are kept; run the same command again to resume", async (signal) => {
-    const follow = {
-      ...{ store, log, signal },
-      ...{ network: sources.network, peers: sources.peers, archives: sources.archives },
-      acceptOrigin: true,
-      pollIntervalMs: options.pollInterval * 1_000,
-      onBlock: ({ index, id }: { readonly index: bigint; readonly id: Uint8Array }) => {
-        log.debug({ block: index.toString(), id: bytesToHex(id) }, "block appended");
-        if (options.once) progress.show(`block ${index} appended`);
-      },
-    };
-    if (!options.once) return followLedger(follow);
     try {
-      const appended = await catchUp(follow);
+      const appended = await catchUp({ ...task, log, signal, onBlock });
       progress.done();
       const last = bytesToHex(store.latestBlock().id);
       printLine(

@@ -8,6 +8,7 @@ export interface ServiceNetworkOptions {
   readonly chainId?: string;
   readonly peer: readonly string[];
   readonly fogIngestEnclaveCss?: string;
+  readonly pinEnclaves?: boolean;
 }
 
 /**

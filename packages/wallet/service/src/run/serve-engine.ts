@@ -12,7 +12,7 @@ import { Mobilecoind } from "../mobilecoind/mobilecoind.ts";
 import { startMobilecoind } from "../mobilecoind/start-mobilecoind.ts";
 import { type GuardedOptions, openGuarded } from "../open-guarded.ts";
 import { observeEngine } from "./engine-metrics.ts";
-import { statusPages } from "./status-routes.ts";
+import { type HealthProblem, statusPages } from "./status-routes.ts";
 
 export interface ServeOptions
   extends Pick<GuardedOptions, "apiKey" | "depositsWebhookUrl">,
@@ -24,6 +24,8 @@ export interface ServeOptions
   /** The address at which to serve mobilecoind's JSON gateway. Default: not served. */
   readonly mobilecoindJson?: Pick<ServiceServerOptions, "host" | "port">;
   readonly metrics?: MetricsRegistry;
+  /** Returns the reason why the ledger cannot be synced, if there is one. `/health` then responds with 503. */
+  readonly syncStall?: (() => HealthProblem | undefined) | undefined;
 }
 
 export interface ServedEngine extends AsyncDisposable {
@@ -53,7 +55,7 @@ export async function serveEngine(
   const guarded = parts.use(await openGuarded({ ...options, engine, logger }));
   const { guard, upgrades } = guarded;
   const shared = { guard, logger, ...known({ allowedOrigins, allowedHosts }) };
-  const pages = { ...guarded.pages, ...statusPages(engine, metrics, logger) };
+  const pages = { ...guarded.pages, ...statusPages(engine, metrics, logger, options.syncStall) };
   const servers: Pick<HttpServer, "close">[] = [];
   const keep = <T extends Pick<HttpServer, "close"> & AsyncDisposable>(server: T): T => {
     servers.push(server);

@@ -3,13 +3,30 @@ import { routeListener, sendJson, sendText } from "@mobilecoin-ts/service/http";
 import type { WalletEngine } from "../engine/engine.ts";
 import type { Pages } from "../pages/guarded-routes.ts";
 
+/** The reason why the service cannot follow the ledger, as `/health` reports it. It must not contain secrets. */
+export interface HealthProblem {
+  readonly cause: string;
+  readonly reason: string;
+}
+
+const UNREACHABLE: HealthProblem = {
+  cause: "unreachable",
+  reason: "no consensus node or Fog server responds",
+};
+
 /** Returns the routes for monitoring, which need no API key. */
 export function statusPages(
   engine: Pick<WalletEngine, "syncStatus">,
   metrics: MetricsRegistry,
   logger: Logger,
+  syncStall?: () => HealthProblem | undefined,
 ): Pages {
   return {
+    "GET /live": routeListener((c) => sendText(c, 200, ""), logger),
+    "GET /health": routeListener((c) => {
+      const problem = syncStall?.() ?? (engine.syncStatus.state === "unreachable" ? UNREACHABLE : undefined);
+      return problem === undefined ? sendText(c, 200, "") : sendJson(c, 503, `${JSON.stringify(problem)}\n`);
+    }, logger),
     "GET /metrics": routeListener(async (c) => sendText(c, 200, await metrics.text()), logger),
     "GET /ready": routeListener((c) => {
       const { isReady, state, blocksBehind } = engine.syncStatus;
