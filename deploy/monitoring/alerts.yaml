@@ -175,6 +175,22 @@ groups:
           runbook_url: "{{ with $externalLabels.manual }}{{ . }}{{ else }}docs/operators{{ end }}/alerts.md#overseerisblind"
   - name: mobilecoin-archives
     rules:
+      - alert: LedgerSyncIsStalled
+        expr: ledger_sync_stalled == 1
+        for: 2m
+        labels:
+          severity: critical
+        annotations:
+          summary: "{{ $labels.instance }} cannot follow the ledger, so it misses new blocks"
+          runbook_url: "{{ with $externalLabels.manual }}{{ . }}{{ else }}docs/operators{{ end }}/alerts.md#ledgersyncisstalled"
+      - alert: LedgerSyncPeerIsDown
+        expr: ledger_sync_peer_up == 0
+        for: 15m
+        labels:
+          severity: warning
+        annotations:
+          summary: "{{ $labels.instance }} is getting no response from one of the nodes that it follows"
+          runbook_url: "{{ with $externalLabels.manual }}{{ . }}{{ else }}docs/operators{{ end }}/alerts.md#ledgersyncpeerisdown"
       - alert: ArchiveIsBehind
         expr: ledger_db_gauge{op="num_blocks"} - on (network, instance) ledger_distribution_gauge{op="published_blocks"} > 5
         for: 5m
