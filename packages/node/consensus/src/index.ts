@@ -1,4 +1,5 @@
 export type { LastBlockInfo } from "@mobilecoin-ts/connection";
+export { usualThreshold } from "@mobilecoin-ts/scp";
 export {
   type BlockchainConfig,
   blockchainConfigDigest,
@@ -20,7 +21,6 @@ export {
   type QuorumSetMemberConfig,
   type ResolvedNetwork,
   resolveNetworkConfig,
-  usualThreshold,
 } from "./config/network-config.ts";
 export {
   resolveSignerIdentity,

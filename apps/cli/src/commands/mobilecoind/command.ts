@@ -5,9 +5,10 @@ import { type Command, Option } from "commander";
 import { CliError } from "../../core/cli-error.ts";
 import type { CommandContext } from "../../core/command-context.ts";
 import { watchArchives } from "../../network/archive-watcher.ts";
+import { archivesOf, DEFAULT_QUORUM_HELP } from "../../network/block-sources.ts";
 import { openNetworkSource } from "../../network/network-source.ts";
 import { OfflineLedger } from "../../network/offline-ledger.ts";
-import { networkOption, trustedNetwork } from "../../network/trusted-network.ts";
+import { networkOption, pinEnclavesOption, trustedNetwork } from "../../network/trusted-network.ts";
 import { collectList, logOption, withEnvironment } from "../../options/environment.ts";
 import { IgnoredOption } from "../../options/ignored-option.ts";
 import { required, uriOf } from "../../options/service-options.ts";
@@ -38,6 +39,7 @@ interface MobilecoindOptions {
   readonly t3Uri?: ServiceUri;
   readonly t3ApiKey?: string;
   readonly network?: string;
+  readonly pinEnclaves?: boolean;
   readonly log: string;
 }
 
@@ -75,10 +77,10 @@ export function addMobilecoindCommand(program: Command, { terminal }: CommandCon
       collectList(),
       [],
     )
-    .option("--quorum-set <json>", "the nodes that must agree on a block (default: all)")
+    .option("--quorum-set <json>", `the nodes that must agree on a block (${DEFAULT_QUORUM_HELP})`)
     .option(
       "--tx-source-url <archive...>",
-      "block archive, which need not be trusted; may be repeated",
+      "block archive, which need not be trusted; may be repeated (default: the network's)",
       collectList(userPath),
       [],
     )
@@ -121,6 +123,7 @@ export function addMobilecoindCommand(program: Command, { terminal }: CommandCon
     )
     .option("--t3-api-key <key>", "API key for the T3 server")
     .addOption(networkOption())
+    .addOption(pinEnclavesOption())
     .addOption(logOption())
     .addHelpText(
       "after",
@@ -137,6 +140,11 @@ async function run(options: MobilecoindOptions, print: (line: string) => void): 
   const { chainId, ledgerDb, mobilecoindDb: directory, listenUri: listen, offline = false } = options;
   validateOptionCombinations(options);
   const network = offline ? undefined : await trustedNetwork(options);
+  const syncOptions = {
+    ...options,
+    walletDb: ledgerDb,
+    txSourceUrl: offline ? [] : archivesOf(network, options.txSourceUrl),
+  };
   await runServer({
     logName: "mc_mobilecoind",
     name: "mobilecoind",
@@ -151,10 +159,10 @@ async function run(options: MobilecoindOptions, print: (line: string) => void): 
       const access =
         network === undefined
           ? keep(new OfflineLedger(ledgerDb))
-          : keep(openNetworkSource(network, { ...options, walletDb: options.ledgerDb }, logger, metrics));
+          : keep(openNetworkSource(network, syncOptions, logger, metrics));
       if (options.watcherDb !== undefined) {
         const ledger = "ledger" in access ? access.ledger : undefined;
-        keep(watchArchives(options.watcherDb, options, { log: logger, metrics, ledger }));
+        keep(watchArchives(options.watcherDb, syncOptions, { log: logger, metrics, ledger }));
       }
       if (directory === undefined || listen === undefined) {
         print(`Syncing ${ledgerDb} with ${chainId} (Ctrl-C to stop)`);
@@ -173,6 +181,7 @@ async function run(options: MobilecoindOptions, print: (line: string) => void): 
             metrics,
             network: "access" in access ? access.access : access,
           },
+          status: () => ("access" in access && access.syncStall?.() ? "NOT_SERVING" : "SERVING"),
           peers: (network?.consensus ?? []).map((peer) => new ServiceUri("consensusClient", peer)),
           ...(uri === undefined || apiKey === undefined
             ? {}
@@ -198,8 +207,6 @@ function validateOptionCombinations(options: MobilecoindOptions): void {
   if ((options.mobilecoindDb === undefined) !== (options.listenUri === undefined)) {
     fail("the API requires both --mobilecoind-db and --listen-uri");
   }
-  if (!options.offline && options.txSourceUrl.length === 0)
-    fail("--tx-source-url is required unless --offline is set");
   if (options.offline && options.watcherDb !== undefined)
     fail("--watcher-db reads from archives and cannot be used with --offline");
   if ((options.t3Uri === undefined) !== (options.t3ApiKey === undefined)) {

@@ -1,6 +1,8 @@
 import { ServiceUri } from "@mobilecoin-ts/wire";
 import { type Command, InvalidArgumentError, Option } from "commander";
 import type { CommandContext } from "../../core/command-context.ts";
+import { DEFAULT_QUORUM_HELP } from "../../network/block-sources.ts";
+import { pinEnclavesOption } from "../../network/trusted-network.ts";
 import { collectList, ignoreBlankVariables, logOption, withEnvironment } from "../../options/environment.ts";
 import { requireOptionIf } from "../../options/required-options.ts";
 import { uriOf } from "../../options/service-options.ts";
@@ -37,6 +39,7 @@ export function addWalletServiceCommand(program: Command, { terminal }: CommandC
     "--passphrase-file": "MC_PASSPHRASE_FILE",
     "--ledger-db": "MC_LEDGER_DB",
     "--tx-source-url": "MC_TX_SOURCE_URL",
+    "--use-fog": "MC_USE_FOG",
     "--peer": "MC_PEER",
     "--quorum-set": "MC_QUORUM_SET",
     "--poll-interval": "MC_POLL_INTERVAL",
@@ -82,7 +85,7 @@ export function addWalletServiceCommand(program: Command, { terminal }: CommandC
     )
     .option(
       "--tx-source-url <archive...>",
-      "sync a local ledger from this block archive, which need not be trusted; may be repeated",
+      "sync a local ledger from this block archive, which need not be trusted; may be repeated (default: the network's)",
       collectList(userPath),
       [],
     )
@@ -94,6 +97,7 @@ export function addWalletServiceCommand(program: Command, { terminal }: CommandC
       "--ledger-db-bootstrap <folder>",
       "if the ledger is empty, initialize it with a copy of the ledger at this path",
     )
+    .option("--use-fog", "find payments through Fog instead of syncing a ledger from the network's archives")
     .option("--watcher-db <folder>", "record the block signatures of each archive in this directory")
     .option(
       "--offline",
@@ -105,12 +109,16 @@ export function addWalletServiceCommand(program: Command, { terminal }: CommandC
       collectList(),
       [],
     )
-    .option("--quorum-set <json>", "the nodes that must agree on a block, as for ledger-sync (default: all)")
+    .option(
+      "--quorum-set <json>",
+      `the nodes that must agree on a block, as for ledger-sync (${DEFAULT_QUORUM_HELP})`,
+    )
     .option("--validator <uri>", "not supported; use --ledger-db with mobilecoin ledger-sync")
     .option(
       "--fog-ingest-enclave-css <file>",
       "SIGSTRUCT of the Fog ingest enclave to trust (default: the network's)",
     )
+    .addOption(pinEnclavesOption())
     .option("--poll-interval <seconds>", "time between checks for new blocks", parseSeconds, 1)
     .option(
       "--listen-host <host>",
@@ -154,11 +162,10 @@ export function addWalletServiceCommand(program: Command, { terminal }: CommandC
     .addHelpText(
       "after",
       `${examples(
-        "mobilecoin wallet-service --network testnet \\\n" +
-          "      --tx-source-url https://s3-us-west-1.amazonaws.com/mobilecoin.chain/node1.test.mobilecoin.com/",
+        "mobilecoin wallet-service --network testnet",
         "mobilecoin wallet-service --network local --ledger-db devnet-data/nodes/node0/ledger",
       )}
-Without a ledger the service uses Fog, which finds payments only to accounts with Fog addresses.
+With --use-fog, or without archives and a ledger, the service uses Fog, which finds payments only to accounts with Fog addresses.
 MC_API_KEY sets the API key that has all scopes. For restricted keys, see: mobilecoin wallet-service new-key --help
 `,
     )

@@ -73,7 +73,6 @@ async function serve(
     walletDatabaseUrl,
     listenHost: host,
     listenPort: port,
-    txSourceUrl,
     depositsWebhookUrl,
     offline = false,
   } = options;
@@ -120,7 +119,8 @@ async function serve(
         startWalletService({
           ...{ folder: walletDb, passphrase, network: access, logger, metrics },
           ...{ host, port, allowedHosts: options.allowedHost, allowedOrigins: options.allowedOrigin },
-          facts: { offline, chainId, peers: network?.consensus ?? [], txSources: txSourceUrl },
+          facts: { offline, chainId, peers: network?.consensus ?? [], txSources: source?.archives ?? [] },
+          syncStall: source?.syncStall,
           ...(walletDatabaseUrl && {
             database: { url: walletDatabaseUrl, leaseMs: options.leaseSeconds * 1_000, signal: stop },
           }),
@@ -181,6 +181,8 @@ export function conflictOf(options: WalletServiceOptions): string | undefined {
     "--merge": options.merge,
   }).find(([, value]) => value !== undefined);
   if (offline && online !== undefined) return `--offline (MC_OFFLINE) cannot be used with ${online[0]}`;
+  if (options.useFog && (offline || txSourceUrl.length > 0 || options.ledgerDb !== undefined))
+    return "--use-fog (MC_USE_FOG) cannot be used with --offline, --tx-source-url or --ledger-db";
   if (watcherDb !== undefined && txSourceUrl.length === 0)
     return "--watcher-db (MC_WATCHER_DB) requires --tx-source-url";
   if ((t3Uri === undefined) !== (t3ApiKey === undefined))

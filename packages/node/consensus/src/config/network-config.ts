@@ -185,15 +185,6 @@ export function peerOf(uri: string, key: Uint8Array, hearsUs = true): ServiceUri
   return new ServiceUri("consensusPeer", `${uri}?consensus-msg-key=${bytesToHex(key)}${silent}`);
 }
 
-/**
- * Returns the usual quorum set threshold for a node that trusts `others` peers equally: two thirds of them, rounded up.
- * With two peers the threshold is 1, because a three-node network cannot tolerate a Byzantine node but should tolerate
- * one node being offline.
- */
-export function usualThreshold(others: number): number {
-  return others === 2 ? 1 : Math.ceil((others * 2) / 3);
-}
-
 /** A peer's address and identity. */
 export interface NetworkPeer {
   readonly uri: ServiceUri;

@@ -1,6 +1,7 @@
 import {
   adminRoutes,
   buildInfoRoutes,
+  type HealthOptions,
   healthRoutes,
   type RunningServer,
   type ServerOptions,
@@ -12,7 +13,8 @@ import type { Mobilecoind } from "./mobilecoind.ts";
 
 export interface MobilecoindServerOptions
   extends Omit<ServerOptions, "routes" | "interceptors" | "admit">,
-    AdmissionOptions {
+    AdmissionOptions,
+    HealthOptions {
   readonly mobilecoind: Mobilecoind;
 }
 
@@ -35,7 +37,7 @@ export async function startMobilecoind(options: MobilecoindServerOptions): Promi
     interceptors: [...(metrics === undefined ? [] : [serviceMetrics(metrics)]), ...mobilecoind.interceptors],
     routes(router) {
       mobilecoind.addRoutes(router);
-      healthRoutes(router);
+      healthRoutes(router, options);
       buildInfoRoutes(router);
       if (metrics === undefined || logger === undefined) return;
       const id = "href" in listen ? listen.href : `${listen.host}:${listen.port}`;

@@ -25,7 +25,7 @@ const MIGRATED_MARKER = "taken-over";
 export interface MobilecoindServiceOptions
   extends Pick<EngineOptions, "network" | "scryptCostLog2">,
     Pick<MobilecoindOptions, "chainId" | "peers">,
-    Pick<MobilecoindServerOptions, "allowedHosts" | "allowedOrigins"> {
+    Pick<MobilecoindServerOptions, "allowedHosts" | "allowedOrigins" | "status"> {
   /**
    * The `--mobilecoind-db` directory. If it holds a database of the reference's mobilecoind, its monitors are migrated
    * once.
@@ -77,6 +77,7 @@ export async function startMobilecoindService(
     await startMobilecoind({
       ...{ mobilecoind, listen, allowedHosts, allowedOrigins, logger },
       ...(metrics === undefined ? {} : { metrics }),
+      ...(options.status && { status: options.status }),
     }),
   );
   if (t3 !== undefined) {
