@@ -109,6 +109,22 @@ groups:
         annotations:
           summary: Ingest is {{ $value }} blocks behind the ledger
           runbook_url: "{{ with $externalLabels.manual }}{{ . }}{{ else }}docs/operators{{ end }}/alerts.md#ingestisbehind"
+      - alert: RecoveryDatabaseIsUnreachable
+        expr: fog_recovery_db_reachable == 0
+        for: 1m
+        labels:
+          severity: critical
+        annotations:
+          summary: "{{ $labels.instance }} cannot use the recovery database"
+          runbook_url: "{{ with $externalLabels.manual }}{{ . }}{{ else }}docs/operators{{ end }}/alerts.md#recoverydatabaseisunreachable"
+      - alert: RecoveryDatabaseConnectionsAreLost
+        expr: increase(fog_recovery_db_connections_lost[10m]) > 0
+        for: 1m
+        labels:
+          severity: warning
+        annotations:
+          summary: "{{ $labels.instance }} lost a connection to the recovery database"
+          runbook_url: "{{ with $externalLabels.manual }}{{ . }}{{ else }}docs/operators{{ end }}/alerts.md#recoverydatabaseconnectionsarelost"
       - alert: RecoveryDatabaseLostBlocks
         expr: increase(fog_ingest{op="blocks_lost_count"}[1h]) > 0
         for: 1m

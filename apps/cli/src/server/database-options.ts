@@ -1,8 +1,8 @@
-import { RecoveryDatabase } from "@mobilecoin-ts/recovery";
+import { type PostgresOptions, RecoveryDatabase } from "@mobilecoin-ts/recovery";
 import type { Logger } from "@mobilecoin-ts/service";
 import type { Command } from "commander";
 import { required } from "../options/service-options.ts";
-import { numberOptions } from "./server-options.ts";
+import { numberOptions, type ServerRun } from "./server-options.ts";
 
 /** The database flag for the examples in help texts. */
 export const EXAMPLE_DATABASE_FLAG = "--database-url postgres://fog@localhost/recovery";
@@ -78,8 +78,29 @@ export function addDatabaseOptions(command: Command): Command {
     );
 }
 
+/** Returns the recovery database for a command that modifies it and then exits. */
 export function recoveryDatabase(options: DatabaseOptions, logger: Logger): RecoveryDatabase {
-  return RecoveryDatabase.onServer({
+  return RecoveryDatabase.onServer({ ...poolOptions(options), writable: true, logger });
+}
+
+/** Returns the recovery database for a server, which reports its reachability in metrics and closes it on shutdown. */
+export function openDatabase(
+  options: DatabaseOptions,
+  access: "read" | "write",
+  { keep, logger, metrics }: Pick<Parameters<ServerRun["start"]>[0], "keep" | "logger" | "metrics">,
+): RecoveryDatabase {
+  const database = RecoveryDatabase.onServer({
+    ...poolOptions(options),
+    writable: access === "write",
+    logger,
+    metrics,
+  });
+  keep({ close: () => database[Symbol.asyncDispose]() });
+  return database;
+}
+
+function poolOptions(options: DatabaseOptions): PostgresOptions {
+  return {
     url: options.databaseUrl,
     idleTimeout: options.postgresIdleTimeout,
     maxLifetime: options.postgresMaxLifetime,
@@ -87,6 +108,5 @@ export function recoveryDatabase(options: DatabaseOptions, logger: Logger): Reco
     maxConnections: options.postgresMaxConnections,
     retryCount: options.postgresRetryCount,
     retryMillis: options.postgresRetryMillis,
-    onIdleError: (error) => logger.warn({ err: error }, "lost a connection to the recovery database"),
-  });
+  };
 }

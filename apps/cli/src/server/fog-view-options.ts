@@ -1,8 +1,7 @@
 import type { StoreSettings } from "@mobilecoin-ts/fog-view";
-import type { RecoveryDatabase } from "@mobilecoin-ts/recovery";
 import type { Command } from "commander";
-import { addDatabaseOptions, type DatabaseOptions, recoveryDatabase } from "./database-options.ts";
-import { numberOptions, type ServerRun } from "./server-options.ts";
+import { addDatabaseOptions, type DatabaseOptions } from "./database-options.ts";
+import { numberOptions } from "./server-options.ts";
 
 export interface RecordOptions extends DatabaseOptions {
   readonly omapCapacity: number;
@@ -48,13 +47,4 @@ export function storeSettings(options: RecordOptions): StoreSettings {
     batchSize: options.blockQueryBatchSize,
     pollIntervalMs: options.dbPollingIntervalMs,
   };
-}
-
-export function openDatabase(
-  options: DatabaseOptions,
-  { keep, logger }: Parameters<ServerRun["start"]>[0],
-): RecoveryDatabase {
-  const database = recoveryDatabase(options, logger);
-  keep({ close: () => database[Symbol.asyncDispose]() });
-  return database;
 }

@@ -12,6 +12,7 @@ setFlagsFromString("--no-wasm-code-gc");
  */
 export function sqlOf(database: PGlite): Sql {
   return {
+    isReachable: true,
     query: async (statement, ...parameters) => (await database.query<Row>(statement, [...parameters])).rows,
     transaction: (work) =>
       database.transaction((transaction) => {

@@ -1,7 +1,7 @@
 import { randomBytes } from "node:crypto";
 import { once } from "node:events";
 import { type AddressInfo, connect, createServer, type Socket } from "node:net";
-import pg from "pg";
+import { PostgresServer } from "@mobilecoin-ts/service/postgres";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { RecoveryDatabase, RecoveryError } from "./index.ts";
 
@@ -58,9 +58,8 @@ async function badLine(to: URL) {
 const name = `lost_${randomBytes(6).toString("hex")}`;
 
 async function onServer(statement: string): Promise<void> {
-  const client = new pg.Client({ connectionString: SERVER });
-  await client.connect();
-  await client.query(statement).finally(() => client.end());
+  await using session = await new PostgresServer(SERVER ?? "").connect();
+  await session.query(statement);
 }
 
 beforeAll(async () => {

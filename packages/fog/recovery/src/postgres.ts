@@ -1,18 +1,23 @@
 import { growingPause, sleep } from "@mobilecoin-ts/runtime";
-import pg from "pg";
+import { type Logger, type MetricsRegistry, PeriodicTask, silentLogger } from "@mobilecoin-ts/service";
+import { PostgresError, PostgresServer, type PostgresSession } from "@mobilecoin-ts/service/postgres";
 import { RecoveryError } from "./error.ts";
-import { codeOf, type Parameter, type Queries, type Row, type Sql } from "./sql.ts";
+import { Reachability } from "./reachability.ts";
+import { PoolBusyError, SessionPool } from "./session-pool.ts";
+import type { Sql } from "./sql.ts";
 
 /** The connection pool options. The settings and their defaults match the reference servers (06 section 2.11.4). */
 export interface PostgresOptions {
-  /** `postgres://user:password@host:port/database` */
+  /** A libpq connection string, such as `postgres://user:password@host:port/database`. */
   readonly url: string;
+  /** Whether to skip the URL's read-only hosts. Set it for a client that writes. */
+  readonly writable?: boolean;
   readonly maxConnections?: number;
   /** The number of seconds after which an idle connection is closed. */
   readonly idleTimeout?: number;
   /** The number of seconds after which any connection is replaced. */
   readonly maxLifetime?: number;
-  /** The connection timeout in seconds. */
+  /** The connection timeout in seconds. The URL's `connect_timeout` takes precedence. */
   readonly connectionTimeout?: number;
   /** The number of times to retry an operation after losing the connection. */
   readonly retryCount?: number;
@@ -20,109 +25,75 @@ export interface PostgresOptions {
   readonly retryMillis?: number;
   /** Called when an idle connection fails. */
   readonly onIdleError?: (error: Error) => void;
+  /** Receives a message when a connection is lost, and when the database becomes unreachable or reachable. */
+  readonly logger?: Logger;
+  /** Receives the `fog_recovery_db_…` metrics. To keep them current, an idle client then checks the database regularly. */
+  readonly metrics?: MetricsRegistry;
 }
 
-/**
- * The error codes that indicate a server or network problem rather than a bad statement: a lost connection, a server
- * that is starting, stopping or read-only after a failover, and serialization failures or deadlocks.
- */
-const LOST = new Set([
-  "08000",
-  "08001",
-  "08003",
-  "08004",
-  "08006",
-  "57P01",
-  "57P02",
-  "57P03",
-  "25006",
-  "40001",
-  "40P01",
-  "53300",
-  "ECONNREFUSED",
-  "ECONNRESET",
-  "EPIPE",
-  "ETIMEDOUT",
-  "EHOSTUNREACH",
-  "ENETUNREACH",
-  "ENOTFOUND",
-  "EAI_AGAIN",
-]);
+const CHECK_INTERVAL_MS = 2000;
 
-/** The messages of the driver's own connection errors, which have no code. */
-const LOST_MESSAGES =
-  /^(Connection terminated|timeout exceeded when trying to connect|Client has encountered)/;
-
-function isLost(error: unknown): boolean {
-  const code = codeOf(error);
-  if (code !== undefined) return LOST.has(code);
-  // The host name resolved to several addresses, and each attempt has its own error.
-  if (error instanceof AggregateError) return error.errors.some(isLost);
-  return error instanceof Error && LOST_MESSAGES.test(error.message);
-}
-
-/** Returns a PostgreSQL client that connects on first use. */
+/** Returns a PostgreSQL client that connects on first use. @throws PostgresError `InvalidUrl` */
 export function postgres(options: PostgresOptions): Sql {
-  const { retryCount = 3, retryMillis = 20 } = options;
-  const pool = new pg.Pool({
-    connectionString: options.url,
-    max: options.maxConnections ?? 1,
-    idleTimeoutMillis: (options.idleTimeout ?? 60) * 1000,
-    maxLifetimeSeconds: options.maxLifetime ?? 120,
-    connectionTimeoutMillis: (options.connectionTimeout ?? 5) * 1000,
+  const { retryCount = 3, retryMillis = 20, writable = false, logger = silentLogger, metrics } = options;
+  const connectTimeoutMs = (options.connectionTimeout ?? 5) * 1000;
+  const server = new PostgresServer(options.url, { writable, connectTimeoutMs });
+  const reachability = new Reachability(server.description, logger, metrics);
+  const pool = new SessionPool(server, {
+    size: Math.max(options.maxConnections ?? 1, 1),
+    idleMs: (options.idleTimeout ?? 60) * 1000,
+    lifetimeMs: (options.maxLifetime ?? 120) * 1000,
+    waitMs: connectTimeoutMs,
+    onLost(error, wasIdle) {
+      reachability.recordLostConnection(error);
+      if (wasIdle) options.onIdleError?.(error);
+    },
   });
-  // Without a listener, losing an idle connection would crash the process.
-  pool.on("error", options.onIdleError ?? (() => undefined));
-  // Losing a connection during a transaction would also crash the process. The running statement already reports that
-  // error.
-  pool.on("connect", (client) => client.on("error", () => undefined));
 
-  async function surviving<T>(work: (attempt: number) => Promise<T>): Promise<T> {
+  async function retrying<T>(work: (session: PostgresSession, attempt: number) => Promise<T>): Promise<T> {
     for (let attempt = 1; ; attempt++) {
       try {
-        return await work(attempt);
+        const result = await pool.use((session) => work(session, attempt));
+        reachability.recordSuccess();
+        return result;
       } catch (cause) {
-        if (!isLost(cause)) throw cause;
-        if (attempt > retryCount) {
-          throw new RecoveryError("Connection", "cannot reach the recovery database", cause);
-        }
-        const delay = growingPause(attempt, retryMillis) * (0.5 + Math.random());
-        await sleep(delay);
+        const isLast = attempt > retryCount;
+        if (cause instanceof PostgresError && indicatesOutage(cause, isLast))
+          reachability.recordFailure(cause);
+        if (!(cause instanceof PoolBusyError || (cause instanceof PostgresError && cause.retryable)))
+          throw cause;
+        if (isLast) throw new RecoveryError("Connection", "cannot reach the recovery database", cause);
+        await sleep(growingPause(attempt, retryMillis) * (0.5 + Math.random()));
       }
     }
   }
 
+  const check = async (): Promise<void> => {
+    if (reachability.hasSucceededWithin(CHECK_INTERVAL_MS)) return;
+    // `retrying` has already recorded the failure.
+    await retrying((session) => session.query("SELECT 1")).catch(() => {});
+  };
+  const checks =
+    metrics && new PeriodicTask(check, { name: "database check", intervalMs: CHECK_INTERVAL_MS });
+
   return {
-    query: (statement, ...parameters) =>
-      surviving(async () => (await pool.query<Row>(statement, bound(parameters))).rows),
+    get isReachable() {
+      return reachability.isReachable;
+    },
+    query: (statement, ...parameters) => retrying((session) => session.query(statement, parameters)),
     transaction: (work) =>
-      surviving(async (attempt) => {
-        const client = await pool.connect();
-        let failure: unknown;
-        try {
-          await client.query("BEGIN");
-          const queries: Queries = {
-            query: async (statement, ...parameters) =>
-              (await client.query<Row>(statement, bound(parameters))).rows,
-          };
-          const result = await work(queries, attempt);
-          await client.query("COMMIT");
-          return result;
-        } catch (error) {
-          failure = error;
-          await client.query("ROLLBACK").catch(() => undefined);
-          throw error;
-        } finally {
-          // Do not return a lost connection to the pool.
-          client.release(isLost(failure));
-        }
-      }),
-    [Symbol.asyncDispose]: () => pool.end(),
+      retrying((session, attempt) =>
+        session.transaction((queries) =>
+          work({ query: (statement, ...parameters) => queries.query(statement, parameters) }, attempt),
+        ),
+      ),
+    async [Symbol.asyncDispose]() {
+      await Promise.all([checks?.close(), pool.close()]);
+    },
   };
 }
 
-function bound(parameters: readonly Parameter[]): unknown[] {
-  return parameters.map((value) =>
-    value instanceof Uint8Array ? Buffer.from(value.buffer, value.byteOffset, value.byteLength) : value,
-  );
+/** Returns whether an error means that the database is unusable. A lost connection does not, if a new one works. */
+function indicatesOutage({ code }: PostgresError, isLastAttempt: boolean): boolean {
+  return code === "CannotConnect" || code === "Rejected" || (code === "ConnectionLost" && isLastAttempt);
 }

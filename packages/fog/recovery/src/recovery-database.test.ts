@@ -1,5 +1,5 @@
 import { randomBytes } from "node:crypto";
-import pg from "pg";
+import { PostgresServer } from "@mobilecoin-ts/service/postgres";
 import { afterAll, beforeEach, describe, expect, test } from "vitest";
 import { NO_EVENTS, RecoveryDatabase, type UserEvent } from "./index.ts";
 
@@ -17,10 +17,8 @@ const block = (index: bigint, ...records: number[]) => ({
 
 async function emptyServerDatabase(): Promise<{ url: string }> {
   const name = `recovery_${randomBytes(6).toString("hex")}`;
-  const client = new pg.Client({ connectionString: SERVER });
-  await client.connect();
-  await client.query(`CREATE DATABASE ${name}`);
-  await client.end();
+  await using session = await new PostgresServer(SERVER ?? "").connect();
+  await session.query(`CREATE DATABASE ${name}`);
   const url = new URL(SERVER ?? "");
   url.pathname = `/${name}`;
   return { url: url.href };

@@ -54,7 +54,11 @@ export class RecoveryDatabase implements AsyncDisposable {
     this.#sql = sql;
   }
 
-  /** Returns a database on a PostgreSQL server, connecting on first use. Call `migrate` to create the schema. */
+  /**
+   * Returns a database on a PostgreSQL server, connecting on first use. Call `migrate` to create the schema.
+   *
+   * @throws PostgresError `InvalidUrl`
+   */
   static onServer(options: PostgresOptions): RecoveryDatabase {
     return new RecoveryDatabase(postgres(options));
   }
@@ -64,6 +68,11 @@ export class RecoveryDatabase implements AsyncDisposable {
     const database = new RecoveryDatabase(await embedded(options));
     await database.migrate();
     return database;
+  }
+
+  /** False from a failure to reach the database until the next success. */
+  get isReachable(): boolean {
+    return this.#sql.isReachable;
   }
 
   /** Creates or upgrades the schema, and returns the number of migrations applied. @throws RecoveryError `Schema` */

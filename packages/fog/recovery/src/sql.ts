@@ -1,3 +1,4 @@
+import { PostgresError } from "@mobilecoin-ts/service/postgres";
 import { RecoveryError } from "./error.ts";
 
 export type Parameter = string | number | boolean | null | Uint8Array;
@@ -12,6 +13,8 @@ export interface Queries {
 
 /** A PostgreSQL database, on a server or in this process. */
 export interface Sql extends Queries, AsyncDisposable {
+  /** False from a failure to reach the database until the next success. */
+  readonly isReachable: boolean;
   /**
    * Runs `work` in a transaction, and reruns it if the connection is lost. `attempt` starts at 1. On a later attempt,
    * an earlier one may already have committed.
@@ -23,12 +26,10 @@ export interface Sql extends Queries, AsyncDisposable {
 const UNIQUE_VIOLATION = "23505";
 
 export function isUniqueViolation(error: unknown): boolean {
-  return codeOf(error) === UNIQUE_VIOLATION;
-}
-
-export function codeOf(error: unknown): string | undefined {
-  if (typeof error !== "object" || error === null || !("code" in error)) return undefined;
-  return typeof error.code === "string" ? error.code : undefined;
+  if (error instanceof PostgresError)
+    return error.is("Statement") && error.data.sqlState === UNIQUE_VIOLATION;
+  // The embedded database throws its own errors.
+  return error instanceof Error && "code" in error && error.code === UNIQUE_VIOLATION;
 }
 
 const U64 = 64;

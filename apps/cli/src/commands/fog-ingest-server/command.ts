@@ -11,7 +11,7 @@ import {
   type BlockSourceOptions,
   openBlockSource,
 } from "../../server/block-source-options.ts";
-import { addDatabaseOptions, type DatabaseOptions, recoveryDatabase } from "../../server/database-options.ts";
+import { addDatabaseOptions, type DatabaseOptions, openDatabase } from "../../server/database-options.ts";
 import { addEnclaveOptions, type EnclaveOptions, enclaveSite } from "../../server/enclave-options.ts";
 import { numberOptions, runServer } from "../../server/server-options.ts";
 import { printLine } from "../../terminal/terminal.ts";
@@ -185,8 +185,7 @@ async function run(options: IngestServerOptions, print: (line: string) => void):
       state_file: stateFile,
     },
     async start({ keep, stop, logger, metrics, onFatal }) {
-      const database = recoveryDatabase(options, logger);
-      keep({ close: () => database[Symbol.asyncDispose]() });
+      const database = openDatabase(options, "write", { keep, logger, metrics });
       const server = keep(
         await startIngestServer({
           localNodeId,

@@ -5,7 +5,7 @@ import type { CommandContext } from "../../core/command-context.ts";
 import { logOption } from "../../options/environment.ts";
 import { required, uriOf } from "../../options/service-options.ts";
 import { examples, parseWholeNumber } from "../../options/shared-options.ts";
-import { addDatabaseOptions, type DatabaseOptions, recoveryDatabase } from "../../server/database-options.ts";
+import { addDatabaseOptions, type DatabaseOptions, openDatabase } from "../../server/database-options.ts";
 import { runServer } from "../../server/server-options.ts";
 import { printLine } from "../../terminal/terminal.ts";
 
@@ -66,8 +66,7 @@ export function addFogOverseerCommand(program: Command, { terminal }: CommandCon
         options,
         config: {},
         async start({ keep, logger, metrics }) {
-          const database = recoveryDatabase(options, logger);
-          keep({ close: () => database[Symbol.asyncDispose]() });
+          const database = openDatabase(options, "write", { keep, logger, metrics });
           const overseer = keep(
             await startOverseer({ host, port, ingestClusterUris, database, logger, metrics }),
           );

@@ -3,12 +3,11 @@ import { startViewStore } from "@mobilecoin-ts/fog-view";
 import type { Command } from "commander";
 import type { CommandContext } from "../../core/command-context.ts";
 import { examples } from "../../options/shared-options.ts";
-import { EXAMPLE_DATABASE_FLAG } from "../../server/database-options.ts";
+import { EXAMPLE_DATABASE_FLAG, openDatabase } from "../../server/database-options.ts";
 import { EXAMPLE_ENCLAVE_FLAGS } from "../../server/enclave-options.ts";
 import {
   addRecordOptions,
   LOG_NAME,
-  openDatabase,
   type RecordOptions,
   storeSettings,
 } from "../../server/fog-view-options.ts";
@@ -47,7 +46,7 @@ export function addFogViewStoreCommand(program: Command, { terminal }: CommandCo
           startViewStore({
             ...server,
             ...storeSettings(options),
-            database: openDatabase(options, parts),
+            database: openDatabase(options, "read", parts),
             blocks: options.shardingStrategy,
           }),
       }),

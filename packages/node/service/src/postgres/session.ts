@@ -20,6 +20,9 @@ const SILENCE_MS = 2000;
 const CONFIRMATION_MS = 1000;
 /** How long a silent statement is awaited if the probes are inconclusive. */
 const MAX_UNKNOWN_MS = 60_000;
+/** A request can sit in network buffers after it has been written, so it gets time to arrive at this rate. */
+const MIN_UPLOAD_BYTES_PER_MS = 250;
+const MAX_UPLOAD_MS = 30_000;
 
 /** Serialization failure and deadlock. */
 const RETRYABLE_STATES = new Set(["40001", "40P01"]);
@@ -36,7 +39,8 @@ export class Session implements PostgresSession {
   readonly #closing = new AbortController();
   readonly #onClosed: (error: PostgresError | undefined) => void;
   #failure: PostgresError | undefined;
-  #pending: Promise<unknown> | undefined;
+  /** The statement that awaits a response, and the number of bytes that were sent before it. */
+  #pending: { readonly offset: number } | undefined;
 
   constructor(connection: Connection, options: SessionOptions) {
     const { stream } = connection.client.connection;
@@ -96,10 +100,9 @@ export class Session implements PostgresSession {
   #send(text: string, values: readonly PostgresValue[] = []): Promise<pg.QueryResult<PostgresRow>> {
     return this.#statements.run(async () => {
       if (this.#failure !== undefined) throw this.#failure;
-      const result = this.#connection.client.query<PostgresRow>(this.#tag + text, [...values]);
-      this.#pending = result;
+      this.#pending = { offset: this.#socket.bytesWritten };
       try {
-        return await result;
+        return await this.#connection.client.query<PostgresRow>(this.#tag + text, [...values]);
       } catch (cause) {
         const sqlState = cause instanceof pg.DatabaseError ? cause.code : undefined;
         if (sqlState === undefined || isConnectionFailure(sqlState)) throw this.#lose(cause);
@@ -118,10 +121,11 @@ export class Session implements PostgresSession {
     const { bytesRead } = this.#socket;
     const { signal } = this.#closing;
     const isSilent = () => this.isOpen && this.#pending === statement && this.#socket.bytesRead === bytesRead;
+    const uploadMs = (this.#socket.bytesWritten - statement.offset) / MIN_UPLOAD_BYTES_PER_MS;
+    // The pause also lets a response be read that arrived while the event loop was blocked.
+    await pause(systemClock, Math.min(uploadMs, MAX_UPLOAD_MS), signal);
     let lastSeenAt = systemClock.now();
     let wasAbsent = false;
-    // If the event loop was blocked, the response may be waiting to be read.
-    await pause(systemClock, 1, signal);
     while (isSilent()) {
       const isConfirmed = (): boolean => wasAbsent && isSilent();
       const result = await probeStatement(this.#options.connectAgain, this.#tag, signal, isConfirmed);

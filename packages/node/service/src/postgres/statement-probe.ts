@@ -21,7 +21,9 @@ const PROBE_TIMEOUT_MS = 3000;
 const IS_OURS = "left(query, length($1)) = $1";
 const IS_RUNNING = "state = 'active' AND wait_event_type IS DISTINCT FROM 'Client'";
 
-const FIND = `SELECT bool_or(${IS_OURS} AND ${IS_RUNNING}) AS running, bool_or(state = 'disabled') AS untracked
+// If the probe cannot even see itself, activity tracking is off or the current role lacks the privilege.
+const FIND = `SELECT bool_or(${IS_OURS} AND ${IS_RUNNING}) AS running,
+    bool_or(pid = pg_catalog.pg_backend_pid() AND state = 'active') AS is_visible
   FROM pg_catalog.pg_stat_activity WHERE usename = session_user`;
 
 // PgBouncer may have given an idle backend to another client, but never one that is in a transaction.
@@ -53,7 +55,7 @@ export async function probeStatement(
   try {
     const [found] = (await query(FIND)).rows;
     if (found?.running === true) return "running";
-    if (found?.untracked === true) return "unknown";
+    if (found?.is_visible !== true) return "unknown";
     if (shouldTerminate()) await query(TERMINATE).catch(() => {});
     return "absent";
   } catch {

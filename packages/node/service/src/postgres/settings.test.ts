@@ -1,0 +1,45 @@
+import { inspect } from "node:util";
+import { expect, test } from "vitest";
+import { PostgresServer } from "./server.ts";
+
+// integration/postgres/libpq.test.ts compares connections with psql. These tests do not connect.
+
+test.for([
+  ["postgres://fog:hunter2@db/recovery", "fog@db:5432/recovery"],
+  ["postgresql://fog@a:1,[::1],c:3", "fog@a:1,[::1]:5432,c:3/fog"],
+  ["postgres://fog@a,b/recovery?port=6432&password=hunter2", "fog@a:6432,b:6432/recovery"],
+  ["postgres://f%40g:hunter2?#@%2Frun%2Fdb/a%2Fb", "f@g@/run/db:5432/a/b"],
+  ["host=db user=fog password='hunter2 x' keepalives_count=3", "fog@db:5432/fog"],
+] as const)("describes %s without its password", ([url, description]) => {
+  const server = new PostgresServer(url, { env: {} });
+  expect(server.description).toBe(description);
+  expect(inspect(server, { depth: null })).not.toContain("hunter2");
+});
+
+test.for([
+  ["postgres://fog:a@hunter2@db/recovery", 'unexpected "@"'],
+  ["postgres://fog:1/hunter2@db/recovery", 'unexpected "@"'],
+  ["postgres://fog:hunter2%@db/recovery", "percent-encoding"],
+  ["postgres://fog:hunter2/recovery", "port must be a number"],
+  ["postgres://[::1/recovery", "IPv6"],
+  ["mysql://fog:hunter2@db/recovery?a=b", "expected postgres://"],
+  ["password=a hunter2", "expected postgres://"],
+  ["postgres://db?require_auth=scram-sha-256", '"require_auth" is not supported'],
+  ["postgres://db?service=fog", '"service" is not supported'],
+  ["postgres://db?sslmode=no-verify", "sslmode must be one of disable, allow, prefer, require"],
+  ["postgres://db?sslrootcert=system&sslmode=require", "requires sslmode=verify-full"],
+  ["postgres://db?sslnegotiation=direct", "requires sslmode=require"],
+  ["postgres://a,b?hostaddr=127.0.0.1", "one hostaddr for each of the 2 hosts"],
+] as const)("rejects %s without quoting its password", ([url, problem]) => {
+  const parse = () => new PostgresServer(url, { env: {} });
+  expect(parse).toThrow(
+    expect.objectContaining({ code: "InvalidUrl", message: expect.stringContaining(problem) }),
+  );
+  expect(parse).not.toThrow("hunter2");
+});
+
+test("rejects a variable that libpq would use to authenticate the server", () => {
+  expect(() => new PostgresServer("postgres://db", { env: { PGREQUIREAUTH: "md5" } })).toThrow(
+    "PGREQUIREAUTH",
+  );
+});
