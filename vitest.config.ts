@@ -12,7 +12,7 @@ declare module "vitest" {
 const END_TO_END = [
   "integration/{attest,browser,cli,consensus-node,consensus-results,fog-balance,fog-failover,fog-wallet,installed-package}.test.ts",
   "integration/{ledger-readers,ledger-sync-kill,minting,readme-examples,released-data,released-wallets}.test.ts",
-  "integration/{apps,failures,operators}/*.test.ts",
+  "integration/{apps,failures,operators,postgres}/*.test.ts",
   "apps/cli/src/commands/demo/*.test.ts",
   "packages/devnet/src/{devnet*,fog/*,kit/*}.test.ts",
   "simulations/{fog-payments,hostile-requests,kill/kill-test,wallet-ui/walk}.test.ts",

@@ -17,7 +17,8 @@ import { addReportService } from "./report-service.ts";
 export interface ReportServerOptions {
   /** The URI to listen on. Its kind must be `fogReport`. */
   readonly listen: ServiceUri;
-  readonly database: Pick<RecoveryDatabase, "reports">;
+  /** The health status is NOT_SERVING while the database is unreachable. */
+  readonly database: Pick<RecoveryDatabase, "reports"> & Partial<Pick<RecoveryDatabase, "isReachable">>;
   readonly signer: ReportSigner;
   readonly logger: Logger;
   readonly chainId?: string;
@@ -37,7 +38,7 @@ export function startReportServer(options: ReportServerOptions): Promise<Running
     ...(cors === undefined ? {} : { cors }),
     routes: (router) => {
       addReportService(router, { database, signer, checks, logger });
-      healthRoutes(router);
+      healthRoutes(router, { status: () => (database.isReachable === false ? "NOT_SERVING" : "SERVING") });
       buildInfoRoutes(router);
     },
   });

@@ -4,7 +4,7 @@ import type { Command } from "commander";
 import type { CommandContext } from "../../core/command-context.ts";
 import { required } from "../../options/service-options.ts";
 import { examples } from "../../options/shared-options.ts";
-import { addDatabaseOptions, type DatabaseOptions, recoveryDatabase } from "../../server/database-options.ts";
+import { addDatabaseOptions, type DatabaseOptions, openDatabase } from "../../server/database-options.ts";
 import { addServerOptions, runServer, type ServerOptions } from "../../server/server-options.ts";
 import { printLine } from "../../terminal/terminal.ts";
 
@@ -54,8 +54,7 @@ export function addFogReportServerCommand(program: Command, { terminal }: Comman
         options,
         config: { chain_id: chainId, client_listen_uri: listen.href, signing_chain: options.signingChain },
         async start({ keep, logger, metrics }) {
-          const database = recoveryDatabase(options, logger);
-          keep({ close: () => database[Symbol.asyncDispose]() });
+          const database = openDatabase(options, "read", { keep, logger, metrics });
           const server = keep(
             await startReportServer({ listen, database, signer, chainId, logger, metrics, ...cors }),
           );
