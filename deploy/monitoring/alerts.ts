@@ -3,6 +3,7 @@ import { consensusAlerts } from "./consensus-alerts.ts";
 import { fogAlerts } from "./fog-alerts.ts";
 import { archiveAlerts, explorerAlerts, walletAlerts } from "./other-alerts.ts";
 import { serverAlerts } from "./server-alerts.ts";
+import { walletStandbyAlerts } from "./wallet-standby-alerts.ts";
 
 export const ALERTS: readonly AlertGroup[] = [
   serverAlerts,
@@ -10,6 +11,7 @@ export const ALERTS: readonly AlertGroup[] = [
   fogAlerts,
   archiveAlerts,
   walletAlerts,
+  walletStandbyAlerts,
   explorerAlerts,
 ];
 

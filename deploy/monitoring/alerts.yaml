@@ -305,6 +305,24 @@ groups:
         annotations:
           summary: The wallet service {{ $labels.instance }} is receiving requests without a valid API key
           runbook_url: "{{ with $externalLabels.manual }}{{ . }}{{ else }}docs/operators{{ end }}/alerts.md#wrongapikeys"
+  - name: mobilecoin-wallet-standby
+    rules:
+      - alert: WalletDatabaseIsUnreachable
+        expr: wallet_service_database_up == 0
+        for: 1m
+        labels:
+          severity: critical
+        annotations:
+          summary: "{{ $labels.instance }} cannot use its wallet database"
+          runbook_url: "{{ with $externalLabels.manual }}{{ . }}{{ else }}docs/operators{{ end }}/alerts.md#walletdatabaseisunreachable"
+      - alert: NoActiveWalletService
+        expr: min by (network, job) (wallet_service_standby) == 1
+        for: 2m
+        labels:
+          severity: critical
+        annotations:
+          summary: Every wallet service is a standby, so no deposits are reported and no withdrawals are sent
+          runbook_url: "{{ with $externalLabels.manual }}{{ . }}{{ else }}docs/operators{{ end }}/alerts.md#noactivewalletservice"
   - name: mobilecoin-explorer
     rules:
       - alert: ExplorerIndexIsBehind

@@ -1,0 +1,210 @@
+import { mkdtempDisposableSync, readFileSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { utf8 } from "@mobilecoin-ts/crypto";
+import { storeChecks } from "@mobilecoin-ts/sdk/testing";
+import { PostgresServer } from "@mobilecoin-ts/service/postgres";
+import {
+  backUpWalletService,
+  changeWalletServicePassphrase,
+  restoreWalletService,
+  startWalletService,
+  type WalletServiceOptions,
+  walletServiceExists,
+} from "@mobilecoin-ts/wallet-service";
+import { afterAll, beforeAll, describe, expect, test } from "vitest";
+import {
+  hasPostgres,
+  type TemporaryPostgres,
+  temporaryPostgres,
+} from "../../bench/fog/temporary-postgres.ts";
+import { freePorts } from "../../packages/devnet/src/ports.ts";
+import { acquireLease } from "../../packages/wallet/service/src/database/acquire-lease.ts";
+import { LeasedStore } from "../../packages/wallet/service/src/database/leased-store.ts";
+import { WalletDatabase } from "../../packages/wallet/service/src/database/wallet-database.ts";
+import { ledgerOfStrangers } from "../../packages/wallet/service/src/testing/test-engine.ts";
+import { startRelay } from "./relay.ts";
+
+/** A lease that does not expire or need renewal during a test. */
+const LONG_LEASE_MS = 3_600_000;
+
+describe.skipIf(!hasPostgres())("a wallet service store in PostgreSQL", () => {
+  const directory = mkdtempDisposableSync(join(tmpdir(), "wallet-store-"));
+  const network = ledgerOfStrangers();
+  let postgres: TemporaryPostgres;
+  let port = 0;
+  let databases = 0;
+
+  beforeAll(async () => {
+    [port = 0] = await freePorts(1);
+    postgres = temporaryPostgres(undefined, { port, settings: ["fsync = off"] });
+  });
+  afterAll(() => {
+    postgres[Symbol.dispose]();
+    directory.remove();
+  });
+
+  async function sql(url: string, statement: string): Promise<void> {
+    await using session = await new PostgresServer(url).connect();
+    await session.query(statement);
+  }
+
+  /** Creates a database, and returns a function that returns its URL on the server's port or on a relay's. */
+  async function newDatabase(): Promise<(onPort?: number) => string> {
+    const name = `wallet_${databases++}`;
+    await sql(postgres.url, `CREATE DATABASE ${name}`);
+    return (onPort = port) => `postgres://postgres@127.0.0.1:${onPort}/${name}`;
+  }
+
+  async function holdLease(url: string, durationMs = LONG_LEASE_MS) {
+    await using parts = new AsyncDisposableStack();
+    const database = parts.use(new WalletDatabase(url));
+    const lease = parts.use(await acquireLease(database, { durationMs, isStandby: true }));
+    const held = parts.move();
+    return {
+      lease,
+      store: new LeasedStore(lease, async () => {}),
+      [Symbol.asyncDispose]: () => held.disposeAsync(),
+    };
+  }
+
+  const start = (url: string | undefined, options: Partial<WalletServiceOptions> = {}) =>
+    startWalletService({
+      ...{
+        folder: join(directory.path, "unused"),
+        passphrase: "green cup",
+        scryptCostLog2: 4,
+        network,
+        port: 0,
+      },
+      ...(url && { database: { url } }),
+      ...options,
+    });
+
+  test.for(storeChecks)("$name", async ({ run }) => {
+    await using held = await holdLease((await newDatabase())());
+    await run(() => held.store);
+  });
+
+  test("applies an update once if its response is lost", async () => {
+    using relay = await startRelay(port);
+    await using held = await holdLease((await newDatabase())(relay.port));
+    relay.silenceAfter("ON CONFLICT (name)");
+    await held.store.update("count", (current) => Uint8Array.of((current?.[0] ?? 0) + 1));
+    expect(await held.store.get("count")).toEqual(Uint8Array.of(1));
+    expect(held.lease.lost.aborted).toBe(false);
+  });
+
+  test.for(["get", "update"] as const)(
+    "rejects %s from a holder that has not noticed a takeover",
+    async (method) => {
+      const url = (await newDatabase())();
+      await using paused = await holdLease(url);
+      await sql(url, "UPDATE wallet_service_lease SET duration_ms = 0");
+      await using successor = await holdLease(url);
+      await successor.store.update("a", () => utf8("new"));
+      const stale =
+        method === "get"
+          ? paused.store.get("a")
+          : paused.lease.write("DELETE FROM wallet_service_records USING fence WHERE name = $3", "a");
+      await expect(stale).rejects.toThrow(/lease/);
+      expect(paused.lease.lost.reason).toMatchObject({ code: "LeaseLost" });
+      await paused[Symbol.asyncDispose]();
+      expect(await successor.store.get("a")).toEqual(utf8("new"));
+    },
+  );
+
+  test("stops a holder that is cut off before its standby starts", async () => {
+    const urlOn = await newDatabase();
+    using relay = await startRelay(port);
+    await using isolated = await holdLease(urlOn(relay.port), 3_000);
+    relay.silenceAll();
+    await using successor = await holdLease(urlOn());
+    expect([isolated.lease.lost.aborted, successor.lease.lost.aborted]).toEqual([true, false]);
+  });
+
+  test("ends the lease if a failover loses confirmed writes", async () => {
+    const url = (await newDatabase())();
+    await using held = await holdLease(url);
+    await held.store.update("a", () => utf8("replicated"));
+    const replica = postgres.startLaggingReplica();
+    await held.store.update("a", () => utf8("lost"));
+    replica.promote();
+    await expect(held.store.get("a")).rejects.toMatchObject({ code: "StoreUnavailable" });
+    await held[Symbol.asyncDispose]();
+    await using reopened = await holdLease(url);
+    expect(await reopened.store.get("a")).toEqual(utf8("replicated"));
+  });
+
+  test("continues across a database restart", async () => {
+    await using held = await holdLease((await newDatabase())());
+    await held.store.update("a", () => utf8("before"));
+    postgres.stop();
+    const updating = held.store.update("a", () => utf8("after"));
+    postgres.start();
+    await updating;
+    expect(await held.store.get("a")).toEqual(utf8("after"));
+  });
+
+  test("rejects a second service, and hands over to a standby", async () => {
+    const url = (await newDatabase())();
+    await using active = await start(url);
+    const { id } = await active.engine.createAccount();
+    await expect(start(url)).rejects.toMatchObject({ code: "InUse" });
+    const waiting = start(url, { standby: {} });
+    await active.close();
+    await using standby = await waiting;
+    expect(standby.engine.accounts).toMatchObject([{ id }]);
+  });
+
+  test("stops a standby as soon as its passphrase is outdated", async () => {
+    const databaseUrl = (await newDatabase())();
+    await using active = await start(databaseUrl);
+    const waiting = expect(start(databaseUrl, { standby: {} })).rejects.toMatchObject({
+      code: "WrongPassphrase",
+    });
+    await changeWalletServicePassphrase({ databaseUrl }, "green cup", "red cup");
+    await waiting;
+    await active.close();
+    await using _ = await start(databaseUrl, { passphrase: "red cup" });
+  });
+
+  test("moves a wallet from a directory to a database and back", async () => {
+    const databaseUrl = (await newDatabase())();
+    const [folder, back, file] = [
+      join(directory.path, "old"),
+      join(directory.path, "back"),
+      join(directory.path, "file"),
+    ];
+    await using original = await start(undefined, { folder });
+    const { id } = await original.engine.createAccount();
+    await original.close();
+    await expect(start(databaseUrl, { folder })).rejects.toThrow(/is empty, but .* contains a wallet/);
+
+    const count = await backUpWalletService(folder, file);
+    const backup = readFileSync(file);
+    writeFileSync(file, backup.subarray(0, -1));
+    await expect(restoreWalletService(file, { databaseUrl })).rejects.toMatchObject({
+      code: "BackupDamaged",
+    });
+    expect(await walletServiceExists({ databaseUrl })).toBe(false);
+    writeFileSync(file, backup);
+    await restoreWalletService(file, { databaseUrl });
+    expect(await backUpWalletService({ databaseUrl }, file)).toBe(count);
+
+    await using moved = await start(databaseUrl, { folder });
+    await expect(restoreWalletService(file, { databaseUrl })).rejects.toMatchObject({ code: "FolderTaken" });
+    const second = await moved.engine.createAccount();
+    await backUpWalletService({ databaseUrl }, file);
+    await restoreWalletService(file, back);
+    await using returned = await start(undefined, { folder: back });
+    expect(returned.engine.accounts).toMatchObject([{ id }, { id: second.id }]);
+  });
+
+  test("rejects tables from a newer version", async () => {
+    const url = (await newDatabase())();
+    await (await start(url)).close();
+    await sql(url, "UPDATE wallet_service_lease SET format = 2");
+    await expect(start(url, { standby: {} })).rejects.toMatchObject({ code: "StoreTooNew" });
+  });
+});
