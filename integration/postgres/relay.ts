@@ -9,8 +9,8 @@ export interface Relay extends Disposable {
   silence(): void;
   /** Silences the open connections and all later ones. */
   silenceAll(): void;
-  /** Delivers the next request that contains `text`, and silences its connection before the response. */
-  silenceAfter(text: string): void;
+  /** Delivers the next request that contains `text` after `skipped` others, and silences its connection before the response. */
+  silenceAfter(text: string, skipped?: number): void;
 }
 
 export async function startRelay(targetPort: number): Promise<Relay> {
@@ -18,6 +18,7 @@ export async function startRelay(targetPort: number): Promise<Relay> {
   const silent = new Set<Socket>();
   let isAllSilent = false;
   let trigger: string | undefined;
+  let skips = 0;
   const server = createServer({ allowHalfOpen: true }, (client) => {
     const upstream = connect(targetPort, "127.0.0.1");
     const isSilent = () => isAllSilent || silent.has(client);
@@ -31,7 +32,7 @@ export async function startRelay(targetPort: number): Promise<Relay> {
       from.on("data", (chunk) => {
         if (isSilent()) return;
         to.write(chunk);
-        if (from !== client || trigger === undefined || !chunk.includes(trigger)) return;
+        if (from !== client || trigger === undefined || !chunk.includes(trigger) || skips-- > 0) return;
         trigger = undefined;
         silent.add(client);
       });
@@ -47,7 +48,8 @@ export async function startRelay(targetPort: number): Promise<Relay> {
     silenceAll() {
       isAllSilent = true;
     },
-    silenceAfter(text) {
+    silenceAfter(text, skipped = 0) {
+      skips = skipped;
       trigger = text;
     },
     [Symbol.dispose]() {
