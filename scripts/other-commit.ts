@@ -15,7 +15,7 @@ const COPIED_CODE_DIRECTORY = "compared";
 export interface OtherCommit {
   /** The abbreviated commit hash. */
   readonly name: string;
-  /** The path of the commit's pinned Node.js. */
+  /** The path of the commit's pinned Node.js, or of the running Node.js if the pinned version is not installed. */
   readonly node: string;
   /**
    * Copies a file or directory from this checkout into the other commit's checkout, so that the copied code imports
@@ -54,9 +54,10 @@ export function otherCommit(revision: string): OtherCommit {
     stdio: ["ignore", 2, 2],
   });
   if (setup.status !== 0) throw new Error(`failed to set up commit ${hash}; see the error above`);
+  const pinned = join(directory, "node_modules/node/bin/node");
   return {
     name: hash.slice(0, 7),
-    node: join(directory, "node_modules/node/bin/node"),
+    node: existsSync(pinned) ? pinned : process.execPath,
     lend: (path, into = COPIED_CODE_DIRECTORY) => {
       const target = join(directory, into, basename(path));
       cpSync(join(root, path), target, { recursive: true });

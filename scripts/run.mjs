@@ -1,15 +1,15 @@
 // The entry point of every npm command. It is plain JavaScript because it runs on the system's Node.js before the
 // pinned version is installed. The system's version can be as old as the one in `devEngines`. All other scripts are
-// TypeScript and run on the pinned version.
+// TypeScript and run on the Node.js that `findNode` selects.
 import { spawn, spawnSync } from "node:child_process";
 import { createHash } from "node:crypto";
 import { once } from "node:events";
-import { existsSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
+import { existsSync, readdirSync, readFileSync, realpathSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
+import { findNode, pinnedNode } from "./pinned-node/find-node.mjs";
 
 const root = fileURLToPath(new URL("..", import.meta.url));
-const pinnedNode = join(root, "node_modules/node/bin", process.platform === "win32" ? "node.exe" : "node");
 const installStamp = join(root, "node_modules/.mobilecoin-install");
 
 const [task, ...args] = process.argv.slice(2);
@@ -31,6 +31,7 @@ const entries = {
   "network-test": ["simulations/network-test.ts"],
   "operators-test": ["simulations/operators-test.ts"],
   "monitoring-test": ["simulations/monitoring.ts"],
+  "deployment-test": ["simulations/deployment-test.ts"],
   hostile: ["simulations/hostile-requests.ts"],
   "install-test": ["simulations/install-test.ts"],
   "bench:network": ["simulations/network-bench.ts"],
@@ -66,10 +67,10 @@ if (task === "prepare") {
   // Unset the variable, so that the nested install is not mistaken for packing.
   delete process.env.npm_package_resolved;
 }
-await install();
+const node = await installAndFindNode();
 // The compile cache halves the startup time of commands, and the tests start hundreds of them.
 process.env.NODE_COMPILE_CACHE ??= join(root, ".state/compile-cache");
-run(pinnedNode, ["scripts/setup.ts"], "Setup");
+run(node, ["scripts/setup.ts"], "Setup");
 if (entry.length > 0) await runForUser(entry);
 
 function requireNode() {
@@ -81,7 +82,7 @@ function requireNode() {
 
 /** Runs the command, then exits with the same status or signal. */
 async function runForUser(entry) {
-  const child = spawn(pinnedNode, [join(root, entry[0]), ...entry.slice(1), ...args], {
+  const child = spawn(node, [join(root, entry[0]), ...entry.slice(1), ...args], {
     stdio: "inherit",
     ...commandContext(),
   });
@@ -104,13 +105,19 @@ function commandContext() {
   return { cwd: process.env.INIT_CWD ?? process.cwd(), env };
 }
 
-async function install() {
+/** Installs the dependencies if they are out of date, and returns the path of a Node.js that can run the sources. */
+async function installAndFindNode() {
   const wanted = manifestHash();
-  if (existsSync(pinnedNode) && existsSync(installStamp) && readFileSync(installStamp, "utf8") === wanted)
-    return;
+  const hasPinnedNode = () => existsSync(pinnedNode(root));
+  if (existsSync(installStamp) && readFileSync(installStamp, "utf8") === wanted) {
+    const { path, problem } = findNode(root);
+    if (path !== undefined) return path;
+    if (hasPinnedNode()) fail(problem);
+  }
+  // npm does not repeat the install script of a package that is already present.
+  if (!hasPinnedNode()) rmSync(join(root, "node_modules/node"), { recursive: true, force: true });
   process.stderr.write("Installing packages (about a minute the first time) ...\n");
-  const succeeded = await npmInstall();
-  if (!succeeded || !existsSync(pinnedNode)) {
+  if (!(await npmInstall())) {
     fail(
       "failed to install packages; see npm's error above. Common causes are no connection to the package registry, " +
         "a proxy that npm is not configured for (npm config set proxy), or a full disk. Fix the problem and run " +
@@ -118,6 +125,12 @@ async function install() {
     );
   }
   writeFileSync(installStamp, wanted);
+  const { path, problem } = findNode(root);
+  if (path === undefined) fail(problem);
+  if (!hasPinnedNode() || path !== realpathSync(pinnedNode(root))) {
+    process.stderr.write(`The pinned Node.js is not available on this machine. Using ${path} instead.\n`);
+  }
+  return path;
 }
 
 /**
@@ -183,7 +196,7 @@ function installedCount() {
  */
 function manifestHash() {
   const hash = createHash("sha256");
-  const manifests = ["package.json", "package-lock.json", "scripts/reference/package.json"];
+  const manifests = ["package.json", "package-lock.json"];
   const directories = (directory) =>
     existsSync(join(root, directory))
       ? readdirSync(join(root, directory), { withFileTypes: true })
@@ -192,7 +205,7 @@ function manifestHash() {
           .sort()
       : [];
   const layers = directories("packages");
-  for (const directory of [...layers, ...layers.flatMap(directories), ...directories("apps")]) {
+  for (const directory of [...layers, ...[...layers, "apps", "scripts"].flatMap(directories)]) {
     manifests.push(`${directory}/package.json`);
   }
   for (const manifest of manifests) {

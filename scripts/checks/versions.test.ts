@@ -12,7 +12,7 @@ interface Manifest {
   /** The repository's manifest. */
   readonly devEngines: { readonly runtime: { readonly version: string } };
   readonly browserslist: readonly string[];
-  readonly devDependencies?: Readonly<Record<string, string>>;
+  readonly optionalDependencies?: Readonly<Record<string, string>>;
 }
 
 const manifest = (directory: string): Manifest => JSON.parse(textOf(`${directory}package.json`));
@@ -28,15 +28,19 @@ test("programs report their package's version", () => {
 });
 
 test("the documented minimum engine versions match the manifest", () => {
-  const { engines, devEngines, browserslist, devDependencies } = manifest("");
+  const { engines, devEngines, browserslist } = manifest("");
+  const pin = manifest("scripts/pinned-node/");
   const toInstall = /^>=([\d.]+)$/.exec(engines.node)?.[1];
   const toStart = /^>=(\d+)$/.exec(devEngines.runtime.version)?.[1];
-  const pinned = /^\^(\d+)\./.exec(devDependencies?.node ?? "")?.[1];
+  const pinned = /^(\d+)\./.exec(pin.optionalDependencies?.node ?? "")?.[1];
   const readme = textOf("README.md");
   expect(readme).toContain(`Node.js ${toStart} or later and this clone`);
   expect(readme).toContain(`Node.js ${pinned} included`);
   expect(readme).toContain(`installed package runs on Node.js ${toInstall} or later`);
   expect(readme.toLowerCase()).toContain(`${browserslist.join(", ")} or later`);
+  const platforms = textOf("docs/operators/platforms.md");
+  expect(platforms).toContain(`Node.js ${pin.optionalDependencies?.node}`);
+  expect(platforms).toContain(`version ${pin.engines.node.replace(">=", "")} or later`);
   expect(textOf("CONTRIBUTING.md")).toContain(`Node.js ${toStart} or later`);
   for (const { folder } of packagesOf(fileURLToPath(root))) {
     expect([folder, manifest(`${folder}/`).engines.node]).toEqual([folder, `>=${pinned}`]);

@@ -1,16 +1,17 @@
-import { readdirSync, readFileSync } from "node:fs";
+import { existsSync, readdirSync, readFileSync } from "node:fs";
 import type { Footprint } from "./target-process.ts";
 
 function footprint(): Footprint {
   // Run V8's last-resort garbage collection, because an ordinary collection keeps free pages for reuse.
   globalThis.gc?.({ type: "major", execution: "sync", flavor: "last-resort" });
-  const status = readFileSync("/proc/self/status", "utf8");
+  // Only Linux reports these memory figures. On other systems they are zero, and only the heap is checked.
+  const status = existsSync("/proc/self/status") ? readFileSync("/proc/self/status", "utf8") : "";
   return {
     heapMiB: process.memoryUsage().heapUsed / 2 ** 20,
     // This excludes the memory-mapped ledger file.
     anonymousMiB: Number(/RssAnon:\s+(\d+)/.exec(status)?.[1] ?? 0) / 1024,
     peakMiB: Number(/VmHWM:\s+(\d+)/.exec(status)?.[1] ?? 0) / 1024,
-    openFiles: readdirSync("/proc/self/fd").length,
+    openFiles: readdirSync("/dev/fd").length,
     handles: process.getActiveResourcesInfo().length,
   };
 }

@@ -16,7 +16,7 @@ function isRunning(word: string): boolean {
   });
 }
 
-test("kills a process that never connects", async () => {
+test.runIf(process.platform === "linux")("kills a process that never connects", async () => {
   const word = randomUUID();
   const command = [process.execPath, "-e", "setInterval(() => {}, 1000)", word] as const;
   await expect(loopbackChannel(command, events, 500)).rejects.toMatchObject({

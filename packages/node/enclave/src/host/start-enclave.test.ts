@@ -247,7 +247,7 @@ test("calls fail after the enclave's process is killed", async () => {
   await rejected;
 });
 
-test("an enclave's process exits with its host", async () => {
+test.runIf(process.platform === "linux")("an enclave's process exits with its host", async () => {
   const host = written(
     "host",
     `import { spawn } from "node:child_process";

@@ -118,7 +118,8 @@ test("rejects a root file that has no certificate", async () => {
   await expect(readAttestationRoot(at("none.pem"))).rejects.toMatchObject({ code: "ENOENT" });
 });
 
-const hasOpenSsl = spawnSync("openssl", ["version"]).status === 0;
+// On macOS, `openssl` is LibreSSL, which does not mark a self-signed certificate as a CA by default.
+const hasOpenSsl = String(spawnSync("openssl", ["version"]).stdout).startsWith("OpenSSL");
 
 describe.skipIf(!hasOpenSsl)("an external authority created with openssl", () => {
   const openssl = (...words: string[]) => execFileSync("openssl", words, { cwd: directory, stdio: "pipe" });

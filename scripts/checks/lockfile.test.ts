@@ -1,0 +1,72 @@
+/**
+ * npm silently leaves an optional dependency out of the lockfile if the registry does not have it. The lockfile then
+ * works on the machine that wrote it, and lacks a native binary on other platforms.
+ */
+import { readFileSync } from "node:fs";
+import { expect, test } from "vitest";
+import { z } from "zod";
+
+const lockedPackage = z.object({
+  version: z.string().optional(),
+  resolved: z.string().optional(),
+  integrity: z.string().optional(),
+  link: z.boolean().optional(),
+  optional: z.boolean().optional(),
+  os: z.array(z.string()).optional(),
+  cpu: z.array(z.string()).optional(),
+  optionalDependencies: z.record(z.string(), z.string()).default({}),
+});
+
+const { packages } = z
+  .object({ packages: z.record(z.string(), lockedPackage) })
+  .parse(JSON.parse(readFileSync(new URL("../../package-lock.json", import.meta.url), "utf8")));
+
+/** Returns the package that `name` resolves to from the package at `path`. */
+function resolve(path: string, name: string): z.infer<typeof lockedPackage> | undefined {
+  if (path === "") return packages[`node_modules/${name}`];
+  const parent = path.slice(0, Math.max(0, path.lastIndexOf("/")));
+  return packages[`${path}/node_modules/${name}`] ?? resolve(parent, name);
+}
+
+const optionalDependencies = Object.entries(packages).map(([path, { optionalDependencies }]) => ({
+  path,
+  dependencies: Object.keys(optionalDependencies).map((name) => ({ name, locked: resolve(path, name) })),
+}));
+
+test("the lockfile has every optional dependency", () => {
+  const missing = optionalDependencies.flatMap(({ path, dependencies }) =>
+    dependencies.filter(({ locked }) => locked === undefined).map(({ name }) => `${name} for ${path}`),
+  );
+  expect(missing, "choose versions whose binaries the registry has for every platform").toEqual([]);
+});
+
+test.each([
+  ["darwin", "arm64"],
+  ["darwin", "x64"],
+  ["linux", "arm64"],
+  ["linux", "x64"],
+  ["win32", "x64"],
+])("every native dependency has a binary for %s on %s", (os, cpu) => {
+  const native = optionalDependencies.filter(({ dependencies }) =>
+    dependencies.some(({ locked }) => locked?.cpu),
+  );
+  expect(native.map(({ path }) => path)).toContain("node_modules/lmdb");
+  const unsupported = native.filter(
+    ({ dependencies }) =>
+      !dependencies.some(({ locked }) => locked?.os?.includes(os) && locked.cpu?.includes(cpu)),
+  );
+  expect(unsupported.map(({ path }) => path)).toEqual([]);
+});
+
+test("the pinned Node.js is optional and installs where the scripts look for it", () => {
+  const version = packages["scripts/pinned-node"]?.optionalDependencies.node;
+  expect(packages["node_modules/node"]).toMatchObject({ version, optional: true });
+});
+
+test("downloaded packages have a hash and no registry address", () => {
+  const invalid = Object.entries(packages).filter(
+    ([path, { link, resolved, integrity }]) =>
+      path.includes("node_modules/") && !link && (resolved !== undefined || integrity === undefined),
+  );
+  expect(invalid.map(([path]) => path)).toEqual([]);
+});
