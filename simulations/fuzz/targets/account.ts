@@ -127,7 +127,6 @@ export function accountTargets(): Target[] {
       weight: 60,
       also: (value) => throwsOnly(accountErrors, () => publicAddressFromApi(value)),
     }),
-    // The samples are in API form. The decoder for the ledger form accepts the API form's field tag too.
     codecTarget("RootIdentity", rootIdentityCodec, { samples: rootIdentities(), weight: 60 }),
     codecTarget("RootIdentity (API)", apiRootIdentityCodec, { samples: rootIdentities(), weight: 60 }),
     messageTarget({

@@ -6,8 +6,10 @@ import {
   blockVersion,
   DEFAULT_FEE_MAP,
   DEFAULT_MINIMUM_FEE,
+  decodeTxBlueprint,
   decodeUnsignedTx,
   deriveProofAtIndex,
+  encodeTxBlueprint,
   encodeUnsignedTx,
   formatMemo,
   impliedMerkleRoot,
@@ -21,6 +23,7 @@ import {
   parseMemo,
   parseRangeProof,
   receiptCodec,
+  reservedSubaddresses,
   ringMLSAGCodec,
   type SignerFile,
   sciKeyImage,
@@ -102,8 +105,12 @@ const payments = ([0, 2, 4] as const).map((version) => {
   const value = 3_000_000_000n;
   builder.addInput(world.credentials(world.fund(alice, { value, tokenId: 0n })));
   builder.setTombstoneBlock(200n);
-  builder.addOutput({ value: value - DEFAULT_MINIMUM_FEE, tokenId: 0n }, world.account().defaultSubaddress);
-  return { world, tx: builder.build(new LocalRingSigner(alice)) };
+  builder.addOutput(
+    { value: value - DEFAULT_MINIMUM_FEE - 1n, tokenId: 0n },
+    world.account().defaultSubaddress,
+  );
+  builder.addChangeOutput({ value: 1n, tokenId: 0n }, reservedSubaddresses(alice));
+  return { world, blueprint: builder.buildBlueprint(), tx: builder.build(new LocalRingSigner(alice)) };
 });
 
 const txs = [
@@ -222,6 +229,14 @@ export function transactionTargets(): Target[] {
       errors: [WireError, TransactionError],
       decode: decodeUnsignedTx,
       encode: encodeUnsignedTx,
+    }),
+    messageTarget({
+      name: "TxBlueprint",
+      weight: 20,
+      samples: payments.map(({ blueprint }) => encodeTxBlueprint(blueprint)),
+      errors: [WireError, TransactionError],
+      decode: decodeTxBlueprint,
+      encode: encodeTxBlueprint,
     }),
     bytesTarget({
       name: "memo",

@@ -12,6 +12,7 @@ beforeEach(() => {
 });
 afterEach(() => {
   vi.unstubAllEnvs();
+  process.exitCode = undefined;
   rmSync(directory, { recursive: true });
 });
 
@@ -48,6 +49,11 @@ test("generates the keys and the ledger for a test network", async () => {
   expect(await run("read-pubfile", "--pubfile", join(keys, "alone.pub"))).toContain(
     "View Public Bytes (hex): ",
   );
+});
+
+test("fails to decode a b58 code whose content has an unknown type", async () => {
+  expect(await run("mc-util-b58-decoder", "2JbqK2R6x")).toBe("Failed decoding b58, empty PrintableWrapper\n");
+  expect(process.exitCode).toBe(1);
 });
 
 test("accepts options before the subcommand, as reference scripts pass them", async () => {

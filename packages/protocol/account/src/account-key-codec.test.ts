@@ -1,6 +1,8 @@
+import { create, toBinary } from "@bufbuild/protobuf";
 import { bytesToHex, concat, hexToBytes } from "@mobilecoin-ts/crypto";
 import { Scalar } from "@mobilecoin-ts/curve";
 import { WireError } from "@mobilecoin-ts/wire";
+import { RootIdentitySchema } from "@mobilecoin-ts/wire/gen/external_pb";
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { AccountKey } from "./account-key.ts";
@@ -98,7 +100,7 @@ describe("root identities", () => {
     fogAuthoritySpki: Uint8Array.of(7),
   };
 
-  test("write the authority key at tag 4 in the ledger and tag 5 in the API, and read both", () => {
+  test("write the authority key at tag 4, or at tag 5 for the API of reference 7.0, and read both", () => {
     const ledger = rootIdentityCodec.encode(identity);
     const api = apiRootIdentityCodec.encode(identity);
     expect(bytesToHex(ledger).endsWith("220107")).toBe(true);
@@ -107,6 +109,11 @@ describe("root identities", () => {
       expect(codec.decode(ledger)).toEqual(identity);
       expect(codec.decode(api)).toEqual(identity);
     }
+  });
+
+  test("have the same encoding in the ledger and in the current API", () => {
+    const api = create(RootIdentitySchema, { ...identity, rootEntropy: { data: identity.rootEntropy } });
+    expect(toBinary(RootIdentitySchema, api)).toEqual(rootIdentityCodec.encode(identity));
   });
 });
 

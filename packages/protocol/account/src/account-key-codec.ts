@@ -97,11 +97,13 @@ export function decodeViewAccountKey(bytes: Uint8Array): ViewAccountKey {
   return new ViewAccountKey(viewPrivateKey, Point.decode(spendPublicKey));
 }
 
-/**
- * The codec for a root identity. The reference's two encoders use different tags for the authority key: 4 in ledger
- * records and 5 in the API. Both codecs accept either tag.
- */
+/** The codec for a root identity. It writes the authority key at tag 4, and also reads it from tag 5. */
 export const rootIdentityCodec: Codec<RootIdentity> = rootIdentity(4);
+
+/**
+ * The codec for a root identity in the API of reference 7.0, which has the authority key at tag 5. Since 7.1, the API
+ * uses `rootIdentityCodec`. Both codecs read either tag.
+ */
 export const apiRootIdentityCodec: Codec<RootIdentity> = rootIdentity(5);
 
 function rootIdentity(spkiTag: 4 | 5): Codec<RootIdentity> {

@@ -19,7 +19,9 @@ export function addB58DecoderCommand(program: Command, { terminal }: CommandCont
     .argument("<code>", "b58 code to decode")
     .action((code: string) => {
       try {
-        for (const line of describe(decodePrintable(code))) printLine(terminal, line);
+        const content = decodePrintable(code);
+        for (const line of describe(content)) printLine(terminal, line);
+        if (content.kind === "unknown") process.exitCode = 1;
       } catch (error) {
         if (!(error instanceof AccountError)) throw error;
         printLine(terminal, `Failed decoding b58 into a known object: ${error.message}`);
@@ -52,7 +54,7 @@ function describe(content: Printable): readonly string[] {
     case "txOutGiftCode":
       return [found("TxOutGiftCode"), `Global index: ${content.giftCode.globalIndex}`];
     case "unknown":
-      return ["The code has an unknown content type."];
+      return ["Failed decoding b58, empty PrintableWrapper"];
   }
 }
 

@@ -114,7 +114,7 @@ export async function writeSignedTransaction(
   );
   const account = accountOf(options);
   // Read the file only once, so that the signed transaction is the same one that the user reviewed.
-  const { request, formatResponse } = readSignRequest(readJsonFile(options.input), options.input);
+  const { request, formatResponse } = readSignRequest(readJsonFile(options.input), options.input, account);
   const outputs = verified(options.input, () => reviewSignRequest(account, request, options.subaddress));
   terminal.err.write(`${describeSignRequest(outputs, request.txPrefix).join("\n")}\n`);
   if (options.yes !== true && isInteractive(terminal)) {

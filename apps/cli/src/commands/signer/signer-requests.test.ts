@@ -2,10 +2,22 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { PassThrough } from "node:stream";
-import { AccountKey, encodePrintable } from "@mobilecoin-ts/account";
+import { AccountKey, burnAddress, encodePrintable, type PublicAddress } from "@mobilecoin-ts/account";
+import { bytesToHex, hexToBytes } from "@mobilecoin-ts/crypto";
 import { MemoryLedger } from "@mobilecoin-ts/sdk/testing";
+import {
+  decodeUnsignedTx,
+  decryptMemo,
+  encodeTxBlueprint,
+  parseMemo,
+  reservedSubaddresses,
+  type TxBlueprintOutput,
+  txCodec,
+  txOutCodec,
+  validateSenderMemo,
+} from "@mobilecoin-ts/transaction";
 import { startWalletService, type WalletService } from "@mobilecoin-ts/wallet-service";
-import { afterAll, beforeAll, expect, test, vi } from "vitest";
+import { afterAll, beforeAll, describe, expect, test, vi } from "vitest";
 import { runWords } from "../../program.ts";
 
 const MOB = 10n ** 12n;
@@ -13,7 +25,8 @@ const directory = mkdtempSync(join(tmpdir(), "signer-requests-"));
 const path = (name: string) => join(directory, `${name}.json`);
 const load = (name: string) => JSON.parse(readFileSync(path(name), "utf8"));
 const network = new MemoryLedger();
-const payee = AccountKey.random().defaultSubaddress;
+const payeeAccount = AccountKey.random();
+const payee = payeeAccount.defaultSubaddress;
 let service: WalletService;
 let accountId: string;
 
@@ -43,10 +56,10 @@ async function runSigner(command: string, request: object) {
 const balance = async () =>
   (await call("get_account_status", { account_id: accountId })).result.balance_per_token[0];
 
-const build = (value: bigint | string) =>
+const build = (value: bigint | string, address: PublicAddress = payee) =>
   call("build_unsigned_transaction", {
     account_id: accountId,
-    recipient_public_address: encodePrintable({ kind: "publicAddress", address: payee }),
+    recipient_public_address: encodePrintable({ kind: "publicAddress", address }),
     amount: { value: `${value}`, token_id: "0" },
   });
 
@@ -101,6 +114,86 @@ test("a sync request for another account index is rejected", async () => {
   await expect(signer("-a", path("secrets"), "sync-txos", "--account", "1", ...files)).rejects.toThrow(
     "the request is for account 0 of this recovery phrase",
   );
+});
+
+describe("a blueprint from full-service", () => {
+  /** Returns a payment of the view-only account, in the format of full-service's `build_tx_blueprint`. */
+  async function proposalOf(memo: unknown, to: PublicAddress = payee) {
+    const { unsigned_tx_proposal: built } = (await build(1n, to)).result;
+    const { txPrefix, rings, txOutUnblindingData, blockVersion } = decodeUnsignedTx(
+      hexToBytes(built.unsigned_tx_proto_bytes_hex),
+    );
+    const account = service.engine.account(accountId);
+    const changeDestination = reservedSubaddresses({ subaddress: (index) => account.addressAt(index) });
+    const allOutputs = txOutUnblindingData.map(
+      ({ unmaskedAmount: amount, txPrivateKey }, i): TxBlueprintOutput => {
+        const planned = { amount, eFogHint: txPrefix.outputs[i]!.eFogHint, txPrivateKey: txPrivateKey! };
+        return amount.value === 1n
+          ? { case: "recipient", value: { recipient: to, ...planned } }
+          : { case: "change", value: { changeDestination, ...planned } };
+      },
+    );
+    // The service adds a lock output without value, which full-service does not have.
+    const outputs = allOutputs.filter(({ value }) => "amount" in value && value.amount.value > 0n);
+    const fee = { value: txPrefix.fee, tokenId: txPrefix.feeTokenId };
+    const contextOf = ({ tx_out_proto: _, ...context }: Record<string, unknown>) => context;
+    return {
+      tx_blueprint_proto_bytes_hex: bytesToHex(
+        encodeTxBlueprint({ ...txPrefix, rings, outputs, fee, blockVersion }),
+      ),
+      account_id_hex: accountId,
+      memo,
+      unsigned_input_txos: built.unsigned_input_txos,
+      payload_txo_contexts: built.payload_txos.map(contextOf),
+      change_txo_contexts: built.change_txos.map(contextOf),
+    };
+  }
+
+  function outputOf(txo: { tx_out_proto: string; shared_secret: string }) {
+    const txOut = txOutCodec.decode(hexToBytes(txo.tx_out_proto));
+    return { txOut, memo: decryptMemo(txOut.eMemo!, hexToBytes(txo.shared_secret)) };
+  }
+
+  test.each([
+    ["RTH", {}, { kind: "authenticatedSender" }],
+    ["RTHWithPaymentRequestId", { payment_request_id: 7 }, { paymentRequestId: 7n }],
+    ["RTHWithPaymentIntentId", { payment_intent_id: 8 }, { paymentIntentId: 8n }],
+  ])("is signed with authenticated %s memos", async (name, ids, expected) => {
+    const sender = service.engine.account(accountId).addressAt(2n);
+    const identity = encodePrintable({ kind: "publicAddress", address: sender });
+    const plan = { [name]: { subaddress_index: 2, sender_credentials_identify_as: identity, ...ids } };
+    const result = { account_id: accountId, tx_blueprint_proposal: await proposalOf(plan) };
+    const { method, params } = await runSigner("sign-tx", { result });
+    expect([method, params.account_id]).toEqual(["submit_transaction", accountId]);
+    const { payload_txos, change_txos, tx_proto } = params.tx_proposal;
+    const { txOut, memo } = outputOf(payload_txos[0]);
+    expect(txCodec.decode(hexToBytes(tx_proto)).prefix.outputs).toContainEqual(txOut);
+    expect(parseMemo(memo)).toMatchObject(expected);
+    expect(validateSenderMemo(memo, sender, payeeAccount.subaddressViewPrivateKey(0n), txOut.publicKey)).toBe(
+      true,
+    );
+    expect(parseMemo(outputOf(change_txos[0]).memo)).toMatchObject({ recipientCount: 1 });
+  });
+
+  test.each([
+    ["Empty", "unused"],
+    [{ BurnRedemption: Array(64).fill(9) }, "burnRedemption"],
+  ])("is signed with other memos %#", async (plan, kind) => {
+    const { payload_txos } = await runSigner("sign-tx", await proposalOf(plan, burnAddress()));
+    expect(parseMemo(outputOf(payload_txos[0]).memo)).toMatchObject({ kind });
+  });
+
+  test("is rejected if its memo plan or a listed output is invalid", async () => {
+    const proposal = await proposalOf("Empty");
+    const memo = { RTH: { subaddress_index: 0, sender_credentials_identify_as: "abc" } };
+    await expect(runSigner("sign-tx", { ...proposal, memo })).rejects.toThrow(
+      "sender_credentials_identify_as",
+    );
+    const change_txo_contexts = [{ tx_out_public_key: "00".repeat(32) }];
+    await expect(runSigner("sign-tx", { ...proposal, change_txo_contexts })).rejects.toThrow(
+      "does not have the listed output",
+    );
+  });
 });
 
 test("a result is signed into params, and a bare proposal into a bare proposal", async () => {

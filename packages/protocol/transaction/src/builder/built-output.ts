@@ -3,7 +3,7 @@ import type { RandomBytes, Scalar } from "@mobilecoin-ts/curve";
 import { TransactionError } from "../error.ts";
 import type { MemoContext } from "../memos/memo-builders/memo-builder.ts";
 import type { Amount } from "../tx-out/amount.ts";
-import type { BlockVersion } from "../tx-out/block-version.ts";
+import { type BlockVersion, supports } from "../tx-out/block-version.ts";
 import { confirmationNumber } from "../tx-out/confirmation-number.ts";
 import { type CreatedTxOut, createTxOut } from "../tx-out/create-tx-out.ts";
 import type { TxOut } from "../tx-out/tx-out.ts";
@@ -59,4 +59,11 @@ export function makeOutput(options: MakeOutputOptions): BuiltOutput & OutputWith
       txPrivateKey: created.txPrivateKey,
     },
   };
+}
+
+/** Throws `MixedTransactionsNotAllowed` (area `builder`) if the block version requires the fee's token and `tokenId` differs. */
+export function requireFeeToken(tokenId: bigint, fee: Amount, version: BlockVersion): void {
+  if (supports(version, "mixedTransactions") || tokenId === fee.tokenId) return;
+  const message = `block version ${version} requires all inputs and outputs to use the fee token`;
+  throw new TransactionError("builder", "MixedTransactionsNotAllowed", message, { data: { version } });
 }

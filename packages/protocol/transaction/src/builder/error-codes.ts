@@ -56,6 +56,7 @@ export interface BuilderErrorCodes {
     | "AddressVerificationFailed"
     | "MissingDataRequiredToVerifyTxOutRecipient"
     | "AmountVerificationFailed"
+    // No longer thrown, because balances are not limited to 64 bits.
     | "NumericOverflow"
     | "BufferOverflow"
     | "UnexpectedOutput"

@@ -3,7 +3,7 @@ import { compareBytes } from "@mobilecoin-ts/crypto";
 import { type RandomBytes, type Scalar, systemRandom } from "@mobilecoin-ts/curve";
 import { TransactionError } from "../error.ts";
 import { EmptyMemoBuilder } from "../memos/memo-builders/empty-memo-builder.ts";
-import type { MemoBuilder, MemoContext, ReservedSubaddresses } from "../memos/memo-builders/memo-builder.ts";
+import type { MemoBuilder, ReservedSubaddresses } from "../memos/memo-builders/memo-builder.ts";
 import { rejectedAs } from "../rejection.ts";
 import { fillPartially, fillWhole, type SciContribution } from "../swaps/sci-fill.ts";
 import { presignedRing, type SignedContingentInput } from "../swaps/signed-contingent-input.ts";
@@ -14,10 +14,11 @@ import type { Tx, TxIn } from "../tx/tx.ts";
 import type { Amount } from "../tx-out/amount.ts";
 import { type BlockVersion, MAX_BLOCK_VERSION, supports } from "../tx-out/block-version.ts";
 import { txOutEquals } from "../tx-out/tx-out.ts";
-import { type BuiltOutput, makeOutput, type OutputWithSecrets } from "./built-output.ts";
+import { type BuiltOutput, makeOutput, type OutputWithSecrets, requireFeeToken } from "./built-output.ts";
 import { type FogResolver, resolveFogHint } from "./fog-resolver.ts";
 import { type InputCredentials, signableRing } from "./input-credentials.ts";
 import { TombstoneLimit } from "./tombstone-limit.ts";
+import type { TxBlueprint, TxBlueprintOutput } from "./tx-blueprint.ts";
 import { signUnsignedTx, type UnsignedTx } from "./unsigned-tx.ts";
 
 export interface TransactionBuilderOptions {
@@ -47,6 +48,11 @@ type BuilderInput =
   | { readonly kind: "own"; readonly credentials: InputCredentials }
   | { readonly kind: "presigned"; readonly sci: SignedContingentInput };
 
+interface BuilderOutput extends OutputWithSecrets {
+  /** The sender's reserved subaddresses, if this is a change output. */
+  readonly changeDestination?: ReservedSubaddresses | undefined;
+}
+
 /**
  * Builds a transaction for any block version (02 section 2.18). Add the inputs and outputs, add the change output last,
  * then call `build`.
@@ -63,7 +69,7 @@ export class TransactionBuilder {
   readonly #random: RandomBytes;
   readonly #tombstone = new TombstoneLimit();
   readonly #inputs: BuilderInput[] = [];
-  readonly #outputs: OutputWithSecrets[] = [];
+  readonly #outputs: BuilderOutput[] = [];
   #fee: Amount;
 
   /** Creates a builder. Throws TransactionError `Memo` (area `builder`) if the memo builder rejects the fee. */
@@ -149,9 +155,7 @@ export class TransactionBuilder {
    * - `KeyError` if a key in the recipient's address is invalid.
    */
   addOutput(amount: Amount, recipient: PublicAddress, options: AddOutputOptions = {}): BuiltOutput {
-    return this.#addOutput(amount, recipient, options.fogHintAddress ?? recipient, options, (context) =>
-      this.#memoBuilder.memoForOutput(amount, recipient, context),
-    );
+    return this.#addOutput(amount, recipient, options.fogHintAddress ?? recipient, options);
   }
 
   /**
@@ -163,9 +167,7 @@ export class TransactionBuilder {
     reserved: ReservedSubaddresses,
     options: AddOutputOptions = {},
   ): BuiltOutput {
-    return this.#addOutput(amount, reserved.changeSubaddress, reserved.primaryAddress, options, (context) =>
-      this.#memoBuilder.memoForChange(amount, reserved, context),
-    );
+    return this.#addOutput(amount, reserved.changeSubaddress, reserved.primaryAddress, options, reserved);
   }
 
   /** Adds an output to the sender's gift code subaddress and returns it. Throws the same errors as `addOutput`. */
@@ -174,10 +176,7 @@ export class TransactionBuilder {
     reserved: ReservedSubaddresses,
     options: AddOutputOptions = {},
   ): BuiltOutput {
-    const recipient = reserved.giftCodeSubaddress;
-    return this.#addOutput(amount, recipient, reserved.primaryAddress, options, (context) =>
-      this.#memoBuilder.memoForOutput(amount, recipient, context),
-    );
+    return this.#addOutput(amount, reserved.giftCodeSubaddress, reserved.primaryAddress, options);
   }
 
   /**
@@ -208,6 +207,23 @@ export class TransactionBuilder {
   }
 
   /**
+   * Returns the transaction without its memos, for a signer that writes them with `unsignedTxFromBlueprint`. The memos
+   * change each output's hash, but not its public key or confirmation number. Throws the same errors as `buildUnsigned`.
+   */
+  buildBlueprint(): TxBlueprint {
+    const { txPrefix, rings, blockVersion } = this.buildUnsigned();
+    const { inputs, tombstoneBlock } = txPrefix;
+    return {
+      inputs,
+      rings,
+      outputs: this.#outputs.map(blueprintOutputOf),
+      fee: this.#fee,
+      tombstoneBlock,
+      blockVersion,
+    };
+  }
+
+  /**
    * Builds, signs and returns the transaction. If an input's credentials hold a subaddress index instead of a one-time
    * key, `signer` must have the account's keys.
    *
@@ -223,21 +239,24 @@ export class TransactionBuilder {
     recipient: PublicAddress,
     fogHintAddress: PublicAddress,
     options: AddOutputOptions,
-    memo: (context: MemoContext) => Uint8Array,
+    changeDestination?: ReservedSubaddresses,
   ): BuiltOutput {
     const { eFogHint, expiry } = resolveFogHint(fogHintAddress, this.#fogResolver, this.#random);
-    this.#requireFeeToken(amount.tokenId);
+    requireFeeToken(amount.tokenId, this.#fee, this.#blockVersion);
     const { txOut, unblinding, confirmationNumber, sharedSecret } = makeOutput({
       blockVersion: this.#blockVersion,
       amount,
       recipient,
       eFogHint,
-      memo,
+      memo: (context) =>
+        changeDestination === undefined
+          ? this.#memoBuilder.memoForOutput(amount, recipient, context)
+          : this.#memoBuilder.memoForChange(amount, changeDestination, context),
       txPrivateKey: options.txPrivateKey,
       random: this.#random,
     });
     this.#tombstone.impose(expiry);
-    this.#outputs.push({ txOut, unblinding });
+    this.#outputs.push({ txOut, unblinding, changeDestination });
     return { txOut, confirmationNumber, sharedSecret };
   }
 
@@ -286,7 +305,7 @@ export class TransactionBuilder {
       }
     }
     for (const input of this.#inputs) {
-      this.#requireFeeToken(tokenIdOf(input));
+      requireFeeToken(tokenIdOf(input), this.#fee, version);
       if (input.kind === "presigned" && !supports(version, "inputRules")) {
         throw builderError(
           "SignedInputRulesNotAllowed",
@@ -308,18 +327,6 @@ export class TransactionBuilder {
         );
       }
     }
-  }
-
-  #requireFeeToken(tokenId: bigint): void {
-    const version = this.#blockVersion;
-    if (supports(version, "mixedTransactions") || tokenId === this.#fee.tokenId) return;
-    throw builderError(
-      "MixedTransactionsNotAllowed",
-      `block version ${version} requires all inputs and outputs to use the fee token`,
-      {
-        version,
-      },
-    );
   }
 }
 
@@ -343,6 +350,18 @@ function ringOf(input: BuilderInput): InputRing {
     : { kind: "presigned", ring: presignedRing(input.sci) };
 }
 
+function blueprintOutputOf({ txOut, unblinding, changeDestination }: BuilderOutput): TxBlueprintOutput {
+  const { unmaskedAmount, address, txPrivateKey } = unblinding;
+  if (address === undefined || txPrivateKey === undefined) {
+    return { case: "sci", value: { output: txOut, unmaskedAmount } };
+  }
+  const amount = { value: unmaskedAmount.value, tokenId: unmaskedAmount.tokenId };
+  const planned = { amount, eFogHint: txOut.eFogHint, txPrivateKey };
+  return changeDestination === undefined
+    ? { case: "recipient", value: { recipient: address, ...planned } }
+    : { case: "change", value: { changeDestination, ...planned } };
+}
+
 function firstPublicKey(txIn: TxIn): Uint8Array {
   // Empty rings have already been rejected.
   return txIn.ring[0]!.publicKey;
@@ -354,7 +373,6 @@ function builderError(
     | "FeatureNotSupportedAtBlockVersion"
     | "NoInputs"
     | "InvalidRingSize"
-    | "MixedTransactionsNotAllowed"
     | "SignedInputRulesNotAllowed"
     | "MissingMembershipProofs",
   message: string,

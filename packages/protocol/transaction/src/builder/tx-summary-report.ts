@@ -1,5 +1,6 @@
 import { compareBytes } from "@mobilecoin-ts/crypto";
 import { TransactionError } from "../error.ts";
+import type { Amount } from "../tx-out/amount.ts";
 
 /**
  * The party whose balance changes: the signing account, an address identified by its 16-byte short hash, or a swap
@@ -14,7 +15,7 @@ export type TransactionEntity =
 export interface TransactionBalance {
   readonly entity: TransactionEntity;
   readonly tokenId: bigint;
-  /** The change in the token's smallest unit, as an i64. A negative value means that the entity pays. */
+  /** The change in the token's smallest unit. A negative value means that the entity pays. */
   readonly value: bigint;
 }
 
@@ -32,21 +33,31 @@ export interface TxSummaryReport {
 /** The maximum number of balances in a report. Devices store the report in a fixed-size buffer. */
 export const MAX_REPORT_BALANCES = 32;
 
-const I64_MIN = -(1n << 63n);
-const I64_MAX = (1n << 63n) - 1n;
-
 /** Accumulates a transaction's balance changes per entity, within the limits of a signing device. */
 export class TxSummaryBalances {
   readonly #balances = new Map<string, { entity: TransactionEntity; tokenId: bigint; value: bigint }>();
 
-  /** Credits `value` (a u64) to an entity. Throws `NumericOverflow` or `BufferOverflow` (area `txSummary`). */
+  /** Credits `value` (a u64) to an entity. Throws `BufferOverflow` (area `txSummary`). */
   credit(entity: TransactionEntity, tokenId: bigint, value: bigint): void {
-    this.#change(entity, tokenId, inRange(value));
+    this.#change(entity, tokenId, value);
   }
 
-  /** Debits `value` (a u64) from an entity. Throws `NumericOverflow` or `BufferOverflow` (area `txSummary`). */
+  /** Debits `value` (a u64) from an entity. Throws `BufferOverflow` (area `txSummary`). */
   debit(entity: TransactionEntity, tokenId: bigint, value: bigint): void {
-    this.#change(entity, tokenId, -inRange(value));
+    this.#change(entity, tokenId, -value);
+  }
+
+  /** Throws `AmountVerificationFailed` (area `txSummary`) unless each token's inputs equal its outputs plus the fee. */
+  requireBalanced(fee: Amount): void {
+    const totals = new Map([[fee.tokenId, fee.value]]);
+    for (const { tokenId, value } of this.#balances.values()) {
+      totals.set(tokenId, (totals.get(tokenId) ?? 0n) + value);
+    }
+    for (const [tokenId, total] of totals) {
+      if (total === 0n) continue;
+      const message = `the inputs of token ${tokenId} do not equal its outputs plus the fee`;
+      throw new TransactionError("txSummary", "AmountVerificationFailed", message, { data: { tokenId } });
+    }
   }
 
   /** Returns the balances in report order. */
@@ -60,7 +71,7 @@ export class TxSummaryBalances {
     const key = `${entity.kind}:${entity.kind === "address" ? entity.addressHash.join() : ""}:${tokenId}`;
     const record = this.#balances.get(key);
     if (record !== undefined) {
-      record.value = inRange(record.value + difference);
+      record.value += difference;
       return;
     }
     if (this.#balances.size >= MAX_REPORT_BALANCES) {
@@ -75,15 +86,6 @@ export class TxSummaryBalances {
     }
     this.#balances.set(key, { entity, tokenId, value: difference });
   }
-}
-
-function inRange(value: bigint): bigint {
-  if (value >= I64_MIN && value <= I64_MAX) return value;
-  throw new TransactionError(
-    "txSummary",
-    "NumericOverflow",
-    "a balance does not fit in a signed 64-bit integer",
-  );
 }
 
 const ENTITY_ORDER = { ourself: 0, address: 1, swap: 2 };

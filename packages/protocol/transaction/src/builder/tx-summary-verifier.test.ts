@@ -150,15 +150,6 @@ describe("transaction summary report", () => {
     expect(creditedToAlice(world.alice.viewAccountKey().spendPublicKey)).toBe(400n);
     expect(creditedToAlice(world.bob.viewAccountKey().spendPublicKey)).toBeUndefined();
   });
-
-  test("has a digest that depends on every field", () => {
-    const digest = (change: Partial<TxSummary>) =>
-      verify({ ...world.summary, ...change }, world.data).signingDigest;
-    const seen = [{}, { fee: 1n }, { feeTokenId: 1n }, { tombstoneBlock: 1n }].map((change) =>
-      String(digest(change)),
-    );
-    expect(new Set(seen).size).toBe(4);
-  });
 });
 
 describe("summary verifier errors", () => {
@@ -298,15 +289,42 @@ describe("summary verifier errors", () => {
     });
   }
 
-  test("throws NumericOverflow if an amount or a sum reaches 2^63", () => {
-    const large = piece(1n << 63n);
-    expect(rejections(() => verifier(1, 0).addOutput(large.output, large.outputData))).toEqual(
-      code("NumericOverflow"),
+  test("reports amounts and sums that do not fit in 64 bits", () => {
+    const most = (1n << 64n) - 1n;
+    const { output, outputData, input, inputAmount } = piece(most);
+    const large = verifier(2, 2);
+    for (let i = 0; i < 2; i++) large.addOutput(output, outputData);
+    for (let i = 0; i < 2; i++) large.addInput(input, inputAmount);
+    const { balances } = large.finish({ fee: 0n, feeTokenId: 0n, tombstoneBlock: 0n }).report;
+    expect(balances.map(({ value }) => value)).toEqual([-2n * most, 2n * most]);
+  });
+
+  test("has a digest that depends on the fee token and the tombstone block", () => {
+    const { input, inputAmount } = piece(5n);
+    const { output, outputData } = piece(5n);
+    const balanced = verifier(1, 1);
+    balanced.addOutput(output, outputData);
+    balanced.addInput(input, inputAmount);
+    const seen = [{}, { feeTokenId: 1n }, { tombstoneBlock: 1n }].map((change) =>
+      String(balanced.finish({ fee: 0n, feeTokenId: 0n, tombstoneBlock: 0n, ...change }).signingDigest),
     );
-    const half = piece(1n << 62n);
-    const two = verifier(2, 0);
-    two.addOutput(half.output, half.outputData);
-    expect(rejections(() => two.addOutput(half.output, half.outputData))).toEqual(code("NumericOverflow"));
+    expect(new Set(seen).size).toBe(3);
+  });
+
+  test.each([
+    ["the fee is not covered", 5n, 0n, 1n, 0n],
+    ["an input is left over", 7n, 0n, 1n, 0n],
+    ["the input has another token", 5n, 1n, 0n, 0n],
+    ["the fee has another token", 6n, 0n, 1n, 1n],
+  ])("rejects a summary if %s", (_, inputValue, inputTokenId, fee, feeTokenId) => {
+    const { output, outputData } = piece(5n);
+    const { input, inputAmount } = piece(inputValue, inputTokenId);
+    const unbalanced = verifier(1, 1);
+    unbalanced.addOutput(output, outputData);
+    unbalanced.addInput(input, inputAmount);
+    expect(rejections(() => unbalanced.finish({ fee, feeTokenId, tombstoneBlock: 0n }))).toEqual(
+      code("AmountVerificationFailed"),
+    );
   });
 
   test("throws BufferOverflow on the 33rd balance", () => {

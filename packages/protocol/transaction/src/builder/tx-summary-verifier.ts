@@ -65,7 +65,7 @@ export class TxSummaryVerifier {
    *
    * @throws TransactionError in area `txSummary`: `UnexpectedOutput`, `Key`, `MissingMaskedAmount`, `Amount`,
    * `MissingTxPrivateKey`, `AddressVerificationFailed`, `MissingDataRequiredToVerifyTxOutRecipient`,
-   * `AmountVerificationFailed`, `NumericOverflow`, `BufferOverflow`.
+   * `AmountVerificationFailed`, `BufferOverflow`.
    */
   addOutput(summary: TxOutSummary, data: TxOutSummaryUnblindingData): void {
     if (this.#outputs >= this.#outputCount)
@@ -80,7 +80,7 @@ export class TxSummaryVerifier {
    * Verifies the next input and adds it to the report.
    *
    * @throws TransactionError in area `txSummary`: `StillExpectingMoreOutputs`, `UnexpectedInput`,
-   * `AmountVerificationFailed`, `NumericOverflow`, `BufferOverflow`.
+   * `AmountVerificationFailed`, `BufferOverflow`.
    */
   addInput(summary: TxInSummary, amount: UnmaskedAmount): void {
     this.#requireAllOutputs();
@@ -98,6 +98,7 @@ export class TxSummaryVerifier {
    *
    * @throws TransactionError in area `txSummary`: `StillExpectingMoreOutputs` or `StillExpectingMoreInputs`. These are
    * also thrown if a declared count is zero, because every transaction has at least one output and one input.
+   * `AmountVerificationFailed` if the amounts do not balance.
    */
   finish(rest: Pick<TxSummary, "fee" | "feeTokenId" | "tombstoneBlock">): VerifiedTxSummary {
     this.#requireAllOutputs();
@@ -108,6 +109,8 @@ export class TxSummaryVerifier {
       throw summaryError("StillExpectingMoreOutputs", "the transaction has no outputs");
     if (this.#inputCount === 0)
       throw summaryError("StillExpectingMoreInputs", "the transaction has no inputs");
+    const fee = { value: rest.fee, tokenId: rest.feeTokenId };
+    this.#balances.requireBalanced(fee);
     const transcript = this.#transcript.clone();
     appendDigestible(transcript, "fee", d.u64, rest.fee);
     appendDigestible(transcript, "fee_token_id", d.u64, rest.feeTokenId);
@@ -117,7 +120,7 @@ export class TxSummaryVerifier {
     return {
       report: {
         balances: this.#balances.sorted(),
-        fee: { value: rest.fee, tokenId: rest.feeTokenId },
+        fee,
         tombstoneBlock: rest.tombstoneBlock,
       },
       signingDigest: transcript.challenge("digest32", 32),

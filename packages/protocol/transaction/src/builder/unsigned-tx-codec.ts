@@ -51,7 +51,7 @@ type RingMessage =
   | { readonly case: "signable"; readonly value: SignableRingMessage }
   | { readonly case: "presigned"; readonly value: PresignedRingMessage };
 
-interface InputRingMessage {
+export interface InputRingMessage {
   readonly ring: RingMessage | undefined;
 }
 
@@ -99,7 +99,7 @@ const presignedRingCodec: Codec<PresignedRingMessage> = message<PresignedRingMes
   pseudoOutputSecret: f.message(2, outputSecretCodec, { optional: true }),
 });
 
-const inputRingCodec: Codec<InputRingMessage> = message<InputRingMessage>("InputRing", {
+export const inputRingCodec: Codec<InputRingMessage> = message<InputRingMessage>("InputRing", {
   ring: f.union({
     signable: f.message(1, signableRingCodec, { optional: true }),
     presigned: f.message(2, presignedRingCodec, { optional: true }),
@@ -165,7 +165,7 @@ export function decodeUnsignedTx(bytes: Uint8Array, limits?: Partial<DecodeLimit
   };
 }
 
-function ringMessage(ring: InputRing): RingMessage {
+export function ringMessage(ring: InputRing): RingMessage {
   if (ring.kind === "presigned") {
     const { mlsag, pseudoOutputSecret } = ring.ring;
     return { case: "presigned", value: { mlsag, pseudoOutputSecret: secretMessage(pseudoOutputSecret) } };
@@ -188,7 +188,7 @@ function secretMessage({ amount, blinding }: OutputSecret): OutputSecretMessage 
   return { amount, blinding: blinding.toBytes() };
 }
 
-function ringRecord(message: RingMessage | undefined, path: string): InputRing {
+export function ringRecord(message: RingMessage | undefined, path: string): InputRing {
   const ring = present(message, path);
   const ringPath = `${path}.${ring.case}`;
   if (ring.case === "presigned") {
@@ -222,7 +222,7 @@ function secretRecord({ amount, blinding }: OutputSecretMessage, path: string): 
   };
 }
 
-function present<T>(value: T | undefined, field: string): T {
+export function present<T>(value: T | undefined, field: string): T {
   if (value !== undefined) return value;
   throw new TransactionError("unsignedTx", "MissingField", `${field} is missing`, { data: { field } });
 }

@@ -5,6 +5,13 @@
 export { authenticateMemos, type DeviceMemo, deviceMemoMac } from "../builder/device-memo.ts";
 export { decodeSigningData, encodeSigningData } from "../builder/signing-data-codec.ts";
 export {
+  type PlannedOutput,
+  type TxBlueprint,
+  type TxBlueprintOutput,
+  unsignedTxFromBlueprint,
+} from "../builder/tx-blueprint.ts";
+export { decodeTxBlueprint, encodeTxBlueprint } from "../builder/tx-blueprint-codec.ts";
+export {
   MAX_REPORT_BALANCES,
   type TransactionBalance,
   type TransactionEntity,
