@@ -77,10 +77,12 @@ export async function startWalletService(options: WalletServiceOptions): Promise
   const running = parts.move();
   let closing: Promise<void> | undefined;
   const close = () => {
-    closing ??= running.disposeAsync();
+    closing ??= running.disposeAsync().catch((error: unknown) => {
+      // Without the lease, the engine cannot save its sync progress. The next holder scans those blocks again.
+      if (!leaseLost.aborted) throw error;
+    });
     return closing;
   };
-  // A failure to close is reported to the caller of `close`.
-  leaseLost.addEventListener("abort", () => void Promise.allSettled([disconnect(), close()]));
+  leaseLost.addEventListener("abort", () => void Promise.all([disconnect(), close()]));
   return { engine, url: served.url, leaseLost, close, [Symbol.asyncDispose]: close };
 }
