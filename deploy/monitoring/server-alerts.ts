@@ -32,6 +32,29 @@ export const serverAlerts: AlertGroup = {
       },
     },
     {
+      name: "OpenFilesNearLimit",
+      when: "process_open_fds / process_max_fds > 0.8",
+      lasting: "2m",
+      severity: "warning",
+      summary:
+        "{{ $labels.job }} {{ $labels.instance }} is using {{ $value | humanizePercentage }} of its open-file limit",
+      todo: "Every connection uses a file descriptor, and at the limit the server turns away clients and Prometheus. Raise the limit (`LimitNOFILE` in systemd, or `ulimit -n`), or find the source of the connections with `ss -tn`. The server recovers automatically when descriptors become available.",
+      example: { 'process_open_fds{instance="a"}': "900x30", 'process_max_fds{instance="a"}': "1024x30" },
+    },
+    {
+      name: "DiskNearlyFull",
+      when: "disk_available_bytes / disk_size_bytes < 0.1",
+      lasting: "5m",
+      severity: "warning",
+      summary:
+        "The disk that holds {{ $labels.path }} on {{ $labels.instance }} has {{ $value | humanizePercentage }} of its space left",
+      todo: "Free some space or enlarge the volume. A consensus node exits if it cannot store an agreed block. Its ledger stays intact, and it catches up when it is started again with enough space.",
+      example: {
+        'disk_available_bytes{instance="a",path="/data"}': "5x30",
+        'disk_size_bytes{instance="a",path="/data"}': "100x30",
+      },
+    },
+    {
       name: "EvidenceIsOld",
       when: `time() - ${EVIDENCE} > 72000`,
       lasting: "5m",

@@ -1,3 +1,5 @@
+import { resourceExhaustionOf } from "@mobilecoin-ts/runtime";
+
 /** An error for a command-line user, with a description of the problem and advice on how to fix it. */
 export class CliError extends Error {
   readonly advice: string | undefined;
@@ -39,8 +41,23 @@ export function describeFailure(failure: unknown): string {
   collect(failure, 0, "error: ", lines, seen);
   const shown = lines.slice(0, MAX_LINES).map(({ indent, text }) => `${"  ".repeat(indent)}${text}`);
   if (lines.length > MAX_LINES) shown.push(`  and ${lines.length - MAX_LINES} more`);
+  shown.push(...exhaustionAdvice(first));
   if (first instanceof CliError && first.advice !== undefined) shown.push(`  ${first.advice}`);
   return shown.join("\n");
+}
+
+/** Returns a line of advice if a failure was caused by a full disk or an open-file limit. */
+function exhaustionAdvice(failure: unknown): string[] {
+  const exhaustion = resourceExhaustionOf(failure);
+  if (exhaustion === undefined) return [];
+  const { resource, code, path } = exhaustion;
+  if (resource === "disk") {
+    const disk = path === undefined ? "the disk" : `the disk that holds ${path}`;
+    return [`  ${disk} is full; free some space, or raise the disk quota`];
+  }
+  return code === "ENFILE"
+    ? ["  the system's open-file limit has been reached; raise fs.file-max"]
+    : ["  the open-file limit has been reached; check it with ulimit -n, and raise it or LimitNOFILE"];
 }
 
 /** Returns the process exit code for a failure. */

@@ -18,6 +18,7 @@ import { CliError } from "../core/cli-error.ts";
 import { logOption } from "../options/environment.ts";
 import { required, uriOf } from "../options/service-options.ts";
 import { parseWholeNumber } from "../options/shared-options.ts";
+import { watchServerResources } from "./server-resources.ts";
 
 // Shared options and startup code for server commands. Option and environment variable names match the reference, so
 // its scripts and Helm charts keep working.
@@ -179,6 +180,7 @@ export async function runServer(run: ServerRun): Promise<void> {
     processMetrics: true,
     ...(program === undefined ? {} : { program }),
   });
+  using _resources = watchServerResources(options, logger, metrics);
   const failed = new AbortController();
   const onFatal = (error: unknown): void => {
     logger.fatal({ err: error }, "fatal error, stopping the server");

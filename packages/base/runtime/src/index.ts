@@ -5,6 +5,7 @@ export { LruMap } from "./lru-map.ts";
 export { LruSet } from "./lru-set.ts";
 export { PackedLruMap } from "./packed-lru-map.ts";
 export { reasonOf } from "./reason-of.ts";
+export { type ResourceExhaustion, resourceExhaustionOf } from "./resource-exhaustion.ts";
 export {
   type Delays,
   fibonacciDelays,

@@ -2,6 +2,7 @@ import { mkdirSync } from "node:fs";
 import { readU64be, u64be } from "@mobilecoin-ts/crypto";
 import { LedgerError } from "@mobilecoin-ts/ledger";
 import type { Database } from "lmdb";
+import { explainFailedWrite } from "./disk-space.ts";
 import { type Environment, openEnvironment } from "./environment.ts";
 import { hasReaderTable, UnlockedReadGuard } from "./unlocked-read-guard.ts";
 import { WriterLock } from "./writer-lock.ts";
@@ -39,6 +40,7 @@ const BYTES = { keyEncoding: "binary", encoding: "binary" } as const;
 
 /** The named tables of a ledger (03 section 2.9) in one LMDB environment. */
 export class LedgerTables {
+  readonly #directory: string;
   readonly #root: Environment;
   readonly #tables: ReadonlyMap<TableName, Database<Uint8Array, Uint8Array>>;
   readonly #writerLock: WriterLock | undefined;
@@ -49,6 +51,7 @@ export class LedgerTables {
    * reader from a writer, or `IO`.
    */
   constructor(directory: string, readOnly: boolean) {
+    this.#directory = directory;
     if (!readOnly) createDirectory(directory);
     this.#writerLock = readOnly ? undefined : WriterLock.take(directory);
     let root: Environment | undefined;
@@ -92,9 +95,18 @@ export class LedgerTables {
     }
   }
 
-  /** Runs `change` in one transaction, which is rolled back if `change` throws. */
+  /**
+   * Runs `change` in one transaction, which is rolled back if `change` throws.
+   *
+   * @throws LedgerError `IO` (area `store`) if the disk is full. The transaction can be repeated once there is space.
+   */
   write(change: () => void): void {
-    this.#root.transactionSync(change);
+    try {
+      this.#root.transactionSync(change);
+    } catch (error) {
+      explainFailedWrite(this.#directory, error);
+      throw error;
+    }
   }
 
   /** Resolves once all writes are on disk. */

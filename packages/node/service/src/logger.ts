@@ -2,6 +2,7 @@ import { isatty } from "node:tty";
 import { type DestinationStream, type Logger as PinoLogger, pino } from "pino";
 import { LogFilter } from "./log-filter.ts";
 import { type LogOutput, logOutput } from "./log-variables.ts";
+import { logExhaustionIn } from "./resources/exhaustion-log.ts";
 
 /** A structured pino logger. */
 export type Logger = PinoLogger;
@@ -94,7 +95,8 @@ const controls = new WeakMap<Logger, LogControl>();
 
 /**
  * Creates a logger that writes JSON lines, or text on a terminal. Filters refer to a child created with `logger.child({
- * module: "ledger" })` as `<name>.ledger`.
+ * module: "ledger" })` as `<name>.ledger`. If a logged `err` was caused by a full disk or the open-file limit, a
+ * separate entry states that.
  *
  * @throws ServiceError `LogFilter`
  */
@@ -107,6 +109,12 @@ export function createLogger(options: LoggerOptions): Logger {
     redact: {
       paths: SECRET_FIELDS.flatMap((field) => [field, `*.${field}`, `*.*.${field}`]),
       censor: "[redacted]",
+    },
+    hooks: {
+      logMethod(entry, write) {
+        logExhaustionIn(logger, entry[0]);
+        write.apply(this, entry);
+      },
     },
     onChild: (child) => control.adopt(child),
   };

@@ -8,6 +8,7 @@ import {
   Histogram as PromHistogram,
   Registry,
 } from "prom-client";
+import { countOpenFiles, openFileLimit } from "./resources/open-files.ts";
 
 export type { Counter, Gauge, Histogram };
 
@@ -54,7 +55,24 @@ export class MetricsRegistry {
   constructor(options: MetricsOptions = {}) {
     this.program = options.program;
     if (options.labels !== undefined) this.#registry.setDefaultLabels({ ...options.labels });
-    if (options.processMetrics === true) collectDefaultMetrics({ register: this.#registry });
+    if (options.processMetrics === true) this.#addProcessMetrics();
+  }
+
+  #addProcessMetrics(): void {
+    collectDefaultMetrics({ register: this.#registry });
+    if (openFileLimit() === undefined) return;
+    // Replace two of the defaults, which miss changes to the limit and go stale when no descriptor is available.
+    const openFiles = () => {
+      const count = countOpenFiles();
+      return count === "exhausted" ? openFileLimit() : count;
+    };
+    for (const [name, help, read] of [
+      ["process_open_fds", "Number of open file descriptors.", openFiles],
+      ["process_max_fds", "Maximum number of open file descriptors.", openFileLimit],
+    ] as const) {
+      this.#registry.removeSingleMetric(name);
+      this.gauge({ name, help, collect: (gauge) => gauge.set(read() ?? Number.NaN) });
+    }
   }
 
   counter<Label extends string>(options: MetricOptions<Label>): Counter<Label> {

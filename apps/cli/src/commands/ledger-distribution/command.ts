@@ -13,6 +13,7 @@ import { archiveUrl } from "../../network/archive-url.ts";
 import { logOption, withEnvironment } from "../../options/environment.ts";
 import { examples } from "../../options/shared-options.ts";
 import { adminOption } from "../../server/server-options.ts";
+import { watchServerResources } from "../../server/server-resources.ts";
 import { Progress } from "../../terminal/progress.ts";
 import { printLine } from "../../terminal/terminal.ts";
 
@@ -102,6 +103,7 @@ async function distribute(options: DistributionOptions, terminal: CommandContext
   await using store = LedgerStore.open(options.ledgerPath, { readOnly: true });
   const metrics = new MetricsRegistry({ program: "ledger_distribution", processMetrics: true });
   observeLedger(metrics, store);
+  using _resources = watchServerResources(options, logger, metrics);
   using progress = new Progress();
   const publisher = new LedgerPublisher({
     store,

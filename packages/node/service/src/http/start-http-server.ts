@@ -4,6 +4,7 @@ import { type AddressInfo, isIPv6 } from "node:net";
 import type { Duplex } from "node:stream";
 import { ServiceError } from "../error.ts";
 import { type Logger, silentLogger } from "../logger.ts";
+import { connectionGuard } from "../resources/connection-guard.ts";
 import { type TlsFiles, TlsFileWatcher } from "../server/tls-files.ts";
 import { type HttpApp, nodeListener, sendError } from "./app.ts";
 import { corsWriter } from "./cors.ts";
@@ -86,6 +87,7 @@ export async function startHttpServer(options: HttpServerOptions): Promise<HttpS
   };
   const server = tls === undefined ? createServer(settings) : createHttpsServer(settings, tls, logger);
   server.maxConnections = options.maxConnections ?? 1000;
+  connectionGuard.protect(server, logger);
   server.on(tls === undefined ? "connection" : "secureConnection", (socket: Duplex) =>
     hostPolicies.set(socket, hostPolicy),
   );
@@ -126,8 +128,7 @@ export async function startHttpServer(options: HttpServerOptions): Promise<HttpS
     }
   });
   await listen(server, host, options.port);
-  // The server emits an error if, for example, it cannot accept a connection because the process has run out of file
-  // descriptors.
+  // The server emits an error if, for example, it cannot accept a connection because the system is out of memory.
   server.on("error", (error) =>
     logger.error({ err: error }, "the HTTP server could not accept a connection"),
   );

@@ -9,6 +9,7 @@ import { holdNativeSession } from "../hold-native-session.ts";
 import { KeepAlive } from "../keep-alive.ts";
 import { type Logger, silentLogger } from "../logger.ts";
 import type { MetricsRegistry } from "../metrics.ts";
+import { connectionGuard } from "../resources/connection-guard.ts";
 import type { Admission } from "./admission.ts";
 import { callLimit } from "./call-limit.ts";
 import { callObserver } from "./call-observer.ts";
@@ -221,12 +222,7 @@ class RpcServer implements RunningServer {
       this.#front = front;
     }
     this.#front.maxConnections = options.maxConnections ?? DEFAULT_MAX_CONNECTIONS;
-    this.#front.on("drop", () =>
-      this.#logger.warn(
-        { limit: this.#front.maxConnections },
-        "connection dropped: connection limit reached",
-      ),
-    );
+    connectionGuard.protect(this.#front, this.#logger);
     options.metrics?.gauge({
       name: "rpc_connections",
       help: "Number of open connections to a listener",
@@ -259,7 +255,7 @@ class RpcServer implements RunningServer {
       this.#front.listen({ host: host.replace(/^\[(.*)\]$/, "$1"), port }, resolve);
     });
     this.#front.removeAllListeners("error");
-    this.#front.on("error", (error) => this.#logger.error({ reason: error.message }, "listener failed"));
+    this.#front.on("error", (error) => this.#logger.error({ err: error }, "listener failed"));
     this.#port = this.port;
     this.#logger.info({ uri: String(this.uri) }, "listening");
   }
