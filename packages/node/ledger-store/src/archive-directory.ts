@@ -1,6 +1,6 @@
 import { existsSync } from "node:fs";
-import { mkdir, open, readFile, rename, writeFile } from "node:fs/promises";
-import { dirname, join } from "node:path";
+import { readFile } from "node:fs/promises";
+import { join } from "node:path";
 import { compareBytes } from "@mobilecoin-ts/crypto";
 import type { BlockData } from "@mobilecoin-ts/ledger";
 import {
@@ -12,9 +12,10 @@ import {
   LedgerError,
   mergedArchivePath,
 } from "@mobilecoin-ts/ledger";
+import { writeFileAtomically } from "@mobilecoin-ts/runtime/files";
 import type { BlockCount, BlockIndex } from "@mobilecoin-ts/transaction";
 import type { LedgerStore } from "./ledger-store.ts";
-import { mergedArchiveOf } from "./merged-archive.ts";
+import { mergedArchiveParts } from "./merged-archive.ts";
 
 export interface ExportArchiveOptions {
   /** The sizes of the merged files to write, in blocks. Sizes 0 and 1 are ignored. */
@@ -31,30 +32,21 @@ export interface ExportArchiveOptions {
   }) => void;
 }
 
-/**
- * Writes a file atomically, so that readers never see a partial file. Syncs before and after the rename, so that even
- * after a power failure, the presence of a block's file implies that all earlier files exist.
- */
-async function writeAtomically(path: string, bytes: Uint8Array): Promise<void> {
-  const temporary = `${path}.part`;
+/** Writes a file atomically. Throws `IO` on failure, or the signal's reason if it has been aborted. */
+async function writeArchiveFile(
+  path: string,
+  content: Uint8Array | AsyncIterable<Uint8Array>,
+  signal: AbortSignal | undefined,
+): Promise<void> {
   try {
-    await mkdir(dirname(path), { recursive: true });
-    await writeFile(temporary, bytes, { flush: true });
-    await rename(temporary, path);
-    await syncDirectory(dirname(path));
+    await writeFileAtomically(path, content);
   } catch (cause) {
+    signal?.throwIfAborted();
     throw new LedgerError("archive", "IO", `cannot write ${path}; the files written before it are intact`, {
       cause,
       data: { file: path },
     });
   }
-}
-
-async function syncDirectory(directory: string): Promise<void> {
-  // Windows cannot open directories, but it journals renames automatically.
-  if (process.platform === "win32") return;
-  await using handle = await open(directory, "r");
-  await handle.sync();
 }
 
 /** Reads a whole file. Throws `IO` on failure. */
@@ -89,24 +81,27 @@ export async function exportArchive(
   directory: string,
   options: ExportArchiveOptions = {},
 ): Promise<number> {
+  const { signal } = options;
   const buckets = (options.mergeBuckets ?? DEFAULT_MERGE_BUCKETS).filter((size) => size > 1n);
   let written = 0;
   const next = nextBlockToExport(store, directory);
   if (next > 0n && options.isContinued !== true) await requireSameChain(store, directory, next - 1n);
   for (let index = next; index < store.blockCount(); index++) {
-    options.signal?.throwIfAborted();
+    signal?.throwIfAborted();
     // Write the single-block file last, because a resumed export treats it as the sign that the block is complete.
     for (const size of buckets) {
       if ((index + 1n) % size !== 0n) continue;
       const first = index + 1n - size;
-      await writeAtomically(
+      await writeArchiveFile(
         join(directory, mergedArchivePath(size, first)),
-        await mergedArchiveOf(store, size, first),
+        mergedArchiveParts(store, size, first, signal),
+        signal,
       );
     }
-    await writeAtomically(
+    await writeArchiveFile(
       join(directory, archiveBlockPath(index)),
       encodeArchiveBlock(store.blockData(index)),
+      signal,
     );
     written += 1;
     options.onProgress?.({ blockIndex: index, blockCount: store.blockCount() });

@@ -13,7 +13,7 @@ export {
   LedgerStore,
   type OpenLedgerOptions,
 } from "./ledger-store.ts";
-export { mergedArchiveOf } from "./merged-archive.ts";
+export { mergedArchiveOf, mergedArchiveParts } from "./merged-archive.ts";
 export { OldDataFile } from "./old-data-file.ts";
 export { copyOriginLedger } from "./origin-ledger.ts";
 export type { ActiveMintConfig, ActiveMintConfigs } from "./stored-records.ts";

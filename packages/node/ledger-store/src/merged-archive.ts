@@ -4,9 +4,27 @@ import type { BlockIndex } from "@mobilecoin-ts/transaction";
 import type { LedgerStore } from "./ledger-store.ts";
 
 /**
- * Returns the merged archive file for `size` blocks starting at `first`. Encodes one block at a time and yields to the
- * event loop between blocks, so that the publishing process stays responsive. Blocks can be encoded separately because
- * concatenating protobuf messages merges them.
+ * Yields the merged archive file for `size` blocks starting at `first`, one block at a time, so that memory use does not
+ * depend on the file's size. Blocks can be encoded separately because concatenating protobuf messages merges them. The
+ * event loop runs between blocks, so that the publishing process stays responsive.
+ *
+ * @throws LedgerError `NotFound` if any of the blocks is missing from the ledger.
+ */
+export async function* mergedArchiveParts(
+  store: LedgerStore,
+  size: bigint,
+  first: BlockIndex,
+  signal?: AbortSignal,
+): AsyncGenerator<Uint8Array> {
+  for (let index = first; index < first + size; index++) {
+    signal?.throwIfAborted();
+    yield encodeArchiveBlocks([store.blockData(index)]);
+    await setImmediate();
+  }
+}
+
+/**
+ * Returns a whole merged archive file, which can take hundreds of megabytes. Prefer `mergedArchiveParts`.
  *
  * @throws LedgerError `NotFound` if any of the blocks is missing from the ledger.
  */
@@ -15,10 +33,5 @@ export async function mergedArchiveOf(
   size: bigint,
   first: BlockIndex,
 ): Promise<Uint8Array> {
-  const parts: Uint8Array[] = [];
-  for (let index = first; index < first + size; index++) {
-    parts.push(encodeArchiveBlocks([store.blockData(index)]));
-    await setImmediate();
-  }
-  return Buffer.concat(parts);
+  return Buffer.concat(await Array.fromAsync(mergedArchiveParts(store, size, first)));
 }

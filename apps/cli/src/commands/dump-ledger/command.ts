@@ -1,3 +1,4 @@
+import { once } from "node:events";
 import { LedgerStore } from "@mobilecoin-ts/ledger-store";
 import { type Command, Option } from "commander";
 import type { CommandContext } from "../../core/command-context.ts";
@@ -28,20 +29,25 @@ export function addDumpLedgerCommand(program: Command, { terminal }: CommandCont
         readonly lastIndex?: bigint;
       }) => {
         await using store = LedgerStore.open(options.ledgerDb, { readOnly: true });
-        printBlocks(store, options.firstIndex, options.lastIndex ?? store.blockCount() - 1n, terminal);
+        await printBlocks(store, options.firstIndex, options.lastIndex ?? store.blockCount() - 1n, terminal);
       },
     );
 }
 
-/** Prints blocks one at a time, because a whole ledger exceeds the maximum string length. */
-function printBlocks(store: LedgerStore, first: bigint, last: bigint, { out }: Terminal): void {
+/** Prints blocks one at a time and waits for a slow reader, so that memory use does not depend on the ledger's size. */
+async function printBlocks(
+  store: LedgerStore,
+  first: bigint,
+  last: bigint,
+  { out }: Terminal,
+): Promise<void> {
   for (let index = first; index <= last; index++) {
     const text = JSON.stringify(
       describeBlock(store.blockData(index)),
       (_, value) => (typeof value === "bigint" ? value.toString() : value),
       2,
     );
-    out.write(`${index === first ? "[\n" : ",\n"}${text}`);
+    if (!out.write(`${index === first ? "[\n" : ",\n"}${text}`)) await once(out, "drain");
   }
   out.write(first > last ? "[]\n" : "\n]\n");
 }
