@@ -1,10 +1,11 @@
 /** `npm run bench:network`: measures the throughput, latency and per-payment node cost of local networks. */
 import { parseArgs } from "node:util";
+import { type ComparedMemory, compareMemory, type MemoryRun } from "./network/compare-memory.ts";
 import { type ComparedNetworks, compareNetworks } from "./network/compare-networks.ts";
 import { type ComparedSize, compareSizes } from "./network/compare-sizes.ts";
 import { type NetworkFigures, networkBench } from "./network/network-bench.ts";
 
-const USAGE = `usage: npm run -s bench:network -- [--nodes 1,3,5] [--against COMMIT] [--lone] [--runs N] [--json]
+const USAGE = `usage: npm run -s bench:network -- [--nodes 1,3,5] [--against COMMIT] [--lone] [--memory] [--runs N] [--json]
 
 Starts networks on this machine with one process per node, and submits payments one at a time and then under load. Prints the
 throughput, the latency from proposal to ledger, the CPU time per payment and node, and a breakdown of that time. CPU time is also
@@ -12,6 +13,7 @@ shown relative to decoding and validating one payment, measured on all cores in 
   --nodes LIST      the network sizes (default: 1,3,5)
   --against COMMIT  submit the same payments to networks built from that commit and from this one, and print the ratios
   --lone            measure only single payments; without --against, print each size's ratio to the previous size
+  --memory          compare consensus-node processes with and without their memory settings (Linux only)
   --runs N          with --against or --lone, print the medians of N alternating runs (default: 1)
   --json            print all results as one JSON value
 `;
@@ -21,6 +23,7 @@ const { values } = parseArgs({
     nodes: { type: "string", default: "1,3,5" },
     against: { type: "string" },
     lone: { type: "boolean", default: false },
+    memory: { type: "boolean", default: false },
     runs: { type: "string", default: "1" },
     json: { type: "boolean", default: false },
     help: { type: "boolean", short: "h", default: false },
@@ -46,12 +49,18 @@ if (!Number.isInteger(runs) || runs < 1) {
 const log = (line: string): void => void process.stderr.write(`${line}\n`);
 const { against: revision } = values;
 const print = (text: string): void => void (values.json || process.stdout.write(`${text}\n`));
-const results: (NetworkFigures | ComparedNetworks | ComparedSize)[] = [];
+const results: (NetworkFigures | ComparedNetworks | ComparedSize | ComparedMemory)[] = [];
 if (revision !== undefined) {
   const compared = await compareNetworks({ sizes, revision, loneOnly: values.lone, runs, log });
   results.push(...compared);
   for (const [i, measurements] of compared.entries())
     print(describeComparison(measurements, compared[i - 1]));
+} else if (values.memory) {
+  for (const nodes of sizes) {
+    const compared = await compareMemory(nodes, log);
+    results.push(compared);
+    print(describeMemory(compared));
+  }
 } else if (values.lone) {
   const compared = await compareSizes({ sizes, runs, log });
   results.push(...compared);
@@ -87,6 +96,16 @@ function describe({ nodes, load, lone, memory, cpu }: NetworkFigures): string {
     `            ${Object.entries(cpu.parts)
       .map(([part, share]) => `${part} ${(100 * share).toFixed(0)}%`)
       .join(", ")}`,
+  ].join("\n");
+}
+
+function describeMemory({ nodes, tuned, untuned }: ComparedMemory): string {
+  const line = ({ memory, cpuMsPerPaymentAndNode, perSecond }: MemoryRun): string =>
+    `${megabytes(memory)}, ${cpuMsPerPaymentAndNode.toFixed(1)} ms of CPU time per payment and node, ${perSecond.toFixed(1)} payments/s`;
+  return [
+    title(nodes),
+    `  without the settings  ${line(untuned)}`,
+    `  with the settings     ${line(tuned)}`,
   ].join("\n");
 }
 

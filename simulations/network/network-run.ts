@@ -7,7 +7,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { Devnet } from "@mobilecoin-ts/devnet";
 import { nodeEnvironment, nodeProcesses, privateMemory } from "./node-processes.ts";
-import { type LonePayment, load, median, payAndWait, type Round } from "./payments.ts";
+import { type LoadTarget, type LonePayment, load, median, payAndWait, type Round } from "./payments.ts";
 import { type Payment, PreparedLedger } from "./prepared-ledger.ts";
 
 /**
@@ -117,13 +117,16 @@ export function payAlone({ devnet }: MeasuredNetwork, payments: readonly Payment
 }
 
 /** Submits the run's unmeasured warm-up payments, so that the nodes' code is JIT-compiled before the load test. */
-export async function warmUp({ devnet }: MeasuredNetwork, payments: readonly Payment[]): Promise<void> {
+export async function warmUp(
+  { devnet }: { readonly devnet: LoadTarget },
+  payments: readonly Payment[],
+): Promise<void> {
   await load(devnet, payments.slice(SINGLE_PAYMENTS, SINGLE_PAYMENTS + WARM_UP));
 }
 
 /** Submits the run's remaining payments over many connections and returns the results. */
 export async function payUnderLoad(
-  { devnet }: MeasuredNetwork,
+  { devnet }: { readonly devnet: LoadTarget },
   payments: readonly Payment[],
 ): Promise<LoadFigures> {
   return summarizeLoad(await load(devnet, payments.slice(SINGLE_PAYMENTS + WARM_UP, RUN_PAYMENTS)));

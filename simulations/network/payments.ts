@@ -7,6 +7,11 @@ const CLIENTS = 16;
 
 const POLL_MS = 2;
 
+/** The parts of a network that a load test uses. */
+export interface LoadTarget extends Pick<Devnet, "plan" | "store" | "ledger"> {
+  status(): Promise<readonly { readonly cpuMs: number | undefined }[]>;
+}
+
 /** The times for a single payment to be accepted, to reach one ledger and to reach all ledgers, in milliseconds. */
 export interface LonePayment {
   readonly acceptedMs: number;
@@ -38,7 +43,7 @@ export interface Round {
 
 /** Submits payments as fast as the network accepts them, and waits until they are in all ledgers. */
 export async function load(
-  devnet: Devnet,
+  devnet: LoadTarget,
   payments: readonly Payment[],
   connections = CLIENTS,
 ): Promise<Round> {
@@ -99,7 +104,7 @@ export function median(values: readonly number[]): number {
   return sorted[Math.floor(sorted.length / 2)] ?? 0;
 }
 
-async function cpuOf(devnet: Devnet): Promise<number> {
+async function cpuOf(devnet: LoadTarget): Promise<number> {
   return (await devnet.status()).reduce((sum, { cpuMs = 0 }) => sum + cpuMs, 0);
 }
 

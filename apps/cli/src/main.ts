@@ -1,6 +1,10 @@
 #!/usr/bin/env node
+import { applyMemorySettings } from "./core/apply-memory-settings.ts";
 import { describeFailure, exitCodeOf } from "./core/cli-error.ts";
 import { runWords } from "./program.ts";
+
+const args = process.argv.slice(2);
+applyMemorySettings(args);
 
 // The reader of the output may close the pipe early, as in `| head`. That is not a failure.
 process.stdout.on("error", (error: NodeJS.ErrnoException) => {
@@ -8,7 +12,6 @@ process.stdout.on("error", (error: NodeJS.ErrnoException) => {
   throw error;
 });
 
-const args = process.argv.slice(2);
 try {
   await runWords(args.length === 0 ? ["--help"] : args, {
     terminal: { out: process.stdout, err: process.stderr },

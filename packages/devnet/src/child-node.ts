@@ -2,6 +2,7 @@ import { type ChildProcess, fork } from "node:child_process";
 import { createWriteStream, type WriteStream } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
+import { withNodeMemorySettings } from "@mobilecoin-ts/consensus/memory";
 import { DevnetError, type DevnetErrorCode } from "./error.ts";
 import type { NodeFaults } from "./node-faults.ts";
 import type { NodeHost, NodeReply, NodeRequest, NodeStatus } from "./node-host.ts";
@@ -14,25 +15,6 @@ import type { NetworkPlan, NodePlan } from "./plan-types.ts";
 const START_TIMEOUT_MS = 180_000;
 
 const CALL_TIMEOUT_MS = 30_000;
-
-/**
- * Returns V8 flags that limit the heap. By default, V8 sizes its heap according to the available memory. With these
- * limits, a node under load uses half as much memory and is just as fast. When several nodes share a machine, each node
- * is less busy and needs even less memory.
- */
-function nodeFlags(nodes: number): string[] {
-  return [`--max-semi-space-size=${nodes === 1 ? 8 : 4}`, "--max-old-space-size=1024"];
-}
-
-/**
- * Environment variables that limit the C allocator's memory use. Threads share a few arenas, and allocations above 128
- * KiB are always returned to the system as soon as they are freed.
- */
-const NODE_ENVIRONMENT = {
-  MALLOC_ARENA_MAX: "2",
-  MALLOC_MMAP_THRESHOLD_: `${128 * 1024}`,
-  MALLOC_TRIM_THRESHOLD_: `${4 * 1024 * 1024}`,
-};
 
 type WithoutId<T> = T extends unknown ? Omit<T, "id"> : never;
 
@@ -75,20 +57,17 @@ export class ChildNode implements NodeHost {
    *
    * @throws DevnetError `PortTaken` or `NodeFailed` with the reason the node reported, after its process has exited.
    */
-  static async start(
-    { dataDir, nodes }: NetworkPlan,
-    node: NodePlan,
-    onExit: () => void,
-  ): Promise<ChildNode> {
+  static async start({ dataDir }: NetworkPlan, node: NodePlan, onExit: () => void): Promise<ChildNode> {
     const entry = fileURLToPath(new URL("./node-process.ts", import.meta.url));
+    const { execArgv, env } = withNodeMemorySettings(process);
     // Use a separate process group, so that the network handles Ctrl-C and shuts the nodes down in order.
     const child = fork(entry, [dataDir, node.name], {
       stdio: ["ignore", "pipe", "pipe", "ipc"],
       // Messages contain bigints.
       serialization: "advanced",
       detached: true,
-      execArgv: [...process.execArgv, ...nodeFlags(nodes.length)],
-      env: { ...NODE_ENVIRONMENT, ...process.env },
+      execArgv: [...execArgv],
+      env,
     });
     const log = createWriteStream(join(node.folder, "node.log"), { flags: "a" });
     child.stdout?.pipe(log, { end: false });

@@ -1,0 +1,18 @@
+import { withNodeMemorySettings } from "@mobilecoin-ts/consensus/memory";
+import { REFERENCE_PROGRAMS } from "../reference/programs.ts";
+
+/**
+ * If the command runs a consensus node, replaces this process with one that has the node's memory settings, and does not
+ * return. The process keeps its id and standard streams, so a service manager sees no difference.
+ */
+export function applyMemorySettings([name = ""]: readonly string[]): void {
+  if ((REFERENCE_PROGRAMS[name]?.command ?? name) !== "consensus-node") return;
+  // Windows cannot replace a process. Elsewhere, doing so would disconnect a parent's IPC channel or a debugger.
+  const isDebugged = process.execArgv.some((flag) => flag.startsWith("--inspect"));
+  if (process.platform === "win32" || process.send !== undefined || isDebugged) return;
+  const current = { execArgv: process.execArgv, env: process.env };
+  const wanted = withNodeMemorySettings(current);
+  if (wanted === current) return;
+  const { execPath, argv } = process;
+  process.execve?.(execPath, [execPath, ...wanted.execArgv, ...argv.slice(1)], wanted.env);
+}
