@@ -17,6 +17,22 @@ groups:
         annotations:
           summary: "{{ $labels.job }} {{ $labels.instance }} is failing {{ $value | humanizePercentage }} of requests"
           runbook_url: "{{ with $externalLabels.manual }}{{ . }}{{ else }}docs/operators{{ end }}/alerts.md#callsfail"
+      - alert: OpenFilesNearLimit
+        expr: process_open_fds / process_max_fds > 0.8
+        for: 2m
+        labels:
+          severity: warning
+        annotations:
+          summary: "{{ $labels.job }} {{ $labels.instance }} is using {{ $value | humanizePercentage }} of its open-file limit"
+          runbook_url: "{{ with $externalLabels.manual }}{{ . }}{{ else }}docs/operators{{ end }}/alerts.md#openfilesnearlimit"
+      - alert: DiskNearlyFull
+        expr: disk_available_bytes / disk_size_bytes < 0.1
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: The disk that holds {{ $labels.path }} on {{ $labels.instance }} has {{ $value | humanizePercentage }} of its space left
+          runbook_url: "{{ with $externalLabels.manual }}{{ . }}{{ else }}docs/operators{{ end }}/alerts.md#disknearlyfull"
       - alert: EvidenceIsOld
         expr: time() - {__name__=~"(consensus_scp|fog_ingest|fog_view|fog_ledger)_gauge",op="enclave_attestation_evidence_timestamp"} > 72000
         for: 5m
@@ -35,6 +51,14 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} has pending transactions, but no new block for five minutes"
           runbook_url: "{{ with $externalLabels.manual }}{{ . }}{{ else }}docs/operators{{ end }}/alerts.md#nonewblocks"
+      - alert: NodeHasNoQuorum
+        expr: consensus_scp_gauge{op="has_quorum"} == 0
+        for: 2m
+        labels:
+          severity: critical
+        annotations:
+          summary: "{{ $labels.instance }} cannot reach a quorum, so it cannot confirm transactions"
+          runbook_url: "{{ with $externalLabels.manual }}{{ . }}{{ else }}docs/operators{{ end }}/alerts.md#nodehasnoquorum"
       - alert: NodeIsBehind
         expr: max by (network) (consensus_scp_gauge{op="cur_slot_num"}) - on (network) group_right () consensus_scp_gauge{op="cur_slot_num"} > 5
         for: 5m
@@ -44,7 +68,7 @@ groups:
           summary: "{{ $labels.instance }} is {{ $value }} blocks behind the network"
           runbook_url: "{{ with $externalLabels.manual }}{{ . }}{{ else }}docs/operators{{ end }}/alerts.md#nodeisbehind"
       - alert: NodeRefusesPayments
-        expr: consensus_scp_gauge{op="is_serving"} == 0
+        expr: consensus_scp_gauge{op="is_serving"} == 0 unless on (network, instance) consensus_scp_gauge{op="has_quorum"} == 0
         for: 5m
         labels:
           severity: critical

@@ -19,6 +19,15 @@ export const consensusAlerts: AlertGroup = {
       },
     },
     {
+      name: "NodeHasNoQuorum",
+      when: `${gauge("has_quorum")} == 0`,
+      lasting: "2m",
+      severity: "critical",
+      summary: "{{ $labels.instance }} cannot reach a quorum, so it cannot confirm transactions",
+      todo: "`consensus_peer_reachable` and `mobilecoin doctor` show which peers are not responding. Start them, or repair the connection to their peer ports. A peer with a different enclave, fee configuration or message-signing key also does not count. The node serves again automatically once enough peers respond.",
+      example: { [gauge("has_quorum", ',instance="a"')]: "0x30" },
+    },
+    {
       name: "NodeIsBehind",
       when: `max by (network) (${gauge("cur_slot_num")}) - on (network) group_right () ${gauge("cur_slot_num")} > 5`,
       lasting: "5m",
@@ -32,11 +41,11 @@ export const consensusAlerts: AlertGroup = {
     },
     {
       name: "NodeRefusesPayments",
-      when: `${gauge("is_serving")} == 0`,
+      when: `${gauge("is_serving")} == 0 unless on (network, instance) ${gauge("has_quorum")} == 0`,
       lasting: "5m",
       severity: "critical",
       summary: "{{ $labels.instance }} is not accepting transactions",
-      todo: "The node is behind the network or is not receiving messages from a quorum. Remove it from the load balancer, unless health checks have already done so, and check its log.",
+      todo: "The node is behind the network, or the network is advancing under keys that the node does not know. Remove it from the load balancer, unless health checks have already done so, and check its log.",
       example: { [gauge("is_serving", ',instance="a"')]: "0x30" },
     },
     {

@@ -1,5 +1,5 @@
 import type { Phase, SlotState } from "@mobilecoin-ts/scp";
-import type { Counter, Histogram, MetricsRegistry } from "@mobilecoin-ts/service";
+import type { Counter, Gauge, Histogram, MetricsRegistry } from "@mobilecoin-ts/service";
 
 export type NodeGauge =
   | "consensus_msgs_from_network_queue_size"
@@ -23,6 +23,7 @@ export type NodeGauge =
   | "prev_slot_nomination_round"
   | "enclave_attestation_evidence_timestamp"
   | "peers_with_unknown_keys"
+  | "has_quorum"
   | "is_serving";
 
 export type NodeCounter =
@@ -58,6 +59,7 @@ export class NodeMetrics {
   readonly #durations: Histogram<"op">;
   readonly #pendingTime: Histogram;
   readonly #rejections: Counter<"err">;
+  readonly #reachablePeers: Gauge<"peer">;
   #slot: SlotMetrics | undefined;
   /** The latest gauge values. The worker updates them on every iteration, whereas Prometheus rarely scrapes them. */
   readonly #gauges = new Map<NodeGauge, number>();
@@ -91,6 +93,11 @@ export class NodeMetrics {
       help: "Number of rejected transactions, by result",
       labels: ["err"],
     });
+    this.#reachablePeers = registry.gauge({
+      name: "consensus_peer_reachable",
+      help: "1 if a peer responded to the latest poll over an attested connection, otherwise 0",
+      labels: ["peer"],
+    });
   }
 
   gauge(op: NodeGauge, value: number): void {
@@ -108,6 +115,10 @@ export class NodeMetrics {
 
   observePendingTime(seconds: number): void {
     this.#pendingTime.observe(seconds);
+  }
+
+  peerReachable(peer: string, isReachable: boolean): void {
+    this.#reachablePeers.set({ peer }, Number(isReachable));
   }
 
   countRejection(result: string): void {

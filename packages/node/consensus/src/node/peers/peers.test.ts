@@ -14,18 +14,27 @@ type TestNode = ReturnType<typeof testNode>;
 let clock: TestClock;
 let remotes: readonly TestPeer[];
 let peers: Peers;
+const record = vi.fn<PeersOptions["quorum"]["record"]>();
 const onMessage = vi.fn<PeersOptions["onMessage"]>();
 
 /** Connects node `a` to the specified peers, each with its URI query parameters. */
 function connect(addresses: Readonly<Record<string, string>>): void {
   remotes = Object.entries(addresses).map(([name, query]) => new TestPeer(name, clock, { query }));
   const connections = remotes.map(({ peer }) => peer);
-  peers = new Peers({ localNode: testNode("a"), peers: connections, clock, log: silentLogger, onMessage });
+  peers = new Peers({
+    localNode: testNode("a"),
+    peers: connections,
+    clock,
+    log: silentLogger,
+    quorum: { record },
+    onMessage,
+  });
 }
 
 beforeEach(() => {
   clock = new TestClock();
   onMessage.mockReset();
+  record.mockReset();
 });
 afterEach(() => peers.close());
 
@@ -94,7 +103,7 @@ describe("a silent peer", () => {
     await clock.paused();
   }
 
-  test("is polled for its latest message at startup and after 30 seconds of silence", async () => {
+  test("is polled for its latest message at startup and after five seconds of silence", async () => {
     connect({ b: "", c: "" });
     const messages = [nomination(b, 3n), nomination(c, 4n)] as const;
     for (const [i, message] of messages.entries()) respond(i, async () => message);
@@ -106,23 +115,41 @@ describe("a silent peer", () => {
       until(() => expect(onMessage.mock.calls).toEqual(calls));
     peers.start();
     await received(ofB, ofC);
-    await pass(30_000);
+    await pass(4_000);
     peers.heardFrom(c.responderId);
     await pass(1_000);
     await received(ofB, ofC, ofB);
-    await pass(30_000);
+    await pass(4_000);
     await received(ofB, ofC, ofB, ofC);
   });
 
-  test("is polled every ten seconds if it does not respond", async () => {
+  test("is retried with a growing delay if it does not respond, even if its own messages arrive", async () => {
     connect({ b: "" });
-    const pending = respond(0, () => Promise.reject(new Error("down")));
+    const start = clock.now();
+    const seconds: number[] = [];
+    respond(0, async () => {
+      seconds.push((clock.now() - start) / 1_000);
+      throw new Error("down");
+    });
     peers.start();
-    expect(pending).toHaveBeenCalledTimes(1);
-    await pass(9_000);
-    expect(pending).toHaveBeenCalledTimes(1);
-    await pass(1_000);
-    expect(pending).toHaveBeenCalledTimes(2);
+    for (let second = 0; second < 20; second++) {
+      await until(() => expect(record).toHaveBeenCalledTimes(seconds.length));
+      peers.heardFrom(b.responderId);
+      await pass(1_000);
+    }
+    expect(seconds).toEqual([0, 1, 3, 6, 10, 15, 20]);
+    expect(record).toHaveBeenLastCalledWith(b.responderId, { isReachable: false });
+  });
+
+  test("is retried immediately when a peer may have returned, but not without limit", async () => {
+    connect({ b: "" });
+    const polls = respond(0, () => Promise.reject(new Error("down")));
+    peers.start();
+    for (const count of [1, 2]) {
+      await until(() => expect(record).toHaveBeenCalledTimes(count));
+      peers.retryUnreachable();
+    }
+    expect(polls).toHaveBeenCalledTimes(2);
   });
 });
 

@@ -1,5 +1,5 @@
 import { bytesToHex, compareBytes } from "@mobilecoin-ts/crypto";
-import { type Clock, LruMap, LruSet, pause } from "@mobilecoin-ts/runtime";
+import { LruMap, LruSet } from "@mobilecoin-ts/runtime";
 import { compareTopics, nodeKey } from "@mobilecoin-ts/scp";
 import type { NodeId } from "@mobilecoin-ts/wire";
 import {
@@ -8,9 +8,9 @@ import {
   encodeConsensusMessage,
 } from "../../messages/index.ts";
 import { NodeError } from "../error.ts";
-import type { NodeLog } from "../node-log.ts";
 import type { Peer } from "./peer.ts";
 import type { OnTxs, PeerNetwork } from "./peer-network.ts";
+import { PeerPoller, type PeerPollerOptions } from "./peer-poller.ts";
 
 /** The number of messages, and the number of transactions, that are remembered so that none is relayed twice. */
 const REMEMBERED = 10_000;
@@ -18,17 +18,8 @@ const REMEMBERED = 10_000;
 /** The number of (issuer, slot) pairs whose last message is remembered. Each entry uses 25 KB for a full block. */
 const REMEMBERED_ISSUERS = 200;
 
-const KEEP_ALIVE_POLL_MS = 1_000;
-const KEEP_ALIVE_SILENCE_MS = 30_000;
-const KEEP_ALIVE_REPEAT_MS = 10_000;
-
-export interface PeersOptions {
+export interface PeersOptions extends PeerPollerOptions {
   readonly localNode: NodeId;
-  readonly peers: readonly Peer[];
-  readonly clock: Clock;
-  readonly log: NodeLog;
-  /** Called with a peer's latest message after it has been verified. */
-  readonly onMessage: (message: ConsensusMessage, from: string) => void;
 }
 
 /**
@@ -42,14 +33,12 @@ export class Peers implements PeerNetwork {
   readonly #seenTxs = new LruSet(REMEMBERED);
   /** The last topic relayed for each issuer and slot. */
   readonly #relayed = new LruMap<ConsensusMessage["message"]["topic"]>(REMEMBERED_ISSUERS);
-  readonly #lastSeenAt = new Map<string, number>();
-  readonly #polledAt = new Map<string, number>();
-  readonly #stopping = new AbortController();
-  #keepAlive: Promise<void> | undefined;
+  readonly #poller: PeerPoller;
 
   constructor(options: PeersOptions) {
     this.#options = options;
     this.#peers = new Map(options.peers.map((peer) => [peer.address, peer]));
+    this.#poller = new PeerPoller(options);
   }
 
   /**
@@ -57,7 +46,7 @@ export class Peers implements PeerNetwork {
    * current slot.
    */
   start(): void {
-    this.#keepAlive ??= this.#pollSilentPeers();
+    this.#poller.start();
   }
 
   get addresses(): readonly string[] {
@@ -85,12 +74,17 @@ export class Peers implements PeerNetwork {
 
   /** Records that a peer sent a message. */
   heardFrom(address: string): void {
-    this.#lastSeenAt.set(address, this.#options.clock.now());
+    this.#poller.heardFrom(address);
   }
 
   /** Schedules a request for the peer's latest message at the next opportunity. */
   pollSoon(address: string): void {
-    this.#lastSeenAt.delete(address);
+    this.#poller.pollSoon(address);
+  }
+
+  /** Polls the unreachable peers immediately. Call it when there is a sign that one of them has returned. */
+  retryUnreachable(): void {
+    this.#poller.retryUnreachable();
   }
 
   broadcast(message: ConsensusMessage, receivedFrom: string): void {
@@ -153,38 +147,8 @@ export class Peers implements PeerNetwork {
     return peer.fetchTxs(txHashes, signal, onTxs);
   }
 
-  async #pollSilentPeers(): Promise<void> {
-    const { clock } = this.#options;
-    while (!this.#stopping.signal.aborted) {
-      const now = clock.now();
-      const silent = [...this.#peers.values()].filter(
-        ({ address }) =>
-          now - (this.#lastSeenAt.get(address) ?? Number.NEGATIVE_INFINITY) > KEEP_ALIVE_SILENCE_MS &&
-          now - (this.#polledAt.get(address) ?? Number.NEGATIVE_INFINITY) >= KEEP_ALIVE_REPEAT_MS,
-      );
-      // Do not await these, so that an unresponsive peer does not delay the others.
-      for (const peer of silent) void this.#request(peer);
-      await pause(clock, KEEP_ALIVE_POLL_MS, this.#stopping.signal);
-    }
-  }
-
-  async #request(peer: Peer): Promise<void> {
-    const { address } = peer;
-    this.#polledAt.set(address, this.#options.clock.now());
-    try {
-      const message = await peer.latestMessage();
-      this.heardFrom(address);
-      if (message !== undefined) this.#options.onMessage(message, address);
-    } catch (error) {
-      if (this.#stopping.signal.aborted) return;
-      this.#options.log.info({ err: error, peer: peer.responderId }, "a silent peer is not responding");
-    }
-  }
-
   async close(): Promise<void> {
-    this.#stopping.abort();
-    await Promise.all([...this.#peers.values()].map((peer) => peer.close()));
-    await this.#keepAlive;
+    await Promise.all([this.#poller.close(), ...[...this.#peers.values()].map((peer) => peer.close())]);
   }
 
   async [Symbol.asyncDispose](): Promise<void> {

@@ -32,7 +32,7 @@ export function joinConsensus(
   connections: readonly Peer[],
   started: AsyncDisposableStack,
 ): Consensus {
-  const { options, nodeId, clock, metrics, txManager, mintManager, network, signerCheck } = parts;
+  const { options, nodeId, clock, metrics, txManager, mintManager, network, signerCheck, quorum } = parts;
   const { store, enclave, logger: log } = options;
   const responderIds = new Map(connections.map(({ address, responderId }) => [address, responderId]));
   const onMessage = (message: ConsensusMessage, from: string): void => {
@@ -41,7 +41,7 @@ export function joinConsensus(
     if (!worker.receive(message, from, length))
       log.warn({ from }, "dropped a consensus message: the queue is full");
   };
-  const peers = new Peers({ localNode: nodeId, peers: connections, clock, log, onMessage });
+  const peers = new Peers({ localNode: nodeId, peers: connections, clock, log, quorum, onMessage });
   started.defer(() => peers.close());
 
   const metadataOf = metadataMaker(parts);
@@ -65,6 +65,7 @@ export function joinConsensus(
     mintManager,
     network,
     signerCheck,
+    quorum,
     ledgerSync,
     peers,
     metadataOf,

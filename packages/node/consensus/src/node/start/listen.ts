@@ -57,9 +57,15 @@ export function listenForPeers(
       addAttestedService(router, {
         context: "peer_auth",
         ...checks,
-        accept: (message) => enclave.peerAccept(message),
+        accept: async (message) => {
+          const accepted = await enclave.peerAccept(message);
+          // A peer attests as soon as it starts, so a network does not have to wait for the next poll.
+          peers.retryUnreachable();
+          return accepted;
+        },
         log: logger,
       });
+      // Peers must be able to reach a node that has no quorum, or a network could never start.
       healthRoutes(router, { status: () => "SERVING" });
       buildInfoRoutes(router);
     },
@@ -109,7 +115,7 @@ export function listenForClients(
 
 export function listenForOperators(
   listen: ServiceUri,
-  { options, signerCheck }: NodeParts,
+  { options, signerCheck, quorum }: NodeParts,
   { worker }: Consensus,
 ): Promise<RunningServer> {
   const { store, network, metrics, logger } = options;
@@ -118,7 +124,7 @@ export function listenForOperators(
     id: options.peerResponderId,
     config: () => ({
       ...options.describeConfig?.(),
-      status: nodeStatus({ store, worker, signerCheck, network }),
+      status: nodeStatus({ store, worker, signerCheck, quorum, network }),
     }),
     metrics,
     logger,

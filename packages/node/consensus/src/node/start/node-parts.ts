@@ -6,6 +6,7 @@ import { clockOf } from "../clock.ts";
 import { MintManager } from "../mint-manager.ts";
 import { NodeMetrics } from "../node-metrics.ts";
 import type { ConsensusNodeOptions } from "../node-options.ts";
+import { QuorumCheck } from "../peers/quorum-check.ts";
 import { TxManager } from "../tx-manager.ts";
 import { DEFAULT_BEHIND_GRACE_MS } from "../worker/catching-up.ts";
 import { SignerCheck } from "../worker/signer-check.ts";
@@ -21,6 +22,7 @@ export interface NodeParts {
   readonly mintManager: MintManager;
   readonly network: NetworkStateTracker;
   readonly signerCheck: SignerCheck;
+  readonly quorum: QuorumCheck;
   readonly evidence: CurrentEvidence;
 }
 
@@ -41,6 +43,13 @@ export function createNodeParts(options: ConsensusNodeOptions): NodeParts {
     evidence: new CurrentEvidence(enclave),
     mintManager: new MintManager(store, config.governors, config.blockVersion),
     network,
+    quorum: new QuorumCheck({
+      localNode: nodeId,
+      quorumSet,
+      dialled: broadcastPeers.map((peer) => peer.nodeId),
+      log: options.logger,
+      metrics,
+    }),
     signerCheck: new SignerCheck({
       dialled: new Set(broadcastPeers.map((peer) => peer.nodeId.responderId)),
       quorumSet,

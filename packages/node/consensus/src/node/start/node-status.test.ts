@@ -12,6 +12,7 @@ function statusOf(parts: Partial<NodeStatusParts> = {}) {
     store: { blockCount: () => 1n, latestBlock: () => block, blockSignature: () => undefined },
     worker: { status: { behind: false, highestPeerBlock: undefined } },
     signerCheck: { isIsolated: false, unknownKeyPeers: [] },
+    quorum: { hasQuorum: true, unreachablePeers: [] },
     network: { broadcastPeers: [], knownPeers: [] },
     ...parts,
   });
@@ -28,6 +29,14 @@ test("has the reference's fields and reports this program's version", () => {
     latest_block_hash: Buffer.from(block.id).toString("hex"),
     latest_block_timestamp: "",
     peers_with_unknown_keys: [],
+    unreachable_peers: [],
+  });
+});
+
+test("names the unreachable peers of a node that has no quorum", () => {
+  expect(statusOf({ quorum: { hasQuorum: false, unreachablePeers: [b.responderId] } })).toMatchObject({
+    sync_status: "no_quorum",
+    unreachable_peers: [b.responderId],
   });
 });
 

@@ -2,6 +2,7 @@ import { bytesToHex } from "@mobilecoin-ts/crypto";
 import type { LedgerStore } from "@mobilecoin-ts/ledger-store";
 import { VERSION } from "@mobilecoin-ts/service";
 import type { ResolvedNetwork } from "../../config/network-config.ts";
+import type { QuorumCheck } from "../peers/quorum-check.ts";
 import type { ByzantineLedger } from "../worker/byzantine-ledger.ts";
 import type { SignerCheck } from "../worker/signer-check.ts";
 
@@ -9,11 +10,12 @@ export interface NodeStatusParts {
   readonly store: Pick<LedgerStore, "blockCount" | "latestBlock" | "blockSignature">;
   readonly worker: { readonly status: Pick<ByzantineLedger["status"], "behind" | "highestPeerBlock"> };
   readonly signerCheck: Pick<SignerCheck, "isIsolated" | "unknownKeyPeers">;
+  readonly quorum: Pick<QuorumCheck, "hasQuorum" | "unreachablePeers">;
   readonly network: Pick<ResolvedNetwork, "broadcastPeers" | "knownPeers">;
 }
 
 /** Returns the `status` object in the admin service's configuration output (04 section 2.9.4). */
-export function nodeStatus({ store, worker, signerCheck, network }: NodeStatusParts): object {
+export function nodeStatus({ store, worker, signerCheck, quorum, network }: NodeStatusParts): object {
   const { isIsolated, unknownKeyPeers } = signerCheck;
   const blockCount = store.blockCount();
   const latest = store.latestBlock();
@@ -23,12 +25,13 @@ export function nodeStatus({ store, worker, signerCheck, network }: NodeStatusPa
     ...(isIsolated ? unknownKeyPeers.map(({ blockIndex }) => blockIndex) : []),
   ];
   const ahead = networkBlocks.map((index) => Number(index - blockCount));
+  const idleStatus = quorum.hasQuorum ? "synced" : "no_quorum";
   return {
     block_height: Number(blockCount),
     version: VERSION,
     broadcast_peer_count: network.broadcastPeers.length,
     known_peer_count: network.knownPeers.length,
-    sync_status: behind ? "catchup" : isIsolated ? "unknown_keys" : "synced",
+    sync_status: behind ? "catchup" : isIsolated ? "unknown_keys" : idleStatus,
     blocks_behind: Math.max(0, ...ahead),
     latest_block_hash: bytesToHex(latest.id),
     peers_with_unknown_keys: unknownKeyPeers.map(({ configured, signer }) => ({
@@ -36,6 +39,7 @@ export function nodeStatus({ store, worker, signerCheck, network }: NodeStatusPa
       configured_key: bytesToHex(configured.publicKey),
       key: bytesToHex(signer.publicKey),
     })),
+    unreachable_peers: quorum.unreachablePeers,
     latest_block_timestamp: store.blockSignature(latest.index)?.signedAt.toString() ?? "",
   };
 }

@@ -29,7 +29,7 @@ export function testClientService(parts: Partial<ClientServiceOptions> = {}) {
       store: { blockCount: () => STANDING.blockCount, activeMintConfigs: () => undefined },
       txManager: { insert: async () => undefined, refusalOf: () => undefined },
       mintManager: { refusalOfMintConfigTx: () => undefined, refusalOfMintTx: () => undefined },
-      worker: { pendingValues: 499, isServing: true },
+      worker: { pendingValues: 499, acceptsTransactions: true },
       config: { ...tokens, governorsSignature: undefined, blockVersion: blockVersion(3) },
       identity: {
         mintingTrustRoot: new Uint8Array(32).fill(1),

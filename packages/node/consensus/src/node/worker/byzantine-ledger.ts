@@ -12,6 +12,7 @@ import type { MintManager } from "../mint-manager.ts";
 import type { NodeLog } from "../node-log.ts";
 import type { NodeMetrics } from "../node-metrics.ts";
 import type { PeerNetwork } from "../peers/peer-network.ts";
+import type { QuorumCheck } from "../peers/quorum-check.ts";
 import type { TxManager } from "../tx-manager.ts";
 import { nodeValueRules } from "../value-rules.ts";
 import { BlockIds } from "./block-ids.ts";
@@ -59,6 +60,7 @@ export interface ByzantineLedgerOptions {
   readonly mintManager: MintManager;
   readonly network: NetworkStateTracker;
   readonly signerCheck: Pick<SignerCheck, "look" | "overhear" | "isIsolated">;
+  readonly quorum: Pick<QuorumCheck, "hasQuorum">;
   readonly ledgerSync: Pick<LedgerSync, "attempt">;
   readonly peers: PeerNetwork;
   /** Returns this node's signed metadata for a block. */
@@ -87,8 +89,8 @@ export interface ConsensusStatus {
   readonly pendingValues: number;
   readonly behind: boolean;
   /**
-   * False if the node is behind, or cannot follow the network because its peers sign with keys other than the
-   * configured ones.
+   * False if the node is behind, cannot reach a quorum, or cannot follow the network because its peers sign with keys
+   * other than the configured ones.
    */
   readonly serving: boolean;
   readonly highestPeerBlock: bigint | undefined;
@@ -180,9 +182,17 @@ export class ByzantineLedger {
     return this.#catchingUp.isBehind;
   }
 
-  /** Whether the node can serve clients, which requires that it is synced and recognizes its peers' keys. */
-  get isServing(): boolean {
+  /**
+   * Whether the node accepts transactions, which requires that it is synced and recognizes its peers' keys. Without a
+   * quorum, they stay pending until the quorum returns.
+   */
+  get acceptsTransactions(): boolean {
     return !this.isBehind && !this.#options.signerCheck.isIsolated;
+  }
+
+  /** Whether clients should use this node, because it accepts transactions and can reach a quorum to confirm them. */
+  get isServing(): boolean {
+    return this.acceptsTransactions && this.#options.quorum.hasQuorum;
   }
 
   /** The number of pending values as last published by the worker. It is used to limit client requests. */

@@ -64,8 +64,8 @@ describe("a proposed transaction", () => {
   });
 
   test.each([
-    ["full", { pendingValues: 500, isServing: false }, "Temporarily over capacity"],
-    ["behind", { pendingValues: 0, isServing: false }, "Temporarily not serving requests"],
+    ["full", { pendingValues: 500, acceptsTransactions: false }, "Temporarily over capacity"],
+    ["behind", { pendingValues: 0, acceptsTransactions: false }, "Temporarily not serving requests"],
   ])(
     "is decrypted and discarded to keep the session synchronized if the node is %s",
     async (_, worker, text) => {
@@ -78,7 +78,9 @@ describe("a proposed transaction", () => {
   );
 
   test("is rejected for an unknown session even if the node is not serving", async () => {
-    const { client, enclave } = testClientService({ worker: { pendingValues: 500, isServing: false } });
+    const { client, enclave } = testClientService({
+      worker: { pendingValues: 500, acceptsTransactions: false },
+    });
     const remote = { code: "Attest", message: "", data: {} };
     enclave.clientDiscard.mockRejectedValue(new EnclaveError("CallFailed", "", { remote }));
     await expect(client.clientTxPropose(message)).rejects.toMatchObject({ code: Code.PermissionDenied });

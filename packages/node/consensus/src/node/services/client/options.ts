@@ -24,7 +24,7 @@ export interface ClientServiceOptions {
   readonly store: Pick<LedgerStore, "blockCount" | "activeMintConfigs">;
   readonly txManager: Pick<TxManager, "insert" | "refusalOf">;
   readonly mintManager: Pick<MintManager, "refusalOfMintConfigTx" | "refusalOfMintTx">;
-  readonly worker: Pick<ByzantineLedger, "pendingValues" | "isServing">;
+  readonly worker: Pick<ByzantineLedger, "pendingValues" | "acceptsTransactions">;
   readonly config: BlockchainConfig;
   readonly identity: NodeIdentity;
   readonly checkChainId: (call: HandlerContext) => void;

@@ -28,7 +28,9 @@ describe("a proposed mint configuration", () => {
   });
 
   test("is rejected if the node is not serving", async () => {
-    const { client, submit } = testClientService({ worker: { pendingValues: 0, isServing: false } });
+    const { client, submit } = testClientService({
+      worker: { pendingValues: 0, acceptsTransactions: false },
+    });
     await expect(client.proposeMintConfigTx(request)).rejects.toEqual(
       refused(Code.Unavailable, "Temporarily not serving requests"),
     );

@@ -9,7 +9,7 @@ export function unavailableError({ worker }: Pick<ClientServiceOptions, "worker"
   if (worker.pendingValues >= MAX_PENDING_VALUES) {
     return new ConnectError("Temporarily over capacity", Code.Unavailable);
   }
-  return worker.isServing
+  return worker.acceptsTransactions
     ? undefined
     : new ConnectError("Temporarily not serving requests", Code.Unavailable);
 }
