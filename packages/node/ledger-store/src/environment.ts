@@ -4,6 +4,7 @@ import { join } from "node:path";
 import { LedgerError } from "@mobilecoin-ts/ledger";
 import { open, type RootDatabase, type RootDatabaseOptionsWithPath } from "lmdb";
 import { DATA_FILE, isDataFileInitialized } from "./data-file.ts";
+import { requireRoomForLockFile } from "./disk-space.ts";
 import { hasReaderTable } from "./unlocked-read-guard.ts";
 
 /** An LMDB environment with binary keys and values. The keys of the root database are the table names. */
@@ -36,6 +37,7 @@ export function openEnvironment(
   directory: string,
   { readOnly, maxTables: maxDbs, mark }: EnvironmentOptions,
 ): Environment {
+  if (!readOnly || existsSync(directory)) requireRoomForLockFile(directory);
   const root = openWithReaderSlot(directory, {
     path: directory,
     // Without this, the library treats a directory name that contains a dot as a file name.

@@ -38,6 +38,7 @@ import {
   MAX_INTEGER_OPTION,
   type TokenOptions,
 } from "../../server/server-options.ts";
+import { watchServerResources } from "../../server/server-resources.ts";
 import { Progress } from "../../terminal/progress.ts";
 import { printLine } from "../../terminal/terminal.ts";
 
@@ -201,6 +202,8 @@ async function runConsensusNode(options: NodeOptions, print: (line: string) => v
     options.tokens === undefined
       ? DEFAULT_TOKENS_CONFIG
       : parseTokensConfig(readTextFile(options.tokens), reading(options.tokens));
+  const metrics = new MetricsRegistry({ program: "consensus_service", processMetrics: true });
+  using _resources = watchServerResources(options, logger, metrics);
   const failed = new AbortController();
   const onFatal = (error: unknown): void => {
     logger.fatal({ err: error }, "fatal error, stopping the node");
@@ -235,7 +238,7 @@ async function runConsensusNode(options: NodeOptions, print: (line: string) => v
         authenticator,
         signal: stop,
         logger,
-        metrics: new MetricsRegistry({ program: "consensus_service", processMetrics: true }),
+        metrics,
         describeConfig: () => describeConfig(options, ed25519PublicKey(messageSigningSeed), network),
         onFatal,
       }),

@@ -7,4 +7,6 @@ export interface ArchiveDestination {
   read(path: string, signal?: AbortSignal): Promise<Uint8Array | undefined>;
   /** Writes a file atomically. */
   write(path: string, bytes: Uint8Array, signal?: AbortSignal): Promise<void>;
+  /** Writes a file atomically from its parts, without holding all of them in memory. If omitted, `write` is used. */
+  writeParts?(path: string, parts: AsyncIterable<Uint8Array>, signal?: AbortSignal): Promise<void>;
 }

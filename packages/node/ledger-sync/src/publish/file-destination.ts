@@ -1,5 +1,6 @@
-import { access, mkdir, open, readFile, rename, writeFile } from "node:fs/promises";
-import { dirname, join } from "node:path";
+import { access, readFile } from "node:fs/promises";
+import { join } from "node:path";
+import { writeFileAtomically } from "@mobilecoin-ts/runtime/files";
 import { LedgerSyncError } from "../error.ts";
 import type { ArchiveDestination } from "./archive-destination.ts";
 
@@ -26,21 +27,18 @@ export function fileDestination(directory: string): ArchiveDestination {
         throw failed(join(directory, path), "read", cause);
       }
     },
-    write: (path, bytes) => writeFileAtomically(join(directory, path), bytes),
+    write: (path, bytes) => writeDestinationFile(join(directory, path), bytes),
+    writeParts: (path, parts) => writeDestinationFile(join(directory, path), parts),
   };
 }
 
-/** Writes a file atomically by syncing a temporary file and renaming it. @throws LedgerSyncError `DestinationWrite` */
-export async function writeFileAtomically(path: string, bytes: Uint8Array): Promise<void> {
-  const temporary = `${path}.part`;
+/** Writes a file atomically. @throws LedgerSyncError `DestinationWrite` */
+export async function writeDestinationFile(
+  path: string,
+  content: Uint8Array | AsyncIterable<Uint8Array>,
+): Promise<void> {
   try {
-    await mkdir(dirname(path), { recursive: true });
-    await writeFile(temporary, bytes, { flush: true });
-    await rename(temporary, path);
-    // Windows cannot open directories, but it journals renames automatically.
-    if (process.platform === "win32") return;
-    await using handle = await open(dirname(path), "r");
-    await handle.sync();
+    await writeFileAtomically(path, content);
   } catch (cause) {
     throw failed(path, "written", cause);
   }

@@ -9,13 +9,13 @@ import {
   encodeArchiveBlock,
   mergedArchivePath,
 } from "@mobilecoin-ts/ledger";
-import { type LedgerStore, mergedArchiveOf } from "@mobilecoin-ts/ledger-store";
-import { type Clock, systemClock } from "@mobilecoin-ts/runtime";
+import { type LedgerStore, mergedArchiveOf, mergedArchiveParts } from "@mobilecoin-ts/ledger-store";
+import { type Clock, resourceExhaustionOf, systemClock } from "@mobilecoin-ts/runtime";
 import { type Logger, type MetricsRegistry, OpMetrics, silentLogger } from "@mobilecoin-ts/service";
 import type { BlockIndex } from "@mobilecoin-ts/transaction";
 import { LedgerSyncError } from "../error.ts";
 import type { ArchiveDestination } from "./archive-destination.ts";
-import { writeFileAtomically } from "./file-destination.ts";
+import { writeDestinationFile } from "./file-destination.ts";
 import { firstMissing } from "./first-missing.ts";
 
 /**
@@ -42,6 +42,9 @@ export interface LedgerPublisherOptions {
 }
 
 const DEFAULT_POLL_INTERVAL_MS = 10;
+
+/** The delay before a write is retried after the disk was full or no file could be opened, in milliseconds. */
+const EXHAUSTED_RETRY_MS = 2_000;
 
 type PublisherMetrics = OpMetrics<{
   readonly gauge: "published_blocks";
@@ -75,16 +78,26 @@ export class LedgerPublisher {
   }
 
   /**
-   * Publishes until the signal is aborted, and then resolves.
+   * Publishes until the signal is aborted, and then resolves. If the disk is full or the open-file limit has been
+   * reached, it waits until the write succeeds.
    *
    * @throws LedgerSyncError area `distribution`: `DestinationMismatch`, `StateFile`, `DestinationWrite`.
    */
   async run(signal: AbortSignal): Promise<void> {
     const { clock = systemClock, pollIntervalMs = DEFAULT_POLL_INTERVAL_MS } = this.#options;
+    let isWaiting = false;
     try {
       while (!signal.aborted) {
-        await this.publishNew(signal);
-        await clock.sleep(pollIntervalMs, signal);
+        try {
+          await this.publishNew(signal);
+          isWaiting = false;
+        } catch (error) {
+          if (resourceExhaustionOf(error) === undefined) throw error;
+          if (!isWaiting)
+            this.#log.warn({ err: error }, "publishing is paused until files can be written again");
+          isWaiting = true;
+        }
+        await clock.sleep(isWaiting ? EXHAUSTED_RETRY_MS : pollIntervalMs, signal);
       }
     } catch (error) {
       if (!signal.aborted) throw error;
@@ -121,15 +134,24 @@ export class LedgerPublisher {
     for (const size of this.#buckets) {
       if ((index + 1n) % size !== 0n) continue;
       const first = index + 1n - size;
-      await destination.write(
-        mergedArchivePath(size, first),
-        await mergedArchiveOf(store, size, first),
-        signal,
-      );
+      await this.#publishMerged(size, first, signal);
       this.#log.info({ first: first.toString(), size: size.toString() }, "merged file published");
     }
     await destination.write(archiveBlockPath(index), encodeArchiveBlock(store.blockData(index)), signal);
     this.#log.debug({ block: index.toString() }, "block published");
+  }
+
+  async #publishMerged(size: bigint, first: bigint, signal: AbortSignal | undefined): Promise<void> {
+    const { store, destination } = this.#options;
+    const path = mergedArchivePath(size, first);
+    try {
+      if (destination.writeParts === undefined)
+        await destination.write(path, await mergedArchiveOf(store, size, first), signal);
+      else await destination.writeParts(path, mergedArchiveParts(store, size, first, signal), signal);
+    } catch (error) {
+      signal?.throwIfAborted();
+      throw error;
+    }
   }
 
   async #start(signal: AbortSignal | undefined): Promise<bigint> {
@@ -198,7 +220,7 @@ export class LedgerPublisher {
 
   async #saveState(next: bigint): Promise<void> {
     const { stateFile } = this.#options;
-    if (stateFile !== undefined) await writeFileAtomically(stateFile, utf8(`{"next_block":${next}}\n`));
+    if (stateFile !== undefined) await writeDestinationFile(stateFile, utf8(`{"next_block":${next}}\n`));
   }
 }
 

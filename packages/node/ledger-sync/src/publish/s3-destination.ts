@@ -1,5 +1,5 @@
 import type { CompletedPart, ObjectCannedACL } from "@aws-sdk/client-s3";
-import { archiveBlockPath, shownAddress } from "@mobilecoin-ts/ledger";
+import { archiveBlockPath, inOnePart, shownAddress } from "@mobilecoin-ts/ledger";
 import { LedgerSyncError } from "../error.ts";
 import { RetryingStore, type RetryingStoreOptions } from "../s3/retrying-store.ts";
 import { isDenial } from "../s3/s3-fault.ts";
@@ -12,11 +12,10 @@ export interface S3DestinationOptions extends RetryingStoreOptions {
 }
 
 /**
- * The minimum part size for multipart uploads, in bytes. If the connection drops, only one part has to be uploaded
- * again.
+ * The part size for multipart uploads, in bytes. If the connection drops, only one part has to be uploaded again. S3
+ * allows 10,000 parts, so a file can have 80 GB.
  */
 const PART_BYTES = 8 * 1024 * 1024;
-const MAX_PARTS = 10_000;
 /** The timeout for deleting the parts of an aborted upload. */
 const ABORT_TIMEOUT_MS = 5_000;
 
@@ -63,9 +62,21 @@ export class S3Destination implements ArchiveDestination {
     throw this.#notReadable(path);
   }
 
-  async write(path: string, bytes: Uint8Array, signal?: AbortSignal): Promise<void> {
-    if (bytes.length > 2 * PART_BYTES) await this.#writeInParts(path, bytes, signal);
-    else await this.#putObject(path, bytes, signal);
+  write(path: string, bytes: Uint8Array, signal?: AbortSignal): Promise<void> {
+    return this.writeParts(path, inOnePart(bytes), signal);
+  }
+
+  async writeParts(path: string, parts: AsyncIterable<Uint8Array>, signal?: AbortSignal): Promise<void> {
+    const rest = uploadPartsOf(parts);
+    // Read ahead, because a file of up to two parts is uploaded with a single request.
+    const head: Uint8Array[] = [];
+    while (head.length <= 2) {
+      const next = await rest.next();
+      if (next.done) break;
+      head.push(next.value);
+    }
+    if (head.length > 2) await this.#writeInParts(path, joined(head, rest), signal);
+    else await this.#putObject(path, Buffer.concat(head), signal);
     // The key can write to this destination, so the files for which access was denied earlier really are missing.
     this.#hasAmbiguousDenial = false;
   }
@@ -115,7 +126,11 @@ export class S3Destination implements ArchiveDestination {
     if (result === "exists") throw this.#notReadable(path);
   }
 
-  async #writeInParts(path: string, bytes: Uint8Array, signal: AbortSignal | undefined): Promise<void> {
+  async #writeInParts(
+    path: string,
+    bodies: AsyncIterable<Uint8Array>,
+    signal: AbortSignal | undefined,
+  ): Promise<void> {
     const s3 = await import("@aws-sdk/client-s3");
     const until = abortOptions(signal);
     const started = await this.#store.request(
@@ -124,11 +139,10 @@ export class S3Destination implements ArchiveDestination {
     );
     const upload = { ...this.#file(path), UploadId: started.UploadId };
     try {
-      const partBytes = Math.max(PART_BYTES, Math.ceil(bytes.length / MAX_PARTS));
       const parts: CompletedPart[] = [];
-      for (let start = 0; start < bytes.length; start += partBytes) {
+      for await (const Body of bodies) {
         const PartNumber = parts.length + 1;
-        const part = { ...upload, PartNumber, Body: bytes.subarray(start, start + partBytes) };
+        const part = { ...upload, PartNumber, Body };
         const { ETag } = await this.#store.request(
           (client) => client.send(new s3.UploadPartCommand(part), until),
           signal,
@@ -158,4 +172,25 @@ export class S3Destination implements ArchiveDestination {
     const text = `${this.name}${path} may already exist, but the access key cannot read it; grant s3:GetObject, or set the starting point with --start-from zero`;
     return new LedgerSyncError("distribution", "DestinationRefused", text);
   }
+}
+
+/** Regroups bytes into parts of exactly `PART_BYTES`, except for the last one. Some stores reject uneven parts. */
+async function* uploadPartsOf(chunks: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array> {
+  let pending: Uint8Array[] = [];
+  let missing = PART_BYTES;
+  for await (let chunk of chunks) {
+    while (chunk.length >= missing) {
+      yield Buffer.concat([...pending, chunk.subarray(0, missing)]);
+      chunk = chunk.subarray(missing);
+      [pending, missing] = [[], PART_BYTES];
+    }
+    pending.push(chunk);
+    missing -= chunk.length;
+  }
+  if (missing < PART_BYTES) yield Buffer.concat(pending);
+}
+
+async function* joined<T>(head: readonly T[], rest: AsyncIterable<T>): AsyncGenerator<T> {
+  yield* head;
+  yield* rest;
 }
