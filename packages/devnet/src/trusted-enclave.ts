@@ -15,7 +15,7 @@ import {
 import { equalBytes } from "@mobilecoin-ts/crypto";
 import { DocumentError } from "@mobilecoin-ts/documents";
 import { readTextFile } from "@mobilecoin-ts/documents/files";
-import type { StatedEnclave } from "@mobilecoin-ts/enclave";
+import { type StatedEnclave, statedEnclaveOf } from "@mobilecoin-ts/enclave";
 import { DevnetError } from "./error.ts";
 import { replaceFile } from "./replace-file.ts";
 
@@ -93,9 +93,10 @@ function writeTrustedIdentities(dataDir: string, measurements: Readonly<Record<s
 export function readStatedEnclave(dataDir: string): StatedEnclave | undefined {
   const file = sigStructFile(dataDir);
   if (!existsSync(file)) return undefined;
-  const { mrEnclave, mrSigner, isvProdId, isvSvn } = sigStructOf(file);
-  if (equalBytes(mrSigner, simulatedMeasurement(new Uint8Array(32), 0).mrSigner)) return undefined;
-  return { mrEnclave, mrSigner, productId: isvProdId, securityVersion: isvSvn };
+  const stated = statedEnclaveOf(sigStructOf(file));
+  return equalBytes(stated.mrSigner, simulatedMeasurement(new Uint8Array(32), 0).mrSigner)
+    ? undefined
+    : stated;
 }
 
 function sigStructOf(file: string): SigStruct {

@@ -1,12 +1,13 @@
 import { existsSync } from "node:fs";
 import { join } from "node:path";
-import { requireRootForChain } from "@mobilecoin-ts/attestation";
+import { parseSigStruct, requireRootForChain } from "@mobilecoin-ts/attestation";
 import { loadOrCreateDevelopmentAuthority } from "@mobilecoin-ts/attestation/files";
 import { readTextFile } from "@mobilecoin-ts/documents/files";
-import type { EnclaveSite } from "@mobilecoin-ts/enclave";
+import { type EnclaveSite, statedEnclaveOf } from "@mobilecoin-ts/enclave";
 import { type Command, Option } from "commander";
 import { CliError } from "../core/cli-error.ts";
 import { userPath } from "../options/user-path.ts";
+import { type SimulationOptions, simulationOf } from "./simulation-options.ts";
 
 /** The enclave flags for the examples in help texts. */
 export const EXAMPLE_ENCLAVE_FLAGS = "--development-root attestation --seal-folder seal";
@@ -21,7 +22,12 @@ const INTEL_PCS = {
 };
 
 /** The options that apply to only one kind of enclave. */
-const SIMULATION_OPTIONS = { developmentRoot: "--development-root", sealFolder: "--seal-folder" } as const;
+const SIMULATION_OPTIONS = {
+  developmentRoot: "--development-root",
+  sealFolder: "--seal-folder",
+  simulationRoot: "--simulation-root",
+  enclaveCss: "--enclave-css",
+} as const;
 const GRAMINE_OPTIONS = {
   gramineManifest: "--gramine-manifest",
   pccsUrl: "--pccs-url",
@@ -32,7 +38,7 @@ const GRAMINE_OPTIONS = {
 const SIMULATION_DIR_VARIABLE = "MC_SIMULATION_DIR";
 
 /** The options that control how a server's enclave runs. */
-export interface EnclaveOptions {
+export interface EnclaveOptions extends SimulationOptions {
   readonly enclaveMode: EnclaveSite["kind"];
   readonly developmentRoot?: string;
   readonly sealFolder?: string;
@@ -111,11 +117,21 @@ export async function enclaveSite(options: EnclaveOptions, chainId: string): Pro
   requireRootForChain({ der: new Uint8Array(0), kind: "development" }, chainId);
   const directory = process.env[SIMULATION_DIR_VARIABLE];
   const within = (name: string) => (directory === undefined ? undefined : join(userPath(directory), name));
-  const root = required(developmentRoot ?? within("attestation"), "--development-root", kind);
+  if (developmentRoot !== undefined && options.simulationRoot !== undefined) {
+    throw new CliError("--development-root and --simulation-root specify two different attestation roots", {
+      advice: "pass only one of them",
+    });
+  }
+  const { simulationRoot, enclaveSigStruct } = simulationOf(options);
+  const ownRoot = () =>
+    loadOrCreateDevelopmentAuthority(
+      required(developmentRoot ?? within("attestation"), "--development-root", kind),
+    );
   return {
     kind,
     sealFolder: required(sealFolder ?? within("seal"), "--seal-folder", kind),
-    authority: await loadOrCreateDevelopmentAuthority(root),
+    authority: simulationRoot ?? (await ownRoot()),
+    ...(enclaveSigStruct && { statedAs: statedEnclaveOf(parseSigStruct(enclaveSigStruct)) }),
   };
 }
 

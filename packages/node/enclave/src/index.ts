@@ -19,7 +19,7 @@ export {
 } from "./gramine/pcs-collateral-provider.ts";
 export { type BundleOptions, bundleEnclave, type EnclaveBundle } from "./host/bundle.ts";
 export { type EnclaveProgram, enclaveProgram, type StartProgramOptions } from "./host/enclave-program.ts";
-export { type EnclaveSite, quotingAt, startOptionsAt } from "./host/enclave-site.ts";
+export { type EnclaveSite, quotingAt, startOptionsAt, statedEnclaveOf } from "./host/enclave-site.ts";
 export { isAttestationFailure, remoteRefusalOf } from "./host/remote-failure.ts";
 export {
   type QuotingProvider,

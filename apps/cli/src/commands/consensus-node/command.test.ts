@@ -84,6 +84,24 @@ test.each<[string, Changes, RegExp]>([
     { "enclave-mode": "gramine" },
     /--development-root .* --enclave-mode gramine/,
   ],
+  [
+    "a simulation root with a hardware enclave",
+    { ...GRAMINE, "simulation-root": "reference" },
+    /--simulation-root does not apply to --enclave-mode gramine/,
+  ],
+  [
+    "another identity for a hardware enclave",
+    { ...GRAMINE, "enclave-css": "any.css" },
+    /--enclave-css does not apply to --enclave-mode gramine/,
+  ],
+  [
+    "the reference's simulation root in a public network",
+    { "chain-id": "main", "development-root": undefined, "simulation-root": "reference" },
+    /chain main requires Intel's root/,
+  ],
+  ["two attestation roots", { "simulation-root": "reference" }, /two different attestation roots/],
+  ["a missing SIGSTRUCT", { "enclave-css": "/nowhere.css" }, /nowhere\.css is not an enclave SIGSTRUCT/],
+  ["half of a fee recipient", { "fee-view-public-key": "00".repeat(32) }, /must be used together/],
 ])("refuses %s", async (_, changed, reason) => {
   const errorOutput = await errorOutputOf(changed);
   expect(errorOutput).toMatch(reason);

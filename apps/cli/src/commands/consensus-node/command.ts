@@ -39,6 +39,7 @@ import {
   type TokenOptions,
 } from "../../server/server-options.ts";
 import { watchServerResources } from "../../server/server-resources.ts";
+import { addSimulationOptions } from "../../server/simulation-options.ts";
 import { Progress } from "../../terminal/progress.ts";
 import { printLine } from "../../terminal/terminal.ts";
 
@@ -65,6 +66,8 @@ export interface NodeOptions extends EnclaveOptions, TokenOptions {
   readonly blockVersion: number;
   readonly clientTrackingCapacity: number;
   readonly mintingTrustRoot?: Uint8Array;
+  readonly feeSpendPublicKey?: Uint8Array;
+  readonly feeViewPublicKey?: Uint8Array;
   readonly corsOrigins?: CorsPolicy;
   readonly log: string;
 }
@@ -160,9 +163,22 @@ export function addConsensusNodeCommand(program: Command, { terminal }: CommandC
         .env("MC_MINTING_TRUST_ROOT")
         .argParser(parseKey),
     )
+    .addOption(
+      new Option(
+        "--fee-spend-public-key <hex>",
+        "spend public key of the address that receives fees (default: the reference's test address)",
+      )
+        .env("MC_FEE_SPEND_PUBLIC_KEY")
+        .argParser(parseKey),
+    )
+    .addOption(
+      new Option("--fee-view-public-key <hex>", "view public key of the address that receives fees")
+        .env("MC_FEE_VIEW_PUBLIC_KEY")
+        .argParser(parseKey),
+    )
     .addOption(corsOption())
     .addOption(logOption());
-  addEnclaveOptions(command)
+  addSimulationOptions(addEnclaveOptions(command))
     .addOption(
       new Option(
         "--enclave-workers <n>",
@@ -187,6 +203,7 @@ async function runConsensusNode(options: NodeOptions, print: (line: string) => v
   const { chainId, peerResponderId, clientResponderId } = options;
   const messageSigningSeed = parseSignerKey(options.msgSignerKey);
   const authenticator = authenticatorOf(options);
+  const feeRecipient = feeRecipientOf(options);
   const enclave = await enclaveSite(options, chainId);
   const logger = createLogger({ name: "mc_consensus", level: options.log });
   const reading = (name: string) => ({
@@ -234,6 +251,7 @@ async function runConsensusNode(options: NodeOptions, print: (line: string) => v
         ...(enclaveWorkers === undefined ? {} : { enclaveWorkers }),
         ...(corsOrigins === undefined ? {} : { cors: corsOrigins }),
         ...(mintingTrustRoot === undefined ? {} : { mintingTrustRoot }),
+        ...(feeRecipient === undefined ? {} : { feeRecipient }),
         ...(scpDebugDump === undefined ? {} : { scpLogFolder: scpDebugDump }),
         authenticator,
         signal: stop,
@@ -255,6 +273,15 @@ async function runConsensusNode(options: NodeOptions, print: (line: string) => v
   await gracefulRun((keep, stop) => start(keep, stop).catch(ignoreIfStopped(stop)), {
     logger,
     stop: failed.signal,
+  });
+}
+
+/** Returns the configured fee recipient, if any. @throws CliError if only one of its keys is given */
+function feeRecipientOf({ feeSpendPublicKey: spendPublicKey, feeViewPublicKey: viewPublicKey }: NodeOptions) {
+  if (spendPublicKey !== undefined && viewPublicKey !== undefined) return { spendPublicKey, viewPublicKey };
+  if (spendPublicKey === undefined && viewPublicKey === undefined) return undefined;
+  throw new CliError("--fee-spend-public-key and --fee-view-public-key must be used together", {
+    exitCode: 2,
   });
 }
 

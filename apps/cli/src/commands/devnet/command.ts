@@ -28,10 +28,15 @@ import { type Command, InvalidArgumentError } from "commander";
 import { CliError, describeFailure } from "../../core/cli-error.ts";
 import { type CommandContext, dataDirFor } from "../../core/command-context.ts";
 import { addDataDirOption, examples, type SharedOptions } from "../../options/shared-options.ts";
+import {
+  addSimulationOptions,
+  REFERENCE_ROOT,
+  type SimulationOptions,
+  simulationOf,
+} from "../../server/simulation-options.ts";
 import { printLine, printTable, type Terminal } from "../../terminal/terminal.ts";
 import { removeWalletStores } from "../../wallet/wallet-stores.ts";
 import { addDevnetControlCommands } from "./control.ts";
-import { addSimulationOptions, REFERENCE_ROOT, type SimulationOptions, simulationOf } from "./simulation.ts";
 import { splitWords } from "./split-words.ts";
 import { showStatus } from "./status.ts";
 
@@ -55,7 +60,10 @@ export type RunLine = (args: readonly string[], context: CommandContext) => Prom
 
 /** Adds `mobilecoin devnet` and the subcommands that control a running network. */
 export function addDevnetCommand(program: Command, context: CommandContext, runLine: RunLine): void {
-  const devnetCommand = addSimulationOptions(addDataDirOption(program.command("devnet")))
+  const devnetCommand = addSimulationOptions(
+    addDataDirOption(program.command("devnet")),
+    "; also applies to later runs",
+  )
     .description("run a local network with simulated enclaves, funded accounts and an interactive prompt")
     .option("--nodes <n>", "number of validators, fully connected (default: 3)")
     .option("--topology <name>", `network topology: ${TOPOLOGIES.join(", ")}, denseN`)

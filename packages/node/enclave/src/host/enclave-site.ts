@@ -1,4 +1,8 @@
-import { type DevelopmentAuthority, SimulatedQuotingEnclave } from "@mobilecoin-ts/attestation";
+import {
+  type DevelopmentAuthority,
+  type SigStruct,
+  SimulatedQuotingEnclave,
+} from "@mobilecoin-ts/attestation";
 import { GramineQuotingProvider } from "../gramine/gramine-quoting-provider.ts";
 import {
   PcsCollateralProvider,
@@ -27,6 +31,11 @@ export type EnclaveSite =
       /** The service that provides the collateral for quotes. */
       readonly collateral: PcsCollateralProviderOptions;
     };
+
+/** Returns the identity in a SIGSTRUCT, for a simulated enclave to present in place of its own. */
+export function statedEnclaveOf({ mrEnclave, mrSigner, isvProdId, isvSvn }: SigStruct): StatedEnclave {
+  return { mrEnclave, mrSigner, productId: isvProdId, securityVersion: isvSvn };
+}
 
 /** Returns the options for starting an enclave at `site`. */
 export function startOptionsAt(

@@ -1,5 +1,5 @@
 import { ed25519PublicKey } from "@mobilecoin-ts/crypto";
-import { ReportCache } from "@mobilecoin-ts/enclave";
+import { EnclaveError, ReportCache } from "@mobilecoin-ts/enclave";
 import { DEFAULT_MINTING_TRUST_ROOT } from "../../config/blockchain-config.ts";
 import type { ConsensusNodeOptions } from "../node-options.ts";
 import type { NodeIdentity } from "../services/client/options.ts";
@@ -11,14 +11,18 @@ import type { NodeParts } from "./node-parts.ts";
 export async function initializeEnclave(options: ConsensusNodeOptions): Promise<NodeIdentity> {
   const { enclave, config, sealedKeyFile, peerResponderId, clientResponderId, feeRecipient } = options;
   const mintingTrustRoot = options.mintingTrustRoot ?? DEFAULT_MINTING_TRUST_ROOT;
-  const { sealedBlockSigningKey, blockSigningKey } = await enclave.init({
-    peerResponderId,
-    clientResponderId,
-    sealedBlockSigningKey: sealedKeyFile.read(),
-    config,
-    feeRecipient,
-    mintingTrustRoot,
-  });
+  const { sealedBlockSigningKey, blockSigningKey } = await enclave
+    .init({
+      peerResponderId,
+      clientResponderId,
+      sealedBlockSigningKey: sealedKeyFile.read(),
+      config,
+      feeRecipient,
+      mintingTrustRoot,
+    })
+    .catch((error: unknown) => {
+      throw withFileName(error, sealedKeyFile.path);
+    });
   sealedKeyFile.write(sealedBlockSigningKey);
   return {
     mintingTrustRoot,
@@ -27,6 +31,16 @@ export async function initializeEnclave(options: ConsensusNodeOptions): Promise<
     peerResponderId,
     clientResponderId,
   };
+}
+
+/** Adds the file's name and advice to a failure to unseal, because the enclave does not know where its key is stored. */
+function withFileName(error: unknown, path: string): unknown {
+  if (!(error instanceof EnclaveError) || error.remote?.code !== "IntelSealing") return error;
+  return new EnclaveError(
+    error.code,
+    `cannot unseal the block signing key in ${path}: it was sealed by another enclave, such as the reference's or another version, or on another machine; move the file aside or specify a new one, and the node will generate a new key; keep the old file in case you go back`,
+    { remote: error.remote },
+  );
 }
 
 /** Obtains the enclave's attestation evidence, which peers and clients require, and keeps renewing it. */

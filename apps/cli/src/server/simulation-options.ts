@@ -6,41 +6,43 @@ import {
 } from "@mobilecoin-ts/attestation";
 import { readDevelopmentAuthority } from "@mobilecoin-ts/attestation/files";
 import { hexToBytes } from "@mobilecoin-ts/crypto";
-import type { DevnetOptions } from "@mobilecoin-ts/devnet";
-import type { Command } from "commander";
-import { CliError } from "../../core/cli-error.ts";
-import { userPath } from "../../options/user-path.ts";
+import { type Command, Option } from "commander";
+import { CliError } from "../core/cli-error.ts";
+import { userPath } from "../options/user-path.ts";
 
 /** The `--simulation-root` value for the attestation root trusted by the reference programs. */
 export const REFERENCE_ROOT = "reference";
 
-/**
- * The identity that a devnet's simulated enclaves present, so that clients with built-in trust settings can connect.
- */
+/** The identity that simulated enclaves present, so that clients and peers with built-in trust settings can connect. */
 export interface SimulationOptions {
   readonly simulationRoot?: string;
   readonly enclaveCss?: string;
 }
 
-export function addSimulationOptions(command: Command): Command {
+/** @param note A remark to append to the description of both options. */
+export function addSimulationOptions(command: Command, note = ""): Command {
   return command
-    .option(
-      "--simulation-root <root>",
-      `enclave attestation root for this and later runs: "${REFERENCE_ROOT}" (trusted by reference programs built with SGX_MODE=SW) or a PEM file with a certificate and key (default: a generated root)`,
+    .addOption(
+      new Option(
+        "--simulation-root <root>",
+        `simulated enclaves: attestation root, either "${REFERENCE_ROOT}" (trusted by reference programs built with SGX_MODE=SW) or a PEM file with a certificate and key${note} (default: a generated root)`,
+      ).env("MC_SIMULATION_ROOT"),
     )
-    .option(
-      "--enclave-css <file>",
-      "SIGSTRUCT for the enclaves to present in this and later runs, so that prebuilt reference programs trust them (default: the enclaves' real measurement)",
+    .addOption(
+      new Option(
+        "--enclave-css <file>",
+        `simulated enclaves: SIGSTRUCT with the identity to present, so that prebuilt reference programs trust it${note} (default: the enclave's real measurement)`,
+      ).env("MC_SIMULATION_ENCLAVE_CSS"),
     );
 }
 
 /**
  * Reads the simulation settings. @throws CliError; AttestationError if the file is not a root certificate with its key
  */
-export function simulationOf({
-  simulationRoot,
-  enclaveCss,
-}: SimulationOptions): Pick<DevnetOptions, "simulationRoot" | "enclaveSigStruct"> {
+export function simulationOf({ simulationRoot, enclaveCss }: SimulationOptions): {
+  readonly simulationRoot?: DevelopmentAuthority;
+  readonly enclaveSigStruct?: Uint8Array;
+} {
   return {
     ...(simulationRoot === undefined ? {} : { simulationRoot: rootOf(simulationRoot) }),
     ...(enclaveCss === undefined ? {} : { enclaveSigStruct: readSigStruct(enclaveCss) }),
