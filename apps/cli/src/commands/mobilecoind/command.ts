@@ -87,7 +87,7 @@ export function addMobilecoindCommand(program: Command, { terminal }: CommandCon
     .option("--poll-interval <seconds>", "seconds between checks for new blocks", parseSeconds, 5)
     .option(
       "--watcher-db <folder>",
-      "record the block signatures and timestamps of each archive in this directory",
+      "record the block signatures and timestamps of each archive in this directory, and return them with blocks",
     )
     .option(
       "--mobilecoind-db <folder>",
@@ -160,10 +160,10 @@ async function run(options: MobilecoindOptions, print: (line: string) => void): 
         network === undefined
           ? keep(new OfflineLedger(ledgerDb))
           : keep(openNetworkSource(network, syncOptions, logger, metrics));
-      if (options.watcherDb !== undefined) {
-        const ledger = "ledger" in access ? access.ledger : undefined;
+      const ledger = "ledger" in access ? access.ledger : undefined;
+      const watching =
+        options.watcherDb &&
         keep(watchArchives(options.watcherDb, syncOptions, { log: logger, metrics, ledger }));
-      }
       if (directory === undefined || listen === undefined) {
         print(`Syncing ${ledgerDb} with ${chainId} (Ctrl-C to stop)`);
         return undefined;
@@ -182,6 +182,7 @@ async function run(options: MobilecoindOptions, print: (line: string) => void): 
             network: "access" in access ? access.access : access,
           },
           status: () => ("access" in access && access.syncStall?.() ? "NOT_SERVING" : "SERVING"),
+          ...(watching && { watcher: watching.db }),
           peers: (network?.consensus ?? []).map((peer) => new ServiceUri("consensusClient", peer)),
           ...(uri === undefined || apiKey === undefined
             ? {}

@@ -15,6 +15,13 @@ export interface ArchivedSignature {
 /** A watcher database. */
 export interface SignatureSource {
   signatures(index: BlockIndex): readonly ArchivedSignature[];
+  blockTimestamp?(index: BlockIndex): WatchedTimestamp;
+}
+
+/** The earliest signing time that a watcher has seen for a block, in Unix seconds, or the reason that it has none. */
+export interface WatchedTimestamp {
+  readonly result: "TimestampFound" | "WatcherBehind" | "Unavailable" | "BlockIndexOutOfBounds";
+  readonly timestamp: bigint;
 }
 
 /** The public contents of a block. */
@@ -32,6 +39,8 @@ export interface LedgerBlock {
   /** The time at which the block was signed, in Unix seconds, if the ledger records it. */
   readonly signedAt: bigint | undefined;
   readonly signatures?: readonly ArchivedSignature[];
+  /** The block's timestamp according to the watcher, if there is one. */
+  readonly watchedTimestamp?: WatchedTimestamp | undefined;
 }
 
 /** Read-only queries of the ledger. If the queries go through Fog, the Fog servers can see what is requested. */

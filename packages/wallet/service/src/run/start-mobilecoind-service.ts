@@ -23,7 +23,7 @@ const REFERENCE_DATABASE_FILE = "data.mdb";
 const MIGRATED_MARKER = "taken-over";
 
 export interface MobilecoindServiceOptions
-  extends Pick<EngineOptions, "network" | "scryptCostLog2">,
+  extends Pick<EngineOptions, "network" | "watcher" | "scryptCostLog2">,
     Pick<MobilecoindOptions, "chainId" | "peers">,
     Pick<MobilecoindServerOptions, "allowedHosts" | "allowedOrigins" | "status"> {
   /**

@@ -57,7 +57,8 @@ export class LedgerLookups implements LedgerReads {
       const [signedAt = block.signedAt] = signatures
         .map(({ signature }) => signature.signedAt)
         .sort((a, b) => Number(a - b));
-      return { ...block, index, header: data?.block, data, signedAt, signatures };
+      const watchedTimestamp = this.#watcher?.blockTimestamp?.(index);
+      return { ...block, index, header: data?.block, data, signedAt, signatures, watchedTimestamp };
     }
     throw noBlock(index, "the ledger did not return it");
   }

@@ -2,12 +2,21 @@ import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { AccountKey } from "@mobilecoin-ts/account";
-import { type BlockData, blockDataFromApi, blockFromApi, sampleLedger } from "@mobilecoin-ts/ledger";
+import {
+  type BlockData,
+  blockDataFromApi,
+  blockFromApi,
+  blockSignatureFromApi,
+  sampleLedger,
+  signBlock,
+} from "@mobilecoin-ts/ledger";
 import { LedgerStore } from "@mobilecoin-ts/ledger-store";
 import { memoryStore, type NetworkState, type ProposeOutcome } from "@mobilecoin-ts/sdk";
 import { StoreAccess } from "@mobilecoin-ts/sdk/files";
 import { TxOutResultCode } from "@mobilecoin-ts/wire/gen/fog_ledger_pb";
+import { TimestampResultCode } from "@mobilecoin-ts/wire/gen/watcher_pb";
 import { afterAll, beforeAll, expect, test } from "vitest";
+import type { SignatureSource } from "../../engine/ledger-reads.ts";
 import { openEngine } from "../../engine/open-engine.ts";
 import { eventually } from "../../testing/eventually.ts";
 import type { MobilecoindClient } from "../json/route.ts";
@@ -37,6 +46,16 @@ const blocks: readonly BlockData[] = [
     blockCount: 3,
   }),
 ];
+const signature = signBlock(blocks[1]!.block, new Uint8Array(32).fill(1), 1_700_000_000n);
+/** A watcher that has read block 1, but not block 2. */
+const watcher: SignatureSource = {
+  signatures: (index) =>
+    index === 1n ? [{ sourceUrl: "https://a.example/", archiveFilename: "1.pb", signature }] : [],
+  blockTimestamp: (index) =>
+    index === 1n
+      ? { result: "TimestampFound", timestamp: signature.signedAt }
+      : { result: "WatcherBehind", timestamp: 2n ** 64n - 1n },
+};
 const closing = new AsyncDisposableStack();
 let client: MobilecoindClient;
 
@@ -47,7 +66,7 @@ beforeAll(async () => {
   closing.defer(() => store.close());
   for (const block of blocks) store.appendBlock(block);
   const options = { store: memoryStore(), passphrase: "", scryptCostLog2: 4, pollInterval: 5 };
-  const engine = closing.use(await openEngine({ ...options, network: new OwnLedger(store) }));
+  const engine = closing.use(await openEngine({ ...options, watcher, network: new OwnLedger(store) }));
   ({ client } = new Mobilecoind({ engine, chainId: "local" }));
   await eventually(async () => expect((await client.getLedgerInfo({})).blockCount).toBe(3n));
 });
@@ -86,4 +105,17 @@ test("finds outputs by public key, and returns their membership proofs", async (
   expect(new Set(mixins.map(({ proof }) => proof?.index))).toEqual(
     new Set(Array.from({ length: 24 }, (_, i) => BigInt(i)).filter((index) => index !== 10n)),
   );
+});
+
+test("returns the watcher's signatures and timestamps", async () => {
+  const { signatures, ...signed } = await client.getBlock({ block: 1n });
+  expect(signatures).toMatchObject([{ srcUrl: "https://a.example/", filename: "1.pb" }]);
+  expect(blockSignatureFromApi(signatures[0]!.signature!)).toEqual(signature);
+  const found = { timestampResultCode: TimestampResultCode.TimestampFound, timestamp: signature.signedAt };
+  const behind = { timestampResultCode: TimestampResultCode.WatcherBehind };
+  expect(signed).toMatchObject(found);
+  expect(await client.getLatestBlock({})).toMatchObject({ signatures: [], ...behind });
+  expect((await client.getBlocksData({ blocks: [1n, 2n] })).results).toMatchObject([found, behind]);
+  const txOutPublicKeys = [1, 2].map((index) => ({ data: blocks[index]!.contents.outputs[0]!.publicKey }));
+  expect((await client.getTxOutResultsByPubKey({ txOutPublicKeys })).results).toMatchObject([found, behind]);
 });

@@ -1,8 +1,8 @@
 import { fromBinary } from "@bufbuild/protobuf";
 import { equalBytes } from "@mobilecoin-ts/crypto";
-import { encodeArchiveBlock } from "@mobilecoin-ts/ledger";
+import { blockSignatureCodec, encodeArchiveBlock } from "@mobilecoin-ts/ledger";
 import { type TxOut, txOutEquals, txOutFromApi } from "@mobilecoin-ts/transaction";
-import { ArchiveBlockSchema } from "@mobilecoin-ts/wire/gen/blockchain_pb";
+import { ArchiveBlockSchema, BlockSignatureSchema } from "@mobilecoin-ts/wire/gen/blockchain_pb";
 import { TxOutResultCode } from "@mobilecoin-ts/wire/gen/fog_ledger_pb";
 import { TimestampResultCode } from "@mobilecoin-ts/wire/gen/watcher_pb";
 import type { WalletEngine } from "../../engine/engine.ts";
@@ -132,6 +132,14 @@ function blocksUnavailable() {
 function blockResponse(block: LedgerBlock) {
   return {
     block: blockToApi(headerOf(block)),
+    // As in the reference, only signatures from the watcher are returned. The ledger's own has no source.
+    signatures: (block.signatures ?? [])
+      .filter(({ sourceUrl }) => sourceUrl !== "")
+      .map(({ sourceUrl, archiveFilename, signature }) => ({
+        srcUrl: sourceUrl,
+        filename: archiveFilename,
+        signature: fromBinary(BlockSignatureSchema, blockSignatureCodec.encode(signature)),
+      })),
     keyImages: block.keyImages.map((data) => ({ data })),
     txos: block.outputs.map(txOutToApi),
     ...timestampOf(block),
@@ -143,7 +151,11 @@ function archived(block: LedgerBlock) {
   return { blockData: fromBinary(ArchiveBlockSchema, encodeArchiveBlock(block.data)), ...timestampOf(block) };
 }
 
-function timestampOf({ signedAt }: LedgerBlock) {
+/** Returns a block's timestamp. Fog depends on the watcher's result code to tell a delay from a failure. */
+function timestampOf({ signedAt, watchedTimestamp: watched }: LedgerBlock) {
+  if (watched !== undefined) {
+    return { timestampResultCode: TimestampResultCode[watched.result], timestamp: watched.timestamp };
+  }
   return signedAt === undefined
     ? { timestampResultCode: TimestampResultCode.WatcherDatabaseError, timestamp: NO_TIMESTAMP }
     : { timestampResultCode: TimestampResultCode.TimestampFound, timestamp: signedAt };
