@@ -117,7 +117,7 @@ export const ANSWERS: Readonly<Record<SettingKind, readonly Answer[]>> = {
     },
     {
       names: ["MC_LEDGER_DB_URL", "MC_WATCHER_DB_URL"],
-      text: "Database files are not downloaded. `ledger-from-archive` builds and verifies a ledger from archives, and `watcher` builds its own database",
+      text: "Database files are not downloaded. `ledger-from-archive` builds and verifies a ledger from archives, and `watcher` builds its own database. To reuse a downloaded file, [convert it](migration.md)",
     },
     {
       names: ["ORIGIN_LEDGER_PATH"],

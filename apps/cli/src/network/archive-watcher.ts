@@ -13,11 +13,10 @@ export function watchArchives(
   { txSourceUrl, pollInterval }: Pick<NetworkSourceOptions, "txSourceUrl" | "pollInterval">,
   { ledger, ...observed }: { log: Logger; metrics: MetricsRegistry; ledger: LedgerStore | undefined },
 ): Closeable & { readonly db: WatcherDb } {
-  const urls = txSourceUrl.map(archiveUrl);
-  const db = new WatcherDb(directory, urls);
+  const db = new WatcherDb(directory, txSourceUrl.map(archiveUrl));
   const stop = new AbortController();
   const watcher = new Watcher({
-    ...{ db, sources: urls.map((url) => archiveSource(url)), ...observed },
+    ...{ db, sources: db.urls.map((url) => archiveSource(url)), ...observed },
     ...(ledger && { ledgerBlockCount: () => ledger.blockCount() }),
   });
   const watching = watcher.run(stop.signal, pollInterval * 1_000);

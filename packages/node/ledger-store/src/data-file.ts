@@ -1,6 +1,7 @@
 import { closeSync, fstatSync, openSync, readSync } from "node:fs";
 import { dirname } from "node:path";
 import { LedgerError } from "@mobilecoin-ts/ledger";
+import { OldDataFile } from "./old-data-file.ts";
 
 /** The name of an LMDB environment's data file. */
 export const DATA_FILE = "data.mdb";
@@ -113,9 +114,19 @@ function olderFormat(path: string): LedgerError<"store"> {
   return new LedgerError(
     "store",
     "VersionIncompatible",
-    `${path} uses LMDB data format 1, which the reference implementation writes; convert it into a new directory with: mobilecoin ledger convert ${directory} ${directory}-converted`,
+    `${path} uses LMDB data format 1, which the reference implementation writes; convert it into a new directory with: mobilecoin ${isOldWatcherDatabase(path) ? "watcher" : "ledger"} convert ${directory} ${directory}-converted`,
     { data: { file: path, required: DATA_FORMAT } },
   );
+}
+
+/** Returns whether a file is a watcher database in LMDB format 1. Returns false if it cannot be read. */
+export function isOldWatcherDatabase(path: string): boolean {
+  try {
+    using file = new OldDataFile(path);
+    return file.entryCount("watcher_db_metadata") > 0;
+  } catch {
+    return false;
+  }
 }
 
 function otherFormat(path: string): LedgerError<"store"> {

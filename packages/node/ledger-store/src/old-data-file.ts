@@ -1,37 +1,33 @@
 import { closeSync, fstatSync, openSync, readSync } from "node:fs";
+import { setImmediate as endOfTurn } from "node:timers/promises";
 import { utf8 } from "@mobilecoin-ts/crypto";
 import { LedgerError } from "@mobilecoin-ts/ledger";
+import {
+  DATA_FORMAT,
+  MAGIC,
+  META,
+  NO_PAGE,
+  NODE,
+  NODE_FLAGS,
+  PAGE,
+  PAGE_FLAGS,
+  TABLE,
+  type TableEntry,
+} from "./old-data-format.ts";
 
-/**
- * The magic number of an LMDB format 1 data file, which the reference writes with LMDB 0.9 on 64-bit machines. All
- * numbers in the file are little-endian.
- */
-const MAGIC = 0xbeefc0de;
-const DATA_FORMAT = 1;
-const PAGE_HEADER = 16;
 const MIN_PAGE_SIZE = 256;
 const MAX_PAGE_SIZE = 65_536;
 
-/** Offsets in a meta page. There are two meta pages, and the one with the newer transaction is current. */
-const META = { magic: 16, version: 20, pageSize: 40, mainRoot: 128, transaction: 144, end: 152 };
-
-/** Offsets in a 48-byte table descriptor. */
-const TABLE = { root: 40, length: 48 };
-/** The root page number of an empty table. */
-const NO_PAGE = 0xffff_ffff_ffff_ffffn;
-
-const PAGE_FLAGS = { branch: 0x01, leaf: 0x02, overflow: 0x04 };
-/** Node flags: `big` means that the data is on overflow pages, and `table` means that it is a table descriptor. */
-const NODE_FLAGS = { big: 0x01, table: 0x02 };
-const NODE_HEADER = 8;
+/** A batch ends once its keys and values reach this size, in bytes. */
+const BATCH_BYTES = 2 << 20;
 
 /** The maximum tree depth. LMDB never builds deeper trees, so a greater depth indicates a cycle. */
 const MAX_DEPTH = 32;
 
-interface Entry {
+interface LeafNode {
   readonly key: Uint8Array;
-  readonly value: Uint8Array;
-  readonly isTable: boolean;
+  readonly data: DataView;
+  readonly flags: number;
 }
 
 /**
@@ -60,7 +56,7 @@ export class OldDataFile implements Disposable {
       });
     }
     const meta = this.#newestMeta();
-    this.#mainRoot = meta.getBigUint64(META.mainRoot, true);
+    this.#mainRoot = meta.getBigUint64(META.mainTable + TABLE.root, true);
     this.#transaction = meta.getBigUint64(META.transaction, true);
   }
 
@@ -94,19 +90,50 @@ export class OldDataFile implements Disposable {
     );
   }
 
+  /** Returns the number of entries in a table, or 0 if the table does not exist. */
+  entryCount(name: string): number {
+    return Number(this.#descriptor(name)?.getBigUint64(TABLE.entries, true) ?? 0n);
+  }
+
   /**
-   * Yields the entries of a table in key order, or nothing if the table does not exist.
+   * Yields the entries of a table in key order, or nothing if the table does not exist. A key with several values
+   * appears once for each value.
    *
    * @throws LedgerError `Corrupt` (area `store`)
    */
   *table(name: string): Generator<readonly [key: Uint8Array, value: Uint8Array]> {
-    const wanted = Buffer.from(utf8(name));
-    for (const { key, value, isTable } of this.#entries(this.#mainRoot)) {
-      if (!isTable || !wanted.equals(key)) continue;
-      if (value.length !== TABLE.length) throw this.#corrupt();
-      for (const entry of this.#entries(viewOf(value).getBigUint64(TABLE.root, true))) {
-        yield [entry.key, entry.value];
+    const descriptor = this.#descriptor(name);
+    if (descriptor === undefined) return;
+    for (const { key, data, flags } of this.#tree(this.#rootOf(descriptor))) {
+      if ((flags & NODE_FLAGS.duplicates) === 0) {
+        yield [key, bytesOf(data)];
+        continue;
       }
+      const values = flags & NODE_FLAGS.table ? this.#tree(this.#rootOf(data)) : this.#leavesUnder(data, 0);
+      for (const value of values) yield [key, value.key];
+    }
+  }
+
+  /**
+   * Passes the entries of a table to `write` in batches that are small enough for one transaction.
+   *
+   * @throws LedgerError area `store`: `InUse` if another process writes to the file, or `Corrupt`; the signal's reason
+   * if it is aborted.
+   */
+  async copyTable(
+    name: string,
+    write: (batch: readonly (readonly [key: Uint8Array, value: Uint8Array])[]) => void,
+    signal?: AbortSignal,
+  ): Promise<void> {
+    try {
+      for (const batch of batchesOf(this.table(name))) {
+        write(batch);
+        await endOfTurn();
+        signal?.throwIfAborted();
+      }
+    } finally {
+      // This also applies after an error, because apparent corruption may be a page that another process overwrote.
+      this.requireUnchanged();
     }
   }
 
@@ -114,39 +141,51 @@ export class OldDataFile implements Disposable {
     closeSync(this.#file);
   }
 
-  *#entries(root: bigint, depth = 0): Generator<Entry> {
+  #descriptor(name: string): DataView | undefined {
+    const wanted = Buffer.from(utf8(name));
+    const found = [...this.#tree(this.#mainRoot)].find(
+      ({ key, flags }) => flags & NODE_FLAGS.table && wanted.equals(key),
+    );
+    return found && this.#within(found.data, 0, TABLE.end);
+  }
+
+  #rootOf(descriptor: DataView): bigint {
+    return this.#within(descriptor, TABLE.root, 8).getBigUint64(0, true);
+  }
+
+  *#tree(root: bigint, depth = 0): Generator<LeafNode> {
     if (root === NO_PAGE) return;
     if (depth > MAX_DEPTH) throw this.#corrupt();
-    const page = this.#page(root, 1);
-    const flags = page.getUint16(10, true);
-    if ((flags & (PAGE_FLAGS.branch | PAGE_FLAGS.leaf)) === 0) throw this.#corrupt();
-    const count = (page.getUint16(12, true) - PAGE_HEADER) / 2;
-    for (let i = 0; i < count; i++) {
-      const node = this.#within(page, this.#within(page, PAGE_HEADER + 2 * i, 2).getUint16(0, true));
-      const [low, high, nodeFlags, keyLength] = [0, 2, 4, 6].map((at) => node.getUint16(at, true));
-      if (flags & PAGE_FLAGS.branch) {
-        const child = BigInt(low!) | (BigInt(high!) << 16n) | (BigInt(nodeFlags!) << 32n);
-        yield* this.#entries(child, depth + 1);
-      } else {
-        const length = low! + high! * 0x1_0000;
-        const start = NODE_HEADER + keyLength!;
-        const isBig = (nodeFlags! & NODE_FLAGS.big) !== 0;
-        const value = isBig
+    yield* this.#leavesUnder(this.#page(root, 1), depth);
+  }
+
+  *#leavesUnder(page: DataView, depth: number): Generator<LeafNode> {
+    const header = this.#within(page, 0, PAGE.end);
+    const pageFlags = header.getUint16(PAGE.flags, true);
+    if ((pageFlags & (PAGE_FLAGS.branch | PAGE_FLAGS.leaf)) === 0) throw this.#corrupt();
+    for (let at = PAGE.end; at < header.getUint16(PAGE.lower, true); at += 2) {
+      const node = this.#within(page, this.#within(page, at, 2).getUint16(0, true));
+      if (node.byteLength < NODE.end) throw this.#corrupt();
+      const length = node.getUint32(NODE.dataLength, true);
+      const flags = node.getUint16(NODE.flags, true);
+      if (pageFlags & PAGE_FLAGS.branch) {
+        yield* this.#tree(BigInt(length) | (BigInt(flags) << 32n), depth + 1);
+        continue;
+      }
+      const key = bytesOf(this.#within(node, NODE.end, node.getUint16(NODE.keyLength, true)));
+      const start = NODE.end + key.length;
+      const data =
+        flags & NODE_FLAGS.big
           ? this.#overflow(this.#within(node, start, 8).getBigUint64(0, true), length)
           : this.#within(node, start, length);
-        yield {
-          key: bytesOf(this.#within(node, NODE_HEADER, keyLength)),
-          value: bytesOf(value),
-          isTable: (nodeFlags! & NODE_FLAGS.table) !== 0,
-        };
-      }
+      yield { key, data, flags };
     }
   }
 
   #overflow(number: bigint, length: number): DataView {
-    const page = this.#page(number, Math.ceil((PAGE_HEADER + length) / this.#pageSize));
-    if ((page.getUint16(10, true) & PAGE_FLAGS.overflow) === 0) throw this.#corrupt();
-    return this.#within(page, PAGE_HEADER, length);
+    const page = this.#page(number, Math.ceil((PAGE.end + length) / this.#pageSize));
+    if ((page.getUint16(PAGE.flags, true) & PAGE_FLAGS.overflow) === 0) throw this.#corrupt();
+    return this.#within(page, PAGE.end, length);
   }
 
   #page(number: bigint, count: number): DataView {
@@ -183,8 +222,18 @@ function isOldMeta(head: DataView): boolean {
   );
 }
 
-function viewOf(bytes: Uint8Array): DataView {
-  return new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength);
+function* batchesOf(entries: Iterable<TableEntry>): Generator<readonly TableEntry[]> {
+  let batch: TableEntry[] = [];
+  let bytes = 0;
+  for (const entry of entries) {
+    batch.push(entry);
+    bytes += entry[0].length + entry[1].length;
+    if (bytes < BATCH_BYTES) continue;
+    yield batch;
+    batch = [];
+    bytes = 0;
+  }
+  if (batch.length > 0) yield batch;
 }
 
 function bytesOf(view: DataView): Uint8Array {

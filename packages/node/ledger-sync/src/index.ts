@@ -36,6 +36,7 @@ export {
   type SyncResult,
 } from "./sync/ledger-sync.ts";
 export type { SyncStall } from "./sync/sync-stall.ts";
+export { convertWatcherDb } from "./watcher/convert-watcher-db.ts";
 export { type EvidenceJudge, type EvidenceJudgeOptions, evidenceJudge } from "./watcher/evidence-verifier.ts";
 export { Watcher, type WatcherOptions } from "./watcher/watcher.ts";
 export { readWatcherConfig, type WatchedSource, type WatcherConfig } from "./watcher/watcher-config.ts";

@@ -1,6 +1,7 @@
 import { bytesToHex, compareBytes } from "@mobilecoin-ts/crypto";
 import {
   archiveSource,
+  convertWatcherDb,
   type EvidenceJudge,
   type EvidenceSource,
   grpcEvidenceSource,
@@ -28,6 +29,7 @@ import { type Command, InvalidArgumentError, Option } from "commander";
 import { CliError } from "../../core/cli-error.ts";
 import type { CommandContext } from "../../core/command-context.ts";
 import { interruptible } from "../../core/interruptible.ts";
+import { runConversion } from "../../core/run-conversion.ts";
 import { describeBlock } from "../../network/describe-block.ts";
 import { logOption, withEnvironment } from "../../options/environment.ts";
 import { addJsonOption, examples, parseBlockIndex, parseSeconds } from "../../options/shared-options.ts";
@@ -144,6 +146,13 @@ export function addWatcherCommands(program: Command, { terminal }: CommandContex
     .action((options: Pick<WatchOptions, "sourcesPath" | "watcherDb"> & { readonly json?: boolean }) =>
       verify(options, terminal),
     );
+
+  add("convert <path> <folder>")
+    .description(
+      "convert a watcher database written by the reference programs, leaving the original unchanged; stop those programs first",
+    )
+    .addHelpText("after", examples("mobilecoin watcher convert /var/lib/watcher/db ./watcher"))
+    .action((source: string, directory: string) => convert(source, directory, terminal));
 }
 
 function addConfigOptions(command: Command): Command {
@@ -272,6 +281,13 @@ async function report(
   if (options.json) return printJson(terminal, { sources: sourcesOf(db), violations });
   printSources(terminal, db);
   printViolations(terminal, violations, "No rule violations are recorded.");
+}
+
+async function convert(source: string, directory: string, terminal: Terminal): Promise<void> {
+  await runConversion((options) => convertWatcherDb(source, directory, options));
+  await using db = new WatcherDb(directory);
+  printLine(terminal, `${directory} now has a copy of the watcher database. To resume, watch the same URLs:`);
+  printSources(terminal, db);
 }
 
 async function dump(watcherDb: string, terminal: Terminal): Promise<void> {

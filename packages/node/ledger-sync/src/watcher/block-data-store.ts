@@ -9,11 +9,10 @@ import {
   blockMetadataCodec,
   blockSignatureCodec,
 } from "@mobilecoin-ts/ledger";
+import type { Environment } from "@mobilecoin-ts/ledger-store";
 import type { BlockIndex } from "@mobilecoin-ts/transaction";
 import { type Codec, f, message } from "@mobilecoin-ts/wire";
-import type { Database } from "lmdb";
-
-type Table = Database<Uint8Array, Uint8Array>;
+import { openTable, TABLES, type Table } from "./watcher-tables.ts";
 
 /**
  * One source's record of a block. The header and contents are referenced by hash, so identical copies are stored once.
@@ -40,10 +39,10 @@ export class BlockDataStore {
   readonly #blocks: Table;
   readonly #contents: Table;
 
-  constructor(table: (name: string) => Table) {
-    this.#entries = table("watcher_db:block_data:blocks_datas_by_index");
-    this.#blocks = table("watcher_db:block_data:blocks_by_hash");
-    this.#contents = table("watcher_db:block_data:block_contents_by_hash");
+  constructor(root: Environment) {
+    this.#entries = openTable(root, TABLES.blockEntries);
+    this.#blocks = openTable(root, TABLES.blocks);
+    this.#contents = openTable(root, TABLES.blockContents);
   }
 
   put(sourceUrl: string, { block, contents, signature, metadata }: BlockData): void {

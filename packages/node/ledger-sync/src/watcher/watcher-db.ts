@@ -6,14 +6,20 @@ import {
   blockSignatureCodec,
   blockSignatureTimeCodec,
 } from "@mobilecoin-ts/ledger";
-import { type Environment, hasEnvironment, openEnvironment } from "@mobilecoin-ts/ledger-store";
+import { type Environment, hasEnvironment } from "@mobilecoin-ts/ledger-store";
 import type { BlockIndex } from "@mobilecoin-ts/transaction";
 import { type Codec, f, message } from "@mobilecoin-ts/wire";
-import type { Database } from "lmdb";
 import { LedgerSyncError } from "../error.ts";
 import { BlockDataStore } from "./block-data-store.ts";
-
-type Table = Database<Uint8Array, Uint8Array>;
+import {
+  FORMAT_VERSION,
+  openTable,
+  openWatcherEnvironment,
+  TABLES,
+  type Table,
+  VERSION_KEY,
+  versionCodec,
+} from "./watcher-tables.ts";
 
 /** A block signature from one source, and the archive file that contained it. */
 export interface SourcedSignature {
@@ -64,9 +70,6 @@ export type Timestamp =
     };
 
 const NO_TIMESTAMP = 2n ** 64n - 1n;
-const FORMAT_VERSION = 20_210_127n;
-const METADATA = "watcher_db_metadata";
-const VERSION_KEY = utf8("version");
 const URLS_KEY = utf8("tx_source_urls");
 
 const signatureCodec: Codec<SourcedSignature> = message<SourcedSignature>("BlockSignatureData", {
@@ -80,7 +83,6 @@ const signatureTimeCodec = message<{ readonly signature: Pick<BlockSignature, "s
     signature: f.message(3, blockSignatureTimeCodec),
   },
 );
-const versionCodec = message<{ readonly version: bigint }>("MetadataVersion", { version: f.uint64(1) });
 
 function plain(value: Uint8Array): Uint8Array {
   return Uint8Array.from(value);
@@ -91,7 +93,7 @@ function violationOf(blockIndex: BlockIndex, stored: Uint8Array): Violation {
   return { blockIndex, sourceUrl, kind, detail };
 }
 
-/** The watcher's LMDB database (03 section 2.13.1). The violations table is an addition to the reference's schema. */
+/** The watcher's LMDB database (03 section 2.13.1). */
 export class WatcherDb implements AsyncDisposable {
   readonly #root: Environment;
   readonly #config: Table;
@@ -108,6 +110,7 @@ export class WatcherDb implements AsyncDisposable {
    * Opens the database in a directory.
    *
    * @param urls the configured sources, which replace the stored list. If omitted, the database must already exist.
+   * The reference appends a slash to each URL, so a source that was recorded with one keeps it in `urls`.
    * @throws LedgerSyncError `VersionIncompatible` or `NotFound`; LedgerError (area `store`) if the database is corrupt,
    * belongs to another application or cannot be locked.
    */
@@ -119,19 +122,18 @@ export class WatcherDb implements AsyncDisposable {
         `no watcher database found in ${directory}; create it first with: mobilecoin watcher sync`,
       );
     }
-    this.#root = openEnvironment(directory, { readOnly: false, maxTables: 16, mark: METADATA });
-    const table = (name: string, dupSort = false): Table =>
-      this.#root.openDB<Uint8Array, Uint8Array>({ name, dupSort, keyEncoding: "binary", encoding: "binary" });
-    const metadata = table(METADATA);
-    this.#config = table("watcher_db:config", true);
-    this.#lastSynced = table("watcher_db:last_synced");
-    this.#signatures = table("watcher_db:block_signatures", true);
-    this.#evidenceBySigner = table("watcher_db:verification_reports_by_block_signer", true);
-    this.#evidenceByHash = table("watcher_db:verification_reports_by_hash");
-    this.#pollQueue = table("watcher_db:verification_reports_poll_queue", true);
-    this.#violations = table("watcher_db:violations", true);
-    this.#blockIds = table("watcher_db:block_ids");
-    this.#blockData = new BlockDataStore(table);
+    const root = openWatcherEnvironment(directory);
+    this.#root = root;
+    const metadata = openTable(root, TABLES.metadata);
+    this.#config = openTable(root, TABLES.config);
+    this.#lastSynced = openTable(root, TABLES.lastSynced);
+    this.#signatures = openTable(root, TABLES.signatures);
+    this.#evidenceBySigner = openTable(root, TABLES.evidenceBySigner);
+    this.#evidenceByHash = openTable(root, TABLES.evidenceByHash);
+    this.#pollQueue = openTable(root, TABLES.pollQueue);
+    this.#violations = openTable(root, TABLES.violations);
+    this.#blockIds = openTable(root, TABLES.blockIds);
+    this.#blockData = new BlockDataStore(root);
     const version = metadata.get(VERSION_KEY);
     if (version !== undefined && versionCodec.decode(plain(version)).version !== FORMAT_VERSION) {
       throw new LedgerSyncError(
@@ -144,7 +146,11 @@ export class WatcherDb implements AsyncDisposable {
       metadata.putSync(VERSION_KEY, versionCodec.encode({ version: FORMAT_VERSION }));
       if (urls === undefined) return;
       this.#config.removeSync(URLS_KEY);
-      for (const url of urls) this.#config.putSync(URLS_KEY, utf8(url));
+      for (const url of urls) {
+        const isKnownWithSlash =
+          this.lastSynced(url) === undefined && this.lastSynced(`${url}/`) !== undefined;
+        this.#config.putSync(URLS_KEY, utf8(isKnownWithSlash ? `${url}/` : url));
+      }
     });
   }
 
@@ -283,10 +289,13 @@ export class WatcherDb implements AsyncDisposable {
     );
   }
 
-  /** Returns the id (32 bytes) of a block according to one source, or undefined if the block has not been read. */
+  /**
+   * Returns the id (32 bytes) of a block according to one source, or undefined if the block has not been read. For the
+   * blocks that the reference's watcher read, the id is known only if the full block was stored.
+   */
   blockId(blockIndex: bigint, url: string): Uint8Array | undefined {
     const value = this.#blockIds.get(concat(u64be(blockIndex), utf8(url)));
-    return value === undefined ? undefined : plain(value);
+    return value === undefined ? this.blockData(blockIndex, url)?.block.id : plain(value);
   }
 
   /** Returns a full block from one source, or undefined if it was not read or not stored. */

@@ -1,0 +1,11 @@
+import type { ConversionOptions } from "@mobilecoin-ts/ledger-store";
+import { Progress } from "../terminal/progress.ts";
+import { interruptible } from "./interruptible.ts";
+
+/** Runs an atomic database conversion, showing its progress and canceling it on Ctrl-C. */
+export async function runConversion(convert: (options: ConversionOptions) => Promise<void>): Promise<void> {
+  using progress = new Progress();
+  await interruptible("nothing was changed; run the same command to start over", (signal) =>
+    convert({ signal, onProgress: (share) => progress.show(`${Math.floor(100 * share)} % converted`) }),
+  );
+}
