@@ -1,18 +1,12 @@
 import { rm } from "node:fs/promises";
 import { join } from "node:path";
-import { setImmediate as endOfTurn } from "node:timers/promises";
 import { utf8 } from "@mobilecoin-ts/crypto";
 import { LedgerError } from "@mobilecoin-ts/ledger";
-import { DATA_FILE } from "./data-file.ts";
+import { DATA_FILE, isOldWatcherDatabase } from "./data-file.ts";
 import { LEDGER_FORMAT_VERSION, LedgerStore } from "./ledger-store.ts";
 import { OldDataFile } from "./old-data-file.ts";
 import { metadataVersionCodec } from "./stored-records.ts";
 import { LedgerTables, TABLE_NAMES } from "./tables.ts";
-
-type Entry = readonly [key: Uint8Array, value: Uint8Array];
-
-/** The number of entries written per transaction. */
-const BATCH = 20_000;
 
 /**
  * Converts a ledger written by the reference implementation, which uses an older LMDB data format, and writes it to
@@ -29,20 +23,16 @@ export async function convertLedger(origin: string, directory: string, signal?: 
   const tables = new LedgerTables(directory, false);
   try {
     for (const [table, name] of TABLE_NAMES) {
-      for (const batch of batches(old.table(name))) {
-        tables.write(() => {
-          for (const [key, value] of batch) tables.put(table, key, value);
-        });
-        await endOfTurn();
-        signal?.throwIfAborted();
-      }
+      await old.copyTable(
+        name,
+        (batch) =>
+          tables.write(() => {
+            for (const [key, value] of batch) tables.put(table, key, value);
+          }),
+        signal,
+      );
     }
-    old.requireUnchanged();
     await tables.flush();
-  } catch (error) {
-    // Apparent corruption may just be a page that another process overwrote.
-    old.requireUnchanged();
-    throw error;
   } finally {
     await tables.close();
   }
@@ -53,7 +43,10 @@ export async function convertLedger(origin: string, directory: string, signal?: 
 function requireKnownTables(old: OldDataFile, origin: string): void {
   const [version] = [...old.table("ledger_db_metadata")].filter(([key]) => isVersionKey(key));
   if (version === undefined) {
-    throw new LedgerError("store", "NotFound", `${origin} does not contain a ledger`, {
+    const advice = isOldWatcherDatabase(join(origin, DATA_FILE))
+      ? "; it contains a watcher database, so convert it with: mobilecoin watcher convert"
+      : "";
+    throw new LedgerError("store", "NotFound", `${origin} does not contain a ledger${advice}`, {
       data: { folder: origin },
     });
   }
@@ -71,15 +64,4 @@ const VERSION_KEY = utf8("version").join();
 
 function isVersionKey(key: Uint8Array): boolean {
   return key.join() === VERSION_KEY;
-}
-
-function* batches(entries: Iterable<Entry>): Generator<readonly Entry[]> {
-  let batch: Entry[] = [];
-  for (const entry of entries) {
-    batch.push(entry);
-    if (batch.length < BATCH) continue;
-    yield batch;
-    batch = [];
-  }
-  if (batch.length > 0) yield batch;
 }

@@ -5,6 +5,7 @@ export {
   readArchiveFiles,
 } from "./archive-directory.ts";
 export { nextBlockOnDisk, openArchiveFileOnDisk } from "./archive-disk.ts";
+export { convertLedgerToReference } from "./convert-to-reference.ts";
 export { type ConversionOptions, createDatabase } from "./create-database.ts";
 export { type Environment, hasEnvironment, openEnvironment } from "./environment.ts";
 export { type ImportArchiveOptions, importArchive, openArchives } from "./import-archive.ts";

@@ -95,6 +95,12 @@ export class LedgerTables {
     }
   }
 
+  /** Returns the number of entries in a table, without reading them. */
+  entryCount(name: TableName): number {
+    const stats = this.#tables.get(name)!.getStats();
+    return "entryCount" in stats ? Number(stats.entryCount) : 0;
+  }
+
   /**
    * Runs `change` in one transaction, which is rolled back if `change` throws.
    *

@@ -10,6 +10,7 @@ import {
   verifyChain,
 } from "@mobilecoin-ts/ledger";
 import {
+  convertLedgerToReference,
   copyOriginLedger,
   exportArchive,
   importArchive,
@@ -23,6 +24,7 @@ import type { Command } from "commander";
 import { CliError } from "../../core/cli-error.ts";
 import { type CommandContext, dataDirFor } from "../../core/command-context.ts";
 import { interruptible } from "../../core/interruptible.ts";
+import { runConversion } from "../../core/run-conversion.ts";
 import { archiveUrl } from "../../network/archive-url.ts";
 import { describeBlock } from "../../network/describe-block.ts";
 import {
@@ -190,8 +192,19 @@ export function addLedgerCommands(program: Command, context: CommandContext): vo
     .description(
       "convert a ledger written by the reference programs, leaving the original unchanged; stop those programs first",
     )
-    .addHelpText("after", examples("mobilecoin ledger convert /var/lib/consensus/ledger ./ledger"))
-    .action(async (origin: string, directory: string) => {
+    .option("--to-reference", "convert in the other direction, into a ledger for the reference programs")
+    .addHelpText(
+      "after",
+      examples(
+        "mobilecoin ledger convert /var/lib/consensus/ledger ./ledger",
+        "mobilecoin ledger convert --to-reference ./ledger ./reference-ledger",
+      ),
+    )
+    .action(async (origin: string, directory: string, options: { readonly toReference?: boolean }) => {
+      if (options.toReference) {
+        await runConversion((conversion) => convertLedgerToReference(origin, directory, conversion));
+        return printLine(terminal, `${directory} now has a copy of the ledger for the reference programs.`);
+      }
       printLine(terminal, `Converting ${origin}. This takes several minutes for a long chain.`);
       const wasCreated = await interruptible(
         "nothing was changed; run the same command to start over",

@@ -2,7 +2,7 @@ import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSy
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { isBlockSignatureValid } from "@mobilecoin-ts/ledger";
-import { LedgerStore } from "@mobilecoin-ts/ledger-store";
+import { copyOriginLedger, LedgerStore } from "@mobilecoin-ts/ledger-store";
 import { afterEach, beforeEach, expect, test } from "vitest";
 import { fixtureSource, writeReferenceWatcherDb } from "../testing/reference-watcher-db.ts";
 import { convertWatcherDb } from "./convert-watcher-db.ts";
@@ -19,10 +19,11 @@ beforeEach(() => {
 });
 afterEach(() => rmSync(directory, { recursive: true }));
 
-test("errors for a reference watcher database name the command that converts it", () => {
+test("errors for a reference watcher database name the command that converts it", async () => {
   const advice = `mobilecoin watcher convert ${at("reference")} ${at("reference")}-converted`;
   expect(() => new WatcherDb(at("reference"))).toThrow(advice);
   expect(() => new WatcherDb(at("reference"), [first])).toThrow(advice);
+  await expect(copyOriginLedger(at("ledger"), at("reference"))).rejects.toThrow("mobilecoin watcher convert");
 });
 
 test("converts every table without modifying the source", async () => {

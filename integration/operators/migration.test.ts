@@ -1,0 +1,177 @@
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { fileURLToPath, pathToFileURL } from "node:url";
+import { createClient } from "@connectrpc/connect";
+import { referenceSimulationAuthority, simulatedSigStruct } from "@mobilecoin-ts/attestation";
+import { bytesToHex, encodeEd25519PrivateDer } from "@mobilecoin-ts/crypto";
+import {
+  clientResponderId,
+  Devnet,
+  devnetAccount,
+  type NodePlan,
+  nodeArchiveFolder,
+  nodeLedgerFolder,
+  peerResponderId,
+  sigStructFile,
+} from "@mobilecoin-ts/devnet";
+import { convertLedgerToReference, copyOriginLedger } from "@mobilecoin-ts/ledger-store";
+import { formatNetwork, testnet, Wallet } from "@mobilecoin-ts/sdk";
+import { grpcTransport } from "@mobilecoin-ts/service";
+import { ServiceUri } from "@mobilecoin-ts/wire";
+import { MobilecoindAPI } from "@mobilecoin-ts/wire/gen/mobilecoind_api_pb";
+import { TimestampResultCode } from "@mobilecoin-ts/wire/gen/watcher_pb";
+import { afterAll, beforeAll, expect, test, vi } from "vitest";
+import { DEFAULT_FEE_RECIPIENT } from "../../packages/node/consensus/src/enclave/trusted-config.ts";
+import { writeReferenceWatcherDb } from "../../packages/node/ledger-sync/src/testing/reference-watcher-db.ts";
+import { mobilecoinHere, startMobilecoin } from "../mobilecoin.ts";
+import { installCommand, stepsOf, Terminal } from "./terminal.ts";
+
+// A devnet that presents the reference's root and enclave identity stands in for a Rust network. It has two nodes, so
+// a block proves that the replaced node has attested its peer and takes part in consensus.
+
+const steps = stepsOf(fileURLToPath(new URL("../../docs/operators/migration.md", import.meta.url)));
+const directory = mkdtempSync(join(tmpdir(), "migration-"));
+const at = (name: string) => join(directory, name);
+const parts = new AsyncDisposableStack();
+let devnet: Devnet;
+let replaced: NodePlan;
+let variables: Readonly<Record<string, string>>;
+let terminal: Terminal;
+
+const clientUri = (node: NodePlan) => `insecure-mc://${clientResponderId(node)}/`;
+
+beforeAll(async () => {
+  parts.defer(() => rmSync(directory, { recursive: true, force: true }));
+  const css = simulatedSigStruct({
+    mrEnclave: new Uint8Array(32).fill(0xab),
+    productId: 1,
+    securityVersion: 10,
+  });
+  // Replace the signer's key, as a reference build would.
+  css.fill(0xcd, 128, 512);
+  const simulationRoot = referenceSimulationAuthority({ now: new Date(Date.now() - 3_600_000) });
+  devnet = parts.use(
+    await Devnet.start(at("network"), {
+      topology: "dense2",
+      anyPorts: true,
+      simulationRoot,
+      enclaveSigStruct: css,
+    }),
+  );
+  replaced = devnet.plan.nodes[1]!;
+  await devnet.stopNode(replaced.name);
+  await convertLedgerToReference(nodeLedgerFolder(replaced), at("rust-ledger"));
+  writeReferenceWatcherDb(at("rust-watcher"));
+  // The length of a 32-byte key that Intel's SDK has sealed.
+  writeFileSync(at("rust-sealed-key"), new Uint8Array(592).fill(4), { mode: 0o600 });
+  variables = {
+    MC_CHAIN_ID: "local",
+    MC_BLOCK_VERSION: `${devnet.plan.blockVersion}`,
+    MC_TOKENS: at("network/tokens.json"),
+    MC_NETWORK: join(replaced.folder, "network.toml"),
+    MC_MSG_SIGNER_KEY: Buffer.from(encodeEd25519PrivateDer(replaced.messageSigningSeed)).toString("base64"),
+    MC_PEER_RESPONDER_ID: peerResponderId(replaced),
+    MC_CLIENT_RESPONDER_ID: clientResponderId(replaced),
+    MC_PEER_LISTEN_URI: `insecure-mcp://127.0.0.1:${replaced.peerPort}/`,
+    MC_CLIENT_LISTEN_URI: `insecure-mc://127.0.0.1:${replaced.clientPort}/`,
+    MC_LEDGER_PATH: at("rust-ledger"),
+    MC_SEALED_BLOCK_SIGNING_KEY: at("rust-sealed-key"),
+    MC_FEE_SPEND_PUBLIC_KEY: bytesToHex(DEFAULT_FEE_RECIPIENT.spendPublicKey),
+    MC_FEE_VIEW_PUBLIC_KEY: bytesToHex(DEFAULT_FEE_RECIPIENT.viewPublicKey),
+    MC_WATCHER_DB: at("rust-watcher"),
+    MC_PEER: devnet.plan.nodes.map(clientUri).join(),
+    CONSENSUS_ENCLAVE_CSS: sigStructFile(devnet.dataDir),
+  };
+  terminal = new Terminal(directory, { ...process.env, ...variables, PATH: installCommand(directory) });
+  parts.defer(() => terminal.close());
+});
+afterAll(() => parts.disposeAsync());
+
+/** Runs the page's remaining steps, up to and including the first one that matches. */
+async function followUntil(last: RegExp): Promise<void> {
+  const count = steps.findIndex(({ commands }) => last.test(commands)) + 1;
+  expect(count).toBeGreaterThan(0);
+  for (const { isServer, commands } of steps.splice(0, count)) {
+    // With `exec`, `$!` is the server's own process id.
+    await terminal.run({ isServer, commands: isServer ? `exec ${commands}` : commands });
+  }
+}
+
+/** Sends a payment and returns the index of its block. */
+async function pay(): Promise<bigint> {
+  const wallet = new Wallet({ account: devnetAccount(0), ledger: devnet.ledger });
+  const payment = await wallet.send({ to: devnetAccount(1).defaultSubaddress, amount: 1n });
+  return payment.confirmed();
+}
+
+/** Returns the error of a node that has the converted ledger, but otherwise the Rust node's configuration. */
+async function startupError(...flags: readonly string[]): Promise<string> {
+  for (const [name, value] of Object.entries(variables)) vi.stubEnv(name, value);
+  const { err } = await mobilecoinHere([
+    ...["consensus-node", "--ledger-path", at("ledger"), "--log", "silent", "--enclave-workers", "0"],
+    ...["--enclave-mode", "worker", "--simulation-root", "reference", "--seal-folder", at("seal"), ...flags],
+  ]).finally(() => vi.unstubAllEnvs());
+  return err;
+}
+
+test("the ledger is converted", () => followUntil(/ledger convert/));
+
+test("a node names the sealed key file that it cannot use, and leaves it unchanged", async () => {
+  const before = readFileSync(at("rust-sealed-key"));
+  expect(await startupError()).toContain(`cannot unseal the block signing key in ${at("rust-sealed-key")}:`);
+  expect(readFileSync(at("rust-sealed-key"))).toEqual(before);
+});
+
+test("the enclave receives the fee recipient", async () => {
+  expect(await startupError("--fee-view-public-key", "ff".repeat(32))).toMatch(/fee recipient/);
+});
+
+test("the replacement takes part in consensus", async () => {
+  await followUntil(/^mobilecoin consensus-node/);
+  expect(await pay()).toBe(1n);
+  await terminal.run({ isServer: false, commands: "mobilecoin consensus-tool wait-for-block --index 1" });
+  await followUntil(/consensus-tool status/);
+});
+
+test("the network continues with the ledger that was converted back", async () => {
+  await terminal.run({ isServer: false, commands: "kill $! && wait $!" });
+  await followUntil(/--to-reference/);
+  rmSync(nodeLedgerFolder(replaced), { recursive: true });
+  await copyOriginLedger(nodeLedgerFolder(replaced), at("reference-ledger"));
+  await devnet.startNode(replaced.name);
+  expect((await devnet.status()).map(({ blockCount }) => blockCount)).toEqual([2n, 2n]);
+  expect(await pay()).toBe(2n);
+});
+
+test("mobilecoind returns signatures from the converted watcher database and from the archives", async () => {
+  await followUntil(/watcher convert/);
+  expect(steps).toEqual([]);
+  const archive = nodeArchiveFolder(devnet.plan.nodes[0]!);
+  const consensus = devnet.plan.nodes.map(clientUri);
+  writeFileSync(
+    at("network.json"),
+    formatNetwork({ ...testnet, chainId: "local", consensus, fogView: [], fogLedger: [] }),
+  );
+  await using daemon = startMobilecoin([
+    ...["mobilecoind", "--chain-id", "local", "--network", at("network.json"), "--tx-source-url", archive],
+    ...["--ledger-db", at("synced"), "--watcher-db", at("watcher-db"), "--mobilecoind-db", at("monitors")],
+    ...["--listen-uri", "insecure-mobilecoind://127.0.0.1:0/", "--poll-interval", "1", "--num-workers", "1"],
+  ]);
+  const [, uri = ""] = await daemon.says(/mobilecoind at (\S+)/);
+  using transport = grpcTransport(new ServiceUri("mobilecoind", uri));
+  const getBlock = (block: bigint) => createClient(MobilecoindAPI, transport).getBlock({ block });
+  await expect.poll(async () => (await getBlock(2n)).signatures).toHaveLength(3);
+
+  const { signatures, timestamp, timestampResultCode } = await getBlock(2n);
+  expect([timestampResultCode, timestamp]).toEqual([TimestampResultCode.TimestampFound, 1_700_000_229n]);
+  const { signer, signedAt } = devnet.store.blockData(2n).signature!;
+  expect(signatures.find(({ srcUrl }) => srcUrl === pathToFileURL(`${archive}/`).href)).toMatchObject({
+    filename: "00/00/00/00/00/00/00/0000000000000002.pb",
+    signature: { signer: { data: signer }, signedAt },
+  });
+  expect(await getBlock(0n)).toMatchObject({
+    signatures: [],
+    timestampResultCode: TimestampResultCode.BlockIndexOutOfBounds,
+  });
+});
