@@ -26,7 +26,7 @@ test.each([
   "a service that cannot follow the ledger is alive but unhealthy (%s)",
   async (state, stall, cause) => {
     const engine = { syncStatus: { ...syncStatus, state } };
-    const pages = statusPages(engine, new MetricsRegistry(), silentLogger, () => stall);
+    const pages = statusPages(engine, new MetricsRegistry(), silentLogger, stall && (() => stall));
     await using server = await startJsonRpc({ guard, pages, port: 0 });
     const health = await fetch(`${server.url}/health`);
     expect([health.status, await health.json()]).toMatchObject([503, { cause, ...stall }]);

@@ -14,17 +14,24 @@ const UNREACHABLE: HealthProblem = {
   reason: "no consensus node or Fog server responds",
 };
 
-/** Returns the routes for monitoring, which need no API key. */
+/**
+ * Returns the routes for monitoring, which need no API key.
+ *
+ * @param syncStall The health of the ledger sync, if the service runs one. It polls all nodes, so it replaces the
+ * engine's own view, which depends on one node at a time.
+ */
 export function statusPages(
   engine: Pick<WalletEngine, "syncStatus">,
   metrics: MetricsRegistry,
   logger: Logger,
   syncStall?: () => HealthProblem | undefined,
 ): Pages {
+  const findProblem =
+    syncStall ?? (() => (engine.syncStatus.state === "unreachable" ? UNREACHABLE : undefined));
   return {
     "GET /live": routeListener((c) => sendText(c, 200, ""), logger),
     "GET /health": routeListener((c) => {
-      const problem = syncStall?.() ?? (engine.syncStatus.state === "unreachable" ? UNREACHABLE : undefined);
+      const problem = findProblem();
       return problem === undefined ? sendText(c, 200, "") : sendJson(c, 503, `${JSON.stringify(problem)}\n`);
     }, logger),
     "GET /metrics": routeListener(async (c) => sendText(c, 200, await metrics.text()), logger),

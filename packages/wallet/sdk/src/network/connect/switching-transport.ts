@@ -10,7 +10,10 @@ import type { ServiceTransport } from "./service-transport.ts";
  * A proposal is never resent, because the first copy may have reached the node, and the outcome of the second would
  * hide that. The handshake that precedes every proposal has already selected the transport.
  */
-export function switchingTransport(http: HttpTransport, openGrpc: () => ServiceTransport): ServiceTransport {
+export function switchingTransport(
+  http: HttpTransport,
+  openGrpc: () => ServiceTransport,
+): ServiceTransport & Disposable {
   let grpc: ServiceTransport | undefined;
   let hasSwitched = false;
   let isClosed = false;
