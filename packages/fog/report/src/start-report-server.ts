@@ -12,6 +12,7 @@ import {
   startServer,
 } from "@mobilecoin-ts/service";
 import type { ServiceUri } from "@mobilecoin-ts/wire";
+import { referenceRejection } from "./reference-rejection.ts";
 import { addReportService } from "./report-service.ts";
 
 export interface ReportServerOptions {
@@ -26,10 +27,20 @@ export interface ReportServerOptions {
   readonly cors?: CorsPolicy;
 }
 
-/** Starts a report server (07 section 2.3), which runs until it is closed. */
+/**
+ * Starts a report server (07 section 2.3), which runs until it is closed. Logs a warning if the reference's clients
+ * would reject the signer's certificate chain.
+ */
 export function startReportServer(options: ReportServerOptions): Promise<RunningServer> {
   const { listen, database, signer, logger, chainId, cors, metrics = new MetricsRegistry() } = options;
   const checks = requestChecks(chainId === undefined ? {} : { chainId });
+  const reason = referenceRejection(signer.chain, new Date());
+  if (reason !== undefined) {
+    logger.warn(
+      { reason },
+      "wallets built on the reference implementation will reject the certificate chain",
+    );
+  }
   return startServer({
     listen,
     logger,

@@ -86,6 +86,7 @@ export { type Certificate, parseCertificate } from "./verify/certificate.ts";
 export { type ChainOptions, type VerifiedChain, verifyChain } from "./verify/chain.ts";
 export { parseRevocationList, type RevocationList } from "./verify/crl.ts";
 export { type DcapVerificationOptions, verifyDcapEvidence, verifyDcapQuote } from "./verify/dcap.ts";
+export { type DerElement, type DerReader, readDerSequence } from "./verify/der.ts";
 export {
   type EpidQuote,
   type IasQuoteStatus,
