@@ -23,7 +23,7 @@ export interface RunningCommand extends AsyncDisposable {
   write(input: string): void;
   /** Writes the final input and closes standard input. */
   end(input: string): void;
-  kill(signal: "SIGINT" | "SIGKILL"): void;
+  kill(signal: NodeJS.Signals): void;
 }
 
 /** Starts the command and leaves its standard input open. */

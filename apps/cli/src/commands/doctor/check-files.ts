@@ -6,6 +6,9 @@ import { readTextFile } from "@mobilecoin-ts/documents/files";
 import { reasonOf } from "@mobilecoin-ts/runtime";
 import type { Findings } from "./findings.ts";
 
+export const RENEW_TLS =
+  "renew the certificate and replace the old file; servers reload TLS certificates automatically";
+
 const DAY_MS = 86_400_000;
 const RENEW_DAYS = 30;
 /**
@@ -102,7 +105,7 @@ function checkCertificates(findings: Findings, about: string, pem: string): void
       () => new X509Certificate(text),
       "use certificates in PEM format",
     );
-    if (certificate !== undefined) checkExpiry(findings, about, certificate);
+    if (certificate !== undefined) checkExpiry(findings, about, certificate, RENEW_TLS);
   }
 }
 
@@ -110,12 +113,12 @@ export function checkExpiry(
   findings: Findings,
   about: string,
   { subject, validTo }: { readonly subject: string; readonly validTo: string },
+  advice: string,
   now = Date.now(),
 ): void {
   const days = Math.floor((Date.parse(validTo) - now) / DAY_MS);
   if (days >= RENEW_DAYS) return;
   const name = subject.replaceAll("\n", ", ");
-  const advice = "renew the certificate and replace the old file; servers reload it automatically";
   if (days < 0) findings.problem(about, `the certificate of ${name} expired on ${validTo}`, advice);
   else findings.warning(about, `the certificate of ${name} expires in ${days} days`, advice);
 }

@@ -14,11 +14,13 @@ import { archiveFetcher } from "@mobilecoin-ts/ledger-sync";
 import { reasonOf } from "@mobilecoin-ts/runtime";
 import { blockVersion } from "@mobilecoin-ts/transaction";
 import { type NodeOptions, parseSignerKey } from "../consensus-node/command.ts";
+import { compareRules, feesOf } from "./check-consensus.ts";
 import { checkLedger, type LedgerState } from "./check-ledger.ts";
-import { checkServer, compareNodes, feesOf } from "./check-servers.ts";
+import { checkService } from "./check-service.ts";
 import { Findings } from "./findings.ts";
+import { DEFAULT_TIMEOUT_SECONDS } from "./server-check.ts";
 
-const TIME_LIMIT_MS = 5_000;
+const TIME_LIMIT_MS = DEFAULT_TIMEOUT_SECONDS * 1000;
 
 /** Checks that a consensus node's options are consistent with each other and with its peers and archives. */
 export async function checkNode(findings: Findings, options: Partial<NodeOptions>): Promise<void> {
@@ -40,9 +42,8 @@ export async function checkNode(findings: Findings, options: Partial<NodeOptions
   const network = checkNetwork(findings, options, seed && ed25519PublicKey(seed));
   if (network === undefined) return;
   const localState = {
-    name: "this configuration",
-    answer: {
-      blockIndex: 0n,
+    about: "this configuration",
+    state: {
       rules: {
         ...(tokens === undefined ? {} : { "minimum fees": feesOf(tokens.fees) }),
         "block version": `${options.blockVersion ?? 0}`,
@@ -51,10 +52,15 @@ export async function checkNode(findings: Findings, options: Partial<NodeOptions
   };
   await Promise.all([
     ...network.resolved.broadcastPeers.map(async ({ uri }) => {
-      const state = await checkServer(findings, uri, options.chainId);
-      // Ignore the peers' block heights, which are irrelevant to a node that is not running.
-      if (state !== undefined)
-        compareNodes(findings, [localState, { name: `${uri}`, answer: { ...state, blockIndex: 0n } }]);
+      const check = {
+        findings: new Findings(),
+        about: `${uri}`,
+        chainId: options.chainId,
+        timeoutMs: TIME_LIMIT_MS,
+      };
+      const state = await checkService(check, uri);
+      findings.include(check.about, check.findings);
+      compareRules(findings, [localState, { about: check.about, state }]);
     }),
     ...network.archives.map((url) => checkArchive(findings, url, ledger)),
   ]);

@@ -7,13 +7,14 @@ import { userPath } from "../../options/user-path.ts";
 import { checkDirectory, checkFile, checkTlsFiles } from "./check-files.ts";
 import { checkLedger } from "./check-ledger.ts";
 import type { Findings } from "./findings.ts";
+import { DEFAULT_TIMEOUT_SECONDS } from "./server-check.ts";
 
 /** The options that specify a file that the server creates if it is missing. */
 const CREATED_BY_SERVERS = new Set(["--sealed-block-signing-key", "--state-file"]);
 /** The options that point to a read-only ledger. The server never writes to these ledgers. */
 const READ_ONLY_LEDGERS = new Set(["--ledger-db", "--origin-block-path"]);
 
-/** Checks the files, directories, certificates and ports that a server's options refer to. */
+/** Checks the files, directories, certificates, ports and databases that a server's options refer to. */
 export async function checkOptions(findings: Findings, server: Command): Promise<void> {
   for (const option of server.options) {
     const value: unknown = server.getOptionValue(option.attributeName());
@@ -31,7 +32,11 @@ export async function checkOptions(findings: Findings, server: Command): Promise
     }
     if (value instanceof ServiceUri && name.endsWith("listen-uri"))
       await checkListening(findings, name, value);
-    if (typeof value === "string") await checkPath(findings, option, name, value, server.name());
+    if (typeof value !== "string") continue;
+    if (name.endsWith("database-url")) {
+      const { checkDatabase } = await import("./check-database.ts");
+      await checkDatabase(findings, value, DEFAULT_TIMEOUT_SECONDS * 1000);
+    } else await checkPath(findings, option, name, value, server.name());
   }
 }
 

@@ -1,12 +1,11 @@
-import { SERVICES, type ServiceKind, type ServiceUri } from "@mobilecoin-ts/wire";
 import { Command, CommanderError } from "commander";
 import { CliError } from "../../core/cli-error.ts";
 import type { CommandContext } from "../../core/command-context.ts";
-import { uriOf } from "../../options/service-options.ts";
-import { addJsonOption, examples } from "../../options/shared-options.ts";
+import { addJsonOption, examples, parseWholeNumber } from "../../options/shared-options.ts";
 import { resolveCommand } from "../../reference/programs.ts";
 import { checkOptions } from "./check-options.ts";
 import { Findings } from "./findings.ts";
+import { DEFAULT_TIMEOUT_SECONDS } from "./server-check.ts";
 
 /**
  * The exit status if the `doctor` command finds problems. A dedicated status lets scripts distinguish this result from
@@ -14,8 +13,9 @@ import { Findings } from "./findings.ts";
  */
 const PROBLEMS_FOUND = 3;
 
-const URI = /^[a-z][a-z0-9-]*:\/\//;
-const KINDS = Object.keys(SERVICES) as readonly ServiceKind[];
+/** Matches a URI or an option, neither of which can start a server command. */
+const NOT_A_COMMAND = /^(?:[a-z][a-z0-9-]*:\/\/|--)/;
+const MAX_TIMEOUT_SECONDS = 3600;
 
 /** A function that builds the program and fully loads the command that the arguments select. */
 export type BuildProgram = (args: readonly string[], context: CommandContext) => Promise<Command>;
@@ -37,16 +37,24 @@ export function addDoctorCommand(program: Command, context: CommandContext, buil
       `${examples(
         "mobilecoin doctor consensus-node --network network.toml --ledger-path ledger ...",
         "mobilecoin doctor mc://node1.example/ mc://node2.example/ mc://node3.example/ --chain-id main",
+        "mobilecoin doctor --network wallets.json",
+        "mobilecoin doctor http://localhost:9090/ postgres://fog@db.example/recovery",
         "mobilecoin doctor insecure-mca://localhost:9090/ --json",
       )}
 The doctor starts nothing and changes no files. It reads the same environment variables as the server.
-If you pass several nodes, it compares their consensus rules, enclaves and blocks.
+It queries running servers as a wallet does, and compares their block heights, consensus rules and enclaves.
+
+Options for running servers:
+  --network <name>  verify enclaves against this network description; without URIs, check all of its servers
+  --chain-id <id>   expected chain id (default: $MC_CHAIN_ID, or that of --network)
+  --timeout <s>     deadline for each call, in seconds (default: ${DEFAULT_TIMEOUT_SECONDS})
+
 Exit status: 0 if no problems are found, ${PROBLEMS_FOUND} otherwise.
 `,
     )
     .action(async (args: readonly string[], { json = false }: { readonly json?: boolean }) => {
       const findings = new Findings();
-      if (URI.test(args[0] ?? "")) await checkAddresses(findings, args);
+      if (NOT_A_COMMAND.test(args[0] ?? "")) await checkRunningServers(findings, args);
       else {
         using resolved = resolveCommand(args);
         await checkConfiguration(findings, await build(resolved.words, context), resolved.words);
@@ -56,16 +64,15 @@ Exit status: 0 if no problems are found, ${PROBLEMS_FOUND} otherwise.
     });
 }
 
-async function checkAddresses(findings: Findings, args: readonly string[]): Promise<void> {
-  const { checkServers } = await import("./check-servers.ts");
+async function checkRunningServers(findings: Findings, args: readonly string[]): Promise<void> {
+  const { checkAddresses } = await import("./check-addresses.ts");
   const command = new Command("doctor")
-    .argument("<uris...>", "addresses", (text: string, before: readonly ServiceUri[] = []) => [
-      ...before,
-      uriOf(...KINDS)(text),
-    ])
-    .option("--chain-id <id>", "expected chain id of the servers", process.env.MC_CHAIN_ID);
+    .argument("[uris...]")
+    .option("--network <name>")
+    .option("--chain-id <id>", "", process.env.MC_CHAIN_ID)
+    .option("--timeout <s>", "", parseWholeNumber(1, MAX_TIMEOUT_SECONDS), DEFAULT_TIMEOUT_SECONDS);
   await command.parseAsync([...args], { from: "user" });
-  await checkServers(findings, command.processedArgs[0], command.opts().chainId);
+  await checkAddresses(findings, command.args, command.opts());
 }
 
 async function checkConfiguration(
@@ -92,6 +99,11 @@ async function checkConfiguration(
   }
   for (const option of mandatory) option.mandatory = true;
   await checkOptions(findings, server);
+  const { signingChain, signingKey } = server.opts<{ signingChain?: string; signingKey?: string }>();
+  if (server.name() === "fog-report-server" && signingChain !== undefined && signingKey !== undefined) {
+    const { checkSigningFiles } = await import("./check-report.ts");
+    checkSigningFiles(findings, signingChain, signingKey);
+  }
   if (server.name() !== "consensus-node") return;
   const { checkNode } = await import("./check-node.ts");
   await checkNode(findings, server.opts());

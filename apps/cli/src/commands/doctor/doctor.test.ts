@@ -46,7 +46,7 @@ async function findingsOf(...settings: readonly NodeSettings[]): Promise<string[
     const uris = servers.map(
       ({ port }) => new ServiceUri("consensusClient", `insecure-mc://localhost:${port}/`),
     );
-    await checkServers(findings, uris, undefined);
+    await checkServers(findings, uris, { timeoutMs: 60_000 });
     return findings.all.map(({ about, what }) => `${uris.findIndex((uri) => `${uri}` === about)}: ${what}`);
   } finally {
     await Promise.all(servers.map((server) => server.close()));
@@ -75,7 +75,7 @@ test("warns early about low disk space and expiring certificates", () => {
   const now = Date.parse("2030-01-01");
   for (const free of [20e9, 5e9, 5e8]) checkDiskSpace(findings, "ledger", "/srv", free);
   for (const validTo of ["2030-06-01", "2030-01-11", "2029-12-01"]) {
-    checkExpiry(findings, "tls", { subject: "CN=node", validTo }, now);
+    checkExpiry(findings, "tls", { subject: "CN=node", validTo }, "renew it", now);
   }
   expect(findings.all.map(({ kind, what }) => `${kind}: ${what}`)).toEqual([
     "warning: the disk that holds /srv has 5000 MB free",

@@ -33,6 +33,12 @@ export class Findings {
     this.#checked.push(item);
   }
 
+  /** Records that an item was checked, and adds the findings of that check. */
+  include(item: string, { all }: Findings): void {
+    this.checked(item);
+    this.all.push(...all);
+  }
+
   /** Calls `read` and returns its result. If it throws, records the error as a problem and returns undefined. */
   trying<T>(about: string, read: () => T, advice: string): T | undefined {
     try {

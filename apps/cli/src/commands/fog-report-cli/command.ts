@@ -1,19 +1,12 @@
 import { readFileSync } from "node:fs";
-import { toBinary } from "@bufbuild/protobuf";
-import { Code, ConnectError, createClient } from "@connectrpc/connect";
+import { Code, ConnectError } from "@connectrpc/connect";
 import { AccountKey, type PublicAddress, parsePubFile } from "@mobilecoin-ts/account";
 import { bytesToHex } from "@mobilecoin-ts/crypto";
-import {
-  FogError,
-  type FogReportList,
-  ReportResolver,
-  reportListCodec,
-  unverifiedIngressKey,
-} from "@mobilecoin-ts/fog";
+import { FogError, type FogReportList, ReportResolver, unverifiedIngressKey } from "@mobilecoin-ts/fog";
+import { fetchReportList } from "@mobilecoin-ts/fog/client";
 import { sleep } from "@mobilecoin-ts/runtime";
 import { grpcTransport } from "@mobilecoin-ts/service/client";
 import { ServiceUri } from "@mobilecoin-ts/wire";
-import { ReportAPI, ReportResponseSchema } from "@mobilecoin-ts/wire/gen/report_pb";
 import { type Command, Option } from "commander";
 import { CliError } from "../../core/cli-error.ts";
 import type { CommandContext } from "../../core/command-context.ts";
@@ -142,15 +135,11 @@ async function fetchReports(
   { chainId, retrySeconds }: ReportCliOptions,
 ): Promise<FogReportList> {
   using transport = grpcTransport(new ServiceUri("fogReport", url), { chainId });
-  const client = createClient(ReportAPI, transport);
   for (const end = performance.now() + retrySeconds * 1000; ; ) {
-    const list = await client.getReports({}).then(
-      (response) => reportListCodec.decode(toBinary(ReportResponseSchema, response)),
-      (error: unknown) => {
-        if (error instanceof ConnectError && error.code === Code.Unavailable) return undefined;
-        throw new CliError(`the report server at ${url} rejected the request`, { cause: error });
-      },
-    );
+    const list = await fetchReportList(transport).catch((error: unknown) => {
+      if (error instanceof ConnectError && error.code === Code.Unavailable) return undefined;
+      throw new CliError(`the report server at ${url} rejected the request`, { cause: error });
+    });
     if (list !== undefined && list.reports.length > 0) return list;
     if (performance.now() >= end) {
       throw new CliError(

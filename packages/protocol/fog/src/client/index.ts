@@ -25,4 +25,5 @@ export {
 } from "./ledger-client.ts";
 export type { ProvenTxOut } from "./proven-tx-outs.ts";
 export type { ReceivedTxOut } from "./received-tx-outs.ts";
-export { ReportSource, type ReportSourceOptions } from "./report-source.ts";
+export { fetchReportList, ReportSource, type ReportSourceOptions } from "./report-source.ts";
+export { queryView, type SearchOutcome, type ViewReply } from "./view-client.ts";

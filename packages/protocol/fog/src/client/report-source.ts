@@ -18,6 +18,18 @@ export interface ReportSourceOptions extends ReportResolverOptions {
   readonly connect: (reportUrl: string) => Transport & Partial<Disposable>;
 }
 
+/** Fetches a report server's reports without verifying them. @throws ConnectError, or WireError if they are malformed. */
+export async function fetchReportList(
+  transport: Transport,
+  { signal }: CallOptions = {},
+): Promise<FogReportList> {
+  const response = await createClient(ReportAPI, transport).getReports(
+    {},
+    signal === undefined ? {} : { signal },
+  );
+  return reportListCodec.decode(toBinary(ReportResponseSchema, response));
+}
+
 /** Fetches the Fog reports of payment recipients and caches them until their keys expire (07 section 2.6). */
 export class ReportSource {
   readonly #connect: ReportSourceOptions["connect"];
@@ -64,11 +76,7 @@ export class ReportSource {
   async #fetch(url: string, { signal }: CallOptions): Promise<FogReportList> {
     const transport = this.#connect(url);
     try {
-      const response = await createClient(ReportAPI, transport).getReports(
-        {},
-        signal === undefined ? {} : { signal },
-      );
-      const list = reportListCodec.decode(toBinary(ReportResponseSchema, response));
+      const list = await fetchReportList(transport, { signal });
       if (list.reports.length > 0) return list;
       throw new FogError("NoReports", "the Fog server has no key yet");
     } catch (cause) {

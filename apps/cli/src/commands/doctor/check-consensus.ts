@@ -1,0 +1,137 @@
+import { createClient, type Transport } from "@connectrpc/connect";
+import { parseQuote } from "@mobilecoin-ts/attestation";
+import { AttestedConnection, lastBlockInfoOf } from "@mobilecoin-ts/connection";
+import { bytesToHex } from "@mobilecoin-ts/crypto";
+import { grpcEvidenceSource } from "@mobilecoin-ts/ledger-sync";
+import type { ServiceUri } from "@mobilecoin-ts/wire";
+import { ConsensusClientAPI } from "@mobilecoin-ts/wire/gen/consensus_client_pb";
+import { BlockchainAPI } from "@mobilecoin-ts/wire/gen/consensus_common_pb";
+import { verifierFor } from "./enclave-trust.ts";
+import type { Findings } from "./findings.ts";
+import { isOtherChain } from "./report-failure.ts";
+import type { Height, ServerCheck, ServerState } from "./server-check.ts";
+
+/** Queries a node through its client API. With a network description, it also attests the node as a wallet does. */
+export async function queryNode(
+  check: ServerCheck,
+  transport: Transport,
+  uri: ServiceUri,
+): Promise<ServerState> {
+  const [config, last, enclave] = await Promise.all([
+    createClient(ConsensusClientAPI, transport).getNodeConfig({}),
+    createClient(BlockchainAPI, transport).getLastBlockInfo({}),
+    check.network === undefined
+      ? measurementOf(check, transport, uri)
+      : attestedMeasurementOf(check, transport, uri),
+  ]);
+  const tokens = Object.entries(config.tokenConfigMap).sort(([a], [b]) => Number(a) - Number(b));
+  const { index, minimumFees } = lastBlockInfoOf(last);
+  return {
+    height: heightAt(index),
+    rules: {
+      "minimum fees": feesOf(minimumFees),
+      "block version": `${config.blockVersion}`,
+      governors: tokens.map(([id, { governors }]) => `${id}: ${signersOf(governors)}`).join(", "),
+      "minting trust root": bytesToHex(config.mintingTrustRoot?.data ?? new Uint8Array(0)),
+      ...(enclave === undefined ? {} : { enclave }),
+    },
+  };
+}
+
+/** Queries a node through its peer API. */
+export async function queryPeer(
+  check: ServerCheck,
+  transport: Transport,
+  uri: ServiceUri,
+): Promise<ServerState> {
+  const [last] = await Promise.all([
+    createClient(BlockchainAPI, transport).getLastBlockInfo({}),
+    measurementOf(check, transport, uri),
+  ]);
+  const { index, minimumFees } = lastBlockInfoOf(last);
+  return {
+    height: heightAt(index),
+    rules: { "minimum fees": feesOf(minimumFees), "block version": `${last.networkBlockVersion}` },
+  };
+}
+
+function heightAt(blockIndex: bigint): Height {
+  return {
+    subject: "the node",
+    blockCount: blockIndex + 1n,
+    advice:
+      "if the node has just started, wait for it to catch up; otherwise check that it can reach its peers and the archives in tx_source_urls",
+  };
+}
+
+async function attestedMeasurementOf(
+  check: ServerCheck,
+  transport: Transport,
+  { responderId }: ServiceUri,
+): Promise<string> {
+  const verify = verifierFor(check, "consensus");
+  const { reportBody } = await new AttestedConnection({
+    transport,
+    responderId,
+    verify,
+    timeoutMs: check.timeoutMs,
+  }).attest();
+  return bytesToHex(reportBody.mrEnclave);
+}
+
+/**
+ * Returns the unverified measurement that a node's enclave reports, or undefined if it reports none. The request also
+ * checks the chain id, because nodes validate the chain id only during attestation.
+ */
+async function measurementOf(
+  { timeoutMs }: ServerCheck,
+  transport: Transport,
+  uri: ServiceUri,
+): Promise<string | undefined> {
+  try {
+    const fetchEvidence = grpcEvidenceSource(uri.responderId, transport);
+    const evidence = await fetchEvidence(AbortSignal.timeout(timeoutMs));
+    const quote = evidence.case === "dcapEvidence" ? evidence.value.quote : undefined;
+    return quote && bytesToHex(parseQuote(quote).reportBody.mrEnclave);
+  } catch (error) {
+    if (isOtherChain(error)) throw error;
+    return undefined;
+  }
+}
+
+export function feesOf(fees: ReadonlyMap<bigint, bigint>): string {
+  return [...fees]
+    .sort(([a], [b]) => (a < b ? -1 : 1))
+    .map(([tokenId, fee]) => `token ${tokenId} ${fee}`)
+    .join(", ");
+}
+
+function signersOf(governors: unknown): string {
+  return governors === undefined
+    ? "none"
+    : JSON.stringify(governors, (name, value) =>
+        name === "$typeName" ? undefined : value instanceof Uint8Array ? bytesToHex(value) : value,
+      );
+}
+
+/** Checks that all consensus nodes among the servers have the same rules. */
+export function compareRules(
+  findings: Findings,
+  servers: readonly { readonly about: string; readonly state: ServerState }[],
+): void {
+  const [first, ...others] = servers.filter(({ state }) => state.rules !== undefined);
+  if (first === undefined) return;
+  for (const { about, state } of others) {
+    for (const [rule, value] of Object.entries(state.rules ?? {})) {
+      const expected = first.state.rules?.[rule];
+      if (expected === undefined || expected === value) continue;
+      findings.problem(
+        about,
+        `its ${rule} differ${rule.endsWith("s") ? "" : "s"} from ${first.about}: got ${value}, expected ${expected}`,
+        rule === "enclave"
+          ? "run the same release on all nodes: enclaves with different measurements cannot connect to each other"
+          : "configure all nodes with the same tokens.json, --block-version and --minting-trust-root, and restart them",
+      );
+    }
+  }
+}

@@ -1,0 +1,65 @@
+import { createClient, type Transport } from "@connectrpc/connect";
+import { NO_EVENTS } from "@mobilecoin-ts/fog";
+import { connectFog, type FogEndpoint, queryView, viewQuery } from "@mobilecoin-ts/fog/client";
+import type { NetworkEnclave } from "@mobilecoin-ts/sdk";
+import type { ServiceUri } from "@mobilecoin-ts/wire";
+import { IngestControllerMode } from "@mobilecoin-ts/wire/gen/ingest_common_pb";
+import { AccountIngestAPI } from "@mobilecoin-ts/wire/gen/ingest_pb";
+import { verifierFor } from "./enclave-trust.ts";
+import type { ServerCheck, ServerState } from "./server-check.ts";
+
+const SEARCH_KEY_LENGTH = 16;
+const CHECK_BLOCK_SOURCE = "check that its block source (--ledger-db or --mobilecoind-uri) is up to date";
+
+/** Opens an attested session with Fog view and looks up a random search key. */
+export async function queryFogView(
+  check: ServerCheck,
+  transport: Transport,
+  uri: ServiceUri,
+): Promise<ServerState> {
+  const call = viewQuery(endpointOf(check, transport, uri, "fogView"));
+  const searchKeys = [crypto.getRandomValues(new Uint8Array(SEARCH_KEY_LENGTH))];
+  const reply = await queryView(call, { searchKeys, lastEventId: NO_EVENTS, startBlock: 0n });
+  const { blockCount, knownBlockCount } = reply;
+  const advice =
+    knownBlockCount > blockCount
+      ? "the database has later blocks, so view is still loading or is waiting for blocks that were not scanned with every published ingress key; its log names the key"
+      : "check that an ingest server is active and up to date, and that ingest and view can reach the recovery database";
+  return { height: { subject: "Fog view", blockCount, knownBlockCount, advice } };
+}
+
+/** Opens attested sessions with Fog ledger, checks key images and requests the first output with its proof. */
+export async function queryFogLedger(
+  check: ServerCheck,
+  transport: Transport,
+  uri: ServiceUri,
+): Promise<ServerState> {
+  const endpoint = endpointOf(check, transport, uri, "fogLedger");
+  const { fogLedger } = connectFog(endpoint, endpoint);
+  const { blockCount } = await fogLedger.checkKeyImages([]);
+  await fogLedger.provenTxOuts([0n]);
+  const advice = `if the server has just started, wait for it to load; otherwise ${CHECK_BLOCK_SOURCE}`;
+  return { height: { subject: "Fog ledger", blockCount, advice } };
+}
+
+/** Reads an ingest server's status. Only an active server has a height, because an idle one scans no blocks. */
+export async function queryFogIngest(_check: ServerCheck, transport: Transport): Promise<ServerState> {
+  const { mode, nextBlockIndex } = await createClient(AccountIngestAPI, transport).getStatus({});
+  if (mode !== IngestControllerMode.Active) return {};
+  const advice = `${CHECK_BLOCK_SOURCE}, and that it can reach the recovery database`;
+  return { height: { subject: "Fog ingest", blockCount: nextBlockIndex, advice } };
+}
+
+function endpointOf(
+  check: ServerCheck,
+  transport: Transport,
+  uri: ServiceUri,
+  enclave: NetworkEnclave,
+): FogEndpoint {
+  return {
+    transport,
+    responderId: uri.responderId,
+    verify: verifierFor(check, enclave),
+    timeoutMs: check.timeoutMs,
+  };
+}

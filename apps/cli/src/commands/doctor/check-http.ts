@@ -1,0 +1,114 @@
+import { reasonOf } from "@mobilecoin-ts/runtime";
+import { z } from "zod";
+import { checkMetrics } from "./check-metrics.ts";
+import { checkTls, checkUnexpectedTls, type TlsEndpoint } from "./check-tls.ts";
+import { reportTimeout, reportUnreachable } from "./report-failure.ts";
+import type { ServerCheck, ServerState } from "./server-check.ts";
+
+const Readiness = z.object({
+  is_ready: z.boolean(),
+  state: z.string(),
+  blocks_behind: z.string().optional(),
+});
+const Unhealthy = z.object({ reason: z.string() });
+
+interface Page {
+  readonly status: number;
+  readonly text: string;
+}
+
+/** Checks a wallet service, or any other server that has a `/health` or `/metrics` endpoint. */
+export async function checkHttpServer(check: ServerCheck, url: URL): Promise<ServerState> {
+  const { findings, about, timeoutMs } = check;
+  const useTls = url.protocol === "https:";
+  const endpoint: TlsEndpoint = {
+    host: url.hostname,
+    port: Number(url.port || (useTls ? 443 : 80)),
+    protocol: "http/1.1",
+  };
+  if (useTls && !(await checkTls(check, endpoint))) return {};
+  const get = async (path: string): Promise<Page> => {
+    const response = await fetch(new URL(path, url), {
+      signal: AbortSignal.timeout(timeoutMs),
+      redirect: "manual",
+    });
+    return { status: response.status, text: await response.text() };
+  };
+  let health: Page, ready: Page, metrics: Page;
+  try {
+    [health, ready, metrics] = await Promise.all([get("health"), get("ready"), get("metrics")]);
+  } catch (error) {
+    if (error instanceof DOMException && error.name === "TimeoutError") reportTimeout(check);
+    else if (useTls || !(await checkUnexpectedTls(check, endpoint))) {
+      // `fetch` hides the reason in the cause.
+      reportUnreachable(check, reasonOf(error instanceof Error ? (error.cause ?? error) : error));
+    }
+    return {};
+  }
+  const reason = parse(Unhealthy, health)?.reason;
+  const state = metrics.status === 200 ? checkMetrics(check, metrics.text, reason) : {};
+  if (findings.isHealthy && reason !== undefined) {
+    findings.problem(
+      about,
+      `the wallet service is not healthy: ${reason}`,
+      "check its nodes and Fog servers",
+    );
+  }
+  const readiness = parse(Readiness, ready);
+  if (readiness !== undefined) return checkWalletService(check, readiness, state);
+  const isHealthy = health.status === 200 || (health.status < 500 && metrics.status === 200);
+  if (!isHealthy && (useTls || !(await checkUnexpectedTls(check, endpoint)))) {
+    findings.problem(
+      about,
+      `the server returns status ${health.status} for /health and ${metrics.status} for /metrics`,
+      "check the server's log; for a gRPC service, use its own scheme, such as fog-view://",
+    );
+  }
+  return state;
+}
+
+function checkWalletService(
+  { findings, about }: ServerCheck,
+  { is_ready: isReady, state: syncState, blocks_behind: behind }: z.infer<typeof Readiness>,
+  state: ServerState,
+): ServerState {
+  if (isReady) return { ...state, walletRole: "active" };
+  if (syncState === "standby") {
+    findings.warning(
+      about,
+      "the wallet service is a standby: another service holds the lease on its store",
+      "send requests to the active service; if this one was active, it lost its lease, and its log gives the reason",
+    );
+    return { walletRole: "standby" };
+  }
+  if (syncState === "database_unreachable") {
+    findings.problem(
+      about,
+      "the wallet service cannot reach its database, so it does not hold the lease on its store",
+      "check the database from the service's machine: mobilecoin doctor $MC_WALLET_DATABASE_URL",
+    );
+    return {};
+  }
+  const causes: Readonly<Record<string, string>> = {
+    starting: "it is starting, or the network has not responded yet",
+    unreachable: "the network has stopped responding",
+    ledgerBehind: `its ledger or Fog is ${behind} blocks behind the network`,
+    scanning: `it has ${behind} blocks left to scan`,
+  };
+  if (findings.isHealthy) {
+    findings.problem(
+      about,
+      `the wallet service is not synced: ${causes[syncState] ?? syncState}`,
+      "after a start, an import or a rescan, wait for it to catch up; otherwise check its nodes, archives and Fog servers",
+    );
+  }
+  return { walletRole: "active", isUnready: true };
+}
+
+function parse<T>(schema: z.ZodType<T>, { text }: Page): T | undefined {
+  try {
+    return schema.parse(JSON.parse(text));
+  } catch {
+    return undefined;
+  }
+}

@@ -1,0 +1,161 @@
+import { checkDiskSpace } from "./check-files.ts";
+import type { ServerCheck, ServerState } from "./server-check.ts";
+
+/** The share of the open-file limit that a healthy server stays below. */
+const MAX_OPEN_FILES_SHARE = 0.8;
+/** The share of a disk that must be free for its space not to be checked. */
+const MIN_FREE_DISK_SHARE = 0.1;
+const RESTORE_PEERS = "restore those peers before another one fails";
+
+/** A server's metrics, parsed from the Prometheus text format. */
+class Metrics {
+  readonly #samples: readonly { name: string; labels: Record<string, string>; value: number }[];
+
+  constructor(text: string) {
+    this.#samples = [...text.matchAll(/^([a-z_]\w*)(?:\{(.*)\})? (\S+)$/gm)].map(
+      ([, name = "", labels = "", value]) => ({
+        name,
+        labels: Object.fromEntries(
+          [...labels.matchAll(/(\w+)="((?:[^"\\]|\\.)*)"/g)].map(([, ...pair]) => pair),
+        ),
+        value: Number(value),
+      }),
+    );
+  }
+
+  /** Returns the value of a metric, or of its series with the given `op` label. */
+  value(name: string, op?: string): number | undefined {
+    return this.#samples.find((sample) => sample.name === name && sample.labels.op === op)?.value;
+  }
+
+  /** Returns the value of each series of a metric, paired with the value of one of its labels. */
+  by(name: string, label: string): [string, number][] {
+    return this.#samples
+      .filter((sample) => sample.name === name)
+      .map(({ labels, value }) => [labels[label] ?? "", value]);
+  }
+
+  /** Returns the values of a label for the series that have the given value. */
+  where(name: string, label: string, wanted: number): string[] {
+    return this.by(name, label).flatMap(([key, value]) => (value === wanted ? [key] : []));
+  }
+}
+
+/**
+ * Reports the failures that a server's metrics show, and returns the height of its ledger if it has one.
+ *
+ * @param stallReason The server's own explanation of a stalled ledger sync, which is more specific than its metrics.
+ */
+export function checkMetrics(check: ServerCheck, text: string, stallReason?: string): ServerState {
+  const metrics = new Metrics(text);
+  checkResources(check, metrics);
+  checkQuorum(check, metrics);
+  checkLedgerSync(check, metrics, stallReason);
+  checkFog(check, metrics);
+  const blocks =
+    metrics.value("wallet_service_local_blocks") ?? metrics.value("ledger_db_gauge", "num_blocks") ?? 0;
+  if (!Number.isSafeInteger(blocks) || blocks === 0) return {};
+  const advice =
+    "if the server has just started, wait for it to catch up; otherwise check its peers and archives, or the process that writes its ledger";
+  return { height: { subject: "the server", blockCount: BigInt(blocks), advice } };
+}
+
+function checkResources({ findings, about }: ServerCheck, metrics: Metrics): void {
+  const [open = 0, limit = Number.POSITIVE_INFINITY] = [
+    metrics.value("process_open_fds"),
+    metrics.value("process_max_fds"),
+  ];
+  if (open / limit > MAX_OPEN_FILES_SHARE) {
+    findings.problem(
+      about,
+      `the server is running out of file descriptors: ${open} are open, and the open-file limit is ${limit}`,
+      "raise the limit (LimitNOFILE= in systemd, or ulimit -n), or find the clients that hold connections open: ss -tn",
+    );
+  }
+  const sizes = new Map(metrics.by("disk_size_bytes", "path"));
+  for (const [path, free] of metrics.by("disk_available_bytes", "path")) {
+    if (free < MIN_FREE_DISK_SHARE * (sizes.get(path) ?? 0)) checkDiskSpace(findings, about, path, free);
+  }
+}
+
+function checkQuorum({ findings, about }: ServerCheck, metrics: Metrics): void {
+  const unreachable = metrics.where("consensus_peer_reachable", "peer", 0).join(", ");
+  if (metrics.value("consensus_scp_gauge", "has_quorum") === 0) {
+    findings.problem(
+      about,
+      `the node has no quorum${unreachable === "" ? "" : `: it cannot reach ${unreachable}`}`,
+      "start those peers or restore the connections to them; the node resumes automatically",
+    );
+  } else if (unreachable !== "") {
+    findings.warning(about, `the node has a quorum but cannot reach ${unreachable}`, RESTORE_PEERS);
+  }
+}
+
+/** The description and the fix for each value of the `cause` label of `ledger_sync_stalled`. */
+const STALL_CAUSES: Readonly<Record<string, readonly [what: string, advice: string]>> = {
+  noQuorum: [
+    "too few peers respond to form a quorum",
+    "start those peers or restore the connections to them, and check that --quorum-set does not require every peer",
+  ],
+  noAgreement: [
+    "no quorum of peers agrees on the next block",
+    "compare the peers with mobilecoin doctor: they may be behind, forked or on another network",
+  ],
+  archivesUnreadable: [
+    "no archive supplies the next block",
+    "check the archives in --tx-source-url, and the ledger-distribution processes that publish to them",
+  ],
+  appendFailed: [
+    "the next block cannot be stored",
+    "check the disk, and read the reason in the server's log",
+  ],
+};
+
+function checkLedgerSync(
+  { findings, about }: ServerCheck,
+  metrics: Metrics,
+  reason: string | undefined,
+): void {
+  const down = metrics.where("ledger_sync_peer_up", "peer", 0).join(", ");
+  const [cause] = metrics.where("ledger_sync_stalled", "cause", 1);
+  if (cause !== undefined) {
+    const [what, advice] = STALL_CAUSES[cause] ?? [cause, "read the reason in the server's log"];
+    const details = reason ?? (down === "" ? what : `${what}; no response from ${down}`);
+    findings.problem(about, `ledger sync is stalled: ${details}`, advice);
+  } else if (down !== "") findings.warning(about, `ledger sync gets no response from ${down}`, RESTORE_PEERS);
+}
+
+function checkFog({ findings, about }: ServerCheck, metrics: Metrics): void {
+  if (metrics.value("fog_recovery_db_reachable") === 0) {
+    findings.problem(
+      about,
+      "the server cannot reach the recovery database",
+      "check the database from the server's machine: mobilecoin doctor $DATABASE_URL",
+    );
+  }
+  const dropped = metrics.value("fog_recovery_db_connections_lost") ?? 0;
+  if (dropped > 0) {
+    findings.warning(
+      about,
+      `${dropped} connections to the recovery database were dropped or went silent since this server started`,
+      "the server reconnects automatically; if the number keeps rising, see Troubleshooting in docs/operators/postgresql.md",
+    );
+  }
+  const lost = metrics.value("fog_ingest", "blocks_lost_count") ?? 0;
+  if (lost > 0) {
+    findings.warning(
+      about,
+      `the recovery database lost ${lost} blocks since this server started, as happens after a restore or a failover to a lagging replica`,
+      "ingest scans them again automatically; complete the checks after a database failover in the operator manual",
+    );
+  }
+  if (
+    ["fog_view_gauge", "fog_ledger_gauge"].some((name) => metrics.value(name, "loading_has_stopped") === 1)
+  ) {
+    findings.problem(
+      about,
+      "the store has stopped loading blocks, because it is full or rejected a record",
+      "read the reason in its log, and restart it with a larger --omap-capacity if it is full",
+    );
+  }
+}

@@ -1,0 +1,103 @@
+import { X509Certificate } from "node:crypto";
+import { Code, ConnectError, type Transport } from "@connectrpc/connect";
+import { AccountKey } from "@mobilecoin-ts/account";
+import { equalBytes } from "@mobilecoin-ts/crypto";
+import { readTextFile } from "@mobilecoin-ts/documents/files";
+import { type FogReportList, normalReportUrl, ReportResolver, verifyReportChain } from "@mobilecoin-ts/fog";
+import { fetchReportList } from "@mobilecoin-ts/fog/client";
+import { parseReportSigner, referenceRejection } from "@mobilecoin-ts/fog-report";
+import { checkExpiry } from "./check-files.ts";
+import { trustFor } from "./enclave-trust.ts";
+import type { Findings } from "./findings.ts";
+import type { ServerCheck, ServerState } from "./server-check.ts";
+
+const RENEW =
+  "create a new chain as described in docs/operators/tasks/02-certificates.md, and restart the report server";
+const CHECK_DATABASE = "check the database from the server's machine: mobilecoin doctor $DATABASE_URL";
+
+/** Fetches a report server's reports and validates them as a sender does. */
+export async function checkReportServer(check: ServerCheck, transport: Transport): Promise<ServerState> {
+  const { findings, about, network } = check;
+  const list = await fetchReports(check, transport);
+  if (list === undefined) return {};
+  const chain = findings.trying(about, () => verifyReportChain(list.chain, new Date()), RENEW);
+  if (chain === undefined) return {};
+  checkReferenceRules(findings, about, list.chain);
+  for (const der of list.chain)
+    findings.trying(about, () => checkExpiry(findings, about, new X509Certificate(der), RENEW), RENEW);
+
+  const fog = network?.fog && normalReportUrl(network.fog.reportUrl) === about ? network.fog : undefined;
+  if (fog !== undefined && !equalBytes(fog.authoritySpki, chain.authoritySpki)) {
+    findings.problem(
+      about,
+      "the chain's root is not the Fog authority in the network description, so senders reject its reports",
+      "start the report server with a chain under the root that your users' addresses were created with",
+    );
+    return {};
+  }
+  const reports = list.reports.filter(({ fogReportId }) => fog === undefined || fogReportId === fog.reportId);
+  if (reports.length === 0) {
+    findings.problem(
+      about,
+      `the server has no report${fog === undefined ? "" : ` with the id "${fog.reportId}"`}, so its users cannot be paid`,
+      "a report is published once an ingest server is active: mobilecoin fog-ingest-client activate",
+    );
+  }
+  for (const { fogReportId: reportId, evidence } of reports) {
+    const user = AccountKey.random().withFog({
+      reportUrl: about,
+      reportId,
+      authoritySpki: chain.authoritySpki,
+    });
+    const resolve = () => {
+      if (evidence === undefined) throw new Error("the report has no evidence");
+      const resolver = new ReportResolver(trustFor(check, "fogIngest", evidence));
+      resolver.add(about, list);
+      return resolver.resolve(user.defaultSubaddress);
+    };
+    findings.trying(
+      about,
+      resolve,
+      `senders reject the report with the id "${reportId}"; check that the ingest server runs a trusted enclave and can refresh its evidence`,
+    );
+  }
+  return { reportExpiries: new Map(reports.map((report) => [report.fogReportId, report.publicKeyExpiry])) };
+}
+
+/** Returns the reports, or undefined after recording a database failure. Throws any other failure. */
+async function fetchReports(
+  { findings, about, timeoutMs }: ServerCheck,
+  transport: Transport,
+): Promise<FogReportList | undefined> {
+  try {
+    return await fetchReportList(transport);
+  } catch (error) {
+    const { code, rawMessage } = ConnectError.from(error);
+    if (code === Code.DeadlineExceeded) {
+      const what = `the server is running but returned no reports within ${timeoutMs / 1000} seconds, so its recovery database is probably not responding`;
+      findings.problem(about, what, CHECK_DATABASE);
+    } else if (/database/i.test(rawMessage)) {
+      findings.problem(
+        about,
+        "the server cannot read the reports from the recovery database",
+        CHECK_DATABASE,
+      );
+    } else throw error;
+    return undefined;
+  }
+}
+
+/** Checks a report server's certificate chain and key before it starts. */
+export function checkSigningFiles(findings: Findings, chainFile: string, keyFile: string): void {
+  const about = "--signing-chain";
+  const parse = () => parseReportSigner(readTextFile(chainFile), readTextFile(keyFile), new Date());
+  const signer = findings.trying(about, parse, RENEW);
+  if (signer !== undefined) checkReferenceRules(findings, about, signer.chain);
+}
+
+function checkReferenceRules(findings: Findings, about: string, chain: readonly Uint8Array[]): void {
+  const reason = referenceRejection(chain, new Date());
+  if (reason === undefined) return;
+  const what = `wallets built on the reference implementation reject the certificate chain and cannot pay your users: ${reason}`;
+  findings.warning(about, what, RENEW);
+}

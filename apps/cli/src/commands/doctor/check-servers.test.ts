@@ -1,0 +1,208 @@
+import { mkdtempDisposableSync, writeFileSync } from "node:fs";
+import { createServer, type Server as HttpServer } from "node:http";
+import type { AddressInfo } from "node:net";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { Code, ConnectError } from "@connectrpc/connect";
+import { Point } from "@mobilecoin-ts/curve";
+import { createDevelopmentReportSigner } from "@mobilecoin-ts/fog";
+import { MemoryReports } from "@mobilecoin-ts/fog/testing";
+import { healthRoutes, type ServerOptions, silentLogger, startServer } from "@mobilecoin-ts/service";
+import { selfSigned } from "@mobilecoin-ts/service/testing";
+import { ServiceUri } from "@mobilecoin-ts/wire";
+import { ReportAPI } from "@mobilecoin-ts/wire/gen/report_pb";
+import { afterEach, describe, expect, test } from "vitest";
+import { checkAddresses } from "./check-addresses.ts";
+import { Findings } from "./findings.ts";
+
+let resources = new AsyncDisposableStack();
+afterEach(async () => {
+  await resources.disposeAsync();
+  resources = new AsyncDisposableStack();
+});
+
+async function doctor(...addresses: string[]): Promise<string[]> {
+  const findings = new Findings();
+  await checkAddresses(findings, addresses, { timeout: 60 });
+  return findings.all.map(({ kind, what }) => `${kind}: ${what}`);
+}
+
+/** Starts a gRPC server and returns its address. */
+async function serve(routes: ServerOptions["routes"], uri = "insecure-fog://127.0.0.1:0/"): Promise<string> {
+  const server = await startServer({
+    listen: new ServiceUri("fogReport", uri),
+    logger: silentLogger,
+    routes,
+  });
+  resources.defer(() => server.close({ graceMs: 0 }));
+  return `127.0.0.1:${server.port}`;
+}
+
+/** Starts an HTTP server that returns a fixed status and body for each path, and returns its URL. */
+async function servePages(
+  pages: Readonly<Record<string, readonly [number, string | object]>>,
+): Promise<string> {
+  const server: HttpServer = resources.use(
+    createServer(({ url = "" }, response) => {
+      const [status, body] = pages[url] ?? [404, ""];
+      response.writeHead(status).end(typeof body === "string" ? body : JSON.stringify(body));
+    }),
+  );
+  await new Promise<void>((resolve) => server.listen(0, "127.0.0.1", resolve));
+  return `http://127.0.0.1:${(server.address() as AddressInfo).port}`;
+}
+
+const serveMetrics = (...lines: string[]) => servePages({ "/metrics": [200, `${lines.join("\n")}\n`] });
+
+describe("a report server", () => {
+  async function validReports(now?: Date): Promise<MemoryReports> {
+    const reports = await MemoryReports.create(now);
+    reports.reports = [await reports.reportOf(Point.BASE.encode(), 10n)];
+    return reports;
+  }
+  const uriOf = async ({ routes }: Pick<ServerOptions, "routes">) => `insecure-fog://${await serve(routes)}`;
+
+  test("passes until the network reaches its report's expiry", async () => {
+    const uri = await uriOf(await validReports());
+    const ledgerAt = (count: number) => serveMetrics(`ledger_db_gauge{op="num_blocks"} ${count}`);
+    expect(await doctor(uri, await ledgerAt(9))).toEqual([]);
+    expect(await doctor(uri, await ledgerAt(10))).toEqual([
+      expect.stringMatching(/^problem: .* expired at block 10/),
+    ]);
+  });
+
+  test("fails without a report", async () => {
+    expect(await doctor(await uriOf(await MemoryReports.create()))).toEqual([
+      expect.stringMatching(/^problem: the server has no report/),
+    ]);
+  });
+
+  test("fails with an invalid signature", async () => {
+    const reports = await validReports();
+    Object.assign(reports.signer, {
+      privateKey: (await createDevelopmentReportSigner(new Date())).privateKey,
+    });
+    expect(await doctor(await uriOf(reports))).toEqual(["problem: the reports' signature is invalid"]);
+  });
+
+  test("fails with expired evidence", async () => {
+    const reports = await validReports(new Date("2021-01-01"));
+    expect(await doctor(await uriOf(reports))).toEqual([
+      expect.stringMatching(/^problem: the enclave behind the report is not trusted/),
+    ]);
+  });
+
+  test("fails without its database", async () => {
+    const getReports = () => Promise.reject(new ConnectError("Database Error", Code.Internal));
+    expect(
+      await doctor(await uriOf({ routes: (router) => router.service(ReportAPI, { getReports }) })),
+    ).toEqual(["problem: the server cannot read the reports from the recovery database"]);
+  });
+});
+
+describe("TLS", () => {
+  async function serveTls(): Promise<{ address: string; chain: string }> {
+    const { path } = resources.use(mkdtempDisposableSync(join(tmpdir(), "doctor-")));
+    const [chain, key] = [join(path, "chain.pem"), join(path, "key.pem")];
+    const files = selfSigned("fog.example");
+    writeFileSync(chain, files.cert);
+    writeFileSync(key, files.key);
+    return {
+      address: await serve(healthRoutes, `fog://127.0.0.1:0/?tls-chain=${chain}&tls-key=${key}`),
+      chain,
+    };
+  }
+
+  test("distinguishes an untrusted certificate from one for another name", async () => {
+    const { address, chain } = await serveTls();
+    expect(await doctor(`watcher://${address}/?ca-bundle=${chain}&tls-hostname=fog.example`)).toEqual([]);
+    const untrusted = expect.stringMatching(
+      /^problem: the TLS certificate is not trusted .* CN=fog.example$/,
+    );
+    expect(await doctor(`watcher://${address}/`, `https://${address}/`)).toEqual([untrusted, untrusted]);
+    expect(await doctor(`watcher://${address}/?ca-bundle=${chain}`)).toEqual([
+      "problem: the TLS certificate is for DNS:fog.example, not for 127.0.0.1",
+    ]);
+  });
+
+  test.each(["insecure-watcher", "http"])("reports %s:// on a TLS port", async (scheme) => {
+    expect(await doctor(`${scheme}://${(await serveTls()).address}/`)).toEqual([
+      "problem: the server requires TLS, but the URI specifies plaintext",
+    ]);
+  });
+
+  test.each(["watcher", "https"])("reports %s:// on a plaintext port", async (scheme) => {
+    expect(await doctor(`${scheme}://${await serve(healthRoutes)}/`)).toEqual([
+      "problem: the URI requires TLS, but the server does not respond with TLS",
+    ]);
+  });
+});
+
+describe("a wallet service", () => {
+  const active = () =>
+    servePages({ "/health": [200, ""], "/ready": [200, { is_ready: true, state: "synced" }] });
+  function waiting(state: string): Promise<string> {
+    const page = [503, { is_ready: false, state }] as const;
+    return servePages({ "/health": page, "/ready": page });
+  }
+
+  test("may be a standby if another one is active", async () => {
+    const standby = await waiting("standby");
+    const warning = expect.stringMatching(/^warning: the wallet service is a standby/);
+    expect(await doctor(`${await active()}/wallet/v2`, standby)).toEqual([warning]);
+    expect(await doctor(standby)).toEqual([warning, "problem: none of the given wallet services is active"]);
+  });
+
+  test("fails without its database", async () => {
+    expect(await doctor(await waiting("database_unreachable"))).toEqual([
+      expect.stringMatching(/^problem: the wallet service cannot reach its database/),
+    ]);
+  });
+
+  test("fails with its own reason if it is unhealthy", async () => {
+    const url = await servePages({
+      "/health": [503, { cause: "noQuorum", reason: "too few peers" }],
+      "/ready": [200, { is_ready: true, state: "synced" }],
+      "/metrics": [200, 'ledger_sync_stalled{cause="noQuorum"} 1\n'],
+    });
+    expect(await doctor(url)).toEqual(["problem: ledger sync is stalled: too few peers"]);
+  });
+});
+
+test.each<[string[], RegExp]>([
+  [["fog_recovery_db_reachable 0"], /^problem: the server cannot reach the recovery database$/],
+  [["fog_recovery_db_connections_lost 2"], /^warning: 2 connections to the recovery database/],
+  [['fog_ingest{op="blocks_lost_count"} 3'], /^warning: the recovery database lost 3 blocks/],
+  [['fog_view_gauge{op="loading_has_stopped"} 1'], /^problem: the store has stopped loading/],
+  [["process_open_fds 230", "process_max_fds 256"], /^problem: .* file descriptors: 230 .* 256$/],
+  [
+    ['disk_available_bytes{path="/l"} 0', 'disk_size_bytes{path="/l"} 1e9'],
+    /^problem: the disk that holds \/l has 0 MB/,
+  ],
+  [
+    [
+      'consensus_scp_gauge{op="has_quorum"} 0',
+      'consensus_peer_reachable{peer="a:1"} 0',
+      'consensus_peer_reachable{peer="b:1"} 1',
+    ],
+    /^problem: the node has no quorum: it cannot reach a:1$/,
+  ],
+  [
+    ['ledger_sync_stalled{cause="noQuorum"} 1', 'ledger_sync_peer_up{peer="a:1"} 0'],
+    /^problem: ledger sync is stalled: too few peers respond to form a quorum; no response from a:1$/,
+  ],
+  [
+    ['ledger_sync_stalled{cause="noQuorum"} 0', 'ledger_sync_peer_up{peer="a:1"} 0'],
+    /^warning: .* from a:1$/,
+  ],
+])("diagnoses the metrics %j", async (lines, finding) => {
+  expect(await doctor(await serveMetrics(...lines))).toEqual([expect.stringMatching(finding)]);
+});
+
+test("reports an unreachable database without its password", async () => {
+  const { path } = resources.use(mkdtempDisposableSync(join(tmpdir(), "doctor-")));
+  const findings = new Findings();
+  await checkAddresses(findings, [`postgres://fog:hunter2@/recovery?host=${path}`], { timeout: 60 });
+  expect(findings.all).toMatchObject([{ what: expect.stringContaining("the database is not responding") }]);
+  expect(JSON.stringify(findings.all)).not.toContain("hunter2");
+});

@@ -1,0 +1,48 @@
+import type { Findings } from "./findings.ts";
+import type { ServerState } from "./server-check.ts";
+
+/** The number of blocks by which a healthy server can lag. */
+export const MAX_BEHIND = 2n;
+
+/** Returns the highest block count that any of the servers knows about. */
+export function networkBlockCount(states: readonly ServerState[]): bigint {
+  const counts = states.flatMap(({ height }) => [height?.blockCount ?? 0n, height?.knownBlockCount ?? 0n]);
+  const [highest = 0n] = counts.sort((a, b) => (a > b ? -1 : 1));
+  return highest;
+}
+
+/** Returns whether a server lags behind the network or publishes an expired report. */
+export function isBehind(state: ServerState, blockCount: bigint): boolean {
+  return lagOf(state, blockCount) > MAX_BEHIND || expiredReports(state, blockCount).length > 0;
+}
+
+/** Reports a server that lags behind a network with `blockCount` blocks, or that publishes an expired report. */
+export function checkHeight(findings: Findings, about: string, state: ServerState, blockCount: bigint): void {
+  const { height, reportExpiries } = state;
+  const lag = lagOf(state, blockCount);
+  if (height !== undefined && lag > MAX_BEHIND) {
+    findings.problem(
+      about,
+      `${height.subject} is ${lag} blocks behind the others, at block ${height.blockCount - 1n}`,
+      height.advice,
+    );
+  }
+  const expired = expiredReports(state, blockCount);
+  // A server keeps publishing the last report of an id that is no longer in use.
+  const kind = expired.length === reportExpiries?.size ? "problem" : "warning";
+  for (const [id, expiry] of expired) {
+    findings[kind](
+      about,
+      `the report with the id "${id}" expired at block ${expiry} and the network has ${blockCount} blocks, so its users cannot be paid`,
+      "check that an ingest server is active, has the latest blocks and can write to the recovery database",
+    );
+  }
+}
+
+function lagOf({ height }: ServerState, blockCount: bigint): bigint {
+  return blockCount - (height?.blockCount ?? blockCount);
+}
+
+function expiredReports({ reportExpiries }: ServerState, blockCount: bigint): [string, bigint][] {
+  return [...(reportExpiries ?? [])].filter(([, expiry]) => expiry <= blockCount);
+}
