@@ -3,6 +3,7 @@ import { readFileSync } from "node:fs";
 import { RecoveryDatabase } from "@mobilecoin-ts/recovery";
 import { sleep } from "@mobilecoin-ts/runtime";
 import { PostgresServer, type PostgresServerOptions } from "@mobilecoin-ts/service/postgres";
+import { selfSigned } from "@mobilecoin-ts/service/testing";
 import { afterAll, beforeAll, describe, test } from "vitest";
 import {
   hasPostgres,
@@ -26,7 +27,8 @@ function manualSettings(): string[] {
   return process.platform === "linux" ? settings.split("\n") : [];
 }
 
-const urlOf = (port: number) => `postgres://postgres@127.0.0.1:${port}/postgres`;
+/** TLS is off by default, so that the relay can recognize statements. */
+const urlOf = (port: number) => `postgres://postgres@127.0.0.1:${port}/postgres?sslmode=disable`;
 const open = (port: number, options?: PostgresServerOptions) =>
   new PostgresServer(urlOf(port), options).connect();
 const randomKey = () => crypto.getRandomValues(new Uint8Array(32));
@@ -38,7 +40,12 @@ describe.skipIf(!hasPostgres())("PostgreSQL", () => {
 
   beforeAll(async () => {
     [serverPort = 0] = await freePorts(1);
-    postgres = temporaryPostgres(undefined, { port: serverPort, settings: ["fsync = off"] });
+    const { cert, key } = selfSigned("localhost");
+    postgres = temporaryPostgres(undefined, {
+      port: serverPort,
+      settings: ["fsync = off", "ssl = on"],
+      files: { "server.crt": cert, "server.key": key },
+    });
     await using database = RecoveryDatabase.onServer({ url: postgres.url });
     await database.migrate();
   });
@@ -150,7 +157,7 @@ describe.skipIf(!hasPostgres())("PostgreSQL", () => {
 
     check("shares few connections between many callers", async ({ expect }) => {
       const name = `pool${nextLock++}`;
-      const url = `${urlOf(port)}?application_name=${name}`;
+      const url = `${urlOf(port)}&application_name=${name}`;
       await using database = RecoveryDatabase.onServer({ url, maxConnections: 2, idleTimeout: 3 });
       await Promise.all(Array.from({ length: 20 }, () => database.reports()));
       if (isPooled) return;
@@ -165,8 +172,23 @@ describe.skipIf(!hasPostgres())("PostgreSQL", () => {
   test.concurrent.for(["track_activities%3Doff", "role%3Dpg_read_all_data"])(
     "waits for a slow statement that %s hides",
     async (setting, { expect }) => {
-      await using session = await new PostgresServer(`${urlOf(serverPort)}?options=-c${setting}`).connect();
+      await using session = await new PostgresServer(`${urlOf(serverPort)}&options=-c${setting}`).connect();
       await expect(session.query("SELECT pg_sleep(6)")).resolves.toHaveLength(1);
+    },
+  );
+
+  test.concurrent.for([
+    ["TLS", (port: number) => `${urlOf(port)}&sslmode=require`],
+    ["plain", urlOf],
+  ] as const)(
+    "drops a %s connection that goes silent after it has been idle",
+    async ([, url], { expect }) => {
+      using relay = await startRelay(serverPort);
+      await using session = await new PostgresServer(url(relay.port)).connect();
+      await session.query("SELECT repeat('x', 4000000), pg_sleep(4)");
+      await sleep(2500);
+      relay.silence();
+      await expect(session.query("SELECT 1")).rejects.toMatchObject(SILENT);
     },
   );
 

@@ -94,6 +94,8 @@ const CASES: readonly Case[] = [
   [`${SCRAM_URL}?channel_binding=disable`, TLS],
   [`${SCRAM_URL}?channel_binding=require&sslmode=disable`, FAILS],
   [`${PRIMARY_URL}?channel_binding=require`, FAILS],
+  [as("cleartext:secret"), TLS],
+  [`${as("cleartext:secret")}?channel_binding=require`, FAILS],
   [`${PRIMARY_URL}?gssencmode=require`, FAILS],
 
   // Hosts
@@ -149,6 +151,7 @@ hostssl all tls_only all trust
 hostnossl all plain_only all trust
 hostssl all client all cert
 host all scram all scram-sha-256
+host all cleartext all password
 host all postgres all trust
 `;
 
@@ -251,7 +254,13 @@ describe.skipIf(!hasPostgres())("a connection string", () => {
       }),
     );
     await using session = await new PostgresServer(postgres.url).connect();
-    for (const user of ["tls_only", "plain_only", "client", `scram PASSWORD $$${PASSWORD}$$`]) {
+    for (const user of [
+      "tls_only",
+      "plain_only",
+      "client",
+      "cleartext PASSWORD 'secret'",
+      `scram PASSWORD $$${PASSWORD}$$`,
+    ]) {
       await session.query(`CREATE USER ${user}`);
     }
     postgres.startStandby(standby);

@@ -23,7 +23,7 @@ export async function openDatabase(dataDir: string, url: string | undefined): Pr
     mkdirSync(directory, { recursive: true });
     return RecoveryDatabase.embedded({ folder: directory });
   }
-  const database = RecoveryDatabase.onServer({ url, maxConnections: 4 });
+  const database = RecoveryDatabase.onServer({ url, writable: true, maxConnections: 4 });
   await database.migrate();
   return database;
 }

@@ -28,8 +28,9 @@ const ATTEMPTS = {
   "verify-full": [true],
 } as const;
 
-/** The message of the driver's error, which has no code. */
+/** The messages of the driver's errors, which have no code. */
 const TLS_IS_OFF = "The server does not support SSL connections";
+const HANG_UPS = ["Connection terminated unexpectedly", "There was an error establishing an SSL connection"];
 
 /** Returns a connection that is ready for statements. @throws PostgresError `CannotConnect`; `Rejected` */
 export async function logIn(
@@ -64,7 +65,7 @@ function isNetworkFailure(error: unknown): boolean {
   if (!(error instanceof Error)) return false;
   if ("syscall" in error && error.syscall === "connect") return true;
   const isReset = "code" in error && ["ECONNRESET", "EPIPE", "ETIMEDOUT"].includes(String(error.code));
-  return isReset || error.message === "Connection terminated unexpectedly";
+  return isReset || HANG_UPS.includes(error.message);
 }
 
 async function attempt(
@@ -79,23 +80,13 @@ async function attempt(
     if (socket.readyState === "open" && !isUnixSocket(endpoint)) socket.resetAndDestroy();
     else socket.destroy();
   };
-  const binding = { isOffered: false, isVerified: false };
-  const requireBinding = (isBound: boolean): void => {
-    if (settings.channelBinding !== "require" || isBound) return;
-    throw new Error(
-      "channel_binding=require needs TLS and SCRAM authentication, which the server did not use",
-    );
-  };
   const config = {
     stream: () => socket,
     host: endpoint.address,
     port: endpoint.port,
     user: settings.user,
     database: settings.database,
-    password: () => {
-      requireBinding(binding.isOffered);
-      return passwordFor(settings, endpoint);
-    },
+    password: () => passwordFor(settings, endpoint),
     ssl: usesTls && tlsOptions(settings.tls, endpoint.name),
     sslnegotiation: usesTls ? settings.tls.negotiation : "postgres",
     enableChannelBinding: usesTls && settings.channelBinding !== "disable",
@@ -107,22 +98,40 @@ async function attempt(
   const client = new pg.Client(config);
   // An error event without a listener would crash the process.
   client.on("error", () => {});
-  client.connection
-    .on("authenticationSASL", ({ mechanisms }: { mechanisms: readonly string[] }) => {
-      binding.isOffered = usesTls && mechanisms.includes("SCRAM-SHA-256-PLUS");
-    })
-    // The driver fails the login if the server's signature in this message is wrong.
-    .on("authenticationSASLFinal", () => {
-      binding.isVerified = binding.isOffered;
-    });
+  const checkBinding = settings.channelBinding === "require" ? requireBinding(client, usesTls) : undefined;
   try {
     await abortable(client.connect(), signal);
-    requireBinding(binding.isVerified);
+    checkBinding?.();
     return { client, destroy };
   } catch (error) {
     socket.destroy();
     throw error;
   }
+}
+
+/**
+ * Ends a login that does not use SCRAM with channel binding, before the password is sent. Returns a function to call
+ * after the login, which throws if the server skipped the authentication.
+ */
+function requireBinding({ connection }: pg.Client, usesTls: boolean): () => void {
+  const error = new Error(
+    "channel_binding=require needs TLS and SCRAM authentication, which the server did not use",
+  );
+  const reject = () => connection.stream.destroy(error);
+  let isBound = false;
+  connection
+    .on("authenticationCleartextPassword", reject)
+    .on("authenticationMD5Password", reject)
+    .on("authenticationSASL", ({ mechanisms }: { mechanisms: readonly string[] }) => {
+      if (!usesTls || !mechanisms.includes("SCRAM-SHA-256-PLUS")) reject();
+    })
+    // The driver fails the login if the server's signature in this message is wrong.
+    .on("authenticationSASLFinal", () => {
+      isBound = true;
+    });
+  return () => {
+    if (!isBound) throw error;
+  };
 }
 
 /** Closes a connection gracefully, or destroys it if the server does not respond within a second. */

@@ -53,8 +53,7 @@ export class Session implements PostgresSession {
     this.#options = options;
     this.#socket = stream;
     connection.client.on("error", (error) => this.#lose(error));
-    // The socket's timer restarts whenever data is sent or received, so long transfers are not mistaken for silence.
-    stream.setTimeout(SILENCE_MS).on("timeout", () => void this.#investigateSilence());
+    stream.on("timeout", () => void this.#investigateSilence());
   }
 
   get isOpen(): boolean {
@@ -101,6 +100,8 @@ export class Session implements PostgresSession {
     return this.#statements.run(async () => {
       if (this.#failure !== undefined) throw this.#failure;
       this.#pending = { offset: this.#socket.bytesWritten };
+      // This timer restarts whenever data is sent or received, so a long transfer is not mistaken for silence.
+      this.#socket.setTimeout(SILENCE_MS);
       try {
         return await this.#connection.client.query<PostgresRow>(this.#tag + text, [...values]);
       } catch (cause) {
@@ -131,8 +132,9 @@ export class Session implements PostgresSession {
       const result = await probeStatement(this.#options.connectAgain, this.#tag, signal, isConfirmed);
       if (result === "running") lastSeenAt = systemClock.now();
       const isOverdue = isSilent() && systemClock.now() - lastSeenAt > MAX_UNKNOWN_MS;
-      if (isOverdue || (result === "absent" && isConfirmed()))
+      if (isOverdue || (result === "absent" && isConfirmed())) {
         this.#lose(new Error("the server stopped responding"));
+      }
       wasAbsent = result === "absent";
       await pause(systemClock, wasAbsent ? CONFIRMATION_MS : SILENCE_MS, signal);
     }
