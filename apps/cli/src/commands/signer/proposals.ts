@@ -55,7 +55,7 @@ function protobuf<T>(decode: (bytes: Uint8Array) => T): Shape<T> {
 const verbatim: Shape<Fields> = { read: mapOf, write: (fields) => fields };
 
 /** An input or output, whose fields are copied to the response unchanged. */
-export interface ListedTxo {
+interface ListedTxo {
   readonly publicKey: Uint8Array;
   readonly fields: Fields;
 }
