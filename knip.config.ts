@@ -35,7 +35,10 @@ const config: KnipConfig = {
         "deploy/**/*.{ts,mjs}",
         "integration/**/*.ts",
       ],
-      ignoreDependencies: ["@biomejs/biome", "node", "preact", ...Object.keys(dependencies)],
+      ignoreDependencies: ["@biomejs/biome", "preact", ...Object.keys(dependencies)],
+    },
+    "scripts/pinned-node": {
+      ignoreDependencies: ["node"],
     },
     "packages/*/*": {
       project: ["src/**/*.ts", "!src/generated/**"],

@@ -15,6 +15,8 @@ export interface EnvironmentOptions {
   readonly maxTables: number;
   /** The name of the table whose presence shows that the environment belongs to the caller. */
   readonly mark: string;
+  /** Whether a page fault also reads the neighboring pages. Defaults to true. */
+  readonly readAhead?: boolean | undefined;
 }
 
 /**
@@ -35,7 +37,7 @@ export function hasEnvironment(directory: string): boolean {
  */
 export function openEnvironment(
   directory: string,
-  { readOnly, maxTables: maxDbs, mark }: EnvironmentOptions,
+  { readOnly, maxTables: maxDbs, mark, readAhead = true }: EnvironmentOptions,
 ): Environment {
   if (!readOnly || existsSync(directory)) requireRoomForLockFile(directory);
   const root = openWithReaderSlot(directory, {
@@ -44,6 +46,8 @@ export function openEnvironment(
     noSubdir: false,
     readOnly,
     maxDbs,
+    // The library documents this option, but its types omit it.
+    ...{ noReadAhead: !readAhead },
     keyEncoding: "binary",
     encoding: "binary",
   });

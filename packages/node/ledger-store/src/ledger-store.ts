@@ -58,6 +58,11 @@ export interface OpenLedgerOptions {
   readonly readOnly?: boolean;
   /** Creates an empty ledger if none exists. */
   readonly create?: boolean;
+  /**
+   * Whether the operating system reads ahead in the ledger file. Defaults to true, which suits scans. Set it to false in
+   * a process that only appends and looks up outputs, so that unneeded pages do not fill the page cache.
+   */
+  readonly readAhead?: boolean;
 }
 
 /** The tables that map key images to the block that spent them, and output hashes and public keys to output indices. */
@@ -97,10 +102,10 @@ export class LedgerStore {
    */
   #blockCount: BlockCount | undefined;
 
-  private constructor(directory: string, readOnly: boolean) {
+  private constructor(directory: string, readOnly: boolean, options: OpenLedgerOptions) {
     this.folder = directory;
     this.#readOnly = readOnly;
-    const tables = new LedgerTables(directory, readOnly);
+    const tables = new LedgerTables(directory, readOnly, options);
     this.#tables = tables;
     this.#txOuts = new TxOutStore(tables);
     this.#mints = new MintStore(tables);
@@ -121,7 +126,7 @@ export class LedgerStore {
       throw storeError("NotFound", `there is no ledger in ${directory}`, { folder: directory });
     }
     const readOnly = options.readOnly === true;
-    const store = new LedgerStore(directory, readOnly);
+    const store = new LedgerStore(directory, readOnly, options);
     try {
       store.#requireFormat(exists, readOnly);
     } catch (cause) {

@@ -3,7 +3,7 @@ import { readU64be, u64be } from "@mobilecoin-ts/crypto";
 import { LedgerError } from "@mobilecoin-ts/ledger";
 import type { Database } from "lmdb";
 import { explainFailedWrite } from "./disk-space.ts";
-import { type Environment, openEnvironment } from "./environment.ts";
+import { type Environment, type EnvironmentOptions, openEnvironment } from "./environment.ts";
 import { hasReaderTable, UnlockedReadGuard } from "./unlocked-read-guard.ts";
 import { WriterLock } from "./writer-lock.ts";
 
@@ -50,13 +50,17 @@ export class LedgerTables {
    * @throws LedgerError area `store`: `InUse` if there is already a writer, `CannotLock` if LMDB cannot protect this
    * reader from a writer, or `IO`.
    */
-  constructor(directory: string, readOnly: boolean) {
+  constructor(
+    directory: string,
+    readOnly: boolean,
+    { readAhead }: Pick<EnvironmentOptions, "readAhead"> = {},
+  ) {
     this.#directory = directory;
     if (!readOnly) createDirectory(directory);
     this.#writerLock = readOnly ? undefined : WriterLock.take(directory);
     let root: Environment | undefined;
     try {
-      root = openEnvironment(directory, { readOnly, maxTables: MAX_TABLES, mark: NAMES.metadata });
+      root = openEnvironment(directory, { readOnly, maxTables: MAX_TABLES, mark: NAMES.metadata, readAhead });
       this.#root = root;
       this.#unlocked = hasReaderTable(root) ? undefined : UnlockedReadGuard.begin(directory);
       this.#tables = openTables(root, directory);
