@@ -15,7 +15,7 @@ import {
   peerResponderId,
   sigStructFile,
 } from "@mobilecoin-ts/devnet";
-import { convertLedgerToReference, copyOriginLedger } from "@mobilecoin-ts/ledger-store";
+import { convertLedgerToReference, copyOriginLedger, LedgerStore } from "@mobilecoin-ts/ledger-store";
 import { formatNetwork, testnet, Wallet } from "@mobilecoin-ts/sdk";
 import { grpcTransport } from "@mobilecoin-ts/service";
 import { ServiceUri } from "@mobilecoin-ts/wire";
@@ -83,7 +83,13 @@ beforeAll(async () => {
     MC_PEER: devnet.plan.nodes.map(clientUri).join(),
     CONSENSUS_ENCLAVE_CSS: sigStructFile(devnet.dataDir),
   };
-  terminal = new Terminal(directory, { ...process.env, ...variables, PATH: installCommand(directory) });
+  const enclave = { MC_ENCLAVE_MODE: "worker", MC_ENCLAVE_WORKERS: "0" };
+  terminal = new Terminal(directory, {
+    ...process.env,
+    ...variables,
+    ...enclave,
+    PATH: installCommand(directory),
+  });
   parts.defer(() => terminal.close());
 });
 afterAll(() => parts.disposeAsync());
@@ -130,7 +136,8 @@ test("the enclave receives the fee recipient", async () => {
 test("the replacement takes part in consensus", async () => {
   await followUntil(/^mobilecoin consensus-node/);
   expect(await pay()).toBe(1n);
-  await terminal.run({ isServer: false, commands: "mobilecoin consensus-tool wait-for-block --index 1" });
+  await using ledger = LedgerStore.open(at("ledger"), { readOnly: true });
+  await expect.poll(() => ledger.blockCount()).toBe(2n);
   await followUntil(/consensus-tool status/);
 });
 
@@ -151,7 +158,10 @@ test("mobilecoind returns signatures from the converted watcher database and fro
   const consensus = devnet.plan.nodes.map(clientUri);
   writeFileSync(
     at("network.json"),
-    formatNetwork({ ...testnet, chainId: "local", consensus, fogView: [], fogLedger: [] }),
+    formatNetwork({
+      ...{ name: "Local", chainId: "local", asOf: "2026-01-01", tokens: [] },
+      ...{ consensus, fogView: [], fogLedger: [], trust: testnet.trust },
+    }),
   );
   await using daemon = startMobilecoin([
     ...["mobilecoind", "--chain-id", "local", "--network", at("network.json"), "--tx-source-url", archive],
