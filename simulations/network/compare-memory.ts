@@ -18,7 +18,7 @@ const MAIN = fileURLToPath(new URL("../../apps/cli/src/main.ts", import.meta.url
 const TICK_MS = 10;
 
 export interface MemoryRun {
-  /** The highest private memory usage of any node after the load, in bytes. */
+  /** The highest private memory usage of any node and its enclave after the load, in bytes. */
   readonly memory: number;
   readonly cpuMsPerPaymentAndNode: number;
   readonly perSecond: number;
@@ -41,7 +41,7 @@ export async function compareMemory(nodes: number, log: (line: string) => void):
   return { nodes, untuned, tuned: await measure(nodes, ledger, "1") };
 }
 
-export async function measure(
+async function measure(
   nodes: number,
   prepared: PreparedLedger,
   tuning: "0" | "1",
@@ -57,13 +57,13 @@ export async function measure(
   const pids: number[] = [];
   for (const node of plan.nodes) pids.push(await startNode(plan, node, tuning, running));
   await using ledger = await NetworkAccess.open(plan);
-  const status = async () => pids.map((pid) => ({ cpuMs: cpuMsOf(pid) }));
+  const status = async () => pids.map((pid) => ({ cpuMs: totalOf(pid, cpuMsOf) }));
   const network = { devnet: { plan, ledger, store: ledger.store, status } };
   const payments = prepared.payments();
   await warmUp(network, payments);
   const load = await payUnderLoad(network, payments);
   return {
-    memory: Math.max(...pids.map((pid) => privateMemory(pid) ?? 0)),
+    memory: Math.max(...pids.map((pid) => totalOf(pid, privateMemory))),
     cpuMsPerPaymentAndNode: load.cpuMs / load.payments / nodes,
     perSecond: load.perSecond,
   };
@@ -88,6 +88,12 @@ async function startNode(
   await Promise.race([once(child.stdout, "data"), exited]);
   if (child.pid === undefined || child.exitCode !== null) throw new Error(`${node.name} did not start`);
   return child.pid;
+}
+
+/** Adds up a measurement for a node's process and its enclave's process. */
+function totalOf(pid: number, read: (pid: number) => number | undefined): number {
+  const children = readFileSync(`/proc/${pid}/task/${pid}/children`, "utf8").match(/\d+/g) ?? [];
+  return [pid, ...children.map(Number)].reduce((sum, member) => sum + (read(member) ?? 0), 0);
 }
 
 function cpuMsOf(pid: number): number {
