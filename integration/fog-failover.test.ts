@@ -4,7 +4,7 @@ import { ledgerBlocks, signatureTimestamps } from "@mobilecoin-ts/fog-blocks";
 import { startFogLedger } from "@mobilecoin-ts/fog-ledger";
 import { startFogView } from "@mobilecoin-ts/fog-view";
 import { RecoveryDatabase } from "@mobilecoin-ts/recovery";
-import { grpcTransport, MetricsRegistry, silentLogger } from "@mobilecoin-ts/service";
+import { grpcTransport, MetricsRegistry, silentLogger, startAdminServer } from "@mobilecoin-ts/service";
 import { ServiceUri } from "@mobilecoin-ts/wire";
 import { expect, test } from "vitest";
 import { hasPostgres, temporaryPostgres } from "../bench/fog/temporary-postgres.ts";
@@ -12,11 +12,12 @@ import { StateFile } from "../packages/fog/ingest/src/server/state-file.ts";
 import { FogUser } from "../packages/fog/ingest/src/testing/fog-user.ts";
 import { makePeers, TestCluster } from "../packages/fog/ingest/src/testing/test-cluster.ts";
 import { TEST_AUTHORITY, testSite } from "../packages/fog/view/src/testing/test-site.ts";
+import { AlertObserver, doctorFindings, hasPromtool } from "./failures/observer.ts";
 
 const VERSION = 2;
 
 test("wallets miss no payment when PostgreSQL fails over to a lagging replica", async ({ skip }) => {
-  skip(!hasPostgres(), "PostgreSQL is not installed");
+  skip(!hasPostgres() || !hasPromtool(), "PostgreSQL or promtool is not installed");
   await using resources = new AsyncDisposableStack();
   const postgres = resources.use(temporaryPostgres());
   const database = resources.use(RecoveryDatabase.onServer({ url: postgres.url }));
@@ -64,6 +65,17 @@ test("wallets miss no payment when PostgreSQL fails over to a lagging replica", 
   const metrics = new MetricsRegistry();
   let ingest = await cluster.start("ingest", { database, metrics });
   resources.defer(() => ingest[Symbol.asyncDispose]());
+  const admin = await startAdminServer(new ServiceUri("admin", "insecure-mca://127.0.0.1:0/"), {
+    name: "Fog Ingest",
+    id: "ingest",
+    config: () => ({}),
+    metrics,
+    logger: silentLogger,
+  });
+  resources.defer(() => admin.close());
+  const observer = new AlertObserver([
+    { job: "fog-ingest", url: `http://127.0.0.1:${admin.uri.port}/metrics` },
+  ]);
   const restartIngest = async (whileStopped = () => {}) => {
     await ingest[Symbol.asyncDispose]();
     whileStopped();
@@ -95,10 +107,15 @@ test("wallets miss no payment when PostgreSQL fails over to a lagging replica", 
   const withinInvocation = postgres.startLaggingReplica();
   await pay(2n);
   await pay(4n);
+  expect(await observer.firingAfter(3)).not.toContain("RecoveryDatabaseLostBlocks");
   withinInvocation.promote();
   await checkWallets();
   await pay(8n);
   expect(await metrics.text()).toContain('fog_ingest{op="blocks_lost_count"} 2');
+  expect(await observer.firingAfter(3)).toContain("RecoveryDatabaseLostBlocks");
+  expect(await doctorFindings(admin.uri.href, "--timeout", "60")).toContainEqual(
+    expect.stringMatching(/recovery database lost 2 blocks/),
+  );
 
   // The replica lacks an entire invocation and its events, and a new block arrives during the failover.
   const beforeInvocation = postgres.startLaggingReplica();
