@@ -4,7 +4,7 @@ import { PostgresError, PostgresServer, type PostgresSession } from "@mobilecoin
 import { RecoveryError } from "./error.ts";
 import { Reachability } from "./reachability.ts";
 import { PoolBusyError, SessionPool } from "./session-pool.ts";
-import type { Sql } from "./sql.ts";
+import type { Parameter, Sql } from "./sql.ts";
 
 /** The connection pool options. The settings and their defaults match the reference servers (06 section 2.11.4). */
 export interface PostgresOptions {
@@ -80,7 +80,8 @@ export function postgres(options: PostgresOptions): Sql {
     get isReachable() {
       return reachability.isReachable;
     },
-    query: (statement, ...parameters) => retrying((session) => session.query(statement, parameters)),
+    query: (statement, ...parameters: readonly Parameter[]) =>
+      retrying((session) => session.query(statement, parameters)),
     transaction: (work) =>
       retrying((session, attempt) =>
         session.transaction((queries) =>
