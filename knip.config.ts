@@ -5,7 +5,7 @@ import type { KnipConfig } from "knip";
 const { dependencies } = JSON.parse(readFileSync("package.json", "utf8"));
 
 const config: KnipConfig = {
-  ignoreBinaries: ["openssl", "pg_ctl", "pgbouncer", "prometheus", "promtool", "taskset"],
+  ignoreBinaries: ["nginx", "openssl", "pg_ctl", "pgbouncer", "prometheus", "promtool", "taskset"],
   workspaces: {
     ".": {
       entry: [
