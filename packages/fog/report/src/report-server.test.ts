@@ -12,6 +12,7 @@ import { grpcTransport, silentLogger } from "@mobilecoin-ts/service";
 import { ServiceUri } from "@mobilecoin-ts/wire";
 import { ReportAPI, ReportResponseSchema } from "@mobilecoin-ts/wire/gen/report_pb";
 import { afterAll, beforeAll, expect, test } from "vitest";
+import verdicts from "./reference-verdicts.json" with { type: "json" };
 import { startReportServer } from "./start-report-server.ts";
 
 const signer = await createDevelopmentReportSigner(new Date());
@@ -77,4 +78,17 @@ test("returns a generic internal error if the database fails or contains invalid
 
 test("rejects a request with the wrong chain id", async () => {
   await expect(ask({ "chain-id": "main" })).rejects.toThrow("chain-id mismatch: 'local'");
+});
+
+test("starts with a chain that the reference rejects, and logs a warning", async () => {
+  const { chain } = verdicts.chains.find(({ name }) => name === "a version 1 leaf")!;
+  const warnings: unknown[] = [];
+  const other = await startReportServer({
+    listen: new ServiceUri("fogReport", "insecure-fog://127.0.0.1:0/"),
+    database: { reports: async () => [] },
+    signer: { ...signer, chain: chain.map((text) => new Uint8Array(Buffer.from(text, "base64"))) },
+    logger: Object.assign(silentLogger.child({}), { warn: (fields: unknown) => warnings.push(fields) }),
+  });
+  await other.close();
+  expect(warnings).toEqual([{ reason: expect.stringContaining("not an X.509 version 3 certificate") }]);
 });

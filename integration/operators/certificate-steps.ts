@@ -1,0 +1,24 @@
+import { execFileSync, spawnSync } from "node:child_process";
+import { fileURLToPath } from "node:url";
+import { stepsOf } from "./terminal.ts";
+
+/** Returns whether OpenSSL, as opposed to LibreSSL, is installed. */
+export function hasOpenSsl(): boolean {
+  return spawnSync("openssl", ["version"], { encoding: "utf8" }).stdout?.startsWith("OpenSSL") === true;
+}
+
+/** Returns the commands of a page in the operator manual, except those that start servers. */
+export function commandsOf(page: string): string[] {
+  const steps = stepsOf(fileURLToPath(new URL(`../../docs/operators/${page}`, import.meta.url)));
+  return steps.filter(({ isServer }) => !isServer).map(({ commands }) => commands);
+}
+
+export function runCommands(directory: string, commands: string): void {
+  execFileSync("sh", ["-ec", commands], { cwd: directory, stdio: "pipe" });
+}
+
+/** Creates `ca.pem`, and `server.pem` and `server.key` for localhost, as the manual describes. */
+export function createPrivateCa(directory: string, serverDays = 365): void {
+  const commands = commandsOf("tls.md").join("").replaceAll("node1.internal", "localhost");
+  runCommands(directory, commands.replace("-days 365 ", `-days ${serverDays} `));
+}
