@@ -62,9 +62,7 @@ test.skipIf(!hasPromtool() || !hasPostgres() || process.platform === "win32")(
     server.kill("SIGSTOP");
     const [firing, diagnosis] = await Promise.all([alerts.firingAfter(5), doctor(uri, "--timeout", "1")]);
     expect(firing).toEqual(["ServerIsDown"]);
-    expect(diagnosis).toContain(
-      `problem: ${uri}: the server is not responding: no response within 1 seconds`,
-    );
+    expect(diagnosis).toContain(`problem: ${uri}: the server is not responding: no response within 1 s`);
 
     server.kill("SIGCONT");
     await expect.poll(checkAll).toMatch(/^No problem found\./);

@@ -146,7 +146,7 @@ function checkFog({ findings, about }: ServerCheck, metrics: Metrics): void {
     findings.warning(
       about,
       `the recovery database lost ${lost} blocks since this server started, as happens after a restore or a failover to a lagging replica`,
-      "ingest scans them again automatically; complete the checks after a database failover in the operator manual",
+      "ingest scans them again automatically; complete the checks after a database failover in docs/operators/deployment-fog.md",
     );
   }
   if (

@@ -74,7 +74,7 @@ async function fetchReports(
   } catch (error) {
     const { code, rawMessage } = ConnectError.from(error);
     if (code === Code.DeadlineExceeded) {
-      const what = `the server is running but returned no reports within ${timeoutMs / 1000} seconds, so its recovery database is probably not responding`;
+      const what = `the server is running but returned no reports within ${timeoutMs / 1000} s, so its recovery database is probably not responding`;
       findings.problem(about, what, CHECK_DATABASE);
     } else if (/database/i.test(rawMessage)) {
       findings.problem(

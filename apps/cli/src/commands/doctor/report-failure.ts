@@ -58,7 +58,7 @@ export function reportFailure(check: ServerCheck, uri: ServiceUri, error: unknow
 export function reportTimeout({ findings, about, timeoutMs }: ServerCheck): void {
   findings.problem(
     about,
-    `the server is not responding: no response within ${timeoutMs / 1000} seconds`,
+    `the server is not responding: no response within ${timeoutMs / 1000} s`,
     "check whether the process is hung, overloaded or out of file descriptors, and whether a firewall drops the packets",
   );
 }
