@@ -206,3 +206,11 @@ test("reports an unreachable database without its password", async () => {
   expect(findings.all).toMatchObject([{ what: expect.stringContaining("the database is not responding") }]);
   expect(JSON.stringify(findings.all)).not.toContain("hunter2");
 });
+
+test("reports a server that has stopped", async () => {
+  const address = await serve(healthRoutes);
+  await resources.disposeAsync();
+  const stopped = expect.stringMatching(/^problem: the server is not responding: .*ECONNREFUSED/);
+  const addresses = ["insecure-mcp", "fog", "http"].map((scheme) => `${scheme}://${address}/`);
+  expect(await doctor(...addresses)).toEqual([stopped, stopped, stopped]);
+});
