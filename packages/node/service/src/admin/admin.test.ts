@@ -65,6 +65,9 @@ test("health reevaluates the status on each check, rejects unknown services and 
   expect(await codeOf(health.check({ service: "admin.Admin" }))).toBe(Code.NotFound);
   opened.state.health = "NOT_SERVING";
   expect((await health.check({})).status).toBe(HealthCheckResponse_ServingStatus.NOT_SERVING);
+  expect((await health.check({ service: "liveness" })).status).toBe(
+    HealthCheckResponse_ServingStatus.SERVING,
+  );
   expect((await health.ping({ data: Uint8Array.of(7) })).data).toEqual(Uint8Array.of(7));
 });
 

@@ -24,13 +24,16 @@ const MAX_WATCHERS = 1_000;
 
 /**
  * Registers `grpc.health.v1.Health`, including Ping (04 section 2.9.4). Every service on the router reports the status
- * of the whole listener, and any other service is unknown.
+ * of the whole listener. The name `liveness` is always serving, for probes that restart an unresponsive process. Any
+ * other service is unknown.
  */
 export function healthRoutes(router: ConnectRouter, options: HealthOptions = {}): void {
-  const statusOf = (service: string): ServingStatus =>
-    service === "" || router.handlers.some((handler) => handler.service.typeName === service)
+  const statusOf = (service: string): ServingStatus => {
+    if (service === "liveness") return ServingStatus.SERVING;
+    return service === "" || router.handlers.some((handler) => handler.service.typeName === service)
       ? ServingStatus[options.status?.() ?? "SERVING"]
       : ServingStatus.SERVICE_UNKNOWN;
+  };
   let watchers = 0;
 
   router.service(Health, {
