@@ -7,7 +7,7 @@ import { toYaml } from "./yaml.ts";
 
 /** Glob patterns that match only generated files. */
 export const GENERATED = [
-  "deploy/systemd/*",
+  "deploy/systemd/*.{service,conf}",
   "deploy/kubernetes/*/*.yaml",
   "deploy/monitoring/**/*.{yaml,json}",
 ];

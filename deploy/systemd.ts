@@ -20,7 +20,7 @@ SupplementaryGroups=sgx_prv
 BindReadOnlyPaths=-/var/run/aesmd
 `;
 
-function renderUnit({ command, description, hasEnclave }: ServerKind): string {
+function renderUnit({ unit, command, description, hasEnclave }: ServerKind): string {
   const devices = hasEnclave ? "# On SGX hardware, override this with the sgx.conf drop-in.\n" : "";
   return `[Unit]
 Description=${description} %i
@@ -31,6 +31,8 @@ After=network-online.target
 Type=exec
 ExecStart=mobilecoin ${command}
 EnvironmentFile=/etc/mobilecoin/%i.env
+# Optional settings for this server only, if several servers share the name and its directory.
+EnvironmentFile=-/etc/mobilecoin/%i.${unit}.env
 User=mobilecoin
 Group=mobilecoin
 StateDirectory=mobilecoin/%i

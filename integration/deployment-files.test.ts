@@ -70,7 +70,7 @@ test("units and manifests use only existing commands and variables", async () =>
         ...(spec?.containers ?? []),
       ]) {
         if (image !== settings.image || args === undefined) continue;
-        const help = await helpOf(args.join(" "));
+        const help = await helpOf(args.filter((word) => !word.startsWith("/")).join(" "));
         for (const variable of env) {
           if (variable.name !== "POD_NAME" && !takes(help, variable.name))
             wrong.add(`${name}: ${variable.name}`);
@@ -79,6 +79,22 @@ test("units and manifests use only existing commands and variables", async () =>
     }
   }
   expect([...wrong]).toEqual([]);
+});
+
+test("the sizing page lists the resources that the manifests request", () => {
+  const page = readFileSync(join(root, "docs/operators/sizing.md"), "utf8");
+  const [simulated = [], sgx = []] = [EXAMPLES.simulated, EXAMPLES.sgx].map((settings) =>
+    [...manifests(settings).values()].flat().flatMap((object) => {
+      const { spec } = templateOf(object) ?? {};
+      const sidecars = spec?.initContainers?.filter(({ restartPolicy }) => restartPolicy === "Always") ?? [];
+      return spec?.restartPolicy === "OnFailure" ? [] : [...sidecars, ...(spec?.containers ?? [])];
+    }),
+  );
+  const rows = simulated.map(({ name, resources }) => {
+    const onSgx = sgx.find((container) => container.name === name)?.resources?.requests?.memory;
+    return `| \`${name}\` | ${resources?.requests?.cpu} | ${resources?.requests?.memory} | ${onSgx} |`;
+  });
+  expect(new Set(page.match(/^\| `.*/gm))).toEqual(new Set(rows));
 });
 
 function templateOf(object: object): PodTemplateSpec | undefined {

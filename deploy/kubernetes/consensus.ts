@@ -1,8 +1,22 @@
-import { ADMIN, adminGateway, container, disruptionBudget, ingress, service, statefulSet } from "./server.ts";
+import { RESOURCES } from "./resources.ts";
+import {
+  ADMIN,
+  adminGateway,
+  container,
+  disruptionBudget,
+  importOrigin,
+  ingress,
+  ORIGIN_VOLUME,
+  optionalVariable,
+  service,
+  statefulSet,
+} from "./server.ts";
 import type { ConsensusNode, Settings } from "./settings.ts";
 
 const PORTS = { client: 3223, peer: 8443 };
 const APP = "consensus-node";
+/** The public keys that all nodes of a network must agree on. Each has a default. */
+const NETWORK_KEYS = ["MC_MINTING_TRUST_ROOT", "MC_FEE_SPEND_PUBLIC_KEY", "MC_FEE_VIEW_PUBLIC_KEY"];
 
 /** Returns the URL of the archive to which a node publishes its blocks. */
 export function archiveUrl({ archive }: Settings, node: ConsensusNode): string {
@@ -32,12 +46,14 @@ function nodeObjects(settings: Settings, node: ConsensusNode): object[] {
       MC_LEDGER_PATH: "/ledger",
       MC_SEALED_BLOCK_SIGNING_KEY: "/sealed/block-signing-key",
     },
-    secrets: [`${name}-msg-signer-key`],
+    references: NETWORK_KEYS.map((variable) => optionalVariable("tokens", variable)),
+    // A node that is behind downloads blocks from the archives of its peers.
+    secrets: [`${name}-msg-signer-key`, "archive-reader"],
     ports: PORTS,
     mounts: { config: "/config", "data/ledger": "/ledger", "data/sealed": "/sealed" },
-    healthPort: PORTS.peer,
+    healthPort: PORTS.client,
     startMinutes: 120,
-    memory: "10Gi",
+    resources: RESOURCES["consensus-node"],
     enclave: "consensus",
     sealFolder: "/sealed",
   });
@@ -47,7 +63,7 @@ function nodeObjects(settings: Settings, node: ConsensusNode): object[] {
     env: { MC_LEDGER_PATH: "/ledger", MC_DEST: archiveUrl(settings, node) },
     secrets: ["archive-writer"],
     mounts: { "data/ledger": "/ledger" },
-    memory: "1Gi",
+    resources: RESOURCES["ledger-distribution"],
   });
   const config = {
     name: "config",
@@ -60,12 +76,15 @@ function nodeObjects(settings: Settings, node: ConsensusNode): object[] {
       app: APP,
       name,
       containers: [consensus, distribution, adminGateway(settings)],
-      volumes: [config],
+      helpers: [importOrigin(settings, "/ledger", { "data/ledger": "/ledger" })],
+      volumes: [config, ORIGIN_VOLUME],
       disks: { data: "512Gi" },
       hasEnclave: true,
+      sharesDatabase: true,
     }),
-    service(name, PORTS),
+    service(name, { client: PORTS.client }),
+    service(`${name}-peer`, { peer: PORTS.peer }, { instance: name, isForPeers: true }),
     ingress(`${name}-client`, clientHost, [{ path: "/", service: name, port: "client" }]),
-    ingress(`${name}-peer`, peerHost, [{ path: "/", service: name, port: "peer" }]),
+    ingress(`${name}-peer`, peerHost, [{ path: "/", service: `${name}-peer`, port: "peer" }]),
   ];
 }

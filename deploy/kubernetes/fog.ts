@@ -1,13 +1,17 @@
 import type { Job } from "kubernetes-types/batch/v1.js";
 import type { Container } from "kubernetes-types/core/v1.js";
 import { archiveUrl } from "./consensus.ts";
+import { RESOURCES } from "./resources.ts";
 import {
   ADMIN,
   adminGateway,
   container,
   deployment,
   disruptionBudget,
+  importOrigin,
   ingress,
+  ORIGIN_VOLUME,
+  type PodOptions,
   pod,
   type Server,
   service,
@@ -25,7 +29,6 @@ const BLOCKS = { MC_LEDGER_DB: "/blocks/ledger", MC_WATCHER_DB: "/blocks/watcher
 export function fogObjects(settings: Settings): readonly object[] {
   const { host } = settings.fog;
   return [
-    migrations(settings),
     ...ingest(settings),
     ...report(settings),
     ...sharded(settings, {
@@ -68,14 +71,15 @@ export function fogObjects(settings: Settings): readonly object[] {
   ];
 }
 
-function migrations(settings: Settings): Job {
+/** Returns the Job that creates or upgrades the tables of the recovery database. */
+export function migrations(settings: Settings): Job {
   const name = "recovery-database-migrations";
   const migrate = container(settings, {
     name: "migrations",
     command: "fog-sql-recovery-db-migrations",
     env: {},
     secrets: [DATABASE],
-    memory: "256Mi",
+    resources: RESOURCES.small,
   });
   return {
     apiVersion: "batch/v1",
@@ -89,11 +93,12 @@ function migrations(settings: Settings): Job {
   };
 }
 
-/** Returns the sidecars that maintain a ledger and a watcher database for a server that reads blocks. */
-function ledgerSidecars(settings: Settings): Container[] {
+/** Returns the pod options that maintain a ledger and a watcher database for a server that reads blocks. */
+function localLedger(settings: Settings): Pick<PodOptions, "helpers" | "volumes" | "sharesDatabase"> {
   const mounts = { blocks: "/blocks" };
   const follow = (server: Server): Container => ({ ...container(settings, server), restartPolicy: "Always" });
-  return [
+  const helpers = [
+    importOrigin(settings, BLOCKS.MC_LEDGER_DB, mounts),
     follow({
       name: "ledger-sync",
       command: "ledger-sync",
@@ -104,7 +109,7 @@ function ledgerSidecars(settings: Settings): Container[] {
       },
       secrets: ["archive-reader"],
       mounts,
-      memory: "2Gi",
+      resources: RESOURCES["ledger-sync"],
     }),
     follow({
       name: "watcher",
@@ -117,12 +122,12 @@ function ledgerSidecars(settings: Settings): Container[] {
       secrets: ["archive-reader"],
       mounts: { ...mounts, "watcher-config": "/config" },
       healthPort: 3227,
-      memory: "1Gi",
+      resources: RESOURCES.watcher,
     }),
   ];
+  const volumes = [{ name: "watcher-config", configMap: { name: "watcher" } }, ORIGIN_VOLUME];
+  return { helpers, volumes, sharesDatabase: true };
 }
-
-const WATCHER_CONFIG = { name: "watcher-config", configMap: { name: "watcher" } };
 
 function ingest(settings: Settings): object[] {
   const name = "fog-ingest";
@@ -132,7 +137,9 @@ function ingest(settings: Settings): object[] {
   const server = container(settings, {
     name: "fog-ingest-server",
     command: "fog-ingest-server",
+    references: [{ name: "POD_NAME", valueFrom: { fieldRef: { fieldPath: "metadata.name" } } }],
     env: {
+      MC_LOCAL_NODE_ID: at("$(POD_NAME)"),
       ...BLOCKS,
       ...ADMIN,
       MC_CLIENT_LISTEN_URI: `insecure-fog-ingest://0.0.0.0:${ports.client}/`,
@@ -146,27 +153,22 @@ function ingest(settings: Settings): object[] {
     mounts: { blocks: "/blocks", state: "/state" },
     healthPort: ports.client,
     startMinutes: 60,
-    memory: "3Gi",
+    resources: RESOURCES["fog-ingest-server"],
     enclave: "fog-ingest",
     sealFolder: "/state",
   });
-  const own = [
-    { name: "POD_NAME", valueFrom: { fieldRef: { fieldPath: "metadata.name" } } },
-    { name: "MC_LOCAL_NODE_ID", value: at("$(POD_NAME)") },
-  ];
   return [
     disruptionBudget(name),
     statefulSet(settings, {
       app: name,
       name,
       replicas: INGEST_SERVERS,
-      containers: [{ ...server, env: [...own, ...(server.env ?? [])] }, adminGateway(settings)],
-      helpers: ledgerSidecars(settings),
-      volumes: [WATCHER_CONFIG],
+      containers: [server, adminGateway(settings)],
+      ...localLedger(settings),
       disks: { blocks: "512Gi", state: "1Gi" },
       hasEnclave: true,
     }),
-    service(name, ports, { isHeadless: true }),
+    service(name, ports, { isForPeers: true }),
   ];
 }
 
@@ -187,7 +189,7 @@ function report(settings: Settings): object[] {
     ports: { client: port },
     mounts: { certificates: "/certs" },
     healthPort: port,
-    memory: "512Mi",
+    resources: RESOURCES["fog-report-server"],
   });
   const certificates = { name: "certificates", secret: { secretName: "fog-report-signing-cert" } };
   const options = {
@@ -238,18 +240,18 @@ function sharded(settings: Settings, kind: ShardedService): object[] {
       ...(readsBlocks ? { mounts: { blocks: "/blocks" } } : {}),
       healthPort: port,
       startMinutes: 120,
-      memory: memoryLimit(settings, kind, command === kind.store ? capacity : 0),
+      resources: { cpu: "1", memory: memoryLimit(settings, kind, command === kind.store ? capacity : 0) },
       enclave: kind.program,
     });
   const set = (app: string, own: string, main: Container, replicas: number): object => {
     const options = { app, name: own, containers: [main, adminGateway(settings)], hasEnclave: true };
     if (!readsBlocks) return deployment(settings, options, replicas);
-    const chain = {
-      helpers: ledgerSidecars(settings),
-      volumes: [WATCHER_CONFIG],
+    return statefulSet(settings, {
+      ...options,
+      ...localLedger(settings),
       disks: { blocks: "512Gi" },
-    };
-    return statefulSet(settings, { ...options, ...chain, replicas });
+      replicas,
+    });
   };
   const router = server(
     kind.router,

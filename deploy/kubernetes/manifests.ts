@@ -1,11 +1,13 @@
 import { consensusObjects } from "./consensus.ts";
-import { fogObjects } from "./fog.ts";
+import { fogObjects, migrations } from "./fog.ts";
+import { networkPolicies } from "./network-policies.ts";
 import type { Settings } from "./settings.ts";
 import { storageObjects } from "./storage.ts";
 
 /** Returns a deployment's manifests, keyed by file name, in the order in which they must be applied. */
 export function manifests(settings: Settings): ReadonlyMap<string, readonly object[]> {
-  const namespace = { apiVersion: "v1", kind: "Namespace", metadata: { name: settings.namespace } };
+  const labels = { "pod-security.kubernetes.io/enforce": "restricted" };
+  const namespace = { apiVersion: "v1", kind: "Namespace", metadata: { name: settings.namespace, labels } };
   const backups = {
     apiVersion: "v1",
     kind: "PersistentVolumeClaim",
@@ -17,9 +19,10 @@ export function manifests(settings: Settings): ReadonlyMap<string, readonly obje
     },
   };
   return new Map([
-    ["0-namespace.yaml", [namespace]],
+    ["0-namespace.yaml", [namespace, ...inNamespace(settings, networkPolicies(settings))]],
     ["1-storage.yaml", inNamespace(settings, [backups, ...storageObjects(settings)])],
     ["2-consensus.yaml", inNamespace(settings, consensusObjects(settings))],
+    ["2-migrations.yaml", inNamespace(settings, [migrations(settings)])],
     ["3-fog.yaml", inNamespace(settings, fogObjects(settings))],
   ]);
 }

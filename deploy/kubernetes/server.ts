@@ -12,7 +12,9 @@ import type {
 } from "kubernetes-types/core/v1.js";
 import type { Ingress } from "kubernetes-types/networking/v1.js";
 import type { PodDisruptionBudget } from "kubernetes-types/policy/v1.js";
+import { RESOURCES, type Resources } from "./resources.ts";
 import type { Settings } from "./settings.ts";
+import { AESMD, AESMD_SOCKET, ENCLAVE_MEMORY, QUOTE_PROVIDER, SGX_MACHINES, SGX_VOLUMES } from "./sgx.ts";
 
 /** The id of the image's unprivileged user. */
 const USER_ID = 10_001;
@@ -20,6 +22,8 @@ const ADMIN_PORT = 8000;
 const ADMIN_URI = "insecure-mca://127.0.0.1:8001/";
 /** The environment that makes a server's admin API available to its gateway sidecar. */
 export const ADMIN = { MC_ADMIN_LISTEN_URI: ADMIN_URI };
+
+const ATTESTATION: VolumeMount = { name: "attestation", mountPath: "/attestation" };
 
 export type Variables = Readonly<Record<string, string>>;
 
@@ -29,6 +33,8 @@ export interface Server {
   /** The subcommand and arguments that follow `mobilecoin`. */
   readonly command: string;
   readonly env: Variables;
+  /** The variables whose values Kubernetes provides. They come before `env`, which can refer to them. */
+  readonly references?: readonly EnvVar[];
   /** The secrets whose entries become environment variables. */
   readonly secrets?: readonly string[];
   readonly ports?: Readonly<Record<string, number>>;
@@ -37,7 +43,7 @@ export interface Server {
   readonly healthPort?: number;
   /** The maximum startup time, in minutes. Defaults to 5. */
   readonly startMinutes?: number;
-  readonly memory: string;
+  readonly resources: Resources;
   /** The enclave program, as passed to `mobilecoin enclave manifest --program`. */
   readonly enclave?: string;
   /**
@@ -51,33 +57,72 @@ function variables(values: Variables): EnvVar[] {
   return Object.entries(values).map(([name, value]) => ({ name, value }));
 }
 
-export function container(settings: Settings, server: Server): Container {
-  const { name, command, env, secrets = [], ports = {}, mounts = {}, memory, enclave } = server;
-  const isSgx = enclave !== undefined && settings.enclaves === "sgx";
-  const epc = isSgx ? { "sgx.intel.com/epc": "512Ki" } : {};
+/**
+ * Adds the settings that all containers share: resources, a writable `/tmp`, and a security context that satisfies the
+ * restricted pod security profile.
+ */
+export function restricted(own: Container, { cpu, memory }: Resources, hasSgxDevice = false): Container {
+  const epc = hasSgxDevice ? ENCLAVE_MEMORY : {};
   return {
-    name,
-    image: settings.image,
-    args: command.split(" "),
-    env: variables({
-      ...env,
-      ...(enclave === undefined ? {} : enclaveVariables(settings, enclave, server.sealFolder)),
-    }),
-    ...(secrets.length === 0 ? {} : { envFrom: secrets.map((secret) => ({ secretRef: { name: secret } })) }),
-    ports: Object.entries(ports).map(([port, containerPort]) => ({ name: port, containerPort })),
-    ...probes(server),
-    resources: { requests: { cpu: "500m", memory, ...epc }, limits: { memory, ...epc } },
+    ...own,
+    resources: { requests: { cpu, memory, ...epc }, limits: { memory, ...epc } },
     securityContext: {
       allowPrivilegeEscalation: false,
       readOnlyRootFilesystem: true,
       capabilities: { drop: ["ALL"] },
     },
+    volumeMounts: [{ name: "tmp", mountPath: "/tmp" }, ...(own.volumeMounts ?? [])],
+  };
+}
+
+export function container(settings: Settings, server: Server): Container {
+  const { name, command, env, references = [], secrets = [], ports = {}, mounts = {}, enclave } = server;
+  const own: Container = {
+    name,
+    image: settings.image,
+    args: command.split(" "),
+    env: [
+      ...references,
+      ...variables(env),
+      ...(enclave === undefined ? [] : enclaveVariables(settings, enclave, server.sealFolder)),
+    ],
+    ...(secrets.length === 0 ? {} : { envFrom: secrets.map((secret) => ({ secretRef: { name: secret } })) }),
+    ports: Object.entries(ports).map(([port, containerPort]) => ({ name: port, containerPort })),
+    ...probes(server),
     volumeMounts: [
-      { name: "tmp", mountPath: "/tmp" },
-      ...(enclave === undefined ? [] : enclaveMounts(settings)),
+      ...(enclave === undefined ? [] : [settings.enclaves === "sgx" ? AESMD_SOCKET : ATTESTATION]),
       ...Object.entries(mounts).map(([volume, mountPath]) => volumeMount(volume, mountPath)),
     ],
   };
+  return restricted(own, server.resources, enclave !== undefined && settings.enclaves === "sgx");
+}
+
+/** Returns a variable that is set only if a ConfigMap has an entry of the same name. */
+export function optionalVariable(configMap: string, name: string): EnvVar {
+  return { name, valueFrom: { configMapKeyRef: { name: configMap, key: name, optional: true } } };
+}
+
+/** A volume with the network's origin block, laid out as an archive. */
+export const ORIGIN_VOLUME: Volume = {
+  name: "origin",
+  configMap: {
+    name: "origin",
+    items: [{ key: "block.pb", path: "00/00/00/00/00/00/00/0000000000000000.pb" }],
+  },
+};
+
+/**
+ * Returns an init container that creates a ledger from `ORIGIN_VOLUME`, because the containers that read a ledger exit
+ * if it does not exist. It leaves an existing ledger unchanged.
+ */
+export function importOrigin(settings: Settings, ledger: string, mounts: Variables): Container {
+  return container(settings, {
+    name: "origin",
+    command: `ledger import ${ledger} /origin`,
+    env: {},
+    mounts: { ...mounts, origin: "/origin" },
+    resources: RESOURCES.small,
+  });
 }
 
 /**
@@ -90,32 +135,37 @@ function volumeMount(volume: string, mountPath: string): VolumeMount {
   return { name, mountPath, ...(subPath === undefined ? {} : { subPath }) };
 }
 
+/**
+ * Returns a server's probes. Only readiness uses the server's overall status. The `liveness` service is serving whenever
+ * the process responds, because a restart does not help a server that is loading, full, behind or without a quorum.
+ */
 function probes({
   healthPort,
   startMinutes = 5,
 }: Server): Pick<Container, `${string}Probe` & keyof Container> {
   if (healthPort === undefined) return {};
-  const every = (periodSeconds: number, failureThreshold: number): Probe => ({
-    grpc: { port: healthPort },
+  const every = (periodSeconds: number, failureThreshold: number, service?: string): Probe => ({
+    grpc: { port: healthPort, ...(service === undefined ? {} : { service }) },
     periodSeconds,
     failureThreshold,
     timeoutSeconds: 5,
   });
   return {
-    startupProbe: every(10, startMinutes * 6),
-    livenessProbe: every(30, 5),
+    startupProbe: every(10, startMinutes * 6, "liveness"),
+    livenessProbe: every(30, 5, "liveness"),
     readinessProbe: every(10, 2),
   };
 }
 
-function enclaveVariables({ enclaves }: Settings, program: string, sealFolder = "/tmp/seal"): Variables {
-  if (enclaves === "sgx") return { MC_ENCLAVE_MODE: "gramine", MC_GRAMINE_MANIFEST: `/enclaves/${program}` };
-  return { MC_ENCLAVE_MODE: "process", MC_DEVELOPMENT_ROOT: "/attestation", MC_SEAL_FOLDER: sealFolder };
-}
-
-function enclaveMounts({ enclaves }: Settings): VolumeMount[] {
-  if (enclaves === "sgx") return [{ name: "aesmd", mountPath: "/var/run/aesmd" }];
-  return [{ name: "attestation", mountPath: "/attestation" }];
+function enclaveVariables({ enclaves }: Settings, program: string, sealFolder = "/tmp/seal"): EnvVar[] {
+  if (enclaves === "simulated") {
+    const root = ATTESTATION.mountPath;
+    return variables({ MC_ENCLAVE_MODE: "process", MC_DEVELOPMENT_ROOT: root, MC_SEAL_FOLDER: sealFolder });
+  }
+  return [
+    ...variables({ MC_ENCLAVE_MODE: "gramine", MC_GRAMINE_MANIFEST: `/enclaves/${program}` }),
+    optionalVariable("pccs", "MC_PCCS_URL"),
+  ];
 }
 
 /** Returns the sidecar that serves a server's metrics and admin page. */
@@ -129,7 +179,7 @@ export function adminGateway(settings: Settings): Container {
       MC_ADMIN_URI: ADMIN_URI,
     },
     ports: { admin: ADMIN_PORT },
-    memory: "256Mi",
+    resources: RESOURCES.small,
   });
 }
 
@@ -137,10 +187,15 @@ export interface PodOptions {
   readonly app: string;
   readonly name: string;
   readonly containers: readonly Container[];
-  /** The sidecars, which start before the main containers and keep running alongside them. */
+  /** The init containers and sidecars, which start in order before the main containers. */
   readonly helpers?: readonly Container[];
   readonly volumes?: readonly Volume[];
   readonly hasEnclave?: boolean;
+  /**
+   * True if several containers open the same LMDB database. LMDB identifies processes by id, so those containers must
+   * share a PID namespace.
+   */
+  readonly sharesDatabase?: boolean;
   /** True if the pod exits once it has succeeded. */
   readonly isJob?: boolean;
 }
@@ -157,13 +212,14 @@ export function pod(settings: Settings, options: PodOptions): PodTemplateSpec {
       labels: { app, instance: name },
       annotations: {
         ...(hasMetrics ? { "prometheus.io/scrape": "true", "prometheus.io/port": `${ADMIN_PORT}` } : {}),
-        ...(isSgx ? { "sgx.intel.com/quote-provider": containers[0]?.name ?? "" } : {}),
+        ...(isSgx ? QUOTE_PROVIDER : {}),
       },
     },
     spec: {
       ...spreadAcrossMachines(app),
       ...(isSgx ? SGX_MACHINES : {}),
       ...(isJob ? { restartPolicy: "OnFailure" } : {}),
+      ...(options.sharesDatabase === true ? { shareProcessNamespace: true } : {}),
       terminationGracePeriodSeconds: 60,
       automountServiceAccountToken: false,
       // Otherwise Kubernetes injects variables such as REDIS_PORT for every service in the namespace.
@@ -177,10 +233,13 @@ export function pod(settings: Settings, options: PodOptions): PodTemplateSpec {
         seccompProfile: { type: "RuntimeDefault" },
       },
       initContainers: [...(isSimulated ? [copyAttestationRoot(settings)] : []), ...helpers],
-      containers: [...containers],
+      containers: [
+        ...containers,
+        ...(isSgx ? [restricted({ ...AESMD, image: settings.image }, RESOURCES.small, true)] : []),
+      ],
       volumes: [
         { name: "tmp", emptyDir: {} },
-        ...(isSgx ? [{ name: "aesmd", emptyDir: {} }] : []),
+        ...(isSgx ? SGX_VOLUMES : []),
         ...(isSimulated
           ? [
               { name: "attestation", emptyDir: {} },
@@ -192,11 +251,6 @@ export function pod(settings: Settings, options: PodOptions): PodTemplateSpec {
     },
   };
 }
-
-const SGX_MACHINES: Pick<PodSpec, "nodeSelector" | "tolerations"> = {
-  nodeSelector: { dcap: "true" },
-  tolerations: [{ key: "dcap", operator: "Equal", value: "true", effect: "NoSchedule" }],
-};
 
 /** Returns scheduling rules that put each of an app's pods on a different machine and spread them across zones. */
 function spreadAcrossMachines(app: string): Pick<PodSpec, "affinity" | "topologySpreadConstraints"> {
@@ -225,15 +279,13 @@ function spreadAcrossMachines(app: string): Pick<PodSpec, "affinity" | "topology
  * require its files to be readable only by their owner.
  */
 function copyAttestationRoot(settings: Settings): Container {
-  return {
+  const copy = {
     name: "authority",
     image: settings.image,
     command: ["sh", "-c", "install -m 600 /development-root/* /attestation/"],
-    volumeMounts: [
-      { name: "development-root", mountPath: "/development-root", readOnly: true },
-      { name: "attestation", mountPath: "/attestation" },
-    ],
+    volumeMounts: [{ name: "development-root", mountPath: "/development-root", readOnly: true }, ATTESTATION],
   };
+  return restricted(copy, RESOURCES.small);
 }
 
 /** Returns a claim template that gives each pod its own persistent volume. */
@@ -290,22 +342,30 @@ export function deployment(settings: Settings, options: PodOptions, replicas: nu
   };
 }
 
-/**
- * Returns a Service. Unless it is headless, it routes each client to the same pod, which holds that client's session.
- */
+export interface ServiceOptions {
+  /** The workload whose pods receive the traffic. Defaults to the Service's name. */
+  readonly instance?: string;
+  /**
+   * True if the Service connects peers. It then has no virtual address, and also routes to pods that are not ready,
+   * because a server may need its peers in order to become ready.
+   */
+  readonly isForPeers?: boolean;
+}
+
+/** Returns a Service. Unless it connects peers, it routes each client to the pod that holds that client's session. */
 export function service(
   name: string,
   ports: Readonly<Record<string, number>>,
-  { isHeadless = false } = {},
+  { instance = name, isForPeers = false }: ServiceOptions = {},
 ): Service {
   return {
     apiVersion: "v1",
     kind: "Service",
     metadata: { name },
     spec: {
-      selector: { instance: name },
+      selector: { instance },
       ports: Object.entries(ports).map(([port, number]) => ({ name: port, port: number, targetPort: port })),
-      ...(isHeadless
+      ...(isForPeers
         ? { clusterIP: "None", publishNotReadyAddresses: true }
         : { sessionAffinity: "ClientIP" }),
     },

@@ -4,6 +4,10 @@
  */
 export interface Settings {
   readonly namespace: string;
+  /** The namespace of the ingress controller, whose pods may connect to the public ports. */
+  readonly ingressNamespace: string;
+  /** The namespace of Prometheus, whose pods may connect to the unauthenticated admin ports. */
+  readonly monitoringNamespace: string;
   /** The network name that servers and clients exchange to confirm that they are on the same chain. */
   readonly chainId: string;
   readonly image: string;
@@ -35,6 +39,12 @@ interface FogSettings {
   readonly capacity: number;
 }
 
+const NAMESPACES = {
+  namespace: "mobilecoin",
+  ingressNamespace: "haproxy-controller",
+  monitoringNamespace: "monitoring",
+};
+
 const NODES = [1, 2, 3].map((n) => ({
   name: `node${n}`,
   clientHost: `node${n}.example.com`,
@@ -49,9 +59,9 @@ const FOG: FogSettings = {
 };
 
 /** The example deployments, keyed by the name of their manifest directory. */
-export const EXAMPLES: Readonly<Record<string, Settings>> = {
+export const EXAMPLES: Readonly<Record<"simulated" | "sgx", Settings>> = {
   simulated: {
-    namespace: "mobilecoin",
+    ...NAMESPACES,
     chainId: "practice",
     image: "registry.example.com/mobilecoin-ts:0.1.0",
     enclaves: "simulated",
@@ -62,7 +72,7 @@ export const EXAMPLES: Readonly<Record<string, Settings>> = {
     fog: FOG,
   },
   sgx: {
-    namespace: "mobilecoin",
+    ...NAMESPACES,
     chainId: "example",
     image: "registry.example.com/mobilecoin-ts:0.1.0-sgx",
     enclaves: "sgx",

@@ -1,7 +1,7 @@
 import type { CronJob } from "kubernetes-types/batch/v1.js";
 import type { Container } from "kubernetes-types/core/v1.js";
-import type { PodOptions } from "./server.ts";
-import { pod, service, statefulSet } from "./server.ts";
+import { RESOURCES } from "./resources.ts";
+import { type PodOptions, pod, restricted, service, statefulSet } from "./server.ts";
 import type { Settings } from "./settings.ts";
 
 const POSTGRES = "docker.io/library/postgres:17";
@@ -15,7 +15,8 @@ export function storageObjects(settings: Settings): readonly object[] {
 
 function database(settings: Settings): object[] {
   const port = 5432;
-  const answers = { exec: { command: ["pg_isready", "--username=fog", "--dbname=recovery"] } };
+  // During its first start, the image runs a temporary server that listens only on its Unix socket.
+  const isReady = ["pg_isready", "--host=127.0.0.1", "--username=fog", "--dbname=recovery"];
   const server: Container = {
     name: "postgres",
     image: POSTGRES,
@@ -26,18 +27,20 @@ function database(settings: Settings): object[] {
     ],
     envFrom: [{ secretRef: { name: DATABASE } }],
     ports: [{ name: "postgres", containerPort: port }],
-    startupProbe: { ...answers, periodSeconds: 10, failureThreshold: 60 },
-    livenessProbe: { ...answers, periodSeconds: 30, failureThreshold: 5 },
-    readinessProbe: { ...answers, periodSeconds: 10, failureThreshold: 2 },
-    resources: { requests: { cpu: "500m", memory: "2Gi" }, limits: { memory: "2Gi" } },
-    securityContext: { allowPrivilegeEscalation: false, capabilities: { drop: ["ALL"] } },
+    // There is no liveness probe, because a restart would only interrupt crash recovery.
+    readinessProbe: { exec: { command: isReady }, periodSeconds: 10, failureThreshold: 2, timeoutSeconds: 5 },
     volumeMounts: [
       { name: "data", mountPath: "/var/lib/postgresql/data" },
       { name: "run", mountPath: "/var/run/postgresql" },
     ],
   };
   const volumes = [{ name: "run", emptyDir: {} }];
-  const options = { app: DATABASE, name: DATABASE, containers: [server], volumes };
+  const options = {
+    app: DATABASE,
+    name: DATABASE,
+    containers: [restricted(server, RESOURCES.postgres)],
+    volumes,
+  };
   return [
     statefulSet(settings, { ...options, disks: { data: "100Gi" } }),
     service(DATABASE, { postgres: port }),
@@ -61,7 +64,7 @@ mv "$file.new" "$file"`;
   const options: PodOptions = {
     app: name,
     name,
-    containers: [dump],
+    containers: [restricted(dump, RESOURCES.small)],
     volumes: [{ name: "backups", persistentVolumeClaim: { claimName: "backups" } }],
     isJob: true,
   };
@@ -86,15 +89,12 @@ function objectStore(settings: Settings): object[] {
     args: ["server", "-s3", "-dir=/data", "-s3.config=/config/s3.json"],
     ports: [{ name: "s3", containerPort: port }],
     readinessProbe: { tcpSocket: { port }, periodSeconds: 10 },
-    resources: { requests: { cpu: "250m", memory: "1Gi" }, limits: { memory: "1Gi" } },
-    securityContext: { allowPrivilegeEscalation: false, capabilities: { drop: ["ALL"] } },
     volumeMounts: [
       { name: "data", mountPath: "/data" },
       { name: "config", mountPath: "/config", readOnly: true },
-      { name: "tmp", mountPath: "/tmp" },
     ],
   };
   const volumes = [{ name: "config", secret: { secretName: "object-store-users" } }];
-  const options = { app: name, name, containers: [server], volumes };
+  const options = { app: name, name, containers: [restricted(server, RESOURCES.seaweedfs)], volumes };
   return [statefulSet(settings, { ...options, disks: { data: "512Gi" } }), service(name, { s3: port })];
 }

@@ -2,3 +2,226 @@ apiVersion: v1
 kind: Namespace
 metadata:
   name: mobilecoin
+  labels:
+    pod-security.kubernetes.io/enforce: restricted
+---
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  name: deny-by-default
+  namespace: mobilecoin
+spec:
+  policyTypes:
+    - Ingress
+  podSelector: {}
+---
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  name: metrics
+  namespace: mobilecoin
+spec:
+  policyTypes:
+    - Ingress
+  podSelector: {}
+  ingress:
+    - from:
+        - namespaceSelector:
+            matchLabels:
+              kubernetes.io/metadata.name: monitoring
+      ports:
+        - port: admin
+---
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  name: consensus-node
+  namespace: mobilecoin
+spec:
+  policyTypes:
+    - Ingress
+  podSelector:
+    matchLabels:
+      app: consensus-node
+  ingress:
+    - from:
+        - namespaceSelector:
+            matchLabels:
+              kubernetes.io/metadata.name: haproxy-controller
+      ports:
+        - port: client
+        - port: peer
+---
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  name: fog-report
+  namespace: mobilecoin
+spec:
+  policyTypes:
+    - Ingress
+  podSelector:
+    matchLabels:
+      app: fog-report
+  ingress:
+    - from:
+        - namespaceSelector:
+            matchLabels:
+              kubernetes.io/metadata.name: haproxy-controller
+      ports:
+        - port: client
+---
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  name: fog-view
+  namespace: mobilecoin
+spec:
+  policyTypes:
+    - Ingress
+  podSelector:
+    matchLabels:
+      app: fog-view
+  ingress:
+    - from:
+        - namespaceSelector:
+            matchLabels:
+              kubernetes.io/metadata.name: haproxy-controller
+      ports:
+        - port: client
+---
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  name: fog-ledger
+  namespace: mobilecoin
+spec:
+  policyTypes:
+    - Ingress
+  podSelector:
+    matchLabels:
+      app: fog-ledger
+  ingress:
+    - from:
+        - namespaceSelector:
+            matchLabels:
+              kubernetes.io/metadata.name: haproxy-controller
+      ports:
+        - port: client
+---
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  name: fog-view-store
+  namespace: mobilecoin
+spec:
+  policyTypes:
+    - Ingress
+  podSelector:
+    matchLabels:
+      app: fog-view-store
+  ingress:
+    - from:
+        - podSelector:
+            matchExpressions:
+              - key: app
+                operator: In
+                values:
+                  - fog-view
+      ports:
+        - port: client
+---
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  name: key-image-store
+  namespace: mobilecoin
+spec:
+  policyTypes:
+    - Ingress
+  podSelector:
+    matchLabels:
+      app: key-image-store
+  ingress:
+    - from:
+        - podSelector:
+            matchExpressions:
+              - key: app
+                operator: In
+                values:
+                  - fog-ledger
+      ports:
+        - port: client
+---
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  name: fog-ingest
+  namespace: mobilecoin
+spec:
+  policyTypes:
+    - Ingress
+  podSelector:
+    matchLabels:
+      app: fog-ingest
+  ingress:
+    - from:
+        - podSelector:
+            matchExpressions:
+              - key: app
+                operator: In
+                values:
+                  - fog-ingest
+      ports:
+        - port: peer
+---
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  name: recovery-database
+  namespace: mobilecoin
+spec:
+  policyTypes:
+    - Ingress
+  podSelector:
+    matchLabels:
+      app: recovery-database
+  ingress:
+    - from:
+        - podSelector:
+            matchExpressions:
+              - key: app
+                operator: In
+                values:
+                  - fog-ingest
+                  - fog-report
+                  - fog-view-store
+                  - recovery-database-migrations
+                  - recovery-database-backup
+      ports:
+        - port: postgres
+---
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  name: object-store
+  namespace: mobilecoin
+spec:
+  policyTypes:
+    - Ingress
+  podSelector:
+    matchLabels:
+      app: object-store
+  ingress:
+    - from:
+        - podSelector:
+            matchExpressions:
+              - key: app
+                operator: In
+                values:
+                  - consensus-node
+                  - fog-ingest
+                  - fog-ledger
+                  - key-image-store
+      ports:
+        - port: s3

@@ -75,46 +75,35 @@ spec:
           ports:
             - name: postgres
               containerPort: 5432
-          startupProbe:
-            exec:
-              command:
-                - pg_isready
-                - --username=fog
-                - --dbname=recovery
-            periodSeconds: 10
-            failureThreshold: 60
-          livenessProbe:
-            exec:
-              command:
-                - pg_isready
-                - --username=fog
-                - --dbname=recovery
-            periodSeconds: 30
-            failureThreshold: 5
           readinessProbe:
             exec:
               command:
                 - pg_isready
+                - --host=127.0.0.1
                 - --username=fog
                 - --dbname=recovery
             periodSeconds: 10
             failureThreshold: 2
+            timeoutSeconds: 5
+          volumeMounts:
+            - name: tmp
+              mountPath: /tmp
+            - name: data
+              mountPath: /var/lib/postgresql/data
+            - name: run
+              mountPath: /var/run/postgresql
           resources:
             requests:
-              cpu: 500m
+              cpu: "1"
               memory: 2Gi
             limits:
               memory: 2Gi
           securityContext:
             allowPrivilegeEscalation: false
+            readOnlyRootFilesystem: true
             capabilities:
               drop:
                 - ALL
-          volumeMounts:
-            - name: data
-              mountPath: /var/lib/postgresql/data
-            - name: run
-              mountPath: /var/run/postgresql
       volumes:
         - name: tmp
           emptyDir: {}
@@ -206,8 +195,22 @@ spec:
                 - secretRef:
                     name: recovery-database
               volumeMounts:
+                - name: tmp
+                  mountPath: /tmp
                 - name: backups
                   mountPath: /backups
+              resources:
+                requests:
+                  cpu: 50m
+                  memory: 512Mi
+                limits:
+                  memory: 512Mi
+              securityContext:
+                allowPrivilegeEscalation: false
+                readOnlyRootFilesystem: true
+                capabilities:
+                  drop:
+                    - ALL
           volumes:
             - name: tmp
               emptyDir: {}
@@ -278,6 +281,14 @@ spec:
             tcpSocket:
               port: 8333
             periodSeconds: 10
+          volumeMounts:
+            - name: tmp
+              mountPath: /tmp
+            - name: data
+              mountPath: /data
+            - name: config
+              mountPath: /config
+              readOnly: true
           resources:
             requests:
               cpu: 250m
@@ -286,17 +297,10 @@ spec:
               memory: 1Gi
           securityContext:
             allowPrivilegeEscalation: false
+            readOnlyRootFilesystem: true
             capabilities:
               drop:
                 - ALL
-          volumeMounts:
-            - name: data
-              mountPath: /data
-            - name: config
-              mountPath: /config
-              readOnly: true
-            - name: tmp
-              mountPath: /tmp
       volumes:
         - name: tmp
           emptyDir: {}

@@ -32,7 +32,7 @@ spec:
       annotations:
         prometheus.io/scrape: "true"
         prometheus.io/port: "8000"
-        sgx.intel.com/quote-provider: consensus-node
+        sgx.intel.com/quote-provider: aesmd
     spec:
       affinity:
         podAntiAffinity:
@@ -55,6 +55,7 @@ spec:
           operator: Equal
           value: "true"
           effect: NoSchedule
+      shareProcessNamespace: true
       terminationGracePeriodSeconds: 60
       automountServiceAccountToken: false
       enableServiceLinks: false
@@ -66,13 +67,60 @@ spec:
         fsGroupChangePolicy: OnRootMismatch
         seccompProfile:
           type: RuntimeDefault
-      initContainers: []
+      initContainers:
+        - name: origin
+          image: registry.example.com/mobilecoin-ts:0.1.0-sgx
+          args:
+            - ledger
+            - import
+            - /ledger
+            - /origin
+          env: []
+          ports: []
+          volumeMounts:
+            - name: tmp
+              mountPath: /tmp
+            - name: data
+              mountPath: /ledger
+              subPath: ledger
+            - name: origin
+              mountPath: /origin
+          resources:
+            requests:
+              cpu: 50m
+              memory: 512Mi
+            limits:
+              memory: 512Mi
+          securityContext:
+            allowPrivilegeEscalation: false
+            readOnlyRootFilesystem: true
+            capabilities:
+              drop:
+                - ALL
       containers:
         - name: consensus-node
           image: registry.example.com/mobilecoin-ts:0.1.0-sgx
           args:
             - consensus-node
           env:
+            - name: MC_MINTING_TRUST_ROOT
+              valueFrom:
+                configMapKeyRef:
+                  name: tokens
+                  key: MC_MINTING_TRUST_ROOT
+                  optional: true
+            - name: MC_FEE_SPEND_PUBLIC_KEY
+              valueFrom:
+                configMapKeyRef:
+                  name: tokens
+                  key: MC_FEE_SPEND_PUBLIC_KEY
+                  optional: true
+            - name: MC_FEE_VIEW_PUBLIC_KEY
+              valueFrom:
+                configMapKeyRef:
+                  name: tokens
+                  key: MC_FEE_VIEW_PUBLIC_KEY
+                  optional: true
             - name: MC_CHAIN_ID
               value: example
             - name: MC_BLOCK_VERSION
@@ -99,9 +147,17 @@ spec:
               value: gramine
             - name: MC_GRAMINE_MANIFEST
               value: /enclaves/consensus
+            - name: MC_PCCS_URL
+              valueFrom:
+                configMapKeyRef:
+                  name: pccs
+                  key: MC_PCCS_URL
+                  optional: true
           envFrom:
             - secretRef:
                 name: node1-msg-signer-key
+            - secretRef:
+                name: archive-reader
           ports:
             - name: client
               containerPort: 3223
@@ -109,40 +165,28 @@ spec:
               containerPort: 8443
           startupProbe:
             grpc:
-              port: 8443
+              port: 3223
+              service: liveness
             periodSeconds: 10
             failureThreshold: 720
             timeoutSeconds: 5
           livenessProbe:
             grpc:
-              port: 8443
+              port: 3223
+              service: liveness
             periodSeconds: 30
             failureThreshold: 5
             timeoutSeconds: 5
           readinessProbe:
             grpc:
-              port: 8443
+              port: 3223
             periodSeconds: 10
             failureThreshold: 2
             timeoutSeconds: 5
-          resources:
-            requests:
-              cpu: 500m
-              memory: 10Gi
-              sgx.intel.com/epc: 512Ki
-            limits:
-              memory: 10Gi
-              sgx.intel.com/epc: 512Ki
-          securityContext:
-            allowPrivilegeEscalation: false
-            readOnlyRootFilesystem: true
-            capabilities:
-              drop:
-                - ALL
           volumeMounts:
             - name: tmp
               mountPath: /tmp
-            - name: aesmd
+            - name: aesmd-socket
               mountPath: /var/run/aesmd
             - name: config
               mountPath: /config
@@ -152,6 +196,20 @@ spec:
             - name: data
               mountPath: /sealed
               subPath: sealed
+          resources:
+            requests:
+              cpu: "2"
+              memory: 6Gi
+              sgx.intel.com/epc: 512Ki
+            limits:
+              memory: 6Gi
+              sgx.intel.com/epc: 512Ki
+          securityContext:
+            allowPrivilegeEscalation: false
+            readOnlyRootFilesystem: true
+            capabilities:
+              drop:
+                - ALL
         - name: ledger-distribution
           image: registry.example.com/mobilecoin-ts:0.1.0-sgx
           args:
@@ -165,9 +223,15 @@ spec:
             - secretRef:
                 name: archive-writer
           ports: []
+          volumeMounts:
+            - name: tmp
+              mountPath: /tmp
+            - name: data
+              mountPath: /ledger
+              subPath: ledger
           resources:
             requests:
-              cpu: 500m
+              cpu: 100m
               memory: 1Gi
             limits:
               memory: 1Gi
@@ -177,12 +241,6 @@ spec:
             capabilities:
               drop:
                 - ALL
-          volumeMounts:
-            - name: tmp
-              mountPath: /tmp
-            - name: data
-              mountPath: /ledger
-              subPath: ledger
         - name: admin
           image: registry.example.com/mobilecoin-ts:0.1.0-sgx
           args:
@@ -197,26 +255,61 @@ spec:
           ports:
             - name: admin
               containerPort: 8000
+          volumeMounts:
+            - name: tmp
+              mountPath: /tmp
           resources:
             requests:
-              cpu: 500m
-              memory: 256Mi
+              cpu: 50m
+              memory: 512Mi
             limits:
-              memory: 256Mi
+              memory: 512Mi
           securityContext:
             allowPrivilegeEscalation: false
             readOnlyRootFilesystem: true
             capabilities:
               drop:
                 - ALL
+        - name: aesmd
+          command:
+            - /opt/intel/sgx-aesm-service/aesm/aesm_service
+            - --no-daemon
+          env:
+            - name: AESM_PATH
+              value: /opt/intel/sgx-aesm-service/aesm
+            - name: LD_LIBRARY_PATH
+              value: /opt/intel/sgx-aesm-service/aesm
           volumeMounts:
             - name: tmp
               mountPath: /tmp
+            - name: aesmd-socket
+              mountPath: /var/run/aesmd
+            - name: pccs
+              mountPath: /etc/sgx_default_qcnl.conf
+              subPath: sgx_default_qcnl.conf
+          image: registry.example.com/mobilecoin-ts:0.1.0-sgx
+          resources:
+            requests:
+              cpu: 50m
+              memory: 512Mi
+              sgx.intel.com/epc: 512Ki
+            limits:
+              memory: 512Mi
+              sgx.intel.com/epc: 512Ki
+          securityContext:
+            allowPrivilegeEscalation: false
+            readOnlyRootFilesystem: true
+            capabilities:
+              drop:
+                - ALL
       volumes:
         - name: tmp
           emptyDir: {}
-        - name: aesmd
+        - name: aesmd-socket
           emptyDir: {}
+        - name: pccs
+          configMap:
+            name: pccs
         - name: config
           projected:
             sources:
@@ -224,6 +317,12 @@ spec:
                   name: node1-network
               - configMap:
                   name: tokens
+        - name: origin
+          configMap:
+            name: origin
+            items:
+              - key: block.pb
+                path: 00/00/00/00/00/00/00/0000000000000000.pb
   volumeClaimTemplates:
     - apiVersion: v1
       kind: PersistentVolumeClaim
@@ -249,10 +348,22 @@ spec:
     - name: client
       port: 3223
       targetPort: client
+  sessionAffinity: ClientIP
+---
+apiVersion: v1
+kind: Service
+metadata:
+  name: node1-peer
+  namespace: mobilecoin
+spec:
+  selector:
+    instance: node1
+  ports:
     - name: peer
       port: 8443
       targetPort: peer
-  sessionAffinity: ClientIP
+  clusterIP: None
+  publishNotReadyAddresses: true
 ---
 apiVersion: networking.k8s.io/v1
 kind: Ingress
@@ -306,7 +417,7 @@ spec:
             pathType: Prefix
             backend:
               service:
-                name: node1
+                name: node1-peer
                 port:
                   name: peer
 ---
@@ -333,7 +444,7 @@ spec:
       annotations:
         prometheus.io/scrape: "true"
         prometheus.io/port: "8000"
-        sgx.intel.com/quote-provider: consensus-node
+        sgx.intel.com/quote-provider: aesmd
     spec:
       affinity:
         podAntiAffinity:
@@ -356,6 +467,7 @@ spec:
           operator: Equal
           value: "true"
           effect: NoSchedule
+      shareProcessNamespace: true
       terminationGracePeriodSeconds: 60
       automountServiceAccountToken: false
       enableServiceLinks: false
@@ -367,13 +479,60 @@ spec:
         fsGroupChangePolicy: OnRootMismatch
         seccompProfile:
           type: RuntimeDefault
-      initContainers: []
+      initContainers:
+        - name: origin
+          image: registry.example.com/mobilecoin-ts:0.1.0-sgx
+          args:
+            - ledger
+            - import
+            - /ledger
+            - /origin
+          env: []
+          ports: []
+          volumeMounts:
+            - name: tmp
+              mountPath: /tmp
+            - name: data
+              mountPath: /ledger
+              subPath: ledger
+            - name: origin
+              mountPath: /origin
+          resources:
+            requests:
+              cpu: 50m
+              memory: 512Mi
+            limits:
+              memory: 512Mi
+          securityContext:
+            allowPrivilegeEscalation: false
+            readOnlyRootFilesystem: true
+            capabilities:
+              drop:
+                - ALL
       containers:
         - name: consensus-node
           image: registry.example.com/mobilecoin-ts:0.1.0-sgx
           args:
             - consensus-node
           env:
+            - name: MC_MINTING_TRUST_ROOT
+              valueFrom:
+                configMapKeyRef:
+                  name: tokens
+                  key: MC_MINTING_TRUST_ROOT
+                  optional: true
+            - name: MC_FEE_SPEND_PUBLIC_KEY
+              valueFrom:
+                configMapKeyRef:
+                  name: tokens
+                  key: MC_FEE_SPEND_PUBLIC_KEY
+                  optional: true
+            - name: MC_FEE_VIEW_PUBLIC_KEY
+              valueFrom:
+                configMapKeyRef:
+                  name: tokens
+                  key: MC_FEE_VIEW_PUBLIC_KEY
+                  optional: true
             - name: MC_CHAIN_ID
               value: example
             - name: MC_BLOCK_VERSION
@@ -400,9 +559,17 @@ spec:
               value: gramine
             - name: MC_GRAMINE_MANIFEST
               value: /enclaves/consensus
+            - name: MC_PCCS_URL
+              valueFrom:
+                configMapKeyRef:
+                  name: pccs
+                  key: MC_PCCS_URL
+                  optional: true
           envFrom:
             - secretRef:
                 name: node2-msg-signer-key
+            - secretRef:
+                name: archive-reader
           ports:
             - name: client
               containerPort: 3223
@@ -410,40 +577,28 @@ spec:
               containerPort: 8443
           startupProbe:
             grpc:
-              port: 8443
+              port: 3223
+              service: liveness
             periodSeconds: 10
             failureThreshold: 720
             timeoutSeconds: 5
           livenessProbe:
             grpc:
-              port: 8443
+              port: 3223
+              service: liveness
             periodSeconds: 30
             failureThreshold: 5
             timeoutSeconds: 5
           readinessProbe:
             grpc:
-              port: 8443
+              port: 3223
             periodSeconds: 10
             failureThreshold: 2
             timeoutSeconds: 5
-          resources:
-            requests:
-              cpu: 500m
-              memory: 10Gi
-              sgx.intel.com/epc: 512Ki
-            limits:
-              memory: 10Gi
-              sgx.intel.com/epc: 512Ki
-          securityContext:
-            allowPrivilegeEscalation: false
-            readOnlyRootFilesystem: true
-            capabilities:
-              drop:
-                - ALL
           volumeMounts:
             - name: tmp
               mountPath: /tmp
-            - name: aesmd
+            - name: aesmd-socket
               mountPath: /var/run/aesmd
             - name: config
               mountPath: /config
@@ -453,6 +608,20 @@ spec:
             - name: data
               mountPath: /sealed
               subPath: sealed
+          resources:
+            requests:
+              cpu: "2"
+              memory: 6Gi
+              sgx.intel.com/epc: 512Ki
+            limits:
+              memory: 6Gi
+              sgx.intel.com/epc: 512Ki
+          securityContext:
+            allowPrivilegeEscalation: false
+            readOnlyRootFilesystem: true
+            capabilities:
+              drop:
+                - ALL
         - name: ledger-distribution
           image: registry.example.com/mobilecoin-ts:0.1.0-sgx
           args:
@@ -466,9 +635,15 @@ spec:
             - secretRef:
                 name: archive-writer
           ports: []
+          volumeMounts:
+            - name: tmp
+              mountPath: /tmp
+            - name: data
+              mountPath: /ledger
+              subPath: ledger
           resources:
             requests:
-              cpu: 500m
+              cpu: 100m
               memory: 1Gi
             limits:
               memory: 1Gi
@@ -478,12 +653,6 @@ spec:
             capabilities:
               drop:
                 - ALL
-          volumeMounts:
-            - name: tmp
-              mountPath: /tmp
-            - name: data
-              mountPath: /ledger
-              subPath: ledger
         - name: admin
           image: registry.example.com/mobilecoin-ts:0.1.0-sgx
           args:
@@ -498,26 +667,61 @@ spec:
           ports:
             - name: admin
               containerPort: 8000
+          volumeMounts:
+            - name: tmp
+              mountPath: /tmp
           resources:
             requests:
-              cpu: 500m
-              memory: 256Mi
+              cpu: 50m
+              memory: 512Mi
             limits:
-              memory: 256Mi
+              memory: 512Mi
           securityContext:
             allowPrivilegeEscalation: false
             readOnlyRootFilesystem: true
             capabilities:
               drop:
                 - ALL
+        - name: aesmd
+          command:
+            - /opt/intel/sgx-aesm-service/aesm/aesm_service
+            - --no-daemon
+          env:
+            - name: AESM_PATH
+              value: /opt/intel/sgx-aesm-service/aesm
+            - name: LD_LIBRARY_PATH
+              value: /opt/intel/sgx-aesm-service/aesm
           volumeMounts:
             - name: tmp
               mountPath: /tmp
+            - name: aesmd-socket
+              mountPath: /var/run/aesmd
+            - name: pccs
+              mountPath: /etc/sgx_default_qcnl.conf
+              subPath: sgx_default_qcnl.conf
+          image: registry.example.com/mobilecoin-ts:0.1.0-sgx
+          resources:
+            requests:
+              cpu: 50m
+              memory: 512Mi
+              sgx.intel.com/epc: 512Ki
+            limits:
+              memory: 512Mi
+              sgx.intel.com/epc: 512Ki
+          securityContext:
+            allowPrivilegeEscalation: false
+            readOnlyRootFilesystem: true
+            capabilities:
+              drop:
+                - ALL
       volumes:
         - name: tmp
           emptyDir: {}
-        - name: aesmd
+        - name: aesmd-socket
           emptyDir: {}
+        - name: pccs
+          configMap:
+            name: pccs
         - name: config
           projected:
             sources:
@@ -525,6 +729,12 @@ spec:
                   name: node2-network
               - configMap:
                   name: tokens
+        - name: origin
+          configMap:
+            name: origin
+            items:
+              - key: block.pb
+                path: 00/00/00/00/00/00/00/0000000000000000.pb
   volumeClaimTemplates:
     - apiVersion: v1
       kind: PersistentVolumeClaim
@@ -550,10 +760,22 @@ spec:
     - name: client
       port: 3223
       targetPort: client
+  sessionAffinity: ClientIP
+---
+apiVersion: v1
+kind: Service
+metadata:
+  name: node2-peer
+  namespace: mobilecoin
+spec:
+  selector:
+    instance: node2
+  ports:
     - name: peer
       port: 8443
       targetPort: peer
-  sessionAffinity: ClientIP
+  clusterIP: None
+  publishNotReadyAddresses: true
 ---
 apiVersion: networking.k8s.io/v1
 kind: Ingress
@@ -607,7 +829,7 @@ spec:
             pathType: Prefix
             backend:
               service:
-                name: node2
+                name: node2-peer
                 port:
                   name: peer
 ---
@@ -634,7 +856,7 @@ spec:
       annotations:
         prometheus.io/scrape: "true"
         prometheus.io/port: "8000"
-        sgx.intel.com/quote-provider: consensus-node
+        sgx.intel.com/quote-provider: aesmd
     spec:
       affinity:
         podAntiAffinity:
@@ -657,6 +879,7 @@ spec:
           operator: Equal
           value: "true"
           effect: NoSchedule
+      shareProcessNamespace: true
       terminationGracePeriodSeconds: 60
       automountServiceAccountToken: false
       enableServiceLinks: false
@@ -668,13 +891,60 @@ spec:
         fsGroupChangePolicy: OnRootMismatch
         seccompProfile:
           type: RuntimeDefault
-      initContainers: []
+      initContainers:
+        - name: origin
+          image: registry.example.com/mobilecoin-ts:0.1.0-sgx
+          args:
+            - ledger
+            - import
+            - /ledger
+            - /origin
+          env: []
+          ports: []
+          volumeMounts:
+            - name: tmp
+              mountPath: /tmp
+            - name: data
+              mountPath: /ledger
+              subPath: ledger
+            - name: origin
+              mountPath: /origin
+          resources:
+            requests:
+              cpu: 50m
+              memory: 512Mi
+            limits:
+              memory: 512Mi
+          securityContext:
+            allowPrivilegeEscalation: false
+            readOnlyRootFilesystem: true
+            capabilities:
+              drop:
+                - ALL
       containers:
         - name: consensus-node
           image: registry.example.com/mobilecoin-ts:0.1.0-sgx
           args:
             - consensus-node
           env:
+            - name: MC_MINTING_TRUST_ROOT
+              valueFrom:
+                configMapKeyRef:
+                  name: tokens
+                  key: MC_MINTING_TRUST_ROOT
+                  optional: true
+            - name: MC_FEE_SPEND_PUBLIC_KEY
+              valueFrom:
+                configMapKeyRef:
+                  name: tokens
+                  key: MC_FEE_SPEND_PUBLIC_KEY
+                  optional: true
+            - name: MC_FEE_VIEW_PUBLIC_KEY
+              valueFrom:
+                configMapKeyRef:
+                  name: tokens
+                  key: MC_FEE_VIEW_PUBLIC_KEY
+                  optional: true
             - name: MC_CHAIN_ID
               value: example
             - name: MC_BLOCK_VERSION
@@ -701,9 +971,17 @@ spec:
               value: gramine
             - name: MC_GRAMINE_MANIFEST
               value: /enclaves/consensus
+            - name: MC_PCCS_URL
+              valueFrom:
+                configMapKeyRef:
+                  name: pccs
+                  key: MC_PCCS_URL
+                  optional: true
           envFrom:
             - secretRef:
                 name: node3-msg-signer-key
+            - secretRef:
+                name: archive-reader
           ports:
             - name: client
               containerPort: 3223
@@ -711,40 +989,28 @@ spec:
               containerPort: 8443
           startupProbe:
             grpc:
-              port: 8443
+              port: 3223
+              service: liveness
             periodSeconds: 10
             failureThreshold: 720
             timeoutSeconds: 5
           livenessProbe:
             grpc:
-              port: 8443
+              port: 3223
+              service: liveness
             periodSeconds: 30
             failureThreshold: 5
             timeoutSeconds: 5
           readinessProbe:
             grpc:
-              port: 8443
+              port: 3223
             periodSeconds: 10
             failureThreshold: 2
             timeoutSeconds: 5
-          resources:
-            requests:
-              cpu: 500m
-              memory: 10Gi
-              sgx.intel.com/epc: 512Ki
-            limits:
-              memory: 10Gi
-              sgx.intel.com/epc: 512Ki
-          securityContext:
-            allowPrivilegeEscalation: false
-            readOnlyRootFilesystem: true
-            capabilities:
-              drop:
-                - ALL
           volumeMounts:
             - name: tmp
               mountPath: /tmp
-            - name: aesmd
+            - name: aesmd-socket
               mountPath: /var/run/aesmd
             - name: config
               mountPath: /config
@@ -754,6 +1020,20 @@ spec:
             - name: data
               mountPath: /sealed
               subPath: sealed
+          resources:
+            requests:
+              cpu: "2"
+              memory: 6Gi
+              sgx.intel.com/epc: 512Ki
+            limits:
+              memory: 6Gi
+              sgx.intel.com/epc: 512Ki
+          securityContext:
+            allowPrivilegeEscalation: false
+            readOnlyRootFilesystem: true
+            capabilities:
+              drop:
+                - ALL
         - name: ledger-distribution
           image: registry.example.com/mobilecoin-ts:0.1.0-sgx
           args:
@@ -767,9 +1047,15 @@ spec:
             - secretRef:
                 name: archive-writer
           ports: []
+          volumeMounts:
+            - name: tmp
+              mountPath: /tmp
+            - name: data
+              mountPath: /ledger
+              subPath: ledger
           resources:
             requests:
-              cpu: 500m
+              cpu: 100m
               memory: 1Gi
             limits:
               memory: 1Gi
@@ -779,12 +1065,6 @@ spec:
             capabilities:
               drop:
                 - ALL
-          volumeMounts:
-            - name: tmp
-              mountPath: /tmp
-            - name: data
-              mountPath: /ledger
-              subPath: ledger
         - name: admin
           image: registry.example.com/mobilecoin-ts:0.1.0-sgx
           args:
@@ -799,26 +1079,61 @@ spec:
           ports:
             - name: admin
               containerPort: 8000
+          volumeMounts:
+            - name: tmp
+              mountPath: /tmp
           resources:
             requests:
-              cpu: 500m
-              memory: 256Mi
+              cpu: 50m
+              memory: 512Mi
             limits:
-              memory: 256Mi
+              memory: 512Mi
           securityContext:
             allowPrivilegeEscalation: false
             readOnlyRootFilesystem: true
             capabilities:
               drop:
                 - ALL
+        - name: aesmd
+          command:
+            - /opt/intel/sgx-aesm-service/aesm/aesm_service
+            - --no-daemon
+          env:
+            - name: AESM_PATH
+              value: /opt/intel/sgx-aesm-service/aesm
+            - name: LD_LIBRARY_PATH
+              value: /opt/intel/sgx-aesm-service/aesm
           volumeMounts:
             - name: tmp
               mountPath: /tmp
+            - name: aesmd-socket
+              mountPath: /var/run/aesmd
+            - name: pccs
+              mountPath: /etc/sgx_default_qcnl.conf
+              subPath: sgx_default_qcnl.conf
+          image: registry.example.com/mobilecoin-ts:0.1.0-sgx
+          resources:
+            requests:
+              cpu: 50m
+              memory: 512Mi
+              sgx.intel.com/epc: 512Ki
+            limits:
+              memory: 512Mi
+              sgx.intel.com/epc: 512Ki
+          securityContext:
+            allowPrivilegeEscalation: false
+            readOnlyRootFilesystem: true
+            capabilities:
+              drop:
+                - ALL
       volumes:
         - name: tmp
           emptyDir: {}
-        - name: aesmd
+        - name: aesmd-socket
           emptyDir: {}
+        - name: pccs
+          configMap:
+            name: pccs
         - name: config
           projected:
             sources:
@@ -826,6 +1141,12 @@ spec:
                   name: node3-network
               - configMap:
                   name: tokens
+        - name: origin
+          configMap:
+            name: origin
+            items:
+              - key: block.pb
+                path: 00/00/00/00/00/00/00/0000000000000000.pb
   volumeClaimTemplates:
     - apiVersion: v1
       kind: PersistentVolumeClaim
@@ -851,10 +1172,22 @@ spec:
     - name: client
       port: 3223
       targetPort: client
+  sessionAffinity: ClientIP
+---
+apiVersion: v1
+kind: Service
+metadata:
+  name: node3-peer
+  namespace: mobilecoin
+spec:
+  selector:
+    instance: node3
+  ports:
     - name: peer
       port: 8443
       targetPort: peer
-  sessionAffinity: ClientIP
+  clusterIP: None
+  publishNotReadyAddresses: true
 ---
 apiVersion: networking.k8s.io/v1
 kind: Ingress
@@ -908,6 +1241,6 @@ spec:
             pathType: Prefix
             backend:
               service:
-                name: node3
+                name: node3-peer
                 port:
                   name: peer

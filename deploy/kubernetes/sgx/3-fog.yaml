@@ -1,74 +1,3 @@
-apiVersion: batch/v1
-kind: Job
-metadata:
-  name: recovery-database-migrations
-  namespace: mobilecoin
-spec:
-  backoffLimit: 10
-  ttlSecondsAfterFinished: 600
-  template:
-    metadata:
-      labels:
-        app: recovery-database-migrations
-        instance: recovery-database-migrations
-      annotations: {}
-    spec:
-      affinity:
-        podAntiAffinity:
-          requiredDuringSchedulingIgnoredDuringExecution:
-            - topologyKey: kubernetes.io/hostname
-              labelSelector:
-                matchLabels:
-                  app: recovery-database-migrations
-      topologySpreadConstraints:
-        - topologyKey: topology.kubernetes.io/zone
-          maxSkew: 1
-          whenUnsatisfiable: ScheduleAnyway
-          labelSelector:
-            matchLabels:
-              app: recovery-database-migrations
-      restartPolicy: OnFailure
-      terminationGracePeriodSeconds: 60
-      automountServiceAccountToken: false
-      enableServiceLinks: false
-      securityContext:
-        runAsNonRoot: true
-        runAsUser: 10001
-        runAsGroup: 10001
-        fsGroup: 10001
-        fsGroupChangePolicy: OnRootMismatch
-        seccompProfile:
-          type: RuntimeDefault
-      initContainers: []
-      containers:
-        - name: migrations
-          image: registry.example.com/mobilecoin-ts:0.1.0-sgx
-          args:
-            - fog-sql-recovery-db-migrations
-          env: []
-          envFrom:
-            - secretRef:
-                name: recovery-database
-          ports: []
-          resources:
-            requests:
-              cpu: 500m
-              memory: 256Mi
-            limits:
-              memory: 256Mi
-          securityContext:
-            allowPrivilegeEscalation: false
-            readOnlyRootFilesystem: true
-            capabilities:
-              drop:
-                - ALL
-          volumeMounts:
-            - name: tmp
-              mountPath: /tmp
-      volumes:
-        - name: tmp
-          emptyDir: {}
----
 apiVersion: policy/v1
 kind: PodDisruptionBudget
 metadata:
@@ -103,7 +32,7 @@ spec:
       annotations:
         prometheus.io/scrape: "true"
         prometheus.io/port: "8000"
-        sgx.intel.com/quote-provider: fog-ingest-server
+        sgx.intel.com/quote-provider: aesmd
     spec:
       affinity:
         podAntiAffinity:
@@ -126,6 +55,7 @@ spec:
           operator: Equal
           value: "true"
           effect: NoSchedule
+      shareProcessNamespace: true
       terminationGracePeriodSeconds: 60
       automountServiceAccountToken: false
       enableServiceLinks: false
@@ -138,6 +68,34 @@ spec:
         seccompProfile:
           type: RuntimeDefault
       initContainers:
+        - name: origin
+          image: registry.example.com/mobilecoin-ts:0.1.0-sgx
+          args:
+            - ledger
+            - import
+            - /blocks/ledger
+            - /origin
+          env: []
+          ports: []
+          volumeMounts:
+            - name: tmp
+              mountPath: /tmp
+            - name: blocks
+              mountPath: /blocks
+            - name: origin
+              mountPath: /origin
+          resources:
+            requests:
+              cpu: 50m
+              memory: 512Mi
+            limits:
+              memory: 512Mi
+          securityContext:
+            allowPrivilegeEscalation: false
+            readOnlyRootFilesystem: true
+            capabilities:
+              drop:
+                - ALL
         - name: ledger-sync
           image: registry.example.com/mobilecoin-ts:0.1.0-sgx
           args:
@@ -153,23 +111,23 @@ spec:
             - secretRef:
                 name: archive-reader
           ports: []
+          volumeMounts:
+            - name: tmp
+              mountPath: /tmp
+            - name: blocks
+              mountPath: /blocks
           resources:
             requests:
-              cpu: 500m
-              memory: 2Gi
+              cpu: 250m
+              memory: 1Gi
             limits:
-              memory: 2Gi
+              memory: 1Gi
           securityContext:
             allowPrivilegeEscalation: false
             readOnlyRootFilesystem: true
             capabilities:
               drop:
                 - ALL
-          volumeMounts:
-            - name: tmp
-              mountPath: /tmp
-            - name: blocks
-              mountPath: /blocks
           restartPolicy: Always
         - name: watcher
           image: registry.example.com/mobilecoin-ts:0.1.0-sgx
@@ -190,12 +148,14 @@ spec:
           startupProbe:
             grpc:
               port: 3227
+              service: liveness
             periodSeconds: 10
             failureThreshold: 30
             timeoutSeconds: 5
           livenessProbe:
             grpc:
               port: 3227
+              service: liveness
             periodSeconds: 30
             failureThreshold: 5
             timeoutSeconds: 5
@@ -205,9 +165,16 @@ spec:
             periodSeconds: 10
             failureThreshold: 2
             timeoutSeconds: 5
+          volumeMounts:
+            - name: tmp
+              mountPath: /tmp
+            - name: blocks
+              mountPath: /blocks
+            - name: watcher-config
+              mountPath: /config
           resources:
             requests:
-              cpu: 500m
+              cpu: 100m
               memory: 1Gi
             limits:
               memory: 1Gi
@@ -217,13 +184,6 @@ spec:
             capabilities:
               drop:
                 - ALL
-          volumeMounts:
-            - name: tmp
-              mountPath: /tmp
-            - name: blocks
-              mountPath: /blocks
-            - name: watcher-config
-              mountPath: /config
           restartPolicy: Always
       containers:
         - name: fog-ingest-server
@@ -257,6 +217,12 @@ spec:
               value: gramine
             - name: MC_GRAMINE_MANIFEST
               value: /enclaves/fog-ingest
+            - name: MC_PCCS_URL
+              valueFrom:
+                configMapKeyRef:
+                  name: pccs
+                  key: MC_PCCS_URL
+                  optional: true
           envFrom:
             - secretRef:
                 name: recovery-database
@@ -268,12 +234,14 @@ spec:
           startupProbe:
             grpc:
               port: 3226
+              service: liveness
             periodSeconds: 10
             failureThreshold: 360
             timeoutSeconds: 5
           livenessProbe:
             grpc:
               port: 3226
+              service: liveness
             periodSeconds: 30
             failureThreshold: 5
             timeoutSeconds: 5
@@ -283,13 +251,22 @@ spec:
             periodSeconds: 10
             failureThreshold: 2
             timeoutSeconds: 5
+          volumeMounts:
+            - name: tmp
+              mountPath: /tmp
+            - name: aesmd-socket
+              mountPath: /var/run/aesmd
+            - name: blocks
+              mountPath: /blocks
+            - name: state
+              mountPath: /state
           resources:
             requests:
-              cpu: 500m
-              memory: 3Gi
+              cpu: "1"
+              memory: 5Gi
               sgx.intel.com/epc: 512Ki
             limits:
-              memory: 3Gi
+              memory: 5Gi
               sgx.intel.com/epc: 512Ki
           securityContext:
             allowPrivilegeEscalation: false
@@ -297,15 +274,6 @@ spec:
             capabilities:
               drop:
                 - ALL
-          volumeMounts:
-            - name: tmp
-              mountPath: /tmp
-            - name: aesmd
-              mountPath: /var/run/aesmd
-            - name: blocks
-              mountPath: /blocks
-            - name: state
-              mountPath: /state
         - name: admin
           image: registry.example.com/mobilecoin-ts:0.1.0-sgx
           args:
@@ -320,29 +288,70 @@ spec:
           ports:
             - name: admin
               containerPort: 8000
+          volumeMounts:
+            - name: tmp
+              mountPath: /tmp
           resources:
             requests:
-              cpu: 500m
-              memory: 256Mi
+              cpu: 50m
+              memory: 512Mi
             limits:
-              memory: 256Mi
+              memory: 512Mi
           securityContext:
             allowPrivilegeEscalation: false
             readOnlyRootFilesystem: true
             capabilities:
               drop:
                 - ALL
+        - name: aesmd
+          command:
+            - /opt/intel/sgx-aesm-service/aesm/aesm_service
+            - --no-daemon
+          env:
+            - name: AESM_PATH
+              value: /opt/intel/sgx-aesm-service/aesm
+            - name: LD_LIBRARY_PATH
+              value: /opt/intel/sgx-aesm-service/aesm
           volumeMounts:
             - name: tmp
               mountPath: /tmp
+            - name: aesmd-socket
+              mountPath: /var/run/aesmd
+            - name: pccs
+              mountPath: /etc/sgx_default_qcnl.conf
+              subPath: sgx_default_qcnl.conf
+          image: registry.example.com/mobilecoin-ts:0.1.0-sgx
+          resources:
+            requests:
+              cpu: 50m
+              memory: 512Mi
+              sgx.intel.com/epc: 512Ki
+            limits:
+              memory: 512Mi
+              sgx.intel.com/epc: 512Ki
+          securityContext:
+            allowPrivilegeEscalation: false
+            readOnlyRootFilesystem: true
+            capabilities:
+              drop:
+                - ALL
       volumes:
         - name: tmp
           emptyDir: {}
-        - name: aesmd
+        - name: aesmd-socket
           emptyDir: {}
+        - name: pccs
+          configMap:
+            name: pccs
         - name: watcher-config
           configMap:
             name: watcher
+        - name: origin
+          configMap:
+            name: origin
+            items:
+              - key: block.pb
+                path: 00/00/00/00/00/00/00/0000000000000000.pb
   volumeClaimTemplates:
     - apiVersion: v1
       kind: PersistentVolumeClaim
@@ -474,12 +483,14 @@ spec:
           startupProbe:
             grpc:
               port: 3222
+              service: liveness
             periodSeconds: 10
             failureThreshold: 30
             timeoutSeconds: 5
           livenessProbe:
             grpc:
               port: 3222
+              service: liveness
             periodSeconds: 30
             failureThreshold: 5
             timeoutSeconds: 5
@@ -489,9 +500,14 @@ spec:
             periodSeconds: 10
             failureThreshold: 2
             timeoutSeconds: 5
+          volumeMounts:
+            - name: tmp
+              mountPath: /tmp
+            - name: certificates
+              mountPath: /certs
           resources:
             requests:
-              cpu: 500m
+              cpu: 250m
               memory: 512Mi
             limits:
               memory: 512Mi
@@ -501,11 +517,6 @@ spec:
             capabilities:
               drop:
                 - ALL
-          volumeMounts:
-            - name: tmp
-              mountPath: /tmp
-            - name: certificates
-              mountPath: /certs
         - name: admin
           image: registry.example.com/mobilecoin-ts:0.1.0-sgx
           args:
@@ -520,21 +531,21 @@ spec:
           ports:
             - name: admin
               containerPort: 8000
+          volumeMounts:
+            - name: tmp
+              mountPath: /tmp
           resources:
             requests:
-              cpu: 500m
-              memory: 256Mi
+              cpu: 50m
+              memory: 512Mi
             limits:
-              memory: 256Mi
+              memory: 512Mi
           securityContext:
             allowPrivilegeEscalation: false
             readOnlyRootFilesystem: true
             capabilities:
               drop:
                 - ALL
-          volumeMounts:
-            - name: tmp
-              mountPath: /tmp
       volumes:
         - name: tmp
           emptyDir: {}
@@ -593,7 +604,7 @@ spec:
       annotations:
         prometheus.io/scrape: "true"
         prometheus.io/port: "8000"
-        sgx.intel.com/quote-provider: fog-view-router
+        sgx.intel.com/quote-provider: aesmd
     spec:
       affinity:
         podAntiAffinity:
@@ -648,18 +659,26 @@ spec:
               value: gramine
             - name: MC_GRAMINE_MANIFEST
               value: /enclaves/fog-view
+            - name: MC_PCCS_URL
+              valueFrom:
+                configMapKeyRef:
+                  name: pccs
+                  key: MC_PCCS_URL
+                  optional: true
           ports:
             - name: client
               containerPort: 3225
           startupProbe:
             grpc:
               port: 3225
+              service: liveness
             periodSeconds: 10
             failureThreshold: 720
             timeoutSeconds: 5
           livenessProbe:
             grpc:
               port: 3225
+              service: liveness
             periodSeconds: 30
             failureThreshold: 5
             timeoutSeconds: 5
@@ -669,9 +688,14 @@ spec:
             periodSeconds: 10
             failureThreshold: 2
             timeoutSeconds: 5
+          volumeMounts:
+            - name: tmp
+              mountPath: /tmp
+            - name: aesmd-socket
+              mountPath: /var/run/aesmd
           resources:
             requests:
-              cpu: 500m
+              cpu: "1"
               memory: 17Gi
               sgx.intel.com/epc: 512Ki
             limits:
@@ -683,11 +707,6 @@ spec:
             capabilities:
               drop:
                 - ALL
-          volumeMounts:
-            - name: tmp
-              mountPath: /tmp
-            - name: aesmd
-              mountPath: /var/run/aesmd
         - name: admin
           image: registry.example.com/mobilecoin-ts:0.1.0-sgx
           args:
@@ -702,26 +721,61 @@ spec:
           ports:
             - name: admin
               containerPort: 8000
+          volumeMounts:
+            - name: tmp
+              mountPath: /tmp
           resources:
             requests:
-              cpu: 500m
-              memory: 256Mi
+              cpu: 50m
+              memory: 512Mi
             limits:
-              memory: 256Mi
+              memory: 512Mi
           securityContext:
             allowPrivilegeEscalation: false
             readOnlyRootFilesystem: true
             capabilities:
               drop:
                 - ALL
+        - name: aesmd
+          command:
+            - /opt/intel/sgx-aesm-service/aesm/aesm_service
+            - --no-daemon
+          env:
+            - name: AESM_PATH
+              value: /opt/intel/sgx-aesm-service/aesm
+            - name: LD_LIBRARY_PATH
+              value: /opt/intel/sgx-aesm-service/aesm
           volumeMounts:
             - name: tmp
               mountPath: /tmp
+            - name: aesmd-socket
+              mountPath: /var/run/aesmd
+            - name: pccs
+              mountPath: /etc/sgx_default_qcnl.conf
+              subPath: sgx_default_qcnl.conf
+          image: registry.example.com/mobilecoin-ts:0.1.0-sgx
+          resources:
+            requests:
+              cpu: 50m
+              memory: 512Mi
+              sgx.intel.com/epc: 512Ki
+            limits:
+              memory: 512Mi
+              sgx.intel.com/epc: 512Ki
+          securityContext:
+            allowPrivilegeEscalation: false
+            readOnlyRootFilesystem: true
+            capabilities:
+              drop:
+                - ALL
       volumes:
         - name: tmp
           emptyDir: {}
-        - name: aesmd
+        - name: aesmd-socket
           emptyDir: {}
+        - name: pccs
+          configMap:
+            name: pccs
 ---
 apiVersion: v1
 kind: Service
@@ -763,7 +817,7 @@ spec:
       annotations:
         prometheus.io/scrape: "true"
         prometheus.io/port: "8000"
-        sgx.intel.com/quote-provider: fog-view-store
+        sgx.intel.com/quote-provider: aesmd
     spec:
       affinity:
         podAntiAffinity:
@@ -820,6 +874,12 @@ spec:
               value: gramine
             - name: MC_GRAMINE_MANIFEST
               value: /enclaves/fog-view
+            - name: MC_PCCS_URL
+              valueFrom:
+                configMapKeyRef:
+                  name: pccs
+                  key: MC_PCCS_URL
+                  optional: true
           envFrom:
             - secretRef:
                 name: recovery-database
@@ -829,12 +889,14 @@ spec:
           startupProbe:
             grpc:
               port: 3225
+              service: liveness
             periodSeconds: 10
             failureThreshold: 720
             timeoutSeconds: 5
           livenessProbe:
             grpc:
               port: 3225
+              service: liveness
             periodSeconds: 30
             failureThreshold: 5
             timeoutSeconds: 5
@@ -844,9 +906,14 @@ spec:
             periodSeconds: 10
             failureThreshold: 2
             timeoutSeconds: 5
+          volumeMounts:
+            - name: tmp
+              mountPath: /tmp
+            - name: aesmd-socket
+              mountPath: /var/run/aesmd
           resources:
             requests:
-              cpu: 500m
+              cpu: "1"
               memory: 17Gi
               sgx.intel.com/epc: 512Ki
             limits:
@@ -858,11 +925,6 @@ spec:
             capabilities:
               drop:
                 - ALL
-          volumeMounts:
-            - name: tmp
-              mountPath: /tmp
-            - name: aesmd
-              mountPath: /var/run/aesmd
         - name: admin
           image: registry.example.com/mobilecoin-ts:0.1.0-sgx
           args:
@@ -877,26 +939,61 @@ spec:
           ports:
             - name: admin
               containerPort: 8000
+          volumeMounts:
+            - name: tmp
+              mountPath: /tmp
           resources:
             requests:
-              cpu: 500m
-              memory: 256Mi
+              cpu: 50m
+              memory: 512Mi
             limits:
-              memory: 256Mi
+              memory: 512Mi
           securityContext:
             allowPrivilegeEscalation: false
             readOnlyRootFilesystem: true
             capabilities:
               drop:
                 - ALL
+        - name: aesmd
+          command:
+            - /opt/intel/sgx-aesm-service/aesm/aesm_service
+            - --no-daemon
+          env:
+            - name: AESM_PATH
+              value: /opt/intel/sgx-aesm-service/aesm
+            - name: LD_LIBRARY_PATH
+              value: /opt/intel/sgx-aesm-service/aesm
           volumeMounts:
             - name: tmp
               mountPath: /tmp
+            - name: aesmd-socket
+              mountPath: /var/run/aesmd
+            - name: pccs
+              mountPath: /etc/sgx_default_qcnl.conf
+              subPath: sgx_default_qcnl.conf
+          image: registry.example.com/mobilecoin-ts:0.1.0-sgx
+          resources:
+            requests:
+              cpu: 50m
+              memory: 512Mi
+              sgx.intel.com/epc: 512Ki
+            limits:
+              memory: 512Mi
+              sgx.intel.com/epc: 512Ki
+          securityContext:
+            allowPrivilegeEscalation: false
+            readOnlyRootFilesystem: true
+            capabilities:
+              drop:
+                - ALL
       volumes:
         - name: tmp
           emptyDir: {}
-        - name: aesmd
+        - name: aesmd-socket
           emptyDir: {}
+        - name: pccs
+          configMap:
+            name: pccs
 ---
 apiVersion: v1
 kind: Service
@@ -938,7 +1035,7 @@ spec:
       annotations:
         prometheus.io/scrape: "true"
         prometheus.io/port: "8000"
-        sgx.intel.com/quote-provider: fog-view-store
+        sgx.intel.com/quote-provider: aesmd
     spec:
       affinity:
         podAntiAffinity:
@@ -995,6 +1092,12 @@ spec:
               value: gramine
             - name: MC_GRAMINE_MANIFEST
               value: /enclaves/fog-view
+            - name: MC_PCCS_URL
+              valueFrom:
+                configMapKeyRef:
+                  name: pccs
+                  key: MC_PCCS_URL
+                  optional: true
           envFrom:
             - secretRef:
                 name: recovery-database
@@ -1004,12 +1107,14 @@ spec:
           startupProbe:
             grpc:
               port: 3225
+              service: liveness
             periodSeconds: 10
             failureThreshold: 720
             timeoutSeconds: 5
           livenessProbe:
             grpc:
               port: 3225
+              service: liveness
             periodSeconds: 30
             failureThreshold: 5
             timeoutSeconds: 5
@@ -1019,9 +1124,14 @@ spec:
             periodSeconds: 10
             failureThreshold: 2
             timeoutSeconds: 5
+          volumeMounts:
+            - name: tmp
+              mountPath: /tmp
+            - name: aesmd-socket
+              mountPath: /var/run/aesmd
           resources:
             requests:
-              cpu: 500m
+              cpu: "1"
               memory: 17Gi
               sgx.intel.com/epc: 512Ki
             limits:
@@ -1033,11 +1143,6 @@ spec:
             capabilities:
               drop:
                 - ALL
-          volumeMounts:
-            - name: tmp
-              mountPath: /tmp
-            - name: aesmd
-              mountPath: /var/run/aesmd
         - name: admin
           image: registry.example.com/mobilecoin-ts:0.1.0-sgx
           args:
@@ -1052,26 +1157,61 @@ spec:
           ports:
             - name: admin
               containerPort: 8000
+          volumeMounts:
+            - name: tmp
+              mountPath: /tmp
           resources:
             requests:
-              cpu: 500m
-              memory: 256Mi
+              cpu: 50m
+              memory: 512Mi
             limits:
-              memory: 256Mi
+              memory: 512Mi
           securityContext:
             allowPrivilegeEscalation: false
             readOnlyRootFilesystem: true
             capabilities:
               drop:
                 - ALL
+        - name: aesmd
+          command:
+            - /opt/intel/sgx-aesm-service/aesm/aesm_service
+            - --no-daemon
+          env:
+            - name: AESM_PATH
+              value: /opt/intel/sgx-aesm-service/aesm
+            - name: LD_LIBRARY_PATH
+              value: /opt/intel/sgx-aesm-service/aesm
           volumeMounts:
             - name: tmp
               mountPath: /tmp
+            - name: aesmd-socket
+              mountPath: /var/run/aesmd
+            - name: pccs
+              mountPath: /etc/sgx_default_qcnl.conf
+              subPath: sgx_default_qcnl.conf
+          image: registry.example.com/mobilecoin-ts:0.1.0-sgx
+          resources:
+            requests:
+              cpu: 50m
+              memory: 512Mi
+              sgx.intel.com/epc: 512Ki
+            limits:
+              memory: 512Mi
+              sgx.intel.com/epc: 512Ki
+          securityContext:
+            allowPrivilegeEscalation: false
+            readOnlyRootFilesystem: true
+            capabilities:
+              drop:
+                - ALL
       volumes:
         - name: tmp
           emptyDir: {}
-        - name: aesmd
+        - name: aesmd-socket
           emptyDir: {}
+        - name: pccs
+          configMap:
+            name: pccs
 ---
 apiVersion: v1
 kind: Service
@@ -1121,7 +1261,7 @@ spec:
       annotations:
         prometheus.io/scrape: "true"
         prometheus.io/port: "8000"
-        sgx.intel.com/quote-provider: fog-ledger-router
+        sgx.intel.com/quote-provider: aesmd
     spec:
       affinity:
         podAntiAffinity:
@@ -1144,6 +1284,7 @@ spec:
           operator: Equal
           value: "true"
           effect: NoSchedule
+      shareProcessNamespace: true
       terminationGracePeriodSeconds: 60
       automountServiceAccountToken: false
       enableServiceLinks: false
@@ -1156,6 +1297,34 @@ spec:
         seccompProfile:
           type: RuntimeDefault
       initContainers:
+        - name: origin
+          image: registry.example.com/mobilecoin-ts:0.1.0-sgx
+          args:
+            - ledger
+            - import
+            - /blocks/ledger
+            - /origin
+          env: []
+          ports: []
+          volumeMounts:
+            - name: tmp
+              mountPath: /tmp
+            - name: blocks
+              mountPath: /blocks
+            - name: origin
+              mountPath: /origin
+          resources:
+            requests:
+              cpu: 50m
+              memory: 512Mi
+            limits:
+              memory: 512Mi
+          securityContext:
+            allowPrivilegeEscalation: false
+            readOnlyRootFilesystem: true
+            capabilities:
+              drop:
+                - ALL
         - name: ledger-sync
           image: registry.example.com/mobilecoin-ts:0.1.0-sgx
           args:
@@ -1171,23 +1340,23 @@ spec:
             - secretRef:
                 name: archive-reader
           ports: []
+          volumeMounts:
+            - name: tmp
+              mountPath: /tmp
+            - name: blocks
+              mountPath: /blocks
           resources:
             requests:
-              cpu: 500m
-              memory: 2Gi
+              cpu: 250m
+              memory: 1Gi
             limits:
-              memory: 2Gi
+              memory: 1Gi
           securityContext:
             allowPrivilegeEscalation: false
             readOnlyRootFilesystem: true
             capabilities:
               drop:
                 - ALL
-          volumeMounts:
-            - name: tmp
-              mountPath: /tmp
-            - name: blocks
-              mountPath: /blocks
           restartPolicy: Always
         - name: watcher
           image: registry.example.com/mobilecoin-ts:0.1.0-sgx
@@ -1208,12 +1377,14 @@ spec:
           startupProbe:
             grpc:
               port: 3227
+              service: liveness
             periodSeconds: 10
             failureThreshold: 30
             timeoutSeconds: 5
           livenessProbe:
             grpc:
               port: 3227
+              service: liveness
             periodSeconds: 30
             failureThreshold: 5
             timeoutSeconds: 5
@@ -1223,9 +1394,16 @@ spec:
             periodSeconds: 10
             failureThreshold: 2
             timeoutSeconds: 5
+          volumeMounts:
+            - name: tmp
+              mountPath: /tmp
+            - name: blocks
+              mountPath: /blocks
+            - name: watcher-config
+              mountPath: /config
           resources:
             requests:
-              cpu: 500m
+              cpu: 100m
               memory: 1Gi
             limits:
               memory: 1Gi
@@ -1235,13 +1413,6 @@ spec:
             capabilities:
               drop:
                 - ALL
-          volumeMounts:
-            - name: tmp
-              mountPath: /tmp
-            - name: blocks
-              mountPath: /blocks
-            - name: watcher-config
-              mountPath: /config
           restartPolicy: Always
       containers:
         - name: fog-ledger-router
@@ -1267,18 +1438,26 @@ spec:
               value: gramine
             - name: MC_GRAMINE_MANIFEST
               value: /enclaves/fog-ledger
+            - name: MC_PCCS_URL
+              valueFrom:
+                configMapKeyRef:
+                  name: pccs
+                  key: MC_PCCS_URL
+                  optional: true
           ports:
             - name: client
               containerPort: 3228
           startupProbe:
             grpc:
               port: 3228
+              service: liveness
             periodSeconds: 10
             failureThreshold: 720
             timeoutSeconds: 5
           livenessProbe:
             grpc:
               port: 3228
+              service: liveness
             periodSeconds: 30
             failureThreshold: 5
             timeoutSeconds: 5
@@ -1288,9 +1467,16 @@ spec:
             periodSeconds: 10
             failureThreshold: 2
             timeoutSeconds: 5
+          volumeMounts:
+            - name: tmp
+              mountPath: /tmp
+            - name: aesmd-socket
+              mountPath: /var/run/aesmd
+            - name: blocks
+              mountPath: /blocks
           resources:
             requests:
-              cpu: 500m
+              cpu: "1"
               memory: 17Gi
               sgx.intel.com/epc: 512Ki
             limits:
@@ -1302,13 +1488,6 @@ spec:
             capabilities:
               drop:
                 - ALL
-          volumeMounts:
-            - name: tmp
-              mountPath: /tmp
-            - name: aesmd
-              mountPath: /var/run/aesmd
-            - name: blocks
-              mountPath: /blocks
         - name: admin
           image: registry.example.com/mobilecoin-ts:0.1.0-sgx
           args:
@@ -1323,29 +1502,70 @@ spec:
           ports:
             - name: admin
               containerPort: 8000
+          volumeMounts:
+            - name: tmp
+              mountPath: /tmp
           resources:
             requests:
-              cpu: 500m
-              memory: 256Mi
+              cpu: 50m
+              memory: 512Mi
             limits:
-              memory: 256Mi
+              memory: 512Mi
           securityContext:
             allowPrivilegeEscalation: false
             readOnlyRootFilesystem: true
             capabilities:
               drop:
                 - ALL
+        - name: aesmd
+          command:
+            - /opt/intel/sgx-aesm-service/aesm/aesm_service
+            - --no-daemon
+          env:
+            - name: AESM_PATH
+              value: /opt/intel/sgx-aesm-service/aesm
+            - name: LD_LIBRARY_PATH
+              value: /opt/intel/sgx-aesm-service/aesm
           volumeMounts:
             - name: tmp
               mountPath: /tmp
+            - name: aesmd-socket
+              mountPath: /var/run/aesmd
+            - name: pccs
+              mountPath: /etc/sgx_default_qcnl.conf
+              subPath: sgx_default_qcnl.conf
+          image: registry.example.com/mobilecoin-ts:0.1.0-sgx
+          resources:
+            requests:
+              cpu: 50m
+              memory: 512Mi
+              sgx.intel.com/epc: 512Ki
+            limits:
+              memory: 512Mi
+              sgx.intel.com/epc: 512Ki
+          securityContext:
+            allowPrivilegeEscalation: false
+            readOnlyRootFilesystem: true
+            capabilities:
+              drop:
+                - ALL
       volumes:
         - name: tmp
           emptyDir: {}
-        - name: aesmd
+        - name: aesmd-socket
           emptyDir: {}
+        - name: pccs
+          configMap:
+            name: pccs
         - name: watcher-config
           configMap:
             name: watcher
+        - name: origin
+          configMap:
+            name: origin
+            items:
+              - key: block.pb
+                path: 00/00/00/00/00/00/00/0000000000000000.pb
   volumeClaimTemplates:
     - apiVersion: v1
       kind: PersistentVolumeClaim
@@ -1396,7 +1616,7 @@ spec:
       annotations:
         prometheus.io/scrape: "true"
         prometheus.io/port: "8000"
-        sgx.intel.com/quote-provider: key-image-store
+        sgx.intel.com/quote-provider: aesmd
     spec:
       affinity:
         podAntiAffinity:
@@ -1419,6 +1639,7 @@ spec:
           operator: Equal
           value: "true"
           effect: NoSchedule
+      shareProcessNamespace: true
       terminationGracePeriodSeconds: 60
       automountServiceAccountToken: false
       enableServiceLinks: false
@@ -1431,6 +1652,34 @@ spec:
         seccompProfile:
           type: RuntimeDefault
       initContainers:
+        - name: origin
+          image: registry.example.com/mobilecoin-ts:0.1.0-sgx
+          args:
+            - ledger
+            - import
+            - /blocks/ledger
+            - /origin
+          env: []
+          ports: []
+          volumeMounts:
+            - name: tmp
+              mountPath: /tmp
+            - name: blocks
+              mountPath: /blocks
+            - name: origin
+              mountPath: /origin
+          resources:
+            requests:
+              cpu: 50m
+              memory: 512Mi
+            limits:
+              memory: 512Mi
+          securityContext:
+            allowPrivilegeEscalation: false
+            readOnlyRootFilesystem: true
+            capabilities:
+              drop:
+                - ALL
         - name: ledger-sync
           image: registry.example.com/mobilecoin-ts:0.1.0-sgx
           args:
@@ -1446,23 +1695,23 @@ spec:
             - secretRef:
                 name: archive-reader
           ports: []
+          volumeMounts:
+            - name: tmp
+              mountPath: /tmp
+            - name: blocks
+              mountPath: /blocks
           resources:
             requests:
-              cpu: 500m
-              memory: 2Gi
+              cpu: 250m
+              memory: 1Gi
             limits:
-              memory: 2Gi
+              memory: 1Gi
           securityContext:
             allowPrivilegeEscalation: false
             readOnlyRootFilesystem: true
             capabilities:
               drop:
                 - ALL
-          volumeMounts:
-            - name: tmp
-              mountPath: /tmp
-            - name: blocks
-              mountPath: /blocks
           restartPolicy: Always
         - name: watcher
           image: registry.example.com/mobilecoin-ts:0.1.0-sgx
@@ -1483,12 +1732,14 @@ spec:
           startupProbe:
             grpc:
               port: 3227
+              service: liveness
             periodSeconds: 10
             failureThreshold: 30
             timeoutSeconds: 5
           livenessProbe:
             grpc:
               port: 3227
+              service: liveness
             periodSeconds: 30
             failureThreshold: 5
             timeoutSeconds: 5
@@ -1498,9 +1749,16 @@ spec:
             periodSeconds: 10
             failureThreshold: 2
             timeoutSeconds: 5
+          volumeMounts:
+            - name: tmp
+              mountPath: /tmp
+            - name: blocks
+              mountPath: /blocks
+            - name: watcher-config
+              mountPath: /config
           resources:
             requests:
-              cpu: 500m
+              cpu: 100m
               memory: 1Gi
             limits:
               memory: 1Gi
@@ -1510,13 +1768,6 @@ spec:
             capabilities:
               drop:
                 - ALL
-          volumeMounts:
-            - name: tmp
-              mountPath: /tmp
-            - name: blocks
-              mountPath: /blocks
-            - name: watcher-config
-              mountPath: /config
           restartPolicy: Always
       containers:
         - name: key-image-store
@@ -1544,18 +1795,26 @@ spec:
               value: gramine
             - name: MC_GRAMINE_MANIFEST
               value: /enclaves/fog-ledger
+            - name: MC_PCCS_URL
+              valueFrom:
+                configMapKeyRef:
+                  name: pccs
+                  key: MC_PCCS_URL
+                  optional: true
           ports:
             - name: client
               containerPort: 3228
           startupProbe:
             grpc:
               port: 3228
+              service: liveness
             periodSeconds: 10
             failureThreshold: 720
             timeoutSeconds: 5
           livenessProbe:
             grpc:
               port: 3228
+              service: liveness
             periodSeconds: 30
             failureThreshold: 5
             timeoutSeconds: 5
@@ -1565,9 +1824,16 @@ spec:
             periodSeconds: 10
             failureThreshold: 2
             timeoutSeconds: 5
+          volumeMounts:
+            - name: tmp
+              mountPath: /tmp
+            - name: aesmd-socket
+              mountPath: /var/run/aesmd
+            - name: blocks
+              mountPath: /blocks
           resources:
             requests:
-              cpu: 500m
+              cpu: "1"
               memory: 17Gi
               sgx.intel.com/epc: 512Ki
             limits:
@@ -1579,13 +1845,6 @@ spec:
             capabilities:
               drop:
                 - ALL
-          volumeMounts:
-            - name: tmp
-              mountPath: /tmp
-            - name: aesmd
-              mountPath: /var/run/aesmd
-            - name: blocks
-              mountPath: /blocks
         - name: admin
           image: registry.example.com/mobilecoin-ts:0.1.0-sgx
           args:
@@ -1600,29 +1859,70 @@ spec:
           ports:
             - name: admin
               containerPort: 8000
+          volumeMounts:
+            - name: tmp
+              mountPath: /tmp
           resources:
             requests:
-              cpu: 500m
-              memory: 256Mi
+              cpu: 50m
+              memory: 512Mi
             limits:
-              memory: 256Mi
+              memory: 512Mi
           securityContext:
             allowPrivilegeEscalation: false
             readOnlyRootFilesystem: true
             capabilities:
               drop:
                 - ALL
+        - name: aesmd
+          command:
+            - /opt/intel/sgx-aesm-service/aesm/aesm_service
+            - --no-daemon
+          env:
+            - name: AESM_PATH
+              value: /opt/intel/sgx-aesm-service/aesm
+            - name: LD_LIBRARY_PATH
+              value: /opt/intel/sgx-aesm-service/aesm
           volumeMounts:
             - name: tmp
               mountPath: /tmp
+            - name: aesmd-socket
+              mountPath: /var/run/aesmd
+            - name: pccs
+              mountPath: /etc/sgx_default_qcnl.conf
+              subPath: sgx_default_qcnl.conf
+          image: registry.example.com/mobilecoin-ts:0.1.0-sgx
+          resources:
+            requests:
+              cpu: 50m
+              memory: 512Mi
+              sgx.intel.com/epc: 512Ki
+            limits:
+              memory: 512Mi
+              sgx.intel.com/epc: 512Ki
+          securityContext:
+            allowPrivilegeEscalation: false
+            readOnlyRootFilesystem: true
+            capabilities:
+              drop:
+                - ALL
       volumes:
         - name: tmp
           emptyDir: {}
-        - name: aesmd
+        - name: aesmd-socket
           emptyDir: {}
+        - name: pccs
+          configMap:
+            name: pccs
         - name: watcher-config
           configMap:
             name: watcher
+        - name: origin
+          configMap:
+            name: origin
+            items:
+              - key: block.pb
+                path: 00/00/00/00/00/00/00/0000000000000000.pb
   volumeClaimTemplates:
     - apiVersion: v1
       kind: PersistentVolumeClaim
@@ -1673,7 +1973,7 @@ spec:
       annotations:
         prometheus.io/scrape: "true"
         prometheus.io/port: "8000"
-        sgx.intel.com/quote-provider: key-image-store
+        sgx.intel.com/quote-provider: aesmd
     spec:
       affinity:
         podAntiAffinity:
@@ -1696,6 +1996,7 @@ spec:
           operator: Equal
           value: "true"
           effect: NoSchedule
+      shareProcessNamespace: true
       terminationGracePeriodSeconds: 60
       automountServiceAccountToken: false
       enableServiceLinks: false
@@ -1708,6 +2009,34 @@ spec:
         seccompProfile:
           type: RuntimeDefault
       initContainers:
+        - name: origin
+          image: registry.example.com/mobilecoin-ts:0.1.0-sgx
+          args:
+            - ledger
+            - import
+            - /blocks/ledger
+            - /origin
+          env: []
+          ports: []
+          volumeMounts:
+            - name: tmp
+              mountPath: /tmp
+            - name: blocks
+              mountPath: /blocks
+            - name: origin
+              mountPath: /origin
+          resources:
+            requests:
+              cpu: 50m
+              memory: 512Mi
+            limits:
+              memory: 512Mi
+          securityContext:
+            allowPrivilegeEscalation: false
+            readOnlyRootFilesystem: true
+            capabilities:
+              drop:
+                - ALL
         - name: ledger-sync
           image: registry.example.com/mobilecoin-ts:0.1.0-sgx
           args:
@@ -1723,23 +2052,23 @@ spec:
             - secretRef:
                 name: archive-reader
           ports: []
+          volumeMounts:
+            - name: tmp
+              mountPath: /tmp
+            - name: blocks
+              mountPath: /blocks
           resources:
             requests:
-              cpu: 500m
-              memory: 2Gi
+              cpu: 250m
+              memory: 1Gi
             limits:
-              memory: 2Gi
+              memory: 1Gi
           securityContext:
             allowPrivilegeEscalation: false
             readOnlyRootFilesystem: true
             capabilities:
               drop:
                 - ALL
-          volumeMounts:
-            - name: tmp
-              mountPath: /tmp
-            - name: blocks
-              mountPath: /blocks
           restartPolicy: Always
         - name: watcher
           image: registry.example.com/mobilecoin-ts:0.1.0-sgx
@@ -1760,12 +2089,14 @@ spec:
           startupProbe:
             grpc:
               port: 3227
+              service: liveness
             periodSeconds: 10
             failureThreshold: 30
             timeoutSeconds: 5
           livenessProbe:
             grpc:
               port: 3227
+              service: liveness
             periodSeconds: 30
             failureThreshold: 5
             timeoutSeconds: 5
@@ -1775,9 +2106,16 @@ spec:
             periodSeconds: 10
             failureThreshold: 2
             timeoutSeconds: 5
+          volumeMounts:
+            - name: tmp
+              mountPath: /tmp
+            - name: blocks
+              mountPath: /blocks
+            - name: watcher-config
+              mountPath: /config
           resources:
             requests:
-              cpu: 500m
+              cpu: 100m
               memory: 1Gi
             limits:
               memory: 1Gi
@@ -1787,13 +2125,6 @@ spec:
             capabilities:
               drop:
                 - ALL
-          volumeMounts:
-            - name: tmp
-              mountPath: /tmp
-            - name: blocks
-              mountPath: /blocks
-            - name: watcher-config
-              mountPath: /config
           restartPolicy: Always
       containers:
         - name: key-image-store
@@ -1821,18 +2152,26 @@ spec:
               value: gramine
             - name: MC_GRAMINE_MANIFEST
               value: /enclaves/fog-ledger
+            - name: MC_PCCS_URL
+              valueFrom:
+                configMapKeyRef:
+                  name: pccs
+                  key: MC_PCCS_URL
+                  optional: true
           ports:
             - name: client
               containerPort: 3228
           startupProbe:
             grpc:
               port: 3228
+              service: liveness
             periodSeconds: 10
             failureThreshold: 720
             timeoutSeconds: 5
           livenessProbe:
             grpc:
               port: 3228
+              service: liveness
             periodSeconds: 30
             failureThreshold: 5
             timeoutSeconds: 5
@@ -1842,9 +2181,16 @@ spec:
             periodSeconds: 10
             failureThreshold: 2
             timeoutSeconds: 5
+          volumeMounts:
+            - name: tmp
+              mountPath: /tmp
+            - name: aesmd-socket
+              mountPath: /var/run/aesmd
+            - name: blocks
+              mountPath: /blocks
           resources:
             requests:
-              cpu: 500m
+              cpu: "1"
               memory: 17Gi
               sgx.intel.com/epc: 512Ki
             limits:
@@ -1856,13 +2202,6 @@ spec:
             capabilities:
               drop:
                 - ALL
-          volumeMounts:
-            - name: tmp
-              mountPath: /tmp
-            - name: aesmd
-              mountPath: /var/run/aesmd
-            - name: blocks
-              mountPath: /blocks
         - name: admin
           image: registry.example.com/mobilecoin-ts:0.1.0-sgx
           args:
@@ -1877,29 +2216,70 @@ spec:
           ports:
             - name: admin
               containerPort: 8000
+          volumeMounts:
+            - name: tmp
+              mountPath: /tmp
           resources:
             requests:
-              cpu: 500m
-              memory: 256Mi
+              cpu: 50m
+              memory: 512Mi
             limits:
-              memory: 256Mi
+              memory: 512Mi
           securityContext:
             allowPrivilegeEscalation: false
             readOnlyRootFilesystem: true
             capabilities:
               drop:
                 - ALL
+        - name: aesmd
+          command:
+            - /opt/intel/sgx-aesm-service/aesm/aesm_service
+            - --no-daemon
+          env:
+            - name: AESM_PATH
+              value: /opt/intel/sgx-aesm-service/aesm
+            - name: LD_LIBRARY_PATH
+              value: /opt/intel/sgx-aesm-service/aesm
           volumeMounts:
             - name: tmp
               mountPath: /tmp
+            - name: aesmd-socket
+              mountPath: /var/run/aesmd
+            - name: pccs
+              mountPath: /etc/sgx_default_qcnl.conf
+              subPath: sgx_default_qcnl.conf
+          image: registry.example.com/mobilecoin-ts:0.1.0-sgx
+          resources:
+            requests:
+              cpu: 50m
+              memory: 512Mi
+              sgx.intel.com/epc: 512Ki
+            limits:
+              memory: 512Mi
+              sgx.intel.com/epc: 512Ki
+          securityContext:
+            allowPrivilegeEscalation: false
+            readOnlyRootFilesystem: true
+            capabilities:
+              drop:
+                - ALL
       volumes:
         - name: tmp
           emptyDir: {}
-        - name: aesmd
+        - name: aesmd-socket
           emptyDir: {}
+        - name: pccs
+          configMap:
+            name: pccs
         - name: watcher-config
           configMap:
             name: watcher
+        - name: origin
+          configMap:
+            name: origin
+            items:
+              - key: block.pb
+                path: 00/00/00/00/00/00/00/0000000000000000.pb
   volumeClaimTemplates:
     - apiVersion: v1
       kind: PersistentVolumeClaim

@@ -47,6 +47,7 @@ spec:
           labelSelector:
             matchLabels:
               app: consensus-node
+      shareProcessNamespace: true
       terminationGracePeriodSeconds: 60
       automountServiceAccountToken: false
       enableServiceLinks: false
@@ -66,17 +67,78 @@ spec:
             - -c
             - install -m 600 /development-root/* /attestation/
           volumeMounts:
+            - name: tmp
+              mountPath: /tmp
             - name: development-root
               mountPath: /development-root
               readOnly: true
             - name: attestation
               mountPath: /attestation
+          resources:
+            requests:
+              cpu: 50m
+              memory: 512Mi
+            limits:
+              memory: 512Mi
+          securityContext:
+            allowPrivilegeEscalation: false
+            readOnlyRootFilesystem: true
+            capabilities:
+              drop:
+                - ALL
+        - name: origin
+          image: registry.example.com/mobilecoin-ts:0.1.0
+          args:
+            - ledger
+            - import
+            - /ledger
+            - /origin
+          env: []
+          ports: []
+          volumeMounts:
+            - name: tmp
+              mountPath: /tmp
+            - name: data
+              mountPath: /ledger
+              subPath: ledger
+            - name: origin
+              mountPath: /origin
+          resources:
+            requests:
+              cpu: 50m
+              memory: 512Mi
+            limits:
+              memory: 512Mi
+          securityContext:
+            allowPrivilegeEscalation: false
+            readOnlyRootFilesystem: true
+            capabilities:
+              drop:
+                - ALL
       containers:
         - name: consensus-node
           image: registry.example.com/mobilecoin-ts:0.1.0
           args:
             - consensus-node
           env:
+            - name: MC_MINTING_TRUST_ROOT
+              valueFrom:
+                configMapKeyRef:
+                  name: tokens
+                  key: MC_MINTING_TRUST_ROOT
+                  optional: true
+            - name: MC_FEE_SPEND_PUBLIC_KEY
+              valueFrom:
+                configMapKeyRef:
+                  name: tokens
+                  key: MC_FEE_SPEND_PUBLIC_KEY
+                  optional: true
+            - name: MC_FEE_VIEW_PUBLIC_KEY
+              valueFrom:
+                configMapKeyRef:
+                  name: tokens
+                  key: MC_FEE_VIEW_PUBLIC_KEY
+                  optional: true
             - name: MC_CHAIN_ID
               value: practice
             - name: MC_BLOCK_VERSION
@@ -108,6 +170,8 @@ spec:
           envFrom:
             - secretRef:
                 name: node1-msg-signer-key
+            - secretRef:
+                name: archive-reader
           ports:
             - name: client
               containerPort: 3223
@@ -115,34 +179,24 @@ spec:
               containerPort: 8443
           startupProbe:
             grpc:
-              port: 8443
+              port: 3223
+              service: liveness
             periodSeconds: 10
             failureThreshold: 720
             timeoutSeconds: 5
           livenessProbe:
             grpc:
-              port: 8443
+              port: 3223
+              service: liveness
             periodSeconds: 30
             failureThreshold: 5
             timeoutSeconds: 5
           readinessProbe:
             grpc:
-              port: 8443
+              port: 3223
             periodSeconds: 10
             failureThreshold: 2
             timeoutSeconds: 5
-          resources:
-            requests:
-              cpu: 500m
-              memory: 10Gi
-            limits:
-              memory: 10Gi
-          securityContext:
-            allowPrivilegeEscalation: false
-            readOnlyRootFilesystem: true
-            capabilities:
-              drop:
-                - ALL
           volumeMounts:
             - name: tmp
               mountPath: /tmp
@@ -156,6 +210,18 @@ spec:
             - name: data
               mountPath: /sealed
               subPath: sealed
+          resources:
+            requests:
+              cpu: "2"
+              memory: 6Gi
+            limits:
+              memory: 6Gi
+          securityContext:
+            allowPrivilegeEscalation: false
+            readOnlyRootFilesystem: true
+            capabilities:
+              drop:
+                - ALL
         - name: ledger-distribution
           image: registry.example.com/mobilecoin-ts:0.1.0
           args:
@@ -169,9 +235,15 @@ spec:
             - secretRef:
                 name: archive-writer
           ports: []
+          volumeMounts:
+            - name: tmp
+              mountPath: /tmp
+            - name: data
+              mountPath: /ledger
+              subPath: ledger
           resources:
             requests:
-              cpu: 500m
+              cpu: 100m
               memory: 1Gi
             limits:
               memory: 1Gi
@@ -181,12 +253,6 @@ spec:
             capabilities:
               drop:
                 - ALL
-          volumeMounts:
-            - name: tmp
-              mountPath: /tmp
-            - name: data
-              mountPath: /ledger
-              subPath: ledger
         - name: admin
           image: registry.example.com/mobilecoin-ts:0.1.0
           args:
@@ -201,21 +267,21 @@ spec:
           ports:
             - name: admin
               containerPort: 8000
+          volumeMounts:
+            - name: tmp
+              mountPath: /tmp
           resources:
             requests:
-              cpu: 500m
-              memory: 256Mi
+              cpu: 50m
+              memory: 512Mi
             limits:
-              memory: 256Mi
+              memory: 512Mi
           securityContext:
             allowPrivilegeEscalation: false
             readOnlyRootFilesystem: true
             capabilities:
               drop:
                 - ALL
-          volumeMounts:
-            - name: tmp
-              mountPath: /tmp
       volumes:
         - name: tmp
           emptyDir: {}
@@ -231,6 +297,12 @@ spec:
                   name: node1-network
               - configMap:
                   name: tokens
+        - name: origin
+          configMap:
+            name: origin
+            items:
+              - key: block.pb
+                path: 00/00/00/00/00/00/00/0000000000000000.pb
   volumeClaimTemplates:
     - apiVersion: v1
       kind: PersistentVolumeClaim
@@ -256,10 +328,22 @@ spec:
     - name: client
       port: 3223
       targetPort: client
+  sessionAffinity: ClientIP
+---
+apiVersion: v1
+kind: Service
+metadata:
+  name: node1-peer
+  namespace: mobilecoin
+spec:
+  selector:
+    instance: node1
+  ports:
     - name: peer
       port: 8443
       targetPort: peer
-  sessionAffinity: ClientIP
+  clusterIP: None
+  publishNotReadyAddresses: true
 ---
 apiVersion: networking.k8s.io/v1
 kind: Ingress
@@ -313,7 +397,7 @@ spec:
             pathType: Prefix
             backend:
               service:
-                name: node1
+                name: node1-peer
                 port:
                   name: peer
 ---
@@ -355,6 +439,7 @@ spec:
           labelSelector:
             matchLabels:
               app: consensus-node
+      shareProcessNamespace: true
       terminationGracePeriodSeconds: 60
       automountServiceAccountToken: false
       enableServiceLinks: false
@@ -374,17 +459,78 @@ spec:
             - -c
             - install -m 600 /development-root/* /attestation/
           volumeMounts:
+            - name: tmp
+              mountPath: /tmp
             - name: development-root
               mountPath: /development-root
               readOnly: true
             - name: attestation
               mountPath: /attestation
+          resources:
+            requests:
+              cpu: 50m
+              memory: 512Mi
+            limits:
+              memory: 512Mi
+          securityContext:
+            allowPrivilegeEscalation: false
+            readOnlyRootFilesystem: true
+            capabilities:
+              drop:
+                - ALL
+        - name: origin
+          image: registry.example.com/mobilecoin-ts:0.1.0
+          args:
+            - ledger
+            - import
+            - /ledger
+            - /origin
+          env: []
+          ports: []
+          volumeMounts:
+            - name: tmp
+              mountPath: /tmp
+            - name: data
+              mountPath: /ledger
+              subPath: ledger
+            - name: origin
+              mountPath: /origin
+          resources:
+            requests:
+              cpu: 50m
+              memory: 512Mi
+            limits:
+              memory: 512Mi
+          securityContext:
+            allowPrivilegeEscalation: false
+            readOnlyRootFilesystem: true
+            capabilities:
+              drop:
+                - ALL
       containers:
         - name: consensus-node
           image: registry.example.com/mobilecoin-ts:0.1.0
           args:
             - consensus-node
           env:
+            - name: MC_MINTING_TRUST_ROOT
+              valueFrom:
+                configMapKeyRef:
+                  name: tokens
+                  key: MC_MINTING_TRUST_ROOT
+                  optional: true
+            - name: MC_FEE_SPEND_PUBLIC_KEY
+              valueFrom:
+                configMapKeyRef:
+                  name: tokens
+                  key: MC_FEE_SPEND_PUBLIC_KEY
+                  optional: true
+            - name: MC_FEE_VIEW_PUBLIC_KEY
+              valueFrom:
+                configMapKeyRef:
+                  name: tokens
+                  key: MC_FEE_VIEW_PUBLIC_KEY
+                  optional: true
             - name: MC_CHAIN_ID
               value: practice
             - name: MC_BLOCK_VERSION
@@ -416,6 +562,8 @@ spec:
           envFrom:
             - secretRef:
                 name: node2-msg-signer-key
+            - secretRef:
+                name: archive-reader
           ports:
             - name: client
               containerPort: 3223
@@ -423,34 +571,24 @@ spec:
               containerPort: 8443
           startupProbe:
             grpc:
-              port: 8443
+              port: 3223
+              service: liveness
             periodSeconds: 10
             failureThreshold: 720
             timeoutSeconds: 5
           livenessProbe:
             grpc:
-              port: 8443
+              port: 3223
+              service: liveness
             periodSeconds: 30
             failureThreshold: 5
             timeoutSeconds: 5
           readinessProbe:
             grpc:
-              port: 8443
+              port: 3223
             periodSeconds: 10
             failureThreshold: 2
             timeoutSeconds: 5
-          resources:
-            requests:
-              cpu: 500m
-              memory: 10Gi
-            limits:
-              memory: 10Gi
-          securityContext:
-            allowPrivilegeEscalation: false
-            readOnlyRootFilesystem: true
-            capabilities:
-              drop:
-                - ALL
           volumeMounts:
             - name: tmp
               mountPath: /tmp
@@ -464,6 +602,18 @@ spec:
             - name: data
               mountPath: /sealed
               subPath: sealed
+          resources:
+            requests:
+              cpu: "2"
+              memory: 6Gi
+            limits:
+              memory: 6Gi
+          securityContext:
+            allowPrivilegeEscalation: false
+            readOnlyRootFilesystem: true
+            capabilities:
+              drop:
+                - ALL
         - name: ledger-distribution
           image: registry.example.com/mobilecoin-ts:0.1.0
           args:
@@ -477,9 +627,15 @@ spec:
             - secretRef:
                 name: archive-writer
           ports: []
+          volumeMounts:
+            - name: tmp
+              mountPath: /tmp
+            - name: data
+              mountPath: /ledger
+              subPath: ledger
           resources:
             requests:
-              cpu: 500m
+              cpu: 100m
               memory: 1Gi
             limits:
               memory: 1Gi
@@ -489,12 +645,6 @@ spec:
             capabilities:
               drop:
                 - ALL
-          volumeMounts:
-            - name: tmp
-              mountPath: /tmp
-            - name: data
-              mountPath: /ledger
-              subPath: ledger
         - name: admin
           image: registry.example.com/mobilecoin-ts:0.1.0
           args:
@@ -509,21 +659,21 @@ spec:
           ports:
             - name: admin
               containerPort: 8000
+          volumeMounts:
+            - name: tmp
+              mountPath: /tmp
           resources:
             requests:
-              cpu: 500m
-              memory: 256Mi
+              cpu: 50m
+              memory: 512Mi
             limits:
-              memory: 256Mi
+              memory: 512Mi
           securityContext:
             allowPrivilegeEscalation: false
             readOnlyRootFilesystem: true
             capabilities:
               drop:
                 - ALL
-          volumeMounts:
-            - name: tmp
-              mountPath: /tmp
       volumes:
         - name: tmp
           emptyDir: {}
@@ -539,6 +689,12 @@ spec:
                   name: node2-network
               - configMap:
                   name: tokens
+        - name: origin
+          configMap:
+            name: origin
+            items:
+              - key: block.pb
+                path: 00/00/00/00/00/00/00/0000000000000000.pb
   volumeClaimTemplates:
     - apiVersion: v1
       kind: PersistentVolumeClaim
@@ -564,10 +720,22 @@ spec:
     - name: client
       port: 3223
       targetPort: client
+  sessionAffinity: ClientIP
+---
+apiVersion: v1
+kind: Service
+metadata:
+  name: node2-peer
+  namespace: mobilecoin
+spec:
+  selector:
+    instance: node2
+  ports:
     - name: peer
       port: 8443
       targetPort: peer
-  sessionAffinity: ClientIP
+  clusterIP: None
+  publishNotReadyAddresses: true
 ---
 apiVersion: networking.k8s.io/v1
 kind: Ingress
@@ -621,7 +789,7 @@ spec:
             pathType: Prefix
             backend:
               service:
-                name: node2
+                name: node2-peer
                 port:
                   name: peer
 ---
@@ -663,6 +831,7 @@ spec:
           labelSelector:
             matchLabels:
               app: consensus-node
+      shareProcessNamespace: true
       terminationGracePeriodSeconds: 60
       automountServiceAccountToken: false
       enableServiceLinks: false
@@ -682,17 +851,78 @@ spec:
             - -c
             - install -m 600 /development-root/* /attestation/
           volumeMounts:
+            - name: tmp
+              mountPath: /tmp
             - name: development-root
               mountPath: /development-root
               readOnly: true
             - name: attestation
               mountPath: /attestation
+          resources:
+            requests:
+              cpu: 50m
+              memory: 512Mi
+            limits:
+              memory: 512Mi
+          securityContext:
+            allowPrivilegeEscalation: false
+            readOnlyRootFilesystem: true
+            capabilities:
+              drop:
+                - ALL
+        - name: origin
+          image: registry.example.com/mobilecoin-ts:0.1.0
+          args:
+            - ledger
+            - import
+            - /ledger
+            - /origin
+          env: []
+          ports: []
+          volumeMounts:
+            - name: tmp
+              mountPath: /tmp
+            - name: data
+              mountPath: /ledger
+              subPath: ledger
+            - name: origin
+              mountPath: /origin
+          resources:
+            requests:
+              cpu: 50m
+              memory: 512Mi
+            limits:
+              memory: 512Mi
+          securityContext:
+            allowPrivilegeEscalation: false
+            readOnlyRootFilesystem: true
+            capabilities:
+              drop:
+                - ALL
       containers:
         - name: consensus-node
           image: registry.example.com/mobilecoin-ts:0.1.0
           args:
             - consensus-node
           env:
+            - name: MC_MINTING_TRUST_ROOT
+              valueFrom:
+                configMapKeyRef:
+                  name: tokens
+                  key: MC_MINTING_TRUST_ROOT
+                  optional: true
+            - name: MC_FEE_SPEND_PUBLIC_KEY
+              valueFrom:
+                configMapKeyRef:
+                  name: tokens
+                  key: MC_FEE_SPEND_PUBLIC_KEY
+                  optional: true
+            - name: MC_FEE_VIEW_PUBLIC_KEY
+              valueFrom:
+                configMapKeyRef:
+                  name: tokens
+                  key: MC_FEE_VIEW_PUBLIC_KEY
+                  optional: true
             - name: MC_CHAIN_ID
               value: practice
             - name: MC_BLOCK_VERSION
@@ -724,6 +954,8 @@ spec:
           envFrom:
             - secretRef:
                 name: node3-msg-signer-key
+            - secretRef:
+                name: archive-reader
           ports:
             - name: client
               containerPort: 3223
@@ -731,34 +963,24 @@ spec:
               containerPort: 8443
           startupProbe:
             grpc:
-              port: 8443
+              port: 3223
+              service: liveness
             periodSeconds: 10
             failureThreshold: 720
             timeoutSeconds: 5
           livenessProbe:
             grpc:
-              port: 8443
+              port: 3223
+              service: liveness
             periodSeconds: 30
             failureThreshold: 5
             timeoutSeconds: 5
           readinessProbe:
             grpc:
-              port: 8443
+              port: 3223
             periodSeconds: 10
             failureThreshold: 2
             timeoutSeconds: 5
-          resources:
-            requests:
-              cpu: 500m
-              memory: 10Gi
-            limits:
-              memory: 10Gi
-          securityContext:
-            allowPrivilegeEscalation: false
-            readOnlyRootFilesystem: true
-            capabilities:
-              drop:
-                - ALL
           volumeMounts:
             - name: tmp
               mountPath: /tmp
@@ -772,6 +994,18 @@ spec:
             - name: data
               mountPath: /sealed
               subPath: sealed
+          resources:
+            requests:
+              cpu: "2"
+              memory: 6Gi
+            limits:
+              memory: 6Gi
+          securityContext:
+            allowPrivilegeEscalation: false
+            readOnlyRootFilesystem: true
+            capabilities:
+              drop:
+                - ALL
         - name: ledger-distribution
           image: registry.example.com/mobilecoin-ts:0.1.0
           args:
@@ -785,9 +1019,15 @@ spec:
             - secretRef:
                 name: archive-writer
           ports: []
+          volumeMounts:
+            - name: tmp
+              mountPath: /tmp
+            - name: data
+              mountPath: /ledger
+              subPath: ledger
           resources:
             requests:
-              cpu: 500m
+              cpu: 100m
               memory: 1Gi
             limits:
               memory: 1Gi
@@ -797,12 +1037,6 @@ spec:
             capabilities:
               drop:
                 - ALL
-          volumeMounts:
-            - name: tmp
-              mountPath: /tmp
-            - name: data
-              mountPath: /ledger
-              subPath: ledger
         - name: admin
           image: registry.example.com/mobilecoin-ts:0.1.0
           args:
@@ -817,21 +1051,21 @@ spec:
           ports:
             - name: admin
               containerPort: 8000
+          volumeMounts:
+            - name: tmp
+              mountPath: /tmp
           resources:
             requests:
-              cpu: 500m
-              memory: 256Mi
+              cpu: 50m
+              memory: 512Mi
             limits:
-              memory: 256Mi
+              memory: 512Mi
           securityContext:
             allowPrivilegeEscalation: false
             readOnlyRootFilesystem: true
             capabilities:
               drop:
                 - ALL
-          volumeMounts:
-            - name: tmp
-              mountPath: /tmp
       volumes:
         - name: tmp
           emptyDir: {}
@@ -847,6 +1081,12 @@ spec:
                   name: node3-network
               - configMap:
                   name: tokens
+        - name: origin
+          configMap:
+            name: origin
+            items:
+              - key: block.pb
+                path: 00/00/00/00/00/00/00/0000000000000000.pb
   volumeClaimTemplates:
     - apiVersion: v1
       kind: PersistentVolumeClaim
@@ -872,10 +1112,22 @@ spec:
     - name: client
       port: 3223
       targetPort: client
+  sessionAffinity: ClientIP
+---
+apiVersion: v1
+kind: Service
+metadata:
+  name: node3-peer
+  namespace: mobilecoin
+spec:
+  selector:
+    instance: node3
+  ports:
     - name: peer
       port: 8443
       targetPort: peer
-  sessionAffinity: ClientIP
+  clusterIP: None
+  publishNotReadyAddresses: true
 ---
 apiVersion: networking.k8s.io/v1
 kind: Ingress
@@ -929,6 +1181,6 @@ spec:
             pathType: Prefix
             backend:
               service:
-                name: node3
+                name: node3-peer
                 port:
                   name: peer

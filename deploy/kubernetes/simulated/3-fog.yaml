@@ -1,74 +1,3 @@
-apiVersion: batch/v1
-kind: Job
-metadata:
-  name: recovery-database-migrations
-  namespace: mobilecoin
-spec:
-  backoffLimit: 10
-  ttlSecondsAfterFinished: 600
-  template:
-    metadata:
-      labels:
-        app: recovery-database-migrations
-        instance: recovery-database-migrations
-      annotations: {}
-    spec:
-      affinity:
-        podAntiAffinity:
-          requiredDuringSchedulingIgnoredDuringExecution:
-            - topologyKey: kubernetes.io/hostname
-              labelSelector:
-                matchLabels:
-                  app: recovery-database-migrations
-      topologySpreadConstraints:
-        - topologyKey: topology.kubernetes.io/zone
-          maxSkew: 1
-          whenUnsatisfiable: ScheduleAnyway
-          labelSelector:
-            matchLabels:
-              app: recovery-database-migrations
-      restartPolicy: OnFailure
-      terminationGracePeriodSeconds: 60
-      automountServiceAccountToken: false
-      enableServiceLinks: false
-      securityContext:
-        runAsNonRoot: true
-        runAsUser: 10001
-        runAsGroup: 10001
-        fsGroup: 10001
-        fsGroupChangePolicy: OnRootMismatch
-        seccompProfile:
-          type: RuntimeDefault
-      initContainers: []
-      containers:
-        - name: migrations
-          image: registry.example.com/mobilecoin-ts:0.1.0
-          args:
-            - fog-sql-recovery-db-migrations
-          env: []
-          envFrom:
-            - secretRef:
-                name: recovery-database
-          ports: []
-          resources:
-            requests:
-              cpu: 500m
-              memory: 256Mi
-            limits:
-              memory: 256Mi
-          securityContext:
-            allowPrivilegeEscalation: false
-            readOnlyRootFilesystem: true
-            capabilities:
-              drop:
-                - ALL
-          volumeMounts:
-            - name: tmp
-              mountPath: /tmp
-      volumes:
-        - name: tmp
-          emptyDir: {}
----
 apiVersion: policy/v1
 kind: PodDisruptionBudget
 metadata:
@@ -118,6 +47,7 @@ spec:
           labelSelector:
             matchLabels:
               app: fog-ingest
+      shareProcessNamespace: true
       terminationGracePeriodSeconds: 60
       automountServiceAccountToken: false
       enableServiceLinks: false
@@ -137,11 +67,53 @@ spec:
             - -c
             - install -m 600 /development-root/* /attestation/
           volumeMounts:
+            - name: tmp
+              mountPath: /tmp
             - name: development-root
               mountPath: /development-root
               readOnly: true
             - name: attestation
               mountPath: /attestation
+          resources:
+            requests:
+              cpu: 50m
+              memory: 512Mi
+            limits:
+              memory: 512Mi
+          securityContext:
+            allowPrivilegeEscalation: false
+            readOnlyRootFilesystem: true
+            capabilities:
+              drop:
+                - ALL
+        - name: origin
+          image: registry.example.com/mobilecoin-ts:0.1.0
+          args:
+            - ledger
+            - import
+            - /blocks/ledger
+            - /origin
+          env: []
+          ports: []
+          volumeMounts:
+            - name: tmp
+              mountPath: /tmp
+            - name: blocks
+              mountPath: /blocks
+            - name: origin
+              mountPath: /origin
+          resources:
+            requests:
+              cpu: 50m
+              memory: 512Mi
+            limits:
+              memory: 512Mi
+          securityContext:
+            allowPrivilegeEscalation: false
+            readOnlyRootFilesystem: true
+            capabilities:
+              drop:
+                - ALL
         - name: ledger-sync
           image: registry.example.com/mobilecoin-ts:0.1.0
           args:
@@ -157,23 +129,23 @@ spec:
             - secretRef:
                 name: archive-reader
           ports: []
+          volumeMounts:
+            - name: tmp
+              mountPath: /tmp
+            - name: blocks
+              mountPath: /blocks
           resources:
             requests:
-              cpu: 500m
-              memory: 2Gi
+              cpu: 250m
+              memory: 1Gi
             limits:
-              memory: 2Gi
+              memory: 1Gi
           securityContext:
             allowPrivilegeEscalation: false
             readOnlyRootFilesystem: true
             capabilities:
               drop:
                 - ALL
-          volumeMounts:
-            - name: tmp
-              mountPath: /tmp
-            - name: blocks
-              mountPath: /blocks
           restartPolicy: Always
         - name: watcher
           image: registry.example.com/mobilecoin-ts:0.1.0
@@ -194,12 +166,14 @@ spec:
           startupProbe:
             grpc:
               port: 3227
+              service: liveness
             periodSeconds: 10
             failureThreshold: 30
             timeoutSeconds: 5
           livenessProbe:
             grpc:
               port: 3227
+              service: liveness
             periodSeconds: 30
             failureThreshold: 5
             timeoutSeconds: 5
@@ -209,9 +183,16 @@ spec:
             periodSeconds: 10
             failureThreshold: 2
             timeoutSeconds: 5
+          volumeMounts:
+            - name: tmp
+              mountPath: /tmp
+            - name: blocks
+              mountPath: /blocks
+            - name: watcher-config
+              mountPath: /config
           resources:
             requests:
-              cpu: 500m
+              cpu: 100m
               memory: 1Gi
             limits:
               memory: 1Gi
@@ -221,13 +202,6 @@ spec:
             capabilities:
               drop:
                 - ALL
-          volumeMounts:
-            - name: tmp
-              mountPath: /tmp
-            - name: blocks
-              mountPath: /blocks
-            - name: watcher-config
-              mountPath: /config
           restartPolicy: Always
       containers:
         - name: fog-ingest-server
@@ -274,12 +248,14 @@ spec:
           startupProbe:
             grpc:
               port: 3226
+              service: liveness
             periodSeconds: 10
             failureThreshold: 360
             timeoutSeconds: 5
           livenessProbe:
             grpc:
               port: 3226
+              service: liveness
             periodSeconds: 30
             failureThreshold: 5
             timeoutSeconds: 5
@@ -289,18 +265,6 @@ spec:
             periodSeconds: 10
             failureThreshold: 2
             timeoutSeconds: 5
-          resources:
-            requests:
-              cpu: 500m
-              memory: 3Gi
-            limits:
-              memory: 3Gi
-          securityContext:
-            allowPrivilegeEscalation: false
-            readOnlyRootFilesystem: true
-            capabilities:
-              drop:
-                - ALL
           volumeMounts:
             - name: tmp
               mountPath: /tmp
@@ -310,6 +274,18 @@ spec:
               mountPath: /blocks
             - name: state
               mountPath: /state
+          resources:
+            requests:
+              cpu: "1"
+              memory: 5Gi
+            limits:
+              memory: 5Gi
+          securityContext:
+            allowPrivilegeEscalation: false
+            readOnlyRootFilesystem: true
+            capabilities:
+              drop:
+                - ALL
         - name: admin
           image: registry.example.com/mobilecoin-ts:0.1.0
           args:
@@ -324,21 +300,21 @@ spec:
           ports:
             - name: admin
               containerPort: 8000
+          volumeMounts:
+            - name: tmp
+              mountPath: /tmp
           resources:
             requests:
-              cpu: 500m
-              memory: 256Mi
+              cpu: 50m
+              memory: 512Mi
             limits:
-              memory: 256Mi
+              memory: 512Mi
           securityContext:
             allowPrivilegeEscalation: false
             readOnlyRootFilesystem: true
             capabilities:
               drop:
                 - ALL
-          volumeMounts:
-            - name: tmp
-              mountPath: /tmp
       volumes:
         - name: tmp
           emptyDir: {}
@@ -350,6 +326,12 @@ spec:
         - name: watcher-config
           configMap:
             name: watcher
+        - name: origin
+          configMap:
+            name: origin
+            items:
+              - key: block.pb
+                path: 00/00/00/00/00/00/00/0000000000000000.pb
   volumeClaimTemplates:
     - apiVersion: v1
       kind: PersistentVolumeClaim
@@ -481,12 +463,14 @@ spec:
           startupProbe:
             grpc:
               port: 3222
+              service: liveness
             periodSeconds: 10
             failureThreshold: 30
             timeoutSeconds: 5
           livenessProbe:
             grpc:
               port: 3222
+              service: liveness
             periodSeconds: 30
             failureThreshold: 5
             timeoutSeconds: 5
@@ -496,9 +480,14 @@ spec:
             periodSeconds: 10
             failureThreshold: 2
             timeoutSeconds: 5
+          volumeMounts:
+            - name: tmp
+              mountPath: /tmp
+            - name: certificates
+              mountPath: /certs
           resources:
             requests:
-              cpu: 500m
+              cpu: 250m
               memory: 512Mi
             limits:
               memory: 512Mi
@@ -508,11 +497,6 @@ spec:
             capabilities:
               drop:
                 - ALL
-          volumeMounts:
-            - name: tmp
-              mountPath: /tmp
-            - name: certificates
-              mountPath: /certs
         - name: admin
           image: registry.example.com/mobilecoin-ts:0.1.0
           args:
@@ -527,21 +511,21 @@ spec:
           ports:
             - name: admin
               containerPort: 8000
+          volumeMounts:
+            - name: tmp
+              mountPath: /tmp
           resources:
             requests:
-              cpu: 500m
-              memory: 256Mi
+              cpu: 50m
+              memory: 512Mi
             limits:
-              memory: 256Mi
+              memory: 512Mi
           securityContext:
             allowPrivilegeEscalation: false
             readOnlyRootFilesystem: true
             capabilities:
               drop:
                 - ALL
-          volumeMounts:
-            - name: tmp
-              mountPath: /tmp
       volumes:
         - name: tmp
           emptyDir: {}
@@ -634,11 +618,25 @@ spec:
             - -c
             - install -m 600 /development-root/* /attestation/
           volumeMounts:
+            - name: tmp
+              mountPath: /tmp
             - name: development-root
               mountPath: /development-root
               readOnly: true
             - name: attestation
               mountPath: /attestation
+          resources:
+            requests:
+              cpu: 50m
+              memory: 512Mi
+            limits:
+              memory: 512Mi
+          securityContext:
+            allowPrivilegeEscalation: false
+            readOnlyRootFilesystem: true
+            capabilities:
+              drop:
+                - ALL
       containers:
         - name: fog-view-router
           image: registry.example.com/mobilecoin-ts:0.1.0
@@ -667,12 +665,14 @@ spec:
           startupProbe:
             grpc:
               port: 3225
+              service: liveness
             periodSeconds: 10
             failureThreshold: 720
             timeoutSeconds: 5
           livenessProbe:
             grpc:
               port: 3225
+              service: liveness
             periodSeconds: 30
             failureThreshold: 5
             timeoutSeconds: 5
@@ -682,9 +682,14 @@ spec:
             periodSeconds: 10
             failureThreshold: 2
             timeoutSeconds: 5
+          volumeMounts:
+            - name: tmp
+              mountPath: /tmp
+            - name: attestation
+              mountPath: /attestation
           resources:
             requests:
-              cpu: 500m
+              cpu: "1"
               memory: 2Gi
             limits:
               memory: 2Gi
@@ -694,11 +699,6 @@ spec:
             capabilities:
               drop:
                 - ALL
-          volumeMounts:
-            - name: tmp
-              mountPath: /tmp
-            - name: attestation
-              mountPath: /attestation
         - name: admin
           image: registry.example.com/mobilecoin-ts:0.1.0
           args:
@@ -713,21 +713,21 @@ spec:
           ports:
             - name: admin
               containerPort: 8000
+          volumeMounts:
+            - name: tmp
+              mountPath: /tmp
           resources:
             requests:
-              cpu: 500m
-              memory: 256Mi
+              cpu: 50m
+              memory: 512Mi
             limits:
-              memory: 256Mi
+              memory: 512Mi
           securityContext:
             allowPrivilegeEscalation: false
             readOnlyRootFilesystem: true
             capabilities:
               drop:
                 - ALL
-          volumeMounts:
-            - name: tmp
-              mountPath: /tmp
       volumes:
         - name: tmp
           emptyDir: {}
@@ -811,11 +811,25 @@ spec:
             - -c
             - install -m 600 /development-root/* /attestation/
           volumeMounts:
+            - name: tmp
+              mountPath: /tmp
             - name: development-root
               mountPath: /development-root
               readOnly: true
             - name: attestation
               mountPath: /attestation
+          resources:
+            requests:
+              cpu: 50m
+              memory: 512Mi
+            limits:
+              memory: 512Mi
+          securityContext:
+            allowPrivilegeEscalation: false
+            readOnlyRootFilesystem: true
+            capabilities:
+              drop:
+                - ALL
       containers:
         - name: fog-view-store
           image: registry.example.com/mobilecoin-ts:0.1.0
@@ -849,12 +863,14 @@ spec:
           startupProbe:
             grpc:
               port: 3225
+              service: liveness
             periodSeconds: 10
             failureThreshold: 720
             timeoutSeconds: 5
           livenessProbe:
             grpc:
               port: 3225
+              service: liveness
             periodSeconds: 30
             failureThreshold: 5
             timeoutSeconds: 5
@@ -864,9 +880,14 @@ spec:
             periodSeconds: 10
             failureThreshold: 2
             timeoutSeconds: 5
+          volumeMounts:
+            - name: tmp
+              mountPath: /tmp
+            - name: attestation
+              mountPath: /attestation
           resources:
             requests:
-              cpu: 500m
+              cpu: "1"
               memory: 10Gi
             limits:
               memory: 10Gi
@@ -876,11 +897,6 @@ spec:
             capabilities:
               drop:
                 - ALL
-          volumeMounts:
-            - name: tmp
-              mountPath: /tmp
-            - name: attestation
-              mountPath: /attestation
         - name: admin
           image: registry.example.com/mobilecoin-ts:0.1.0
           args:
@@ -895,21 +911,21 @@ spec:
           ports:
             - name: admin
               containerPort: 8000
+          volumeMounts:
+            - name: tmp
+              mountPath: /tmp
           resources:
             requests:
-              cpu: 500m
-              memory: 256Mi
+              cpu: 50m
+              memory: 512Mi
             limits:
-              memory: 256Mi
+              memory: 512Mi
           securityContext:
             allowPrivilegeEscalation: false
             readOnlyRootFilesystem: true
             capabilities:
               drop:
                 - ALL
-          volumeMounts:
-            - name: tmp
-              mountPath: /tmp
       volumes:
         - name: tmp
           emptyDir: {}
@@ -993,11 +1009,25 @@ spec:
             - -c
             - install -m 600 /development-root/* /attestation/
           volumeMounts:
+            - name: tmp
+              mountPath: /tmp
             - name: development-root
               mountPath: /development-root
               readOnly: true
             - name: attestation
               mountPath: /attestation
+          resources:
+            requests:
+              cpu: 50m
+              memory: 512Mi
+            limits:
+              memory: 512Mi
+          securityContext:
+            allowPrivilegeEscalation: false
+            readOnlyRootFilesystem: true
+            capabilities:
+              drop:
+                - ALL
       containers:
         - name: fog-view-store
           image: registry.example.com/mobilecoin-ts:0.1.0
@@ -1031,12 +1061,14 @@ spec:
           startupProbe:
             grpc:
               port: 3225
+              service: liveness
             periodSeconds: 10
             failureThreshold: 720
             timeoutSeconds: 5
           livenessProbe:
             grpc:
               port: 3225
+              service: liveness
             periodSeconds: 30
             failureThreshold: 5
             timeoutSeconds: 5
@@ -1046,9 +1078,14 @@ spec:
             periodSeconds: 10
             failureThreshold: 2
             timeoutSeconds: 5
+          volumeMounts:
+            - name: tmp
+              mountPath: /tmp
+            - name: attestation
+              mountPath: /attestation
           resources:
             requests:
-              cpu: 500m
+              cpu: "1"
               memory: 10Gi
             limits:
               memory: 10Gi
@@ -1058,11 +1095,6 @@ spec:
             capabilities:
               drop:
                 - ALL
-          volumeMounts:
-            - name: tmp
-              mountPath: /tmp
-            - name: attestation
-              mountPath: /attestation
         - name: admin
           image: registry.example.com/mobilecoin-ts:0.1.0
           args:
@@ -1077,21 +1109,21 @@ spec:
           ports:
             - name: admin
               containerPort: 8000
+          volumeMounts:
+            - name: tmp
+              mountPath: /tmp
           resources:
             requests:
-              cpu: 500m
-              memory: 256Mi
+              cpu: 50m
+              memory: 512Mi
             limits:
-              memory: 256Mi
+              memory: 512Mi
           securityContext:
             allowPrivilegeEscalation: false
             readOnlyRootFilesystem: true
             capabilities:
               drop:
                 - ALL
-          volumeMounts:
-            - name: tmp
-              mountPath: /tmp
       volumes:
         - name: tmp
           emptyDir: {}
@@ -1164,6 +1196,7 @@ spec:
           labelSelector:
             matchLabels:
               app: fog-ledger
+      shareProcessNamespace: true
       terminationGracePeriodSeconds: 60
       automountServiceAccountToken: false
       enableServiceLinks: false
@@ -1183,11 +1216,53 @@ spec:
             - -c
             - install -m 600 /development-root/* /attestation/
           volumeMounts:
+            - name: tmp
+              mountPath: /tmp
             - name: development-root
               mountPath: /development-root
               readOnly: true
             - name: attestation
               mountPath: /attestation
+          resources:
+            requests:
+              cpu: 50m
+              memory: 512Mi
+            limits:
+              memory: 512Mi
+          securityContext:
+            allowPrivilegeEscalation: false
+            readOnlyRootFilesystem: true
+            capabilities:
+              drop:
+                - ALL
+        - name: origin
+          image: registry.example.com/mobilecoin-ts:0.1.0
+          args:
+            - ledger
+            - import
+            - /blocks/ledger
+            - /origin
+          env: []
+          ports: []
+          volumeMounts:
+            - name: tmp
+              mountPath: /tmp
+            - name: blocks
+              mountPath: /blocks
+            - name: origin
+              mountPath: /origin
+          resources:
+            requests:
+              cpu: 50m
+              memory: 512Mi
+            limits:
+              memory: 512Mi
+          securityContext:
+            allowPrivilegeEscalation: false
+            readOnlyRootFilesystem: true
+            capabilities:
+              drop:
+                - ALL
         - name: ledger-sync
           image: registry.example.com/mobilecoin-ts:0.1.0
           args:
@@ -1203,23 +1278,23 @@ spec:
             - secretRef:
                 name: archive-reader
           ports: []
+          volumeMounts:
+            - name: tmp
+              mountPath: /tmp
+            - name: blocks
+              mountPath: /blocks
           resources:
             requests:
-              cpu: 500m
-              memory: 2Gi
+              cpu: 250m
+              memory: 1Gi
             limits:
-              memory: 2Gi
+              memory: 1Gi
           securityContext:
             allowPrivilegeEscalation: false
             readOnlyRootFilesystem: true
             capabilities:
               drop:
                 - ALL
-          volumeMounts:
-            - name: tmp
-              mountPath: /tmp
-            - name: blocks
-              mountPath: /blocks
           restartPolicy: Always
         - name: watcher
           image: registry.example.com/mobilecoin-ts:0.1.0
@@ -1240,12 +1315,14 @@ spec:
           startupProbe:
             grpc:
               port: 3227
+              service: liveness
             periodSeconds: 10
             failureThreshold: 30
             timeoutSeconds: 5
           livenessProbe:
             grpc:
               port: 3227
+              service: liveness
             periodSeconds: 30
             failureThreshold: 5
             timeoutSeconds: 5
@@ -1255,9 +1332,16 @@ spec:
             periodSeconds: 10
             failureThreshold: 2
             timeoutSeconds: 5
+          volumeMounts:
+            - name: tmp
+              mountPath: /tmp
+            - name: blocks
+              mountPath: /blocks
+            - name: watcher-config
+              mountPath: /config
           resources:
             requests:
-              cpu: 500m
+              cpu: 100m
               memory: 1Gi
             limits:
               memory: 1Gi
@@ -1267,13 +1351,6 @@ spec:
             capabilities:
               drop:
                 - ALL
-          volumeMounts:
-            - name: tmp
-              mountPath: /tmp
-            - name: blocks
-              mountPath: /blocks
-            - name: watcher-config
-              mountPath: /config
           restartPolicy: Always
       containers:
         - name: fog-ledger-router
@@ -1307,12 +1384,14 @@ spec:
           startupProbe:
             grpc:
               port: 3228
+              service: liveness
             periodSeconds: 10
             failureThreshold: 720
             timeoutSeconds: 5
           livenessProbe:
             grpc:
               port: 3228
+              service: liveness
             periodSeconds: 30
             failureThreshold: 5
             timeoutSeconds: 5
@@ -1322,9 +1401,16 @@ spec:
             periodSeconds: 10
             failureThreshold: 2
             timeoutSeconds: 5
+          volumeMounts:
+            - name: tmp
+              mountPath: /tmp
+            - name: attestation
+              mountPath: /attestation
+            - name: blocks
+              mountPath: /blocks
           resources:
             requests:
-              cpu: 500m
+              cpu: "1"
               memory: 2Gi
             limits:
               memory: 2Gi
@@ -1334,13 +1420,6 @@ spec:
             capabilities:
               drop:
                 - ALL
-          volumeMounts:
-            - name: tmp
-              mountPath: /tmp
-            - name: attestation
-              mountPath: /attestation
-            - name: blocks
-              mountPath: /blocks
         - name: admin
           image: registry.example.com/mobilecoin-ts:0.1.0
           args:
@@ -1355,21 +1434,21 @@ spec:
           ports:
             - name: admin
               containerPort: 8000
+          volumeMounts:
+            - name: tmp
+              mountPath: /tmp
           resources:
             requests:
-              cpu: 500m
-              memory: 256Mi
+              cpu: 50m
+              memory: 512Mi
             limits:
-              memory: 256Mi
+              memory: 512Mi
           securityContext:
             allowPrivilegeEscalation: false
             readOnlyRootFilesystem: true
             capabilities:
               drop:
                 - ALL
-          volumeMounts:
-            - name: tmp
-              mountPath: /tmp
       volumes:
         - name: tmp
           emptyDir: {}
@@ -1381,6 +1460,12 @@ spec:
         - name: watcher-config
           configMap:
             name: watcher
+        - name: origin
+          configMap:
+            name: origin
+            items:
+              - key: block.pb
+                path: 00/00/00/00/00/00/00/0000000000000000.pb
   volumeClaimTemplates:
     - apiVersion: v1
       kind: PersistentVolumeClaim
@@ -1446,6 +1531,7 @@ spec:
           labelSelector:
             matchLabels:
               app: key-image-store
+      shareProcessNamespace: true
       terminationGracePeriodSeconds: 60
       automountServiceAccountToken: false
       enableServiceLinks: false
@@ -1465,11 +1551,53 @@ spec:
             - -c
             - install -m 600 /development-root/* /attestation/
           volumeMounts:
+            - name: tmp
+              mountPath: /tmp
             - name: development-root
               mountPath: /development-root
               readOnly: true
             - name: attestation
               mountPath: /attestation
+          resources:
+            requests:
+              cpu: 50m
+              memory: 512Mi
+            limits:
+              memory: 512Mi
+          securityContext:
+            allowPrivilegeEscalation: false
+            readOnlyRootFilesystem: true
+            capabilities:
+              drop:
+                - ALL
+        - name: origin
+          image: registry.example.com/mobilecoin-ts:0.1.0
+          args:
+            - ledger
+            - import
+            - /blocks/ledger
+            - /origin
+          env: []
+          ports: []
+          volumeMounts:
+            - name: tmp
+              mountPath: /tmp
+            - name: blocks
+              mountPath: /blocks
+            - name: origin
+              mountPath: /origin
+          resources:
+            requests:
+              cpu: 50m
+              memory: 512Mi
+            limits:
+              memory: 512Mi
+          securityContext:
+            allowPrivilegeEscalation: false
+            readOnlyRootFilesystem: true
+            capabilities:
+              drop:
+                - ALL
         - name: ledger-sync
           image: registry.example.com/mobilecoin-ts:0.1.0
           args:
@@ -1485,23 +1613,23 @@ spec:
             - secretRef:
                 name: archive-reader
           ports: []
+          volumeMounts:
+            - name: tmp
+              mountPath: /tmp
+            - name: blocks
+              mountPath: /blocks
           resources:
             requests:
-              cpu: 500m
-              memory: 2Gi
+              cpu: 250m
+              memory: 1Gi
             limits:
-              memory: 2Gi
+              memory: 1Gi
           securityContext:
             allowPrivilegeEscalation: false
             readOnlyRootFilesystem: true
             capabilities:
               drop:
                 - ALL
-          volumeMounts:
-            - name: tmp
-              mountPath: /tmp
-            - name: blocks
-              mountPath: /blocks
           restartPolicy: Always
         - name: watcher
           image: registry.example.com/mobilecoin-ts:0.1.0
@@ -1522,12 +1650,14 @@ spec:
           startupProbe:
             grpc:
               port: 3227
+              service: liveness
             periodSeconds: 10
             failureThreshold: 30
             timeoutSeconds: 5
           livenessProbe:
             grpc:
               port: 3227
+              service: liveness
             periodSeconds: 30
             failureThreshold: 5
             timeoutSeconds: 5
@@ -1537,9 +1667,16 @@ spec:
             periodSeconds: 10
             failureThreshold: 2
             timeoutSeconds: 5
+          volumeMounts:
+            - name: tmp
+              mountPath: /tmp
+            - name: blocks
+              mountPath: /blocks
+            - name: watcher-config
+              mountPath: /config
           resources:
             requests:
-              cpu: 500m
+              cpu: 100m
               memory: 1Gi
             limits:
               memory: 1Gi
@@ -1549,13 +1686,6 @@ spec:
             capabilities:
               drop:
                 - ALL
-          volumeMounts:
-            - name: tmp
-              mountPath: /tmp
-            - name: blocks
-              mountPath: /blocks
-            - name: watcher-config
-              mountPath: /config
           restartPolicy: Always
       containers:
         - name: key-image-store
@@ -1591,12 +1721,14 @@ spec:
           startupProbe:
             grpc:
               port: 3228
+              service: liveness
             periodSeconds: 10
             failureThreshold: 720
             timeoutSeconds: 5
           livenessProbe:
             grpc:
               port: 3228
+              service: liveness
             periodSeconds: 30
             failureThreshold: 5
             timeoutSeconds: 5
@@ -1606,9 +1738,16 @@ spec:
             periodSeconds: 10
             failureThreshold: 2
             timeoutSeconds: 5
+          volumeMounts:
+            - name: tmp
+              mountPath: /tmp
+            - name: attestation
+              mountPath: /attestation
+            - name: blocks
+              mountPath: /blocks
           resources:
             requests:
-              cpu: 500m
+              cpu: "1"
               memory: 4Gi
             limits:
               memory: 4Gi
@@ -1618,13 +1757,6 @@ spec:
             capabilities:
               drop:
                 - ALL
-          volumeMounts:
-            - name: tmp
-              mountPath: /tmp
-            - name: attestation
-              mountPath: /attestation
-            - name: blocks
-              mountPath: /blocks
         - name: admin
           image: registry.example.com/mobilecoin-ts:0.1.0
           args:
@@ -1639,21 +1771,21 @@ spec:
           ports:
             - name: admin
               containerPort: 8000
+          volumeMounts:
+            - name: tmp
+              mountPath: /tmp
           resources:
             requests:
-              cpu: 500m
-              memory: 256Mi
+              cpu: 50m
+              memory: 512Mi
             limits:
-              memory: 256Mi
+              memory: 512Mi
           securityContext:
             allowPrivilegeEscalation: false
             readOnlyRootFilesystem: true
             capabilities:
               drop:
                 - ALL
-          volumeMounts:
-            - name: tmp
-              mountPath: /tmp
       volumes:
         - name: tmp
           emptyDir: {}
@@ -1665,6 +1797,12 @@ spec:
         - name: watcher-config
           configMap:
             name: watcher
+        - name: origin
+          configMap:
+            name: origin
+            items:
+              - key: block.pb
+                path: 00/00/00/00/00/00/00/0000000000000000.pb
   volumeClaimTemplates:
     - apiVersion: v1
       kind: PersistentVolumeClaim
@@ -1730,6 +1868,7 @@ spec:
           labelSelector:
             matchLabels:
               app: key-image-store
+      shareProcessNamespace: true
       terminationGracePeriodSeconds: 60
       automountServiceAccountToken: false
       enableServiceLinks: false
@@ -1749,11 +1888,53 @@ spec:
             - -c
             - install -m 600 /development-root/* /attestation/
           volumeMounts:
+            - name: tmp
+              mountPath: /tmp
             - name: development-root
               mountPath: /development-root
               readOnly: true
             - name: attestation
               mountPath: /attestation
+          resources:
+            requests:
+              cpu: 50m
+              memory: 512Mi
+            limits:
+              memory: 512Mi
+          securityContext:
+            allowPrivilegeEscalation: false
+            readOnlyRootFilesystem: true
+            capabilities:
+              drop:
+                - ALL
+        - name: origin
+          image: registry.example.com/mobilecoin-ts:0.1.0
+          args:
+            - ledger
+            - import
+            - /blocks/ledger
+            - /origin
+          env: []
+          ports: []
+          volumeMounts:
+            - name: tmp
+              mountPath: /tmp
+            - name: blocks
+              mountPath: /blocks
+            - name: origin
+              mountPath: /origin
+          resources:
+            requests:
+              cpu: 50m
+              memory: 512Mi
+            limits:
+              memory: 512Mi
+          securityContext:
+            allowPrivilegeEscalation: false
+            readOnlyRootFilesystem: true
+            capabilities:
+              drop:
+                - ALL
         - name: ledger-sync
           image: registry.example.com/mobilecoin-ts:0.1.0
           args:
@@ -1769,23 +1950,23 @@ spec:
             - secretRef:
                 name: archive-reader
           ports: []
+          volumeMounts:
+            - name: tmp
+              mountPath: /tmp
+            - name: blocks
+              mountPath: /blocks
           resources:
             requests:
-              cpu: 500m
-              memory: 2Gi
+              cpu: 250m
+              memory: 1Gi
             limits:
-              memory: 2Gi
+              memory: 1Gi
           securityContext:
             allowPrivilegeEscalation: false
             readOnlyRootFilesystem: true
             capabilities:
               drop:
                 - ALL
-          volumeMounts:
-            - name: tmp
-              mountPath: /tmp
-            - name: blocks
-              mountPath: /blocks
           restartPolicy: Always
         - name: watcher
           image: registry.example.com/mobilecoin-ts:0.1.0
@@ -1806,12 +1987,14 @@ spec:
           startupProbe:
             grpc:
               port: 3227
+              service: liveness
             periodSeconds: 10
             failureThreshold: 30
             timeoutSeconds: 5
           livenessProbe:
             grpc:
               port: 3227
+              service: liveness
             periodSeconds: 30
             failureThreshold: 5
             timeoutSeconds: 5
@@ -1821,9 +2004,16 @@ spec:
             periodSeconds: 10
             failureThreshold: 2
             timeoutSeconds: 5
+          volumeMounts:
+            - name: tmp
+              mountPath: /tmp
+            - name: blocks
+              mountPath: /blocks
+            - name: watcher-config
+              mountPath: /config
           resources:
             requests:
-              cpu: 500m
+              cpu: 100m
               memory: 1Gi
             limits:
               memory: 1Gi
@@ -1833,13 +2023,6 @@ spec:
             capabilities:
               drop:
                 - ALL
-          volumeMounts:
-            - name: tmp
-              mountPath: /tmp
-            - name: blocks
-              mountPath: /blocks
-            - name: watcher-config
-              mountPath: /config
           restartPolicy: Always
       containers:
         - name: key-image-store
@@ -1875,12 +2058,14 @@ spec:
           startupProbe:
             grpc:
               port: 3228
+              service: liveness
             periodSeconds: 10
             failureThreshold: 720
             timeoutSeconds: 5
           livenessProbe:
             grpc:
               port: 3228
+              service: liveness
             periodSeconds: 30
             failureThreshold: 5
             timeoutSeconds: 5
@@ -1890,9 +2075,16 @@ spec:
             periodSeconds: 10
             failureThreshold: 2
             timeoutSeconds: 5
+          volumeMounts:
+            - name: tmp
+              mountPath: /tmp
+            - name: attestation
+              mountPath: /attestation
+            - name: blocks
+              mountPath: /blocks
           resources:
             requests:
-              cpu: 500m
+              cpu: "1"
               memory: 4Gi
             limits:
               memory: 4Gi
@@ -1902,13 +2094,6 @@ spec:
             capabilities:
               drop:
                 - ALL
-          volumeMounts:
-            - name: tmp
-              mountPath: /tmp
-            - name: attestation
-              mountPath: /attestation
-            - name: blocks
-              mountPath: /blocks
         - name: admin
           image: registry.example.com/mobilecoin-ts:0.1.0
           args:
@@ -1923,21 +2108,21 @@ spec:
           ports:
             - name: admin
               containerPort: 8000
+          volumeMounts:
+            - name: tmp
+              mountPath: /tmp
           resources:
             requests:
-              cpu: 500m
-              memory: 256Mi
+              cpu: 50m
+              memory: 512Mi
             limits:
-              memory: 256Mi
+              memory: 512Mi
           securityContext:
             allowPrivilegeEscalation: false
             readOnlyRootFilesystem: true
             capabilities:
               drop:
                 - ALL
-          volumeMounts:
-            - name: tmp
-              mountPath: /tmp
       volumes:
         - name: tmp
           emptyDir: {}
@@ -1949,6 +2134,12 @@ spec:
         - name: watcher-config
           configMap:
             name: watcher
+        - name: origin
+          configMap:
+            name: origin
+            items:
+              - key: block.pb
+                path: 00/00/00/00/00/00/00/0000000000000000.pb
   volumeClaimTemplates:
     - apiVersion: v1
       kind: PersistentVolumeClaim

@@ -12,7 +12,7 @@ import type { CommandContext } from "../../core/command-context.ts";
 import { addOverwriteOption, requireFreeOutput, writeOutput } from "../../files/output-file.ts";
 import type { TrustOptions } from "../../files/trust-files.ts";
 import { addJsonOption, examples, parseWholeNumber } from "../../options/shared-options.ts";
-import { printJson, printTable } from "../../terminal/terminal.ts";
+import { printJson, printLine, printTable } from "../../terminal/terminal.ts";
 
 const GIB = 2n ** 30n;
 
@@ -151,6 +151,17 @@ ${examples(
     .action(async (enclaves: readonly string[], options: TrustOptions) => {
       const { trustedFile } = await import("../../files/trust-files.ts");
       terminal.out.write(trustedFile(enclaves, options));
+    });
+
+  enclave
+    .command("new-root")
+    .description("create the development root that all simulated enclaves of a network share")
+    .argument("<folder>", "directory to pass to --development-root; an existing root is kept")
+    .addHelpText("after", examples("mobilecoin enclave new-root attestation"))
+    .action(async (folder: string) => {
+      const { loadOrCreateDevelopmentAuthority } = await import("@mobilecoin-ts/attestation/files");
+      await loadOrCreateDevelopmentAuthority(folder);
+      printLine(terminal, `The development root is in ${folder}. Copy this directory to every server.`);
     });
 
   enclave
