@@ -1,0 +1,70 @@
+import type { IncomingMessage, ServerResponse } from "node:http";
+import {
+  type ClientHttp2Stream,
+  constants,
+  type IncomingHttpHeaders,
+  type ServerHttp2Stream,
+} from "node:http2";
+
+/** A request to a pod, and the cookie that leads the client to the same pod again. */
+export interface Backend {
+  readonly request: ClientHttp2Stream;
+  readonly cookie: string;
+}
+
+/** Starts a request to a pod. Returns undefined if no pod is ready. */
+export type Route = (headers: IncomingHttpHeaders) => Backend | undefined;
+
+/** Relays an HTTP/2 request and its response, including the trailers that carry the gRPC status. */
+export function forwardHttp2(stream: ServerHttp2Stream, headers: IncomingHttpHeaders, route: Route): void {
+  // A stream that fails also closes, which cancels the request to the pod.
+  stream.on("error", () => undefined);
+  const unavailable = () => stream.respond({ ":status": 503 }, { endStream: true });
+  const backend = route(headers);
+  if (backend === undefined) {
+    unavailable();
+    return;
+  }
+  const { request, cookie } = backend;
+  let trailers: IncomingHttpHeaders = {};
+  stream.pipe(request);
+  stream.on("close", () => request.close(constants.NGHTTP2_CANCEL));
+  stream.on("wantTrailers", () => stream.sendTrailers(trailers));
+  request.on("trailers", (received) => {
+    trailers = received;
+  });
+  request.on("response", (response, flags) => {
+    if (stream.closed || stream.destroyed) return;
+    const endStream = (flags & constants.NGHTTP2_FLAG_END_STREAM) !== 0;
+    stream.respond({ ...response, "set-cookie": cookie }, { endStream, waitForTrailers: !endStream });
+    if (!endStream) request.pipe(stream);
+  });
+  request.on("close", () => {
+    if (stream.closed || stream.destroyed) return;
+    if (!stream.headersSent) unavailable();
+    else if (request.rstCode !== constants.NGHTTP2_NO_ERROR) stream.close(constants.NGHTTP2_CANCEL);
+  });
+}
+
+/** Relays an HTTP/1.1 request to a pod over HTTP/2. */
+export function forwardHttp1(incoming: IncomingMessage, response: ServerResponse, route: Route): void {
+  const { host, connection: _connection, "transfer-encoding": _encoding, ...headers } = incoming.headers;
+  const backend = route({
+    ...headers,
+    ":authority": host,
+    ":method": incoming.method,
+    ":path": incoming.url,
+  });
+  if (backend === undefined) {
+    response.writeHead(503).end();
+    return;
+  }
+  const { request, cookie } = backend;
+  incoming.pipe(request);
+  request.on("response", ({ ":status": status = 502, ...received }) => {
+    request.pipe(response.writeHead(status, { ...received, "set-cookie": cookie }));
+  });
+  request.on("close", () => {
+    if (!response.headersSent) response.writeHead(503).end();
+  });
+}

@@ -1,0 +1,84 @@
+import { createServer as createHttp1Server } from "node:http";
+import {
+  type ClientHttp2Session,
+  connect,
+  createServer as createHttp2Server,
+  type IncomingHttpHeaders,
+} from "node:http2";
+import { createServer as createTlsServer } from "node:tls";
+import type { Sandbox } from "../sandbox/sandbox.ts";
+import { type Backend, forwardHttp1, forwardHttp2, type Route } from "./forward.ts";
+import type { ManifestOf } from "./manifests.ts";
+import type { Endpoint, Services } from "./services.ts";
+import type { Storage } from "./storage.ts";
+
+/**
+ * Serves Ingress objects in place of HAProxy. It terminates TLS, routes by path, and balances requests in turn unless a
+ * cookie names a pod.
+ */
+export class IngressController {
+  readonly #sandbox: Sandbox;
+  readonly #services: Services;
+  readonly #storage: Storage;
+  readonly #namespace: string;
+  readonly #sessions = new Map<string, ClientHttp2Session>();
+  #requests = 0;
+
+  constructor(sandbox: Sandbox, services: Services, storage: Storage, namespace: string) {
+    this.#sandbox = sandbox;
+    this.#services = services;
+    this.#storage = storage;
+    this.#namespace = namespace;
+  }
+
+  expose(ingress: ManifestOf<"Ingress">): void {
+    const { tls, rules } = ingress.spec;
+    const secret = this.#storage.entries("secret", tls[0].secretName);
+    const route: Route = (headers) => this.#route(ingress, headers);
+    const http1 = createHttp1Server((request, response) => forwardHttp1(request, response, route));
+    const http2 = createHttp2Server().on("stream", (stream, headers) => forwardHttp2(stream, headers, route));
+    const options = {
+      cert: secret.get("tls.crt"),
+      key: secret.get("tls.key"),
+      ALPNProtocols: ["h2", "http/1.1"],
+      noDelay: true,
+    };
+    createTlsServer(options, (socket) =>
+      (socket.alpnProtocol === "h2" ? http2 : http1).emit("connection", socket),
+    ).listen(443, this.#sandbox.network.addLocalAddress([rules[0].host]));
+  }
+
+  #route({ metadata, spec }: ManifestOf<"Ingress">, headers: IncomingHttpHeaders): Backend | undefined {
+    const requested = `${headers[":path"]}/`;
+    const route = spec.rules[0].http.paths.find(({ path }) =>
+      requested.startsWith(path.replace(/\/?$/, "/")),
+    );
+    if (route === undefined) {
+      this.#sandbox.fail(new Error(`the Ingress ${metadata.name} has no route for ${headers[":path"]}`));
+      return undefined;
+    }
+    const { name, port } = route.backend.service;
+    const cookie = metadata.annotations["haproxy.org/cookie-persistence"];
+    const endpoints = [...this.#services.endpoints({ namespace: this.#namespace }, name, port.name)];
+    const cookies = headers.cookie?.split("; ") ?? [];
+    const chosen =
+      endpoints.find(([pod]) => cookies.includes(`${cookie}=${pod}`)) ??
+      endpoints[this.#requests++ % endpoints.length];
+    if (chosen === undefined) return undefined;
+    // A request that fails also closes, which the forwarder reports to the client.
+    const request = this.#session(chosen[1])
+      .request({ ...headers, ":scheme": "http" })
+      .on("error", () => undefined);
+    return { request, cookie: `${cookie}=${chosen[0]}; path=/` };
+  }
+
+  #session({ host, port }: Endpoint): ClientHttp2Session {
+    const url = `http://${host}:${port}`;
+    const open = this.#sessions.get(url);
+    if (open !== undefined && !open.closed && !open.destroyed) return open;
+    // The session's streams report its errors.
+    const session = connect(url).on("error", () => undefined);
+    this.#sessions.set(url, session);
+    return session;
+  }
+}

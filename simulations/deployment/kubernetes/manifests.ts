@@ -1,0 +1,127 @@
+/** The Kubernetes objects that the test understands. Every object is strict, so any other field is an error. */
+import { readFileSync } from "node:fs";
+import { parseAllDocuments } from "yaml";
+import { z } from "zod";
+import { labels, named, notApplied, type PodTemplate, podTemplate, selector } from "./pod-schema.ts";
+
+const metadata = named.extend({ namespace: z.string().optional(), labels: labels.default({}) });
+
+function object<Kind extends string, Spec extends z.ZodRawShape>(apiVersion: string, kind: Kind, spec: Spec) {
+  return z.strictObject({
+    apiVersion: z.literal(apiVersion),
+    kind: z.literal(kind),
+    metadata,
+    spec: z.strictObject(spec),
+  });
+}
+
+const claim = object("v1", "PersistentVolumeClaim", {
+  storageClassName: notApplied,
+  accessModes: notApplied,
+  resources: notApplied,
+});
+
+const ingressRule = z.strictObject({
+  host: z.string(),
+  http: z.strictObject({
+    paths: z.array(
+      z.strictObject({
+        path: z.string(),
+        pathType: z.literal("Prefix"),
+        backend: z.strictObject({ service: named.extend({ port: named }) }),
+      }),
+    ),
+  }),
+});
+
+const ingressAnnotations = z.strictObject({
+  "haproxy.org/server-proto": z.literal("h2"),
+  "haproxy.org/cookie-persistence": z.string(),
+  "haproxy.org/timeout-client": notApplied,
+  "haproxy.org/timeout-server": notApplied,
+});
+
+const policyRule = z.strictObject({
+  from: z
+    .array(
+      z.union([z.strictObject({ podSelector: selector }), z.strictObject({ namespaceSelector: selector })]),
+    )
+    .min(1),
+  ports: z.array(z.strictObject({ port: z.string() })).min(1),
+});
+
+const manifest = z.discriminatedUnion("kind", [
+  z.strictObject({ apiVersion: z.literal("v1"), kind: z.literal("Namespace"), metadata }),
+  claim,
+  object("apps/v1", "StatefulSet", {
+    replicas: z.number(),
+    serviceName: z.string(),
+    podManagementPolicy: z.literal("Parallel"),
+    selector,
+    template: podTemplate,
+    volumeClaimTemplates: z.array(claim),
+  }),
+  object("apps/v1", "Deployment", {
+    replicas: z.number(),
+    selector,
+    template: podTemplate,
+    strategy: notApplied,
+  }),
+  object("batch/v1", "Job", {
+    template: podTemplate,
+    backoffLimit: notApplied,
+    ttlSecondsAfterFinished: notApplied,
+  }),
+  object("batch/v1", "CronJob", {
+    jobTemplate: z.strictObject({ spec: z.strictObject({ template: podTemplate }) }),
+    schedule: notApplied,
+    concurrencyPolicy: notApplied,
+  }),
+  object("v1", "Service", {
+    selector: labels,
+    ports: z.array(named.extend({ port: z.number(), targetPort: z.string() })),
+    clusterIP: z.literal("None").optional(),
+    publishNotReadyAddresses: z.boolean().default(false),
+    sessionAffinity: z.literal("ClientIP").optional(),
+  }),
+  object("networking.k8s.io/v1", "Ingress", {
+    ingressClassName: z.literal("haproxy"),
+    tls: z.tuple([z.strictObject({ hosts: z.tuple([z.string()]), secretName: z.string() })]),
+    rules: z.tuple([ingressRule]),
+  }).extend({ metadata: metadata.extend({ annotations: ingressAnnotations }) }),
+  object("networking.k8s.io/v1", "NetworkPolicy", {
+    policyTypes: z.tuple([z.literal("Ingress")]),
+    podSelector: selector,
+    ingress: z.array(policyRule).default([]),
+  }),
+  object("policy/v1", "PodDisruptionBudget", { selector, maxUnavailable: notApplied }),
+]);
+
+export type Manifest = z.infer<typeof manifest>;
+export type ManifestOf<Kind extends Manifest["kind"]> = Extract<Manifest, { kind: Kind }>;
+
+/**
+ * Returns the objects in a YAML file.
+ *
+ * @throws Error if an object has a kind, field or value that the test does not understand.
+ */
+export function readManifests(file: string): Manifest[] {
+  return parseAllDocuments(readFileSync(file, "utf8")).map((document, index) => {
+    const { data, error } = manifest.safeParse(document.toJS());
+    if (error === undefined) return data;
+    throw new Error(`cannot run object ${index + 1} of ${file}:\n${z.prettifyError(error)}`);
+  });
+}
+
+export function ofKind<Kind extends Manifest["kind"]>(
+  objects: readonly Manifest[],
+  kind: Kind,
+): ManifestOf<Kind>[] {
+  return objects.filter((candidate): candidate is ManifestOf<Kind> => candidate.kind === kind);
+}
+
+/** Returns the template of the pods that an object creates, or undefined if it creates none. */
+export function templateOf(workload: Manifest): PodTemplate | undefined {
+  if (workload.kind === "CronJob") return workload.spec.jobTemplate.spec.template;
+  return "spec" in workload && "template" in workload.spec ? workload.spec.template : undefined;
+}

@@ -1,0 +1,101 @@
+import { deepEqual } from "node:assert/strict";
+import { execFileSync } from "node:child_process";
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import { setDefaultCACertificates } from "node:tls";
+import { EXAMPLES } from "../../../deploy/kubernetes/settings.ts";
+import type { Image } from "../images/image.ts";
+import { mobilecoinImage, precompile, SERVICE_USER } from "../images/mobilecoin-image.ts";
+import { postgresImage, seaweedImage } from "../images/stand-ins.ts";
+import { Payments } from "../payment.ts";
+import { Operator } from "../sandbox/operator.ts";
+import type { Checks, Sandbox } from "../sandbox/sandbox.ts";
+import { Cluster } from "./cluster.ts";
+import { kubectl } from "./kubectl.ts";
+import { Storage } from "./storage.ts";
+
+/** The capacity of Fog stores. This is the only value that differs from the manifests, which need about 20 GB. */
+const CAPACITY = "MC_OMAP_CAPACITY";
+
+/** Deploys the `simulated` manifests as the manual describes, uses the network, and then disturbs it. */
+export function* kubernetesScenario(sandbox: Sandbox): Checks {
+  const directory = sandbox.newDirectory();
+  const authority = createWildcardCertificate(directory);
+  setDefaultCACertificates([authority]);
+  const images = new Map([
+    ["postgres", postgresImage(sandbox.newDirectory(), SERVICE_USER)],
+    ["seaweedfs", seaweedImage(sandbox.newDirectory())],
+  ]);
+  const image = (name: string): Image => {
+    const found = images.get(name.replaceAll(/^.*\/|:.*$/g, ""));
+    if (found === undefined) throw new Error(`the test has no stand-in for the image ${name}`);
+    return found;
+  };
+  const overrides = new Map([[CAPACITY, "4096"]]);
+  const kubelet = { sandbox, storage: new Storage(sandbox), image, overrides };
+  const cluster = new Cluster(kubelet, EXAMPLES.simulated.ingressNamespace);
+
+  yield [
+    "the Containerfile builds an image",
+    () => images.set("mobilecoin-ts", mobilecoinImage(sandbox, authority)),
+  ];
+  const tool = { name: "kubectl", run: (args: readonly string[]) => kubectl(cluster, directory, args) };
+  const operator = new Operator(sandbox, { image: image("mobilecoin-ts"), tool, directory });
+  yield [
+    "the manual creates the network's files",
+    () => Promise.all([operator.createNetworkFiles(), precompile(sandbox, image("mobilecoin-ts"))]),
+  ];
+  yield ["the manual starts every pod and job", () => operator.follow("kubernetes.md")];
+
+  const [node1, node2, node3] = [cluster.pod("node1-0"), cluster.pod("node2-0"), cluster.pod("node3-0")];
+  const payments = new Payments(sandbox, directory);
+  const requireAlive = async () => {
+    deepEqual((await Promise.all(cluster.pods.map((pod) => pod.failing("livenessProbe")))).flat(), []);
+  };
+  yield [
+    "every server pod serves its metrics",
+    async () => {
+      for (const pod of cluster.pods.filter((candidate) => candidate.port("admin") !== undefined)) {
+        await sandbox.eventually(async () => {
+          const { ok, status } = await fetch(`http://${pod.address}:${pod.port("admin")}/metrics`);
+          if (!ok) throw new Error(`the metrics of ${pod.name} have status ${status}`);
+        });
+      }
+    },
+  ];
+  yield [
+    "a Fog account receives a payment while one validator is stopped",
+    async () => {
+      await node3.stop();
+      await payments.fromTreasury();
+    },
+  ];
+  yield [
+    "liveness probes pass without a quorum or a database",
+    async () => {
+      const database = cluster.pod("recovery-database-0");
+      await Promise.all([node2.stop(), database.stop()]);
+      await sandbox.eventually(async () =>
+        deepEqual(await node1.failing("readinessProbe"), ["node1-0/consensus-node"]),
+      );
+      await requireAlive();
+      await database.start();
+    },
+  ];
+  yield [
+    "a validator restarts on its volume, catches up and restores the quorum for a Fog payment",
+    async () => {
+      await node3.start();
+      await cluster.waitFor("statefulset/node3");
+      await payments.fromFogAccount();
+    },
+  ];
+}
+
+/** Creates the `tls.crt` and `tls.key` that the manual expects, and returns the self-signed certificate. */
+function createWildcardCertificate(directory: string): string {
+  const request = "req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -keyout tls.key -out tls.crt";
+  const names = "-subj /CN=example.com -addext subjectAltName=DNS:*.example.com";
+  execFileSync("openssl", `${request} ${names}`.split(" "), { cwd: directory, stdio: "pipe" });
+  return readFileSync(join(directory, "tls.crt"), "utf8");
+}

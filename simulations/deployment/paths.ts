@@ -1,0 +1,8 @@
+import { join } from "node:path";
+import { fileURLToPath } from "node:url";
+
+/** The root of the repository. */
+export const ROOT = fileURLToPath(new URL("../..", import.meta.url));
+/** The directory with the output of each process in the last run. */
+export const LOGS = join(ROOT, ".state/deployment-test");
+export const MANUAL = join(ROOT, "docs/operators");

@@ -1,0 +1,59 @@
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import { generateMnemonic } from "@mobilecoin-ts/account";
+import { openWallet, parseNetwork } from "@mobilecoin-ts/sdk";
+import { connectLedger } from "@mobilecoin-ts/sdk/files";
+import { z } from "zod";
+import type { Sandbox } from "./sandbox/sandbox.ts";
+
+const MOB = 1_000_000_000_000n;
+
+type WalletOptions = Parameters<typeof openWallet>[0];
+
+/** Sends the payments of a scenario. Each is finished when its recipient has found it through Fog. */
+export class Payments {
+  readonly #sandbox: Sandbox;
+  readonly #directory: string;
+  readonly #fogAccount = generateMnemonic();
+
+  /** @param directory The operator's directory, with the treasury and the network description from the manual. */
+  constructor(sandbox: Sandbox, directory: string) {
+    this.#sandbox = sandbox;
+    this.#directory = directory;
+  }
+
+  /** Pays a Fog account from the treasury, which finds its funds in the origin block. */
+  async fromTreasury(): Promise<void> {
+    const treasury = JSON.parse(this.#read("accounts/accounts/treasury.json"));
+    const { mnemonic } = z.object({ mnemonic: z.string() }).parse(treasury);
+    await using network = connectLedger(join(this.#directory, "origin-ledger"), this.#network());
+    await this.#pay({ network, account: mnemonic }, this.#fogAccount, 10n * MOB);
+  }
+
+  /** Pays a new account from the Fog account, which gets its rings and proofs from Fog ledger. */
+  fromFogAccount(): Promise<void> {
+    return this.#pay({ network: this.#network(), account: this.#fogAccount }, generateMnemonic(), MOB);
+  }
+
+  async #pay(from: WalletOptions, to: string, amount: bigint): Promise<void> {
+    await using sender = await openWallet(from);
+    await using recipient = await openWallet({ network: this.#network(), account: to });
+    const idempotencyKey = crypto.randomUUID();
+    await this.#sandbox.eventually(() => sender.pay({ to: recipient.address, amount }, { idempotencyKey }));
+    this.#sandbox.progress("sent a payment");
+    await this.#sandbox.eventually(async () => {
+      // Syncing submits the payment again if a node lost it.
+      await sender.sync();
+      const { total } = (await recipient.sync()).balance();
+      if (total !== amount) throw new Error(`expected the recipient to have ${amount} picoMOB, got ${total}`);
+    });
+  }
+
+  #network() {
+    return parseNetwork(this.#read("wallets.json"));
+  }
+
+  #read(file: string): string {
+    return readFileSync(join(this.#directory, file), "utf8");
+  }
+}

@@ -1,0 +1,58 @@
+import { spawn, spawnSync } from "node:child_process";
+import { once } from "node:events";
+import { mkdtempSync, rmdirSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { createInterface } from "node:readline";
+import { postgresPrograms } from "../images/stand-ins.ts";
+import { outcomeOf, resultLine } from "../results.ts";
+
+/**
+ * The namespaces of the sandbox. Its network has no route to the outside. When its first process exits, the kernel kills
+ * all others and removes their mounts and network devices.
+ */
+const UNSHARE = ["--user", "--map-root-user", "--net", "--mount-proc", "--pid", "--fork", "--kill-child"];
+const PATH = `${process.env.PATH}:/usr/sbin:/sbin`;
+
+/** Returns the reason why this machine cannot run the deployments, or undefined if it can. */
+export function missingPrerequisite(): string | undefined {
+  if (process.platform !== "linux") return "Linux namespaces are required";
+  const succeeds = (command: string, ...args: string[]) =>
+    spawnSync(command, args, { env: { PATH } }).status === 0;
+  const missing = ["unshare", "nsenter", "ip", "bash", "curl", "openssl"].filter(
+    (program) => !succeeds("/bin/sh", "-c", `command -v ${program}`),
+  );
+  if (missing.length > 0) return `install ${missing.join(", ")}`;
+  if (postgresPrograms() === undefined) return "install the PostgreSQL server";
+  const probe = "ip link add type bridge && ip link add type veth && unshare --map-user=1 --map-group=1 true";
+  if (succeeds("unshare", ...UNSHARE, "sh", "-c", probe)) return undefined;
+  return "this machine does not allow user namespaces with their own network devices";
+}
+
+/** Runs a scenario in a new sandbox and prints its output. An abort kills every process in the sandbox. */
+export async function runInSandbox(
+  scenario: string,
+  deploy: string,
+  print: (line: string) => void,
+  signal: AbortSignal,
+): Promise<void> {
+  // The sandbox mounts its own filesystem here, so the directory stays empty.
+  const directory = mkdtempSync(join(tmpdir(), "deployment-test-"));
+  const main = [process.execPath, join(import.meta.dirname, "main.ts"), scenario, deploy, directory];
+  const child = spawn("unshare", [...UNSHARE, ...main], {
+    env: { PATH, NODE_COMPILE_CACHE: process.env.NODE_COMPILE_CACHE },
+    stdio: ["pipe", "pipe", "inherit"],
+    detached: true,
+  });
+  signal.addEventListener("abort", () => child.kill("SIGKILL"));
+  let hasFailed = false;
+  createInterface(child.stdout).on("line", (line) => {
+    hasFailed ||= outcomeOf(line) === "failed";
+    print(line);
+  });
+  const [status] = await once(child, "close");
+  rmdirSync(directory);
+  if (status !== 0 && !hasFailed && !signal.aborted) {
+    print(resultLine("failed", `${scenario}: the sandbox exited with status ${status}`));
+  }
+}

@@ -1,0 +1,55 @@
+import { mobilecoinImage, precompile, SERVICE_USER } from "../images/mobilecoin-image.ts";
+import { postgresImage } from "../images/stand-ins.ts";
+import { Payments } from "../payment.ts";
+import { Container } from "../sandbox/container.ts";
+import { Operator } from "../sandbox/operator.ts";
+import type { Checks, Sandbox } from "../sandbox/sandbox.ts";
+import { Machine } from "./machine.ts";
+
+/** Starts the systemd example as the manual describes, and uses the network. */
+export function* systemdScenario(sandbox: Sandbox): Checks {
+  const directory = sandbox.newDirectory();
+  // The image has the package where a global installation puts it.
+  const image = mobilecoinImage(sandbox);
+  const machine = new Machine(sandbox, image);
+  const operator = new Operator(sandbox, {
+    image,
+    tool: { name: "systemctl", run: (args) => machine.systemctl(args) },
+    directory,
+    mounts: machine.mounts,
+    env: { DATABASE_URL: "postgres://fog:practice@localhost/recovery" },
+  });
+  yield [
+    "the manual creates the network's files",
+    () => Promise.all([operator.createNetworkFiles(), precompile(sandbox, image), startDatabase(sandbox)]),
+  ];
+  yield ["the manual starts the example's units", () => operator.follow("systemd.md")];
+  const payments = new Payments(sandbox, directory);
+  yield ["a Fog account receives a payment", () => payments.fromTreasury()];
+  yield ["that account pays another Fog account", () => payments.fromFogAccount()];
+  yield ["every unit stops gracefully", () => machine.shutDown()];
+}
+
+/** Starts the PostgreSQL server that the manual expects the machine to have. */
+async function startDatabase(sandbox: Sandbox): Promise<void> {
+  const image = postgresImage(sandbox.newDirectory(), SERVICE_USER);
+  const server = new Container(sandbox, {
+    name: "postgres",
+    image,
+    command: image.cmd,
+    env: {
+      POSTGRES_USER: "fog",
+      POSTGRES_PASSWORD: "practice",
+      POSTGRES_DB: "recovery",
+      PGDATA: "/tmp/data",
+    },
+    mounts: [{ source: sandbox.newDirectory(), target: "/var/run/postgresql", isWritable: true }],
+    user: SERVICE_USER,
+    group: SERVICE_USER,
+    workingDirectory: "/",
+    isRootReadOnly: false,
+  }).keepRunning();
+  await sandbox.eventually(() =>
+    server.exec(["pg_isready", "--host=localhost", "--username=fog", "--dbname=recovery"]),
+  );
+}
