@@ -44,9 +44,11 @@ test.skipIf(!hasPromtool() || !hasPrlimit)(
     const [, pid = ""] = await running.says(/"pid":(\d+).*consensus node started/);
     const setLimit = (limit: number) => execFileSync("prlimit", ["--pid", pid, `--nofile=${limit}:`]);
     const alerts = alertsOf(node);
-    // The node has restarted itself with its memory settings.
+    // The node has restarted itself with its memory settings, and its enclave has inherited nothing else.
     expect(await readFile(`/proc/${pid}/cmdline`, "utf8")).toContain("--max-semi-space-size");
     expect(await readFile(`/proc/${pid}/environ`, "utf8")).toContain("MALLOC_ARENA_MAX");
+    const enclave = Number.parseInt(await readFile(`/proc/${pid}/task/${pid}/children`, "utf8"), 10);
+    expect(await readFile(`/proc/${enclave}/environ`, "utf8")).toMatch(/^(MALLOC_\w+=\d+\0){3}$/);
 
     // No descriptor is left, and there are no connections to close.
     setLimit(8);

@@ -50,11 +50,16 @@ export function workerChannel(file: string, { onFrame, onEnd }: ChannelEvents): 
   };
 }
 
-/** Runs the enclave in a child process, connected by a private pipe. */
+/** The flags and environment variables that only tune memory use. */
+const MEMORY_SETTING =
+  /^(--max-semi-space-size=|--heap-growing-percent=|MALLOC_(ARENA_MAX|MMAP_THRESHOLD_|TRIM_THRESHOLD_)$)/;
+
+/** Runs the enclave in a child process, connected by a private pipe. It inherits only the host's memory settings. */
 export function processChannel(file: string, events: ChannelEvents): EnclaveChannel {
-  const child = spawn(process.execPath, [...PROCESS_LIMITS, file], {
+  const flags = process.execArgv.filter((flag) => MEMORY_SETTING.test(flag));
+  const child = spawn(process.execPath, [...PROCESS_LIMITS, ...flags, file], {
     stdio: ["ignore", "ignore", "inherit", "pipe"],
-    env: {},
+    env: Object.fromEntries(Object.entries(process.env).filter(([name]) => MEMORY_SETTING.test(name))),
     detached: true,
   });
   const stream = child.stdio[HOST_CHANNEL_FD];
