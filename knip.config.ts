@@ -5,7 +5,18 @@ import type { KnipConfig } from "knip";
 const { dependencies } = JSON.parse(readFileSync("package.json", "utf8"));
 
 const config: KnipConfig = {
-  ignoreBinaries: ["nginx", "openssl", "pg_ctl", "pgbouncer", "prometheus", "promtool", "taskset"],
+  ignoreBinaries: [
+    "mount",
+    "nginx",
+    "nsenter",
+    "openssl",
+    "pg_ctl",
+    "pgbouncer",
+    "prometheus",
+    "promtool",
+    "taskset",
+    "unshare",
+  ],
   workspaces: {
     ".": {
       entry: [
@@ -13,6 +24,7 @@ const config: KnipConfig = {
         "scripts/apps/{main,draw-icons}.ts",
         "scripts/apps/screenshots.ts",
         "simulations/*.ts",
+        "simulations/deployment/{sandbox/main,images/weed}.ts",
         "simulations/fuzz/main.ts",
         "simulations/kill/append-blocks.ts",
         "simulations/hostile/node-process.ts",
