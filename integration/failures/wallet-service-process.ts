@@ -40,7 +40,7 @@ export async function startWalletServiceProcess(
   const service = startMobilecoin(
     [
       ...["wallet-service", "--network", networkFile, "--wallet-db", join(directory, "wallet")],
-      ...["--listen-port", "0", "--no-mobilecoind"],
+      ...["--sync-ledger", "--listen-port", "0", "--no-mobilecoind"],
     ],
     { ...process.env, MC_PASSWORD: "practice" },
   );

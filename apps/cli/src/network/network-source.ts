@@ -15,7 +15,7 @@ import { type Closeable, grpcTransport, type Logger, type MetricsRegistry } from
 import { CliError } from "../core/cli-error.ts";
 import { readNetworkFile } from "../files/network-files.ts";
 import { userPath } from "../options/user-path.ts";
-import { openBlockSources, peersOf } from "./block-sources.ts";
+import { archivesOf, openBlockSources, peersOf } from "./block-sources.ts";
 
 export interface NetworkSourceOptions {
   /**
@@ -26,8 +26,8 @@ export interface NetworkSourceOptions {
   readonly ledgerDb?: string;
   readonly txSourceUrl: readonly string[];
   readonly quorumSet?: string;
-  /** Whether to use Fog even though the network lists archives. */
-  readonly useFog?: boolean;
+  /** Whether to sync a ledger from the network's archives if `txSourceUrl` is empty. */
+  readonly syncLedger?: boolean;
   readonly pollInterval: number;
   /** The number of threads that scan outputs. Defaults to the number of cores. */
   readonly numWorkers?: number;
@@ -56,8 +56,7 @@ export async function networkNamed(name: string): Promise<Network> {
 
 /**
  * Opens the first available block source. In order of preference, these are a ledger that the service syncs from
- * the specified archives, a ledger that another process syncs, a ledger that the service syncs from the network's
- * archives, and Fog. Fog finds only payments to Fog accounts.
+ * archives, a ledger that another process syncs, and Fog. Fog finds only payments to Fog accounts.
  *
  * @throws CliError if none of these is configured
  */
@@ -67,9 +66,8 @@ export function openNetworkSource(
   logger: Logger,
   metrics: MetricsRegistry,
 ): NetworkSource {
-  const { ledgerDb, txSourceUrl, useFog = false } = options;
-  const hasOwnChoice = txSourceUrl.length > 0 || ledgerDb !== undefined || useFog;
-  const archives = hasOwnChoice ? txSourceUrl : (network.archives ?? []);
+  const { ledgerDb, txSourceUrl, syncLedger = false } = options;
+  const archives = syncLedger ? archivesOf(network, txSourceUrl) : txSourceUrl;
   if (archives.length > 0) return followedLedger(network, archives, options, logger, metrics);
   if (ledgerDb === undefined && network.fogView.length === 0) {
     throw new CliError("the wallet service has no ledger to read", {

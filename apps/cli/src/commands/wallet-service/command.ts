@@ -39,7 +39,7 @@ export function addWalletServiceCommand(program: Command, { terminal }: CommandC
     "--passphrase-file": "MC_PASSPHRASE_FILE",
     "--ledger-db": "MC_LEDGER_DB",
     "--tx-source-url": "MC_TX_SOURCE_URL",
-    "--use-fog": "MC_USE_FOG",
+    "--sync-ledger": "MC_SYNC_LEDGER",
     "--peer": "MC_PEER",
     "--quorum-set": "MC_QUORUM_SET",
     "--poll-interval": "MC_POLL_INTERVAL",
@@ -85,19 +85,22 @@ export function addWalletServiceCommand(program: Command, { terminal }: CommandC
     )
     .option(
       "--tx-source-url <archive...>",
-      "sync a local ledger from this block archive, which need not be trusted; may be repeated (default: the network's)",
+      "sync a local ledger from this block archive, which need not be trusted; may be repeated",
       collectList(userPath),
       [],
     )
     .option(
       "--ledger-db <folder>",
-      "directory of the ledger; without --tx-source-url, another process must sync it",
+      "directory of the ledger; without --sync-ledger or --tx-source-url, another process must sync it",
     )
     .option(
       "--ledger-db-bootstrap <folder>",
       "if the ledger is empty, initialize it with a copy of the ledger at this path",
     )
-    .option("--use-fog", "find payments through Fog instead of syncing a ledger from the network's archives")
+    .option(
+      "--sync-ledger",
+      "sync a local ledger from the network's published archives, instead of using Fog",
+    )
     .option("--watcher-db <folder>", "record the block signatures of each archive in this directory")
     .option(
       "--offline",
@@ -162,10 +165,10 @@ export function addWalletServiceCommand(program: Command, { terminal }: CommandC
     .addHelpText(
       "after",
       `${examples(
-        "mobilecoin wallet-service --network testnet",
+        "mobilecoin wallet-service --network testnet --sync-ledger",
         "mobilecoin wallet-service --network local --ledger-db devnet-data/nodes/node0/ledger",
       )}
-With --use-fog, or without archives and a ledger, the service uses Fog, which finds payments only to accounts with Fog addresses.
+Without a ledger the service uses Fog, which finds payments only to accounts with Fog addresses.
 MC_API_KEY sets the API key that has all scopes. For restricted keys, see: mobilecoin wallet-service new-key --help
 `,
     )

@@ -109,7 +109,13 @@ async function serve(
       }
       const watching =
         options.watcherDb &&
-        keep(watchArchives(options.watcherDb, options, { log: logger, metrics, ledger: source?.ledger }));
+        keep(
+          watchArchives(
+            options.watcherDb,
+            { ...options, txSourceUrl: source?.archives ?? [] },
+            { log: logger, metrics, ledger: source?.ledger },
+          ),
+        );
       const onLeaseLost = (error: unknown): void => {
         if (stop.aborted) return;
         logger.error({ err: error }, "lost the lease on the wallet database; continuing as a standby");
@@ -175,16 +181,15 @@ export function conflictOf(options: WalletServiceOptions): string | undefined {
   const online = Object.entries({
     "--peer (MC_PEER)": peer[0],
     "--tx-source-url (MC_TX_SOURCE_URL)": txSourceUrl[0],
+    "--sync-ledger (MC_SYNC_LEDGER)": options.syncLedger || undefined,
     "--quorum-set (MC_QUORUM_SET)": quorumSet,
     "--watcher-db (MC_WATCHER_DB)": watcherDb,
     "--t3-uri (T3_URI)": t3Uri,
     "--merge": options.merge,
   }).find(([, value]) => value !== undefined);
   if (offline && online !== undefined) return `--offline (MC_OFFLINE) cannot be used with ${online[0]}`;
-  if (options.useFog && (offline || txSourceUrl.length > 0 || options.ledgerDb !== undefined))
-    return "--use-fog (MC_USE_FOG) cannot be used with --offline, --tx-source-url or --ledger-db";
-  if (watcherDb !== undefined && txSourceUrl.length === 0)
-    return "--watcher-db (MC_WATCHER_DB) requires --tx-source-url";
+  if (watcherDb !== undefined && txSourceUrl.length === 0 && !options.syncLedger)
+    return "--watcher-db (MC_WATCHER_DB) requires --tx-source-url or --sync-ledger";
   if ((t3Uri === undefined) !== (t3ApiKey === undefined))
     return "--t3-uri and --t3-api-key must be used together";
   return undefined;
