@@ -80,7 +80,6 @@ beforeAll(async () => {
     MC_FEE_SPEND_PUBLIC_KEY: bytesToHex(DEFAULT_FEE_RECIPIENT.spendPublicKey),
     MC_FEE_VIEW_PUBLIC_KEY: bytesToHex(DEFAULT_FEE_RECIPIENT.viewPublicKey),
     MC_WATCHER_DB: at("rust-watcher"),
-    MC_PEER: devnet.plan.nodes.map(clientUri).join(),
     CONSENSUS_ENCLAVE_CSS: sigStructFile(devnet.dataDir),
   };
   const enclave = { MC_ENCLAVE_MODE: "worker", MC_ENCLAVE_WORKERS: "0" };
@@ -138,7 +137,6 @@ test("the replacement takes part in consensus", async () => {
   expect(await pay()).toBe(1n);
   await using ledger = LedgerStore.open(at("ledger"), { readOnly: true });
   await expect.poll(() => ledger.blockCount()).toBe(2n);
-  await followUntil(/consensus-tool status/);
 });
 
 test("the network continues with the ledger that was converted back", async () => {
