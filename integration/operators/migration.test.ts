@@ -2,6 +2,7 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath, pathToFileURL } from "node:url";
+import { parseEnv } from "node:util";
 import { createClient } from "@connectrpc/connect";
 import { referenceSimulationAuthority, simulatedSigStruct } from "@mobilecoin-ts/attestation";
 import { bytesToHex, encodeEd25519PrivateDer } from "@mobilecoin-ts/crypto";
@@ -38,6 +39,12 @@ let devnet: Devnet;
 let replaced: NodePlan;
 let variables: Readonly<Record<string, string>>;
 let terminal: Terminal;
+
+/**
+ * Makes the shell record each command's variables and arguments instead of running it. Short commands then run in this
+ * process, which saves most of the test's CPU time.
+ */
+const RECORD_COMMANDS = `mobilecoin() { { env | grep ^MC_; printf '%s\\n' -- "$@" ""; } >> commands; }`;
 
 const clientUri = (node: NodePlan) => `insecure-mc://${clientResponderId(node)}/`;
 
@@ -80,6 +87,7 @@ beforeAll(async () => {
     MC_FEE_SPEND_PUBLIC_KEY: bytesToHex(DEFAULT_FEE_RECIPIENT.spendPublicKey),
     MC_FEE_VIEW_PUBLIC_KEY: bytesToHex(DEFAULT_FEE_RECIPIENT.viewPublicKey),
     MC_WATCHER_DB: at("rust-watcher"),
+    DATA: directory,
     CONSENSUS_ENCLAVE_CSS: sigStructFile(devnet.dataDir),
   };
   const enclave = { MC_ENCLAVE_MODE: "worker", MC_ENCLAVE_WORKERS: "0" };
@@ -98,9 +106,23 @@ async function followUntil(last: RegExp): Promise<void> {
   const count = steps.findIndex(({ commands }) => last.test(commands)) + 1;
   expect(count).toBeGreaterThan(0);
   for (const { isServer, commands } of steps.splice(0, count)) {
-    // With `exec`, `$!` is the server's own process id.
-    await terminal.run({ isServer, commands: isServer ? `exec ${commands}` : commands });
+    writeFileSync(at("commands"), "");
+    // `exec` runs the real command, and makes `$!` the server's own process id.
+    await terminal.run({
+      isServer,
+      commands: isServer ? `exec ${commands}` : `${RECORD_COMMANDS}\n${commands}`,
+    });
+    for (const recorded of readFileSync(at("commands"), "utf8").split("\n\n").slice(0, -1)) {
+      const [environment = "", words = ""] = recorded.split("\n--\n");
+      expect(await runWith(parseEnv(environment), words.split("\n"))).toMatchObject({ status: 0 });
+    }
   }
+}
+
+/** Runs a command in this process, with additional environment variables. */
+function runWith(environment: NodeJS.Dict<string>, words: readonly string[]) {
+  for (const [name, value] of Object.entries(environment)) vi.stubEnv(name, value);
+  return mobilecoinHere(words).finally(() => vi.unstubAllEnvs());
 }
 
 /** Sends a payment and returns the index of its block. */
@@ -112,11 +134,10 @@ async function pay(): Promise<bigint> {
 
 /** Returns the error of a node that has the converted ledger, but otherwise the Rust node's configuration. */
 async function startupError(...flags: readonly string[]): Promise<string> {
-  for (const [name, value] of Object.entries(variables)) vi.stubEnv(name, value);
-  const { err } = await mobilecoinHere([
+  const { err } = await runWith(variables, [
     ...["consensus-node", "--ledger-path", at("ledger"), "--log", "silent", "--enclave-workers", "0"],
     ...["--enclave-mode", "worker", "--simulation-root", "reference", "--seal-folder", at("seal"), ...flags],
-  ]).finally(() => vi.unstubAllEnvs());
+  ]);
   return err;
 }
 
