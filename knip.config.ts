@@ -6,6 +6,7 @@ const { dependencies } = JSON.parse(readFileSync("package.json", "utf8"));
 
 const config: KnipConfig = {
   ignoreBinaries: [
+    "mdb_dump",
     "mount",
     "nginx",
     "nsenter",
