@@ -13,6 +13,7 @@ const config: KnipConfig = {
     "openssl",
     "pg_ctl",
     "pgbouncer",
+    "prlimit",
     "prometheus",
     "promtool",
     "taskset",

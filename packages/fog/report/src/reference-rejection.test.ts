@@ -1,4 +1,4 @@
-import { createDevelopmentReportSigner } from "@mobilecoin-ts/fog";
+import { createDevelopmentReportSigner, verifyReportChain } from "@mobilecoin-ts/fog";
 import { expect, test } from "vitest";
 import { referenceRejection } from "./reference-rejection.ts";
 import verdicts from "./reference-verdicts.json" with { type: "json" };
@@ -32,3 +32,16 @@ test("accepts the chains that the devnet generates", async () => {
   const { chain } = await createDevelopmentReportSigner(new Date());
   expect(referenceRejection(chain, new Date())).toBeUndefined();
 });
+
+test.each(verdicts.chains.filter(({ verdict }) => verdict === "Ok"))(
+  "wallets accept a chain with $name, unless a signature is altered",
+  ({ chain }) => {
+    const [leaf = new Uint8Array(), ...issuers] = chain.map(
+      (text) => new Uint8Array(Buffer.from(text, "base64")),
+    );
+    const time = new Date(verdicts.time);
+    expect(verifyReportChain([leaf, ...issuers], time).leafPublicKey).toHaveLength(32);
+    const altered = leaf.with(-9, (leaf.at(-9) ?? 0) ^ 1);
+    expect(() => verifyReportChain([altered, ...issuers], time)).toThrow("certificate chain is invalid");
+  },
+);

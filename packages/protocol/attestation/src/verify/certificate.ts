@@ -2,7 +2,7 @@ import { bytesToHex, equalBytes } from "@mobilecoin-ts/crypto";
 import { LruMap } from "@mobilecoin-ts/runtime";
 import { sha256 } from "@noble/hashes/sha2.js";
 import { verificationError } from "../error.ts";
-import { DER_TAG, DerReader, dottedOid, readDerSequence, smallInteger, wholeBits } from "./der.ts";
+import { DER_TAG, DerReader, readDerSequence, smallInteger, wholeBits } from "./der.ts";
 import { type PublicKey, parsePublicKey, type SignatureAlgorithm, signatureAlgorithm } from "./public-key.ts";
 import { nameText, readExtensions, readFlag, readTime } from "./x509-fields.ts";
 
@@ -157,8 +157,7 @@ export function openSigned(der: Uint8Array, what: string): Omit<SignedObject, "d
   }
   const outer = readDerSequence(der, what);
   const { encoded: signed } = outer.next(DER_TAG.sequence);
-  const identifier = outer.sequence();
-  const algorithm = signatureAlgorithm(dottedOid(identifier.next(DER_TAG.objectIdentifier), what));
+  const algorithm = signatureAlgorithm(outer.sequence(), what);
   const signature = wholeBits(outer.next(DER_TAG.bitString), what);
   outer.end();
   return { signed, algorithm, signature };

@@ -1,5 +1,5 @@
 /** Parses public keys. It imports no curve arithmetic, so that reading a certificate adds little to a bundle. */
-import { DER_TAG, dottedOid, readDerSequence, wholeBits } from "./der.ts";
+import { DER_TAG, type DerReader, dottedOid, readDerSequence, wholeBits } from "./der.ts";
 import { bigEndian, type RsaHash, type RsaPublicKey } from "./rsa.ts";
 
 export type CurveName = "p256" | "p384" | "p521" | "secp256k1";
@@ -14,9 +14,20 @@ const CURVES: ReadonlyMap<string, CurveName> = new Map([
 
 const RSA_KEY = "1.2.840.113549.1.1.1";
 const EC_KEY = "1.2.840.10045.2.1";
+/** Identifies both the key type and the signature algorithm (RFC 8410). */
+const ED25519 = "1.3.101.112";
+const RSA_PSS = "1.2.840.113549.1.1.10";
+/** The tag of the hash algorithm in RSASSA-PSS-params (RFC 4055). */
+const PSS_HASH_TAG = 0xa0;
+
+const PSS_HASHES: ReadonlyMap<string, RsaHash> = new Map([
+  ["2.16.840.1.101.3.4.2.1", "SHA-256"],
+  ["2.16.840.1.101.3.4.2.2", "SHA-384"],
+  ["2.16.840.1.101.3.4.2.3", "SHA-512"],
+]);
 
 export interface SignatureAlgorithm {
-  readonly scheme: "rsa" | "ecdsa";
+  readonly scheme: "rsa" | "rsa-pss" | "ecdsa" | "ed25519";
   readonly hash: RsaHash;
 }
 
@@ -27,17 +38,25 @@ const SIGNATURE_ALGORITHMS: ReadonlyMap<string, SignatureAlgorithm> = new Map([
   ["1.2.840.10045.4.3.2", { scheme: "ecdsa", hash: "SHA-256" }],
   ["1.2.840.10045.4.3.3", { scheme: "ecdsa", hash: "SHA-384" }],
   ["1.2.840.10045.4.3.4", { scheme: "ecdsa", hash: "SHA-512" }],
+  [ED25519, { scheme: "ed25519", hash: "SHA-512" }],
 ]);
 
 /** A certificate's public key, parsed for signature verification. */
 export type PublicKey =
   | { readonly kind: "ec"; readonly curve: CurveName; readonly point: Uint8Array }
   | ({ readonly kind: "rsa" } & RsaPublicKey)
+  | { readonly kind: "ed25519"; readonly key: Uint8Array }
   | { readonly kind: "unsupported" };
 
-/** Returns the signature algorithm for an AlgorithmIdentifier's OID, or undefined if it is not supported. */
-export function signatureAlgorithm(oid: string): SignatureAlgorithm | undefined {
-  return SIGNATURE_ALGORITHMS.get(oid);
+/** Reads an AlgorithmIdentifier's members. Returns undefined if the algorithm is not supported. Throws `Der`. */
+export function signatureAlgorithm(identifier: DerReader, what: string): SignatureAlgorithm | undefined {
+  const oid = dottedOid(identifier.next(DER_TAG.objectIdentifier), what);
+  if (oid !== RSA_PSS) return SIGNATURE_ALGORITHMS.get(oid);
+  const parameters = identifier.sequence();
+  if (parameters.tag !== PSS_HASH_TAG) return undefined;
+  const hashOid = readDerSequence(parameters.next().content, what).next(DER_TAG.objectIdentifier);
+  const hash = PSS_HASHES.get(dottedOid(hashOid, what));
+  return hash && { scheme: "rsa-pss", hash };
 }
 
 /** Parses a SubjectPublicKeyInfo. Throws `Der`. */
@@ -58,5 +77,5 @@ export function parsePublicKey(spki: Uint8Array, what: string): PublicKey {
     numbers.end();
     return { kind: "rsa", modulus, exponent };
   }
-  return { kind: "unsupported" };
+  return oid === ED25519 ? { kind: "ed25519", key } : { kind: "unsupported" };
 }

@@ -1,6 +1,6 @@
-import { generateKeyPairSync, sign } from "node:crypto";
+import { constants, generateKeyPairSync, sign } from "node:crypto";
 import { describe, expect, test } from "vitest";
-import { bigEndian, type RsaHash, verifyRsaPkcs1 } from "./rsa.ts";
+import { bigEndian, type RsaHash, verifyRsaPkcs1, verifyRsaPss } from "./rsa.ts";
 
 const message = new TextEncoder().encode("message");
 
@@ -48,4 +48,17 @@ describe("RSA PKCS#1 v1.5", () => {
     const weakSignature = Uint8Array.from(sign("sha256", message, weak.privateKey));
     expect(verifyRsaPkcs1(weak.key, "SHA-256", message, weakSignature)).toBe(false);
   });
+});
+
+test.each([2048, 2050])("verifies OpenSSL's RSA-PSS signatures with a %i-bit key", (bits) => {
+  const { key, privateKey } = keyPair(bits);
+  const signed = (hash: RsaHash, saltLength: number) =>
+    sign(hash, message, { key: privateKey, padding: constants.RSA_PKCS1_PSS_PADDING, saltLength });
+  for (const hash of ["SHA-256", "SHA-384", "SHA-512"] as const) {
+    const signature = signed(hash, constants.RSA_PSS_SALTLEN_DIGEST);
+    expect(verifyRsaPss(key, hash, message, signature)).toBe(true);
+    expect(verifyRsaPss(key, hash, message.subarray(1), signature)).toBe(false);
+    expect(verifyRsaPss(key, hash, message, signed(hash, 20))).toBe(false);
+    expect(verifyRsaPss(key, hash, message, sign(hash, message, privateKey))).toBe(false);
+  }
 });

@@ -1,4 +1,4 @@
-import { bytesToHex, concat, hexToBytes } from "@mobilecoin-ts/crypto";
+import { bytesToHex, concat, equalBytes, hexToBytes } from "@mobilecoin-ts/crypto";
 import { sha256, sha384, sha512 } from "@noble/hashes/sha2.js";
 
 /** An RSA public key. */
@@ -35,13 +35,51 @@ export function verifyRsaPkcs1(
   message: Uint8Array,
   signature: Uint8Array,
 ): boolean {
-  const bits = key.modulus.toString(2).length;
-  const length = Math.ceil(bits / 8);
-  if (bits < MIN_BITS || bits > MAX_BITS || signature.length !== length) return false;
-  if (key.exponent < 3n || key.exponent > MAX_EXPONENT || key.exponent % 2n === 0n) return false;
+  const encoded = recoverEncoding(key, signature);
+  return encoded !== undefined && encoded === encodedMessage(hash, message, signature.length);
+}
+
+/**
+ * Returns whether an RSASSA-PSS signature is valid (RFC 8017 section 8.1.2). The mask must use MGF1 with the same hash,
+ * and the salt must be as long as the hash. It is not constant-time, because all inputs are public.
+ */
+export function verifyRsaPss(
+  key: RsaPublicKey,
+  hash: RsaHash,
+  message: Uint8Array,
+  signature: Uint8Array,
+): boolean {
+  const encoded = recoverEncoding(key, signature);
+  if (encoded === undefined) return false;
+  const digest = HASHES[hash].hash;
+  const hashBits = BigInt(8 * digest.outputLen);
+  // The encoding is one bit shorter than the modulus. It consists of a masked block, a hash and the byte 0xbc.
+  const blockBits = key.modulus.toString(2).length - 1 - Number(hashBits) - 8;
+  const lastBytes = (value: bigint) =>
+    hexToBytes(
+      BigInt.asUintN(Number(hashBits), value)
+        .toString(16)
+        .padStart(2 * digest.outputLen, "0"),
+    );
+  const seed = lastBytes(encoded >> 8n);
+  const maskLength = Math.ceil(blockBits / 8);
+  const maskParts = Array.from({ length: Math.ceil(maskLength / digest.outputLen) }, (_, counter) =>
+    digest(concat(seed, Uint8Array.of(0, 0, 0, counter))),
+  );
+  const mask = BigInt.asUintN(blockBits, bigEndian(concat(...maskParts).subarray(0, maskLength)));
+  // The block consists of zeros, the byte 0x01 and the salt.
+  const block = (encoded >> (hashBits + 8n)) ^ mask;
+  const expected = digest(concat(new Uint8Array(8), digest(message), lastBytes(block)));
+  return (encoded & 0xffn) === 0xbcn && block >> hashBits === 1n && equalBytes(seed, expected);
+}
+
+/** Applies the public key to a signature. Returns undefined if the key or the signature is out of range. */
+function recoverEncoding({ modulus, exponent }: RsaPublicKey, signature: Uint8Array): bigint | undefined {
+  const bits = modulus.toString(2).length;
+  if (bits < MIN_BITS || bits > MAX_BITS || signature.length !== Math.ceil(bits / 8)) return undefined;
+  if (exponent < 3n || exponent > MAX_EXPONENT || exponent % 2n === 0n) return undefined;
   const representative = bigEndian(signature);
-  if (representative >= key.modulus) return false;
-  return powerModulo(representative, key.exponent, key.modulus) === encodedMessage(hash, message, length);
+  return representative < modulus ? powerModulo(representative, exponent, modulus) : undefined;
 }
 
 /** The factors of a publicly known RSA key with exponent 3. Both are congruent to 2 modulo 3. */

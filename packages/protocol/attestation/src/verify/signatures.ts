@@ -1,4 +1,4 @@
-import { bytesToHex, concat, utf8 } from "@mobilecoin-ts/crypto";
+import { bytesToHex, concat, ed25519VerifyStrict, utf8 } from "@mobilecoin-ts/crypto";
 import { LruMap } from "@mobilecoin-ts/runtime";
 import type { ECDSA } from "@noble/curves/abstract/weierstrass.js";
 import { p256, p384, p521 } from "@noble/curves/nist.js";
@@ -6,7 +6,7 @@ import { secp256k1 } from "@noble/curves/secp256k1.js";
 import { sha256, sha384, sha512 } from "@noble/hashes/sha2.js";
 import { verifyP256Signature } from "./p256-verify.ts";
 import type { CurveName, PublicKey, SignatureAlgorithm } from "./public-key.ts";
-import { bigEndian, type RsaHash, verifyRsaPkcs1 } from "./rsa.ts";
+import { bigEndian, type RsaHash, verifyRsaPkcs1, verifyRsaPss } from "./rsa.ts";
 
 const HASHES = { "SHA-256": sha256, "SHA-384": sha384, "SHA-512": sha512 } as const;
 
@@ -44,6 +44,9 @@ export function verifySignature(
 ): boolean {
   return verifyCached([`${scheme} ${hash}`, spki, message, signature], () => {
     if (key.kind === "rsa" && scheme === "rsa") return verifyRsaPkcs1(key, hash, message, signature);
+    if (key.kind === "rsa" && scheme === "rsa-pss") return verifyRsaPss(key, hash, message, signature);
+    if (key.kind === "ed25519" && scheme === "ed25519")
+      return ed25519VerifyStrict(key.key, message, signature);
     if (key.kind !== "ec" || scheme !== "ecdsa") return false;
     return verifyEcdsa(key, hash, message, signature);
   });
