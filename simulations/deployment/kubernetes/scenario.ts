@@ -71,10 +71,19 @@ export function* kubernetesScenario(sandbox: Sandbox): Checks {
     },
   ];
   yield [
+    "that validator restarts on its volume and catches up from the archives",
+    async () => {
+      await node3.start();
+      await node3.exec(
+        "mobilecoin consensus-tool wait-for-block --index 1 insecure-mc://localhost:3223/".split(" "),
+      );
+    },
+  ];
+  yield [
     "liveness probes pass without a quorum or a database",
     async () => {
       const database = cluster.pod("recovery-database-0");
-      await Promise.all([node2.stop(), database.stop()]);
+      await Promise.all([node2.stop(), node3.stop(), database.stop()]);
       await sandbox.eventually(async () =>
         deepEqual(await node1.failing("readinessProbe"), ["node1-0/consensus-node"]),
       );
@@ -83,7 +92,7 @@ export function* kubernetesScenario(sandbox: Sandbox): Checks {
     },
   ];
   yield [
-    "a validator restarts on its volume, catches up and restores the quorum for a Fog payment",
+    "the Fog account pays another one once the quorum and the database are back",
     async () => {
       await node3.start();
       await cluster.waitFor("statefulset/node3");
