@@ -447,7 +447,7 @@ export const ANSWERS: Readonly<Record<SettingKind, readonly Answer[]>> = {
   probe: [
     {
       names: ["livenessProbe", "readinessProbe", "startupProbe"],
-      text: "The manifests use `grpc` probes on the same ports. As in the reference, a node has two hours to start",
+      text: "The manifests use `grpc` probes on the client ports, with the service name `liveness` for startup and liveness. As in the reference, a node has two hours to start",
     },
   ],
 };
