@@ -9,7 +9,6 @@ const config: KnipConfig = {
     "mdb_dump",
     "mount",
     "nginx",
-    "nsenter",
     "openssl",
     "pg_ctl",
     "pgbouncer",

@@ -339,6 +339,14 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} cannot use its wallet database"
           runbook_url: "{{ with $externalLabels.manual }}{{ . }}{{ else }}docs/operators{{ end }}/alerts.md#walletdatabaseisunreachable"
+      - alert: WalletDatabaseLostWrites
+        expr: wallet_service_database_lost_writes == 1
+        for: 0m
+        labels:
+          severity: critical
+        annotations:
+          summary: The wallet database of {{ $labels.instance }} has lost writes, so the service has stopped
+          runbook_url: "{{ with $externalLabels.manual }}{{ . }}{{ else }}docs/operators{{ end }}/alerts.md#walletdatabaselostwrites"
       - alert: NoActiveWalletService
         expr: min by (network, job) (wallet_service_standby) == 1
         for: 2m

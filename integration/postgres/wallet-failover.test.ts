@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { AccountKey } from "@mobilecoin-ts/account";
 import { sleep } from "@mobilecoin-ts/runtime";
 import type { MemoryLedger } from "@mobilecoin-ts/sdk/testing";
-import { startWalletService, type WalletService } from "@mobilecoin-ts/wallet-service";
+import { acceptLostWrites, startWalletService, type WalletService } from "@mobilecoin-ts/wallet-service";
 import { expect, test } from "vitest";
 import { z } from "zod";
 import { hasPostgres, temporaryPostgres } from "../../bench/fog/temporary-postgres.ts";
@@ -35,7 +35,9 @@ class Pair implements AsyncDisposable {
   readonly #running: Promise<unknown>;
 
   constructor(port: number, folder: string, network: MemoryLedger) {
-    this.#running = Promise.all([0, 1].map(() => this.#run(port, folder, network)));
+    this.#running = Promise.all(
+      [0, 1].map((index) => this.#run(port, join(folder, `machine${index}`), network)),
+    );
   }
 
   async active() {
@@ -112,6 +114,7 @@ test("each withdrawal is paid once, although the service and its database fail o
   const { service: outdated } = await pair.active();
   replica.promote();
   await expect.poll(() => outdated.leaseLost.aborted).toBe(true);
+  await expect.poll(() => acceptLostWrites(postgres.url)).toBe(true);
   for (let customer = 0; customer < WITHDRAWALS; customer++) await withdraw(customer);
 
   const blocks = await Array.fromAsync(network.blocks(0n, (await network.networkState()).blockCount));

@@ -1,10 +1,12 @@
-import { mkdtempDisposableSync, readFileSync, writeFileSync } from "node:fs";
+import { mkdtempDisposableSync, mkdtempSync, readFileSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { utf8 } from "@mobilecoin-ts/crypto";
 import { storeChecks } from "@mobilecoin-ts/sdk/testing";
+import { MetricsRegistry } from "@mobilecoin-ts/service";
 import { PostgresServer } from "@mobilecoin-ts/service/postgres";
 import {
+  acceptLostWrites,
   backUpWalletService,
   changeWalletServicePassphrase,
   restoreWalletService,
@@ -20,6 +22,7 @@ import {
 } from "../../bench/fog/temporary-postgres.ts";
 import { freePorts } from "../../packages/devnet/src/ports.ts";
 import { acquireLease } from "../../packages/wallet/service/src/database/acquire-lease.ts";
+import { LastWrite } from "../../packages/wallet/service/src/database/last-write.ts";
 import { LeasedStore } from "../../packages/wallet/service/src/database/leased-store.ts";
 import { WalletDatabase } from "../../packages/wallet/service/src/database/wallet-database.ts";
 import { ledgerOfStrangers } from "../../packages/wallet/service/src/testing/test-engine.ts";
@@ -56,10 +59,14 @@ describe.skipIf(!hasPostgres())("a wallet service store in PostgreSQL", () => {
     return (onPort = port) => `postgres://postgres@127.0.0.1:${onPort}/${name}`;
   }
 
+  const newFolder = () => mkdtempSync(join(directory.path, "service-"));
+
   async function holdLease(url: string, durationMs = LONG_LEASE_MS) {
     await using parts = new AsyncDisposableStack();
     const database = parts.use(new WalletDatabase(url));
-    const lease = parts.use(await acquireLease(database, { durationMs, isStandby: true }));
+    const lease = parts.use(
+      await acquireLease(database, { durationMs, isStandby: true, lastWrite: new LastWrite(newFolder()) }),
+    );
     const held = parts.move();
     return {
       lease,
@@ -71,7 +78,7 @@ describe.skipIf(!hasPostgres())("a wallet service store in PostgreSQL", () => {
   const start = (url: string | undefined, options: Partial<WalletServiceOptions> = {}) =>
     startWalletService({
       ...{
-        folder: join(directory.path, "unused"),
+        folder: newFolder(),
         passphrase: "green cup",
         scryptCostLog2: 4,
         network,
@@ -123,17 +130,50 @@ describe.skipIf(!hasPostgres())("a wallet service store in PostgreSQL", () => {
     expect([isolated.lease.lost.aborted, successor.lease.lost.aborted]).toEqual([true, false]);
   });
 
-  test("ends the lease if a failover loses confirmed writes", async () => {
+  test.for(["within the lease", "after a restart"])(
+    "blocks every service if a failover loses writes, and the holder reconnects %s",
+    async (moment) => {
+      const url = (await newDatabase())();
+      const folder = newFolder();
+      await using active = await start(url, { folder });
+      const account = await active.engine.createAccount();
+      const replica = postgres.startLaggingReplica();
+      await account.assignAddress("lost");
+      if (moment === "after a restart") await active.close();
+      replica.promote();
+      if (moment === "within the lease") await expect.poll(() => active.leaseLost.aborted).toBe(true);
+      await active.close();
+
+      // In the first case, the next service has never seen the database, and relies on the flag that the holder set.
+      const metrics = new MetricsRegistry();
+      const waiting = start(url, { folder: moment === "after a restart" ? folder : newFolder(), metrics });
+      await expect.poll(() => metrics.text()).toMatch(/^wallet_service_database_lost_writes 1$/m);
+      expect([await acceptLostWrites(url), await acceptLostWrites(url)]).toEqual([true, false]);
+      await using resumed = await waiting;
+      expect(resumed.engine.accounts).toMatchObject([{ nextSubaddressIndex: 2n }]);
+    },
+  );
+
+  test("serves although connecting takes longer than the lease lasts", async () => {
+    using deadHost = await startRelay(port);
+    deadHost.silenceAll();
+    const url = `${(await newDatabase())().replace("@", `@127.0.0.1:${deadHost.port},`)}?connect_timeout=3`;
+    await using held = await holdLease(url, 4_000);
+    await held.store.update("a", () => utf8("written"));
+    expect(held.lease.lost.aborted).toBe(false);
+  });
+
+  test("reports a write that is never confirmed, and can be interrupted", async () => {
     const url = (await newDatabase())();
-    await using held = await holdLease(url);
-    await held.store.update("a", () => utf8("replicated"));
-    const replica = postgres.startLaggingReplica();
-    await held.store.update("a", () => utf8("lost"));
-    replica.promote();
-    await expect(held.store.get("a")).rejects.toMatchObject({ code: "StoreUnavailable" });
-    await held[Symbol.asyncDispose]();
-    await using reopened = await holdLease(url);
-    expect(await reopened.store.get("a")).toEqual(utf8("replicated"));
+    await (await start(url)).close();
+    await using session = await new PostgresServer(url).connect();
+    await session.query("BEGIN; UPDATE wallet_service_lease SET version = version");
+    const [metrics, stop] = [new MetricsRegistry(), new AbortController()];
+    const waiting = start(url, { metrics, standby: { signal: stop.signal } });
+    await expect.poll(() => metrics.text()).toMatch(/^wallet_service_database_up 1$/m);
+    await expect.poll(() => metrics.text()).toMatch(/^wallet_service_database_up 0$/m);
+    stop.abort();
+    await expect(waiting).rejects.toBe(stop.signal.reason);
   });
 
   test("continues across a database restart", async () => {

@@ -41,11 +41,7 @@ export async function compareMemory(nodes: number, log: (line: string) => void):
   return { nodes, untuned, tuned: await measure(nodes, ledger, "1") };
 }
 
-async function measure(
-  nodes: number,
-  prepared: PreparedLedger,
-  tuning: "0" | "1",
-): Promise<MemoryRun> {
+async function measure(nodes: number, prepared: PreparedLedger, tuning: "0" | "1"): Promise<MemoryRun> {
   await using directory = await mkdtempDisposable(join(tmpdir(), "memory-bench-"));
   const topology = nodes === 1 ? "single" : `dense${nodes}`;
   prepared.giveTo(directory.path, topology);

@@ -1,4 +1,5 @@
 export {
+  acceptLostWrites,
   backUpWalletService,
   changeWalletServicePassphrase,
   restoreWalletService,

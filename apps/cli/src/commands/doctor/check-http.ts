@@ -84,8 +84,16 @@ function checkWalletService(
   if (syncState === "database_unreachable") {
     findings.problem(
       about,
-      "the wallet service cannot reach its database, so it does not hold the lease on its store",
-      "check the database from the service's machine: mobilecoin doctor $MC_WALLET_DATABASE_URL",
+      "the wallet service cannot reach its database or write to it, so it does not hold the lease on its store",
+      "its log gives the reason; check the database from the service's machine: mobilecoin doctor $MC_WALLET_DATABASE_URL",
+    );
+    return {};
+  }
+  if (syncState === "writes_lost") {
+    findings.problem(
+      about,
+      "the wallet service has stopped, because its database lost writes in a failover or restore",
+      "see: mobilecoin wallet-service accept-lost-writes --help",
     );
     return {};
   }

@@ -92,6 +92,12 @@ describe("a report server", () => {
     ]);
   });
 
+  test("fails if its database has lost writes", async () => {
+    expect(await doctor(await waiting("writes_lost"))).toEqual([
+      expect.stringMatching(/^problem: .*lost writes/),
+    ]);
+  });
+
   test("fails without its database", async () => {
     const getReports = () => Promise.reject(new ConnectError("Database Error", Code.Internal));
     expect(
@@ -151,6 +157,12 @@ describe("a wallet service", () => {
     const warning = expect.stringMatching(/^warning: the wallet service is a standby/);
     expect(await doctor(`${await active()}/wallet/v2`, standby)).toEqual([warning]);
     expect(await doctor(standby)).toEqual([warning, "problem: none of the given wallet services is active"]);
+  });
+
+  test("fails if its database has lost writes", async () => {
+    expect(await doctor(await waiting("writes_lost"))).toEqual([
+      expect.stringMatching(/^problem: .*lost writes/),
+    ]);
   });
 
   test("fails without its database", async () => {

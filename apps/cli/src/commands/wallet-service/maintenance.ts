@@ -1,4 +1,5 @@
 import {
+  acceptLostWrites,
   backUpWalletService,
   changeWalletServicePassphrase,
   restoreWalletService,
@@ -54,6 +55,29 @@ export function addMaintenanceCommands(service: Command, terminal: Terminal): vo
         changeWalletServicePassphrase(storeLocationOf(options), passphrase, next),
       );
       printLine(terminal, "passphrase changed; earlier backups still require the old passphrase");
+    });
+  service
+    .command("accept-lost-writes")
+    .description("resume after the wallet database has failed over to a replica that lacks recent writes")
+    .addOption(databaseUrlOption())
+    .addHelpText(
+      "after",
+      `
+The effect is that of restoring a backup: recent accounts, address assignments and key revocations are missing.
+Stop your clients first, and repeat those changes before you assign an address to a new customer.
+`,
+    )
+    .action(async (_options: unknown, command: Command) => {
+      const { walletDatabaseUrl } = command.optsWithGlobals<StoreOptions>();
+      if (walletDatabaseUrl === undefined)
+        return command.error("error: required option '--wallet-database-url <url>' not specified");
+      const isAccepted = await acceptLostWrites(walletDatabaseUrl);
+      printLine(
+        terminal,
+        isAccepted
+          ? "accepted; a waiting service now starts"
+          : "no lost writes were reported; nothing was changed",
+      );
     });
   service
     .command("preview")

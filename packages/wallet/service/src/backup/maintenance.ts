@@ -89,6 +89,23 @@ export async function changeWalletServicePassphrase(
   }
 }
 
+/**
+ * Lets services use a database again after it has lost writes. The effect is that of restoring a backup.
+ *
+ * @returns False if no service has reported lost writes.
+ * @throws WalletServiceError `StoreTooNew`; PostgresError
+ */
+export async function acceptLostWrites(databaseUrl: string): Promise<boolean> {
+  await using database = new WalletDatabase(databaseUrl);
+  if (!(await database.hasTables())) return false;
+  const accepted = await database.use("write", (session) =>
+    session.query(
+      "UPDATE wallet_service_lease SET has_lost_writes = false, history = gen_random_uuid() WHERE has_lost_writes RETURNING 1",
+    ),
+  );
+  return accepted.length > 0;
+}
+
 /** @throws WalletServiceError `FolderEmpty` if the location does not contain a store. */
 async function requireStore(location: StoreLocation): Promise<void> {
   if (await walletServiceExists(location)) return;

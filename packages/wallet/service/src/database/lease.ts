@@ -6,17 +6,16 @@
  *   holds the lease, or if the database has lost a write that it had confirmed.
  * - Expiry: another service takes the lease after it has seen the same version for the whole duration. The holder stops
  *   after two thirds of that time without a confirmed write, so it does not serve stale data either.
+ * - Lost writes: a service that finds the database behind a write that it has seen sets a flag in the row. No service
+ *   then takes the lease until an operator clears the flag.
  */
 
-import { randomUUID } from "node:crypto";
 import { setMaxListeners } from "node:events";
 import { abortable, pause, reasonOf, systemClock, TaskQueue } from "@mobilecoin-ts/runtime";
 import { PostgresError, type PostgresRow } from "@mobilecoin-ts/service/postgres";
-import { z } from "zod";
 import { WalletServiceError } from "../engine/error.ts";
+import type { LastWrite } from "./last-write.ts";
 import type { WalletDatabase } from "./wallet-database.ts";
-
-export const DEFAULT_LEASE_MS = 15_000;
 
 const RENEWALS_PER_DURATION = 15;
 const USABLE_SHARE = 2 / 3;
@@ -24,58 +23,10 @@ const RETRY_MS = 250;
 /** The time after which closing gives up on releasing the lease. The lease then expires instead. */
 const RELEASE_TIMEOUT_MS = 2_000;
 
-const LeaseRow = z.object({ holder: z.string().nullable(), version: z.string(), duration_ms: z.number() });
-
-/** One service's repeated attempts to take the lease. */
-export class LeaseClaim {
-  readonly #database: WalletDatabase;
-  readonly #durationMs: number;
-  readonly #id = randomUUID();
-  #seen: { readonly state: string; readonly since: number } | undefined;
-  #hasSeenRenewal = false;
-
-  constructor(database: WalletDatabase, durationMs = DEFAULT_LEASE_MS) {
-    this.#database = database;
-    this.#durationMs = durationMs;
-  }
-
-  /** Whether another service has renewed the lease since the first attempt, which shows that it is running. */
-  get hasSeenRenewal(): boolean {
-    return this.#hasSeenRenewal;
-  }
-
-  /** Takes the lease if it is free or has expired, and otherwise returns undefined. @throws PostgresError */
-  async attempt(): Promise<Lease | undefined> {
-    const [row] = await this.#database.read("SELECT holder, version, duration_ms FROM wallet_service_lease");
-    const { holder, version, duration_ms: heldMs } = LeaseRow.parse(row);
-    const now = systemClock.now();
-    const state = `${holder} ${version}`;
-    if (this.#seen?.state !== state) {
-      this.#hasSeenRenewal ||= this.#seen !== undefined;
-      this.#seen = { state, since: now };
-    }
-    // The holder is this claim if the response to an earlier attempt was lost.
-    if (holder !== null && holder !== this.#id && now - this.#seen.since < heldMs) return undefined;
-    const taken = await this.#database.use("write", (session) =>
-      session.query(
-        `UPDATE wallet_service_lease SET holder = $1, version = version + 1, duration_ms = $2
-         WHERE holder IS NOT DISTINCT FROM $3 AND version = $4 RETURNING 1`,
-        [this.#id, this.#durationMs, holder, version],
-      ),
-    );
-    if (taken.length === 0) return undefined;
-    return new Lease(
-      this.#database,
-      { id: this.#id, durationMs: this.#durationMs },
-      BigInt(version) + 1n,
-      now,
-    );
-  }
-}
-
 interface Holder {
   readonly id: string;
   readonly durationMs: number;
+  readonly lastWrite: LastWrite;
 }
 
 type Value = string | Uint8Array;
@@ -122,16 +73,24 @@ export class Lease implements AsyncDisposable {
    * start at `$3`.
    */
   write(statement: string, ...values: Value[]): Promise<void> {
+    return this.#increment(statement, values);
+  }
+
+  /** Increments the version, and runs the statement if there is one. */
+  #increment(statement?: string, values: readonly Value[] = []): Promise<void> {
     return this.#writes.run(async () => {
       const next = { version: this.#confirmed.version + 1n, sentAt: systemClock.now() };
       // The new version is accepted too, because an attempt whose response was lost may have been applied.
       const text = `WITH fence AS (
-          UPDATE wallet_service_lease SET version = $2 WHERE holder = $1 AND version IN ($2::bigint - 1, $2) RETURNING 1
-        ), change AS (${statement}) SELECT FROM fence`;
+          UPDATE wallet_service_lease SET version = $2, last_write = ${statement ? "$2" : "last_write"}
+          WHERE holder = $1 AND version IN ($2::bigint - 1, $2) RETURNING 1
+        ), change AS (${statement ?? "SELECT"}) SELECT FROM fence`;
       await this.#fenced("write", text, [String(next.version), ...values], () => {
         next.sentAt = systemClock.now();
       });
       this.#confirmed = next;
+      const { lastWrite } = this.#holder;
+      if (statement) lastWrite.advance({ ...lastWrite.position, version: next.version });
     });
   }
 
@@ -139,7 +98,10 @@ export class Lease implements AsyncDisposable {
   async [Symbol.asyncDispose](): Promise<void> {
     this.#released.abort(new WalletServiceError("Closed", "the wallet service is shutting down"));
     const release = this.#database.use("write", (session) =>
-      session.query("UPDATE wallet_service_lease SET holder = NULL WHERE holder = $1", [this.#holder.id]),
+      session.query(
+        "UPDATE wallet_service_lease SET holder = NULL, has_lost_writes = last_write < $2 WHERE holder = $1",
+        [this.#holder.id, String(this.#holder.lastWrite.position.version)],
+      ),
     );
     await abortable(release, AbortSignal.timeout(RELEASE_TIMEOUT_MS)).catch(() => {});
   }
@@ -174,7 +136,7 @@ export class Lease implements AsyncDisposable {
     while (!this.#ended.aborted) {
       await pause(systemClock, this.#holder.durationMs / RENEWALS_PER_DURATION, this.#ended);
       // A failure is reported through `lost`.
-      await this.write("SELECT").catch(() => {});
+      await this.#increment().catch(() => {});
     }
   }
 

@@ -13,6 +13,9 @@ const FORMAT = 1;
 /** An arbitrary advisory lock key that serializes services that create the tables concurrently. */
 const SCHEMA_LOCK = 0x6d_63_77_73;
 
+/** The time after which a pending write is reported as a failure. The write is not canceled. */
+const STALLED_WRITE_MS = 5_000;
+
 const SCHEMA = [
   `CREATE TABLE IF NOT EXISTS wallet_service_records (name text COLLATE "C" PRIMARY KEY, bytes bytea NOT NULL)`,
   // Encrypted records are incompressible.
@@ -22,7 +25,10 @@ const SCHEMA = [
      format integer NOT NULL,
      holder uuid,
      version bigint NOT NULL DEFAULT 0,
-     duration_ms integer NOT NULL DEFAULT 0
+     duration_ms integer NOT NULL DEFAULT 0,
+     history uuid NOT NULL DEFAULT gen_random_uuid(),
+     last_write bigint NOT NULL DEFAULT 0,
+     has_lost_writes boolean NOT NULL DEFAULT false
    )`,
   `INSERT INTO wallet_service_lease (format) VALUES (${FORMAT}) ON CONFLICT DO NOTHING`,
 ];
@@ -33,16 +39,17 @@ export const bytea = z.instanceof(Uint8Array).transform((bytes) => new Uint8Arra
 /** The PostgreSQL database that holds a wallet service's store. It connects on first use and after a lost connection. */
 export class WalletDatabase implements AsyncDisposable {
   readonly #server: PostgresServer;
-  readonly #onContact: (failure: PostgresError | undefined) => void;
+  readonly #onContact: (failure: Error | undefined) => void;
+  readonly #stalledWrites = new Set<unknown>();
   readonly #closing = new AbortController();
   /** Writes have a dedicated connection, so that a long series of reads cannot delay the renewal of the lease. */
   readonly #sessions = new Map<"read" | "write", Promise<PostgresSession>>();
 
   /**
-   * @param onContact Called after each operation, with the error if it failed.
+   * @param onContact Called after each operation, with the error if it failed, and if a write stalls.
    * @throws PostgresError `InvalidUrl`
    */
-  constructor(url: string, onContact: (failure: PostgresError | undefined) => void = () => {}) {
+  constructor(url: string, onContact: (failure: Error | undefined) => void = () => {}) {
     this.#server = new PostgresServer(url, { writable: true });
     this.#onContact = onContact;
   }
@@ -55,8 +62,9 @@ export class WalletDatabase implements AsyncDisposable {
   /** Runs `work` once on one of the two connections. @throws PostgresError */
   async use<T>(purpose: "read" | "write", work: (session: PostgresSession) => Promise<T>): Promise<T> {
     try {
-      const result = await work(await this.#session(purpose));
-      this.#onContact(undefined);
+      const session = await this.#session(purpose);
+      const result = await (purpose === "write" ? this.#reportIfStalled(work(session)) : work(session));
+      if (this.#stalledWrites.size === 0) this.#onContact(undefined);
       return result;
     } catch (error) {
       if (error instanceof PostgresError && !this.#closing.signal.aborted) this.#onContact(error);
@@ -110,6 +118,23 @@ export class WalletDatabase implements AsyncDisposable {
   async [Symbol.asyncDispose](): Promise<void> {
     this.#closing.abort();
     await Promise.allSettled([...this.#sessions.values()].map(async (session) => (await session).close()));
+  }
+
+  async #reportIfStalled<T>(write: Promise<T>): Promise<T> {
+    const timer = setTimeout(() => {
+      this.#stalledWrites.add(write);
+      this.#onContact(
+        new Error(
+          `${this.description} is not confirming writes: check its synchronous replicas and its locks`,
+        ),
+      );
+    }, STALLED_WRITE_MS);
+    try {
+      return await write;
+    } finally {
+      clearTimeout(timer);
+      this.#stalledWrites.delete(write);
+    }
   }
 
   async #session(purpose: "read" | "write"): Promise<PostgresSession> {

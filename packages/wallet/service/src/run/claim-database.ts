@@ -2,6 +2,7 @@ import { equalBytes } from "@mobilecoin-ts/crypto";
 import type { Logger, MetricsRegistry } from "@mobilecoin-ts/service";
 import { hasStore } from "../backup/service-directory.ts";
 import { acquireLease } from "../database/acquire-lease.ts";
+import { LastWrite } from "../database/last-write.ts";
 import type { Lease } from "../database/lease.ts";
 import { WalletDatabase } from "../database/wallet-database.ts";
 import { WalletServiceError } from "../engine/error.ts";
@@ -49,11 +50,19 @@ export async function claimDatabase(options: ClaimOptions): Promise<ClaimedDatab
     name: "wallet_service_database_up",
     help: "1 if the last statement on the wallet database succeeded, otherwise 0",
   });
+  const hasLostWrites = metrics.gauge({
+    name: "wallet_service_database_lost_writes",
+    help: "1 if the database has lost writes and no operator has accepted that yet, otherwise 0",
+  });
   let state: StandbyState = "starting";
   let isReachable = true;
   isStandby.set(1);
 
   await using parts = new AsyncDisposableStack();
+  const lastWrite = new LastWrite(options.folder);
+  // Saving now also checks that the directory is writable.
+  await lastWrite.save();
+  parts.defer(() => lastWrite.save());
   const database = parts.use(
     new WalletDatabase(options.database.url, (failure) => {
       if (failure !== undefined && isReachable)
@@ -68,18 +77,26 @@ export async function claimDatabase(options: ClaimOptions): Promise<ClaimedDatab
   );
   const lease = parts.use(
     await acquireLease(database, {
+      lastWrite,
       durationMs: options.database.leaseMs,
       isStandby: standby !== undefined,
       signal: standby?.signal ?? options.database.signal,
       check: walletCheck(database, options),
-      onHeld() {
-        if (state !== "standby") logger.info(`waiting for the lease on ${database.description}`);
-        state = "standby";
+      onWaiting(obstacle) {
+        if (obstacle === state) return;
+        state = obstacle;
+        hasLostWrites.set(Number(obstacle === "writes_lost"));
+        if (obstacle === "standby") logger.info(`waiting for the lease on ${database.description}`);
+        else
+          logger.error(
+            "the wallet database has lost writes; see: mobilecoin wallet-service accept-lost-writes --help",
+          );
       },
     }),
   );
   state = "starting";
   isStandby.set(0);
+  hasLostWrites.set(0);
   logger.info(`took the lease on ${database.description}`);
   const claimed = parts.move();
   return {

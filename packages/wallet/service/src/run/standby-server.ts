@@ -1,9 +1,10 @@
 import type { MetricsRegistry } from "@mobilecoin-ts/service";
 import { type HttpServer, httpApp, sendJson, sendText } from "@mobilecoin-ts/service/http";
+import type { Obstacle } from "../database/acquire-lease.ts";
 import { type ServiceServerOptions, startServiceServer } from "../json-rpc/server/service-server.ts";
 
 /** The reason why a service with a database is not serving yet, as `/ready` reports it. */
-export type StandbyState = "standby" | "database_unreachable" | "starting";
+export type StandbyState = Obstacle | "database_unreachable" | "starting";
 
 /**
  * Serves the monitoring routes on the service's port until the service is ready to serve its API there.
