@@ -16,7 +16,7 @@ import { openArchives } from "@mobilecoin-ts/ledger-store";
 import { fileDestination } from "@mobilecoin-ts/ledger-sync";
 import { Wallet } from "@mobilecoin-ts/sdk";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { describeFailure } from "../apps/cli/src/core/cli-error.ts";
+import { describeFailure } from "../apps/cli/src/core/describe-failure.ts";
 import { runWords } from "../apps/cli/src/program.ts";
 import { startMobilecoin } from "./mobilecoin.ts";
 

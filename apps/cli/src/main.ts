@@ -1,6 +1,6 @@
 #!/usr/bin/env node
 import { applyMemorySettings } from "./core/apply-memory-settings.ts";
-import { describeFailure, exitCodeOf } from "./core/cli-error.ts";
+import { describeFailure, exitCodeOf } from "./core/describe-failure.ts";
 import { runWords } from "./program.ts";
 
 const args = process.argv.slice(2);

@@ -5,7 +5,7 @@ import { Writable } from "node:stream";
 import { encodeEd25519PrivateDer } from "@mobilecoin-ts/crypto";
 import { Command } from "commander";
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { describeFailure } from "../../core/cli-error.ts";
+import { describeFailure } from "../../core/describe-failure.ts";
 import { addConsensusNodeCommand } from "./command.ts";
 
 let directory: string;

@@ -25,8 +25,9 @@ import { formatTokenAmount, Wallet } from "@mobilecoin-ts/sdk";
 import { onStopSignal } from "@mobilecoin-ts/service";
 import { type BlockVersion, blockVersion, MAX_BLOCK_VERSION } from "@mobilecoin-ts/transaction";
 import { type Command, InvalidArgumentError } from "commander";
-import { CliError, describeFailure } from "../../core/cli-error.ts";
+import { CliError } from "../../core/cli-error.ts";
 import { type CommandContext, dataDirFor } from "../../core/command-context.ts";
+import { describeFailure } from "../../core/describe-failure.ts";
 import { addDataDirOption, examples, type SharedOptions } from "../../options/shared-options.ts";
 import {
   addSimulationOptions,

@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { Writable } from "node:stream";
 import { LedgerStore } from "@mobilecoin-ts/ledger-store";
 import { afterAll, expect, test } from "vitest";
-import { describeFailure } from "../../core/cli-error.ts";
+import { describeFailure } from "../../core/describe-failure.ts";
 import { runWords } from "../../program.ts";
 
 const directory = mkdtempSync(join(tmpdir(), "explorer-command-"));

@@ -5,7 +5,7 @@ import { type RunningServer, startServer } from "@mobilecoin-ts/service";
 import { IngestControllerMode } from "@mobilecoin-ts/wire/gen/ingest_common_pb";
 import { AccountIngestAPI } from "@mobilecoin-ts/wire/gen/ingest_pb";
 import { afterAll, beforeAll, beforeEach, expect, test } from "vitest";
-import { describeFailure } from "../../core/cli-error.ts";
+import { describeFailure } from "../../core/describe-failure.ts";
 import { runWords } from "../../program.ts";
 
 const KEY = "6d656d6f".repeat(8);

@@ -1,6 +1,6 @@
 import { Writable } from "node:stream";
 import { expect, test } from "vitest";
-import { describeFailure } from "../../core/cli-error.ts";
+import { describeFailure } from "../../core/describe-failure.ts";
 import { runWords } from "../../program.ts";
 
 const SHARED = [

@@ -7,7 +7,7 @@ import { AccountKey } from "@mobilecoin-ts/account";
 import { archiveBlockPath, sampleLedger } from "@mobilecoin-ts/ledger";
 import { exportArchive, LedgerStore } from "@mobilecoin-ts/ledger-store";
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { describeFailure } from "../../core/cli-error.ts";
+import { describeFailure } from "../../core/describe-failure.ts";
 import { runWords } from "../../program.ts";
 
 let directory: string;

@@ -6,7 +6,7 @@ import { Writable } from "node:stream";
 import { MemoryLedger } from "@mobilecoin-ts/sdk/testing";
 import { startWalletService } from "@mobilecoin-ts/wallet-service";
 import { afterEach, beforeEach, describe, expect, test, vi } from "vitest";
-import { describeFailure } from "../../core/cli-error.ts";
+import { describeFailure } from "../../core/describe-failure.ts";
 import { runWords } from "../../program.ts";
 import { impliedNetwork } from "./service-network.ts";
 

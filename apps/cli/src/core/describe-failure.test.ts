@@ -1,5 +1,6 @@
 import { expect, test } from "vitest";
-import { CliError, describeFailure, exitCodeOf } from "./cli-error.ts";
+import { CliError } from "./cli-error.ts";
+import { describeFailure, exitCodeOf } from "./describe-failure.ts";
 
 const lines = (...text: readonly string[]) => text.join("\n");
 
