@@ -51,8 +51,8 @@ export const MUTATIONS: readonly Mutation<Property>[] = [
   ]),
   mutation("restore-resets-limits", "limitExceeded", [
     "guard/offline-spending.ts",
-    "if (payees === undefined) continue;",
-    "continue;",
+    "if (!isCounted) await log.add(",
+    "if (false) await log.add(",
   ]),
   // mobilecoind pays through the engine directly, bypassing the payment service.
   mutation("mobilecoind-skips-limits", "limitExceeded", [

@@ -5,14 +5,17 @@ import { WalletServiceError } from "../engine/error.ts";
 import { milliseconds } from "../records/shapes.ts";
 import { StoredValue } from "../records/stored-value.ts";
 import type { AuditLog } from "./audit-log.ts";
-import { hasSameTerms, payoutOf } from "./payout.ts";
+import { hasSameTerms, isAtMost, payoutOf } from "./payout.ts";
 import { dayOf, EVERY_KEY } from "./payout-tracker.ts";
 import { type BlockRange, unloggedSpending } from "./unlogged-spending.ts";
 
 /** The interval at which the block count is persisted, in milliseconds. */
 const CHECKPOINT_INTERVAL_MS = 10_000;
 
-/** Blocks that were added while this store was not in use. */
+/**
+ * Blocks that may have been added while this store was not in use. `to` is the height that the network reported at
+ * startup. The node may have been lagging, so later blocks can belong to the gap too.
+ */
 interface Gap extends BlockRange {
   /** When the service detected the gap, in milliseconds since the Unix epoch. */
   readonly foundAt: number;
@@ -30,8 +33,9 @@ interface Options {
 
 /**
  * Enforces daily limits after a restore. Payments sent after a backup was taken are missing from the backup, but they
- * appear in the ledger. If blocks were added while this store was not in use, any unlogged spending from today in those
- * blocks therefore counts against every key's limit.
+ * appear in the ledger. No reported height proves that all of them are visible, but all were sent before the service
+ * started. Until the end of the UTC day on which it started, any unlogged spending from that day after the last
+ * checkpoint therefore counts against every key's limit.
  */
 export class OfflineSpending implements Disposable {
   readonly #options: Options;
@@ -42,12 +46,12 @@ export class OfflineSpending implements Disposable {
   readonly #checkpoint: StoredValue<bigint>;
   readonly #storedGaps: StoredValue<readonly Gap[]>;
   readonly #queue = new TaskQueue();
-  /** A fingerprint of each account's orphaned and unverified balances when its spending was last counted. */
+  /** A fingerprint of each account's state when its spending was last counted. */
   readonly #counted = new WeakMap<ServiceAccount, string>();
   /** The accounts that the store had at startup. */
   readonly #restored: ReadonlySet<ServiceAccount>;
   #unwatch = () => {};
-  #gaps: readonly Gap[] = [];
+  #gap: Gap | undefined;
   /** The block count at the start of the latest offline period. Cleared once the network's height is known. */
   #openFrom: bigint | undefined;
   #storedAt = Number.NEGATIVE_INFINITY;
@@ -69,7 +73,6 @@ export class OfflineSpending implements Disposable {
       ? (engine.transactionLogs({ limit: 1 })[0]?.submittedBlockIndex ?? 0n)
       : undefined;
     spending.#openFrom = (await spending.#checkpoint.get()) ?? fallback;
-    spending.#gaps = (await spending.#storedGaps.get()) ?? [];
     spending.#unwatch = engine.watch((event) => {
       // Ignore failures here. The next payment that is subject to a limit repeats the work and reports the error.
       if (event.type === "blocks") spending.#advance(event.blockCount).catch(() => {});
@@ -78,27 +81,27 @@ export class OfflineSpending implements Disposable {
   }
 
   /**
-   * Updates the audit log with the spending in today's gaps (the blocks added while this store was not in use). An
-   * account's spending is recounted if the account has been imported, or if new addresses or key images have revealed
-   * more of its outputs.
+   * Updates the audit log with the spending since the start of today's gap. An account's spending is recounted if the
+   * account has been imported, or if new blocks, addresses or key images have revealed more of it.
    *
-   * @throws WalletServiceError `NotSynced` until the restored accounts have scanned the gaps; SdkError
-   * `NodeUnavailable`.
+   * @throws WalletServiceError `NotSynced` until the restored accounts have scanned the gap, and while the ledger is not
+   * keeping up with the network; SdkError `NodeUnavailable`.
    */
   count(): Promise<void> {
     return this.#queue.run(async () => {
       const { engine, clock } = this.#options;
-      await this.#closeGap();
-      const gaps = this.#gaps.filter(({ foundAt }) => dayOf(foundAt) === dayOf(clock.now()));
-      const end = gaps.at(-1)?.to;
-      if (end === undefined) return;
+      await this.#recordGap();
+      const gap = this.#gap;
+      if (gap === undefined || dayOf(gap.foundAt) !== dayOf(clock.now())) return;
+      const blockCount: bigint = (await engine.networkState()).blockCount;
+      // The height at startup may have been overstated.
+      const end = gap.to < blockCount ? gap.to : blockCount;
       for (const account of engine.accounts) {
-        if (account.nextBlockIndex >= end) await this.#countAccount(account, gaps);
-        else if (this.#restored.has(account) && !this.#counted.has(account)) {
-          const message = `limits can be checked once all accounts are synced to ${end} blocks; retry shortly`;
-          throw new WalletServiceError("NotSynced", message, { retryable: true });
-        }
+        if (account.nextBlockIndex >= end) await this.#countAccount(account, gap.from, blockCount);
+        else if (this.#restored.has(account) && !this.#counted.has(account)) throw notSynced(end);
       }
+      const { state, isReady } = engine.syncStatus;
+      if (state === "ledgerBehind" && !isReady) throw notSynced(blockCount);
     });
   }
 
@@ -106,44 +109,64 @@ export class OfflineSpending implements Disposable {
     this.#unwatch();
   }
 
-  async #closeGap(): Promise<void> {
-    const from = this.#openFrom;
-    if (from === undefined) return;
+  /** Stores the latest offline period, merged with any earlier one from today. */
+  async #recordGap(): Promise<void> {
+    const openFrom = this.#openFrom;
+    if (openFrom === undefined) return;
     const { engine, clock } = this.#options;
     const { blockCount: to } = await engine.networkState();
     const foundAt = clock.now();
-    const gaps = this.#gaps.filter((known) => dayOf(known.foundAt) === dayOf(foundAt) && known.from < from);
-    this.#gaps = await this.#storedGaps.update(() => (from < to ? [...gaps, { from, to, foundAt }] : gaps));
-    if (from < to) await this.#checkpoint.update(() => to);
+    [this.#gap] = await this.#storedGaps.update((stored = []) => {
+      const earlier = stored.find(
+        (known) => dayOf(known.foundAt) === dayOf(foundAt) && known.from < openFrom,
+      );
+      return [{ from: earlier?.from ?? openFrom, to, foundAt }];
+    });
     this.#openFrom = undefined;
+    // The gap covers these blocks now. Use the local height, because a node may overstate the network's.
+    await this.#storeCheckpoint(engine.heights.local);
   }
 
-  async #countAccount(account: ServiceAccount, gaps: readonly Gap[]): Promise<void> {
+  async #countAccount(account: ServiceAccount, from: bigint, blockCount: bigint): Promise<void> {
     const { engine, log, clock } = this.#options;
-    const hidden = [...account.balances().values()]
-      .map(({ orphaned, unverified }) => [orphaned, unverified])
-      .join();
-    if (this.#counted.get(account) === hidden) return;
-    for (const range of gaps) {
-      const payees = unloggedSpending(engine, account, range, clock.now())?.map((amount) => ({
-        to: undefined,
-        amount,
-      }));
-      if (payees === undefined) continue;
-      const request = { accountId: account.id, idempotencyKey: `blocks from ${range.from}` };
+    const to = account.nextBlockIndex;
+    const isSynced = to >= blockCount;
+    const balances = [...account.balances().values()];
+    const fingerprint = [
+      isSynced,
+      balances.map(({ spent, orphaned, unverified }) => [spent, orphaned, unverified]),
+    ].join();
+    if (this.#counted.get(account) === fingerprint) return;
+    const payees = unloggedSpending(engine, account, { from, to }, clock.now())?.map((amount) => ({
+      to: undefined,
+      amount,
+    }));
+    if (payees !== undefined) {
+      const request = { accountId: account.id, idempotencyKey: `blocks from ${from}` };
       const payout = payoutOf(request, { payees, fee: { value: 0n, tokenId: 0n } });
       const known = log.payouts.counted(EVERY_KEY, payout);
-      if (known === undefined || !hasSameTerms(known, payout))
-        await log.add({ by: "ledger", action: "outflow_found", payout });
+      // A rescan sees only part of the spending until it has finished, so it must not lower the total.
+      const isCounted =
+        known !== undefined && (isSynced ? hasSameTerms(known, payout) : isAtMost(payout, known));
+      if (!isCounted) await log.add({ by: "ledger", action: "outflow_found", payout });
     }
-    this.#counted.set(account, hidden);
+    this.#counted.set(account, fingerprint);
   }
 
   async #advance(blockCount: bigint): Promise<void> {
-    await this.#queue.run(() => this.#closeGap());
+    await this.#queue.run(() => this.#recordGap());
     const now = this.#options.clock.now();
     if (now - this.#storedAt < CHECKPOINT_INTERVAL_MS) return;
     this.#storedAt = now;
+    await this.#storeCheckpoint(blockCount);
+  }
+
+  async #storeCheckpoint(blockCount: bigint): Promise<void> {
     await this.#checkpoint.update((stored = 0n) => (blockCount > stored ? blockCount : stored));
   }
+}
+
+function notSynced(blockCount: bigint): WalletServiceError {
+  const message = `limits can be checked once all accounts are synced to ${blockCount} blocks; retry shortly`;
+  return new WalletServiceError("NotSynced", message, { retryable: true });
 }

@@ -316,6 +316,54 @@ describe("a restricted key", () => {
 describe("after a restore, a daily limit", () => {
   const exceeded = { code: "LimitExceeded" };
 
+  /** Returns a backup, and a key whose limit of 5 MOB was mostly used after the backup was taken. */
+  async function backupBeforePayment() {
+    const store = memoryStore();
+    const original = await openService(store);
+    const secret = await original.newKey({ dailyLimits: limit(5n * MOB) });
+    const backup = await copyOf(store);
+    const before = await network.networkState();
+    await original.paid((await (await original.accountOf(secret)).pay(order(4n * MOB))).id);
+    await original.close();
+    return { backup, secret, before };
+  }
+
+  test.each([
+    ["a lagging node", 0n, false],
+    ["a lagging node, and a restart", 0n, true],
+    ["a node that overstates its height, and a restart", 1000n, true],
+  ])("counts spending that becomes visible after %s", async (_, excess, restarts) => {
+    const { backup, secret, before } = await backupBeforePayment();
+    const wrong = vi.spyOn(network, "networkState");
+    wrong.mockResolvedValue({ ...before, blockCount: before.blockCount + excess });
+    const engine = await testEngine({ network, store: backup });
+    const guarded = await openGuarded({ engine, apiKey: "operator" });
+    const pay = async (value: bigint) => {
+      const admitted = await guarded.guard.admit({ caller: { apiKey: secret }, method: "", scope: "read" });
+      return admitted.accounts[0]!.pay(order(value));
+    };
+    const close = () => guarded.close().then(() => engine.close());
+    onTestFinished(close);
+    await expect(pay(6n * MOB)).rejects.toThrow();
+    wrong.mockRestore();
+    await inStep(engine, network);
+    if (!restarts) return expect(pay(4n * MOB)).rejects.toMatchObject(exceeded);
+    await close();
+    const account = await (await openService(backup)).accountOf(secret);
+    await expect(account.pay(order(4n * MOB))).rejects.toMatchObject(exceeded);
+    await expect(account.pay(order(MOB / 2n))).resolves.toBeDefined();
+  });
+
+  test("cannot be checked while the ledger is far behind a height that was reported late", async () => {
+    const { backup, secret } = await backupBeforePayment();
+    const account = await (await openService(backup)).accountOf(secret);
+    await expect(account.pay(order(4n * MOB))).rejects.toMatchObject(exceeded);
+    const state = await network.networkState();
+    Object.assign(network, { heights: async () => state });
+    vi.spyOn(network, "networkState").mockResolvedValue({ ...state, blockCount: state.blockCount + 50n });
+    await expect(account.pay(order(1n))).rejects.toMatchObject({ code: "NotSynced", retryable: true });
+  });
+
   test("counts spending from an address that is assigned again later", async () => {
     const store = memoryStore();
     const original = await openService(store);

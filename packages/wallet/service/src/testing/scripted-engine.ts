@@ -39,8 +39,17 @@ export class ScriptedEngine {
       fee: NO_FEE,
     });
     const secrets = () => ({ name: "", accountKey: "spend key", viewAccountKey: "view key" });
+    const withoutOutputs = { nextBlockIndex: 0n, balances: () => new Map(), txos: () => [] };
     // The cast is safe because tests use no other members.
-    this.account = { id: "a1", build, pay, submit, secrets, outflowOf } as unknown as ServiceAccount;
+    this.account = {
+      id: "a1",
+      build,
+      pay,
+      submit,
+      secrets,
+      outflowOf,
+      ...withoutOutputs,
+    } as unknown as ServiceAccount;
   }
 
   /** This fake as a `WalletEngine`. */
@@ -48,6 +57,11 @@ export class ScriptedEngine {
     const { records, account } = this;
     const engine: Partial<WalletEngine> = {
       ...{ records, accounts: [account], account: () => account },
+      heights: { local: 0n, network: 0n },
+      syncStatus: {
+        ...{ state: "synced", isSynced: true, isReady: true, lagSeconds: 0, unservedAccountIds: [] },
+        ...{ networkBlockCount: 0n, syncedBlockCount: 0n, blocksBehind: 0n },
+      },
       networkState: async () => ({ blockCount: 0n, txOutCount: 0n, blockVersion: 4, minimumFees: new Map() }),
       transactionLog: (id) => this.#log(id),
       transactionLogs: (filter = {}) => this.logs.filter((log) => isOf(log, filter)),
