@@ -67,6 +67,7 @@ test.skipIf(!hasPromtool())(
 
     await devnet.stopNode("node1");
     await expect.poll(health, PATIENTLY).toEqual([503, Status.NOT_SERVING]);
+    expect((await fetch(`${service.url}/ready`)).status).toBe(503);
     const silent = `no response from ${devnet.plan.nodes.slice(1).map(clientResponderId).join(", ")}`;
     expect(await (await fetch(`${service.url}/health`)).json()).toEqual({
       cause: "noQuorum",

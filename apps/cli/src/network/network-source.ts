@@ -77,7 +77,7 @@ export function openNetworkSource(
   }
   const connection =
     ledgerDb === undefined
-      ? connectNetwork(network, { fallbackTransport: grpcTransport })
+      ? connectNetwork(network, { fallbackTransport: grpcTransport, compareNodes: true })
       : connectLedger(ledgerDb, network, threadsOf(options));
   return { access: connection, close: () => connection.close() };
 }
@@ -113,7 +113,10 @@ function followedLedger(
       stall = current;
     },
   });
-  const connection = connectLedger(store, network, threadsOf(options));
+  const connection = connectLedger(store, network, {
+    ...threadsOf(options),
+    quorumBlockCount: () => (sources.network.highestBlockIndex() ?? -1n) + 1n,
+  });
   return {
     access: connection,
     ledger: store,

@@ -16,6 +16,11 @@ import { StoreAccess } from "./store-access.ts";
 export interface ConnectLedgerOptions extends ConnectOptions {
   /** The threads that scan outputs, such as `nodeThreads(2)`. Defaults to one per core. */
   readonly scanThreads?: ScanThreads;
+  /**
+   * Returns the highest block count that a quorum of nodes has reported, if this process syncs the ledger. The
+   * connection never reports a lower network height.
+   */
+  readonly quorumBlockCount?: () => bigint;
 }
 
 /**
@@ -39,15 +44,16 @@ export interface ConnectLedgerOptions extends ConnectOptions {
 export function connectLedger(
   ledger: string | LedgerStore,
   network: Network,
-  { scanThreads, ...options }: ConnectLedgerOptions = {},
+  { scanThreads, quorumBlockCount, ...options }: ConnectLedgerOptions = {},
 ): LedgerConnection {
   const nodes = connectNetwork(network, {
     fallbackTransport: (uri) => grpcTransport(uri, { maxResponseBytes: MAX_RESPONSE_BYTES }),
+    compareNodes: true,
     ...options,
   });
-  return typeof ledger === "string"
-    ? new LedgerConnection(LedgerStore.open(ledger, { readOnly: true }), nodes, true, scanThreads)
-    : new LedgerConnection(ledger, nodes, false, scanThreads);
+  const ownsStore = typeof ledger === "string";
+  const store = ownsStore ? LedgerStore.open(ledger, { readOnly: true }) : ledger;
+  return new LedgerConnection(store, nodes, ownsStore, scanThreads, quorumBlockCount);
 }
 
 /** A connection to a local ledger and to consensus nodes. Create one with `connectLedger`. */
@@ -55,12 +61,20 @@ export class LedgerConnection extends StoreAccess implements AsyncDisposable {
   readonly store: LedgerStore;
   readonly #nodes: NetworkConnection;
   readonly #ownsStore: boolean;
+  readonly #quorumBlockCount: () => bigint;
 
-  constructor(store: LedgerStore, nodes: NetworkConnection, ownsStore: boolean, scanThreads?: ScanThreads) {
+  constructor(
+    store: LedgerStore,
+    nodes: NetworkConnection,
+    ownsStore: boolean,
+    scanThreads?: ScanThreads,
+    quorumBlockCount: () => bigint = () => 0n,
+  ) {
     super(scanThreads);
     this.store = store;
     this.#nodes = nodes;
     this.#ownsStore = ownsStore;
+    this.#quorumBlockCount = quorumBlockCount;
   }
 
   /**
@@ -71,9 +85,9 @@ export class LedgerConnection extends StoreAccess implements AsyncDisposable {
     const { blockIndex, blockVersion, minimumFees } = await this.#nodes.lastBlockInfo();
     const { blockCount, txOutCount } = await this.heights();
     return {
-      // Use the node's block count if it is higher than the local ledger's, because the node decides whether a
-      // transaction has expired.
-      blockCount: blockIndex + 1n > blockCount ? blockIndex + 1n : blockCount,
+      // Use the nodes' block count if it is higher than the local ledger's, because they decide whether a transaction
+      // has expired.
+      blockCount: [blockIndex + 1n, this.#quorumBlockCount()].reduce((a, b) => (b > a ? b : a), blockCount),
       ...{ txOutCount, blockVersion, minimumFees },
     };
   }

@@ -31,6 +31,8 @@ export interface EngineOptions {
    * A source of block signatures and timestamps. A ledger that is synced from archives does not store this data itself.
    */
   readonly watcher?: SignatureSource;
+  /** Returns the reason why the ledger cannot be synced, if there is one. The engine is then neither synced nor ready. */
+  readonly syncStall?: (() => object | undefined) | undefined;
   /** The interval between checks for new blocks, in milliseconds. Defaults to 200, or 1,000 over Fog. */
   readonly pollInterval?: number;
   /** The number of blocks after which a transaction expires. */
@@ -81,6 +83,7 @@ export async function openEngine(options: EngineOptions): Promise<WalletEngine> 
           : {}),
         ...(tombstoneDistance === undefined ? {} : { tombstoneDistance }),
       }),
+    isStalled: () => options.syncStall?.() !== undefined,
     merging: options.merging ?? new Map(),
     changePassphrase: (current, next) => changePassphrase(store, current, next),
   });

@@ -73,6 +73,7 @@ export interface OpenedEngineOptions {
   /** The interval between checks for new blocks, in milliseconds. */
   readonly pollInterval: number;
   readonly merging: MergingLimits;
+  readonly isStalled: () => boolean;
   readonly changePassphrase: (current: string, next: string) => Promise<void>;
 }
 
@@ -308,7 +309,7 @@ export class OpenedEngine implements WalletEngine {
     const { accounts, heights } = this;
     const hasBacklog =
       this.#collector.hasBacklog(accounts) || accounts.some(({ opened }) => opened.needsSync);
-    return this.#monitor.update({ heights, accounts, hasBacklog });
+    return this.#monitor.update({ heights, accounts, hasBacklog, isStalled: this.#options.isStalled() });
   }
 
   #add(imported: ImportedKeys, options: AccountOptions, origin: AccountOrigin): Promise<ManagedAccount> {

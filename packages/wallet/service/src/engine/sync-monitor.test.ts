@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { SyncMonitor } from "./sync-monitor.ts";
 
-function monitored() {
+function monitored(isStalled = () => false) {
   let now = 0;
   const monitor = new SyncMonitor({ now: () => now, sleep: async () => {} });
   return (seconds: number, [network, local, scanned]: readonly [bigint, bigint, bigint], responds = true) => {
@@ -12,6 +12,7 @@ function monitored() {
       heights: { network: monitor.networkBlockCount, local },
       accounts,
       hasBacklog: false,
+      isStalled: isStalled(),
     });
   };
 }
@@ -38,4 +39,15 @@ test("a lagging node does not hide a block, and an overstated height expires", (
   at(1, [10n, 9n, 9n]);
   expect(at(2, [9n, 9n, 9n])).toMatchObject({ isSynced: false, networkBlockCount: 10n });
   expect(at(12, [9n, 9n, 9n])).toMatchObject({ isSynced: true, isReady: true, lagSeconds: 0 });
+});
+
+test("is neither synced nor ready while the ledger sync is stalled", () => {
+  let isStalled = false;
+  const at = monitored(() => isStalled);
+  at(0, [9n, 9n, 9n]);
+  isStalled = true;
+  expect(at(1, [9n, 9n, 9n])).toMatchObject({ state: "unreachable", isSynced: false, isReady: false });
+  expect(at(2, [10n, 9n, 9n])).toMatchObject({ state: "ledgerBehind", isReady: false });
+  isStalled = false;
+  expect(at(3, [10n, 10n, 10n])).toMatchObject({ state: "synced", isReady: true });
 });

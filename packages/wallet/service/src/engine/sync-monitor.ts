@@ -23,6 +23,8 @@ export interface SyncProgress {
   readonly accounts: readonly { readonly scannedBlockCount: bigint; readonly isInStep: boolean }[];
   /** Whether some outputs have not yet been processed for the deposit feed. */
   readonly hasBacklog: boolean;
+  /** Whether the ledger sync reports that it cannot follow the network. */
+  readonly isStalled: boolean;
 }
 
 /** Derives the sync status from the engine's progress, and measures how long the engine has been behind the network. */
@@ -59,7 +61,7 @@ export class SyncMonitor {
   }
 
   /** Records the current progress and returns the status. Call it regularly, because lag is measured between calls. */
-  update({ heights, accounts, hasBacklog }: SyncProgress): Omit<SyncStatus, "unservedAccountIds"> {
+  update({ heights, accounts, hasBacklog, isStalled }: SyncProgress): Omit<SyncStatus, "unservedAccountIds"> {
     const now = this.#clock.now();
     let synced = heights.local;
     for (const { scannedBlockCount } of accounts) if (scannedBlockCount < synced) synced = scannedBlockCount;
@@ -75,6 +77,8 @@ export class SyncMonitor {
     if (now - this.#respondedAt > MAX_SILENCE_MS) state = "unreachable";
     else if (!hasResponse) state = "starting";
     else if (heights.local < heights.network) state = "ledgerBehind";
+    // Without a quorum, nothing confirms that the ledger has the latest block.
+    else if (isStalled) state = "unreachable";
     else if (blocksBehind > 0n || isRescanning || hasBacklog) state = "scanning";
     const isSynced = state === "synced";
     // Reaching the target also counts as catching up, because Fog may always be a block behind on a busy network.
@@ -83,7 +87,7 @@ export class SyncMonitor {
     return {
       state,
       isSynced,
-      isReady: this.#hasCaughtUp && state !== "unreachable" && isKeepingUp,
+      isReady: this.#hasCaughtUp && state !== "unreachable" && !isStalled && isKeepingUp,
       networkBlockCount: heights.network,
       syncedBlockCount: synced,
       blocksBehind,

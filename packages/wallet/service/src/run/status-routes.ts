@@ -17,8 +17,8 @@ const UNREACHABLE: HealthProblem = {
 /**
  * Returns the routes for monitoring, which need no API key.
  *
- * @param syncStall The health of the ledger sync, if the service runs one. It polls all nodes, so it replaces the
- * engine's own view, which depends on one node at a time.
+ * @param syncStall The health of the ledger sync, if the service runs one. It names the cause, so it replaces the
+ * engine's own view.
  */
 export function statusPages(
   engine: Pick<WalletEngine, "syncStatus">,

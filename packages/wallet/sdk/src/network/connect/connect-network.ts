@@ -10,7 +10,7 @@ import {
   type ReportSource,
   viewQuery,
 } from "@mobilecoin-ts/fog/client";
-import { fibonacciDelays, type RetryPolicy, retry } from "@mobilecoin-ts/runtime";
+import { fibonacciDelays, type RetryPolicy, retry, systemClock } from "@mobilecoin-ts/runtime";
 import type { BlockIndex, FogResolver, Tx } from "@mobilecoin-ts/transaction";
 import { SdkError } from "../../error.ts";
 import { FogNetwork, type FogNetworkOptions } from "../../fog/fog-network.ts";
@@ -28,13 +28,20 @@ import type {
 } from "../ledger-access.ts";
 import type { Network } from "../network.ts";
 import { NetworkServices, type ServicesOptions } from "./network-services.ts";
+import { NodeComparison } from "./node-comparison.ts";
 import type { Endpoint, ReadOptions, Service } from "./service.ts";
 import { remedyFor, serviceError } from "./service-error.ts";
 
 /** The retry policy for Fog report servers, which have no fallback server. */
 const REPORT_POLICY: RetryPolicy = { delays: fibonacciDelays(200), maxAttempts: 3 };
 
-export interface ConnectOptions extends ServicesOptions, Pick<FogNetworkOptions, "onProblem"> {}
+export interface ConnectOptions extends ServicesOptions, Pick<FogNetworkOptions, "onProblem"> {
+  /**
+   * Whether to query every consensus node for the network's height, and to use the highest block that two of them have.
+   * A single node then cannot hide a block or invent one. Defaults to true for `connectLedger`, and otherwise to false.
+   */
+  readonly compareNodes?: boolean;
+}
 
 /**
  * Returns a wallet connection to a network. Nothing is sent until the first call.
@@ -67,13 +74,15 @@ export class NetworkConnection implements FogAccess, AsyncDisposable {
   readonly network: Network;
   readonly #services: NetworkServices;
   readonly #nodes: Service<ConsensusConnection>;
+  readonly #comparison: NodeComparison | undefined;
   readonly #reports: ReportSource;
   readonly #access: FogNetwork;
 
-  constructor(network: Network, { onProblem, ...options }: ConnectOptions) {
+  constructor(network: Network, { onProblem, compareNodes, ...options }: ConnectOptions) {
     this.network = network;
     this.#services = new NetworkServices(network, options);
     this.#nodes = this.#services.open("consensus", (session) => new ConsensusConnection(session()));
+    this.#comparison = compareNodes ? new NodeComparison(this.#nodes, systemClock) : undefined;
     this.#reports = this.#services.openReports();
     const view = this.#services.open("fogView", (session) => viewQuery(session()));
     const ledger = this.#services.open("fogLedger", (session) => ({
@@ -111,7 +120,10 @@ export class NetworkConnection implements FogAccess, AsyncDisposable {
 
   /** Returns the latest block index, block version and fees from a consensus node, without contacting Fog. */
   lastBlockInfo(options?: CallOptions): Promise<LastBlockInfo> {
-    return this.#nodes.read((node) => node.lastBlockInfo(options), options);
+    const comparison = this.#comparison;
+    return comparison === undefined
+      ? this.#nodes.read((node) => node.lastBlockInfo(options), { ...options, hedged: true })
+      : this.#services.closing.run(() => comparison.lastBlockInfo(options));
   }
 
   networkState(options?: NetworkStateOptions): Promise<NetworkState> {
@@ -178,10 +190,15 @@ export class NetworkConnection implements FogAccess, AsyncDisposable {
    */
   async #attestedNode(options: ReadOptions): Promise<Endpoint<ConsensusConnection>> {
     try {
-      return await this.#nodes.read(async (node, endpoint) => {
-        await node.attest(options);
-        return endpoint;
-      }, options);
+      return await this.#nodes.read(
+        async (node, endpoint) => {
+          // An existing session does not show that a node still responds, and recent reads went to a different node.
+          if (options.elsewhere) await node.lastBlockInfo(options);
+          await node.attest(options);
+          return endpoint;
+        },
+        { ...options, hedged: true },
+      );
     } catch (error) {
       throw error instanceof SdkError
         ? error

@@ -1,5 +1,5 @@
 import { AttestationError } from "@mobilecoin-ts/attestation";
-import { type Clock, growingPause } from "@mobilecoin-ts/runtime";
+import { type Clock, growingPause, pause } from "@mobilecoin-ts/runtime";
 import type { Closing } from "./closing.ts";
 import type { ServerHealth } from "./server-health.ts";
 import {
@@ -17,6 +17,10 @@ const FIRST_PAUSE_MS = 100;
 const MAX_PAUSE_MS = 2_000;
 /** The maximum time that a read waits for a rate limit to clear. */
 const MAX_WAIT_MS = 5_000;
+/** How long a hedged read waits before it also queries another server. The delay doubles with each server. */
+const HEDGE_DELAY_MS = 1_000;
+
+type Read<Client, T> = (client: Client, endpoint: Endpoint<Client>) => Promise<T>;
 
 /** One of a service's servers, with its client. */
 export interface Endpoint<Client> extends Server {
@@ -40,6 +44,8 @@ export interface ReadOptions {
   readonly signal?: AbortSignal | undefined;
   /** Whether to prefer a different server from the one that handled the previous call. */
   readonly elsewhere?: boolean;
+  /** Whether to query other servers as well if the first one is slow. The first server to respond becomes preferred. */
+  readonly hedged?: boolean;
 }
 
 /**
@@ -58,21 +64,27 @@ export class Service<Client> {
     this.#endpoints = [...endpoints.slice(first), ...endpoints.slice(0, first)];
   }
 
+  get endpoints(): readonly Endpoint<Client>[] {
+    return this.#endpoints;
+  }
+
+  /** Sends later calls to this server for as long as it is healthy. */
+  prefer(endpoint: Endpoint<Client>): void {
+    this.#current = endpoint;
+  }
+
   /**
    * Performs a read. Retryable failures are retried, on another server if possible.
    *
    * @throws The error that `serviceError` returns, or the signal's abort reason.
    */
-  read<T>(
-    ask: (client: Client, endpoint: Endpoint<Client>) => Promise<T>,
-    options: ReadOptions = {},
-  ): Promise<T> {
+  read<T>(ask: Read<Client, T>, options: ReadOptions = {}): Promise<T> {
     return this.#options.closing.run(() => this.#read(ask, options));
   }
 
   async #read<T>(
-    ask: (client: Client, endpoint: Endpoint<Client>) => Promise<T>,
-    { signal, elsewhere = false }: ReadOptions,
+    ask: Read<Client, T>,
+    { signal, elsewhere = false, hedged = false }: ReadOptions,
   ): Promise<T> {
     const { clock, random, closing } = this.#options;
     const excludedEndpoints = new Set<Endpoint<Client>>();
@@ -86,7 +98,7 @@ export class Service<Client> {
         const pauseMs = failures === 0 ? 0 : random() * growingPause(failures, FIRST_PAUSE_MS, MAX_PAUSE_MS);
         const waitMs = Math.max(pauseMs, health.busyMs);
         if (waitMs > 0) await clock.sleep(waitMs, signal);
-        return await ask(client, endpoint);
+        return await (hedged ? this.#hedge(ask, endpoint) : ask(client, endpoint));
       } catch (error) {
         if (signal?.aborted === true) throw signal.reason ?? error;
         // The transport has already recorded all other kinds of failure.
@@ -97,6 +109,35 @@ export class Service<Client> {
         const isLast = failures === MAX_FAILURES || excludedEndpoints.size === this.#endpoints.length;
         if (remedy === "none" || isLast) throw serviceError(error, endpoint);
       }
+    }
+  }
+
+  /** Returns the first response from any server. Rejects only if `first` fails before another server responds. */
+  async #hedge<T>(ask: Read<Client, T>, first: Endpoint<Client>): Promise<T> {
+    const { clock, closing } = this.#options;
+    const finished = new AbortController();
+    const others = this.#endpoints
+      .filter((endpoint) => endpoint !== first && endpoint.health.busyMs === 0)
+      .sort((a, b) => a.health.expectedMs - b.health.expectedMs);
+    const askOthers = async (resolve: (value: T) => void) => {
+      for (const [i, endpoint] of others.entries()) {
+        await pause(clock, growingPause(i + 1, HEDGE_DELAY_MS), finished.signal);
+        if (finished.signal.aborted || closing.isClosed) return;
+        const accept = (value: T) => {
+          if (!finished.signal.aborted) this.prefer(endpoint);
+          resolve(value);
+        };
+        // The transport records the failure in the server's health.
+        ask(endpoint.client, endpoint).then(accept, () => {});
+      }
+    };
+    try {
+      return await new Promise<T>((resolve, reject) => {
+        ask(first.client, first).then(resolve, reject);
+        askOthers(resolve).catch(reject);
+      });
+    } finally {
+      finished.abort();
     }
   }
 

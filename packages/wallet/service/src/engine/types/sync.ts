@@ -5,7 +5,7 @@ export type SyncState =
   | "synced"
   /** The network has not responded yet. */
   | "starting"
-  /** The network has stopped responding, so its height is unknown. */
+  /** The network has stopped responding, or no quorum confirms its height, so the height is unknown. */
   | "unreachable"
   /** The local ledger, or Fog, has fewer blocks than the network. */
   | "ledgerBehind"
