@@ -6,6 +6,8 @@ export const DIFFERENCES: Readonly<Record<string, string>> = {
   "dump-ledger": "prints bytes as hex",
   "keyfile-view": "does not show secrets",
   keygen: "does not overwrite files with different contents",
+  "ledger-distribution":
+    "uploads to S3 without an ACL; pass `--acl public-read` to match the reference, unless a bucket policy grants public read access",
   "mc-ledger-migration":
     "only checks whether a ledger is readable; use `mobilecoin ledger convert` to migrate a ledger written by the reference programs",
   "mc-light-client-relayer": "prints each block that burns tokens as a line of JSON",
