@@ -1,5 +1,6 @@
 import { withNodeMemorySettings } from "@mobilecoin-ts/consensus/memory";
 import { REFERENCE_PROGRAMS } from "../reference/programs.ts";
+import { mayLoseInheritedDescriptors } from "./inherited-descriptors.ts";
 
 /**
  * If the command runs a consensus node, replaces this process with one that has the node's memory settings, and does not
@@ -12,7 +13,7 @@ export function applyMemorySettings([name = ""]: readonly string[]): void {
   if (process.platform === "win32" || process.send !== undefined || isDebugged) return;
   const current = { execArgv: process.execArgv, env: process.env };
   const wanted = withNodeMemorySettings(current);
-  if (wanted === current) return;
+  if (wanted === current || mayLoseInheritedDescriptors()) return;
   const { execPath, argv } = process;
   process.execve?.(execPath, [execPath, ...wanted.execArgv, ...argv.slice(1)], wanted.env);
 }
