@@ -45,6 +45,7 @@ test("copies nothing from a corrupt ledger", async () => {
     writeFileSync(join(at(name), "data.mdb"), content);
     await expect(copyOriginLedger(at("none"), at(name)), name).rejects.toMatchObject({ code: "Corrupt" });
     expect(existsSync(at("none/data.mdb"))).toBe(false);
+    expect(existsSync(at("none/unfinished")), name).toBe(false);
   }
   expect(await copyOriginLedger(at("none"), at("reference"))).toBe(true);
 });

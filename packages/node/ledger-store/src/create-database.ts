@@ -3,6 +3,7 @@ import { mkdir, rename, rm } from "node:fs/promises";
 import { join } from "node:path";
 import { LedgerError } from "@mobilecoin-ts/ledger";
 import { DATA_FILE } from "./data-file.ts";
+import { explainFailedWrite } from "./disk-space.ts";
 import { WriterLock } from "./writer-lock.ts";
 
 export interface ConversionOptions {
@@ -16,7 +17,7 @@ export interface ConversionOptions {
  * `directory` once it is complete. If `build` throws, everything that it wrote is removed.
  *
  * @throws LedgerError `InUse` (area `store`) if the directory already contains a database or another process is
- * creating one there; any error from `build`.
+ * creating one there, or `IO` if the disk is full; any error from `build`.
  */
 export async function createDatabase(
   directory: string,
@@ -33,6 +34,9 @@ export async function createDatabase(
     await mkdir(unfinished);
     await build(unfinished);
     await rename(join(unfinished, DATA_FILE), join(directory, DATA_FILE));
+  } catch (error) {
+    explainFailedWrite(directory, error);
+    throw error;
   } finally {
     await rm(unfinished, { recursive: true, force: true }).finally(() => lock.release());
     if (isNew && !existsSync(join(directory, DATA_FILE))) await rm(directory, { recursive: true });

@@ -38,8 +38,9 @@ function requireDiskSpace(directory: string): void {
   }
 }
 
-/** @throws LedgerError `IO` (area `store`) if a write transaction in a directory failed because the disk is full. */
+/** @throws LedgerError `IO` (area `store`) if a write in a directory failed because the disk is full. */
 export function explainFailedWrite(directory: string, error: unknown): void {
+  if (error instanceof LedgerError) return;
   throwIfDiskFull(directory, error);
   if (error instanceof Error && "code" in error && error.code === SHORT_WRITE) requireDiskSpace(directory);
 }

@@ -7,6 +7,7 @@ export {
 export { nextBlockOnDisk, openArchiveFileOnDisk } from "./archive-disk.ts";
 export { convertLedgerToReference } from "./convert-to-reference.ts";
 export { type ConversionOptions, createDatabase } from "./create-database.ts";
+export { explainFailedWrite } from "./disk-space.ts";
 export { type Environment, hasEnvironment, openEnvironment } from "./environment.ts";
 export { type ImportArchiveOptions, importArchive, openArchives } from "./import-archive.ts";
 export {

@@ -6,6 +6,7 @@ import type { Block } from "@mobilecoin-ts/ledger";
 import { LedgerError } from "@mobilecoin-ts/ledger";
 import { convertLedger } from "./convert-ledger.ts";
 import { DATA_FILE } from "./data-file.ts";
+import { explainFailedWrite } from "./disk-space.ts";
 import { type ImportArchiveOptions, importArchive, openArchives } from "./import-archive.ts";
 import { LedgerStore } from "./ledger-store.ts";
 import { OldDataFile } from "./old-data-file.ts";
@@ -33,8 +34,7 @@ export async function copyOriginLedger(
   try {
     if ((await blockCountOf(directory)) > 0n) return false;
     const unfinished = join(directory, UNFINISHED);
-    if (OldDataFile.is(join(origin, DATA_FILE))) await convertLedger(origin, unfinished, options.signal);
-    else if (existsSync(join(origin, DATA_FILE))) await copyLedgerDirectory(origin, unfinished);
+    if (existsSync(join(origin, DATA_FILE))) await copyDatabase(origin, unfinished, options.signal);
     else await copyArchive(origin, unfinished, options);
     if ((await blockCountOf(unfinished)) === 0n) {
       throw new LedgerError("store", "NotFound", `${origin} has no blocks`, { data: { origin } });
@@ -53,6 +53,21 @@ async function blockCountOf(directory: string): Promise<bigint> {
     return store.blockCount();
   } catch (error) {
     if (error instanceof LedgerError && error.code === "NotFound") return 0n;
+    throw error;
+  }
+}
+
+/** Copies a ledger in either format. Such a copy cannot resume, so a failure removes everything that was written. */
+async function copyDatabase(origin: string, directory: string, signal?: AbortSignal): Promise<void> {
+  try {
+    if (OldDataFile.is(join(origin, DATA_FILE))) await convertLedger(origin, directory, signal);
+    else await copyLedgerDirectory(origin, directory);
+  } catch (error) {
+    try {
+      explainFailedWrite(directory, error);
+    } finally {
+      await rm(directory, { recursive: true, force: true });
+    }
     throw error;
   }
 }

@@ -1,4 +1,4 @@
-import { reasonOf } from "@mobilecoin-ts/runtime";
+import { reasonOf, resourceExhaustionOf } from "@mobilecoin-ts/runtime";
 import { SdkError } from "../error.ts";
 
 /** Converts a file system error to an `SdkError` that explains how to fix it. */
@@ -6,7 +6,10 @@ export function diskFailure(directory: string, cause: unknown): SdkError {
   if (cause instanceof SdkError) return cause;
   const options = { cause, data: { folder: directory } };
   const reason = reasonOf(cause);
-  if (/\b(ENOSPC|EDQUOT)\b|no space left|disk quota/i.test(reason)) {
+  if (
+    resourceExhaustionOf(cause)?.resource === "disk" ||
+    /\b(ENOSPC|EDQUOT)\b|no space left|disk quota/i.test(reason)
+  ) {
     return new SdkError(
       "StoreFull",
       `no space left for the wallet store in ${directory}: free some disk space and retry`,

@@ -95,7 +95,14 @@ class LmdbStore implements Store {
         await root.flushed;
         return committed;
       };
-    const outcome = await this.#run((opened) => this.#lock.run(step(opened)));
+    const outcome = await this.#run((opened) =>
+      this.#lock.run(step(opened)).catch(async (error: unknown) => {
+        // LMDB reports the first write to a full disk as a generic I/O error.
+        const { explainFailedWrite } = await import("@mobilecoin-ts/ledger-store");
+        explainFailedWrite(this.#directory, error);
+        throw error;
+      }),
+    );
     if ("error" in outcome) throw outcome.error;
     return outcome.next;
   }
