@@ -45,7 +45,7 @@ export const consensusAlerts: AlertGroup = {
       lasting: "5m",
       severity: "critical",
       summary: "{{ $labels.instance }} is not accepting transactions",
-      todo: "The node is behind the network, or the network is advancing under keys that the node does not know. Remove it from the load balancer, unless health checks have already done so, and check its log.",
+      todo: "The node is behind the network, consensus is stalled, or the network is advancing under keys that the node does not know. Remove it from the load balancer, unless health checks have already done so, and run `mobilecoin doctor` with its admin URI.",
       example: { [gauge("is_serving", ',instance="a"')]: "0x30" },
     },
     {

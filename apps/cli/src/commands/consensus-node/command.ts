@@ -277,7 +277,10 @@ async function runConsensusNode(options: NodeOptions, print: (line: string) => v
 }
 
 /** Returns the configured fee recipient, if any. @throws CliError if only one of its keys is given */
-function feeRecipientOf({ feeSpendPublicKey: spendPublicKey, feeViewPublicKey: viewPublicKey }: NodeOptions) {
+export function feeRecipientOf({
+  feeSpendPublicKey: spendPublicKey,
+  feeViewPublicKey: viewPublicKey,
+}: Partial<NodeOptions>) {
   if (spendPublicKey !== undefined && viewPublicKey !== undefined) return { spendPublicKey, viewPublicKey };
   if (spendPublicKey === undefined && viewPublicKey === undefined) return undefined;
   throw new CliError("--fee-spend-public-key and --fee-view-public-key must be used together", {

@@ -11,19 +11,29 @@ import type { Findings } from "./findings.ts";
 import { isOtherChain } from "./report-failure.ts";
 import type { Height, ServerCheck, ServerState } from "./server-check.ts";
 
+export const REJECTED_HANDSHAKE_ADVICE =
+  "the peer is running, so compare the settings that both nodes must share: the release or --enclave-css, the attestation root, --fee-spend-public-key and --fee-view-public-key, --minting-trust-root, tokens.json, --block-version and --chain-id; also check that the peer's URI matches its --peer-responder-id";
+
 /** Queries a node through its client API. With a network description, it also attests the node as a wallet does. */
 export async function queryNode(
   check: ServerCheck,
   transport: Transport,
   uri: ServiceUri,
 ): Promise<ServerState> {
-  const [config, last, enclave] = await Promise.all([
-    createClient(ConsensusClientAPI, transport).getNodeConfig({}),
+  const config = await createClient(ConsensusClientAPI, transport).getNodeConfig({});
+  const [last, enclave] = await Promise.all([
     createClient(BlockchainAPI, transport).getLastBlockInfo({}),
     check.network === undefined
-      ? measurementOf(check, transport, uri)
+      ? measurementOf(check, transport, config.clientResponderId || uri.responderId)
       : attestedMeasurementOf(check, transport, uri),
   ]);
+  if (enclave === undefined) {
+    check.findings.warning(
+      check.about,
+      "the node's enclave was not compared with the others, because the node did not present its evidence",
+      "pass --network to see why attestation fails, or read the node's log",
+    );
+  }
   const tokens = Object.entries(config.tokenConfigMap).sort(([a], [b]) => Number(a) - Number(b));
   const { index, minimumFees } = lastBlockInfoOf(last);
   return {
@@ -46,7 +56,7 @@ export async function queryPeer(
 ): Promise<ServerState> {
   const [last] = await Promise.all([
     createClient(BlockchainAPI, transport).getLastBlockInfo({}),
-    measurementOf(check, transport, uri),
+    measurementOf(check, transport, uri.responderId),
   ]);
   const { index, minimumFees } = lastBlockInfoOf(last);
   return {
@@ -86,10 +96,10 @@ async function attestedMeasurementOf(
 async function measurementOf(
   { timeoutMs }: ServerCheck,
   transport: Transport,
-  uri: ServiceUri,
+  responderId: string,
 ): Promise<string | undefined> {
   try {
-    const fetchEvidence = grpcEvidenceSource(uri.responderId, transport);
+    const fetchEvidence = grpcEvidenceSource(responderId, transport);
     const evidence = await fetchEvidence(AbortSignal.timeout(timeoutMs));
     const quote = evidence.case === "dcapEvidence" ? evidence.value.quote : undefined;
     return quote && bytesToHex(parseQuote(quote).reportBody.mrEnclave);

@@ -1,3 +1,4 @@
+import { REJECTED_HANDSHAKE_ADVICE } from "./check-consensus.ts";
 import { checkDiskSpace } from "./check-files.ts";
 import type { ServerCheck, ServerState } from "./server-check.ts";
 
@@ -78,16 +79,49 @@ function checkResources({ findings, about }: ServerCheck, metrics: Metrics): voi
   }
 }
 
-function checkQuorum({ findings, about }: ServerCheck, metrics: Metrics): void {
-  const unreachable = metrics.where("consensus_peer_reachable", "peer", 0).join(", ");
-  if (metrics.value("consensus_scp_gauge", "has_quorum") === 0) {
+function checkQuorum(check: ServerCheck, metrics: Metrics): void {
+  const { findings, about } = check;
+  const rejected = metrics.where("consensus_peer_handshake_rejected", "peer", 1);
+  const unreachable = metrics
+    .where("consensus_peer_reachable", "peer", 0)
+    .filter((peer) => !rejected.includes(peer))
+    .join(", ");
+  const hasQuorum = metrics.value("consensus_scp_gauge", "has_quorum") !== 0;
+  if (rejected.length > 0) {
+    findings.problem(
+      about,
+      `${hasQuorum ? "" : "the node has no quorum: "}the attested handshake with ${rejected.join(", ")} was rejected`,
+      REJECTED_HANDSHAKE_ADVICE,
+    );
+  }
+  if (hasQuorum) {
+    checkProgress(check, metrics);
+    if (unreachable !== "")
+      findings.warning(about, `the node has a quorum but cannot reach ${unreachable}`, RESTORE_PEERS);
+  } else if (unreachable !== "" || rejected.length === 0) {
     findings.problem(
       about,
       `the node has no quorum${unreachable === "" ? "" : `: it cannot reach ${unreachable}`}`,
       "start those peers or restore the connections to them; the node resumes automatically",
     );
-  } else if (unreachable !== "") {
-    findings.warning(about, `the node has a quorum but cannot reach ${unreachable}`, RESTORE_PEERS);
+  }
+}
+
+function checkProgress({ findings, about }: ServerCheck, metrics: Metrics): void {
+  const [cause] = metrics.where("consensus_stalled", "cause", 1);
+  const peers = metrics.where("consensus_stalled_on_peer", "peer", 1).join(", ");
+  if (cause === "peersAhead") {
+    findings.problem(
+      about,
+      `consensus is stalled: the node is behind ${peers} and cannot catch up`,
+      "start the quorum set members that are down, because the node fetches blocks only if enough members confirm them, and check the archives in tx_source_urls",
+    );
+  } else if (cause !== undefined) {
+    findings.problem(
+      about,
+      `consensus is stalled: transactions are pending but no block is forming${peers === "" ? "" : `, and there is no vote from ${peers}`}`,
+      "check that the quorum set members are running and synced, including those that are reached only through other peers; the node resumes with the next block",
+    );
   }
 }
 

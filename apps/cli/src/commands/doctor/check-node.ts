@@ -13,8 +13,10 @@ import { readTextFile } from "@mobilecoin-ts/documents/files";
 import { archiveFetcher } from "@mobilecoin-ts/ledger-sync";
 import { reasonOf } from "@mobilecoin-ts/runtime";
 import { blockVersion } from "@mobilecoin-ts/transaction";
+import type { ServiceUri } from "@mobilecoin-ts/wire";
 import { type NodeOptions, parseSignerKey } from "../consensus-node/command.ts";
 import { compareRules, feesOf } from "./check-consensus.ts";
+import { checkHandshakes } from "./check-handshakes.ts";
 import { checkLedger, type LedgerState } from "./check-ledger.ts";
 import { checkService } from "./check-service.ts";
 import { Findings } from "./findings.ts";
@@ -50,6 +52,7 @@ export async function checkNode(findings: Findings, options: Partial<NodeOptions
       },
     },
   };
+  const responding: ServiceUri[] = [];
   await Promise.all([
     ...network.resolved.broadcastPeers.map(async ({ uri }) => {
       const check = {
@@ -59,11 +62,13 @@ export async function checkNode(findings: Findings, options: Partial<NodeOptions
         timeoutMs: TIME_LIMIT_MS,
       };
       const state = await checkService(check, uri);
+      if (state.rules !== undefined) responding.push(uri);
       findings.include(check.about, check.findings);
       compareRules(findings, [localState, { about: check.about, state }]);
     }),
     ...network.archives.map((url) => checkArchive(findings, url, ledger)),
   ]);
+  if (tokens !== undefined) await checkHandshakes(findings, options, tokens, responding);
 }
 
 function checkTokens(findings: Findings, options: Partial<NodeOptions>): TokensConfig | undefined {

@@ -200,6 +200,22 @@ test.each<[string[], RegExp]>([
     /^problem: the node has no quorum: it cannot reach a:1$/,
   ],
   [
+    [
+      'consensus_scp_gauge{op="has_quorum"} 0',
+      'consensus_peer_reachable{peer="a:1"} 0',
+      'consensus_peer_handshake_rejected{peer="a:1"} 1',
+    ],
+    /^problem: the node has no quorum: the attested handshake with a:1 was rejected$/,
+  ],
+  [
+    ['consensus_stalled{cause="pendingValues"} 1', 'consensus_stalled_on_peer{peer="c:1"} 1'],
+    /^problem: consensus is stalled: .* no vote from c:1$/,
+  ],
+  [
+    ['consensus_stalled{cause="peersAhead"} 1', 'consensus_stalled_on_peer{peer="b:1"} 1'],
+    /^problem: consensus is stalled: the node is behind b:1 and cannot catch up$/,
+  ],
+  [
     ['ledger_sync_stalled{cause="noQuorum"} 1', 'ledger_sync_peer_up{peer="a:1"} 0'],
     /^problem: ledger sync is stalled: too few peers respond to form a quorum; no response from a:1$/,
   ],

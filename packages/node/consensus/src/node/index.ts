@@ -1,9 +1,11 @@
+export type { EnclaveInit } from "../enclave-api/init.ts";
 export { type Clock, systemClock } from "./clock.ts";
 export { compileEarly } from "./compile-early.ts";
 export type { ConsensusEnclave } from "./consensus-enclave.ts";
 export { ConsensusNode, type ConsensusNodeStatus } from "./consensus-node.ts";
 export { NodeError, type NodeErrorCode } from "./error.ts";
 export type { ConsensusNodeOptions } from "./node-options.ts";
+export { type HandshakeFailure, type ProbePeersOptions, probePeers } from "./probe-peers.ts";
 export { SealedKeyFile } from "./sealed-key-file.ts";
 export {
   startValidator,

@@ -41,6 +41,11 @@ export type NodeCounter =
 
 export type NodeDuration = "well_formed_check_time" | "validate_tx_time";
 
+const STALL_CAUSES = ["pendingValues", "peersAhead"] as const;
+
+/** The evidence of a stall: values stay pending, or the node cannot catch up with peers that its quorum needs. */
+export type StallCause = (typeof STALL_CAUSES)[number];
+
 /** The parts of a slot's state that dashboards display. */
 type SlotMetrics = Pick<SlotState<unknown>, "slotIndex" | "phase" | "x" | "y" | "z" | "round" | "b">;
 
@@ -60,6 +65,9 @@ export class NodeMetrics {
   readonly #pendingTime: Histogram;
   readonly #rejections: Counter<"err">;
   readonly #reachablePeers: Gauge<"peer">;
+  readonly #rejectingPeers: Gauge<"peer">;
+  readonly #stalled: Gauge<"cause">;
+  readonly #stallPeers: Gauge<"peer">;
   #slot: SlotMetrics | undefined;
   /** The latest gauge values. The worker updates them on every iteration, whereas Prometheus rarely scrapes them. */
   readonly #gauges = new Map<NodeGauge, number>();
@@ -98,6 +106,22 @@ export class NodeMetrics {
       help: "1 if a peer responded to the latest poll over an attested connection, otherwise 0",
       labels: ["peer"],
     });
+    this.#rejectingPeers = registry.gauge({
+      name: "consensus_peer_handshake_rejected",
+      help: "1 if a peer is running but either side rejected the latest attested handshake, otherwise 0",
+      labels: ["peer"],
+    });
+    this.#stalled = registry.gauge({
+      name: "consensus_stalled",
+      help: "1 if the node should have appended a block but has not, by cause",
+      labels: ["cause"],
+    });
+    this.#stallPeers = registry.gauge({
+      name: "consensus_stalled_on_peer",
+      help: "1 for each quorum set member that is silent (pendingValues) or ahead (peersAhead) during a stall",
+      labels: ["peer"],
+    });
+    this.stalled(undefined, []);
   }
 
   gauge(op: NodeGauge, value: number): void {
@@ -117,8 +141,15 @@ export class NodeMetrics {
     this.#pendingTime.observe(seconds);
   }
 
-  peerReachable(peer: string, isReachable: boolean): void {
+  peerReachable(peer: string, isReachable: boolean, isRejected = false): void {
     this.#reachablePeers.set({ peer }, Number(isReachable));
+    this.#rejectingPeers.set({ peer }, Number(isRejected));
+  }
+
+  stalled(current: StallCause | undefined, peers: readonly string[]): void {
+    for (const cause of STALL_CAUSES) this.#stalled.set({ cause }, Number(cause === current));
+    this.#stallPeers.reset();
+    for (const peer of peers) this.#stallPeers.set({ peer }, 1);
   }
 
   countRejection(result: string): void {

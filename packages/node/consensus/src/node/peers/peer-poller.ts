@@ -106,9 +106,13 @@ export class PeerPoller {
       if (message !== undefined) onMessage(message, peer.address);
     } catch (error) {
       if (this.#stopping.signal.aborted) return;
-      if (++polled.failures === 1)
-        log.info({ err: error, peer: peer.responderId }, "a silent peer is not responding");
-      quorum.record(peer.responderId, { isReachable: false });
+      const { responderId, isHandshakeRejected } = peer;
+      if (++polled.failures === 1) {
+        const details = { err: error, peer: responderId };
+        if (isHandshakeRejected) log.warn(details, "the attested handshake with a peer was rejected");
+        else log.info(details, "a silent peer is not responding");
+      }
+      quorum.record(responderId, { isReachable: false, isHandshakeRejected });
     } finally {
       polled.isPolling = false;
       polled.polledAt = clock.now();

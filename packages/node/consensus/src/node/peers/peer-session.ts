@@ -6,6 +6,7 @@ import type { ConsensusEnclave } from "../consensus-enclave.ts";
 import { NodeError } from "../error.ts";
 import type { NodeLog } from "../node-log.ts";
 import type { NodeMetrics } from "../node-metrics.ts";
+import { isRejectedHandshake } from "./rejected-handshake.ts";
 
 /** The time that a peer has to respond, excluding transfer time, in milliseconds. */
 const RESPONSE_TIMEOUT_MS = 10_000;
@@ -33,6 +34,7 @@ export class PeerSession {
   /** The id of the enclave's session. */
   readonly #session: RenewedSession<Uint8Array>;
   #blocked = false;
+  #isRejected = false;
   /** The total size of the in-flight calls, which share the link's bandwidth. */
   #bytes = 0;
 
@@ -52,6 +54,11 @@ export class PeerSession {
 
   get isBlocked(): boolean {
     return this.#blocked;
+  }
+
+  /** Whether either side rejected the latest handshake. */
+  get isRejected(): boolean {
+    return this.#isRejected;
   }
 
   /** Whether there is an attested connection. */
@@ -88,8 +95,14 @@ export class PeerSession {
     const { enclave, chainId, uri, transport, metrics, log } = this.#options;
     metrics.count("attestation_initiated");
     const headers: Record<string, string> = chainId === "" ? {} : { "chain-id": chainId };
-    const channelId = await attestPeer(enclave, uri.responderId, transport, { headers, ...options });
-    log.debug({}, "attested connection established");
-    return channelId;
+    try {
+      const channelId = await attestPeer(enclave, uri.responderId, transport, { headers, ...options });
+      log.debug({}, "attested connection established");
+      this.#isRejected = false;
+      return channelId;
+    } catch (error) {
+      this.#isRejected = isRejectedHandshake(error);
+      throw error;
+    }
   }
 }

@@ -112,6 +112,11 @@ export class Peer {
     return this.#session.isBlocked;
   }
 
+  /** Whether either side rejected the latest handshake. */
+  get isHandshakeRejected(): boolean {
+    return this.#session.isRejected;
+  }
+
   /** Whether there is an attested connection. */
   get isConnected(): boolean {
     return this.#session.isConnected;

@@ -138,7 +138,10 @@ describe("a silent peer", () => {
       await pass(1_000);
     }
     expect(seconds).toEqual([0, 1, 3, 6, 10, 15, 20]);
-    expect(record).toHaveBeenLastCalledWith(b.responderId, { isReachable: false });
+    expect(record).toHaveBeenLastCalledWith(b.responderId, {
+      isReachable: false,
+      isHandshakeRejected: false,
+    });
   });
 
   test("is retried immediately when a peer may have returned, but not without limit", async () => {

@@ -68,6 +68,15 @@ test("does not count a peer that indirectly depends on an unreachable node", () 
   expect(check.hasQuorum).toBe(false);
 });
 
+test("finds a quorum without some nodes only if the others suffice", () => {
+  const { check, up, down } = checkOf(setOf(1, "bc"), "bc");
+  up("b");
+  up("c");
+  expect(check.hasQuorumWithout([testNode("b")])).toBe(true);
+  down("c");
+  expect([check.hasQuorum, check.hasQuorumWithout([testNode("b")])]).toEqual([true, false]);
+});
+
 test("does not count a peer that signs with an unknown key", () => {
   const { check, up } = checkOf(setOf(1, "b"), "b");
   up("b", setOf(1, "a"), "x");

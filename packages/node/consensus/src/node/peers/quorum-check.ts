@@ -6,7 +6,7 @@ import type { NodeMetrics } from "../node-metrics.ts";
 
 /** The outcome of a request for a peer's latest message. A peer that has not issued a message yet returns none. */
 export type PollResult =
-  | { readonly isReachable: false }
+  | { readonly isReachable: false; readonly isHandshakeRejected?: boolean }
   | { readonly isReachable: true; readonly latest: Message<ConsensusValue> | undefined };
 
 export interface QuorumCheckOptions {
@@ -41,6 +41,11 @@ export class QuorumCheck {
     return this.#hasQuorum;
   }
 
+  /** Returns whether a quorum is reachable that includes none of these nodes. */
+  hasQuorumWithout(nodes: readonly NodeId[]): boolean {
+    return this.#findQuorum(new Set(nodes.map(nodeKey)));
+  }
+
   /** The responder ids of the peers that did not respond to the latest poll. */
   get unreachablePeers(): readonly string[] {
     return this.#options.dialled
@@ -53,7 +58,7 @@ export class QuorumCheck {
     const { dialled, log, metrics } = this.#options;
     this.#results.set(responderId, result);
     this.#hasQuorum = this.#findQuorum();
-    metrics.peerReachable(responderId, result.isReachable);
+    metrics.peerReachable(responderId, result.isReachable, !result.isReachable && result.isHandshakeRejected);
     metrics.gauge("has_quorum", Number(this.#hasQuorum));
     if (this.#hasQuorum) {
       if (this.#hasWarned) log.info({}, "a quorum is reachable again");
@@ -70,8 +75,9 @@ export class QuorumCheck {
   /**
    * Starts from the responding peers, and repeatedly discards those whose own quorum sets are not satisfied. Nodes that
    * are known only through relays cannot be polled, so they count as available as long as any peer can relay for them.
+   * `ProgressCheck` detects their absence once values are pending.
    */
-  #findQuorum(): boolean {
+  #findQuorum(excluded?: ReadonlySet<string>): boolean {
     const { localNode, quorumSet, dialled } = this.#options;
     const available = new Map<string, QuorumSet | undefined>();
     for (const peer of dialled) {
@@ -84,7 +90,8 @@ export class QuorumCheck {
     const hasRelay = this.unreachablePeers.length < dialled.length;
     const dialledKeys = new Set(dialled.map(nodeKey));
     const isAvailable = (key: string): boolean =>
-      key === nodeKey(localNode) || (dialledKeys.has(key) ? available.has(key) : hasRelay);
+      key === nodeKey(localNode) ||
+      (excluded?.has(key) !== true && (dialledKeys.has(key) ? available.has(key) : hasRelay));
     for (let size = Number.POSITIVE_INFINITY; available.size < size; ) {
       size = available.size;
       for (const [key, required] of available) {

@@ -8,7 +8,10 @@ import type { SignerCheck } from "../worker/signer-check.ts";
 
 export interface NodeStatusParts {
   readonly store: Pick<LedgerStore, "blockCount" | "latestBlock" | "blockSignature">;
-  readonly worker: { readonly status: Pick<ByzantineLedger["status"], "behind" | "highestPeerBlock"> };
+  readonly worker: {
+    readonly isStalled?: boolean;
+    readonly status: Pick<ByzantineLedger["status"], "behind" | "highestPeerBlock">;
+  };
   readonly signerCheck: Pick<SignerCheck, "isIsolated" | "unknownKeyPeers">;
   readonly quorum: Pick<QuorumCheck, "hasQuorum" | "unreachablePeers">;
   readonly network: Pick<ResolvedNetwork, "broadcastPeers" | "knownPeers">;
@@ -25,7 +28,7 @@ export function nodeStatus({ store, worker, signerCheck, quorum, network }: Node
     ...(isIsolated ? unknownKeyPeers.map(({ blockIndex }) => blockIndex) : []),
   ];
   const ahead = networkBlocks.map((index) => Number(index - blockCount));
-  const idleStatus = quorum.hasQuorum ? "synced" : "no_quorum";
+  const idleStatus = quorum.hasQuorum ? (worker.isStalled ? "stalled" : "synced") : "no_quorum";
   return {
     block_height: Number(blockCount),
     version: VERSION,

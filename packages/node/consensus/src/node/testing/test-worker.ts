@@ -71,7 +71,7 @@ export class TestWorker implements AsyncDisposable {
       mintManager: new MintManager(store, TEST_RULES.governors, TEST_RULES.blockVersion),
       network,
       signerCheck: this.signerCheck,
-      quorum: { hasQuorum: true },
+      quorum: { hasQuorum: true, hasQuorumWithout: () => false },
       ledgerSync: { attempt: this.catchUp },
       peers: { broadcast: this.broadcast, fetchTxs: this.fetchTxs },
       metadataOf: async () => blocks[0]!.metadata!,

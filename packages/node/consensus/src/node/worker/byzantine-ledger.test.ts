@@ -154,3 +154,27 @@ test("a node that hears the network only under an unknown key does not serve", a
   expect(node.worker.status).toMatchObject({ behind: false, serving: false });
   expect(node.catchUp).not.toHaveBeenCalled();
 });
+
+describe("a node that appends no block for 30 seconds", () => {
+  async function expectStallUntilNextBlock(): Promise<void> {
+    const start = node.clock.now();
+    await node.clock.skipPauses(until(() => expect(node.worker.isServing).toBe(false)));
+    expect(node.clock.now() - start).toBeGreaterThanOrEqual(30_000);
+    expect(node.worker).toMatchObject({ isBehind: false, acceptsTransactions: true });
+    node.ledger.store.appendBlock(chain[4]!);
+    await node.clock.skipPauses(until(() => expect(node.worker.isServing).toBe(true)));
+  }
+
+  test("does not serve if values are pending", async () => {
+    begin(4);
+    node.worker.submit([{ kind: "mintConfigTx", tx: mintConfigTx(1) }]);
+    await expectStallUntilNextBlock();
+  });
+
+  test("does not serve if its quorum is ahead, but too small to catch up from", async () => {
+    node = new TestWorker(chain.slice(0, 4), { ...reliesOn(b, testNode("c")), threshold: 1 });
+    node.worker.start();
+    node.receive(vote(5));
+    await expectStallUntilNextBlock();
+  });
+});

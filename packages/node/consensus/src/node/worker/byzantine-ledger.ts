@@ -22,6 +22,7 @@ import { Inbox } from "./inbox.ts";
 import { IssuedMessages } from "./issued-messages.ts";
 import { MentionedTxs } from "./mentioned-txs.ts";
 import { PendingValues } from "./pending-values.ts";
+import { ProgressCheck } from "./progress-check.ts";
 import type { ScpLog } from "./scp-log.ts";
 import type { SignerCheck } from "./signer-check.ts";
 import { SlotTimers } from "./slot-timers.ts";
@@ -60,7 +61,7 @@ export interface ByzantineLedgerOptions {
   readonly mintManager: MintManager;
   readonly network: NetworkStateTracker;
   readonly signerCheck: Pick<SignerCheck, "look" | "overhear" | "isIsolated">;
-  readonly quorum: Pick<QuorumCheck, "hasQuorum">;
+  readonly quorum: Pick<QuorumCheck, "hasQuorum" | "hasQuorumWithout">;
   readonly ledgerSync: Pick<LedgerSync, "attempt">;
   readonly peers: PeerNetwork;
   /** Returns this node's signed metadata for a block. */
@@ -89,7 +90,7 @@ export interface ConsensusStatus {
   readonly pendingValues: number;
   readonly behind: boolean;
   /**
-   * False if the node is behind, cannot reach a quorum, or cannot follow the network because its peers sign with keys
+   * False if the node is behind or stalled, cannot reach a quorum, or cannot follow the network because its peers sign with keys
    * other than the configured ones.
    */
   readonly serving: boolean;
@@ -111,6 +112,7 @@ export class ByzantineLedger {
   readonly #inbox: Inbox;
   readonly #mentionedTxs: MentionedTxs;
   readonly #catchingUp: CatchingUp;
+  readonly #progress: ProgressCheck;
   readonly #blockMaker: BlockMaker;
   readonly #issued: IssuedMessages;
   readonly #scp: ScpNode<ConsensusValue>;
@@ -143,6 +145,7 @@ export class ByzantineLedger {
       onProgress: () => this.#loop.wake(),
     });
     this.#catchingUp = new CatchingUp({ ...options, signal, ...(graceMs === undefined ? {} : { graceMs }) });
+    this.#progress = new ProgressCheck(options);
     this.#blockMaker = new BlockMaker(options);
     this.#issued = new IssuedMessages({
       ...options,
@@ -190,9 +193,14 @@ export class ByzantineLedger {
     return !this.isBehind && !this.#options.signerCheck.isIsolated;
   }
 
-  /** Whether clients should use this node, because it accepts transactions and can reach a quorum to confirm them. */
+  /** Whether the node should have appended a block but has not. */
+  get isStalled(): boolean {
+    return this.#progress.isStalled;
+  }
+
+  /** Whether clients should use this node, because it accepts transactions and is able to confirm them. */
   get isServing(): boolean {
-    return this.acceptsTransactions && this.#options.quorum.hasQuorum;
+    return this.acceptsTransactions && this.#options.quorum.hasQuorum && !this.isStalled;
   }
 
   /** The number of pending values as last published by the worker. It is used to limit client requests. */
@@ -231,6 +239,7 @@ export class ByzantineLedger {
    */
   receive(message: ConsensusMessage, from: string, length: number): boolean {
     if (!this.#inbox.put({ message, from, length })) return false;
+    this.#progress.hear(message.message.sender, message.message.slotIndex);
     if (message.message.slotIndex >= this.#scp.currentSlotIndex) this.#options.onWork?.();
     this.#loop.wake();
     return true;
@@ -273,7 +282,9 @@ export class ByzantineLedger {
   /** Step 2: catches up if necessary. Returns true if the node can participate in consensus. */
   async #keepUp(): Promise<boolean> {
     const { clock, signerCheck } = this.#options;
-    signerCheck.look(this.#store.blockCount() - 1n, clock.now());
+    const blockCount = this.#store.blockCount();
+    signerCheck.look(blockCount - 1n, clock.now());
+    this.#progress.update(blockCount, this.#pending.size > 0, clock.now());
     this.#metrics.gauge("is_serving", Number(this.isServing));
     const participation = await this.#catchingUp.step();
     if (participation === "rejoins") this.#rejoin();

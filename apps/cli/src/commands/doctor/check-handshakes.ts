@@ -1,0 +1,65 @@
+import { existsSync, mkdtempDisposableSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { DEVELOPMENT_KEY_FILE } from "@mobilecoin-ts/attestation/files";
+import type { TokensConfig } from "@mobilecoin-ts/consensus";
+import { probePeers } from "@mobilecoin-ts/consensus/node";
+import { reasonOf } from "@mobilecoin-ts/runtime";
+import { blockVersion } from "@mobilecoin-ts/transaction";
+import type { ServiceUri } from "@mobilecoin-ts/wire";
+import { enclaveSite } from "../../server/enclave-options.ts";
+import { feeRecipientOf, type NodeOptions } from "../consensus-node/command.ts";
+import { REJECTED_HANDSHAKE_ADVICE } from "./check-consensus.ts";
+import type { Findings } from "./findings.ts";
+
+/** The deadline for a handshake, which is as long as a node allows. */
+const HANDSHAKE_TIMEOUT_MS = 13_000;
+
+/**
+ * Checks that running peers accept a node with these options. Their public APIs reveal neither their enclave nor their
+ * fee recipient, so only an attested handshake can compare those.
+ */
+export async function checkHandshakes(
+  findings: Findings,
+  options: Partial<NodeOptions>,
+  tokens: TokensConfig,
+  peers: readonly ServiceUri[],
+): Promise<void> {
+  const { enclaveMode = "process", developmentRoot, chainId = "", mintingTrustRoot } = options;
+  const { peerResponderId = "", clientResponderId = peerResponderId } = options;
+  const reportUnchecked = (about: string, reason: string) =>
+    findings.warning(
+      about,
+      `the enclave, fee keys and minting trust root were not compared: ${reason}`,
+      "after starting the node, run mobilecoin doctor with its admin URI, which reports rejected handshakes",
+    );
+  if (peers.length === 0) return;
+  if (enclaveMode === "gramine") return reportUnchecked("--network", "doctor does not start SGX enclaves");
+  // Leave the node's own directories unchanged.
+  using scratch = mkdtempDisposableSync(join(tmpdir(), "doctor-"));
+  const isNewRoot = developmentRoot !== undefined && !existsSync(join(developmentRoot, DEVELOPMENT_KEY_FILE));
+  const enclaveOptions = {
+    ...options,
+    enclaveMode,
+    sealFolder: join(scratch.path, "seal"),
+    ...(isNewRoot ? { developmentRoot: join(scratch.path, "attestation") } : {}),
+  };
+  try {
+    const config = { ...tokens, blockVersion: blockVersion(options.blockVersion ?? 0) };
+    const feeRecipient = feeRecipientOf(options);
+    const failures = await probePeers({
+      enclave: await enclaveSite(enclaveOptions, chainId),
+      init: { peerResponderId, clientResponderId, config, feeRecipient, mintingTrustRoot },
+      chainId,
+      peers,
+      timeoutMs: HANDSHAKE_TIMEOUT_MS,
+    });
+    for (const { peer, isRejected, error } of failures) {
+      if (isRejected)
+        findings.problem(`${peer}`, "the attested handshake was rejected", REJECTED_HANDSHAKE_ADVICE);
+      else reportUnchecked(`${peer}`, reasonOf(error));
+    }
+  } catch (error) {
+    reportUnchecked("--network", reasonOf(error));
+  }
+}
