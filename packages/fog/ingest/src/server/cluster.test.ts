@@ -1,10 +1,13 @@
 import { EnclaveError } from "@mobilecoin-ts/enclave";
 import { RecoveryError } from "@mobilecoin-ts/recovery";
+import { silentLogger } from "@mobilecoin-ts/service";
+import { PostgresError } from "@mobilecoin-ts/service/postgres";
 import { IngestControllerMode, type IngestSummary } from "@mobilecoin-ts/wire/gen/ingest_common_pb";
 import { afterAll, afterEach, beforeAll, expect, test, vi } from "vitest";
 import { FogUser } from "../testing/fog-user.ts";
 import { makePeers, TestCluster, type TestServer } from "../testing/test-cluster.ts";
 import { TrustedHalf } from "./enclave-handle.ts";
+import { StateFile } from "./state-file.ts";
 
 const { Active, Idle } = IngestControllerMode;
 const VERSION = 2;
@@ -87,6 +90,45 @@ test("an active server resumes after a restart and decommissions its previous eg
   expect(await cluster.valuesOf(user)).toEqual([1n, 2n, 3n]);
   const { events } = await cluster.database.userEvents(next);
   expect(events.map(({ kind }) => kind)).toEqual(["newInvocation", "decommissioned", "newInvocation"]);
+});
+
+test.for([
+  ["an outage", connectionLost()],
+  ["a rejected login", new PostgresError("Rejected", "password authentication failed")],
+] as const)("an active server resumes after a restart during %s", async ([name, error]) => {
+  {
+    await using server = await cluster.start(name);
+    await server.client.activate();
+  }
+  const read = vi.spyOn(cluster.database, "lastScannedBlock").mockRejectedValue(error);
+  {
+    await using server = await cluster.start(name);
+    await expect.poll(() => read).toHaveBeenCalled();
+    expect(await modeOf(server)).toBe(Idle);
+  }
+  read.mockRestore();
+  await using server = await cluster.start(name);
+  await expect.poll(() => modeOf(server)).toBe(Active);
+});
+
+test("a server does not resume if a peer was activated while it waited for the database", async () => {
+  await using peer = await cluster.start("successor");
+  {
+    await using server = await cluster.start("overtaken");
+    await makePeers(server, peer);
+    await server.client.activate();
+  }
+  await peer.client.setPeers([peer.server.peerUri.href]);
+  const response = Promise.withResolvers<undefined>();
+  const read = vi.spyOn(cluster.database, "lastScannedBlock").mockReturnValueOnce(response.promise);
+  {
+    await using _server = await cluster.start("overtaken");
+    await expect.poll(() => read).toHaveBeenCalled();
+    await peer.client.activate();
+    response.resolve(undefined);
+  }
+  const saved = new StateFile(cluster.stateFile("overtaken")).readOrPutAside(silentLogger);
+  expect(saved?.summary?.mode).toBe(Idle);
 });
 
 test("catches up in batches, across an unconfirmed commit and a full user table", async () => {
@@ -205,7 +247,8 @@ test("reports the unscanned blocks of a lost key to wallets", async () => {
   // The server detects the lost key at the next block.
   cluster.chain.addEmpty(1);
   await expect.poll(() => modeOf(server)).toBe(Idle);
-  await expect(server.client.activate()).rejects.toThrow("reported lost");
+  // The server reports that it is idle before it has finished rotating its egress key.
+  await expect.poll(() => server.client.activate().catch(String)).toContain("reported lost");
   await expect(server.client.reportLostIngressKey(key)).rejects.toThrow("already reported lost");
 });
 

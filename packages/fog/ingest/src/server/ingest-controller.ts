@@ -84,7 +84,7 @@ export class IngestController {
 
   /**
    * Resumes scanning if the saved state was active, once all peers confirm that they are idle. Keeps retrying
-   * unreachable peers, unless the server is activated or its key changes in the meantime.
+   * while a peer or the database fails, unless the server is activated or its key changes in the meantime.
    */
   async resume(saved: IngestSummary, signal: AbortSignal): Promise<void> {
     const { state, enclave, logger } = this.#options;
@@ -99,6 +99,7 @@ export class IngestController {
           break;
         } catch (error) {
           if (!isWorthWaiting(error)) {
+            state.keyToResume = undefined;
             logger.error({ err: error }, "Could not restore state from state file. Starting in idle instead");
             break;
           }
@@ -107,7 +108,10 @@ export class IngestController {
         }
       }
     }
-    if (!signal.aborted && !state.isActive) await this.#endInvocation();
+    if (!signal.aborted && !state.isActive) {
+      state.keyToResume = undefined;
+      await this.#endInvocation();
+    }
     await state.save();
   }
 
@@ -124,6 +128,8 @@ export class IngestController {
       await backups.requireAllIdle();
       // The last block may have been stored in the database but not recorded in the state file.
       const unscanned = await this.#firstUnscanned(ingressPublicKey, nextBlockIndex);
+      // The database may have taken long enough for a peer to be activated.
+      await backups.requireAllIdle();
       state.nextBlock = unscanned > nextBlockIndex ? unscanned : nextBlockIndex;
       state.becomeActive();
     });
@@ -226,10 +232,9 @@ export class IngestController {
   }
 }
 
-/** Returns whether an error is transient, such as a peer or a database that is still starting. */
+/** Returns whether resuming may succeed later. An operator can fix any database failure, including a rejected login. */
 function isWorthWaiting(error: unknown): boolean {
-  if (error instanceof IngestError) return error.code === "Connection" || error.code === "ServerNotIdle";
-  return error instanceof RecoveryError && error.retryable;
+  return !(error instanceof IngestError) || error.code === "Connection" || error.code === "ServerNotIdle";
 }
 
 function keyReportedLost(): IngestError {

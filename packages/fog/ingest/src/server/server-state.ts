@@ -1,4 +1,5 @@
 import type { MessageInitShape } from "@bufbuild/protobuf";
+import { equalBytes } from "@mobilecoin-ts/crypto";
 import type { SavedIngressKey } from "@mobilecoin-ts/recovery";
 import type { Logger } from "@mobilecoin-ts/service";
 import { IngestControllerMode, type IngestSummarySchema } from "@mobilecoin-ts/wire/gen/ingest_common_pb";
@@ -37,6 +38,11 @@ export class ServerState {
   endedInvocation: bigint | undefined;
   /** The latest known status of every ingress key in the database, including those of other servers. */
   ingressKeys: readonly SavedIngressKey[] = [];
+  /**
+   * The ingress key with which the server was active before a restart, until it resumes or decides not to. Meanwhile it
+   * reports that it is idle, but its state file stays active, so that it also resumes after another restart.
+   */
+  keyToResume: Uint8Array | undefined;
 
   constructor(options: ServerStateOptions) {
     this.#options = options;
@@ -104,6 +110,7 @@ export class ServerState {
   /** Marks the server active. Call this as the last step inside `whileIdle`. */
   becomeActive(): void {
     this.#isActive = true;
+    this.keyToResume = undefined;
     this.#showMode();
     const { nextBlock, expiryWindow } = this;
     this.#options.logger.info(
@@ -129,11 +136,16 @@ export class ServerState {
   /** Saves the state. Reports a failure to `onFatal` instead of throwing. */
   async save(): Promise<void> {
     const { file, enclave, onFatal } = this.#options;
+    const { ingressPublicKey, sealedIngressKey } = enclave.keys;
+    const isResuming = this.keyToResume !== undefined && equalBytes(this.keyToResume, ingressPublicKey);
+    const summary = {
+      ...this.summary,
+      ...(isResuming ? { mode: IngestControllerMode.Active } : {}),
+      // The next start must still decommission the previous egress key.
+      ingestInvocationId: this.invocation ?? this.endedInvocation ?? 0n,
+    };
     try {
-      await file?.write(
-        { summary: this.summary, sealedIngressKey: enclave.keys.sealedIngressKey },
-        this.ingressKeys,
-      );
+      await file?.write({ summary, sealedIngressKey }, this.ingressKeys);
     } catch (cause) {
       const why = cause instanceof Error ? cause.message : "unknown";
       onFatal(new IngestError("Io", `cannot write the state file: ${why}`, cause));

@@ -15,7 +15,7 @@ import {
   startServer,
 } from "@mobilecoin-ts/service";
 import { ServiceUri } from "@mobilecoin-ts/wire";
-import type { IngestSummary } from "@mobilecoin-ts/wire/gen/ingest_common_pb";
+import { IngestControllerMode, type IngestSummary } from "@mobilecoin-ts/wire/gen/ingest_common_pb";
 import { IngestError } from "../error.ts";
 import { Backups } from "./backups.ts";
 import { BlockScanner } from "./block-scanner.ts";
@@ -154,7 +154,7 @@ export async function startIngestServer(options: IngestServerOptions): Promise<I
   parts.use(
     new PeriodicTask(
       async (signal) => {
-        // An earlier save would record an active server as idle while it is still resuming.
+        // A server that is resuming already logs database failures.
         const syncing = resuming.then(() => syncKeyRecords({ state, database, logger }, signal));
         await abortable(syncing, signal).catch((error: unknown) => {
           // The active server logs an outage when it has a block to store.
@@ -204,6 +204,7 @@ function requireDistinct(peers: readonly ServiceUri[]): void {
 function restore(state: ServerState, saved: IngestSummary, localNodeId: string, logger: Logger): void {
   state.expiryWindow = saved.pubkeyExpiryWindow;
   state.nextBlock = saved.nextBlockIndex;
+  if (saved.mode === IngestControllerMode.Active) state.keyToResume = saved.ingressPubkey?.data;
   state.endedInvocation = saved.ingestInvocationId === 0n ? undefined : saved.ingestInvocationId;
   try {
     state.peers = new PeerSet(localNodeId, saved.peers);
