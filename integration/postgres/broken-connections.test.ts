@@ -1,7 +1,10 @@
 /** Breaks connections to a real server, directly and through PgBouncer. */
+import { execFile } from "node:child_process";
 import { readFileSync } from "node:fs";
+import { promisify } from "node:util";
 import { RecoveryDatabase } from "@mobilecoin-ts/recovery";
 import { sleep } from "@mobilecoin-ts/runtime";
+import { MetricsRegistry } from "@mobilecoin-ts/service";
 import { PostgresServer, type PostgresServerOptions } from "@mobilecoin-ts/service/postgres";
 import { selfSigned } from "@mobilecoin-ts/service/testing";
 import { afterAll, beforeAll, describe, test } from "vitest";
@@ -210,6 +213,35 @@ describe.skipIf(!hasPostgres())("PostgreSQL", () => {
     await using pooler = await startPgBouncer(serverPort, "default_pool_size = 1");
     await using session = await open(pooler.port);
     await expect(session.query("SELECT pg_sleep(11)")).resolves.toHaveLength(1);
+  });
+
+  test.concurrent("reports a server that is frozen behind PgBouncer", async ({ expect, skip }) => {
+    skip(!hasPgBouncer(), NO_PGBOUNCER);
+    using relay = await startRelay(serverPort);
+    await using resources = new AsyncDisposableStack();
+    // PgBouncer stops first, which fails the pending statement that the database client would wait for.
+    await using pooler = await startPgBouncer(relay.port, ...manualSettings());
+    const options = { url: urlOf(pooler.port), metrics: new MetricsRegistry() };
+    const database = resources.use(RecoveryDatabase.onServer(options));
+    await database.reports();
+    relay.silenceAll();
+    // The statement itself is only abandoned after 60 seconds.
+    await expect.poll(() => database.isReachable, { timeout: 40_000 }).toBe(false);
+  });
+
+  test.concurrent("an empty parameter overrides the process's environment", async ({ expect }) => {
+    const script = `
+      const { PostgresServer } = await import(${JSON.stringify(import.meta.resolve("@mobilecoin-ts/service/postgres"))});
+      await using session = await new PostgresServer("${urlOf(serverPort)}&options=&application_name=").connect();
+      const [row] = await session.query("SELECT current_setting('search_path') || current_setting('application_name') AS settings");
+      console.log(row.settings);`;
+    const env = { PGOPTIONS: "-c search_path=other", PGAPPNAME: "other" };
+    const { stdout } = await promisify(execFile)(
+      process.execPath,
+      ["--input-type=module", "--eval", script],
+      { env },
+    );
+    expect(stdout).toBe('"$user", public\n');
   });
 
   test("a writer follows a failover to another of the URL's hosts", async ({ expect }) => {

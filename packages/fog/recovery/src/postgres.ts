@@ -1,4 +1,4 @@
-import { growingPause, sleep } from "@mobilecoin-ts/runtime";
+import { abortable, growingPause, sleep, systemClock, withTimeLimit } from "@mobilecoin-ts/runtime";
 import { type Logger, type MetricsRegistry, PeriodicTask, silentLogger } from "@mobilecoin-ts/service";
 import { PostgresError, PostgresServer, type PostgresSession } from "@mobilecoin-ts/service/postgres";
 import { RecoveryError } from "./error.ts";
@@ -32,6 +32,9 @@ export interface PostgresOptions {
 }
 
 const CHECK_INTERVAL_MS = 2000;
+/** How long all statements may be pending before a separate connection checks that the database still responds. */
+const STALL_MS = 5000;
+const RESPONSE_TIMEOUT_MS = 5000;
 
 /** Returns a PostgreSQL client that connects on first use. @throws PostgresError `InvalidUrl` */
 export function postgres(options: PostgresOptions): Sql {
@@ -76,6 +79,24 @@ export function postgres(options: PostgresOptions): Sql {
   const checks =
     metrics && new PeriodicTask(check, { name: "database check", intervalMs: CHECK_INTERVAL_MS });
 
+  // Behind a pooler, a session cannot distinguish a frozen server from a busy pool, so it waits for a long time.
+  const checkStall = async (signal: AbortSignal): Promise<void> => {
+    if (!reachability.isReachable || reachability.hasSucceededWithin(STALL_MS)) return;
+    try {
+      await ping(server, signal);
+    } catch (cause) {
+      if (signal.aborted || reachability.hasSucceededWithin(STALL_MS)) return;
+      reachability.recordFailure(new RecoveryError("Connection", "the database is not responding", cause));
+    }
+  };
+  const stallChecks =
+    metrics &&
+    new PeriodicTask(checkStall, {
+      name: "database stall check",
+      intervalMs: CHECK_INTERVAL_MS,
+      startDelayed: true,
+    });
+
   return {
     get isReachable() {
       return reachability.isReachable;
@@ -89,9 +110,18 @@ export function postgres(options: PostgresOptions): Sql {
         ),
       ),
     async [Symbol.asyncDispose]() {
-      await Promise.all([checks?.close(), pool.close()]);
+      await Promise.all([checks?.close(), stallChecks?.close(), pool.close()]);
     },
   };
+}
+
+/** Runs a trivial statement on a new connection. Throws if it fails or gets no timely response. */
+async function ping(server: PostgresServer, signal: AbortSignal): Promise<void> {
+  await using session = await server.connect(signal);
+  const reason = `no response within ${RESPONSE_TIMEOUT_MS / 1000} s`;
+  await withTimeLimit(systemClock, RESPONSE_TIMEOUT_MS, signal, reason, (limited) =>
+    abortable(session.query("SELECT 1"), limited),
+  );
 }
 
 /** Returns whether an error means that the database is unusable. A lost connection does not, if a new one works. */

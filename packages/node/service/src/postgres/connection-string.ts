@@ -34,7 +34,8 @@ function keywordParameters(text: string): [string, string][] {
 function urlParameters(url: Readonly<Record<string, string | undefined>>): [string, string][] {
   const { user, password, hosts = "", dbname, query = "" } = url;
   // With an unescaped "@" or "/" in the password, its remainder would be logged as the host or database name.
-  if (hosts.includes("@") || (hosts.includes(":") && dbname?.includes("@"))) {
+  const mayHavePassword = password !== undefined || hosts.includes(":");
+  if (hosts.includes("@") || (mayHavePassword && dbname?.includes("@"))) {
     throw invalidUrl(`unexpected "@"; ${ENCODING_HINT}`);
   }
   const addresses = hosts.split(",").map((address) => {

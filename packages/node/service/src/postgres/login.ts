@@ -90,12 +90,11 @@ async function attempt(
     ssl: usesTls && tlsOptions(settings.tls, endpoint.name),
     sslnegotiation: usesTls ? settings.tls.negotiation : "postgres",
     enableChannelBinding: usesTls && settings.channelBinding !== "disable",
-    options: settings.options,
-    application_name: settings.applicationName,
     keepAlive: settings.keepAliveMs !== undefined,
     keepAliveInitialDelayMillis: settings.keepAliveMs,
   };
   const client = new pg.Client(config);
+  setStartupParameters(client, settings);
   // An error event without a listener would crash the process.
   client.on("error", () => {});
   const checkBinding = settings.channelBinding === "require" ? requireBinding(client, usesTls) : undefined;
@@ -107,6 +106,15 @@ async function attempt(
     socket.destroy();
     throw error;
   }
+}
+
+/** Sets the startup parameters directly, because the driver's constructor replaces empty ones with `PG*` variables. */
+function setStartupParameters(client: pg.Client, { options, applicationName }: Settings): void {
+  const parameters = "connectionParameters" in client ? client.connectionParameters : undefined;
+  if (typeof parameters !== "object" || parameters === null) {
+    throw new TypeError("expected the PostgreSQL driver to have connection parameters");
+  }
+  Object.assign(parameters, { options, application_name: applicationName, replication: undefined });
 }
 
 /**

@@ -9,6 +9,7 @@ test.for([
   ["postgresql://fog@a:1,[::1],c:3", "fog@a:1,[::1]:5432,c:3/fog"],
   ["postgres://fog@a,b/recovery?port=6432&password=hunter2", "fog@a:6432,b:6432/recovery"],
   ["postgres://f%40g:hunter2?#@%2Frun%2Fdb/a%2Fb", "f@g@/run/db:5432/a/b"],
+  ["postgres://fog@db?ssl_min_protocol_version=tlsv1.3&ssl_max_protocol_version=", "fog@db:5432/fog"],
   ["host=db user=fog password='hunter2 x' keepalives_count=3", "fog@db:5432/fog"],
 ] as const)("describes %s without its password", ([url, description]) => {
   const server = new PostgresServer(url, { env: {} });
@@ -19,6 +20,8 @@ test.for([
 test.for([
   ["postgres://fog:a@hunter2@db/recovery", 'unexpected "@"'],
   ["postgres://fog:1/hunter2@db/recovery", 'unexpected "@"'],
+  ["postgres://fog:a@b/hunter2@db/recovery", 'unexpected "@"'],
+  ["postgres://fog:a@b?hunter2=@db/recovery", "one of the parameters is not supported"],
   ["postgres://fog:hunter2%@db/recovery", "percent-encoding"],
   ["postgres://fog:hunter2/recovery", "port must be a number"],
   ["postgres://[::1/recovery", "IPv6"],

@@ -116,7 +116,9 @@ class Parameters {
         (keyword) => !Object.hasOwn(VARIABLES, keyword) && !IGNORED.has(keyword),
       ) ?? UNSUPPORTED_VARIABLES.find((variable) => env[variable]);
     if (unsupported !== undefined) {
-      const name = /^\w+$/.test(unsupported) ? `"${unsupported}"` : "one of the parameters";
+      // If an "@" follows the name, the name may be part of a password that was not percent-encoded.
+      const isSafe = /^\w+$/.test(unsupported) && !url.split(unsupported).slice(1).join().includes("@");
+      const name = isSafe ? `"${unsupported}"` : "one of the parameters";
       throw invalidUrl(
         `${name} is not supported; see docs/operators/postgresql.md for the supported parameters`,
       );
@@ -149,6 +151,13 @@ class Parameters {
     const choice = choices.find((candidate) => candidate === text);
     if (choice === undefined) throw invalidUrl(`${keyword} must be one of ${choices.join(", ")}`);
     return choice;
+  }
+
+  /** Returns a TLS version. Unlike other choices, it is case-insensitive and may be empty. */
+  tlsVersion(keyword: Keyword, fallback: TlsSettings["minVersion"]): TlsSettings["minVersion"] {
+    const text = (this.text(keyword) ?? fallback).toLowerCase();
+    const version = TLS_VERSIONS.find((candidate) => candidate.toLowerCase() === text);
+    return version ?? this.choice(keyword, TLS_VERSIONS, fallback);
   }
 
   #raw(keyword: Keyword): string | undefined {
@@ -220,8 +229,8 @@ function tlsSettingsOf(parameters: Parameters, directory: string): TlsSettings {
   if (negotiation === "direct" && SSL_MODES.indexOf(mode) < SSL_MODES.indexOf("require")) {
     throw invalidUrl("sslnegotiation=direct requires sslmode=require, verify-ca or verify-full");
   }
-  const minVersion = parameters.choice("ssl_min_protocol_version", TLS_VERSIONS, "TLSv1.2");
-  const maxVersion = parameters.choice("ssl_max_protocol_version", TLS_VERSIONS, "TLSv1.3");
+  const minVersion = parameters.tlsVersion("ssl_min_protocol_version", "TLSv1.2");
+  const maxVersion = parameters.tlsVersion("ssl_max_protocol_version", "TLSv1.3");
   if (minVersion > maxVersion) {
     throw invalidUrl("ssl_min_protocol_version must not be greater than ssl_max_protocol_version");
   }

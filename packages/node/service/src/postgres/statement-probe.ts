@@ -2,7 +2,7 @@
  * Distinguishes a slow statement from a dead connection, by looking for the statement on a second connection.
  * Statements are identified by a leading comment, because PgBouncer hides the server's process ids.
  */
-import { abortable } from "@mobilecoin-ts/runtime";
+import { abortable, reasonOf } from "@mobilecoin-ts/runtime";
 import pg from "pg";
 import { PostgresError } from "./error.ts";
 import { type Connection, logOut } from "./login.ts";
@@ -49,7 +49,7 @@ export async function probeStatement(
   } catch (error) {
     const hasResponded =
       error instanceof PostgresError && (error.is("Rejected") || error.cause instanceof pg.DatabaseError);
-    return hasResponded ? "unknown" : "absent";
+    return hasResponded && !isPoolerDisconnected(error) ? "unknown" : "absent";
   }
   const query = (text: string) => abortable(connection.client.query<PostgresRow>(text, [tag]), timeout);
   try {
@@ -58,9 +58,17 @@ export async function probeStatement(
     if (found?.is_visible !== true) return "unknown";
     if (shouldTerminate()) await query(TERMINATE).catch(() => {});
     return "absent";
-  } catch {
-    return "unknown";
+  } catch (error) {
+    return isPoolerDisconnected(error) ? "absent" : "unknown";
   } finally {
     await logOut(connection);
   }
+}
+
+/**
+ * Returns whether PgBouncer reports that it cannot reach PostgreSQL. It sends this error only while the pool has no
+ * server connection, so the statement cannot be running. All of its errors have the same SQLSTATE.
+ */
+function isPoolerDisconnected(error: unknown): boolean {
+  return reasonOf(error).includes("server login has been failing");
 }
