@@ -23,7 +23,7 @@ export function addBlockSourceOptions(command: Command): Command {
     .addOption(
       new Option(
         "--watcher-db <folder>",
-        "watcher database that supplies block timestamps (default: use the ledger's own signatures; see: mobilecoin watcher --help)",
+        "watcher database that supplies block timestamps; required unless --ledger-db is a consensus node's own ledger, because the server stalls on the unsigned blocks that ledger-sync stores (see: mobilecoin watcher --help)",
       ).env("MC_WATCHER_DB"),
     )
     .addOption(
@@ -58,7 +58,8 @@ export function openBlockSource(options: BlockSourceOptions, metrics: MetricsReg
   throw new CliError(
     "invalid configuration: specify exactly one block source (a ledger directory or a mobilecoind)",
     {
-      advice: "pass --ledger-db (optionally with --watcher-db), or only --mobilecoind-uri",
+      advice:
+        "pass --ledger-db and --watcher-db (which a consensus node's own ledger does not need), or only --mobilecoind-uri",
     },
   );
 }

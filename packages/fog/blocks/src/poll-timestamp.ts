@@ -4,6 +4,10 @@ import type { BlockIndex } from "@mobilecoin-ts/transaction";
 import { TimestampResultCode } from "@mobilecoin-ts/wire/gen/watcher_pb";
 import type { BlockProvider } from "./block-provider.ts";
 
+const NO_TIMESTAMP_ADVICE =
+  "this server is stalled until the block has a timestamp; unless the ledger belongs to a consensus node, run a watcher " +
+  "on the archives of nodes that sign blocks, and pass --watcher-db to this server or to its mobilecoind";
+
 export interface PollTimestampOptions {
   /** Cancels the wait, which has no time limit otherwise. */
   readonly signal?: AbortSignal;
@@ -51,7 +55,10 @@ export async function pollTimestamp(
         await sleep(BEHIND_DELAY_MS, signal);
         break;
       case TimestampResultCode.Unavailable:
-        logger.fatal(log, "watcher configuration is wrong and timestamps will not be available");
+        logger.fatal(
+          { ...log, advice: NO_TIMESTAMP_ADVICE },
+          "watcher configuration is wrong and timestamps will not be available",
+        );
         await sleep(ERROR_DELAY_MS, signal);
         break;
       case TimestampResultCode.WatcherDatabaseError:
