@@ -1,6 +1,7 @@
 import { Command, CommanderError } from "commander";
 import type { CommandContext } from "./core/command-context.ts";
 import type { CommandEntry } from "./core/command-entry.ts";
+import { hidePasswords } from "./core/hide-passwords.ts";
 import { allowFalseVariables } from "./options/environment.ts";
 import { reportIgnoredOptions } from "./options/ignored-option.ts";
 import { rejectStrayOptions } from "./options/option-guards.ts";
@@ -277,6 +278,7 @@ export async function buildProgram(args: readonly string[], context: CommandCont
     .configureOutput({
       writeOut: (text) => context.terminal.out.write(text),
       writeErr: (text) => context.terminal.err.write(text),
+      outputError: (text, write) => write(hidePasswords(text, args)),
     });
   const named = args.find((word) => !word.startsWith("-") && word !== "help");
   // Subcommands inherit their output and exit settings from the program that they are added to.

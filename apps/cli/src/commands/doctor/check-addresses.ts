@@ -5,7 +5,8 @@ import { checkDatabase } from "./check-database.ts";
 import { checkServers, type Server } from "./check-servers.ts";
 import type { Findings } from "./findings.ts";
 
-const DATABASE_URL = /^postgres(?:ql)?:\/\//;
+/** Matches both formats of a PostgreSQL connection string. */
+const DATABASE_URL = /^(?:postgres(?:ql)?:\/\/|\s*\w+\s*=)/;
 const KINDS = Object.keys(SERVICES) as readonly ServiceKind[];
 
 export interface AddressOptions {

@@ -1,16 +1,36 @@
 import { abortable, reasonOf } from "@mobilecoin-ts/runtime";
-import { PostgresError, PostgresServer } from "@mobilecoin-ts/service/postgres";
+import { PostgresError, type PostgresRow, PostgresServer } from "@mobilecoin-ts/service/postgres";
 import type { Findings } from "./findings.ts";
 
-/** Connects to a PostgreSQL database as a server does, and runs a query. Findings never include the password. */
-export async function checkDatabase(findings: Findings, url: string, timeoutMs: number): Promise<void> {
+/** The commands that only read the database. */
+const READERS = new Set(["fog-report-server", "fog-view", "fog-view-store"]);
+/** The commands that create their own tables. */
+const CREATORS = new Set(["fog-sql-recovery-db-migrations", "wallet-service"]);
+const SELECTS_STANDBY = /target_session_attrs\s*=\s*'?(?:read-only|standby)/;
+
+const FIND_TABLES = `SELECT pg_catalog.to_regclass('ingress_keys') IS NOT NULL AS has_fog_tables,
+  EXISTS (SELECT FROM pg_catalog.pg_tables WHERE schemaname = ANY (pg_catalog.current_schemas(false))) AS has_tables`;
+
+/**
+ * Connects to a PostgreSQL database as a server does, and checks that it has tables and accepts writes. Findings never
+ * include the password.
+ *
+ * @param command The command that uses the database, if it is known.
+ */
+export async function checkDatabase(
+  findings: Findings,
+  url: string,
+  timeoutMs: number,
+  command?: string,
+): Promise<void> {
   const open = (writable: boolean) => new PostgresServer(url, { writable, connectTimeoutMs: timeoutMs });
   const server = findings.trying("database URL", () => open(false), "see docs/operators/postgresql.md");
   if (server === undefined) return;
   const about = `database ${server.description}`;
   findings.checked(about);
+  let tables: PostgresRow | undefined;
   try {
-    await query(server, timeoutMs);
+    tables = await findTables(server, timeoutMs);
   } catch (error) {
     const isRejected = error instanceof PostgresError && error.code === "Rejected";
     findings.problem(
@@ -22,8 +42,20 @@ export async function checkDatabase(findings: Findings, url: string, timeoutMs: 
     );
     return;
   }
-  await query(open(true), timeoutMs).catch((error: unknown) => {
-    findings.warning(
+  if (tables?.has_fog_tables !== true && !CREATORS.has(command ?? "")) {
+    if (command === undefined && tables?.has_tables === true) {
+      findings.skip(`the tables of ${about}, because it is not a Fog recovery database`);
+    } else {
+      findings.problem(
+        about,
+        "the database has no Fog tables",
+        "check the database name, or run mobilecoin fog-sql-recovery-db-migrations; a wallet service creates its own tables when it starts",
+      );
+    }
+  }
+  const mayBeReadOnly = command === undefined ? SELECTS_STANDBY.test(url) : READERS.has(command);
+  await findTables(open(true), timeoutMs).catch((error: unknown) => {
+    findings[mayBeReadOnly ? "warning" : "problem"](
       about,
       `the database does not accept writes: ${reasonOf(error)}`,
       "ingest servers, the overseer and the wallet service need the primary; add its host to the URL, or promote the replica",
@@ -31,7 +63,7 @@ export async function checkDatabase(findings: Findings, url: string, timeoutMs: 
   });
 }
 
-async function query(server: PostgresServer, timeoutMs: number): Promise<void> {
+async function findTables(server: PostgresServer, timeoutMs: number): Promise<PostgresRow | undefined> {
   await using session = await server.connect();
-  await abortable(session.query("SELECT 1"), AbortSignal.timeout(timeoutMs));
+  return (await abortable(session.query(FIND_TABLES), AbortSignal.timeout(timeoutMs)))[0];
 }

@@ -45,9 +45,9 @@ export async function queryFogLedger(
 /** Reads an ingest server's status. Only an active server has a height, because an idle one scans no blocks. */
 export async function queryFogIngest(_check: ServerCheck, transport: Transport): Promise<ServerState> {
   const { mode, nextBlockIndex } = await createClient(AccountIngestAPI, transport).getStatus({});
-  if (mode !== IngestControllerMode.Active) return {};
+  if (mode !== IngestControllerMode.Active) return { ingestMode: "idle" };
   const advice = `${CHECK_BLOCK_SOURCE}, and that it can reach the recovery database`;
-  return { height: { subject: "Fog ingest", blockCount: nextBlockIndex, advice } };
+  return { ingestMode: "active", height: { subject: "Fog ingest", blockCount: nextBlockIndex, advice } };
 }
 
 function endpointOf(

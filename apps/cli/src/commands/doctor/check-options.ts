@@ -35,7 +35,7 @@ export async function checkOptions(findings: Findings, server: Command): Promise
     if (typeof value !== "string") continue;
     if (name.endsWith("database-url")) {
       const { checkDatabase } = await import("./check-database.ts");
-      await checkDatabase(findings, value, DEFAULT_TIMEOUT_SECONDS * 1000);
+      await checkDatabase(findings, value, DEFAULT_TIMEOUT_SECONDS * 1000, server.name());
     } else await checkPath(findings, option, name, value, server.name());
   }
 }

@@ -1,11 +1,12 @@
 import { X509Certificate } from "node:crypto";
 import { Code, ConnectError, type Transport } from "@connectrpc/connect";
-import { AccountKey } from "@mobilecoin-ts/account";
+import { AccountKey, type FogInfo } from "@mobilecoin-ts/account";
 import { equalBytes } from "@mobilecoin-ts/crypto";
 import { readTextFile } from "@mobilecoin-ts/documents/files";
-import { type FogReportList, normalReportUrl, ReportResolver, verifyReportChain } from "@mobilecoin-ts/fog";
+import { type FogReportList, ReportResolver, verifyReportChain } from "@mobilecoin-ts/fog";
 import { fetchReportList } from "@mobilecoin-ts/fog/client";
 import { parseReportSigner, referenceRejection } from "@mobilecoin-ts/fog-report";
+import { ServiceUri } from "@mobilecoin-ts/wire";
 import { checkExpiry } from "./check-files.ts";
 import { trustFor } from "./enclave-trust.ts";
 import type { Findings } from "./findings.ts";
@@ -16,8 +17,12 @@ const RENEW =
 const CHECK_DATABASE = "check the database from the server's machine: mobilecoin doctor $DATABASE_URL";
 
 /** Fetches a report server's reports and validates them as a sender does. */
-export async function checkReportServer(check: ServerCheck, transport: Transport): Promise<ServerState> {
-  const { findings, about, network } = check;
+export async function checkReportServer(
+  check: ServerCheck,
+  transport: Transport,
+  uri: ServiceUri,
+): Promise<ServerState> {
+  const { findings, about } = check;
   const list = await fetchReports(check, transport);
   if (list === undefined) return {};
   const chain = findings.trying(about, () => verifyReportChain(list.chain, new Date()), RENEW);
@@ -26,7 +31,7 @@ export async function checkReportServer(check: ServerCheck, transport: Transport
   for (const der of list.chain)
     findings.trying(about, () => checkExpiry(findings, about, new X509Certificate(der), RENEW), RENEW);
 
-  const fog = network?.fog && normalReportUrl(network.fog.reportUrl) === about ? network.fog : undefined;
+  const fog = expectedFog(check, uri);
   if (fog !== undefined && !equalBytes(fog.authoritySpki, chain.authoritySpki)) {
     findings.problem(
       about,
@@ -62,6 +67,26 @@ export async function checkReportServer(check: ServerCheck, transport: Transport
     );
   }
   return { reportExpiries: new Map(reports.map((report) => [report.fogReportId, report.publicKeyExpiry])) };
+}
+
+/**
+ * Returns the network's Fog parameters if the URI is its report server or a replica of it. Otherwise records that they
+ * cannot be checked.
+ */
+function expectedFog({ findings, about, network }: ServerCheck, uri: ServiceUri): FogInfo | undefined {
+  if (network?.fog === undefined) {
+    const reason = network === undefined ? "--network was not passed" : "the network description has none";
+    findings.skip(`the Fog authority and report id of ${about}, because ${reason}`);
+    return undefined;
+  }
+  const { address } = new ServiceUri("fogReport", network.fog.reportUrl);
+  if (address === uri.address || address === uri.responderId) return network.fog;
+  findings.warning(
+    about,
+    `the Fog authority and report id were not checked, because the network's report server is ${address}`,
+    `if this server is one of its replicas, add ?responder-id=${address} to the URI`,
+  );
+  return undefined;
 }
 
 /** Returns the reports, or undefined after recording a database failure. Throws any other failure. */

@@ -7,12 +7,16 @@ import { Code, ConnectError } from "@connectrpc/connect";
 import { Point } from "@mobilecoin-ts/curve";
 import { createDevelopmentReportSigner } from "@mobilecoin-ts/fog";
 import { MemoryReports } from "@mobilecoin-ts/fog/testing";
+import { mainnet, type Network } from "@mobilecoin-ts/sdk";
 import { healthRoutes, type ServerOptions, silentLogger, startServer } from "@mobilecoin-ts/service";
 import { selfSigned } from "@mobilecoin-ts/service/testing";
 import { ServiceUri } from "@mobilecoin-ts/wire";
+import { IngestControllerMode } from "@mobilecoin-ts/wire/gen/ingest_common_pb";
+import { AccountIngestAPI } from "@mobilecoin-ts/wire/gen/ingest_pb";
 import { ReportAPI } from "@mobilecoin-ts/wire/gen/report_pb";
 import { afterEach, describe, expect, test } from "vitest";
 import { checkAddresses } from "./check-addresses.ts";
+import { checkServers } from "./check-servers.ts";
 import { Findings } from "./findings.ts";
 
 let resources = new AsyncDisposableStack();
@@ -71,6 +75,28 @@ describe("a report server", () => {
     ]);
   });
 
+  test("is compared with the network's Fog authority, or else doctor says that it was not", async () => {
+    const reports = await validReports();
+    const uri = await uriOf(reports);
+    const network = {
+      ...mainnet,
+      fog: (await MemoryReports.create()).fogAt("fog://fog.example"),
+    };
+    async function check(address: string, network?: Network): Promise<Findings> {
+      const findings = new Findings();
+      await checkServers(findings, [new ServiceUri("fogReport", address)], { network, timeoutMs: 60_000 });
+      return findings;
+    }
+    expect((await check(`${uri}/?responder-id=fog.example:443`, network)).all).toMatchObject([
+      { kind: "problem", what: expect.stringContaining("is not the Fog authority") },
+    ]);
+    expect((await check(uri, network)).all[0]).toMatchObject({
+      kind: "warning",
+      what: expect.stringContaining("were not checked"),
+    });
+    expect((await check(uri)).skipped.join()).toMatch(/Fog authority.*report expiry/);
+  });
+
   test("fails without a report", async () => {
     expect(await doctor(await uriOf(await MemoryReports.create()))).toEqual([
       expect.stringMatching(/^problem: the server has no report/),
@@ -92,18 +118,20 @@ describe("a report server", () => {
     ]);
   });
 
-  test("fails if its database has lost writes", async () => {
-    expect(await doctor(await waiting("writes_lost"))).toEqual([
-      expect.stringMatching(/^problem: .*lost writes/),
-    ]);
-  });
-
   test("fails without its database", async () => {
     const getReports = () => Promise.reject(new ConnectError("Database Error", Code.Internal));
     expect(
       await doctor(await uriOf({ routes: (router) => router.service(ReportAPI, { getReports }) })),
     ).toEqual(["problem: the server cannot read the reports from the recovery database"]);
   });
+});
+
+test("warns if all ingest servers are idle", async () => {
+  const ingest = async (mode: IngestControllerMode) =>
+    `insecure-fog-ingest://${await serve((router) => router.service(AccountIngestAPI, { getStatus: () => ({ mode }) }))}`;
+  const idle = await ingest(IngestControllerMode.Idle);
+  expect(await doctor(idle, await ingest(IngestControllerMode.Active))).toEqual([]);
+  expect(await doctor(idle)).toEqual([expect.stringMatching(/^warning: none of the given ingest servers/)]);
 });
 
 describe("TLS", () => {

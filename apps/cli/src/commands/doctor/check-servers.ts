@@ -1,5 +1,5 @@
 import { sleep } from "@mobilecoin-ts/runtime";
-import { ServiceUri } from "@mobilecoin-ts/wire";
+import { type ServiceKind, ServiceUri } from "@mobilecoin-ts/wire";
 import { compareRules } from "./check-consensus.ts";
 import { checkHttpServer } from "./check-http.ts";
 import { checkService } from "./check-service.ts";
@@ -9,6 +9,15 @@ import type { CheckSettings, ServerState } from "./server-check.ts";
 
 /** The time that a server gets to process a new block before it is checked again. */
 const CATCH_UP_MS = 2_000;
+
+/** The services whose attestation evidence is verified. */
+const ATTESTED = new Set<ServiceKind>([
+  "consensusClient",
+  "fogLedger",
+  "fogReport",
+  "fogView",
+  "fogViewRouter",
+]);
 
 /** A gRPC service, or the base URL of an HTTP server without credentials. */
 export type Server = ServiceUri | URL;
@@ -41,6 +50,15 @@ export async function checkServers(
     checkHeight(findings, about, state, blockCount);
   }
   compareRules(findings, results);
+  reportSkipped(findings, results, settings, blockCount);
+  const idle = results.filter(({ state }) => state.ingestMode === "idle");
+  if (idle.length > 0 && !results.some(({ state }) => state.ingestMode === "active")) {
+    findings.warning(
+      idle.map(({ about }) => about).join(", "),
+      "none of the given ingest servers is active, so Fog users receive no payments unless another one is",
+      "pass the active server's URI too; if there is none, read the servers' logs, then run: mobilecoin fog-ingest-client activate",
+    );
+  }
   const standbys = results.filter(({ state }) => state.walletRole === "standby");
   if (standbys.length > 0 && !results.some(({ state }) => state.walletRole === "active")) {
     findings.problem(
@@ -48,6 +66,27 @@ export async function checkServers(
       "none of the given wallet services is active",
       "pass the active service's URL too; if it has failed, a standby takes over when the lease expires",
     );
+  }
+}
+
+/** Records the checks that need a network description or another server. */
+function reportSkipped(
+  findings: Findings,
+  results: readonly Result[],
+  { network }: CheckSettings,
+  blockCount: bigint,
+): void {
+  if (
+    network === undefined &&
+    results.some(({ server }) => server instanceof ServiceUri && ATTESTED.has(server.kind))
+  ) {
+    findings.skip("whether wallets trust the enclaves, because --network was not passed");
+  }
+  if (blockCount === 0n && results.some(({ state }) => state.reportExpiries !== undefined)) {
+    findings.skip("report expiry, because none of the given servers reports a block height");
+  }
+  if (results.filter(({ state }) => state.height !== undefined).length === 1) {
+    findings.skip("whether the block height is current, because only one of the given servers reports one");
   }
 }
 

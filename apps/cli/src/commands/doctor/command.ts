@@ -1,6 +1,7 @@
 import { Command, CommanderError } from "commander";
 import { CliError } from "../../core/cli-error.ts";
 import type { CommandContext } from "../../core/command-context.ts";
+import { hidePasswords } from "../../core/hide-passwords.ts";
 import { addJsonOption, examples, parseWholeNumber } from "../../options/shared-options.ts";
 import { resolveCommand } from "../../reference/programs.ts";
 import { checkOptions } from "./check-options.ts";
@@ -13,8 +14,8 @@ import { DEFAULT_TIMEOUT_SECONDS } from "./server-check.ts";
  */
 const PROBLEMS_FOUND = 3;
 
-/** Matches a URI or an option, neither of which can start a server command. */
-const NOT_A_COMMAND = /^(?:[a-z][a-z0-9-]*:\/\/|--)/;
+/** Matches a URI, an option or a `keyword=value` connection string, none of which can start a server command. */
+const NOT_A_COMMAND = /^(?:[a-z][a-z0-9-]*:\/\/|--|\s*\w+\s*=)/;
 const MAX_TIMEOUT_SECONDS = 3600;
 
 /** A function that builds the program and fully loads the command that the arguments select. */
@@ -54,7 +55,7 @@ Exit status: 0 if no problems are found, ${PROBLEMS_FOUND} otherwise.
     )
     .action(async (args: readonly string[], { json = false }: { readonly json?: boolean }) => {
       const findings = new Findings();
-      if (NOT_A_COMMAND.test(args[0] ?? "")) await checkRunningServers(findings, args);
+      if (NOT_A_COMMAND.test(args[0] ?? "")) await checkRunningServers(findings, program, args);
       else {
         using resolved = resolveCommand(args);
         await checkConfiguration(findings, await build(resolved.words, context), resolved.words);
@@ -64,9 +65,14 @@ Exit status: 0 if no problems are found, ${PROBLEMS_FOUND} otherwise.
     });
 }
 
-async function checkRunningServers(findings: Findings, args: readonly string[]): Promise<void> {
+async function checkRunningServers(
+  findings: Findings,
+  program: Command,
+  args: readonly string[],
+): Promise<void> {
   const { checkAddresses } = await import("./check-addresses.ts");
   const command = new Command("doctor")
+    .copyInheritedSettings(program)
     .argument("[uris...]")
     .option("--network <name>")
     .option("--chain-id <id>", "", process.env.MC_CHAIN_ID)
@@ -92,7 +98,7 @@ async function checkConfiguration(
     if (!(error instanceof CommanderError)) throw error;
     findings.problem(
       server.name(),
-      error.message.replace(/^error: /, ""),
+      hidePasswords(error.message, args).replace(/^error: /, ""),
       `see: mobilecoin ${server.name()} --help`,
     );
     return;

@@ -53,6 +53,18 @@ async function findingsOf(...settings: readonly NodeSettings[]): Promise<string[
   }
 }
 
+async function outputOf(words: readonly string[]): Promise<string> {
+  let output = "";
+  const out = new Writable({
+    write(chunk, _, done) {
+      output += chunk;
+      done();
+    },
+  });
+  await runWords(words, { terminal: { out, err: out } });
+  return output;
+}
+
 test("finds no problems with nodes that agree", async () => {
   expect(await findingsOf({}, { index: 11n }, {})).toEqual([]);
 });
@@ -89,14 +101,20 @@ test.for([
   ["explorer", "--ledger-db <folder>"],
   ["wallet-service", "--network <name>"],
 ] as const)("reports that %s is missing %s", async ([server, option]) => {
-  let output = "";
-  const out = new Writable({
-    write(chunk, _, done) {
-      output += chunk;
-      done();
-    },
-  });
-  await runWords(["doctor", server], { terminal: { out, err: out } });
-  expect(output).toContain(option);
+  expect(await outputOf(["doctor", server])).toContain(option);
   expect(process.exitCode).toBe(3);
+});
+
+test.for([
+  [["doctor", "--database-url=postgres://fog:hunter2@db/recovery"]],
+  [["doctor", "fog-overseer", "--databse-url=host=db password='a hunter2'"]],
+  [["fog-overseer", "--postgres-retry-count", "postgres://db?password=hunter2"]],
+  [["wallet-service", "--wallet-databse-url=postgres://fog:a@b/hunter2@db"]],
+  [["wallet-service", "--pasword=hunter2"]],
+  [["wallet-service", "postgres://fog:hunter2@db"]],
+  [["postgres://fog:hunter2@db"]],
+] as const)("hides the password in the usage error for %j", async ([words]) => {
+  const output = await outputOf(words);
+  expect(output).toContain("[hidden]");
+  expect(output).not.toContain("hunter2");
 });

@@ -18,6 +18,8 @@ export interface Finding {
 /** The items that the doctor checked and the issues that it found. */
 export class Findings {
   readonly all: Finding[] = [];
+  /** The checks that could not be performed, each with the reason. */
+  readonly skipped: string[] = [];
   readonly #checked: string[] = [];
 
   problem(about: string, what: string, advice: string): void {
@@ -33,10 +35,16 @@ export class Findings {
     this.#checked.push(item);
   }
 
+  /** Records that a check was not performed, so that a report with no issues does not imply that it passed. */
+  skip(checkAndReason: string): void {
+    this.skipped.push(checkAndReason);
+  }
+
   /** Records that an item was checked, and adds the findings of that check. */
-  include(item: string, { all }: Findings): void {
+  include(item: string, { all, skipped }: Findings): void {
     this.checked(item);
     this.all.push(...all);
+    this.skipped.push(...skipped);
   }
 
   /** Calls `read` and returns its result. If it throws, records the error as a problem and returns undefined. */
@@ -55,7 +63,12 @@ export class Findings {
 
   print(terminal: Terminal, asJson: boolean): void {
     if (asJson) {
-      printJson(terminal, { ok: this.isHealthy, checked: this.#checked, findings: this.all });
+      printJson(terminal, {
+        ok: this.isHealthy,
+        checked: this.#checked,
+        skipped: this.skipped,
+        findings: this.all,
+      });
       return;
     }
     for (const { kind, about, what, advice } of this.all) {
@@ -66,5 +79,6 @@ export class Findings {
     const result = this.isHealthy ? "No problem found" : `${count("problem")} problems found`;
     const warnings = count("warning") === 0 ? "" : `, ${count("warning")} warnings`;
     printLine(terminal, `${result}${warnings}. Checked: ${this.#checked.join("; ")}.`);
+    for (const item of this.skipped) printLine(terminal, `Not checked: ${item}.`);
   }
 }

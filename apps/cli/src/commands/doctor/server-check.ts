@@ -28,6 +28,8 @@ export interface ServerState {
   readonly reportExpiries?: ReadonlyMap<string, bigint>;
   /** The settings that all consensus nodes in a network must share, as comparable strings. */
   readonly rules?: Readonly<Record<string, string>>;
+  /** Whether an ingest server scans blocks. */
+  readonly ingestMode?: "active" | "idle";
   /** Whether a wallet service holds its store or is waiting for it. */
   readonly walletRole?: "active" | "standby";
   /** Whether the server reported that it is not ready, which a healthy server may do briefly. */

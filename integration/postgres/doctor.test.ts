@@ -1,0 +1,28 @@
+/** Runs doctor's database checks against a real server. */
+import { RecoveryDatabase } from "@mobilecoin-ts/recovery";
+import { expect, test } from "vitest";
+import { hasPostgres, temporaryPostgres } from "../../bench/fog/temporary-postgres.ts";
+import { freePorts } from "../../packages/devnet/src/ports.ts";
+import { mobilecoinHere } from "../mobilecoin.ts";
+
+const doctor = async (...words: string[]) => (await mobilecoinHere(["doctor", ...words])).out;
+
+test.skipIf(!hasPostgres())("doctor reports a database that ingest cannot use", async () => {
+  const [port = 0] = await freePorts(1);
+  using postgres = temporaryPostgres(undefined, { port, settings: ["fsync = off"] });
+  const keywords = `host=127.0.0.1 port=${port} user=postgres`;
+  const configured = (command: string, url: string) => doctor(command, "--database-url", url);
+
+  const noTables = /^problem: database .* no Fog tables/m;
+  expect(await doctor(postgres.url)).toMatch(noTables);
+  expect(await configured("fog-report-server", keywords)).toMatch(noTables);
+  expect(await configured("fog-sql-recovery-db-migrations", keywords)).toMatch(/^No problem found\./);
+  await using database = RecoveryDatabase.onServer({ url: postgres.url });
+  await database.migrate();
+  expect(await doctor(keywords)).toMatch(/^No problem found\./);
+
+  const readOnly = `${keywords} options=-cdefault_transaction_read_only=on`;
+  expect(await doctor(readOnly)).toMatch(/^problem: database .* does not accept writes/m);
+  expect(await configured("fog-overseer", readOnly)).toMatch(/^problem: database .* does not accept writes/m);
+  expect(await configured("fog-report-server", readOnly)).toMatch(/^warning: database .* accept writes/m);
+});
