@@ -86,6 +86,9 @@ describe("the operator manual's first hour and tasks", () => {
     return { status, findings };
   }
 
+  /** The options with which doctor can start an enclave and try the handshake with the peers. */
+  const enclave = { "--enclave-mode": "worker", "--development-root": at("attestation") };
+
   const keyOf = (node: string) => read(`${node}/messages.pem`).split("\n")[1]!;
 
   /** Copies a file with one part replaced. */
@@ -98,7 +101,7 @@ describe("the operator manual's first hour and tasks", () => {
   }
 
   test("doctor finds no problems with a valid node", async () => {
-    expect(await doctor()).toEqual({ status: 0, findings: [] });
+    expect(await doctor(enclave)).toEqual({ status: 0, findings: [] });
   });
 
   test.each<[string, () => Readonly<Record<string, string>>, string, RegExp]>([
@@ -191,7 +194,7 @@ describe("the operator manual's first hour and tasks", () => {
     async () => {
       writeFileSync(at("open-key"), "sealed");
       chmodSync(at("open-key"), 0o644);
-      const { status, findings } = await doctor({ "--sealed-block-signing-key": at("open-key") });
+      const { status, findings } = await doctor({ ...enclave, "--sealed-block-signing-key": at("open-key") });
       expect(status).toBe(0);
       expect(findings).toEqual([
         expect.objectContaining({ kind: "warning", what: expect.stringContaining("other users can read") }),
