@@ -16,7 +16,7 @@ PrivateDevices=no
 DevicePolicy=closed
 DeviceAllow=/dev/sgx_enclave rw
 DeviceAllow=/dev/sgx_provision rw
-SupplementaryGroups=sgx_prv
+SupplementaryGroups=sgx sgx_prv
 BindReadOnlyPaths=-/var/run/aesmd
 `;
 

@@ -358,10 +358,12 @@ export function service(
   ports: Readonly<Record<string, number>>,
   { instance = name, isForPeers = false }: ServiceOptions = {},
 ): Service {
+  // Recent HAProxy controllers ignore this annotation on an Ingress. Services that share a host need distinct cookies.
+  const annotations = { "haproxy.org/cookie-persistence": `mobilecoin-${name}` };
   return {
     apiVersion: "v1",
     kind: "Service",
-    metadata: { name },
+    metadata: "client" in ports && !isForPeers ? { name, annotations } : { name },
     spec: {
       selector: { instance },
       ports: Object.entries(ports).map(([port, number]) => ({ name: port, port: number, targetPort: port })),
@@ -388,9 +390,7 @@ export interface Route {
   readonly port: string;
 }
 
-/**
- * Returns an Ingress that terminates TLS and uses a cookie to route each wallet to the server that holds its session.
- */
+/** Returns an Ingress that terminates TLS. */
 export function ingress(name: string, host: string, routes: readonly Route[]): Ingress {
   return {
     apiVersion: "networking.k8s.io/v1",
@@ -399,7 +399,6 @@ export function ingress(name: string, host: string, routes: readonly Route[]): I
       name,
       annotations: {
         "haproxy.org/server-proto": "h2",
-        "haproxy.org/cookie-persistence": "mobilecoin-server",
         "haproxy.org/timeout-client": "239s",
         "haproxy.org/timeout-server": "239s",
       },

@@ -340,6 +340,8 @@ apiVersion: v1
 kind: Service
 metadata:
   name: node1
+  annotations:
+    haproxy.org/cookie-persistence: mobilecoin-node1
   namespace: mobilecoin
 spec:
   selector:
@@ -371,7 +373,6 @@ metadata:
   name: node1-client
   annotations:
     haproxy.org/server-proto: h2
-    haproxy.org/cookie-persistence: mobilecoin-server
     haproxy.org/timeout-client: 239s
     haproxy.org/timeout-server: 239s
   namespace: mobilecoin
@@ -399,7 +400,6 @@ metadata:
   name: node1-peer
   annotations:
     haproxy.org/server-proto: h2
-    haproxy.org/cookie-persistence: mobilecoin-server
     haproxy.org/timeout-client: 239s
     haproxy.org/timeout-server: 239s
   namespace: mobilecoin
@@ -752,6 +752,8 @@ apiVersion: v1
 kind: Service
 metadata:
   name: node2
+  annotations:
+    haproxy.org/cookie-persistence: mobilecoin-node2
   namespace: mobilecoin
 spec:
   selector:
@@ -783,7 +785,6 @@ metadata:
   name: node2-client
   annotations:
     haproxy.org/server-proto: h2
-    haproxy.org/cookie-persistence: mobilecoin-server
     haproxy.org/timeout-client: 239s
     haproxy.org/timeout-server: 239s
   namespace: mobilecoin
@@ -811,7 +812,6 @@ metadata:
   name: node2-peer
   annotations:
     haproxy.org/server-proto: h2
-    haproxy.org/cookie-persistence: mobilecoin-server
     haproxy.org/timeout-client: 239s
     haproxy.org/timeout-server: 239s
   namespace: mobilecoin
@@ -1164,6 +1164,8 @@ apiVersion: v1
 kind: Service
 metadata:
   name: node3
+  annotations:
+    haproxy.org/cookie-persistence: mobilecoin-node3
   namespace: mobilecoin
 spec:
   selector:
@@ -1195,7 +1197,6 @@ metadata:
   name: node3-client
   annotations:
     haproxy.org/server-proto: h2
-    haproxy.org/cookie-persistence: mobilecoin-server
     haproxy.org/timeout-client: 239s
     haproxy.org/timeout-server: 239s
   namespace: mobilecoin
@@ -1223,7 +1224,6 @@ metadata:
   name: node3-peer
   annotations:
     haproxy.org/server-proto: h2
-    haproxy.org/cookie-persistence: mobilecoin-server
     haproxy.org/timeout-client: 239s
     haproxy.org/timeout-server: 239s
   namespace: mobilecoin

@@ -557,6 +557,8 @@ apiVersion: v1
 kind: Service
 metadata:
   name: fog-report
+  annotations:
+    haproxy.org/cookie-persistence: mobilecoin-fog-report
   namespace: mobilecoin
 spec:
   selector:
@@ -781,6 +783,8 @@ apiVersion: v1
 kind: Service
 metadata:
   name: fog-view
+  annotations:
+    haproxy.org/cookie-persistence: mobilecoin-fog-view
   namespace: mobilecoin
 spec:
   selector:
@@ -999,6 +1003,8 @@ apiVersion: v1
 kind: Service
 metadata:
   name: fog-view-store-0
+  annotations:
+    haproxy.org/cookie-persistence: mobilecoin-fog-view-store-0
   namespace: mobilecoin
 spec:
   selector:
@@ -1217,6 +1223,8 @@ apiVersion: v1
 kind: Service
 metadata:
   name: fog-view-store-1
+  annotations:
+    haproxy.org/cookie-persistence: mobilecoin-fog-view-store-1
   namespace: mobilecoin
 spec:
   selector:
@@ -1583,6 +1591,8 @@ apiVersion: v1
 kind: Service
 metadata:
   name: fog-ledger
+  annotations:
+    haproxy.org/cookie-persistence: mobilecoin-fog-ledger
   namespace: mobilecoin
 spec:
   selector:
@@ -1940,6 +1950,8 @@ apiVersion: v1
 kind: Service
 metadata:
   name: key-image-store-0
+  annotations:
+    haproxy.org/cookie-persistence: mobilecoin-key-image-store-0
   namespace: mobilecoin
 spec:
   selector:
@@ -2297,6 +2309,8 @@ apiVersion: v1
 kind: Service
 metadata:
   name: key-image-store-1
+  annotations:
+    haproxy.org/cookie-persistence: mobilecoin-key-image-store-1
   namespace: mobilecoin
 spec:
   selector:
@@ -2313,7 +2327,6 @@ metadata:
   name: fog
   annotations:
     haproxy.org/server-proto: h2
-    haproxy.org/cookie-persistence: mobilecoin-server
     haproxy.org/timeout-client: 239s
     haproxy.org/timeout-server: 239s
   namespace: mobilecoin

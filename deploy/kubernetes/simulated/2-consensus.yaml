@@ -320,6 +320,8 @@ apiVersion: v1
 kind: Service
 metadata:
   name: node1
+  annotations:
+    haproxy.org/cookie-persistence: mobilecoin-node1
   namespace: mobilecoin
 spec:
   selector:
@@ -351,7 +353,6 @@ metadata:
   name: node1-client
   annotations:
     haproxy.org/server-proto: h2
-    haproxy.org/cookie-persistence: mobilecoin-server
     haproxy.org/timeout-client: 239s
     haproxy.org/timeout-server: 239s
   namespace: mobilecoin
@@ -379,7 +380,6 @@ metadata:
   name: node1-peer
   annotations:
     haproxy.org/server-proto: h2
-    haproxy.org/cookie-persistence: mobilecoin-server
     haproxy.org/timeout-client: 239s
     haproxy.org/timeout-server: 239s
   namespace: mobilecoin
@@ -712,6 +712,8 @@ apiVersion: v1
 kind: Service
 metadata:
   name: node2
+  annotations:
+    haproxy.org/cookie-persistence: mobilecoin-node2
   namespace: mobilecoin
 spec:
   selector:
@@ -743,7 +745,6 @@ metadata:
   name: node2-client
   annotations:
     haproxy.org/server-proto: h2
-    haproxy.org/cookie-persistence: mobilecoin-server
     haproxy.org/timeout-client: 239s
     haproxy.org/timeout-server: 239s
   namespace: mobilecoin
@@ -771,7 +772,6 @@ metadata:
   name: node2-peer
   annotations:
     haproxy.org/server-proto: h2
-    haproxy.org/cookie-persistence: mobilecoin-server
     haproxy.org/timeout-client: 239s
     haproxy.org/timeout-server: 239s
   namespace: mobilecoin
@@ -1104,6 +1104,8 @@ apiVersion: v1
 kind: Service
 metadata:
   name: node3
+  annotations:
+    haproxy.org/cookie-persistence: mobilecoin-node3
   namespace: mobilecoin
 spec:
   selector:
@@ -1135,7 +1137,6 @@ metadata:
   name: node3-client
   annotations:
     haproxy.org/server-proto: h2
-    haproxy.org/cookie-persistence: mobilecoin-server
     haproxy.org/timeout-client: 239s
     haproxy.org/timeout-server: 239s
   namespace: mobilecoin
@@ -1163,7 +1164,6 @@ metadata:
   name: node3-peer
   annotations:
     haproxy.org/server-proto: h2
-    haproxy.org/cookie-persistence: mobilecoin-server
     haproxy.org/timeout-client: 239s
     haproxy.org/timeout-server: 239s
   namespace: mobilecoin

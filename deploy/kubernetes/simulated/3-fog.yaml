@@ -537,6 +537,8 @@ apiVersion: v1
 kind: Service
 metadata:
   name: fog-report
+  annotations:
+    haproxy.org/cookie-persistence: mobilecoin-fog-report
   namespace: mobilecoin
 spec:
   selector:
@@ -741,6 +743,8 @@ apiVersion: v1
 kind: Service
 metadata:
   name: fog-view
+  annotations:
+    haproxy.org/cookie-persistence: mobilecoin-fog-view
   namespace: mobilecoin
 spec:
   selector:
@@ -939,6 +943,8 @@ apiVersion: v1
 kind: Service
 metadata:
   name: fog-view-store-0
+  annotations:
+    haproxy.org/cookie-persistence: mobilecoin-fog-view-store-0
   namespace: mobilecoin
 spec:
   selector:
@@ -1137,6 +1143,8 @@ apiVersion: v1
 kind: Service
 metadata:
   name: fog-view-store-1
+  annotations:
+    haproxy.org/cookie-persistence: mobilecoin-fog-view-store-1
   namespace: mobilecoin
 spec:
   selector:
@@ -1483,6 +1491,8 @@ apiVersion: v1
 kind: Service
 metadata:
   name: fog-ledger
+  annotations:
+    haproxy.org/cookie-persistence: mobilecoin-fog-ledger
   namespace: mobilecoin
 spec:
   selector:
@@ -1820,6 +1830,8 @@ apiVersion: v1
 kind: Service
 metadata:
   name: key-image-store-0
+  annotations:
+    haproxy.org/cookie-persistence: mobilecoin-key-image-store-0
   namespace: mobilecoin
 spec:
   selector:
@@ -2157,6 +2169,8 @@ apiVersion: v1
 kind: Service
 metadata:
   name: key-image-store-1
+  annotations:
+    haproxy.org/cookie-persistence: mobilecoin-key-image-store-1
   namespace: mobilecoin
 spec:
   selector:
@@ -2173,7 +2187,6 @@ metadata:
   name: fog
   annotations:
     haproxy.org/server-proto: h2
-    haproxy.org/cookie-persistence: mobilecoin-server
     haproxy.org/timeout-client: 239s
     haproxy.org/timeout-server: 239s
   namespace: mobilecoin

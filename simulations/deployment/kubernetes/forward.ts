@@ -6,10 +6,10 @@ import {
   type ServerHttp2Stream,
 } from "node:http2";
 
-/** A request to a pod, and the cookie that leads the client to the same pod again. */
+/** A request to a pod, and the cookies that lead the client to the same pod again. */
 export interface Backend {
   readonly request: ClientHttp2Stream;
-  readonly cookie: string;
+  readonly cookies: string[];
 }
 
 /** Starts a request to a pod. Returns undefined if no pod is ready. */
@@ -25,7 +25,7 @@ export function forwardHttp2(stream: ServerHttp2Stream, headers: IncomingHttpHea
     unavailable();
     return;
   }
-  const { request, cookie } = backend;
+  const { request, cookies } = backend;
   let trailers: IncomingHttpHeaders = {};
   stream.pipe(request);
   stream.on("close", () => request.close(constants.NGHTTP2_CANCEL));
@@ -36,7 +36,7 @@ export function forwardHttp2(stream: ServerHttp2Stream, headers: IncomingHttpHea
   request.on("response", (response, flags) => {
     if (stream.closed || stream.destroyed) return;
     const endStream = (flags & constants.NGHTTP2_FLAG_END_STREAM) !== 0;
-    stream.respond({ ...response, "set-cookie": cookie }, { endStream, waitForTrailers: !endStream });
+    stream.respond({ ...response, "set-cookie": cookies }, { endStream, waitForTrailers: !endStream });
     if (!endStream) request.pipe(stream);
   });
   request.on("close", () => {
@@ -59,10 +59,10 @@ export function forwardHttp1(incoming: IncomingMessage, response: ServerResponse
     response.writeHead(503).end();
     return;
   }
-  const { request, cookie } = backend;
+  const { request, cookies } = backend;
   incoming.pipe(request);
   request.on("response", ({ ":status": status = 502, ...received }) => {
-    request.pipe(response.writeHead(status, { ...received, "set-cookie": cookie }));
+    request.pipe(response.writeHead(status, { ...received, "set-cookie": cookies }));
   });
   request.on("close", () => {
     if (!response.headersSent) response.writeHead(503).end();

@@ -58,7 +58,7 @@ export class IngressController {
       return undefined;
     }
     const { name, port } = route.backend.service;
-    const cookie = metadata.annotations["haproxy.org/cookie-persistence"];
+    const cookie = this.#services.cookieOf(name);
     const endpoints = [...this.#services.endpoints({ namespace: this.#namespace }, name, port.name)];
     const cookies = headers.cookie?.split("; ") ?? [];
     const chosen =
@@ -69,7 +69,7 @@ export class IngressController {
     const request = this.#session(chosen[1])
       .request({ ...headers, ":scheme": "http" })
       .on("error", () => undefined);
-    return { request, cookie: `${cookie}=${chosen[0]}; path=/` };
+    return { request, cookies: cookie === undefined ? [] : [`${cookie}=${chosen[0]}; path=/`] };
   }
 
   #session({ host, port }: Endpoint): ClientHttp2Session {

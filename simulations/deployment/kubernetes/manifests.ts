@@ -36,10 +36,11 @@ const ingressRule = z.strictObject({
 
 const ingressAnnotations = z.strictObject({
   "haproxy.org/server-proto": z.literal("h2"),
-  "haproxy.org/cookie-persistence": z.string(),
   "haproxy.org/timeout-client": notApplied,
   "haproxy.org/timeout-server": notApplied,
 });
+
+const serviceAnnotations = z.strictObject({ "haproxy.org/cookie-persistence": z.string() });
 
 const policyRule = z.strictObject({
   from: z
@@ -83,7 +84,7 @@ const manifest = z.discriminatedUnion("kind", [
     clusterIP: z.literal("None").optional(),
     publishNotReadyAddresses: z.boolean().default(false),
     sessionAffinity: z.literal("ClientIP").optional(),
-  }),
+  }).extend({ metadata: metadata.extend({ annotations: serviceAnnotations.optional() }) }),
   object("networking.k8s.io/v1", "Ingress", {
     ingressClassName: z.literal("haproxy"),
     tls: z.tuple([z.strictObject({ hosts: z.tuple([z.string()]), secretName: z.string() })]),

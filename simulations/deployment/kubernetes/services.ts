@@ -55,7 +55,7 @@ export class Services {
       );
       return endpoints;
     };
-    const spec = ofKind(this.#objects, "Service").find(({ metadata }) => metadata.name === service)?.spec;
+    const spec = this.#find(service)?.spec;
     const target = spec?.ports.find(({ name }) => name === portName)?.targetPort;
     if (spec === undefined || target === undefined) return reject("no Service has this port");
     for (const pod of this.#pods) {
@@ -66,6 +66,15 @@ export class Services {
       if (pod.isReady || spec.publishNotReadyAddresses) endpoints.set(pod.name, { host: pod.address, port });
     }
     return endpoints;
+  }
+
+  /** Returns the name of the cookie that keeps a client of the Service on one pod. */
+  cookieOf(service: string): string | undefined {
+    return this.#find(service)?.metadata.annotations?.["haproxy.org/cookie-persistence"];
+  }
+
+  #find(service: string): ManifestOf<"Service"> | undefined {
+    return ofKind(this.#objects, "Service").find(({ metadata }) => metadata.name === service);
   }
 
   #relay(listen: Endpoint, service: string, port: string, pod: string | undefined): void {
