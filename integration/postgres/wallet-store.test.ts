@@ -154,6 +154,25 @@ describe.skipIf(!hasPostgres())("a wallet service store in PostgreSQL", () => {
     },
   );
 
+  test.for(["is empty", "has diverged"])(
+    "does not use a database that %s since the last run",
+    async (state) => {
+      const [url, otherUrl] = [(await newDatabase())(), (await newDatabase())()];
+      const folder = newFolder();
+      await (await start(url, { folder })).close();
+      if (state === "has diverged") {
+        await using other = await start(otherUrl, { passphrase: "red cup" });
+        await other.engine.createAccount();
+      }
+      const [metrics, stop] = [new MetricsRegistry(), new AbortController()];
+      const waiting = start(otherUrl, { folder, metrics, standby: { signal: stop.signal } });
+      await expect.poll(() => metrics.text()).toMatch(/^wallet_service_database_lost_writes 1$/m);
+      stop.abort();
+      await expect(waiting).rejects.toBe(stop.signal.reason);
+      await using _ = await start(url, { folder });
+    },
+  );
+
   test("serves although connecting takes longer than the lease lasts", async () => {
     using deadHost = await startRelay(port);
     deadHost.silenceAll();

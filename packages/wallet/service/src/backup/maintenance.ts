@@ -100,7 +100,8 @@ export async function acceptLostWrites(databaseUrl: string): Promise<boolean> {
   if (!(await database.hasTables())) return false;
   const accepted = await database.use("write", (session) =>
     session.query(
-      "UPDATE wallet_service_lease SET has_lost_writes = false, history = gen_random_uuid() WHERE has_lost_writes RETURNING 1",
+      `WITH accepted AS (UPDATE wallet_service_terms SET state = 'accepted' WHERE state = 'lost')
+       UPDATE wallet_service_lease SET has_lost_writes = false WHERE has_lost_writes RETURNING 1`,
     ),
   );
   return accepted.length > 0;

@@ -14,8 +14,6 @@ const LeaseRow = z.object({
   holder: z.string().nullable(),
   version: z.coerce.bigint(),
   duration_ms: z.number(),
-  history: z.string(),
-  last_write: z.coerce.bigint(),
   has_lost_writes: z.boolean(),
 });
 
@@ -80,21 +78,11 @@ class LeaseClaim {
   async attempt(): Promise<Lease | Obstacle> {
     const { lastWrite, check } = this.#options;
     await this.#database.prepare();
-    await check?.();
+    await lastWrite.compareWith(this.#database);
     const [found] = await this.#database.read("SELECT * FROM wallet_service_lease");
     const row = LeaseRow.parse(found);
     if (row.has_lost_writes) return "writes_lost";
-    const position = { history: row.history, version: row.last_write };
-    if (lastWrite.isAheadOf(position)) {
-      await this.#database.use("write", (session) =>
-        session.query(
-          "UPDATE wallet_service_lease SET holder = NULL, has_lost_writes = true WHERE history = $1",
-          [row.history],
-        ),
-      );
-      return "writes_lost";
-    }
-    lastWrite.advance(position);
+    await check?.();
     return (this.#isAvailable(row) && (await this.#take(row))) || "standby";
   }
 

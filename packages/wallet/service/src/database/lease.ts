@@ -23,6 +23,9 @@ const RETRY_MS = 250;
 /** The time after which closing gives up on releasing the lease. The lease then expires instead. */
 const RELEASE_TIMEOUT_MS = 2_000;
 
+const RECORD_TERM = `INSERT INTO wallet_service_terms (holder, last_write) SELECT $1, $2 FROM fence
+  ON CONFLICT (holder) DO UPDATE SET last_write = excluded.last_write`;
+
 interface Holder {
   readonly id: string;
   readonly durationMs: number;
@@ -72,38 +75,38 @@ export class Lease implements AsyncDisposable {
    * Runs a statement, which must be idempotent and must take effect only if the table `fence` has a row. Its parameters
    * start at `$3`.
    */
-  write(statement: string, ...values: Value[]): Promise<void> {
-    return this.#increment(statement, values);
-  }
-
-  /** Increments the version, and runs the statement if there is one. */
-  #increment(statement?: string, values: readonly Value[] = []): Promise<void> {
-    return this.#writes.run(async () => {
-      const next = { version: this.#confirmed.version + 1n, sentAt: systemClock.now() };
-      // The new version is accepted too, because an attempt whose response was lost may have been applied.
-      const text = `WITH fence AS (
-          UPDATE wallet_service_lease SET version = $2, last_write = ${statement ? "$2" : "last_write"}
-          WHERE holder = $1 AND version IN ($2::bigint - 1, $2) RETURNING 1
-        ), change AS (${statement ?? "SELECT"}) SELECT FROM fence`;
-      await this.#fenced("write", text, [String(next.version), ...values], () => {
-        next.sentAt = systemClock.now();
-      });
-      this.#confirmed = next;
-      const { lastWrite } = this.#holder;
-      if (statement) lastWrite.advance({ ...lastWrite.position, version: next.version });
-    });
+  async write(statement: string, ...values: Value[]): Promise<void> {
+    const version = await this.#increment(`, term AS (${RECORD_TERM}), change AS (${statement})`, values);
+    this.#holder.lastWrite.position = { holder: this.#holder.id, version };
   }
 
   /** Releases the lease, so that a standby need not wait for it to expire. */
   async [Symbol.asyncDispose](): Promise<void> {
     this.#released.abort(new WalletServiceError("Closed", "the wallet service is shutting down"));
-    const release = this.#database.use("write", (session) =>
-      session.query(
-        "UPDATE wallet_service_lease SET holder = NULL, has_lost_writes = last_write < $2 WHERE holder = $1",
-        [this.#holder.id, String(this.#holder.lastWrite.position.version)],
-      ),
-    );
-    await abortable(release, AbortSignal.timeout(RELEASE_TIMEOUT_MS)).catch(() => {});
+    const release = async () => {
+      // Report a loss first, because the next holder may not have seen the lost writes.
+      await this.#holder.lastWrite.compareWith(this.#database);
+      await this.#database.use("write", (session) =>
+        session.query("UPDATE wallet_service_lease SET holder = NULL WHERE holder = $1", [this.#holder.id]),
+      );
+    };
+    await abortable(release(), AbortSignal.timeout(RELEASE_TIMEOUT_MS)).catch(() => {});
+  }
+
+  /** Increments the version and returns it. `changes` contains further members of the statement's `WITH` clause. */
+  #increment(changes = "", values: readonly Value[] = []): Promise<bigint> {
+    return this.#writes.run(async () => {
+      const next = { version: this.#confirmed.version + 1n, sentAt: systemClock.now() };
+      // The new version is accepted too, because an attempt whose response was lost may have been applied.
+      const text = `WITH fence AS (
+          UPDATE wallet_service_lease SET version = $2 WHERE holder = $1 AND version IN ($2::bigint - 1, $2) RETURNING 1
+        )${changes} SELECT FROM fence`;
+      await this.#fenced("write", text, [String(next.version), ...values], () => {
+        next.sentAt = systemClock.now();
+      });
+      this.#confirmed = next;
+      return next.version;
+    });
   }
 
   async #fenced(

@@ -26,9 +26,12 @@ const SCHEMA = [
      holder uuid,
      version bigint NOT NULL DEFAULT 0,
      duration_ms integer NOT NULL DEFAULT 0,
-     history uuid NOT NULL DEFAULT gen_random_uuid(),
-     last_write bigint NOT NULL DEFAULT 0,
      has_lost_writes boolean NOT NULL DEFAULT false
+   )`,
+  `CREATE TABLE IF NOT EXISTS wallet_service_terms (
+     holder uuid PRIMARY KEY,
+     last_write bigint NOT NULL,
+     state text NOT NULL DEFAULT 'complete' CHECK (state IN ('complete', 'lost', 'accepted'))
    )`,
   `INSERT INTO wallet_service_lease (format) VALUES (${FORMAT}) ON CONFLICT DO NOTHING`,
 ];

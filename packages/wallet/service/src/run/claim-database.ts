@@ -1,3 +1,4 @@
+import { access, constants, mkdir } from "node:fs/promises";
 import { equalBytes } from "@mobilecoin-ts/crypto";
 import type { Logger, MetricsRegistry } from "@mobilecoin-ts/service";
 import { hasStore } from "../backup/service-directory.ts";
@@ -60,8 +61,9 @@ export async function claimDatabase(options: ClaimOptions): Promise<ClaimedDatab
 
   await using parts = new AsyncDisposableStack();
   const lastWrite = new LastWrite(options.folder);
-  // Saving now also checks that the directory is writable.
-  await lastWrite.save();
+  // Fail now if the position could not be stored later.
+  await mkdir(options.folder, { recursive: true, mode: 0o700 });
+  await access(options.folder, constants.W_OK);
   parts.defer(() => lastWrite.save());
   const database = parts.use(
     new WalletDatabase(options.database.url, (failure) => {
