@@ -130,7 +130,11 @@ test("warns if all ingest servers are idle", async () => {
   const ingest = async (mode: IngestControllerMode) =>
     `insecure-fog-ingest://${await serve((router) => router.service(AccountIngestAPI, { getStatus: () => ({ mode }) }))}`;
   const idle = await ingest(IngestControllerMode.Idle);
-  expect(await doctor(idle, await ingest(IngestControllerMode.Active))).toEqual([]);
+  const active = await ingest(IngestControllerMode.Active);
+  expect(await doctor(idle, active)).toEqual([]);
+  expect(await doctor(active, await ingest(IngestControllerMode.Active))).toEqual([
+    expect.stringMatching(/^warning: several ingest servers are active/),
+  ]);
   expect(await doctor(idle)).toEqual([expect.stringMatching(/^warning: none of the given ingest servers/)]);
 });
 

@@ -52,7 +52,15 @@ export async function checkServers(
   compareRules(findings, results);
   reportSkipped(findings, results, settings, blockCount);
   const idle = results.filter(({ state }) => state.ingestMode === "idle");
-  if (idle.length > 0 && !results.some(({ state }) => state.ingestMode === "active")) {
+  const active = results.filter(({ state }) => state.ingestMode === "active");
+  if (active.length > 1) {
+    findings.warning(
+      active.map(({ about }) => about).join(", "),
+      "several ingest servers are active, which is intended only while you rotate the ingress key",
+      "if they share a key, all but one become idle at the next block; list every server in the others' --peers",
+    );
+  }
+  if (idle.length > 0 && active.length === 0) {
     findings.warning(
       idle.map(({ about }) => about).join(", "),
       "none of the given ingest servers is active, so Fog users receive no payments unless another one is",

@@ -1,3 +1,4 @@
+import type { NetworkStateTracker } from "@mobilecoin-ts/ledger-sync";
 import { type Clock, pause } from "@mobilecoin-ts/runtime";
 import type { ConsensusMessage } from "../../messages/index.ts";
 import type { NodeLog } from "../node-log.ts";
@@ -18,6 +19,7 @@ export interface PeerPollerOptions {
   readonly clock: Clock;
   readonly log: NodeLog;
   readonly quorum: Pick<QuorumCheck, "record">;
+  readonly network: Pick<NetworkStateTracker, "observe">;
   /** Called with a peer's latest message after it has been verified. */
   readonly onMessage: (message: ConsensusMessage, from: string) => void;
 }
@@ -104,6 +106,7 @@ export class PeerPoller {
       polled.failures = 0;
       quorum.record(peer.responderId, { isReachable: true, latest: message?.message });
       if (message !== undefined) onMessage(message, peer.address);
+      await this.#observeHeight(peer, message);
     } catch (error) {
       if (this.#stopping.signal.aborted) return;
       const { responderId, isHandshakeRejected } = peer;
@@ -117,6 +120,18 @@ export class PeerPoller {
       polled.isPolling = false;
       polled.polledAt = clock.now();
     }
+  }
+
+  /**
+   * Records a peer's ledger height. Its latest message does not reveal the height if it has restarted or caught up since
+   * the last block, so a node could otherwise stay behind on an idle network.
+   */
+  async #observeHeight(peer: Peer, latest: ConsensusMessage | undefined): Promise<void> {
+    const index = await peer.lastBlockIndex().catch(() => undefined);
+    // Pass the key if it is known, so that a peer with an unexpected key is ignored, as its messages are.
+    const publicKey = latest?.message.sender.publicKey ?? new Uint8Array(0);
+    if (index !== undefined)
+      this.#options.network.observe({ responderId: peer.responderId, publicKey }, index, true);
   }
 }
 

@@ -35,6 +35,8 @@ const MAX_RESENT = 64;
 /** The approximate maximum size of a peer's latest message. */
 const LATEST_MESSAGE_BYTES = 64 * 1024;
 
+const HEIGHT_TIMEOUT_MS = 5_000;
+
 export interface PeerOptions {
   readonly uri: ServiceUri;
   readonly transport: Transport;
@@ -225,6 +227,12 @@ export class Peer {
       throw new NodeError("Peer", "the peer's latest message has an invalid signature");
     }
     return message;
+  }
+
+  /** Fetches the index of the peer's latest block. A failure leaves the attested session open. @throws gRPC errors */
+  async lastBlockIndex(): Promise<bigint> {
+    const options = { signal: this.#stopping.signal, timeoutMs: HEIGHT_TIMEOUT_MS };
+    return (await this.blockchain.getLastBlockInfo({}, options)).index;
   }
 
   /** Establishes an attested connection if there is none. All peer calls require one, including unencrypted calls. */

@@ -15,6 +15,7 @@ let clock: TestClock;
 let remotes: readonly TestPeer[];
 let peers: Peers;
 const record = vi.fn<PeersOptions["quorum"]["record"]>();
+const observe = vi.fn<PeersOptions["network"]["observe"]>();
 const onMessage = vi.fn<PeersOptions["onMessage"]>();
 
 /** Connects node `a` to the specified peers, each with its URI query parameters. */
@@ -27,6 +28,7 @@ function connect(addresses: Readonly<Record<string, string>>): void {
     clock,
     log: silentLogger,
     quorum: { record },
+    network: { observe },
     onMessage,
   });
 }
@@ -35,6 +37,7 @@ beforeEach(() => {
   clock = new TestClock();
   onMessage.mockReset();
   record.mockReset();
+  observe.mockReset();
 });
 afterEach(() => peers.close());
 
@@ -121,6 +124,14 @@ describe("a silent peer", () => {
     await received(ofB, ofC, ofB);
     await pass(4_000);
     await received(ofB, ofC, ofB, ofC);
+  });
+
+  test("reveals its height even if it has sent no message since it restarted", async () => {
+    connect({ b: "" });
+    remotes[0]!.lastBlockIndex = 9n;
+    peers.start();
+    const sender = { responderId: b.responderId, publicKey: new Uint8Array(0) };
+    await until(() => expect(observe.mock.calls).toEqual([[sender, 9n, true]]));
   });
 
   test("is retried with a growing delay if it does not respond, even if its own messages arrive", async () => {

@@ -41,7 +41,7 @@ export function joinConsensus(
     if (!worker.receive(message, from, length))
       log.warn({ from }, "dropped a consensus message: the queue is full");
   };
-  const peers = new Peers({ localNode: nodeId, peers: connections, clock, log, quorum, onMessage });
+  const peers = new Peers({ localNode: nodeId, peers: connections, clock, log, quorum, network, onMessage });
   started.defer(() => peers.close());
 
   const metadataOf = metadataMaker(parts);

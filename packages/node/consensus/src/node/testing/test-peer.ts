@@ -3,6 +3,7 @@ import { concat } from "@mobilecoin-ts/crypto";
 import { MetricsRegistry, silentLogger } from "@mobilecoin-ts/service";
 import { ServiceUri } from "@mobilecoin-ts/wire";
 import { AttestedApi } from "@mobilecoin-ts/wire/gen/attest_pb";
+import { BlockchainAPI } from "@mobilecoin-ts/wire/gen/consensus_common_pb";
 import { ConsensusPeerAPI } from "@mobilecoin-ts/wire/gen/consensus_peer_pb";
 import { vi } from "vitest";
 import { NodeMetrics } from "../node-metrics.ts";
@@ -23,6 +24,7 @@ export class TestPeer {
   readonly messages: Uint8Array[] = [];
   /** The number of handshakes so far, which is also the id of the latest session. */
   sessions = 0;
+  lastBlockIndex = 0n;
   /** The sessions that node `a` has closed. */
   readonly ended: number[] = [];
   readonly api = {
@@ -49,6 +51,7 @@ export class TestPeer {
       transport: createRouterTransport((router: ConnectRouter) => {
         router.service(AttestedApi, { auth: ({ data }) => ({ data }) });
         router.service(ConsensusPeerAPI, this.api);
+        router.service(BlockchainAPI, { getLastBlockInfo: () => ({ index: this.lastBlockIndex }) });
       }),
       makeStream: () => ({ send: () => false }),
       localNode: testNode("a"),
