@@ -38,7 +38,8 @@ const REPORT_POLICY: RetryPolicy = { delays: fibonacciDelays(200), maxAttempts: 
 export interface ConnectOptions extends ServicesOptions, Pick<FogNetworkOptions, "onProblem"> {
   /**
    * Whether to query every consensus node for the network's height, and to use the highest block that two of them have.
-   * A single node then cannot hide a block or invent one. Defaults to true for `connectLedger`, and otherwise to false.
+   * A single node then cannot hide a block or invent one. The block version and fees are those that most responding nodes
+   * report. Defaults to true for `connectLedger`, and otherwise to false.
    */
   readonly compareNodes?: boolean;
 }

@@ -10,18 +10,25 @@ const MAX_AGE_MS = 10_000;
 
 type Node = Endpoint<ConsensusConnection>;
 
+interface Report {
+  readonly node: Node;
+  readonly info: LastBlockInfo;
+  /** When the response arrived. */
+  readonly at: number;
+}
+
 interface Query {
-  readonly response: Promise<LastBlockInfo>;
+  readonly response: Promise<Report>;
   /** Resolves when the query has finished, or has been pending for `WAIT_MS`. */
   readonly waited: Promise<void>;
 }
 
-/** Compares the heights of all consensus nodes, so that no single node can hide a block or invent one. */
+/** Compares all consensus nodes, so that no single node can hide a block, invent one, or misreport the rules. */
 export class NodeComparison {
   readonly #nodes: Service<ConsensusConnection>;
   readonly #clock: Clock;
   readonly #pending = new Map<Node, Query>();
-  readonly #reports = new Map<Node, { readonly info: LastBlockInfo; readonly at: number }>();
+  readonly #reports = new Map<Node, Report>();
 
   constructor(nodes: Service<ConsensusConnection>, clock: Clock) {
     this.#nodes = nodes;
@@ -29,27 +36,45 @@ export class NodeComparison {
   }
 
   /**
-   * Returns the highest block that at least two nodes have, or the latest block of the only node that responds. If the
-   * preferred node lacks that block, later calls go to a node that has it. Throws the same errors as `Service.read`.
+   * Returns the highest block that at least two nodes have, or the latest block of the only node that responds, with
+   * the block version and fees that most nodes report. If the preferred node fails, disagrees or lacks that block, later
+   * calls go to a better node. If no node responds, throws the same errors as `Service.read`.
    */
   async lastBlockInfo({ signal }: CallOptions = {}): Promise<LastBlockInfo> {
-    const [preferred] = await Promise.all([
-      this.#nodes.read((_, node) => abortable(this.#query(node).response, signal), { signal, hedged: true }),
-      abortable(this.#queryAll(), signal),
-    ]);
-    const [highest, confirmed = highest] = [...this.#reports]
-      .filter(([, { at }]) => this.#clock.now() - at <= MAX_AGE_MS)
-      .sort(([, a], [, b]) => Number(b.info.blockIndex - a.info.blockIndex));
-    if (confirmed === undefined) return preferred;
-    const [node, { info }] = confirmed;
-    if (info.blockIndex === preferred.blockIndex) return preferred;
-    if (info.blockIndex > preferred.blockIndex) this.#nodes.prefer(node);
-    return info;
-  }
-
-  async #queryAll(): Promise<void> {
-    const available = this.#nodes.endpoints.filter(({ health }) => health.busyMs === 0);
-    await Promise.all(available.map((node) => this.#query(node).waited));
+    const queries = this.#nodes.endpoints
+      .filter(({ health }) => health.busyMs === 0)
+      .map((node) => this.#query(node));
+    const preferred = this.#nodes.read((_, node) => abortable(this.#query(node).response, signal), {
+      signal,
+      hedged: true,
+    });
+    const anyResponse = preferred.catch((error: unknown) =>
+      Promise.any(queries.map(({ response }) => response)).catch(() => Promise.reject(error)),
+    );
+    const [first] = await abortable(
+      Promise.all([anyResponse, ...queries.map(({ waited }) => waited)]),
+      signal,
+    );
+    const current = await preferred.then(
+      ({ node }) => node,
+      () => undefined,
+    );
+    const reports = [...this.#reports.values()]
+      .filter(({ at }) => this.#clock.now() - at <= MAX_AGE_MS)
+      .sort((a, b) => Number(b.info.blockIndex - a.info.blockIndex));
+    const [highest = first, confirmed = highest] = reports;
+    const { blockIndex } = confirmed.info;
+    const votes = ({ info }: Report) => reports.filter((other) => hasSameRules(info, other.info)).length;
+    const hasBlock = ({ info }: Report) => Number(info.blockIndex >= blockIndex);
+    const [best = first] = [...reports].sort(
+      (a, b) =>
+        votes(b) - votes(a) ||
+        hasBlock(b) - hasBlock(a) ||
+        Number(b.node === current) - Number(a.node === current) ||
+        Number(b === confirmed) - Number(a === confirmed),
+    );
+    if (best.node !== current) this.#nodes.prefer(best.node);
+    return { ...best.info, blockIndex };
   }
 
   /** Returns the node's pending query, or starts one. A hung node therefore delays callers only once per timeout. */
@@ -58,12 +83,12 @@ export class NodeComparison {
     if (pending !== undefined) return pending;
     const finished = new AbortController();
     const query = {
-      response: node.client.lastBlockInfo(),
+      response: node.client.lastBlockInfo().then((info) => ({ node, info, at: this.#clock.now() })),
       waited: pause(this.#clock, WAIT_MS, finished.signal),
     };
-    const finish = (info?: LastBlockInfo) => {
-      if (info === undefined) this.#reports.delete(node);
-      else this.#reports.set(node, { info, at: this.#clock.now() });
+    const finish = (report?: Report) => {
+      if (report === undefined) this.#reports.delete(node);
+      else this.#reports.set(node, report);
       this.#pending.delete(node);
       finished.abort();
     };
@@ -71,4 +96,13 @@ export class NodeComparison {
     this.#pending.set(node, query);
     return query;
   }
+}
+
+/** Returns whether two nodes report the same block version and minimum fees. */
+function hasSameRules(a: LastBlockInfo, b: LastBlockInfo): boolean {
+  return (
+    a.blockVersion === b.blockVersion &&
+    a.minimumFees.size === b.minimumFees.size &&
+    [...a.minimumFees].every(([tokenId, fee]) => b.minimumFees.get(tokenId) === fee)
+  );
 }
