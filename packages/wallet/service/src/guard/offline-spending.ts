@@ -102,6 +102,11 @@ export class OfflineSpending implements Disposable {
       }
       const { state, isReady } = engine.syncStatus;
       if (state === "ledgerBehind" && !isReady) throw notSynced(blockCount);
+      // A stalled ledger sync reports `unreachable` if no node is known to have a later block.
+      if (state === "unreachable") {
+        const message = "limits cannot be checked while ledger sync is stalled; see /health for the cause";
+        throw new WalletServiceError("NotSynced", message, { retryable: true });
+      }
     });
   }
 

@@ -33,8 +33,8 @@ beforeEach(() => {
   network.fund(accountKey.defaultSubaddress, [10n * MOB, 10n * MOB, 10n * MOB]);
 });
 
-async function openService(store: Store = memoryStore()) {
-  const engine = await testEngine({ network, store });
+async function openService(store: Store = memoryStore(), syncStall?: () => object | undefined) {
+  const engine = await testEngine({ network, store, syncStall });
   const guarded = await openGuarded({ engine, apiKey: "operator" });
   const { guard } = guarded;
   const close = async () => {
@@ -362,6 +362,16 @@ describe("after a restore, a daily limit", () => {
     Object.assign(network, { heights: async () => state });
     vi.spyOn(network, "networkState").mockResolvedValue({ ...state, blockCount: state.blockCount + 50n });
     await expect(account.pay(order(1n))).rejects.toMatchObject({ code: "NotSynced", retryable: true });
+  });
+
+  test("cannot be checked while ledger sync is stalled", async () => {
+    const { backup, secret } = await backupBeforePayment();
+    let stall: object | undefined = { cause: "noQuorum" };
+    const account = await (await openService(backup, () => stall)).accountOf(secret);
+    await expect(account.pay(order(1n))).rejects.toMatchObject({ code: "NotSynced", retryable: true });
+    stall = undefined;
+    await expect(account.pay(order(4n * MOB))).rejects.toMatchObject(exceeded);
+    await expect(account.pay(order(1n))).resolves.toBeDefined();
   });
 
   test("counts spending from an address that is assigned again later", async () => {
