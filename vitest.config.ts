@@ -35,7 +35,6 @@ const SLOWEST = [
   "integration/operators/network.test.ts",
   "integration/installed-package.test.ts",
   "integration/apps/journeys.test.ts",
-  "simulations/wallet-ui/walk.test.ts",
   "integration/cli.test.ts",
   "integration/fog-balance.test.ts",
   "simulations/exchange/exchange-day.test.ts",

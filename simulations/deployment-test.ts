@@ -40,15 +40,15 @@ function print(line: string): void {
   process.stdout.write(`${line}\n`);
 }
 
-for (const part of parts) {
-  if (part === "static") {
-    for (const [name, run] of staticChecks(deploy)) await check(name, run, print);
-    continue;
-  }
-  const missing = missingPrerequisite();
-  if (missing === undefined) await runInSandbox(part, deploy, print, interrupted.signal);
-  else print(resultLine("skipped", `${part}: ${missing}`));
-  if (interrupted.signal.aborted) process.exit(130);
-}
+if (parts.includes("static")) for (const [name, run] of staticChecks(deploy)) await check(name, run, print);
+// The scenarios run concurrently, because each one often waits for its servers.
+await Promise.all(
+  SCENARIOS.filter((scenario) => parts.includes(scenario)).map(async (scenario) => {
+    const missing = missingPrerequisite();
+    if (missing === undefined) await runInSandbox(scenario, deploy, print, interrupted.signal);
+    else print(resultLine("skipped", `${scenario}: ${missing}`));
+  }),
+);
+if (interrupted.signal.aborted) process.exit(130);
 print(`${counts.passed} passed, ${counts.failed} failed, ${counts.skipped} skipped`);
 process.exitCode = counts.failed === 0 ? 0 : 1;

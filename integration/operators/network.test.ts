@@ -13,11 +13,12 @@ const manual = fileURLToPath(new URL("../../docs/operators", import.meta.url));
 const databases = process.env.MOBILECOIN_TEST_POSTGRES;
 
 const firstHour = readFileSync(join(manual, "first-hour.md"), "utf8").matchAll(/^\d\. \[.*?\]\((.*?)\)/gm);
+/** The tasks after the first hour, which only `npm run operators-test` runs. */
+const laterPages = [...globSync("tasks*/*.md", { cwd: manual }).sort(), "deployment-fog.md"];
 /** The pages to run, starting with the first hour. Each continues from the state that the previous one leaves. */
 const pages: ReadonlySet<string> = new Set([
   ...[...firstHour].map(([, page = ""]) => page),
-  ...globSync("tasks*/*.md", { cwd: manual }).sort(),
-  ...(process.env.MOBILECOIN_TEST_DEPLOYMENT === undefined ? [] : ["deployment-fog.md"]),
+  ...(process.env.MOBILECOIN_TEST_DEPLOYMENT === undefined ? [] : laterPages),
 ]);
 const isAboutNodes = (page: string): boolean => page.startsWith("tasks-network/");
 
