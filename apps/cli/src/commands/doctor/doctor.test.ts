@@ -47,7 +47,13 @@ async function findingsOf(...settings: readonly NodeSettings[]): Promise<string[
       ({ port }) => new ServiceUri("consensusClient", `insecure-mc://localhost:${port}/`),
     );
     await checkServers(findings, uris, { timeoutMs: 60_000 });
-    return findings.all.map(({ about, what }) => `${uris.findIndex((uri) => `${uri}` === about)}: ${what}`);
+    const lines = findings.all.map(
+      ({ about, what }) => `${uris.findIndex((uri) => `${uri}` === about)}: ${what}`,
+    );
+    // These nodes have no enclave, so each one also gets a warning about that.
+    const isAboutEvidence = (line: string) => line.endsWith("did not present its evidence");
+    expect(lines.filter(isAboutEvidence)).toHaveLength(settings.length);
+    return lines.filter((line) => !isAboutEvidence(line));
   } finally {
     await Promise.all(servers.map((server) => server.close()));
   }

@@ -24,11 +24,13 @@ const NEVER_CONNECTED: ReadonlySet<unknown> = new Set([
  *
  * In the result, `data.taken` is `no` if the node definitely did not process the request. Otherwise it is `unknown`,
  * and callers must not assume that the payment failed.
+ *
+ * @param wasReceived Whether the node is known to have received a copy of the request.
  */
-export function nodeUnavailable(error: unknown, wasSent: boolean): unknown {
+export function nodeUnavailable(error: unknown, wasSent: boolean, wasReceived = false): unknown {
   if (!(error instanceof ConnectError)) return error;
   const isRejected = NOT_PROCESSED_CODES.has(error.code);
-  const mayBeTaken = wasSent && !isRejected && !neverConnected(error);
+  const mayBeTaken = wasReceived || (wasSent && !isRejected && !neverConnected(error));
   return new SdkError("NodeUnavailable", `the request to the consensus node failed: ${error.rawMessage}`, {
     cause: error,
     retryable: !mayBeTaken && !isRejected,

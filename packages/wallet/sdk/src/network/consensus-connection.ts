@@ -81,6 +81,7 @@ export class ConsensusConnection {
 
   async #proposeOnce(tx: Tx, signal: AbortSignal | undefined): Promise<ProposeOutcome> {
     let isSent = false;
+    let wasReceived = false;
     try {
       const { result, blockCount, errMsg } = await this.#connection.send(
         { plaintext: txCodec.encode(tx) },
@@ -89,7 +90,8 @@ export class ConsensusConnection {
           try {
             return await this.#api.clientTxPropose(message, options);
           } catch (error) {
-            isSent = !isSessionLost(error);
+            // A dishonest node can report a lost session after it has read the transaction.
+            wasReceived ||= isSessionLost(error);
             throw error;
           }
         },
@@ -98,7 +100,7 @@ export class ConsensusConnection {
       if (Number(result) === ProposeTxResult.Ok) return { accepted: true, blockCount };
       return { accepted: false, result: nameOf(Number(result)), message: errMsg };
     } catch (error) {
-      throw nodeUnavailable(error, isSent);
+      throw nodeUnavailable(error, isSent, wasReceived);
     }
   }
 

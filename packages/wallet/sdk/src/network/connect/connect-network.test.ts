@@ -182,6 +182,29 @@ describe("a network connection", () => {
     expect([proposalsTo(first), proposalsTo(second)]).toEqual(before);
   });
 
+  test.each([Code.PermissionDenied, Code.Unavailable])(
+    "does not trust a node that claims to have lost the session of a proposal, and then fails with %i",
+    async (code) => {
+      await using connection = connect({}, [first]);
+      let hasReceived = false;
+      first.onCall = (method) => {
+        if (hasReceived) throw new ConnectError("no", code);
+        hasReceived = method === "ClientTxPropose";
+        if (hasReceived) throw new ConnectError("unknown session", Code.PermissionDenied);
+      };
+      expect(await rejectionOf(connection.propose(tx))).toMatchObject({
+        retryable: false,
+        data: { taken: "unknown" },
+      });
+    },
+  );
+
+  test("proposes to another node after a rejection, if it compares nodes", async () => {
+    await using connection = connect({ compareNodes: true });
+    for (let i = 0; i < 2; i++) expect(await connection.propose(tx)).toMatchObject({ accepted: false });
+    expect([proposalsTo(first), proposalsTo(second)]).toEqual([1, 1]);
+  });
+
   test("requests credentials lazily, and refreshes them if a service rejects them", async () => {
     let valid = "1";
     first.onCall = (_method, { requestHeader }) => {

@@ -78,6 +78,7 @@ export class NetworkConnection implements FogAccess, AsyncDisposable {
   readonly #comparison: NodeComparison | undefined;
   readonly #reports: ReportSource;
   readonly #access: FogNetwork;
+  #avoidsLastNode = false;
 
   constructor(network: Network, { onProblem, compareNodes, ...options }: ConnectOptions) {
     this.network = network;
@@ -172,9 +173,12 @@ export class NetworkConnection implements FogAccess, AsyncDisposable {
   }
 
   async #propose(tx: Tx, { attempt = 0, signal }: ProposeOptions = {}): Promise<ProposeOutcome> {
-    const endpoint = await this.#attestedNode({ signal, elsewhere: attempt > 0 });
+    const endpoint = await this.#attestedNode({ signal, elsewhere: attempt > 0 || this.#avoidsLastNode });
+    // One node that rejects every transaction must not stop all payments.
+    this.#avoidsLastNode = this.#comparison !== undefined;
     try {
       const outcome = await endpoint.client.propose(tx, { signal });
+      if (outcome.accepted) this.#avoidsLastNode = false;
       // The node lags behind the ledger that the transaction was built from, so use another node next time.
       if (!outcome.accepted && outcome.result === "LedgerTxOutIndexOutOfBounds") endpoint.health.failed();
       return outcome;
