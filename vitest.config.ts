@@ -15,10 +15,16 @@ const END_TO_END = [
   "integration/{apps,failures,operators,postgres}/*.test.ts",
   "apps/cli/src/commands/demo/*.test.ts",
   "packages/devnet/src/{devnet*,fog/*,kit/*}.test.ts",
-  "simulations/{fog-payments,hostile-requests,kill/kill-test,wallet-ui/walk}.test.ts",
+  "simulations/{fog-payments,kill/kill-test}.test.ts",
 ];
 
-/** Long randomized tests. `npm test` runs a sample of each, and `npm run test:e2e` runs them at full size. */
+/** End-to-end tests that do not fit in the 30 minutes of `.ci/run`. `npm run test:long` runs them. */
+const LONG = [
+  "integration/apps/{slow-network,stories}.test.ts",
+  "simulations/{hostile-requests,wallet-ui/walk}.test.ts",
+];
+
+/** Long randomized tests. `npm test` runs a sample of each, and `npm run test:long` runs them at full size. */
 const SOAK_TESTS = [
   "packages/fog/oblivious/src/oblivious-map.test.ts",
   "packages/protocol/scp/src/{quorum-search,simulator/simulation,slot/slot}.test.ts",
@@ -84,7 +90,7 @@ export default defineConfig({
             "conformance/**/*.test.ts",
             "integration/**/*.test.ts",
           ],
-          exclude: [...END_TO_END, ...FRESH_MODULES],
+          exclude: [...END_TO_END, ...LONG, ...FRESH_MODULES],
           provide: { isFullSize: false },
         },
       },
@@ -101,10 +107,19 @@ export default defineConfig({
         test: {
           ...common,
           name: "end to end",
-          include: [...END_TO_END, ...SOAK_TESTS],
-          provide: { isFullSize: true },
+          include: END_TO_END,
+          exclude: LONG,
           sequence: { groupOrder: 1 },
           maxWorkers: "150%",
+        },
+      },
+      {
+        test: {
+          ...common,
+          name: "long",
+          include: [...LONG, ...SOAK_TESTS],
+          provide: { isFullSize: true },
+          sequence: { groupOrder: 2 },
         },
       },
     ],

@@ -18,6 +18,7 @@ const entries = {
   mobilecoin: ["apps/cli/src/main.ts"],
   test: ["scripts/test.ts"],
   "test:e2e": ["scripts/test.ts", "--e2e"],
+  "test:long": ["scripts/test.ts", "--long"],
   "test:conformance": ["scripts/test.ts", "--conformance"],
   bench: ["bench/main.ts"],
   fuzz: ["simulations/fuzz/main.ts"],

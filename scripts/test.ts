@@ -3,7 +3,8 @@
  *
  * - `npm test` runs the static checks and all tests except the end-to-end ones.
  * - `npm test -- FILE... -t NAME` runs any tests whose path contains a FILE and whose name matches NAME.
- * - `npm run test:e2e` runs the end-to-end tests, and `npm run test:conformance` runs the reference's vectors.
+ * - `npm run test:e2e` runs the end-to-end tests, and `npm run test:long` runs those that are too slow for CI.
+ * - `npm run test:conformance` runs the reference's vectors.
  */
 import { spawn, spawnSync } from "node:child_process";
 import { once } from "node:events";
@@ -23,6 +24,7 @@ const { values: options, positionals: filters } = parseArgs({
   options: {
     conformance: { type: "boolean", default: false },
     e2e: { type: "boolean", default: false },
+    long: { type: "boolean", default: false },
     testNamePattern: { type: "string", short: "t" },
   },
 });
@@ -32,9 +34,6 @@ const isWhole = filters.length === 0 && options.testNamePattern === undefined;
 /** The maximum number of output lines from a failed check to repeat in the summary. */
 const MAX_REPEATED_LINES = 40;
 
-/** The name of the end-to-end project in vitest.config.ts. */
-const END_TO_END = "end to end";
-
 let passed = 0;
 const skipped: string[] = [];
 const failures: Failure[] = [];
@@ -42,7 +41,7 @@ const failures: Failure[] = [];
 let checkOutput = "";
 
 const tests = runTests(conformanceOnly && filters.length === 0 ? ["conformance"] : filters);
-if (!conformanceOnly && !options.e2e && isWhole) {
+if (!conformanceOnly && !options.e2e && !options.long && isWhole) {
   // The checks inherit this priority, so they mostly use the CPU time that waiting tests leave idle.
   setPriority(Math.max(getPriority(), constants.priority.PRIORITY_BELOW_NORMAL));
   check("type check", () => tool("typescript/bin/tsc", ["-p", "."]));
@@ -96,11 +95,14 @@ async function runTests(only: readonly string[]): Promise<void> {
   mkdirSync(join(root, ".state"), { recursive: true });
   rmSync(path, { force: true });
   const main = fileURLToPath(new URL("./test-run/main.ts", import.meta.url));
-  const project = options.e2e ? END_TO_END : isWhole ? `!${END_TO_END}` : "*";
-  const child = spawn(process.execPath, [main, path, project, options.testNamePattern ?? "", ...only], {
-    cwd: root,
-    stdio: "inherit",
-  });
+  const child = spawn(
+    process.execPath,
+    [main, path, projects().join(), options.testNamePattern ?? "", ...only],
+    {
+      cwd: root,
+      stdio: "inherit",
+    },
+  );
   await once(child, "exit");
   const { exitCode: status, signalCode: signal } = child;
   const report = readReport(path);
@@ -117,4 +119,11 @@ async function runTests(only: readonly string[]): Promise<void> {
     where: "the test run",
     reason: `exited with ${signal ?? status}; files still running: ${files}`,
   });
+}
+
+/** Returns the names of the projects in vitest.config.ts to run. */
+function projects(): readonly string[] {
+  if (options.e2e) return ["end to end"];
+  if (options.long) return ["long"];
+  return isWhole ? ["parts", "fresh modules"] : ["*"];
 }

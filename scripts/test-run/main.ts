@@ -1,4 +1,4 @@
-// Runs tests and writes a report file. Usage: REPORT PROJECT NAME-PATTERN [FILTER...]. An empty pattern matches every
+// Runs tests and writes a report file. Usage: REPORT PROJECTS NAME-PATTERN [FILTER...]. An empty pattern matches every
 // name. This is a separate process because a test can kill the process that it runs in.
 import { relative } from "node:path";
 import { stripVTControlCharacters } from "node:util";
@@ -7,7 +7,7 @@ import { type Failure, tell } from "./report.ts";
 
 const MAX_REASON_LINES = 25;
 
-const [report = "", project = "*", testNamePattern = "", ...filters] = process.argv.slice(2);
+const [report = "", projects = "*", testNamePattern = "", ...filters] = process.argv.slice(2);
 
 function reasonOf(error: SerializedError & { readonly diff?: string }): string {
   const frame = error.stacks?.[0];
@@ -63,7 +63,7 @@ const reporter: Reporter = {
 const vitest = await startVitest(filters, {
   run: true,
   watch: false,
-  project: [project],
+  project: projects.split(","),
   reporters: ["default", reporter],
   ...(testNamePattern === "" ? {} : { testNamePattern }),
 });

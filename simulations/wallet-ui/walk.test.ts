@@ -8,8 +8,7 @@ const chromiumPath = findChromium();
 /** This is one long test, and a busy machine can be ten times slower than an idle one. */
 const TIMEOUT_MS = 900_000;
 
-// The walk takes several minutes, which `.ci/run` cannot spare.
-test.skipIf(chromiumPath === undefined || process.env.MOBILECOIN_TEST_WALK === undefined)(
+test.skipIf(chromiumPath === undefined)(
   "everything that the web wallet shows during a random walk agrees with the ledger",
   async () => {
     const { failure, counts } = await runWalk(chromiumPath ?? "", 1, ROUND);
