@@ -205,6 +205,13 @@ describe("a network connection", () => {
     expect([proposalsTo(first), proposalsTo(second)]).toEqual([1, 1]);
   });
 
+  test("returns to a node that rejected a proposal if the other one denies all calls", async () => {
+    await using connection = connect({ compareNodes: true });
+    second.onCall = failWith(Code.Unauthenticated);
+    for (let i = 0; i < 3; i++) expect(await connection.propose(tx)).toMatchObject({ result: "TxFeeError" });
+    expect(proposalsTo(first)).toBe(3);
+  });
+
   test("requests credentials lazily, and refreshes them if a service rejects them", async () => {
     let valid = "1";
     first.onCall = (_method, { requestHeader }) => {

@@ -78,7 +78,8 @@ export class NetworkConnection implements FogAccess, AsyncDisposable {
   readonly #comparison: NodeComparison | undefined;
   readonly #reports: ReportSource;
   readonly #access: FogNetwork;
-  #avoidsLastNode = false;
+  /** The nodes whose last proposal failed. With `compareNodes`, proposals go to them only as a last resort. */
+  readonly #failedNodes = new Set<Endpoint<ConsensusConnection>>();
 
   constructor(network: Network, { onProblem, compareNodes, ...options }: ConnectOptions) {
     this.network = network;
@@ -173,20 +174,27 @@ export class NetworkConnection implements FogAccess, AsyncDisposable {
   }
 
   async #propose(tx: Tx, { attempt = 0, signal }: ProposeOptions = {}): Promise<ProposeOutcome> {
-    const endpoint = await this.#attestedNode({ signal, elsewhere: attempt > 0 || this.#avoidsLastNode });
-    // One node that rejects every transaction must not stop all payments.
-    this.#avoidsLastNode = this.#comparison !== undefined;
+    const endpoint = await this.#attestedNode({ signal, elsewhere: attempt > 0 });
     try {
       const outcome = await endpoint.client.propose(tx, { signal });
-      if (outcome.accepted) this.#avoidsLastNode = false;
+      if (outcome.accepted) this.#failedNodes.delete(endpoint);
+      else this.#noteFailure(endpoint);
       // The node lags behind the ledger that the transaction was built from, so use another node next time.
       if (!outcome.accepted && outcome.result === "LedgerTxOutIndexOutOfBounds") endpoint.health.failed();
       return outcome;
     } catch (error) {
+      this.#noteFailure(endpoint);
       const isNotTaken = error instanceof SdkError && error.data.taken === "no";
       const reason = serviceError(isNotTaken ? error.cause : error, endpoint);
       throw reason instanceof SdkError ? reason : error;
     }
+  }
+
+  #noteFailure(node: Endpoint<ConsensusConnection>): void {
+    // Healthy nodes also reject invalid transactions. Once all nodes have failed, only the latest failure counts.
+    if (this.#failedNodes.add(node).size < this.#nodes.endpoints.length) return;
+    this.#failedNodes.clear();
+    this.#failedNodes.add(node);
   }
 
   /**
@@ -194,16 +202,18 @@ export class NetworkConnection implements FogAccess, AsyncDisposable {
    * not proposed.
    */
   async #attestedNode(options: ReadOptions): Promise<Endpoint<ConsensusConnection>> {
+    const triesAll = this.#comparison !== undefined;
+    const attest = async (node: ConsensusConnection, endpoint: Endpoint<ConsensusConnection>) => {
+      // An existing session does not show that a node still responds, and recent reads went to a different node.
+      if (options.elsewhere || (triesAll && this.#failedNodes.size > 0)) await node.lastBlockInfo(options);
+      await node.attest(options);
+      return endpoint;
+    };
+    const hedged = { ...options, hedged: true };
     try {
-      return await this.#nodes.read(
-        async (node, endpoint) => {
-          // An existing session does not show that a node still responds, and recent reads went to a different node.
-          if (options.elsewhere) await node.lastBlockInfo(options);
-          await node.attest(options);
-          return endpoint;
-        },
-        { ...options, hedged: true },
-      );
+      return await (triesAll
+        ? this.#nodes.readAnywhere(attest, this.#failedNodes, hedged)
+        : this.#nodes.read(attest, hedged));
     } catch (error) {
       throw error instanceof SdkError
         ? error

@@ -82,12 +82,43 @@ export class Service<Client> {
     return this.#options.closing.run(() => this.#read(ask, options));
   }
 
+  /**
+   * Performs a read on any server that can serve it. A failure of any kind moves on to the next server, and the servers in
+   * `avoided` come last. Throws the same errors as `read`, and only after all servers have failed.
+   */
+  readAnywhere<T>(
+    ask: Read<Client, T>,
+    avoided: ReadonlySet<Endpoint<Client>>,
+    options: ReadOptions,
+  ): Promise<T> {
+    const { closing } = this.#options;
+    return closing.run(async () => {
+      const isLastResort = (endpoint: Endpoint<Client>) =>
+        avoided.has(endpoint) || (options.elsewhere === true && endpoint === this.#current);
+      const rank = (endpoint: Endpoint<Client>) =>
+        4 * Number(isLastResort(endpoint)) +
+        2 * Number(!endpoint.health.isGood) +
+        Number(endpoint !== this.#current);
+      let firstError: unknown;
+      for (const endpoint of this.#endpoints.toSorted((a, b) => rank(a) - rank(b))) {
+        const others = new Set(this.#endpoints.filter((other) => other !== endpoint));
+        try {
+          return await this.#read(ask, { ...options, elsewhere: false }, others);
+        } catch (error) {
+          if (options.signal?.aborted === true || closing.isClosed) throw error;
+          firstError ??= error;
+        }
+      }
+      throw firstError ?? noServer(this.#options.name);
+    });
+  }
+
   async #read<T>(
     ask: Read<Client, T>,
     { signal, elsewhere = false, hedged = false }: ReadOptions,
+    excludedEndpoints = new Set<Endpoint<Client>>(),
   ): Promise<T> {
     const { clock, random, closing } = this.#options;
-    const excludedEndpoints = new Set<Endpoint<Client>>();
     if (elsewhere && this.#current !== undefined && this.#endpoints.length > 1)
       excludedEndpoints.add(this.#current);
     for (let failures = 0; ; ) {
