@@ -297,6 +297,14 @@ groups:
         annotations:
           summary: The wallet service {{ $labels.instance }} has new outputs that may be either deposits or change
           runbook_url: "{{ with $externalLabels.manual }}{{ . }}{{ else }}docs/operators{{ end }}/alerts.md#depositsareuncertain"
+      - alert: WithdrawalsAreNotSubmitted
+        expr: increase(wallet_service_payments_total{outcome="signed"}[15m]) > 2
+        for: 0m
+        labels:
+          severity: warning
+        annotations:
+          summary: "{{ $labels.instance }} could not submit {{ $value | humanize }} payments"
+          runbook_url: "{{ with $externalLabels.manual }}{{ . }}{{ else }}docs/operators{{ end }}/alerts.md#withdrawalsarenotsubmitted"
       - alert: WithdrawalsFail
         expr: increase(wallet_service_payments_total{outcome="failed"}[15m]) > 0
         for: 0m

@@ -118,6 +118,15 @@ export const walletAlerts: AlertGroup = {
       example: { 'wallet_service_uncertain_deposits{instance="s"}': "0x2 1x40" },
     },
     {
+      name: "WithdrawalsAreNotSubmitted",
+      when: 'increase(wallet_service_payments_total{outcome="signed"}[15m]) > 2',
+      lasting: "0m",
+      severity: "warning",
+      summary: "{{ $labels.instance }} could not submit {{ $value | humanize }} payments",
+      todo: "The nodes rejected these payments or could not be reached, and each caller received the reason. Run `mobilecoin doctor` on the nodes, and then retry the payments with the same idempotency keys.",
+      example: { 'wallet_service_payments_total{instance="w",outcome="signed"}': "0+1x30" },
+    },
+    {
       name: "WithdrawalsFail",
       when: 'increase(wallet_service_payments_total{outcome="failed"}[15m]) > 0',
       lasting: "0m",

@@ -57,6 +57,8 @@ export function observeEngine(engine: WalletEngine, metrics: MetricsRegistry, lo
     help: "Payments that succeeded or failed since startup",
     labels: ["outcome"],
   });
+  // Prometheus detects an increase only in a series that already exists.
+  for (const outcome of ["failed", "signed"]) payments.inc({ outcome }, 0);
   const failures = metrics.counter({
     name: `${PREFIX}_network_failures_total`,
     help: "Failed requests to the ledger or to nodes",
