@@ -7,9 +7,15 @@ const root = fileURLToPath(new URL("../..", import.meta.url));
 
 test("the root manifest lists the commands and dependencies of all packages", () => {
   const manifest = readManifest(root);
-  const { bin, "react-native": reactNative, dependencies, devDependencies } = manifest;
-  expect(
-    { bin, "react-native": reactNative, dependencies, devDependencies },
-    "run `npm run package` to update it",
-  ).toEqual(combinedManifestFields(manifest, readWorkspace(root)));
+  const fields = combinedManifestFields(manifest, readWorkspace(root));
+  expect(manifest, "run `npm run package` to update it").toEqual({ ...manifest, ...fields });
+});
+
+test("every peer dependency is optional, so that npm installs none of them", () => {
+  const required = readWorkspace(root).flatMap(({ manifest }) =>
+    Object.keys(manifest.peerDependencies ?? {}).filter(
+      (name) => !manifest.peerDependenciesMeta?.[name]?.optional,
+    ),
+  );
+  expect(required).toEqual([]);
 });

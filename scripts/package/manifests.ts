@@ -17,7 +17,8 @@ export const COMMANDS_FOLDER = "bin";
 const NODE_TYPES = "@types/node";
 
 type Entries = Readonly<Record<string, string>>;
-type Parts = Required<Pick<Manifest, "bin" | "react-native" | "dependencies" | "devDependencies">>;
+type Peers = "peerDependencies" | "peerDependenciesMeta";
+type Parts = Required<Pick<Manifest, "bin" | "react-native" | "dependencies" | "devDependencies" | Peers>>;
 
 /**
  * Returns the manifest fields that the combined package needs: the commands, React Native overrides and dependencies of
@@ -40,6 +41,7 @@ export function combinedManifestFields(root: Manifest, packages: readonly Worksp
     }
   }
   want(NODE_TYPES, tools[NODE_TYPES] ?? "*");
+  const peers = inOrder(packages.flatMap(({ manifest }) => Object.entries(manifest.peerDependencies ?? {})));
   const commands = packages.flatMap(({ manifest }) => Object.keys(manifest.bin ?? {}));
   return {
     bin: Object.fromEntries(commands.map((command) => [command, `${COMMANDS_FOLDER}/${command}.mjs`])),
@@ -48,6 +50,8 @@ export function combinedManifestFields(root: Manifest, packages: readonly Worksp
     ),
     dependencies: inOrder(wanted),
     devDependencies: inOrder(Object.entries(tools).filter(([name]) => !wanted.has(name))),
+    peerDependencies: peers,
+    peerDependenciesMeta: Object.fromEntries(Object.keys(peers).map((name) => [name, { optional: true }])),
   };
 }
 
@@ -86,7 +90,7 @@ export function packedRootManifest(root: Manifest): object {
     root;
   return {
     ...{ name, version, description, license, type, engines, sideEffects, bin, exports },
-    ...{ "react-native": root["react-native"], dependencies },
+    ...{ "react-native": root["react-native"], dependencies, ...peersOf(root) },
   };
 }
 
@@ -107,7 +111,12 @@ export function packedManifest(
     ...{ name, version, license, type, engines: root.engines, sideEffects },
     ...{ bin: built(bin), exports: built(exports), "react-native": builtReplacements(own) },
     dependencies: { ...dependencies, ...nodeTypes },
+    ...peersOf(own.manifest),
   };
+}
+
+function peersOf({ peerDependencies, peerDependenciesMeta }: Manifest): object {
+  return { peerDependencies, peerDependenciesMeta };
 }
 
 export function writeJson(path: string, value: unknown): void {

@@ -22,6 +22,9 @@ export interface Manifest {
   readonly "react-native"?: Readonly<Record<string, string>>;
   readonly dependencies?: Readonly<Record<string, string>>;
   readonly devDependencies?: Readonly<Record<string, string>>;
+  /** The packages that only some entry points need. All of them are optional, so npm installs none of them. */
+  readonly peerDependencies?: Readonly<Record<string, string>>;
+  readonly peerDependenciesMeta?: Readonly<Record<string, { readonly optional: true }>>;
 }
 
 export interface WorkspacePackage {
