@@ -28,7 +28,12 @@ import { type Command, InvalidArgumentError } from "commander";
 import { CliError } from "../../core/cli-error.ts";
 import { type CommandContext, dataDirFor } from "../../core/command-context.ts";
 import { describeFailure } from "../../core/describe-failure.ts";
-import { addDataDirOption, examples, type SharedOptions } from "../../options/shared-options.ts";
+import {
+  addDataDirOption,
+  examples,
+  parseWholeNumber,
+  type SharedOptions,
+} from "../../options/shared-options.ts";
 import {
   addSimulationOptions,
   REFERENCE_ROOT,
@@ -38,6 +43,7 @@ import {
 import { printLine, printTable, type Terminal } from "../../terminal/terminal.ts";
 import { removeWalletStores } from "../../wallet/wallet-stores.ts";
 import { addDevnetControlCommands } from "./control.ts";
+import { phoneUrls, startPhoneGateway } from "./phone-gateway.ts";
 import { splitWords } from "./split-words.ts";
 import { showStatus } from "./status.ts";
 
@@ -49,6 +55,9 @@ interface DevnetCommandOptions extends SharedOptions, SimulationOptions {
   readonly fog: boolean;
   readonly walletService: boolean;
   readonly database?: string;
+  /** The address to listen on, or true for the default. */
+  readonly phone?: string | true;
+  readonly phonePort: number;
   readonly fresh?: boolean;
   readonly prompt: boolean;
 }
@@ -84,6 +93,11 @@ export function addDevnetCommand(program: Command, context: CommandContext, runL
       "PostgreSQL URL for the Fog database, postgres://… (default: store it in the data directory)",
     )
     .option(
+      "--phone [address]",
+      "serve phones and emulators on one port; pass 0.0.0.0 to allow your local network (default address: 127.0.0.1)",
+    )
+    .option("--phone-port <port>", "port for --phone, 0 for a free one", parseWholeNumber(0, 65_535), 3101)
+    .option(
       "--fresh",
       "delete the network in the data directory and start over (keeps accounts and your own files)",
     )
@@ -93,6 +107,7 @@ export function addDevnetCommand(program: Command, context: CommandContext, runL
       `${examples(
         "mobilecoin devnet",
         "mobilecoin devnet --nodes 5 --processes --no-prompt",
+        "mobilecoin devnet --phone 0.0.0.0",
         "echo 'account balance devnet-0' | mobilecoin devnet",
         "mobilecoin devnet kill-node node1",
       )}
@@ -107,6 +122,11 @@ Other terminals can run the full commands, which find the running network throug
       // Validate the options before deleting anything.
       const topology = topologyOption(options);
       const simulation = simulationOf(options);
+      if (options.phone !== undefined && !options.fog) {
+        throw new CliError("--phone and --no-fog cannot be used together", {
+          advice: "remove --no-fog, because phones find their payments through Fog",
+        });
+      }
       if (options.fresh === true) {
         const remaining = await removeNetwork(dataDir);
         removeWalletStores(dataDir);
@@ -134,6 +154,13 @@ Other terminals can run the full commands, which find the running network throug
           if (options.prompt || process.stdout.isTTY !== true) context.terminal.err.write(`${notice}\n`);
         },
       });
+      await using parts = new AsyncDisposableStack();
+      const host = options.phone === true ? "127.0.0.1" : options.phone;
+      const devnetUrl = devnet.plan.services?.app;
+      const phone =
+        host === undefined || devnetUrl === undefined
+          ? undefined
+          : parts.use(await startPhoneGateway({ devnetUrl, host, port: options.phonePort }));
       await introduce(
         context.terminal,
         devnet,
@@ -141,6 +168,14 @@ Other terminals can run the full commands, which find the running network throug
         performance.now() - started,
         options.simulationRoot,
       );
+      if (phone !== undefined) {
+        printLine(context.terminal, "For phones and emulators:");
+        printTable(
+          context.terminal,
+          phoneUrls(phone.url).map(([device, url]) => [`  ${device}`, url]),
+        );
+        printLine(context.terminal);
+      }
       const inner = { ...context, running: { dataDir, ledger: devnet.ledger } };
       if (options.prompt) await serve(inner, runLine);
       else await untilInterrupted(context.terminal, devnet, notices);

@@ -2,6 +2,7 @@ import { systemClock } from "@mobilecoin-ts/runtime";
 import { formatNetwork, type Network } from "@mobilecoin-ts/sdk";
 import { staticFiles, type TlsFiles } from "@mobilecoin-ts/service";
 import {
+  type HttpApp,
   type HttpContext,
   HttpError,
   httpApp,
@@ -27,8 +28,12 @@ export interface GatewayOptions extends RelayOptions {
   readonly network: Network;
   /** The Fog report servers to relay to, in addition to the network's own. */
   readonly reportServers: readonly string[];
-  /** The directory of the built web wallet. */
-  readonly pages: string;
+  /** The directory of the built web wallet. Without it, the gateway serves no pages. */
+  readonly pages?: string;
+  /** Adds routes, which share the request rate limits. */
+  readonly addRoutes?: (app: HttpApp) => void;
+  /** The origins of other web pages that may call the gateway, or `*` for all. Default: none. */
+  readonly allowedOrigins?: readonly string[];
   readonly host: string;
   readonly port: number;
   readonly tls?: TlsFiles | undefined;
@@ -49,7 +54,7 @@ export interface Gateway {
  * @throws ServiceError `Listen`, `TlsFiles`, `CaBundle`
  */
 export async function startGateway(options: GatewayOptions): Promise<Gateway> {
-  const { network, pages, host, port, tls, trustedProxies, logger, metrics } = options;
+  const { network, pages, host, port, tls, trustedProxies, allowedOrigins, logger, metrics } = options;
   const ownReportServer = network.fog === undefined ? [] : [network.fog.reportUrl];
   const reportServers = [...new Set([...ownReportServer, ...options.reportServers])];
   const routes = routesOf(network, reportServers);
@@ -114,15 +119,18 @@ export async function startGateway(options: GatewayOptions): Promise<Gateway> {
     return rejection === undefined ? RESPONSE_SENT : reject(c, rejection);
   });
   app.get("/network.json", (c) => sendJson(c, 200, description));
-  // The redirect is relative, so that it works under a proxy's path prefix.
-  app.on("GET", ["/", "/wallet"], async (c, next) =>
-    c.env.incoming.url?.startsWith("/wallet/") ? next() : c.redirect("wallet/"),
-  );
-  app.use(nodeRoute(staticFiles(pages, "/wallet/")));
+  options.addRoutes?.(app);
+  if (pages !== undefined) {
+    // The redirect is relative, so that it works under a proxy's path prefix.
+    app.on("GET", ["/", "/wallet"], async (c, next) =>
+      c.env.incoming.url?.startsWith("/wallet/") ? next() : c.redirect("wallet/"),
+    );
+    app.use(nodeRoute(staticFiles(pages, "/wallet/")));
+  }
 
   const server = await startHttpServer({
     ...{ host, port, tls, app, logger, maxConnections: 10_000, requestTimeoutMs: 30_000 },
-    ...{ allowedHosts: ["*"], allowsOwnOrigin: true },
+    ...{ allowedHosts: ["*"], allowedOrigins, allowsOwnOrigin: true },
   });
   return {
     url: server.url,

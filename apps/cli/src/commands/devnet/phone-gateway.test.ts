@@ -1,0 +1,53 @@
+import { encodePrintable, generateMnemonic } from "@mobilecoin-ts/account";
+import { useDevnet } from "@mobilecoin-ts/devnet/testing";
+import { localNetwork, openWallet, parseTokenAmount } from "@mobilecoin-ts/sdk";
+import { expect, onTestFinished, test, vi } from "vitest";
+import { phoneUrls, startPhoneGateway } from "./phone-gateway.ts";
+
+/** Only Linux routes all of 127.0.0.0/8. No other devnet service listens on this address. */
+const HOST = process.platform === "linux" ? "127.0.0.2" : "127.0.0.1";
+
+test("a wallet gets test funds and pays a Fog address through the one port", async () => {
+  const devnet = await useDevnet();
+  await using gateway = await startPhoneGateway({
+    devnetUrl: new URL(devnet.url).origin,
+    host: HOST,
+    port: 0,
+  });
+  const requests = vi.spyOn(globalThis, "fetch");
+  onTestFinished(() => requests.mockRestore());
+  const network = await localNetwork({ url: gateway.url });
+  await using wallet = await openWallet({ network, account: generateMnemonic() });
+  const faucet = (address: string) =>
+    fetch(`${gateway.url}/faucet`, {
+      method: "POST",
+      headers: { origin: "http://localhost:8081" },
+      body: JSON.stringify({ address }),
+    });
+
+  expect((await faucet("not an address")).status).toBe(400);
+  const funded = await faucet(encodePrintable({ kind: "publicAddress", address: wallet.address }));
+  expect(funded.headers.get("access-control-allow-origin")).not.toBeNull();
+  expect((await wallet.sync()).balance().total).toBe(parseTokenAmount("100"));
+  const payment = await wallet.pay({ to: devnet.accounts[0]!.defaultSubaddress, amount: 1n });
+  await payment.confirmed();
+
+  const urls = requests.mock.calls.map(([url]) => String(url));
+  // The gateway runs in this process, so its own requests to the faucet are recorded too.
+  expect(urls.filter((url) => !url.startsWith(gateway.url) && !url.endsWith("/faucet"))).toEqual([]);
+  for (const path of ["/metrics/fog-view", "/api/v1/blocks", "/wallet/"]) {
+    expect((await fetch(gateway.url + path)).status).toBe(404);
+  }
+}, 120_000);
+
+test("lists local network URLs only if the gateway listens there", () => {
+  const entry = { family: "IPv4", netmask: "", mac: "", cidr: null } as const;
+  const interfaces = {
+    lo: [{ ...entry, address: "127.0.0.1", internal: true }],
+    en0: [{ ...entry, address: "192.0.2.7", internal: false }],
+  };
+  const urlsAt = (host: string) => phoneUrls(`http://${host}:3101`, interfaces).map(([, url]) => url);
+  expect(urlsAt("127.0.0.1")).toContain("http://10.0.2.2:3101");
+  expect(urlsAt("0.0.0.0")).toEqual([...urlsAt("127.0.0.1"), "http://192.0.2.7:3101"]);
+  expect(urlsAt("192.0.2.7")).toEqual(["http://192.0.2.7:3101"]);
+});
