@@ -91,16 +91,9 @@ export class AccountKey {
    */
   subaddress(index: bigint): PublicAddress {
     const keys = this.subaddressPrivateKeys(index);
-    return withToString({
-      viewPublicKey: Point.multiplyBase(keys.viewPrivateKey).encode(),
-      spendPublicKey: Point.multiplyBase(keys.spendPrivateKey).encode(),
-      fogReportUrl: this.fog?.reportUrl ?? "",
-      fogReportId: this.fog?.reportId ?? "",
-      fogAuthoritySig:
-        this.fog === undefined || this.fog.reportUrl === ""
-          ? new Uint8Array(0)
-          : signFogAuthority(keys.viewPrivateKey, this.fog.authoritySpki),
-    });
+    const viewPublicKey = Point.multiplyBase(keys.viewPrivateKey).encode();
+    const spendPublicKey = Point.multiplyBase(keys.spendPrivateKey).encode();
+    return addressWithFog({ viewPublicKey, spendPublicKey }, keys.viewPrivateKey, this.fog);
   }
 
   /** The address of subaddress 0. */
@@ -134,4 +127,22 @@ export class AccountKey {
   equals(other: AccountKey): boolean {
     return addressesEqual(this.defaultSubaddress, other.defaultSubaddress);
   }
+}
+
+/** Returns a subaddress's public address for a Fog service, signed with the subaddress's view private key. */
+export function addressWithFog(
+  { viewPublicKey, spendPublicKey }: Pick<PublicAddress, "viewPublicKey" | "spendPublicKey">,
+  subaddressViewPrivateKey: Scalar,
+  fog: FogInfo | undefined,
+): PublicAddress {
+  return withToString({
+    viewPublicKey,
+    spendPublicKey,
+    fogReportUrl: fog?.reportUrl ?? "",
+    fogReportId: fog?.reportId ?? "",
+    fogAuthoritySig:
+      fog === undefined || fog.reportUrl === ""
+        ? new Uint8Array(0)
+        : signFogAuthority(subaddressViewPrivateKey, fog.authoritySpki),
+  });
 }

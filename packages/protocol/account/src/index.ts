@@ -1,4 +1,4 @@
-export { AccountKey, type FogInfo } from "./account-key.ts";
+export { AccountKey, addressWithFog, type FogInfo } from "./account-key.ts";
 export {
   apiRootIdentityCodec,
   decodeAccountKey,

@@ -251,6 +251,48 @@ export interface SdkErrorData {
    */
   readonly SignerUnavailable: ErrorData;
   /**
+   * No Ledger device was found, it was unplugged or stopped responding, or its transport package is not installed.
+   * @remedy Follow the advice in the message, then retry.
+   * @retryable unless the transport package or WebHID is missing, or the signer is closed
+   */
+  readonly DeviceNotConnected: ErrorData;
+  /**
+   * The Ledger device is locked.
+   * @remedy Enter the PIN on the device, then retry.
+   * @retryable yes
+   */
+  readonly DeviceLocked: ErrorData;
+  /**
+   * The MobileCoin app is not open on the Ledger device.
+   * @remedy Open the app on the device, then retry.
+   * @retryable yes
+   */
+  readonly DeviceWrongApp: ErrorData;
+  /**
+   * The Ledger device holds the keys of a different account.
+   * @remedy Connect the right device, and check its passphrase and the account index.
+   * @retryable no
+   */
+  readonly DeviceWrongAccount: ErrorData;
+  /**
+   * The user rejected the request on the Ledger device, or did not respond in time.
+   * @remedy Repeat the request only if the user asks for it.
+   * @retryable no
+   */
+  readonly DeviceRejected: ErrorData;
+  /**
+   * The MobileCoin app on the Ledger device cannot process this request. The device did not show a prompt for it.
+   * @remedy Show the message, which names the limit.
+   * @retryable no
+   */
+  readonly DeviceUnsupported: ErrorData;
+  /**
+   * The Ledger device returned an error or an invalid response.
+   * @remedy Close other programs that use the device, reopen the MobileCoin app, then retry.
+   * @retryable no
+   */
+  readonly DeviceFailed: ErrorData;
+  /**
    * The wallet's web worker failed to start, or it stopped because the wallet was closed.
    * @remedy Open the wallet again. If the worker failed to start, the message describes the Content Security Policy
    * that it needs.

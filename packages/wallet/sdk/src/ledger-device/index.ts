@@ -1,0 +1,10 @@
+/** Signing with the MobileCoin app on a Ledger hardware wallet. */
+
+export {
+  type LedgerSigner,
+  type LedgerSignerOptions,
+  type LedgerSubaddressKeys,
+  ledgerSigner,
+} from "./ledger-signer.ts";
+export type { LedgerStatus } from "./status.ts";
+export type { LedgerTransport } from "./transport.ts";

@@ -1,0 +1,206 @@
+import { addressWithFog, type FogInfo, type PublicAddress, ViewAccountKey } from "@mobilecoin-ts/account";
+import { equalBytes } from "@mobilecoin-ts/crypto";
+import { CurveError, Point, type RandomBytes, Scalar, systemRandom } from "@mobilecoin-ts/curve";
+import { abortable, TaskQueue } from "@mobilecoin-ts/runtime";
+import { signUnsignedTx } from "@mobilecoin-ts/transaction/offline";
+import { SdkError } from "../error.ts";
+import { FogViewAccountKey } from "../signing/account-keys.ts";
+import type { SignerCallOptions, TransactionSigner } from "../signing/transaction-signer.ts";
+import { AppSession } from "./app-session.ts";
+import { commands } from "./commands.ts";
+import { Connection } from "./connection.ts";
+import { DeviceTransaction } from "./device-transaction.ts";
+import { deviceFailed } from "./errors.ts";
+import { deviceRingsOf, requireSupported, signOnDevice } from "./sign-on-device.ts";
+import type { LedgerStatus } from "./status.ts";
+import type { LedgerTransport } from "./transport.ts";
+import { connectUsb } from "./usb.ts";
+import { connectWebHid } from "./webhid.ts";
+
+export interface LedgerSignerOptions {
+  /** The index of the account on the device. Defaults to 0. */
+  readonly accountIndex?: number | undefined;
+  /**
+   * The expected account. A device with other keys causes `DeviceWrongAccount` before it signs or derives anything.
+   * Defaults to the account on the first device that the signer uses. Always set it if you have stored view keys.
+   */
+  readonly account?: ViewAccountKey | undefined;
+  /** Opens a transport, at first use and after a disconnection. Defaults to WebHID, or USB in Node.js. */
+  readonly connect?: (() => Promise<LedgerTransport>) | undefined;
+  /** Receives progress reports, including prompts that the user has to answer on the device. */
+  readonly onStatus?: ((status: LedgerStatus) => void) | undefined;
+  /** The source of randomness for blinding factors and range proofs. Defaults to the platform's. */
+  readonly random?: RandomBytes | undefined;
+}
+
+/** The keys that a Ledger device reveals for a subaddress. They cannot spend funds. */
+export interface LedgerSubaddressKeys {
+  readonly viewPrivateKey: Scalar;
+  readonly spendPublicKey: Point;
+  /** The subaddress's public address, with Fog details if `fog` was passed. */
+  readonly address: PublicAddress;
+}
+
+/**
+ * A signer whose spend key is on a Ledger device. Calls run one at a time. They throw SdkError `DeviceNotConnected`,
+ * `DeviceLocked`, `DeviceWrongApp`, `DeviceWrongAccount`, `DeviceRejected`, `DeviceUnsupported` or `DeviceFailed`.
+ */
+export interface LedgerSigner extends Required<TransactionSigner>, AsyncDisposable {
+  /** Returns the account's view keys, to pass to `openWallet`. With `fog`, the default address uses that Fog service. */
+  viewKeys(options?: SignerCallOptions & { readonly fog?: FogInfo | undefined }): Promise<ViewAccountKey>;
+  /** Returns a subaddress's keys and address. With `fog`, the address uses that Fog service. */
+  subaddressKeys(
+    index: bigint,
+    options?: SignerCallOptions & { readonly fog?: FogInfo | undefined },
+  ): Promise<LedgerSubaddressKeys>;
+  /** Cancels unfinished calls and releases the device. The signer cannot be used afterwards. */
+  close(): Promise<void>;
+}
+
+/**
+ * Creates a signer for the MobileCoin app on a Ledger device. It connects at first use, and reconnects after the device
+ * has been unplugged or has switched apps.
+ *
+ * @throws RangeError if `accountIndex` is not an integer from 0 to 2^31 - 1.
+ * @example
+ * ```ts
+ * import { openWallet, testnet } from "mobilecoin-ts/sdk";
+ * import { ledgerSigner } from "mobilecoin-ts/sdk/ledger-device";
+ *
+ * await using signer = ledgerSigner();
+ * await using wallet = await openWallet({ network: testnet, account: await signer.viewKeys(), signer });
+ * ```
+ */
+export function ledgerSigner(options: LedgerSignerOptions = {}): LedgerSigner {
+  const { accountIndex = 0, connect = connectDefault, onStatus, random = systemRandom } = options;
+  if (!Number.isInteger(accountIndex) || accountIndex < 0 || accountIndex >= 2 ** 31)
+    throw new RangeError(`expected an account index from 0 to ${2 ** 31 - 1}, got ${accountIndex}`);
+  const connection = new Connection(connect);
+  const queue = new TaskQueue();
+  const closing = new AbortController();
+  const report = (status: LedgerStatus) => onStatus?.(status);
+  let expected = options.account;
+
+  async function openApp(signal: AbortSignal): Promise<AppSession> {
+    const session = new AppSession({
+      exchange: (apdu) => connection.exchange(apdu),
+      accountIndex,
+      signal,
+      report,
+    });
+    if (connection.isOpen) {
+      // The transport may be stale, because a device reattaches to USB whenever an app opens or closes.
+      await session.checkApp().catch(() => connection.close());
+      if (connection.isOpen) return session;
+    }
+    signal.throwIfAborted();
+    await connection.open(signal);
+    await session.checkApp();
+    return session;
+  }
+
+  /** Runs `task` after checking the app and the account. A second PIN can change the keys without a reconnection. */
+  function withDevice<T>(
+    call: SignerCallOptions | undefined,
+    task: (session: AppSession, account: ViewAccountKey) => Promise<T>,
+  ): Promise<T> {
+    const signal = AbortSignal.any(call?.signal ? [closing.signal, call.signal] : [closing.signal]);
+    const result = queue.run(async () => {
+      signal.throwIfAborted();
+      try {
+        report({ kind: "connecting" });
+        const session = await openApp(signal);
+        const keys = decodeKeys(await session.requestKeys(commands.accountKeys(accountIndex), 4, 64));
+        const account = new ViewAccountKey(keys.viewPrivateKey, keys.spendPublicKey);
+        expected ??= account;
+        requireSameAccount(expected, account);
+        return await task(session, account);
+      } finally {
+        report({ kind: "idle" });
+      }
+    });
+    // After an abort, the task finishes its current exchange and cleans up before the next task starts.
+    return abortable(result, signal);
+  }
+
+  async function close(): Promise<void> {
+    closing.abort(new SdkError("DeviceNotConnected", "the Ledger signer is closed: create a new one"));
+    await queue.run(() => connection.close());
+  }
+
+  return {
+    viewKeys: (call) =>
+      withDevice(call, async (session, account) => {
+        if (call?.fog === undefined) return account;
+        return new FogViewAccountKey(account, (await readSubaddress(session, account, 0n, call.fog)).address);
+      }),
+    subaddressKeys: (index, call) =>
+      withDevice(call, (session, account) => readSubaddress(session, account, index, call?.fog)),
+    keyImages: (outputs, call) =>
+      withDevice(call, async (session) => {
+        const keyImages: Uint8Array[] = [];
+        for (const output of outputs) {
+          report({ kind: "keyImages", current: keyImages.length + 1, total: outputs.length });
+          const keyImage = await session.requestKeys(commands.keyImage(accountIndex, output), 12, 32);
+          decoded(() => Point.decode(keyImage));
+          keyImages.push(keyImage);
+        }
+        return keyImages;
+      }),
+    memoMac: (memo, call) => withDevice(call, (session) => new DeviceTransaction(session, 0).signMemo(memo)),
+    async sign(unsigned, call) {
+      if (deviceRingsOf(unsigned).length === 0) return signUnsignedTx(unsigned, { random });
+      requireSupported(unsigned);
+      return withDevice(call, (session) => signOnDevice(session, unsigned, random));
+    },
+    close,
+    [Symbol.asyncDispose]: close,
+  };
+}
+
+function connectDefault(): Promise<LedgerTransport> {
+  const isNode = globalThis.process?.versions?.node !== undefined;
+  return isNode && !("hid" in navigator) ? connectUsb() : connectWebHid();
+}
+
+function requireSameAccount(expected: ViewAccountKey, found: ViewAccountKey): void {
+  const hasSameViewKey = equalBytes(expected.viewPrivateKey.toBytes(), found.viewPrivateKey.toBytes());
+  if (hasSameViewKey && expected.spendPublicKey.equals(found.spendPublicKey)) return;
+  throw new SdkError(
+    "DeviceWrongAccount",
+    "the Ledger device holds a different account: connect the device that holds this account, and check its passphrase and the account index",
+  );
+}
+
+async function readSubaddress(
+  session: AppSession,
+  account: ViewAccountKey,
+  index: bigint,
+  fog: FogInfo | undefined,
+): Promise<LedgerSubaddressKeys> {
+  const plain = account.subaddress(index);
+  const keys = decodeKeys(
+    await session.requestKeys(commands.subaddressKeys(session.accountIndex, index), 12, 64),
+  );
+  const matches =
+    equalBytes(Point.multiplyBase(keys.viewPrivateKey).encode(), plain.viewPublicKey) &&
+    equalBytes(keys.spendPublicKey.encode(), plain.spendPublicKey);
+  if (!matches) throw deviceFailed("returned subaddress keys that do not belong to its account");
+  return { ...keys, address: addressWithFog(plain, keys.viewPrivateKey, fog) };
+}
+
+function decodeKeys(data: Uint8Array): Omit<LedgerSubaddressKeys, "address"> {
+  return decoded(() => ({
+    viewPrivateKey: Scalar.fromBytes(data.subarray(0, 32)),
+    spendPublicKey: Point.decode(data.subarray(32)),
+  }));
+}
+
+function decoded<T>(decode: () => T): T {
+  try {
+    return decode();
+  } catch (cause) {
+    if (!(cause instanceof CurveError)) throw cause;
+    throw deviceFailed("returned an invalid key", cause);
+  }
+}
