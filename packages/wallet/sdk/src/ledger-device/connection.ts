@@ -45,7 +45,7 @@ export class Connection {
     } catch (cause) {
       // A broken transport may never finish closing.
       void this.close();
-      throw notConnected(message, cause);
+      throw cause instanceof SdkError ? cause : notConnected(message, cause);
     }
   }
 

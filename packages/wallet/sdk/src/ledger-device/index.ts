@@ -3,7 +3,6 @@
 export {
   type LedgerSigner,
   type LedgerSignerOptions,
-  type LedgerSubaddressKeys,
   ledgerSigner,
 } from "./ledger-signer.ts";
 export type { LedgerStatus } from "./status.ts";

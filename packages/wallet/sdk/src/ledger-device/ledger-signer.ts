@@ -4,18 +4,16 @@ import { CurveError, Point, type RandomBytes, Scalar, systemRandom } from "@mobi
 import { abortable, TaskQueue } from "@mobilecoin-ts/runtime";
 import { signUnsignedTx } from "@mobilecoin-ts/transaction/offline";
 import { SdkError } from "../error.ts";
-import { FogViewAccountKey } from "../signing/account-keys.ts";
 import type { SignerCallOptions, TransactionSigner } from "../signing/transaction-signer.ts";
 import { AppSession } from "./app-session.ts";
 import { commands } from "./commands.ts";
 import { Connection } from "./connection.ts";
+import { connectDefault } from "./default-connect.ts";
 import { DeviceTransaction } from "./device-transaction.ts";
 import { deviceFailed } from "./errors.ts";
 import { deviceRingsOf, requireSupported, signOnDevice } from "./sign-on-device.ts";
 import type { LedgerStatus } from "./status.ts";
 import type { LedgerTransport } from "./transport.ts";
-import { connectUsb } from "./usb.ts";
-import { connectWebHid } from "./webhid.ts";
 
 export interface LedgerSignerOptions {
   /** The index of the account on the device. Defaults to 0. */
@@ -33,26 +31,24 @@ export interface LedgerSignerOptions {
   readonly random?: RandomBytes | undefined;
 }
 
-/** The keys that a Ledger device reveals for a subaddress. They cannot spend funds. */
-export interface LedgerSubaddressKeys {
-  readonly viewPrivateKey: Scalar;
-  readonly spendPublicKey: Point;
-  /** The subaddress's public address, with Fog details if `fog` was passed. */
-  readonly address: PublicAddress;
-}
-
 /**
  * A signer whose spend key is on a Ledger device. Calls run one at a time. They throw SdkError `DeviceNotConnected`,
  * `DeviceLocked`, `DeviceWrongApp`, `DeviceWrongAccount`, `DeviceRejected`, `DeviceUnsupported` or `DeviceFailed`.
  */
 export interface LedgerSigner extends Required<TransactionSigner>, AsyncDisposable {
-  /** Returns the account's view keys, to pass to `openWallet`. With `fog`, the default address uses that Fog service. */
-  viewKeys(options?: SignerCallOptions & { readonly fog?: FogInfo | undefined }): Promise<ViewAccountKey>;
-  /** Returns a subaddress's keys and address. With `fog`, the address uses that Fog service. */
+  /** Returns the account's view keys, to pass to `openWallet`. Their addresses do not use Fog. */
+  viewKeys(options?: SignerCallOptions): Promise<ViewAccountKey>;
+  /**
+   * Returns a subaddress's public keys as an address, which uses the Fog service `fog`.
+   *
+   * Call this method only if you need a Fog address, and only on a computer that you trust. The app responds with the
+   * subaddress's view private key, from which anyone who has the account's view key can compute the spend key. The
+   * signer uses that key to sign the Fog authority, and neither stores nor returns it.
+   */
   subaddressKeys(
     index: bigint,
     options?: SignerCallOptions & { readonly fog?: FogInfo | undefined },
-  ): Promise<LedgerSubaddressKeys>;
+  ): Promise<PublicAddress>;
   /** Cancels unfinished calls and releases the device. The signer cannot be used afterwards. */
   close(): Promise<void>;
 }
@@ -129,11 +125,7 @@ export function ledgerSigner(options: LedgerSignerOptions = {}): LedgerSigner {
   }
 
   return {
-    viewKeys: (call) =>
-      withDevice(call, async (session, account) => {
-        if (call?.fog === undefined) return account;
-        return new FogViewAccountKey(account, (await readSubaddress(session, account, 0n, call.fog)).address);
-      }),
+    viewKeys: (call) => withDevice(call, async (_, account) => account),
     subaddressKeys: (index, call) =>
       withDevice(call, (session, account) => readSubaddress(session, account, index, call?.fog)),
     keyImages: (outputs, call) =>
@@ -158,11 +150,6 @@ export function ledgerSigner(options: LedgerSignerOptions = {}): LedgerSigner {
   };
 }
 
-function connectDefault(): Promise<LedgerTransport> {
-  const isNode = globalThis.process?.versions?.node !== undefined;
-  return isNode && !("hid" in navigator) ? connectUsb() : connectWebHid();
-}
-
 function requireSameAccount(expected: ViewAccountKey, found: ViewAccountKey): void {
   const hasSameViewKey = equalBytes(expected.viewPrivateKey.toBytes(), found.viewPrivateKey.toBytes());
   if (hasSameViewKey && expected.spendPublicKey.equals(found.spendPublicKey)) return;
@@ -177,7 +164,7 @@ async function readSubaddress(
   account: ViewAccountKey,
   index: bigint,
   fog: FogInfo | undefined,
-): Promise<LedgerSubaddressKeys> {
+): Promise<PublicAddress> {
   const plain = account.subaddress(index);
   const keys = decodeKeys(
     await session.requestKeys(commands.subaddressKeys(session.accountIndex, index), 12, 64),
@@ -186,10 +173,10 @@ async function readSubaddress(
     equalBytes(Point.multiplyBase(keys.viewPrivateKey).encode(), plain.viewPublicKey) &&
     equalBytes(keys.spendPublicKey.encode(), plain.spendPublicKey);
   if (!matches) throw deviceFailed("returned subaddress keys that do not belong to its account");
-  return { ...keys, address: addressWithFog(plain, keys.viewPrivateKey, fog) };
+  return addressWithFog(plain, keys.viewPrivateKey, fog);
 }
 
-function decodeKeys(data: Uint8Array): Omit<LedgerSubaddressKeys, "address"> {
+function decodeKeys(data: Uint8Array): { viewPrivateKey: Scalar; spendPublicKey: Point } {
   return decoded(() => ({
     viewPrivateKey: Scalar.fromBytes(data.subarray(0, 32)),
     spendPublicKey: Point.decode(data.subarray(32)),

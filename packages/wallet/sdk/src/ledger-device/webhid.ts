@@ -38,7 +38,9 @@ async function loadTransport() {
     // Ledger's package uses Node.js's `Buffer` global as soon as it is loaded.
     if (!("Buffer" in globalThis))
       Object.assign(globalThis, { Buffer: (await import("buffer/index.js")).default.Buffer });
-    return (await import("@ledgerhq/hw-transport-webhid")).default;
+    const { default: loaded } = await import("@ledgerhq/hw-transport-webhid");
+    // The package's CommonJS build, which its types describe, nests the default export.
+    return "default" in loaded ? loaded.default : loaded;
   } catch (cause) {
     throw notInstalled("@ledgerhq/hw-transport-webhid buffer", cause);
   }
