@@ -28,6 +28,7 @@ import {
   type TxOut,
 } from "@mobilecoin-ts/transaction";
 import { ServiceUri } from "@mobilecoin-ts/wire";
+import { expect } from "vitest";
 import { BLOCKS, type ScenarioActions } from "./balance-scenario.ts";
 
 /** The latest block version that does not require metadata. */
@@ -72,7 +73,7 @@ export class TestFog implements ScenarioActions, AsyncDisposable {
     this.#ledgers = { view: open("view-ledger"), ledger: open("ledger") };
   }
 
-  /** Starts all servers with only the origin block. */
+  /** Starts all servers with only the origin block, and waits until they accept queries. */
   static async start(accounts: readonly AccountKey[]): Promise<TestFog> {
     const [authority, database] = await Promise.all([
       createDevelopmentRoot({ now: new Date() }),
@@ -120,6 +121,7 @@ export class TestFog implements ScenarioActions, AsyncDisposable {
       // Restart on the same address.
       listen: this.#view?.uri ?? new ServiceUri("fogView", "insecure-fog-view://127.0.0.1:0/"),
     });
+    await expect.poll(this.#view.isReady).toBe(true);
   }
 
   async #startLedger(): Promise<void> {
@@ -129,6 +131,7 @@ export class TestFog implements ScenarioActions, AsyncDisposable {
       provider: ledgerBlocks({ ledger, timestamps: signatureTimestamps(ledger) }),
       listen: new ServiceUri("fogLedger", "insecure-fog-ledger://127.0.0.1:0/"),
     });
+    await expect.poll(this.#ledger.isReady).toBe(true);
   }
 
   #serving() {
