@@ -115,7 +115,15 @@ test("each withdrawal is paid once, although the service and its database fail o
   replica.promote();
   await expect.poll(() => outdated.leaseLost.aborted).toBe(true);
   await expect.poll(() => acceptLostWrites(postgres.url)).toBe(true);
-  for (let customer = 0; customer < WITHDRAWALS; customer++) await withdraw(customer);
+  // A machine that reconnects later can report other lost writes, which the operator must accept too.
+  let hasRepeated = false;
+  const repeatWithdrawals = async () => {
+    for (let customer = 0; customer < WITHDRAWALS; customer++) await withdraw(customer);
+  };
+  const acceptFurtherLosses = async () => {
+    for (; !hasRepeated; await sleep(500)) await acceptLostWrites(postgres.url);
+  };
+  await Promise.all([repeatWithdrawals().finally(() => (hasRepeated = true)), acceptFurtherLosses()]);
 
   const blocks = await Array.fromAsync(network.blocks(0n, (await network.networkState()).blockCount));
   const received = readLedger(
