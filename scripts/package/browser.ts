@@ -13,11 +13,15 @@ export const WORKER_STARTER = "packages/wallet/sdk/src/worker/start-worker.ts";
 const PAGE_ENTRY = "packages/wallet/sdk/src/worker/index.ts";
 const ADDRESS = /new URL\("(\.[^"]+)", import\.meta\.url\)/;
 
-/** Bundles a worker into one minified script. Rolldown's output is about 8 KB smaller than esbuild's after gzip. */
-async function bundleWorker(entry: string, target: string | string[]): Promise<string> {
+/** Bundles a module into one minified script. Rolldown's output is about 8 KB smaller than esbuild's after gzip. */
+export async function bundleScript(
+  entry: string,
+  target: string | string[],
+  format: "esm" | "iife" = "esm",
+): Promise<string> {
   await using bundle = await rolldown({ input: entry, platform: "browser", transform: { target } });
   const { output } = await bundle.generate({
-    format: "esm",
+    format,
     minify: true,
     comments: false,
     codeSplitting: false,
@@ -31,7 +35,7 @@ export async function withWorkerInside(path: string, target: string | string[]):
   const source = readFileSync(path, "utf8");
   const [address, program] = ADDRESS.exec(source) ?? [];
   if (address === undefined || program === undefined) throw new Error(`${path} does not start a worker`);
-  const parts = (await bundleWorker(join(dirname(path), program), target)).match(PARTS) ?? [];
+  const parts = (await bundleScript(join(dirname(path), program), target)).match(PARTS) ?? [];
   const texts = parts.map((part) => `() => ${JSON.stringify(part)}`);
   return `const PROGRAM = [${texts}];\n${PROGRAM_URL}${source.replace(address, "await programUrl()")}`;
 }

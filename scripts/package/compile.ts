@@ -18,6 +18,7 @@ import { pageFile, WORKER_STARTER, withWorkerInside } from "./browser.ts";
 import type { Build } from "./build.ts";
 import { VERSION_CHECK_FILE, versionCheck } from "./node-version.ts";
 import { builtPath as builtPathInPackage, pathTo } from "./published.ts";
+import { REACT_NATIVE_MODULES } from "./react-native.ts";
 import { entriesOf, oldestEngines, readManifest, SCOPE, type WorkspacePackage } from "./workspace.ts";
 
 /** The polyfill's path relative to the root, without its extension. */
@@ -25,6 +26,9 @@ const NODE_22_POLYFILL = "scripts/package/node-22";
 
 /** The path of the single-file SDK bundle, for web pages that do not use a bundler. */
 const PAGE_FILE = "sdk/browser.js";
+
+/** The functions that generate the modules into which other code is inlined, by source path. */
+const GENERATED = new Map([[WORKER_STARTER, withWorkerInside], ...REACT_NATIVE_MODULES]);
 
 const NOT_PUBLISHED = /\/(?:kernel|testing)\/|\.test\.ts$/;
 
@@ -85,8 +89,7 @@ export async function compileWorkspace(
   for (const path of sources.map((source) => source.replaceAll("\\", "/")).sort()) {
     modules.set(`${builtPath(path)}.d.ts`, readFileSync(join(output, `${path}.d.ts`), "utf8"));
     const file = join(root, `${path}.ts`);
-    const isStarter = `${path}.ts` === WORKER_STARTER;
-    const source = isStarter ? await withWorkerInside(file, target) : readFileSync(file, "utf8");
+    const source = (await GENERATED.get(`${path}.ts`)?.(file, target)) ?? readFileSync(file, "utf8");
     modules.set(`${builtPath(path)}.js`, await javaScriptOf(source, file, target, commit));
   }
   addVersionChecks(root, packages, modules);

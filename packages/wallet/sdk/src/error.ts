@@ -227,6 +227,12 @@ export interface SdkErrorData {
    */
   readonly StoredState: ErrorData;
   /**
+   * The key store already holds a different recovery phrase, which was not overwritten.
+   * @remedy Use another key store name, or call `delete` after the user has backed up the stored phrase.
+   * @retryable no
+   */
+  readonly RecoveryPhraseExists: ErrorData;
+  /**
    * The operation requires the spend key, but the wallet is view-only.
    * @remedy Follow the advice in the message: pass a `signer`, sign offline, or use a wallet that has the spend key.
    * @retryable no
@@ -293,7 +299,7 @@ export interface SdkErrorData {
    */
   readonly DeviceFailed: ErrorData;
   /**
-   * The wallet's web worker failed to start, or it stopped because the wallet was closed.
+   * The wallet's web worker or React Native engine failed to start, or it stopped because the wallet was closed.
    * @remedy Open the wallet again. If the worker failed to start, the message describes the Content Security Policy
    * that it needs.
    * @retryable no

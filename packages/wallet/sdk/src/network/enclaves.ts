@@ -1,5 +1,5 @@
 import type { MrEnclaveIdentity, TrustedIdentity } from "@mobilecoin-ts/attestation";
-import { hexToBytes } from "@mobilecoin-ts/crypto";
+import { hex } from "@scure/base";
 import type { Network } from "./network.ts";
 
 /** The Intel security advisories that the published enclaves mitigate in software. */
@@ -12,13 +12,13 @@ const ADVISORIES = {
 
 /** Returns the trusted identity for a published enclave. */
 export function published(mrEnclave: string): readonly [MrEnclaveIdentity] {
-  return [{ kind: "mrEnclave", mrEnclave: hexToBytes(mrEnclave), ...ADVISORIES }];
+  return [{ kind: "mrEnclave", mrEnclave: hex.decode(mrEnclave), ...ADVISORIES }];
 }
 
 /** Returns identities that match the enclaves of release 7.0.0, and later ones, if they have this signer. */
 export function signedBy(mrSigner: string): Network["trust"] {
   const identity = (productId: number, minimumSvn: number): readonly TrustedIdentity[] => [
-    { kind: "mrSigner", mrSigner: hexToBytes(mrSigner), productId, minimumSvn, ...ADVISORIES },
+    { kind: "mrSigner", mrSigner: hex.decode(mrSigner), productId, minimumSvn, ...ADVISORIES },
   ];
   // mobilecoinfoundation/mobilecoin 7.0.0, consensus/enclave/measurement/build.rs, and its Fog counterparts
   return {

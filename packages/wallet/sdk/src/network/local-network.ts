@@ -1,10 +1,8 @@
 import { reasonOf, streamChunks, systemClock, withTimeLimit } from "@mobilecoin-ts/runtime";
 import { SdkError } from "../error.ts";
+import { LOCAL_NETWORK } from "./local-network-url.ts";
 import type { Network } from "./network.ts";
 import { MAX_FILE_LENGTH, parseNetwork } from "./network-file.ts";
-
-/** The default URL of a devnet's network description. */
-export const LOCAL_NETWORK = "http://127.0.0.1:3100/network.json";
 
 /**
  * The request timeout. A timeout is needed because an unrelated process may be listening on the port and never respond.

@@ -4,6 +4,7 @@ import type { AccountKeys } from "../signing/account-keys.ts";
 import type { AccountSource, ServiceHeights } from "./account-source.ts";
 import { type ActivityEntry, activityOf } from "./activity.ts";
 import type { Coverage } from "./coverage.ts";
+import { NO_BALANCE } from "./no-balance.ts";
 import type { UnverifiedTxOut, WalletTxOut } from "./wallet-tx-out.ts";
 
 /** The maximum number of blocks that a snapshot can fall behind before it is reported as lagging. */
@@ -230,9 +231,6 @@ export function takeSnapshot(
     activity: (some, others, contacts) => activityOf(account, some, contacts, others),
   });
 }
-
-/** The balance of a token that the account has never received. */
-export const NO_BALANCE: Balance = { total: 0n, spendable: 0n, unverified: 0n };
 
 /** An output and its contribution to the balance of its token. */
 type Share = readonly [output: UnverifiedTxOut, balance: Balance];

@@ -1,6 +1,6 @@
 export { formatTokenAmount, parseTokenAmount } from "../amounts.ts";
 export { SdkError, type SdkErrorCode } from "../error.ts";
-export { LOCAL_NETWORK } from "../network/local-network.ts";
+export { LOCAL_NETWORK } from "../network/local-network-url.ts";
 export { mainnet } from "../network/mainnet.ts";
 export type { Network, Token } from "../network/network.ts";
 export { testnet } from "../network/testnet.ts";

@@ -27,7 +27,9 @@ interface PackedObject {
 type Packed =
   | Plain
   | { readonly kind: "list"; readonly items: readonly Packed[] }
-  | { readonly kind: "map"; readonly entries: readonly (readonly [Packed, Packed])[] }
+  /** A list whose items were sent ahead in `items` messages. */
+  | { readonly kind: "long list"; readonly id: number }
+  | { readonly kind: "map"; readonly entries: Packed }
   | PackedObject
   | { readonly kind: "error"; readonly error: PackedError<Packed> }
   | { readonly kind: "function"; readonly id: number }
@@ -52,6 +54,7 @@ type Message =
    * that have `toJSON`.
    */
   | (Outcome & { readonly call: number; readonly receiver: PackedObject | undefined })
+  | { readonly kind: "items"; readonly id: number; readonly items: readonly Packed[] }
   | { readonly kind: "abort"; readonly id: number; readonly reason: Packed }
   | { readonly kind: "forget" | "release"; readonly id: number };
 
@@ -61,6 +64,13 @@ interface Call {
   readonly signals: readonly AbortSignal[];
   /** The local copy of the object whose method was called. */
   readonly copy: object | undefined;
+}
+
+export interface LinkOptions {
+  /** The maximum number of list items per message. A limit lets the receiver unpack a long list in several tasks. */
+  readonly itemsPerMessage?: number;
+  /** Called with each object that is received. It may replace the object's fields. */
+  readonly onObject?: (copy: object) => void;
 }
 
 /** The id of the root function, which is the entry point of a link. */
@@ -85,13 +95,17 @@ export class Link {
   readonly #controllers = new Map<number, AbortController>();
   /** The abort reasons that were received from the other side. */
   readonly #reasons = new WeakSet<object>();
-  readonly #functionFinalizer = new FinalizationRegistry<number>((id) => this.#post({ kind: "release", id }));
-  readonly #signalFinalizer = new FinalizationRegistry<number>((id) => this.#post({ kind: "forget", id }));
+  readonly #functionFinalizer = finalizer((id) => this.#post({ kind: "release", id }));
+  readonly #signalFinalizer = finalizer((id) => this.#post({ kind: "forget", id }));
+  /** The long lists that are being received. */
+  readonly #lists = new Map<number, unknown[]>();
+  readonly #options: LinkOptions;
   #lastId = ROOT;
   #closedBy: { readonly reason: unknown } | undefined;
 
   /** @param root The function that the other side calls through `begin`. */
-  constructor(end: ChannelEnd, root?: AnyFunction) {
+  constructor(end: ChannelEnd, root?: AnyFunction, options: LinkOptions = {}) {
+    this.#options = options;
     this.#end = end;
     if (root !== undefined) this.#exported.set(ROOT, { work: root });
     // Both ends run the same version of this file.
@@ -144,6 +158,12 @@ export class Link {
         call?.reject(call.signals.find(({ aborted }) => aborted)?.reason);
         return;
       }
+      case "items": {
+        const list = this.#lists.get(message.id) ?? [];
+        for (const item of message.items) list.push(this.#unpack(item));
+        this.#lists.set(message.id, list);
+        return;
+      }
       case "abort":
         this.#controllers.get(message.id)?.abort(this.#noteReason(message.reason));
         this.#controllers.delete(message.id);
@@ -194,10 +214,8 @@ export class Link {
     if (typeof value === "function") return this.#exportFunction(value as AnyFunction, receiver);
     if (typeof value !== "object" || value === null) return value as Plain;
     if (ArrayBuffer.isView(value) || value instanceof Date) return value;
-    if (Array.isArray(value)) return { kind: "list", items: value.map(pack) };
-    if (value instanceof Map) {
-      return { kind: "map", entries: [...value].map(([key, part]) => [pack(key), pack(part)]) };
-    }
+    if (Array.isArray(value)) return this.#packList(value.map(pack));
+    if (value instanceof Map) return { kind: "map", entries: pack([...value]) };
     if (value instanceof Error) return { kind: "error", error: packError(value, pack) };
     if (value instanceof AbortSignal) {
       signals.push(value);
@@ -207,6 +225,15 @@ export class Link {
       return { kind: "steps", next: pack(() => value.next()), end: pack(() => value.return(undefined)) };
     }
     return this.#packObject(value, Object.entries(fieldsOf(value)), signals);
+  }
+
+  #packList(items: readonly Packed[]): Packed {
+    const { itemsPerMessage = items.length } = this.#options;
+    if (items.length <= itemsPerMessage) return { kind: "list", items };
+    const id = ++this.#lastId;
+    for (let start = 0; start < items.length; start += itemsPerMessage)
+      this.#post({ kind: "items", id, items: items.slice(start, start + itemsPerMessage) });
+    return { kind: "long list", id };
   }
 
   /** Packs an object without its methods, which the other side already has. */
@@ -241,10 +268,18 @@ export class Link {
     switch (packed.kind) {
       case "list":
         return packed.items.map(unpack);
+      case "long list": {
+        const list = this.#lists.get(packed.id);
+        this.#lists.delete(packed.id);
+        return list;
+      }
       case "map":
-        return new Map(packed.entries.map(([key, part]) => [unpack(key), unpack(part)]));
-      case "fields":
-        return this.#unpackInto({}, packed);
+        return new Map(unpack(packed.entries) as [unknown, unknown][]);
+      case "fields": {
+        const object = this.#unpackInto({}, packed);
+        this.#options.onObject?.(object);
+        return object;
+      }
       case "error":
         return unpackError(packed.error, unpack);
       case "function":
@@ -265,7 +300,8 @@ export class Link {
     const live = "json" in packed ? copy : undefined;
     for (const [name, part] of Object.entries(fields)) define(name, this.#unpack(part, live), true);
     if (text !== undefined) define("toString", () => text);
-    if (live !== undefined) define("toJSON", () => this.#unpack(json));
+    const jsonValue = this.#unpack(json);
+    if (live !== undefined) define("toJSON", () => jsonValue);
     return copy;
   }
 
@@ -277,7 +313,7 @@ export class Link {
 
   #takeFunction(id: number, copy: object | undefined): AnyFunction {
     const taken = (...args: readonly unknown[]) => this.#call(id, args, copy);
-    this.#functionFinalizer.register(taken, id);
+    this.#functionFinalizer?.register(taken, id);
     return taken;
   }
 
@@ -286,7 +322,7 @@ export class Link {
     if (id === undefined) {
       id = ++this.#lastId;
       this.#signalIds.set(signal, id);
-      this.#signalFinalizer.register(signal, id);
+      this.#signalFinalizer?.register(signal, id);
       const abort = { kind: "abort", id } as const;
       signal.addEventListener("abort", () => this.#post({ ...abort, reason: this.#pack(signal.reason) }));
     }
@@ -308,6 +344,11 @@ export class Link {
 }
 
 type Step = () => Promise<IteratorResult<unknown>>;
+
+/** Returns undefined in older versions of Hermes, where a link keeps its functions until it is closed. */
+function finalizer(release: (id: number) => void): FinalizationRegistry<number> | undefined {
+  return typeof FinalizationRegistry === "undefined" ? undefined : new FinalizationRegistry(release);
+}
 
 function hasToJson(value: object): value is { toJSON(): unknown } {
   return "toJSON" in value && typeof value.toJSON === "function";

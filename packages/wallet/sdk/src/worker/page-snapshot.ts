@@ -1,5 +1,6 @@
 import type { PublicAddress } from "@mobilecoin-ts/account";
-import { type Balance, type Freshness, NO_BALANCE, type Snapshot } from "../sync/snapshot.ts";
+import { NO_BALANCE } from "../sync/no-balance.ts";
+import type { Balance, Freshness, Snapshot } from "../sync/snapshot.ts";
 import type { PageTxOut, ReceivedSnapshot } from "./sent-snapshot.ts";
 
 /**

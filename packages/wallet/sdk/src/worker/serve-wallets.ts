@@ -21,7 +21,7 @@ export interface MessageTarget {
 }
 
 /** Options set by the worker, such as a custom store or signer. They override the page's options. */
-type OwnOptions = Partial<OpenWalletOptions>;
+export type OwnOptions = Partial<OpenWalletOptions>;
 
 type Method = (...args: readonly never[]) => unknown;
 type Fields = Readonly<Record<string, unknown>>;
@@ -53,7 +53,7 @@ export function serveWallets(
 }
 
 /** Opens a wallet, and returns the object that the page receives as a `ServedWallet`. */
-async function serveWallet(
+export async function serveWallet(
   { network, store: name, ...wanted }: PageWalletOptions,
   own: OwnOptions,
   sendState: (state: Fields) => void,

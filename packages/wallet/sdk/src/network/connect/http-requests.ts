@@ -7,18 +7,21 @@ import { CookieJar } from "@mobilecoin-ts/wire";
 export class HttpRequests {
   readonly #fetch: typeof fetch;
   readonly #cookies = new CookieJar();
+  readonly #isRelayed: boolean;
   /** The browser's credentials mode for this server, once it is known. */
   #mode: RequestCredentials | undefined;
 
   constructor(request?: typeof fetch) {
     // In browsers and workerd, `fetch` throws if it is called as a method of another object.
     this.#fetch = (...call) => (request ?? fetch)(...call);
+    // A WebView's `fetch` relays requests to the app, so the browser's cookie rules do not apply.
+    this.#isRelayed = "isRelayed" in (request ?? globalThis.fetch ?? {});
   }
 
   async post(url: string, init: RequestInit & { readonly headers: Headers }): Promise<Response> {
     // Following a redirect could leak credentials. The "error" mode would also prevent that, but workerd does not support it.
     const request = { ...init, method: "POST", redirect: "manual" } as const;
-    if (!managesCookies(url)) return this.#postWithCookies(url, request);
+    if (this.#isRelayed || !managesCookies(url)) return this.#postWithCookies(url, request);
     if (this.#mode !== undefined) return this.#fetch(url, { ...request, credentials: this.#mode });
     try {
       const response = await this.#fetch(url, { ...request, credentials: "include" });

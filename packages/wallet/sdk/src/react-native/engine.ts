@@ -1,0 +1,29 @@
+import type { Store } from "../store/store.ts";
+import type { SwappingStorage } from "../store/swapping-update.ts";
+import type { ChannelEnd } from "../worker/link.ts";
+import type { PageWalletOptions } from "../worker/page-wallet.ts";
+import type { ReceivedState, ServedWallet } from "../worker/served-wallet.ts";
+
+/** A running instance of the SDK, in a WebView or in the app. Closing the channel stops it. */
+export interface Engine {
+  readonly channel: ChannelEnd;
+  /** Resolves with the reason if the engine stops unexpectedly. */
+  readonly crashed: Promise<string>;
+}
+
+/** The app's store, as the engine sees it. The callback of `Store.update` is synchronous, so it cannot cross a link. */
+export type RemoteStore = SwappingStorage & Pick<Store, "names">;
+
+/** The functions that an engine offers to the app. */
+export interface EngineServices {
+  open(
+    options: Omit<PageWalletOptions, "store" | "worker">,
+    store: RemoteStore,
+    onState: (state: ReceivedState) => void,
+  ): Promise<ServedWallet>;
+  generateMnemonic(): Promise<string>;
+  generateIdempotencyKey(): Promise<string>;
+}
+
+/** The number of list items per message. Hermes unpacks this many payments in a few milliseconds. */
+export const ITEMS_PER_MESSAGE = 16;

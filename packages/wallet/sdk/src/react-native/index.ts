@@ -1,0 +1,15 @@
+// Metro does not remove unused code, so nothing that this file imports statically may load cryptography.
+export { formatTokenAmount, parseTokenAmount } from "../amounts.ts";
+export { SdkError, type SdkErrorCode } from "../error.ts";
+export { LOCAL_NETWORK } from "../network/local-network-url.ts";
+export { mainnet } from "../network/mainnet.ts";
+export type { Network, Token } from "../network/network.ts";
+export { testnet } from "../network/testnet.ts";
+export type { Store } from "../store/store.ts";
+export type { PageSnapshot } from "../worker/page-snapshot.ts";
+export type { FromWorker } from "../worker/page-wallet.ts";
+export type { EngineChoice, EngineKind } from "./choose-engine.ts";
+export { type KeyStore, type KeyStoreOptions, type SecureStoreLibrary, secureKeyStore } from "./key-store.ts";
+export { generateMnemonic, type NativeWallet, type NativeWalletOptions, openWallet } from "./open-wallet.ts";
+export { type SqliteDatabase, type SqliteLibrary, sqliteStore } from "./sqlite-store.ts";
+export { WalletHost } from "./wallet-host.ts";

@@ -1,0 +1,127 @@
+import { reasonOf, TaskQueue } from "@mobilecoin-ts/runtime";
+import { SdkError } from "../error.ts";
+import { peers } from "./peers.ts";
+
+/** The expo-secure-store module, or an adapter for another keychain library. */
+export interface SecureStoreLibrary {
+  readonly WHEN_UNLOCKED_THIS_DEVICE_ONLY: number;
+  getItemAsync(key: string, options: object): Promise<string | null>;
+  setItemAsync(key: string, value: string, options: object): Promise<void>;
+  deleteItemAsync(key: string, options: object): Promise<void>;
+}
+
+export interface KeyStoreOptions {
+  /** The name of the entry, which consists of letters, digits, `.`, `-` and `_`. Defaults to `wallet`. */
+  readonly name?: string;
+  /**
+   * Whether reading the phrase requires biometric authentication. If it does, the system destroys the entry when the
+   * user's enrolled biometrics change. Defaults to false.
+   */
+  readonly requireAuthentication?: boolean;
+  /** Defaults to expo-secure-store. */
+  readonly library?: SecureStoreLibrary;
+}
+
+/** Stores one recovery phrase. All methods throw SdkError `StoreUnavailable` if the device is locked or access is denied. */
+export interface KeyStore {
+  /**
+   * Returns the phrase, or undefined if none was saved.
+   *
+   * @throws SdkError `StoreDamaged` if a phrase was saved but the system can no longer decrypt it.
+   */
+  load(): Promise<string | undefined>;
+  /**
+   * Saves a phrase, and verifies that it can be read back. Saving the same phrase again has no effect.
+   *
+   * @throws SdkError `RecoveryPhraseExists` if a different phrase is stored, and the same errors as `load`.
+   */
+  save(phrase: string): Promise<void>;
+  /** Deletes the phrase. Without a backup, the account's funds are lost. */
+  delete(): Promise<void>;
+}
+
+/** Serializes all key stores, so that two concurrent calls to `save` cannot both find the entry empty. */
+const queue = new TaskQueue();
+
+/**
+ * Returns a store for a recovery phrase in the iOS Keychain or under an Android Keystore key. The phrase does not move
+ * to other devices, so users must still write it down.
+ */
+export function secureKeyStore(options: KeyStoreOptions = {}): KeyStore {
+  const { name = "wallet", requireAuthentication = false } = options;
+  const withEntries = <T>(work: (phrase: Entry, marker: Entry) => Promise<T>) =>
+    queue.run(async () => {
+      const library = options.library ?? peers["expo-secure-store"]?.();
+      if (library === undefined)
+        throw new SdkError(
+          "StoreUnavailable",
+          "expo-secure-store is not available: install it, and run on iOS or Android",
+        );
+      try {
+        // The library returns null for an entry whose key was invalidated. The marker tells that from an absent entry.
+        return await work(
+          entryOf(library, "mobilecoin-ts.phrase", name, requireAuthentication),
+          entryOf(library, "mobilecoin-ts.marker", name, false),
+        );
+      } catch (cause) {
+        if (cause instanceof SdkError) throw cause;
+        const message = `cannot access the key store (${reasonOf(cause)}): unlock the device, then retry`;
+        throw new SdkError("StoreUnavailable", message, { cause, retryable: true });
+      }
+    });
+  return {
+    load: () => withEntries(load),
+    save: (value) =>
+      withEntries(async (phrase, marker) => {
+        const stored = await load(phrase, marker);
+        if (stored === undefined) {
+          await phrase.set(value);
+          if ((await phrase.get()) !== value) throw new Error("the saved phrase cannot be read back");
+        } else if (stored !== value) {
+          const advice = "use another name, or delete the stored phrase after the user has backed it up";
+          throw new SdkError(
+            "RecoveryPhraseExists",
+            `the key store holds a different recovery phrase: ${advice}`,
+          );
+        }
+        await marker.set("1");
+      }),
+    delete: () =>
+      withEntries(async (phrase, marker) => {
+        await marker.delete();
+        await phrase.delete();
+      }),
+  };
+}
+
+type Entry = ReturnType<typeof entryOf>;
+
+function entryOf(
+  library: SecureStoreLibrary,
+  keychainService: string,
+  name: string,
+  requireAuthentication: boolean,
+) {
+  const options = {
+    keychainService,
+    requireAuthentication,
+    keychainAccessible: library.WHEN_UNLOCKED_THIS_DEVICE_ONLY,
+  };
+  // Android also looks entries up by key alone, so the key must be unique across services.
+  const key = `${keychainService}.${name}`;
+  return {
+    get: () => library.getItemAsync(key, options),
+    set: (value: string) => library.setItemAsync(key, value, options),
+    delete: () => library.deleteItemAsync(key, options),
+  };
+}
+
+async function load(phrase: Entry, marker: Entry): Promise<string | undefined> {
+  const value = await phrase.get();
+  if (value !== null) return value;
+  if ((await marker.get()) === null) return undefined;
+  throw new SdkError(
+    "StoreDamaged",
+    "the system can no longer decrypt the saved recovery phrase, for example because the enrolled biometrics changed: delete it, and restore the wallet from its backup",
+  );
+}

@@ -1,0 +1,120 @@
+import { SdkError } from "../error.ts";
+import { indexedDbStore } from "../store/indexed-db-store.ts";
+import { memoryStore } from "../store/memory-store.ts";
+import type { Store } from "../store/store.ts";
+import type { PageWallet, PageWalletOptions } from "../worker/page-wallet.ts";
+import type { ReceivedState } from "../worker/served-wallet.ts";
+import { walletBehind } from "../worker/wallet-behind.ts";
+import { chooseEngine, type EngineChoice, type EngineKind, type Platform } from "./choose-engine.ts";
+import { startInApp } from "./in-app-engine.ts";
+import { peers } from "./peers.ts";
+import { restartableMethods, type Subscriptions } from "./restartable-methods.ts";
+import { makeRestartable } from "./restartable-objects.ts";
+import { Session } from "./session.ts";
+import { sqliteStore } from "./sqlite-store.ts";
+import { Supervisor } from "./supervisor.ts";
+import { startHostedWebView } from "./wallet-host.ts";
+
+export interface NativeWalletOptions extends Omit<PageWalletOptions, "account" | "store" | "worker"> {
+  /** The account. It stays in the app's memory while the wallet is open, so that a WebView can be restarted. */
+  readonly account: PageWalletOptions["account"];
+  /**
+   * The name of the database that stores the wallet, or a custom store, which the caller must close. A name refers to
+   * expo-sqlite on iOS and Android, and to IndexedDB on the web. By default, the state is lost when the app exits.
+   */
+  readonly store?: string | Store;
+  /** The engine to use. If it is unavailable, opening fails. Defaults to the fastest available engine. */
+  readonly engine?: EngineKind;
+  /** Called when the wallet's WebView has stopped. The wallet reopens automatically. */
+  readonly onRestart?: (reason: string) => void;
+}
+
+/** A wallet in a React Native app. It has the same methods with every engine. */
+export type NativeWallet = PageWallet & { readonly engine: EngineChoice };
+
+const THIS_PLATFORM: Platform = {
+  hasWebAssembly: typeof WebAssembly !== "undefined",
+  startInApp,
+  startWebView: startHostedWebView,
+};
+
+/**
+ * Opens a wallet in the fastest available engine. The result has the methods of `OpenWallet`, but they return promises.
+ *
+ * @throws SdkError `WorkerUnavailable` if no engine starts, or any error that the SDK's `openWallet` throws.
+ * @example
+ * ```ts
+ * import { formatTokenAmount, openWallet, testnet } from "mobilecoin-ts/sdk/react-native";
+ *
+ * const wallet = await openWallet({ network: testnet, account: mnemonic, store: "wallet" });
+ * console.log(wallet.engine.kind, formatTokenAmount((await wallet.sync()).balance().total));
+ * ```
+ */
+export function openWallet(options: NativeWalletOptions): Promise<NativeWallet> {
+  return openWalletOn(THIS_PLATFORM, options);
+}
+
+/**
+ * Generates a random recovery phrase of 24 English words, without loading cryptography into the app if a WebView is
+ * available.
+ *
+ * @throws SdkError `WorkerUnavailable` if no engine starts, or if the WebView stops during the call.
+ */
+export async function generateMnemonic(): Promise<string> {
+  const { first } = await chooseEngine(THIS_PLATFORM);
+  const session = new Session(first);
+  try {
+    return await (await session.services).generateMnemonic();
+  } catch (cause) {
+    throw new SdkError("WorkerUnavailable", "cannot generate a recovery phrase; retry", { cause });
+  } finally {
+    await session.end(undefined);
+  }
+}
+
+export async function openWalletOn(
+  platform: Platform,
+  { store: given = memoryStore(), engine: kind, onRestart, ...options }: NativeWalletOptions,
+): Promise<NativeWallet> {
+  const wanted = { ...options, subaddresses: [...(options.subaddresses ?? [])] };
+  const store = typeof given === "string" ? namedStore(given) : given;
+  const engine = await chooseEngine(platform, kind);
+  const subscriptions: Subscriptions = new Set();
+  let latest: ReceivedState | undefined;
+  let publish: ((state: ReceivedState) => void) | undefined;
+  const onState = (state: ReceivedState) => {
+    // A new engine starts from the saved state. Keep the later balance until the engine has caught up.
+    const { snapshot } = latest ?? state;
+    latest = state.snapshot.blockCount < snapshot.blockCount ? { ...state, snapshot } : state;
+    publish?.(latest);
+  };
+  const supervisor: Supervisor = new Supervisor({
+    ...{ engine, wanted, store, onState, onRestart },
+    onObject: (copy, generation) => makeRestartable(copy, generation, supervisor),
+    onOpen: (instance) => {
+      onState(instance.state);
+      // A renewal fails only if this engine stops, and then the next engine renews the subscription.
+      for (const renew of subscriptions) renew(instance).catch(() => {});
+    },
+  });
+  const release = async (reason: unknown) => {
+    await supervisor.end(reason);
+    if (store !== given) await store.close();
+  };
+  try {
+    const wallet = await walletBehind(async (listener) => {
+      publish = listener;
+      const { state } = await supervisor.run(async (instance) => instance);
+      return { methods: restartableMethods(supervisor, subscriptions), state };
+    }, release);
+    return Object.assign(wallet, { engine: engine.choice });
+  } catch (error) {
+    await release(error);
+    throw error;
+  }
+}
+
+function namedStore(name: string): Store {
+  const isNative = peers["expo-sqlite"] !== undefined;
+  return isNative ? sqliteStore(name) : indexedDbStore(name);
+}

@@ -1,0 +1,35 @@
+import { generateMnemonic } from "@mobilecoin-ts/account";
+import { systemRandom } from "@mobilecoin-ts/curve";
+import { idempotencyKeyOf } from "../payments/arguments.ts";
+import type { Store } from "../store/store.ts";
+import { swappingUpdate } from "../store/swapping-update.ts";
+import { type ChannelEnd, Link } from "../worker/link.ts";
+import type { PageWalletOptions } from "../worker/page-wallet.ts";
+import { type OwnOptions, serveWallet } from "../worker/serve-wallets.ts";
+import { ITEMS_PER_MESSAGE, type RemoteStore } from "./engine.ts";
+import type { Relay } from "./relayed-fetch.ts";
+
+export interface ServeOptions {
+  /** Receives the function that sends HTTP requests through the app. */
+  readonly onRelay?: (relay: Relay) => void;
+  /** Options that override the app's. */
+  readonly own?: OwnOptions;
+}
+
+/** Offers `EngineServices` to the app at the other end of a channel. */
+export function serveEngine(channel: ChannelEnd, { onRelay, own }: ServeOptions = {}): void {
+  const begin = (relay: Relay) => {
+    onRelay?.(relay);
+    return {
+      open: (wanted: PageWalletOptions, store: RemoteStore, onState: (state: unknown) => void) =>
+        serveWallet(wanted, { ...own, store: storeOf(store) }, onState),
+      generateMnemonic: () => generateMnemonic(),
+      generateIdempotencyKey: () => idempotencyKeyOf(undefined, systemRandom),
+    };
+  };
+  new Link(channel, begin, { itemsPerMessage: ITEMS_PER_MESSAGE });
+}
+
+function storeOf(remote: RemoteStore): Store {
+  return { get: remote.get, names: remote.names, update: swappingUpdate(remote), close: async () => {} };
+}

@@ -1,0 +1,136 @@
+import { reasonOf, TaskQueue } from "@mobilecoin-ts/runtime";
+import { SdkError } from "../error.ts";
+import { requireStoreName, type Store } from "../store/store.ts";
+import { swappingUpdate } from "../store/swapping-update.ts";
+import { peers } from "./peers.ts";
+
+/** The methods of an expo-sqlite database that `sqliteStore` uses. */
+export interface SqliteDatabase {
+  execAsync(sql: string): Promise<void>;
+  runAsync(sql: string, parameters: (string | Uint8Array)[]): Promise<{ readonly changes: number }>;
+  getAllAsync(sql: string, parameters: (string | Uint8Array)[]): Promise<readonly unknown[]>;
+  closeAsync(): Promise<void>;
+}
+
+/** The expo-sqlite module, or an adapter for another SQLite library. */
+export interface SqliteLibrary {
+  openDatabaseAsync(name: string, options: { useNewConnection: boolean }): Promise<SqliteDatabase>;
+}
+
+const VERSION = 1;
+
+/** `fullfsync` makes commits durable on iOS, where a plain `fsync` does not flush the drive's cache. */
+const SETUP = `PRAGMA journal_mode = WAL; PRAGMA synchronous = FULL; PRAGMA fullfsync = ON;
+CREATE TABLE IF NOT EXISTS records (name TEXT PRIMARY KEY NOT NULL, value BLOB NOT NULL);
+PRAGMA user_version = ${VERSION};`;
+
+/**
+ * Returns a store in the SQLite database `name`, which must not be used for anything else. It is created on first use.
+ *
+ * @param library Defaults to expo-sqlite.
+ */
+export function sqliteStore(name: string, library?: SqliteLibrary): Store {
+  const queue = new TaskQueue();
+  let database: SqliteDatabase | undefined;
+  const withDatabase = async <T>(work: (database: SqliteDatabase) => Promise<T>): Promise<T> => {
+    try {
+      database ??= await open(name, library);
+      return await work(database);
+    } catch (error) {
+      throw error instanceof SdkError ? error : storeError(name, error);
+    }
+  };
+  const read = (record: string) =>
+    withDatabase(async (opened) => {
+      const [row] = await opened.getAllAsync("SELECT value FROM records WHERE name = ?", [record]);
+      if (row === undefined) return undefined;
+      const value = columnOf(row, "value");
+      if (value instanceof Uint8Array) return value.slice(1);
+      throw new Error("a record is malformed");
+    });
+  const update = swappingUpdate({
+    get: read,
+    swap: (record, seen, next) =>
+      withDatabase(async (opened) => {
+        const changesOne = async (sql: string, ...values: Uint8Array[]) =>
+          (await opened.runAsync(sql, [...values.map(padded), record])).changes === 1;
+        if (seen === undefined)
+          return (
+            next === undefined ||
+            changesOne("INSERT OR IGNORE INTO records (value, name) VALUES (?, ?)", next)
+          );
+        if (next === undefined) return changesOne("DELETE FROM records WHERE value = ? AND name = ?", seen);
+        return changesOne("UPDATE records SET value = ? WHERE value = ? AND name = ?", next, seen);
+      }),
+  });
+  return {
+    async get(record) {
+      requireStoreName(record);
+      return queue.run(() => read(record));
+    },
+    async update(record, change) {
+      requireStoreName(record);
+      return queue.run(() => update(record, change));
+    },
+    names: (prefix) =>
+      queue.run(() =>
+        withDatabase(async (opened) => {
+          // "~" sorts after every character that a name can contain.
+          const sql = "SELECT name FROM records WHERE name >= ? AND name < ? ORDER BY name";
+          const rows = await opened.getAllAsync(sql, [prefix, `${prefix}~`]);
+          return rows.map((row) => String(columnOf(row, "name")));
+        }),
+      ),
+    close: () =>
+      queue.run(async () => {
+        const opened = database;
+        database = undefined;
+        await opened?.closeAsync();
+      }),
+  };
+}
+
+async function open(name: string, library = peers["expo-sqlite"]?.()): Promise<SqliteDatabase> {
+  if (library === undefined)
+    throw new SdkError(
+      "StoreUnavailable",
+      "expo-sqlite is not available: install it, or pass a custom store",
+    );
+  // The library shares connections by default, so closing one store would close the others.
+  const database = await library.openDatabaseAsync(name, { useNewConnection: true });
+  try {
+    await database.execAsync("PRAGMA busy_timeout = 10000");
+    const [row] = await database.getAllAsync("PRAGMA user_version", []);
+    if (Number(columnOf(row, "user_version")) > VERSION)
+      throw new SdkError(
+        "StoreTooNew",
+        `a newer version of the app wrote the database "${name}": update the app`,
+      );
+    await database.execAsync(SETUP);
+    return database;
+  } catch (error) {
+    await database.closeAsync();
+    throw error;
+  }
+}
+
+/** Prepends a zero byte, because some SQLite bindings turn an empty blob into NULL. */
+function padded(value: Uint8Array): Uint8Array {
+  const bytes = new Uint8Array(value.length + 1);
+  bytes.set(value, 1);
+  return bytes;
+}
+
+function columnOf(row: unknown, name: string): unknown {
+  return Reflect.get(Object(row), name);
+}
+
+function storeError(name: string, cause: unknown): SdkError {
+  const reason = reasonOf(cause);
+  const problem = `cannot use the database "${name}" (${reason})`;
+  if (/disk is full/.test(reason))
+    return new SdkError("StoreFull", `${problem}: free some space`, { cause, retryable: true });
+  if (/malformed|not a database/.test(reason))
+    return new SdkError("StoreDamaged", `${problem}: open the wallet with a new store`, { cause });
+  return new SdkError("StoreUnavailable", problem, { cause, retryable: true });
+}

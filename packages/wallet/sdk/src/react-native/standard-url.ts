@@ -1,0 +1,2 @@
+// The published package inlines this library.
+export { URL, URLSearchParams } from "whatwg-url-minimum";

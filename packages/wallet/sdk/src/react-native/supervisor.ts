@@ -1,0 +1,134 @@
+import { abortable } from "@mobilecoin-ts/runtime";
+import { SdkError } from "../error.ts";
+import type { Store } from "../store/store.ts";
+import type { ReceivedState, ServedWallet } from "../worker/served-wallet.ts";
+import type { ChosenEngine } from "./choose-engine.ts";
+import type { Engine, EngineServices } from "./engine.ts";
+import { isInterruption, Session } from "./session.ts";
+
+/** The number of engine crashes after which a call fails, in case the call itself causes them. */
+const MAX_CRASHES = 4;
+
+/** A wallet that is open in one engine. */
+export interface Instance {
+  /** The number of engines that were started before this one. */
+  readonly generation: number;
+  readonly services: EngineServices;
+  readonly methods: ServedWallet["methods"];
+  state: ReceivedState;
+}
+
+export interface SupervisorOptions {
+  readonly engine: ChosenEngine;
+  readonly wanted: Parameters<EngineServices["open"]>[0];
+  readonly store: Store;
+  readonly onState: (state: ReceivedState) => void;
+  readonly onObject: (copy: object, generation: number) => void;
+  /** Called whenever the wallet has been opened in an engine. */
+  readonly onOpen: (instance: Instance) => void;
+  readonly onRestart: ((reason: string) => void) | undefined;
+}
+
+/** Keeps a wallet open, by reopening it from the app's store in a new engine whenever its engine crashes. */
+export class Supervisor {
+  readonly #options: SupervisorOptions;
+  readonly #ended = new AbortController();
+  #session: Session | undefined;
+  #instance: Promise<Instance> | undefined;
+  #generation = 0;
+  /** The number of crashes since a call last succeeded. */
+  #crashes = 0;
+
+  constructor(options: SupervisorOptions) {
+    this.#options = options;
+  }
+
+  /** A signal that aborts when `end` is called. */
+  get ended(): AbortSignal {
+    return this.#ended.signal;
+  }
+
+  /** The open wallet, or undefined if no engine is running or starting. */
+  get running(): Promise<Instance> | undefined {
+    return this.#instance;
+  }
+
+  /**
+   * Runs `work` on the open wallet, and again after each crash that interrupts it. `work` must be safe to repeat.
+   *
+   * @throws SdkError `WorkerUnavailable` if no engine starts, or if they keep crashing. The next call tries again.
+   */
+  async run<T>(work: (instance: Instance) => Promise<T>, signal?: AbortSignal): Promise<T> {
+    for (let crashes = 1; ; crashes++) {
+      try {
+        const result = await work(await abortable(this.#current(), signal));
+        this.#crashes = 0;
+        return result;
+      } catch (cause) {
+        if (!isInterruption(cause)) throw cause;
+        if (crashes < MAX_CRASHES) continue;
+        const message = `the wallet's WebView stopped ${crashes} times during one call: free some memory, then retry`;
+        throw new SdkError("WorkerUnavailable", message, { cause });
+      }
+    }
+  }
+
+  /** Stops the engine. Pending and future calls reject with `reason`. */
+  async end(reason: unknown): Promise<void> {
+    this.#ended.abort(reason);
+    await this.#session?.end(reason);
+  }
+
+  #current(): Promise<Instance> {
+    this.ended.throwIfAborted();
+    if (this.#instance === undefined) {
+      const opening = this.#open(this.#generation++);
+      this.#instance = opening;
+      opening.catch(() => {
+        if (this.#instance === opening) this.#instance = undefined;
+      });
+    }
+    return abortable(this.#instance, this.ended);
+  }
+
+  async #open(generation: number): Promise<Instance> {
+    const { engine: chosen, wanted, store, onState, onObject, onOpen } = this.#options;
+    await this.#session?.end(undefined);
+    const engine = generation === 0 ? chosen.first : await chosen.restart();
+    // This handler runs before the session rejects its calls, so that they are repeated on the next engine.
+    this.#restartAfterCrash(engine);
+    const session = new Session(engine, (copy) => onObject(copy, generation));
+    this.#session = session;
+    try {
+      const services = await session.services;
+      this.ended.throwIfAborted();
+      let instance: Instance | undefined;
+      let latest: ReceivedState | undefined;
+      const { methods, state } = await services.open(wanted, session.share(store), (next) => {
+        latest = next;
+        if (instance !== undefined) instance.state = next;
+        onState(next);
+      });
+      instance = { generation, services, methods, state: latest ?? state };
+      onOpen(instance);
+      return instance;
+    } catch (error) {
+      await session.end(error);
+      throw error;
+    }
+  }
+
+  #restartAfterCrash({ crashed }: Engine): void {
+    void crashed.then((reason) => {
+      this.#instance = undefined;
+      if (this.ended.aborted) return;
+      // Reopen without waiting for a call, so that pending payments are tracked. The next call reports any failure.
+      if (++this.#crashes < MAX_CRASHES) queueMicrotask(() => this.#reopen());
+      this.#options.onRestart?.(reason);
+    });
+  }
+
+  #reopen(): void {
+    if (!this.ended.aborted) this.#current().catch(() => {});
+  }
+}

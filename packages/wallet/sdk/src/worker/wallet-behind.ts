@@ -1,0 +1,70 @@
+import { SdkError } from "../error.ts";
+import type { EventOptions } from "../wallet/event-stream.ts";
+import { PageSnapshot } from "./page-snapshot.ts";
+import type { PageWallet } from "./page-wallet.ts";
+import type { ReceivedEvent, ReceivedState, ServedWallet } from "./served-wallet.ts";
+
+/**
+ * Returns the page's interface to a served wallet.
+ *
+ * @param open Opens the wallet, and reports each later change of its state to `onState`.
+ * @param end Releases the connection after the wallet is closed. Pending calls must reject with `reason`.
+ */
+export async function walletBehind(
+  open: (onState: (state: ReceivedState) => void) => Promise<ServedWallet>,
+  end: (reason: SdkError) => void | Promise<void>,
+): Promise<PageWallet> {
+  let state: ReturnType<typeof stateOf>;
+  const { methods, state: first } = await open((received) => {
+    state = stateOf(received);
+  });
+  state = stateOf(first);
+
+  const ended = closed();
+  let closing: Promise<void> | undefined;
+  const close = () => {
+    closing ??= methods.close().finally(() => end(ended));
+    return closing;
+  };
+  const wallet: PageWallet = {
+    ...state,
+    ...methods,
+    close,
+    [Symbol.asyncDispose]: close,
+    sync: async (...callOptions: Parameters<PageWallet["sync"]>) => {
+      await methods.sync(...callOptions);
+      return state.snapshot;
+    },
+    recover: async (...callOptions: Parameters<PageWallet["recover"]>) => {
+      await methods.recover(...callOptions);
+      return state.snapshot;
+    },
+    merge: async function* (...callOptions: Parameters<PageWallet["merge"]>) {
+      yield* await methods.merge(...callOptions);
+    },
+    events: async function* (callOptions?: EventOptions) {
+      try {
+        for await (const event of await methods.events(callOptions)) yield eventOf(event);
+      } catch (error) {
+        if (error !== ended) throw error;
+      }
+    },
+  };
+  for (const name of Object.keys(state) as (keyof typeof state)[]) {
+    Object.defineProperty(wallet, name, { enumerable: true, get: () => state[name] });
+  }
+  return wallet;
+}
+
+function stateOf({ snapshot, ...received }: ReceivedState) {
+  return { ...received, snapshot: new PageSnapshot(snapshot) };
+}
+
+function eventOf(event: ReceivedEvent) {
+  return event.type === "snapshot" ? { ...event, snapshot: new PageSnapshot(event.snapshot) } : event;
+}
+
+export function closed(): SdkError {
+  const advice = "open it again, and repeat an interrupted payment only with the same idempotency key";
+  return new SdkError("WorkerUnavailable", `the wallet was closed: ${advice}`);
+}
