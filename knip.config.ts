@@ -5,6 +5,8 @@ import type { KnipConfig } from "knip";
 const { dependencies } = JSON.parse(readFileSync("package.json", "utf8"));
 
 const config: KnipConfig = {
+  // Optional peer dependencies are imported on demand, by the features that need them.
+  rules: { optionalPeerDependencies: "off" },
   ignoreBinaries: [
     "mdb_dump",
     "mount",

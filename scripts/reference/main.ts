@@ -39,6 +39,14 @@ const ENTRIES: ReadonlyMap<string, { readonly name: string; readonly path: strin
       },
     ],
     [
+      "wallet/sdk/src/ledger-device",
+      {
+        name: "sdk-ledger-device",
+        path: "packages/wallet/sdk/src/ledger-device/index.ts",
+        intro: "signing with a Ledger hardware wallet",
+      },
+    ],
+    [
       "protocol/account/src",
       {
         name: "account",

@@ -13,7 +13,7 @@ import type {
 import type { DeviceMemo, TxOutSummaryUnblindingData, UnsyncedTxo } from "@mobilecoin-ts/transaction/offline";
 import { sha512_256 } from "@noble/hashes/sha2.js";
 
-export const APP_CLASS = 0xab;
+const APP_CLASS = 0xab;
 export const APP_NAME = "MobileCoin";
 export const PROTOCOL_VERSION = 1;
 
