@@ -59,6 +59,12 @@ export interface WalletEngine extends AsyncDisposable {
    */
   importAccount(keys: ImportedKeys, options?: AccountOptions): Promise<ServiceAccount>;
   /**
+   * Imports the first account of the connected Ledger device as a view-only account. The device signs its payments.
+   *
+   * @throws The `Device…` errors of the SDK's `ledgerSigner`; WalletServiceError `DeviceBusy`, `AccountExists`.
+   */
+  importFromHardwareWallet(options?: AccountOptions): Promise<ServiceAccount>;
+  /**
    * Migrates an account and its history from other wallet software. Payments that can still enter the ledger are
    * tracked until they are final. Existing data is left unchanged, so the call is safe to repeat.
    */
@@ -165,6 +171,8 @@ export type ImportedKeys =
        * the spend key.
        */
       readonly mainAddress?: PublicAddress;
+      /** Whether the spend key is on a Ledger device, which then signs the account's payments. Defaults to false. */
+      readonly isManagedByHardwareWallet?: boolean;
     };
 
 export interface AccountOptions {
@@ -212,6 +220,8 @@ export interface ServiceAccount {
   readonly id: string;
   readonly name: string;
   readonly kind: "full" | "viewOnly";
+  /** Whether a Ledger device signs this view-only account's payments. */
+  readonly isManagedByHardwareWallet: boolean;
   /** The key derivation version, as in full-service: 1 for root entropy, 2 for a mnemonic. */
   readonly keyDerivationVersion: 1 | 2;
   readonly mainAddress: PublicAddress;
@@ -261,8 +271,8 @@ export interface ServiceAccount {
   txos(filter?: TxoFilter): readonly Txo[];
 
   /**
-   * Builds and stores a transaction without submitting it. The status of its log is `signed`, or `built` if the spend
-   * key is kept elsewhere.
+   * Builds and stores a transaction without submitting it. The status of its log is `signed`, or `built` if the
+   * account has neither a spend key nor a hardware wallet.
    */
   build(order: ServiceOrder): Promise<BuiltTransaction>;
   /** Accepts the signed form of a transaction that this service built. @throws SdkError `ForeignAnswer` */
@@ -314,6 +324,12 @@ export interface ServiceAccount {
   unsyncedTxos(): readonly UnsyncedTxo[];
   /** Imports key images, which determine whether outputs are spent. @throws SdkError `ForeignAnswer` */
   acceptKeyImages(txos: readonly SyncedTxo[]): Promise<void>;
+  /**
+   * Requests the missing key images from the connected Ledger device. If none are missing, the device is not used.
+   *
+   * @throws The `Device…` errors of the SDK's `ledgerSigner`; WalletServiceError `DeviceBusy`.
+   */
+  syncWithHardwareWallet(): Promise<void>;
 }
 
 export interface AssignedAddress {

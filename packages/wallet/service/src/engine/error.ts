@@ -13,6 +13,8 @@ export type WalletServiceErrorCode =
   | "InvalidArgument"
   /** The operation needs the spend key, but the account is view-only. */
   | "ViewOnly"
+  /** Too many operations are waiting for the Ledger device. The call can be retried. */
+  | "DeviceBusy"
   /** The account requires a spend subaddress, and none was specified. */
   | "SpendSubaddressRequired"
   /** The account is behind the network, so the result could be wrong. The call can be retried. */

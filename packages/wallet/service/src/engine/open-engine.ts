@@ -8,8 +8,10 @@ import {
   type TransactionSigner,
 } from "@mobilecoin-ts/sdk";
 import { StoreAccess } from "@mobilecoin-ts/sdk/files";
+import type { LedgerTransport } from "@mobilecoin-ts/sdk/ledger-device";
 import type { MergingLimits } from "./accounts/auto-merging.ts";
 import type { WalletEngine } from "./engine.ts";
+import { HardwareWallet } from "./hardware-wallet.ts";
 import { LedgerLookups } from "./ledger/ledger-lookups.ts";
 import { sharedLedger } from "./ledger/shared-ledger.ts";
 import type { SignatureSource } from "./ledger-reads.ts";
@@ -49,6 +51,8 @@ export interface EngineOptions {
    * directly.
    */
   readonly signerFor?: (account: AccountKey) => TransactionSigner;
+  /** Opens a connection to the Ledger device that hardware wallet accounts use. Defaults to USB. */
+  readonly connectLedgerDevice?: () => Promise<LedgerTransport>;
   readonly clock?: Clock;
 }
 
@@ -69,6 +73,7 @@ export async function openEngine(options: EngineOptions): Promise<WalletEngine> 
       network instanceof StoreAccess ? network.store : undefined,
       options.watcher,
     ),
+    hardwareWallet: new HardwareWallet(options.connectLedgerDevice),
     clock,
     pollInterval: options.pollInterval ?? ("openAccount" in network ? 1_000 : 200),
     // Each account's wallet keeps its own records in the same store.

@@ -33,6 +33,7 @@ import type {
   WalletEngine,
 } from "./engine.ts";
 import { WalletServiceError } from "./error.ts";
+import type { HardwareWallet } from "./hardware-wallet.ts";
 import type { LedgerReads } from "./ledger-reads.ts";
 import type { LogRecord } from "./logs/log-record.ts";
 import { migratedLog } from "./logs/migrated-log.ts";
@@ -69,6 +70,7 @@ export interface OpenedEngineOptions {
   readonly network: LedgerAccess | FogAccess;
   readonly ledger: LedgerReads;
   readonly openWallet: AccountContext["openWallet"];
+  readonly hardwareWallet: HardwareWallet;
   readonly clock: Clock;
   /** The interval between checks for new blocks, in milliseconds. */
   readonly pollInterval: number;
@@ -176,6 +178,11 @@ export class OpenedEngine implements WalletEngine {
 
   importAccount(keys: ImportedKeys, options: AccountOptions = {}): Promise<ManagedAccount> {
     return this.#add(keys, options, "imported");
+  }
+
+  async importFromHardwareWallet(options: AccountOptions = {}): Promise<ManagedAccount> {
+    const keys = await this.#options.hardwareWallet.readAccount(options.fog);
+    return this.importAccount({ ...keys, isManagedByHardwareWallet: true }, options);
   }
 
   async takeOver({ keys, options, comments, transactions }: TakenAccount): Promise<ManagedAccount> {
@@ -291,6 +298,7 @@ export class OpenedEngine implements WalletEngine {
     this.#closing.abort();
     this.#feed.close();
     this.#ids.close();
+    await this.#options.hardwareWallet.close();
     await this.#changes.run(async () => {});
     await Promise.all(this.accounts.map(({ opened }) => opened.close()));
     await this.#work;
@@ -353,9 +361,10 @@ export class OpenedEngine implements WalletEngine {
   }
 
   #context(): ManagedAccountContext {
-    const { records, openWallet } = this.#options;
+    const { records, openWallet, hardwareWallet } = this.#options;
     return {
       openWallet,
+      hardwareWallet,
       logs: this.#logs,
       ledger: this.ledger,
       heights: () => this.heights,
@@ -497,6 +506,7 @@ function newRecord(imported: ImportedKeys, options: AccountOptions, isNew: boole
     isResyncing: false,
     isInStep: isNew,
     isImported: !isNew,
+    isManagedByHardwareWallet: "viewAccountKey" in imported && imported.isManagedByHardwareWallet === true,
   };
 }
 

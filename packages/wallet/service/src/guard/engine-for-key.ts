@@ -51,6 +51,7 @@ export function engineForKey(engine: WalletEngine, payments: PaymentService, key
     account: (id) => viewOf(engine.account(id)),
     createAccount: async (options) => viewOf(await engine.createAccount(options)),
     importAccount: async (keys, options) => viewOf(await engine.importAccount(keys, options)),
+    importFromHardwareWallet: async (options) => viewOf(await engine.importFromHardwareWallet(options)),
     async removeAccount(id) {
       requireUnrestricted(key, "remove an account");
       await engine.removeAccount(id);
@@ -71,9 +72,9 @@ export function engineForKey(engine: WalletEngine, payments: PaymentService, key
 }
 
 function accountForKey(account: ServiceAccount, payments: PaymentService, key: ApiKey): ServiceAccount {
-  const { id, kind, keyDerivationVersion, mainAddress, hasFog } = account;
+  const { id, kind, isManagedByHardwareWallet, keyDerivationVersion, mainAddress, hasFog } = account;
   return {
-    ...{ id, kind, keyDerivationVersion, mainAddress, hasFog },
+    ...{ id, kind, isManagedByHardwareWallet, keyDerivationVersion, mainAddress, hasFog },
     get name() {
       return account.name;
     },
@@ -132,6 +133,7 @@ function accountForKey(account: ServiceAccount, payments: PaymentService, key: A
     isSenderOf: (txo, address) => account.isSenderOf(txo, address),
     acceptSigned: (logId, tx) => account.acceptSigned(logId, tx),
     unsyncedTxos: () => account.unsyncedTxos(),
+    syncWithHardwareWallet: () => account.syncWithHardwareWallet(),
   };
 }
 

@@ -14,10 +14,7 @@ export type RpcErrorCode =
   | "Resyncing"
   /** The gift code is not stored in this service. */
   | "GiftCodeNotFound"
-  /**
-   * The service cannot perform the operation, for example because no hardware wallet is connected or the required data
-   * is not in the ledger.
-   */
+  /** The service cannot perform the operation, for example because the required data is not in the ledger. */
   | "Unavailable"
   /** The service failed unexpectedly. The service log shows where the failure occurred. */
   | "Internal";

@@ -29,6 +29,11 @@ const database = wrapper("Database", "Error interacting with the database");
 const builder = wrapper("TransactionBuilder", "Error building transaction");
 const walletDb = wrapper("WalletDb", "Wallet DB Error");
 
+const hardwareWallet = (name: string, detail = ""): FullServiceError => ({
+  serverError: `HardwareWalletService(${name}${detail})`,
+  details: `Error with the HardwareWalletService: ${name}`,
+});
+
 const NOT_IN_LEDGER = {
   serverError: "LedgerDB(Record not found)",
   details: "Error with LedgerDB: Record not found",
@@ -93,6 +98,17 @@ export function fullServiceErrorOf({
       return NOT_IN_LEDGER;
     case "ViewOnly":
       return VIEW_ONLY;
+    case "DeviceNotConnected":
+      return hardwareWallet("NoHardwareWalletsFound");
+    case "DeviceWrongAccount":
+      return hardwareWallet("CredentialMismatch");
+    case "DeviceRejected":
+      return hardwareWallet("LedgerMob", "(UserDenied)");
+    case "DeviceLocked":
+    case "DeviceWrongApp":
+    case "DeviceUnsupported":
+    case "DeviceFailed":
+      return hardwareWallet("LedgerMob", `(${code})`);
     case "InvalidMnemonic":
       return variant("InvalidMnemonic", "Invalid BIP39 english mnemonic");
     case "B58":

@@ -269,9 +269,6 @@ describe("payments", () => {
     expect((await rejection("build_transaction", payment)).data.details).toMatch(
       /build_unsigned_transaction/,
     );
-    expect((await rejection("import_view_only_account_from_hardware_wallet", {})).data.code).toBe(
-      "Unavailable",
-    );
   });
 });
 

@@ -11,7 +11,10 @@ import { claimDatabase, type DatabaseOptions } from "./claim-database.ts";
 import { type ServedEngine, type ServeOptions, serveEngine } from "./serve-engine.ts";
 
 export interface WalletServiceOptions
-  extends Pick<EngineOptions, "passphrase" | "network" | "watcher" | "merging" | "scryptCostLog2">,
+  extends Pick<
+      EngineOptions,
+      "passphrase" | "network" | "watcher" | "merging" | "scryptCostLog2" | "connectLedgerDevice"
+    >,
     ServeOptions {
   /** The data directory, which is created if necessary. */
   readonly folder: string;

@@ -16,7 +16,8 @@ const TABLES = `
   CREATE TABLE gift_codes (id INTEGER NOT NULL PRIMARY KEY, gift_code_b58 VARCHAR NOT NULL, value UNSIGNED BIG INT NOT NULL);
   CREATE TABLE accounts (id VARCHAR NOT NULL PRIMARY KEY, account_key BLOB NOT NULL, entropy BLOB,
     key_derivation_version INTEGER NOT NULL, first_block_index UNSIGNED BIG INT NOT NULL, next_block_index UNSIGNED BIG INT NOT NULL,
-    name VARCHAR NOT NULL DEFAULT '', view_only BOOLEAN NOT NULL DEFAULT FALSE, require_spend_subaddress BOOLEAN NOT NULL DEFAULT FALSE);
+    name VARCHAR NOT NULL DEFAULT '', view_only BOOLEAN NOT NULL DEFAULT FALSE, require_spend_subaddress BOOLEAN NOT NULL DEFAULT FALSE,
+    managed_by_hardware_wallet BOOLEAN NOT NULL DEFAULT FALSE);
   CREATE TABLE assigned_subaddresses (public_address_b58 VARCHAR NOT NULL PRIMARY KEY, account_id VARCHAR NOT NULL,
     subaddress_index UNSIGNED BIG INT NOT NULL, comment VARCHAR NOT NULL DEFAULT '');
   CREATE TABLE txos (id VARCHAR NOT NULL PRIMARY KEY, account_id VARCHAR, value UNSIGNED BIG INT NOT NULL,
@@ -82,8 +83,8 @@ function insertAccount(
   const keys = accountKey === undefined ? encodeViewAccountKey(viewAccountKey) : encodeAccountKey(accountKey);
   const entropy = mnemonic === undefined ? rootEntropy : mnemonicEntropy(mnemonic);
   const blocks = [firstBlockIndex, nextBlockIndex] as const;
-  const isViewOnly = accountKey === undefined ? 1 : 0;
-  insert("accounts", id, keys, entropy, keyDerivationVersion, ...blocks, name, isViewOnly, 0);
+  const flags = [accountKey === undefined, false, account.isManagedByHardwareWallet].map(Number);
+  insert("accounts", id, keys, entropy, keyDerivationVersion, ...blocks, name, ...flags);
   for (const { address, subaddressIndex, comment } of account.addresses()) {
     const code = subaddressIndex === CHANGE_SUBADDRESS ? `change of ${id}` : codeOf(address);
     insert("assigned_subaddresses", code, id, subaddressIndex, comment);

@@ -5,6 +5,7 @@ import type { OpenWallet, OpenWalletOptions, Payment, Subaddresses } from "@mobi
 import type { BlockCount, Tx } from "@mobilecoin-ts/transaction";
 import { AccountDeposits } from "../deposits/account-deposits.ts";
 import type { EngineHeights, TransactionLog } from "../engine.ts";
+import type { HardwareWallet } from "../hardware-wallet.ts";
 import type { LedgerReads } from "../ledger-reads.ts";
 import { blockOfEquivalentPayment } from "../logs/equivalent-payment.ts";
 import { type BuiltPayment, logOfPayment, spentBy } from "../logs/log-of-payment.ts";
@@ -16,8 +17,9 @@ import { AccountTxos, type OwnTxo } from "./account-txos.ts";
 /** The dependencies that all accounts of an engine share. */
 export interface AccountContext {
   readonly openWallet: (
-    options: Pick<OpenWalletOptions, "account" | "firstBlock" | "readsAnew" | "subaddresses">,
+    options: Pick<OpenWalletOptions, "account" | "firstBlock" | "readsAnew" | "signer" | "subaddresses">,
   ) => Promise<OpenWallet>;
+  readonly hardwareWallet: HardwareWallet;
   readonly logs: TransactionLogs;
   readonly ledger: LedgerReads;
   readonly heights: () => EngineHeights;
@@ -32,6 +34,7 @@ export interface WalletOwner {
   readonly id: string;
   readonly keys: AccountKeys;
   readonly mainAddress: PublicAddress;
+  readonly isManagedByHardwareWallet: boolean;
   readonly firstBlock: bigint;
   /** Whether the account may have received funds before `firstBlock`. */
   readonly hasUnscannedPast: boolean;
@@ -100,7 +103,11 @@ export class AccountWallet {
   ): Promise<AccountWallet> {
     const { keys, firstBlock, subaddresses } = owner;
     const account = walletAccountOf(keys, owner.mainAddress);
-    const wallet = await context.openWallet({ account, firstBlock, subaddresses, readsAnew: shouldRescan });
+    const usesDevice = owner.isManagedByHardwareWallet && !(keys instanceof AccountKey);
+    const wallet = await context.openWallet({
+      ...{ account, firstBlock, subaddresses, readsAnew: shouldRescan },
+      ...(usesDevice && { signer: context.hardwareWallet.signerFor(owner.id, keys) }),
+    });
     const opened = new AccountWallet(owner, context, wallet);
     await opened.#catchUpLogs();
     return opened;

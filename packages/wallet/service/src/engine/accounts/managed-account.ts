@@ -34,6 +34,9 @@ const U64_LIMIT = 1n << 64n;
 /** The maximum number of subaddresses that a Fog wallet accepts in one range. */
 const MAX_FOG_RANGE = 1000n;
 
+/** The number of key images that are requested from a device and stored together, so that an interruption loses few. */
+const KEY_IMAGE_BATCH = 256;
+
 export interface ManagedAccountContext extends PaymentsContext {
   /** Returns the transaction fee for each token, keyed by token id. */
   readonly fees: () => ReadonlyMap<bigint, bigint>;
@@ -57,6 +60,8 @@ export class ManagedAccount implements ServiceAccount {
   readonly #queue = new TaskQueue();
   #record: AccountRecord;
   #opened: AccountWallet;
+  /** The key image request in progress. Concurrent callers share it, so that a rejection is not followed by a prompt. */
+  #deviceSync: Promise<void> | undefined;
 
   private constructor(
     record: AccountRecord,
@@ -109,6 +114,10 @@ export class ManagedAccount implements ServiceAccount {
 
   get kind(): "full" | "viewOnly" {
     return this.keys instanceof AccountKey ? "full" : "viewOnly";
+  }
+
+  get isManagedByHardwareWallet(): boolean {
+    return this.#record.isManagedByHardwareWallet;
   }
 
   get keyDerivationVersion(): 1 | 2 {
@@ -288,6 +297,22 @@ export class ManagedAccount implements ServiceAccount {
     );
   }
 
+  syncWithHardwareWallet(): Promise<void> {
+    this.#deviceSync ??= this.#requestKeyImages().finally(() => {
+      this.#deviceSync = undefined;
+    });
+    return this.#deviceSync;
+  }
+
+  async #requestKeyImages(): Promise<void> {
+    const { viewAccountKey } = this.secrets();
+    const txos = this.unsyncedTxos();
+    for (let start = 0; start < txos.length; start += KEY_IMAGE_BATCH) {
+      const batch = txos.slice(start, start + KEY_IMAGE_BATCH);
+      await this.acceptKeyImages(await this.#context.hardwareWallet.keyImages(viewAccountKey, batch));
+    }
+  }
+
   async #change(changes: Partial<AccountRecord>): Promise<void> {
     this.#record = { ...this.#record, ...changes };
     await this.#context.save(this);
@@ -302,13 +327,13 @@ export class ManagedAccount implements ServiceAccount {
 }
 
 function walletOwner(
-  { firstBlockIndex, lookedAt, isImported }: AccountRecord,
+  { firstBlockIndex, lookedAt, isImported, isManagedByHardwareWallet }: AccountRecord,
   { id, keys, mainAddress }: Pick<ManagedAccount, "id" | "keys" | "mainAddress">,
   assigned: AssignedAddresses,
 ) {
   const subaddresses = lookedAt.map(({ first, last }) => ({ from: first, to: last + 1n }));
   return {
-    ...{ id, keys, mainAddress, firstBlock: firstBlockIndex },
+    ...{ id, keys, mainAddress, isManagedByHardwareWallet, firstBlock: firstBlockIndex },
     hasUnscannedPast: isImported && firstBlockIndex > 0n,
     subaddresses: [...assignedRanges(mainAddress, assigned.next), ...subaddresses],
   };

@@ -31,7 +31,8 @@ const FUNDS_ERRORS: ReadonlySet<string> = new Set(["InsufficientFunds", "WouldNe
 /** The account members that the payment methods need. */
 interface PayingAccount
   extends Omit<Spender, "otherSubaddresses">,
-    Pick<ServiceAccount, "kind" | "isTracked" | "lookAt" | "nextBlockIndex" | "requiresSpendSubaddress"> {
+    Pick<ServiceAccount, "kind" | "isTracked" | "lookAt" | "nextBlockIndex" | "requiresSpendSubaddress">,
+    Pick<ServiceAccount, "isManagedByHardwareWallet" | "syncWithHardwareWallet"> {
   readonly opened: AccountWallet;
 }
 
@@ -54,11 +55,9 @@ export class AccountPayments {
 
   async build(order: ServiceOrder): Promise<BuiltTransaction> {
     const { payees, options, idempotencyKey } = await this.#walletOrder(order);
-    const { id } = await this.#logged(idempotencyKey, order.comment, (wallet) =>
-      this.#account.kind === "full" && !order.isUnsigned
-        ? wallet.prepare(payees, options)
-        : wallet.prepareUnsigned(payees, options),
-    );
+    const { id } = await (canSign(this.#account) && !order.isUnsigned
+      ? this.#signed(idempotencyKey, order.comment, (wallet) => wallet.prepare(payees, options))
+      : this.#logged(idempotencyKey, order.comment, (wallet) => wallet.prepareUnsigned(payees, options)));
     return this.describe(id);
   }
 
@@ -66,9 +65,9 @@ export class AccountPayments {
     order: ServiceOrder,
     { comment = order.comment, signal }: SubmitOptions = {},
   ): Promise<TransactionLog> {
-    this.#requireSpendKey();
+    if (!canSign(this.#account)) throw viewOnly();
     const { payees, options, idempotencyKey } = await this.#walletOrder(order);
-    return this.#logged(idempotencyKey, comment, (wallet) =>
+    return this.#signed(idempotencyKey, comment, (wallet) =>
       wallet.pay(payees, { ...options, ...(signal && { signal }) }),
     );
   }
@@ -104,7 +103,7 @@ export class AccountPayments {
   }
 
   async claimGift(code: string, { subaddress = 0n }: ClaimOptions = {}): Promise<TransactionLog> {
-    this.#requireSpendKey();
+    if (this.#account.kind !== "full") throw viewOnly();
     await this.#track(subaddress);
     return this.#logged("", undefined, (wallet) => wallet.gifts.claim(code, { subaddress }));
   }
@@ -288,7 +287,7 @@ export class AccountPayments {
       try {
         return transactionLogOf(await this.#account.opened.logOf(...step));
       } catch (error) {
-        if (!(error instanceof SdkError && FUNDS_ERRORS.has(error.code))) throw error;
+        if (!isAboutFunds(error)) throw error;
         const { network } = await this.#context.currentHeights();
         if (scanned >= network) throw error;
         if (isRetry) throw notSynced(scanned, network, error);
@@ -296,13 +295,47 @@ export class AccountPayments {
     }
   }
 
-  #requireSpendKey(): void {
-    if (this.#account.kind === "full") return;
-    throw new WalletServiceError(
-      "ViewOnly",
-      "this account is view-only; build an unsigned transaction, sign it with the spend key, and then submit it",
-    );
+  /**
+   * Works like `#logged`, for a step that signs. A hardware wallet account can spend only outputs whose key images are
+   * known, so this method requests the missing ones from the device first.
+   */
+  async #signed(...step: Parameters<AccountWallet["logOf"]>): Promise<TransactionLog> {
+    const account = this.#account;
+    if (!account.isManagedByHardwareWallet) return this.#logged(...step);
+    let syncedAt: bigint | undefined;
+    const sync = () => {
+      syncedAt = account.nextBlockIndex;
+      return account.syncWithHardwareWallet();
+    };
+    // Repeating a payment that was already built must work without the device.
+    const known = this.#context.logs.ofPayment(account.id, step[0]);
+    if (known === undefined || known.status === "failed") await sync();
+    for (;;) {
+      try {
+        return await this.#context.hardwareWallet.withSigning(account.id, () => this.#logged(...step));
+      } catch (error) {
+        // New blocks may have added outputs, such as the change that this payment waited for.
+        if (!isAboutFunds(error) || syncedAt === account.nextBlockIndex) throw error;
+        await sync();
+      }
+    }
   }
+}
+
+/** Returns whether the service can sign an account's payments, with its spend key or with a hardware wallet. */
+export function canSign(account: Pick<ServiceAccount, "kind" | "isManagedByHardwareWallet">): boolean {
+  return account.kind === "full" || account.isManagedByHardwareWallet;
+}
+
+function isAboutFunds(error: unknown): error is SdkError {
+  return error instanceof SdkError && FUNDS_ERRORS.has(error.code);
+}
+
+function viewOnly(): WalletServiceError {
+  return new WalletServiceError(
+    "ViewOnly",
+    "this account is view-only; build an unsigned transaction, sign it with the spend key, and then submit it",
+  );
 }
 
 function movementOf(

@@ -39,6 +39,8 @@ export interface AccountRecord {
    * block.
    */
   readonly isImported: boolean;
+  /** Whether a Ledger device holds the spend key of this view-only account. */
+  readonly isManagedByHardwareWallet: boolean;
 }
 
 export const accountRecordCodec: Codec<AccountRecord> = message("Account", {
@@ -54,6 +56,7 @@ export const accountRecordCodec: Codec<AccountRecord> = message("Account", {
   isResyncing: f.bool(10),
   isInStep: f.bool(11),
   isImported: f.bool(12),
+  isManagedByHardwareWallet: f.bool(13),
 });
 
 /** Decodes the keys in an account record. @throws WireError */

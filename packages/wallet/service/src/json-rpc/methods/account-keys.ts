@@ -158,22 +158,12 @@ export const accountKeyMethods = [
     },
   }),
   method("import_view_only_account_from_hardware_wallet", {
-    summary:
-      "Always fails, because hardware wallets are not supported; pass the view keys to import_view_only_account.",
+    summary: "Imports the account of the connected Ledger device, which then signs its payments.",
     params: { ...creation, firstBlockIndex, ...withFog },
     result: { account: accountModel },
-    run() {
-      throw new RpcError(
-        "Unavailable",
-        "no hardware wallet is connected to this service; read the view keys from it, and import them with import_view_only_account",
-        {
-          fullService: {
-            serverError: "HardwareWalletService(NoHardwareWalletsFound)",
-            details: "Error with the HardwareWalletService",
-          },
-        },
-      );
-    },
+    run: async ({ engine }, params) => ({
+      account: await engine.importFromHardwareWallet(accountOptions(params)),
+    }),
   }),
   method("create_view_only_account_import_request", {
     summary: "Returns the request that imports an account into another service as view-only.",

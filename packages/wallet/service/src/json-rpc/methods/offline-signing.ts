@@ -67,7 +67,8 @@ export const offlineSigningMethods = [
     },
   }),
   method("sync_view_only_account", {
-    summary: "Imports key images, from which a view-only account learns which outputs are spent.",
+    summary:
+      "Imports key images from synced_txos or the connected Ledger device, which reveal a view-only account's spent outputs.",
     params: {
       accountId: take.code,
       syncedTxos: take.optional(
@@ -82,13 +83,9 @@ export const offlineSigningMethods = [
           "the account is not view-only: the service computes its key images",
         );
       }
-      if (syncedTxos === undefined) {
-        throw new RpcError(
-          "Unavailable",
-          "no hardware wallet is connected to this service: pass synced_txos from the signer's response to a sync request",
-        );
-      }
-      await account.acceptKeyImages(syncedTxos);
+      await (syncedTxos === undefined
+        ? account.syncWithHardwareWallet()
+        : account.acceptKeyImages(syncedTxos));
       return {};
     },
   }),

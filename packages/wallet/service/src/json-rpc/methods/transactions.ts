@@ -1,5 +1,6 @@
 import { equalBytes } from "@mobilecoin-ts/crypto";
 import type { TransactionLog, WalletEngine } from "../../engine/engine.ts";
+import { canSign } from "../../engine/payments/account-payments.ts";
 import { submitTransaction } from "../../engine/payments/submit-transaction.ts";
 import { RpcError } from "../error.ts";
 import { VIEW_ONLY } from "../full-service-errors.ts";
@@ -41,11 +42,11 @@ async function build(order: AccountOrder) {
 /**
  * Builds and signs a transaction.
  *
- * @throws RpcError `InvalidParams` if the account is view-only, or if the payment with this idempotency key was already
- * sent and its transaction is not stored in this service.
+ * @throws RpcError `InvalidParams` if the service cannot sign for the account, or if the payment with this
+ * idempotency key was already sent and its transaction is not stored in this service.
  */
 export async function buildSigned({ account, order }: AccountOrder): Promise<SignedTransaction> {
-  if (account.kind !== "full") throw viewOnly();
+  if (!canSign(account)) throw viewOnly();
   const built = await account.build(order);
   if (built.tx !== undefined) return { ...built, tx: built.tx };
   throw new RpcError(
@@ -62,7 +63,7 @@ export async function buildAndSubmit(
   { account, order }: AccountOrder,
   comment: string | undefined,
 ): Promise<{ readonly transactionLog: TransactionLog; readonly txProposal: SignedTransaction | undefined }> {
-  if (account.kind !== "full") throw viewOnly();
+  if (!canSign(account)) throw viewOnly();
   const { id } = await account.pay(order, known({ comment }));
   const built = await account.describe(id);
   return { transactionLog: built.log, txProposal: built.tx && { ...built, tx: built.tx } };

@@ -28,7 +28,7 @@ export const accountModel = model(
     recoveryMode: false,
     fogEnabled: account.hasFog,
     viewOnly: account.kind === "viewOnly",
-    managedByHardwareWallet: false,
+    managedByHardwareWallet: account.isManagedByHardwareWallet,
     requireSpendSubaddress: account.requiresSpendSubaddress,
   }),
 );

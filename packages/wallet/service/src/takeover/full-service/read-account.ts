@@ -81,7 +81,11 @@ function readKeys(
   const bytes = row.bytes("account_key");
   if (row.flag("view_only")) {
     const viewAccountKey = decodeViewAccountKey(bytes);
-    return { keys: { viewAccountKey, ...(mainAddress && { mainAddress }) }, options };
+    const isManagedByHardwareWallet = row.flag("managed_by_hardware_wallet");
+    return {
+      keys: { viewAccountKey, isManagedByHardwareWallet, ...(mainAddress && { mainAddress }) },
+      options,
+    };
   }
   const accountKey = decodeAccountKey(bytes);
   const fog = accountKey.fog === undefined ? {} : { fog: accountKey.fog };
