@@ -6,7 +6,9 @@ import {
   formatKeyFile,
   type KeyFile,
   parseKeyFile,
+  ViewAccountKey,
 } from "@mobilecoin-ts/account";
+import { Point, Scalar } from "@mobilecoin-ts/curve";
 import {
   DEVNET_ACCOUNT_COUNT,
   DEVNET_FOG_ACCOUNT_COUNT,
@@ -17,11 +19,14 @@ import {
   readFogInfo,
 } from "@mobilecoin-ts/devnet/access";
 import { readTextFile } from "@mobilecoin-ts/documents/files";
+import { type AccountInfo, accountInfoFile } from "@mobilecoin-ts/transaction/offline";
 import { CliError } from "../core/cli-error.ts";
 import { SubaddressStore } from "./subaddress-store.ts";
 
 const NAME = /^[a-z0-9][a-z0-9_-]{0,31}$/i;
-const KEY_FILE = /\.json$/i;
+/** The suffix of a file with the view keys of an account whose spend key is on a Ledger device. */
+const DEVICE_SUFFIX = ".ledger-device.json";
+const KEY_FILE = /(?:\.ledger-device)?\.json$/i;
 
 /** The names of the accounts that the origin block funds. Key files cannot use these names. */
 const ORIGIN_ACCOUNTS: ReadonlySet<string> = new Set(
@@ -31,7 +36,9 @@ const ORIGIN_ACCOUNTS: ReadonlySet<string> = new Set(
 /** An account that commands refer to by name. */
 export interface NamedAccount {
   readonly name: string;
-  readonly key: AccountKey;
+  readonly key: AccountKey | ViewAccountKey;
+  /** The account's index on the Ledger device that holds its spend key. Undefined if `key` includes the spend key. */
+  readonly deviceAccountIndex?: number;
 }
 
 /**
@@ -80,7 +87,9 @@ export class AccountStore {
       });
     }
     try {
-      return { name, key: accountKeyOfKeyFile(parseKeyFile(readTextFile(path))) };
+      const text = readTextFile(path);
+      if (path.toLowerCase().endsWith(DEVICE_SUFFIX)) return deviceAccount(name, accountInfoFile.parse(text));
+      return { name, key: accountKeyOfKeyFile(parseKeyFile(text)) };
     } catch (cause) {
       throw new CliError(`cannot load the key file of account "${name}" (${path})`, { cause });
     }
@@ -101,9 +110,20 @@ export class AccountStore {
   /** Saves a new account. Never overwrites an existing account. @throws CliError if the name is invalid or in use. */
   add(name: string, keyFile: KeyFile): NamedAccount {
     this.requireFree(name);
-    const text = formatKeyFile(keyFile);
     const key = accountKeyOfKeyFile(keyFile);
-    const path = join(this.#directory, `${name}.json`);
+    this.#write(`${name}.json`, formatKeyFile(keyFile));
+    return { name, key };
+  }
+
+  /** Saves the view keys of an account on a Ledger device. @throws CliError if the name is invalid or in use. */
+  addDevice(name: string, info: AccountInfo): NamedAccount {
+    this.requireFree(name);
+    this.#write(`${name}${DEVICE_SUFFIX}`, accountInfoFile.format(info));
+    return deviceAccount(name, info);
+  }
+
+  #write(file: string, text: string): void {
+    const path = join(this.#directory, file);
     try {
       mkdirSync(this.#directory, { recursive: true, mode: 0o700 });
       writeFileSync(path, text, { mode: 0o600, flag: "wx" });
@@ -113,7 +133,6 @@ export class AccountStore {
         advice: "check that you can write to the directory; nothing was changed",
       });
     }
-    return { name, key };
   }
 
   /** Checks a name for a new account. @throws CliError if the name is invalid or in use. */
@@ -145,4 +164,9 @@ export class AccountStore {
       .filter(([name]) => NAME.test(name) && !ORIGIN_ACCOUNTS.has(name));
     return new Map(files.sort(([a], [b]) => (a < b ? -1 : 1)));
   }
+}
+
+function deviceAccount(name: string, { viewPrivate, spendPublic, accountIndex }: AccountInfo): NamedAccount {
+  const key = new ViewAccountKey(Scalar.fromBytes(viewPrivate), Point.decode(spendPublic));
+  return { name, key, deviceAccountIndex: accountIndex };
 }

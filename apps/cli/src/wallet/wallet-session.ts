@@ -1,5 +1,5 @@
 import { Code, ConnectError } from "@connectrpc/connect";
-import type { PublicAddress } from "@mobilecoin-ts/account";
+import { AccountKey, type PublicAddress } from "@mobilecoin-ts/account";
 import {
   connectDevnet,
   DEVNET_CHAIN_ID,
@@ -21,10 +21,13 @@ import {
   type Payment,
   SdkError,
   type Store,
+  type SyncOptions,
 } from "@mobilecoin-ts/sdk";
 import { fileStore } from "@mobilecoin-ts/sdk/files";
 import { type CommandContext, dataDirFor } from "../core/command-context.ts";
 import { interruptible } from "../core/interruptible.ts";
+import type { DeviceOptions } from "../ledger-device/device-options.ts";
+import { deviceSignerOf } from "../ledger-device/wallet-signer.ts";
 import { fogUrisOf } from "../network/fog-uris.ts";
 import type { FogOptions } from "../options/shared-options.ts";
 import { Progress } from "../terminal/progress.ts";
@@ -42,7 +45,7 @@ const GAP_LIMIT = 100n;
 /** The number of blocks by which the wallet may lag before a warning is printed. */
 const MAX_LAG = 10n;
 
-interface WalletSessionOptions extends FogOptions {
+interface WalletSessionOptions extends FogOptions, DeviceOptions {
   readonly account: string;
   readonly dataDir?: string;
   /**
@@ -71,6 +74,7 @@ export async function withWallet<T>(
       running?.dataDir === dataDir ? borrowLedger(running.ledger) : await connectDevnet(dataDir);
     await using ledger = sessionLedger(connection.ledger, sending !== undefined);
     await using fog = await fogOf(account, dataDir, options);
+    await using signer = await deviceSignerOf(account, terminal, options);
     await using cleanup = new AsyncDisposableStack();
     const store = storeIn(await walletStoreDirectory(dataDir, ledger, account.key), sending !== undefined);
     cleanup.defer(() => store.close());
@@ -88,6 +92,7 @@ export async function withWallet<T>(
         store,
         subaddresses,
         gapLimit: GAP_LIMIT,
+        ...(signer && { signer }),
       });
       try {
         await sync(wallet, terminal, signal);
@@ -108,6 +113,7 @@ export async function withWallet<T>(
     for (const payment of wallet.openPayments) {
       if (payment.id !== sending?.idempotencyKey) reportPending(payment, terminal);
     }
+    if (sending === undefined) reportUnverified(wallet, signer?.failure, terminal);
     return await use(wallet, account, accounts, signal);
   });
 }
@@ -119,6 +125,18 @@ export async function withWallet<T>(
 function storeIn(directory: string | undefined, mustPersist: boolean): Store {
   if (directory === undefined) return memoryStore();
   return prepareStoreDirectory(directory) || mustPersist ? fileStore(directory) : memoryStore();
+}
+
+/** Warns about received funds that may have been spent, because the Ledger device did not supply their key images. */
+function reportUnverified({ snapshot }: OpenWallet, reason: unknown, terminal: Terminal): void {
+  const amounts = [...snapshot.balances]
+    .filter(([, { unverified }]) => unverified > 0n)
+    .map(([tokenId, { unverified }]) => formatTokenAmount(unverified, tokenId));
+  if (amounts.length === 0) return;
+  terminal.err.write(
+    `warning: the balance excludes ${amounts.join(" and ")}, and payments may be missing, until your Ledger has checked ` +
+      `which funds are spent: ${reasonOf(reason)}\n`,
+  );
 }
 
 function reportPending({ id, status, amount, tokenId }: Payment, terminal: Terminal): void {
@@ -148,8 +166,8 @@ async function fogOf(
   dataDir: string,
   options: FogOptions,
 ): Promise<FogConnection | undefined> {
-  if (options.fog === false || (key.fog?.reportUrl ?? "") === "" || !hasNetworkPlan(dataDir))
-    return undefined;
+  const hasFog = key instanceof AccountKey && (key.fog?.reportUrl ?? "") !== "";
+  if (options.fog === false || !hasFog || !hasNetworkPlan(dataDir)) return undefined;
   const uris = fogUrisOf(options, readNetworkPlan(dataDir).services);
   return uris === undefined ? undefined : openFog(uris, await readFogTrust(dataDir), DEVNET_CHAIN_ID);
 }
@@ -159,11 +177,18 @@ function isNotRunning(error: unknown): boolean {
   return cause instanceof ConnectError && cause.code === Code.Unavailable;
 }
 
+/** Syncs a wallet. If its Ledger device is unavailable, the sync succeeds and new outputs stay unverified. */
+export async function syncWallet(wallet: OpenWallet, options: SyncOptions): Promise<void> {
+  await wallet.sync(options).catch((error: unknown) => {
+    if (!(error instanceof SdkError && error.code === "SignerUnavailable")) throw error;
+  });
+}
+
 async function sync(wallet: OpenWallet, terminal: Terminal, signal: AbortSignal): Promise<void> {
   let lag = 0n;
   {
     using progress = new Progress();
-    await wallet.sync({
+    await syncWallet(wallet, {
       onProgress({ blocks, of }) {
         lag = of - blocks;
         progress.show(`scanning block ${blocks} of ${of}`);

@@ -9,7 +9,7 @@ import {
   statSync,
 } from "node:fs";
 import { join } from "node:path";
-import { type AccountKey, shortAddressHash } from "@mobilecoin-ts/account";
+import { type AccountKey, shortAddressHash, type ViewAccountKey } from "@mobilecoin-ts/account";
 import { bytesToHex } from "@mobilecoin-ts/crypto";
 import type { LedgerAccess } from "@mobilecoin-ts/sdk";
 
@@ -25,7 +25,7 @@ const STORE_NAME = /^[0-9a-f]{32}-[0-9a-f]{32}$/;
 export async function walletStoreDirectory(
   dataDir: string,
   ledger: LedgerAccess,
-  account: AccountKey,
+  account: AccountKey | ViewAccountKey,
 ): Promise<string | undefined> {
   for await (const { outputs } of ledger.blocks(0n, 1n)) {
     const ledgerId = outputs[0]?.publicKey.subarray(0, 16);

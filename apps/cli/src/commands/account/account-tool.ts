@@ -6,12 +6,14 @@ import { formatTokenAmount } from "@mobilecoin-ts/sdk";
 import { CliError } from "../../core/cli-error.ts";
 import { type CommandContext, dataDirFor } from "../../core/command-context.ts";
 import { describeFailure } from "../../core/describe-failure.ts";
+import type { DeviceOptions } from "../../ledger-device/device-options.ts";
+import { accountInfoOf, readViewKeys } from "../../ledger-device/open-device.ts";
 import type { FogOptions } from "../../options/shared-options.ts";
 import { readSecret } from "../../terminal/secret-input.ts";
 import { printJson, printLine, printTable } from "../../terminal/terminal.ts";
-import { AccountStore } from "../../wallet/account-store.ts";
-import { withWallet } from "../../wallet/wallet-session.ts";
-import { codeOf, jsonOf, sorted, subaddressRows, textOf, unspent } from "./subaddress-rows.ts";
+import { AccountStore, type NamedAccount } from "../../wallet/account-store.ts";
+import { syncWallet, withWallet } from "../../wallet/wallet-session.ts";
+import { codeOf, jsonOf, sorted, subaddressRows, textOf, totals, unspent } from "./subaddress-rows.ts";
 
 /** The number of words in the longest recovery phrase. */
 const MAX_WORDS = 24;
@@ -21,14 +23,15 @@ export interface AccountOptions {
   readonly json?: boolean;
 }
 
-export interface ImportOptions extends AccountOptions {
+export interface ImportOptions extends AccountOptions, DeviceOptions {
+  readonly ledgerDevice?: boolean;
   readonly file?: string;
   /** The account index within the recovery phrase, a u32. */
   readonly index?: number;
 }
 
 /** The options of commands that sync a wallet. */
-export interface WalletOptions extends AccountOptions, FogOptions {}
+export interface WalletOptions extends AccountOptions, FogOptions, DeviceOptions {}
 
 export interface SubaddressOptions extends WalletOptions {
   /** A subaddress index, or the name of an existing subaddress. */
@@ -55,19 +58,31 @@ export class AccountTool {
   }
 
   async import(name: string, options: ImportOptions): Promise<void> {
-    const { file, index: accountIndex } = options;
     const store = this.#store(options);
     // Check the name before the user types a recovery phrase.
     store.requireFree(name);
+    const imported = await (options.ledgerDevice === true
+      ? this.#importDevice(store, name, options)
+      : this.#importKeys(store, name, options));
+    this.#print(`Imported the account "${name}".`);
+    this.#print(`Address: ${codeOf(imported.key.defaultSubaddress)}`);
+  }
+
+  async #importDevice(store: AccountStore, name: string, options: ImportOptions): Promise<NamedAccount> {
+    const { index = 0 } = options;
+    const keys = await readViewKeys(this.#context.terminal, options, index);
+    return store.addDevice(name, accountInfoOf(keys, index));
+  }
+
+  async #importKeys(store: AccountStore, name: string, options: ImportOptions): Promise<NamedAccount> {
+    const { file, index: accountIndex } = options;
     if (file === undefined && this.#context.running !== undefined) {
       throw new CliError("the devnet prompt cannot ask for a recovery phrase", {
         advice: `pass --file, or run this in another terminal: mobilecoin account import ${name}`,
       });
     }
     const text = file === undefined ? await this.#askForPhrase() : readTextFile(file);
-    const imported = store.add(name, readKeyFile(text, accountIndex, file));
-    this.#print(`Imported the account "${name}".`);
-    this.#print(`Address: ${codeOf(imported.key.defaultSubaddress)}`);
+    return store.add(name, readKeyFile(text, accountIndex, file));
   }
 
   list(options: AccountOptions): void {
@@ -132,15 +147,20 @@ export class AccountTool {
   }
 
   async balance(name: string, options: SubaddressOptions): Promise<void> {
-    await withWallet(this.#context, { account: name, ...options }, async (wallet, _, store) => {
+    await withWallet(this.#context, { account: name, ...options }, async (wallet, _, store, signal) => {
       const index = findSubaddress(store, name, options);
       if (index !== undefined) {
         wallet.addressAt(index);
-        await wallet.sync();
+        await syncWallet(wallet, { signal });
       }
       const { snapshot, blockCount } = wallet;
       const balances = unspent(snapshot, index);
-      this.#show(options, { name, subaddressIndex: index, blockCount, balances: jsonOf(balances) }, () => {
+      const unverified = totals(snapshot.unverified, index);
+      const result = {
+        ...{ name, subaddressIndex: index, blockCount, balances: jsonOf(balances) },
+        ...(unverified.size > 0 && { unverified: jsonOf(unverified) }),
+      };
+      this.#show(options, result, () => {
         if (balances.size === 0) this.#print(formatTokenAmount(0n));
         for (const [tokenId, value] of sorted(balances)) this.#print(formatTokenAmount(value, tokenId));
       });

@@ -1,5 +1,6 @@
-import { type Command, InvalidArgumentError } from "commander";
+import { type Command, InvalidArgumentError, Option } from "commander";
 import type { CommandContext } from "../../core/command-context.ts";
+import { deviceEmulatorOption } from "../../ledger-device/device-options.ts";
 import { addDataDirOption, addFogOptions, addJsonOption, examples } from "../../options/shared-options.ts";
 import type { AccountOptions, ImportOptions, SubaddressOptions, WalletOptions } from "./account-tool.ts";
 
@@ -15,12 +16,19 @@ export function addAccountCommands(program: Command, context: CommandContext): v
 
   addDataDirOption(account.command("import <name>"))
     .description(
-      "import an account from its recovery phrase (prompted for, or read from standard input) or from a key file",
+      "import an account from its recovery phrase (prompted for, or read from standard input), a key file or a Ledger device",
     )
     .option(
       "--file <path>",
       "key file written by this program, the reference tools or another wallet, or a file that contains the recovery phrase",
     )
+    .addOption(
+      new Option(
+        "--ledger-device",
+        "import the view keys of a Ledger hardware wallet, which then signs the account's payments",
+      ).conflicts("file"),
+    )
+    .addOption(deviceEmulatorOption())
     .option(
       "--index <n>",
       "account index within the recovery phrase (default: the file's index, or 0)",
@@ -32,6 +40,7 @@ export function addAccountCommands(program: Command, context: CommandContext): v
         "mobilecoin account import alice",
         "mobilecoin account import alice < phrase.txt",
         "mobilecoin account import bob --file account_keys_0.json",
+        "mobilecoin account import savings --ledger-device",
       ),
     )
     .action(async (name: string, options: ImportOptions) => (await load()).import(name, options));
@@ -50,6 +59,7 @@ export function addAccountCommands(program: Command, context: CommandContext): v
 
   addSubaddressOption(addFogOptions(addJsonOption(addDataDirOption(account.command("balance <name>")))))
     .description("show an account's balance across all subaddresses, scanning with its view key")
+    .addOption(deviceEmulatorOption())
     .addHelpText(
       "after",
       examples("mobilecoin account balance devnet-0", "mobilecoin account balance alice --subaddress shop"),
@@ -58,6 +68,7 @@ export function addAccountCommands(program: Command, context: CommandContext): v
 
   addFogOptions(addJsonOption(addDataDirOption(account.command("subaddresses <name>"))))
     .description("list an account's subaddresses with the amount received and the balance of each")
+    .addOption(deviceEmulatorOption())
     .addHelpText("after", examples("mobilecoin account subaddresses alice"))
     .action(async (name: string, options: WalletOptions) => (await load()).subaddresses(name, options));
 

@@ -4,7 +4,7 @@ import {
   GIFT_CODE_SUBADDRESS,
   type PublicAddress,
 } from "@mobilecoin-ts/account";
-import { formatTokenAmount, type Snapshot } from "@mobilecoin-ts/sdk";
+import { formatTokenAmount, type Snapshot, type UnverifiedTxOut } from "@mobilecoin-ts/sdk";
 import type { NamedAccount } from "../../wallet/account-store.ts";
 import type { SubaddressStore } from "../../wallet/subaddress-store.ts";
 
@@ -50,9 +50,9 @@ export function subaddressRows(
   });
 }
 
-function receivedBySubaddress({ outputs }: Snapshot): ReadonlyMap<bigint, Balances> {
+function receivedBySubaddress({ outputs, unverified }: Snapshot): ReadonlyMap<bigint, Balances> {
   const sums = new Map<bigint, Map<bigint, bigint>>();
-  for (const { subaddressIndex, amount } of outputs) {
+  for (const { subaddressIndex, amount } of [...outputs, ...unverified]) {
     const subaddressTotals = sums.get(subaddressIndex) ?? new Map<bigint, bigint>();
     subaddressTotals.set(amount.tokenId, (subaddressTotals.get(amount.tokenId) ?? 0n) + amount.value);
     sums.set(subaddressIndex, subaddressTotals);
@@ -62,9 +62,17 @@ function receivedBySubaddress({ outputs }: Snapshot): ReadonlyMap<bigint, Balanc
 
 /** Returns the unspent total of each token, for one subaddress or for the whole account. */
 export function unspent({ outputs }: Snapshot, subaddress?: bigint): Balances {
+  return totals(
+    outputs.filter(({ spentIn }) => spentIn === undefined),
+    subaddress,
+  );
+}
+
+/** Returns the total of each token in these outputs, for one subaddress or for all of them. */
+export function totals(outputs: readonly UnverifiedTxOut[], subaddress?: bigint): Balances {
   const sums = new Map<bigint, bigint>();
-  for (const { spentIn, subaddressIndex, amount } of outputs) {
-    if (spentIn !== undefined || (subaddress !== undefined && subaddress !== subaddressIndex)) continue;
+  for (const { subaddressIndex, amount } of outputs) {
+    if (subaddress !== undefined && subaddress !== subaddressIndex) continue;
     sums.set(amount.tokenId, (sums.get(amount.tokenId) ?? 0n) + amount.value);
   }
   return sums;

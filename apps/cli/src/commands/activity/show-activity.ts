@@ -1,6 +1,7 @@
 import { bytesToHex } from "@mobilecoin-ts/crypto";
 import { type ActivityEntry, formatTokenAmount } from "@mobilecoin-ts/sdk";
 import type { CommandContext } from "../../core/command-context.ts";
+import type { DeviceOptions } from "../../ledger-device/device-options.ts";
 import type { FogOptions, SharedOptions } from "../../options/shared-options.ts";
 import { printJson, printLine, printTable } from "../../terminal/terminal.ts";
 import type { StoredSubaddress } from "../../wallet/subaddress-store.ts";
@@ -10,7 +11,7 @@ import { contactsOf, withWallet } from "../../wallet/wallet-session.ts";
 export async function showActivity(
   context: CommandContext,
   account: string,
-  options: SharedOptions & FogOptions,
+  options: SharedOptions & FogOptions & DeviceOptions,
 ): Promise<void> {
   await withWallet(context, { account, ...options }, async (wallet, _, store) => {
     const entries = wallet.snapshot.activity(contactsOf(store));

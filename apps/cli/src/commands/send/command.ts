@@ -1,5 +1,6 @@
 import { type Command, InvalidArgumentError } from "commander";
 import type { CommandContext } from "../../core/command-context.ts";
+import { deviceEmulatorOption } from "../../ledger-device/device-options.ts";
 import { rejectRepeatedOptions } from "../../options/option-guards.ts";
 import { addDataDirOption, addFogOptions, addJsonOption, examples } from "../../options/shared-options.ts";
 import type { SendOptions } from "./send-payment.ts";
@@ -24,6 +25,7 @@ export function addSendCommand(program: Command, context: CommandContext): void 
       parseIdempotencyKey,
     )
     .option("--no-wait", "return once the node accepts the payment, without waiting for confirmation")
+    .addOption(deviceEmulatorOption())
     .addHelpText(
       "after",
       examples(

@@ -11,13 +11,14 @@ import {
 } from "@mobilecoin-ts/sdk";
 import { CliError } from "../../core/cli-error.ts";
 import { type CommandContext, dataDirFor } from "../../core/command-context.ts";
+import type { DeviceOptions } from "../../ledger-device/device-options.ts";
 import type { FogOptions, SharedOptions } from "../../options/shared-options.ts";
 import { printJson, printLine, type Terminal } from "../../terminal/terminal.ts";
 import { AccountStore } from "../../wallet/account-store.ts";
 import { idempotencyKeyFlag, withWallet } from "../../wallet/wallet-session.ts";
 import { type Recipient, readRecipient } from "./recipient.ts";
 
-export interface SendOptions extends SharedOptions, FogOptions {
+export interface SendOptions extends SharedOptions, FogOptions, DeviceOptions {
   readonly from: string;
   readonly to: string;
   readonly amount?: string;

@@ -1,7 +1,8 @@
 import { existsSync } from "node:fs";
-import { type Command, InvalidArgumentError } from "commander";
+import { type Command, InvalidArgumentError, Option } from "commander";
 import type { CommandContext } from "../../core/command-context.ts";
 import { addOverwriteOption } from "../../files/output-file.ts";
+import { deviceEmulatorOption } from "../../ledger-device/device-options.ts";
 import { IgnoredOption } from "../../options/ignored-option.ts";
 import { allowOptionsBeforeSubcommand } from "../../options/option-guards.ts";
 import { examples } from "../../options/shared-options.ts";
@@ -24,6 +25,7 @@ export function addSignerCommands(program: Command, context: CommandContext): vo
         "mobilecoin signer create --output mc_secrets.json",
         "mobilecoin signer get-account --output account.json",
         "mobilecoin signer sign-tx --input request.json --output signed.json",
+        "mobilecoin signer sign-tx --ledger-device --input request.json --output signed.json",
       ),
     );
 
@@ -44,7 +46,7 @@ export function addSignerCommands(program: Command, context: CommandContext): vo
 
   withSecrets(signer.command("get-account"))
     .description("export the keys that a view-only wallet needs to find the account's outputs")
-    .action(async (options: SignerOptions) => (await files()).writeAccountInfo(options));
+    .action(async (options: SignerOptions) => (await files()).writeAccountInfo(context, options));
 
   withSecrets(signer.command("sync-txos"))
     .description("compute the key images of outputs for a view-only wallet")
@@ -109,6 +111,13 @@ function withSecrets(command: Command): Command {
         SECRETS_FILE,
       )
       .option("-a, --account-secrets-file <file>", "full-service's name for --secret-file")
+      .addOption(
+        new Option("--ledger-device", "use a Ledger hardware wallet instead of a secrets file").conflicts([
+          "secretFile",
+          "accountSecretsFile",
+        ]),
+      )
+      .addOption(deviceEmulatorOption())
       .hook("preAction", resolveSecretsFile)
       .option("--account <n>", "account index within the recovery phrase", "0")
       .requiredOption("--output <file>", "file to write, .json"),

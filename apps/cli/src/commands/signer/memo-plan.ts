@@ -1,7 +1,7 @@
 import {
   AccountError,
-  type AccountKey,
   addressOfPrintable,
+  DEFAULT_SUBADDRESS,
   type PublicAddress,
   shortAddressHash,
 } from "@mobilecoin-ts/account";
@@ -25,8 +25,13 @@ import {
   type RthMemoOptions,
 } from "@mobilecoin-ts/transaction";
 
-/** The memos that a blueprint's outputs should carry. It creates their memo builder from the signer's keys. */
-export type MemoPlan = (account: AccountKey) => MemoBuilder;
+/** The memos that a blueprint's outputs should carry. */
+export interface MemoPlan {
+  /** Writes the memos. Sender memos get no MAC, which `authenticateMemos` adds. */
+  readonly builder: MemoBuilder;
+  /** The subaddress that sender memos name as the sender. */
+  readonly sender: bigint;
+}
 
 const REDEMPTION_MEMO_LENGTH = 64;
 
@@ -56,14 +61,14 @@ const variant = (name: string, read: (payload: Document) => MemoPlan): Variant<M
 
 function history(payload: Document, ids: RthMemoOptions = {}): MemoPlan {
   const { subaddress, address } = sender.read(payload);
-  return (account) => {
-    const senderCredential = {
-      addressHash: shortAddressHash(address),
-      subaddressSpendPrivateKey: account.subaddressSpendPrivateKey(subaddress),
-    };
-    return new RthMemoBuilder({ senderCredential, destinationMemo: true, ...ids });
+  const senderCredential = { addressHash: shortAddressHash(address), subaddressSpendPrivateKey: undefined };
+  return {
+    builder: new RthMemoBuilder({ senderCredential, destinationMemo: true, ...ids }),
+    sender: subaddress,
   };
 }
+
+const withoutSender = (builder: MemoBuilder): MemoPlan => ({ builder, sender: DEFAULT_SUBADDRESS });
 
 const planWithFields = externallyTagged([
   variant("RTH", history),
@@ -75,12 +80,12 @@ const planWithFields = externallyTagged([
   ),
   variant("BurnRedemption", (payload) => {
     const data = byteArray(REDEMPTION_MEMO_LENGTH).read(payload);
-    return () => new BurnRedemptionMemoBuilder(data, { destinationMemo: true });
+    return withoutSender(new BurnRedemptionMemoBuilder(data, { destinationMemo: true }));
   }),
 ]);
 
 /** The read-only schema of full-service's `TransactionMemo`. */
 export const memoPlan: Shape<MemoPlan> = {
-  read: (value) => (value === "Empty" ? () => new EmptyMemoBuilder() : planWithFields.read(value)),
+  read: (value) => (value === "Empty" ? withoutSender(new EmptyMemoBuilder()) : planWithFields.read(value)),
   write: () => null,
 };

@@ -1,5 +1,4 @@
 /** The transaction proposals of the wallet service and full-service, in their JSON formats. */
-import type { AccountKey } from "@mobilecoin-ts/account";
 import { bytesToHex, equalBytes, hexToBytes } from "@mobilecoin-ts/crypto";
 import {
   type Document,
@@ -15,6 +14,7 @@ import {
   wrapped,
 } from "@mobilecoin-ts/documents";
 import {
+  authenticateMemos,
   decodeTxBlueprint,
   decodeUnsignedTx,
   TransactionError,
@@ -27,6 +27,7 @@ import {
 } from "@mobilecoin-ts/transaction";
 import { WireError } from "@mobilecoin-ts/wire";
 import { CliError } from "../../core/cli-error.ts";
+import type { KeyHolder } from "./key-holder.ts";
 import { type MemoPlan, memoPlan } from "./memo-plan.ts";
 
 export type Fields = ReadonlyMap<string, Document>;
@@ -110,20 +111,24 @@ export function readUnsignedProposal(document: Document, name: string): Unsigned
 }
 
 /**
- * Reads full-service's `TxBlueprintProposal`, and writes its memos with the account's keys.
+ * Reads full-service's `TxBlueprintProposal`, and writes its memos, which the key holder authenticates.
  *
  * @param name The file, for error messages.
  * @throws DocumentError, TransactionError, or CliError if the proposal lists an output that its blueprint does not have.
  */
-export function readBlueprintProposal(
+export async function readBlueprintProposal(
   document: Document,
   name: string,
-  account: AccountKey,
-): UnsignedProposal {
+  keys: KeyHolder,
+): Promise<UnsignedProposal> {
   const { blueprint, memo, inputs, payloads, change } = readJson(formatJson(document), blueprintProposal, {
     name: `tx_blueprint_proposal in ${name}`,
   });
-  const unsigned = unsignedTxFromBlueprint(blueprint, memo(account));
+  const unsigned = await authenticateMemos(
+    unsignedTxFromBlueprint(blueprint, memo.builder),
+    memo.sender,
+    keys.memoMac,
+  );
   const withTxOut = ({ publicKey, fields }: ListedTxo): Fields => {
     const txOut = unsigned.txPrefix.outputs.find((output) => equalBytes(output.publicKey, publicKey));
     if (txOut !== undefined)

@@ -4,8 +4,9 @@ import { join } from "node:path";
 import { expect, test } from "vitest";
 import { createSecrets, writeAccountInfo } from "./signer-files.ts";
 
-test("never overwrites secrets, under any name, even with --overwrite", () => {
+test("never overwrites secrets, under any name, even with --overwrite", async () => {
   const directory = mkdtempSync(join(tmpdir(), "signer-files-"));
+  const context = { terminal: { out: process.stdout, err: process.stderr } };
   try {
     const secretFile = join(directory, "secrets.json");
     const link = join(directory, "link.json");
@@ -14,7 +15,7 @@ test("never overwrites secrets, under any name, even with --overwrite", () => {
     const before = readFileSync(secretFile, "utf8");
     for (const output of [secretFile, link]) {
       const options = { secretFile, account: "0", output, overwrite: true };
-      expect(() => writeAccountInfo(options)).toThrow(/is an input of this command/);
+      await expect(writeAccountInfo(context, options)).rejects.toThrow(/is an input of this command/);
       expect(() => createSecrets(output)).toThrow(/cannot write/);
     }
     expect(readFileSync(secretFile, "utf8")).toBe(before);

@@ -12,8 +12,6 @@ import {
   signerAccountId,
   signerAccountInfo,
   signerSecretsFile,
-  signTransaction,
-  syncTxos,
   TransactionError,
   txoSyncResponseFile,
   txSignResponseFile,
@@ -21,8 +19,12 @@ import {
 import { CliError } from "../../core/cli-error.ts";
 import type { CommandContext } from "../../core/command-context.ts";
 import { requireFreeOutput, writeOutput } from "../../files/output-file.ts";
+import type { DeviceOptions } from "../../ledger-device/device-options.ts";
+import { accountInfoOf } from "../../ledger-device/open-device.ts";
+import type { Terminal } from "../../terminal/terminal.ts";
 import { confirm, isInteractive } from "./confirm.ts";
 import { describeSignRequest } from "./describe-sign-request.ts";
+import { deviceKeyHolder, type KeyHolder, localKeyHolder } from "./key-holder.ts";
 import { isResponseWith, readSignRequest, readSyncRequest } from "./signer-requests.ts";
 
 /**
@@ -32,8 +34,10 @@ import { isResponseWith, readSignRequest, readSyncRequest } from "./signer-reque
 const SIBLING_ACCOUNTS = 20;
 
 /** The options that the offline signer's commands share. */
-export interface SignerOptions {
+export interface SignerOptions extends DeviceOptions {
   readonly secretFile: string;
+  /** Whether to use a Ledger device instead of the secrets file. */
+  readonly ledgerDevice?: boolean;
   readonly account: string;
   readonly output: string;
   readonly overwrite?: boolean;
@@ -56,19 +60,31 @@ export function importSecrets(output: string, phrase: string): void {
   writeSecrets(output, () => importSignerSecrets(phrase));
 }
 
-export function writeAccountInfo(options: SignerOptions): void {
+export async function writeAccountInfo({ terminal }: CommandContext, options: SignerOptions): Promise<void> {
   const write = resultWriter(options, (json) => accountInfoFile.parse(json) !== undefined);
-  write(accountInfoFile.format(signerAccountInfo(readSecrets(options), accountIndex(options))));
+  await using keys = await keyHolderOf(terminal, options);
+  write(accountInfoFile.format(accountInfoOf(keys.viewKeys, accountIndex(options))));
 }
 
-export function writeKeyImages({ terminal }: CommandContext, options: SignerRequestOptions): void {
+export async function writeKeyImages(
+  { terminal }: CommandContext,
+  options: SignerRequestOptions,
+): Promise<void> {
   const write = resultWriter(
     options,
     (json) => isResponseWith(json, ["synced_txos"]) || txoSyncResponseFile.parse(json) !== undefined,
   );
-  const account = accountOf(options);
   const { request, formatResponse } = readSyncRequest(readJsonFile(options.input), options.input);
-  if (!equalBytes(request.accountId, signerAccountId(account.defaultSubaddress))) {
+  await using keys = await keyHolderOf(terminal, options);
+  if (!equalBytes(request.accountId, signerAccountId(keys.viewKeys.defaultSubaddress))) {
+    if (options.ledgerDevice === true) {
+      throw new CliError(
+        `the request is for account ${bytesToHex(request.accountId)}, which is not the Ledger device's account ${options.account}`,
+        {
+          advice: "nothing was written; connect the device that holds this account, and check --account",
+        },
+      );
+    }
     rejectIfSibling(request.accountId, options);
     // This is only a warning, because a Fog account's id also depends on its Fog settings, which the signer does not
     // know.
@@ -77,7 +93,7 @@ export function writeKeyImages({ terminal }: CommandContext, options: SignerRequ
         "Key images from the wrong account make spent funds look unspent. Check --secret-file and --account before you import them.\n",
     );
   }
-  write(formatResponse(syncTxos(account, request)));
+  write(formatResponse(await keys.syncTxos(request)));
 }
 
 /**
@@ -112,10 +128,13 @@ export async function writeSignedTransaction(
     (json) =>
       isResponseWith(json, ["tx_proposal", "tx_proto"]) || txSignResponseFile.parse(json) !== undefined,
   );
-  const account = accountOf(options);
   // Read the file only once, so that the signed transaction is the same one that the user reviewed.
-  const { request, formatResponse } = readSignRequest(readJsonFile(options.input), options.input, account);
-  const outputs = verified(options.input, () => reviewSignRequest(account, request, options.subaddress));
+  const json = readJsonFile(options.input);
+  await using keys = await keyHolderOf(terminal, options);
+  const { request, formatResponse } = await readSignRequest(json, options.input, keys);
+  const outputs = verified(options.input, () =>
+    reviewSignRequest(keys.viewKeys, request, options.subaddress),
+  );
   terminal.err.write(`${describeSignRequest(outputs, request.txPrefix).join("\n")}\n`);
   if (options.yes !== true && isInteractive(terminal)) {
     if (running !== undefined) {
@@ -127,7 +146,7 @@ export async function writeSignedTransaction(
       throw new CliError("signing was declined", { advice: "nothing was signed" });
     }
   }
-  write(formatResponse(signTransaction(account, request)));
+  write(formatResponse(await keys.sign(request)));
 }
 
 function verified<T>(path: string, verify: () => T): T {
@@ -142,8 +161,10 @@ function verified<T>(path: string, verify: () => T): T {
   }
 }
 
-function accountOf(options: SignerOptions) {
-  return signerAccount(readSecrets(options), accountIndex(options));
+async function keyHolderOf(terminal: Terminal, options: SignerOptions): Promise<KeyHolder> {
+  return options.ledgerDevice === true
+    ? deviceKeyHolder(terminal, options, accountIndex(options))
+    : localKeyHolder(signerAccount(readSecrets(options), accountIndex(options)));
 }
 
 function accountIndex({ account }: SignerOptions): number {

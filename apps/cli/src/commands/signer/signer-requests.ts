@@ -1,4 +1,3 @@
-import type { AccountKey } from "@mobilecoin-ts/account";
 import { type Document, formatJson, mapOf, parseJson } from "@mobilecoin-ts/documents";
 import {
   type TxoSyncRequest,
@@ -12,6 +11,7 @@ import {
   txSignResponseFile,
 } from "@mobilecoin-ts/transaction";
 import { CliError } from "../../core/cli-error.ts";
+import type { KeyHolder } from "./key-holder.ts";
 import { type Fields, readBlueprintProposal, readUnsignedProposal, signedProposal } from "./proposals.ts";
 
 // The signer accepts its own request files, as well as results from the wallet service and full-service. Its output
@@ -49,14 +49,14 @@ export function readSyncRequest(json: string, name: string): SignerRequest<TxoSy
  * Reads a request for a signature.
  *
  * @param name The file, for error messages.
- * @param account The keys that authenticate a blueprint's memos.
+ * @param keys The key holder that authenticates a blueprint's memos.
  * @throws DocumentError, TransactionError, CliError
  */
-export function readSignRequest(
+export async function readSignRequest(
   json: string,
   name: string,
-  account: AccountKey,
-): SignerRequest<TxSignRequest, TxSignResponse> {
+  keys: KeyHolder,
+): Promise<SignerRequest<TxSignRequest, TxSignResponse>> {
   const { body, isJsonRpc } = unwrap(json, name);
   const isBlueprint = body.has("tx_blueprint_proposal") || body.has("tx_blueprint_proto_bytes_hex");
   const inner = body.get(isBlueprint ? "tx_blueprint_proposal" : "unsigned_tx_proposal");
@@ -64,7 +64,7 @@ export function readSignRequest(
     return { request: txSignRequestFile.parse(json, { name }), formatResponse: txSignResponseFile.format };
   }
   const proposal = isBlueprint
-    ? readBlueprintProposal(inner ?? body, name, account)
+    ? await readBlueprintProposal(inner ?? body, name, keys)
     : readUnsignedProposal(inner ?? body, name);
   return {
     // Use a placeholder account id. The signer only copies the id to its response, and `formatResponse` uses the id

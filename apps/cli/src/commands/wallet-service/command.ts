@@ -1,6 +1,7 @@
 import { ServiceUri } from "@mobilecoin-ts/wire";
 import { type Command, InvalidArgumentError, Option } from "commander";
 import type { CommandContext } from "../../core/command-context.ts";
+import { deviceEmulatorOption } from "../../ledger-device/device-options.ts";
 import { DEFAULT_QUORUM_HELP } from "../../network/block-sources.ts";
 import { pinEnclavesOption } from "../../network/trusted-network.ts";
 import { collectList, ignoreBlankVariables, logOption, withEnvironment } from "../../options/environment.ts";
@@ -161,6 +162,7 @@ export function addWalletServiceCommand(program: Command, { terminal }: CommandC
       "merge small outputs, within a daily fee budget, until the given amount can be paid in one transaction; values are in smallest units (for example, 0:500000000000000:8000000000)",
       mergingLimit,
     )
+    .addOption(deviceEmulatorOption())
     .addOption(logOption())
     .addHelpText(
       "after",

@@ -10,6 +10,8 @@ import {
 } from "@mobilecoin-ts/wallet-service";
 import type { ServiceUri } from "@mobilecoin-ts/wire";
 import { CliError } from "../../core/cli-error.ts";
+import type { DeviceOptions } from "../../ledger-device/device-options.ts";
+import { connectEmulator } from "../../ledger-device/emulator-transport.ts";
 import { watchArchives } from "../../network/archive-watcher.ts";
 import {
   ledgerDirectoryOf,
@@ -25,7 +27,11 @@ import { changedPassphrase, type Passphrases, readPassphrases, tryPassphrases } 
 import { offlineChainId, type ServiceNetworkOptions, serviceNetwork } from "./service-network.ts";
 import { type StoreOptions, storeLocationOf, storeNameOf } from "./store-location.ts";
 
-export interface WalletServiceOptions extends NetworkSourceOptions, ServiceNetworkOptions, StoreOptions {
+export interface WalletServiceOptions
+  extends NetworkSourceOptions,
+    ServiceNetworkOptions,
+    StoreOptions,
+    DeviceOptions {
   readonly leaseSeconds: number;
   readonly offline?: boolean;
   readonly validator?: string;
@@ -74,6 +80,7 @@ async function serve(
     listenHost: host,
     listenPort: port,
     depositsWebhookUrl,
+    deviceEmulator,
     offline = false,
   } = options;
   const apiKey = normalizeApiKey(process.env.MC_API_KEY, "MC_API_KEY");
@@ -133,6 +140,7 @@ async function serve(
           ...(options.standby && { standby: { signal: stop } }),
           ...(watching && { watcher: watching.db }),
           ...(migrationSource && { takesOver: migrationSource }),
+          ...(deviceEmulator && { connectLedgerDevice: () => connectEmulator(deviceEmulator) }),
           ...(apiKey && { apiKey }),
           ...(options.merge && { merging: options.merge }),
           ...(depositsWebhookUrl && { depositsWebhookUrl }),

@@ -49,6 +49,7 @@ export {
   signerAccountInfo,
   signTransaction,
   syncTxos,
+  txSignResponse,
 } from "./offline-signer.ts";
 export { type ReviewedOutput, reportOfRequest, reviewSignRequest } from "./sign-request-review.ts";
 export {

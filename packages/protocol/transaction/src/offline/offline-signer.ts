@@ -97,8 +97,8 @@ export function signTransaction(
   request: TxSignRequest,
   random: RandomBytes = systemRandom,
 ): TxSignResponse {
-  const { accountId, txPrefix, rings, blockVersion } = request;
-  const signed = signableRings(request);
+  const { txPrefix, rings, blockVersion } = request;
+  signableRings(request);
   const tx: Tx = signTx({
     txPrefix,
     rings,
@@ -107,10 +107,15 @@ export function signTransaction(
     signer: new LocalRingSigner(account),
     random,
   });
+  return txSignResponse(request, tx);
+}
+
+/** Returns the response that delivers `tx`, which must be the signed form of the request's transaction. */
+export function txSignResponse(request: TxSignRequest, tx: Tx): TxSignResponse {
   return {
-    accountId,
+    accountId: request.accountId,
     tx,
-    txos: signed.map((ring, index) => ({
+    txos: signableRings(request).map((ring, index) => ({
       // Signing has already rejected out-of-range real indices.
       txOutPublicKey: ring.members[ring.realInputIndex]!.publicKey,
       keyImage: tx.signature.ringSignatures[index]!.keyImage,

@@ -1,8 +1,9 @@
 import {
-  type AccountKey,
+  AccountKey,
   CHANGE_SUBADDRESS,
   GIFT_CODE_SUBADDRESS,
   type PublicAddress,
+  type ViewAccountKey,
 } from "@mobilecoin-ts/account";
 import { Point, type RandomBytes, systemRandom } from "@mobilecoin-ts/curve";
 import {
@@ -67,7 +68,7 @@ export type ReviewedOutput = { readonly amount: Amount } & (
  * `unsignedTx`), or an error in area `txSummary` if the request contradicts its transaction.
  */
 export function reviewSignRequest(
-  account: AccountKey,
+  account: AccountKey | ViewAccountKey,
   request: TxSignRequest,
   subaddresses: readonly bigint[] = [],
 ): readonly ReviewedOutput[] {
@@ -160,12 +161,13 @@ export function reportOfRequest(
 }
 
 function signingAccount(
-  account: AccountKey,
+  account: AccountKey | ViewAccountKey,
   request: TxSignRequest,
   known: readonly bigint[],
 ): SigningAccount {
   const inputSubaddresses = ownInputsOf(request).map(({ subaddress }) => subaddress);
-  const { viewPrivateKey, spendPublicKey } = account.viewAccountKey();
+  const { viewPrivateKey, spendPublicKey } =
+    account instanceof AccountKey ? account.viewAccountKey() : account;
   return { viewPrivateKey, spendPublicKey, subaddresses: [...known, ...inputSubaddresses] };
 }
 

@@ -1,0 +1,70 @@
+import type { AccountKey, ViewAccountKey } from "@mobilecoin-ts/account";
+import {
+  type DeviceMemo,
+  deviceMemoMac,
+  signTransaction,
+  syncTxos,
+  type TxoSyncRequest,
+  type TxoSyncResponse,
+  type TxSignRequest,
+  type TxSignResponse,
+  txSignResponse,
+} from "@mobilecoin-ts/transaction";
+import { CliError } from "../../core/cli-error.ts";
+import { interruptible } from "../../core/interruptible.ts";
+import type { DeviceOptions } from "../../ledger-device/device-options.ts";
+import { openDevice, readViewKeys } from "../../ledger-device/open-device.ts";
+import type { Terminal } from "../../terminal/terminal.ts";
+
+/** The holder of the offline signer's spend key: a secrets file or a Ledger device. */
+export interface KeyHolder extends AsyncDisposable {
+  readonly viewKeys: ViewAccountKey;
+  syncTxos(request: TxoSyncRequest): Promise<TxoSyncResponse>;
+  memoMac(memo: DeviceMemo): Promise<Uint8Array>;
+  sign(request: TxSignRequest): Promise<TxSignResponse>;
+}
+
+/** Returns a key holder that uses an account's keys in this process. */
+export function localKeyHolder(account: AccountKey): KeyHolder {
+  return {
+    viewKeys: account.viewAccountKey(),
+    syncTxos: async (request) => syncTxos(account, request),
+    memoMac: async (memo) => deviceMemoMac(account, memo),
+    sign: async (request) => signTransaction(account, request),
+    [Symbol.asyncDispose]: async () => {},
+  };
+}
+
+/** Reads the view keys of a Ledger device, and returns a key holder that uses it. @throws CliError on Ctrl-C; SdkError */
+export async function deviceKeyHolder(
+  terminal: Terminal,
+  options: DeviceOptions,
+  accountIndex: number,
+): Promise<KeyHolder> {
+  const waitFor = <T>(call: (options: { readonly signal: AbortSignal }) => Promise<T>) =>
+    interruptible("nothing was written", (signal) => call({ signal }));
+  const viewKeys = await readViewKeys(terminal, options, accountIndex);
+  const device = await openDevice(terminal, options, { accountIndex, account: viewKeys });
+  return {
+    viewKeys,
+    async syncTxos({ accountId, txos }) {
+      const keyImages = await waitFor((call) => device.keyImages(txos, call));
+      return {
+        accountId,
+        txos: txos.map(({ txOutPublicKey }, i) => ({ txOutPublicKey, keyImage: keyImages[i]! })),
+      };
+    },
+    memoMac: (memo) => waitFor((call) => device.memoMac(memo, call)),
+    async sign(request) {
+      const { txPrefix, rings, disclosure, blockVersion } = request;
+      if (disclosure.kind === "secrets") {
+        throw new CliError("a Ledger device cannot sign a request that does not name its recipients", {
+          advice: "nothing was signed; create the request with a wallet that writes tx_out_unblinding_data",
+        });
+      }
+      const unsigned = { txPrefix, rings, blockVersion, txOutUnblindingData: disclosure.outputs };
+      return txSignResponse(request, await waitFor((call) => device.sign(unsigned, call)));
+    },
+    [Symbol.asyncDispose]: () => device.close(),
+  };
+}
