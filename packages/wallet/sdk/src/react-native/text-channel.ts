@@ -70,26 +70,29 @@ export class TextChannel implements ChannelEnd {
     if (this.#isClosed) return;
     const incoming = this.#incoming;
     const payload = frame.slice(1);
-    incoming.size +=
-      frame[0] === FRAME.array ? Number(payload) : frame[0] === FRAME.text ? payload.length : 0;
-    if (!(incoming.size <= MAX_MESSAGE_SIZE) || payload.length > WINDOW)
-      throw new RangeError("a bridge message is too large");
+    if (payload.length > WINDOW) throw tooLarge();
     switch (frame[0]) {
       case FRAME.message:
+        if (incoming.missing > 0) throw malformed();
         this.#incoming = emptyMessage();
         this.#listener?.({ data: decode(JSON.parse(incoming.text + payload), incoming.arrays) });
         return;
       case FRAME.text:
+        grow(incoming, payload.length);
         incoming.text += payload;
         return;
       case FRAME.array:
-        incoming.arrays.push(new Uint8Array(Number(payload)));
-        incoming.filled = 0;
+        if (incoming.missing > 0 || !/^\d+$/.test(payload)) throw malformed();
+        incoming.missing = Number(payload);
+        grow(incoming, incoming.missing);
+        incoming.arrays.push(new Uint8Array(incoming.missing));
         return;
       case FRAME.bytes: {
         const bytes = fromBase64(payload);
-        incoming.arrays[incoming.arrays.length - 1]?.set(bytes, incoming.filled);
-        incoming.filled += bytes.length;
+        const array = incoming.arrays.at(-1);
+        if (array === undefined || bytes.length > incoming.missing) throw malformed();
+        array.set(bytes, array.length - incoming.missing);
+        incoming.missing -= bytes.length;
         return;
       }
       case FRAME.pause:
@@ -101,7 +104,7 @@ export class TextChannel implements ChannelEnd {
         this.#flush();
         return;
       default:
-        throw new TypeError("a bridge message has an unknown type");
+        throw malformed();
     }
   }
 
@@ -120,8 +123,29 @@ export class TextChannel implements ChannelEnd {
   }
 }
 
-function emptyMessage(): { text: string; arrays: Uint8Array[]; filled: number; size: number } {
-  return { text: "", arrays: [], filled: 0, size: 0 };
+interface PartialMessage {
+  text: string;
+  readonly arrays: Uint8Array[];
+  /** The number of bytes that the last array still needs. */
+  missing: number;
+  size: number;
+}
+
+function emptyMessage(): PartialMessage {
+  return { text: "", arrays: [], missing: 0, size: 0 };
+}
+
+function grow(message: PartialMessage, size: number): void {
+  message.size += Math.max(size, MIN_FRAME_COST);
+  if (message.size > MAX_MESSAGE_SIZE) throw tooLarge();
+}
+
+function tooLarge(): Error {
+  return new RangeError("a bridge message is too large");
+}
+
+function malformed(): Error {
+  return new TypeError("a bridge message is malformed");
 }
 
 function* framesOf(message: unknown): Generator<string> {
@@ -173,10 +197,13 @@ function decode(value: unknown, arrays: readonly Uint8Array[]): unknown {
       return new Date(Number(text));
     case "b":
       return fromBase64(text);
-    case "l":
-      return arrays[Number(text)];
-    default:
+    case "u":
       return undefined;
+    default: {
+      const array = value[0] === "l" ? arrays[Number(text)] : undefined;
+      if (array === undefined) throw malformed();
+      return array;
+    }
   }
 }
 

@@ -147,12 +147,17 @@ export class Link {
       case "call":
         void this.#handleCall(message.call, message.id, message.args);
         return;
-      case "answer":
-        this.#take(message)?.resolve(this.#unpack(message.value));
+      // Unpack first. If that throws, the call is still pending, so `close` rejects it.
+      case "answer": {
+        const value = this.#unpack(message.value);
+        this.#take(message)?.resolve(value);
         return;
-      case "failure":
-        this.#take(message)?.reject(this.#unpack(message.error));
+      }
+      case "failure": {
+        const error = this.#unpack(message.error);
+        this.#take(message)?.reject(error);
         return;
+      }
       case "aborted": {
         const call = this.#take(message);
         call?.reject(call.signals.find(({ aborted }) => aborted)?.reason);
@@ -185,8 +190,8 @@ export class Link {
     readonly receiver: PackedObject | undefined;
   }): Call | undefined {
     const call = this.#calls.get(id);
-    this.#calls.delete(id);
     if (call?.copy !== undefined && receiver !== undefined) this.#unpackInto(call.copy, receiver);
+    this.#calls.delete(id);
     return call;
   }
 
@@ -366,6 +371,7 @@ async function* follow(next: Step, end: Step): AsyncGenerator {
       yield value;
     }
   } finally {
-    await end();
+    // If the link has closed, the other side's generator no longer needs to be ended.
+    await end().catch(() => {});
   }
 }

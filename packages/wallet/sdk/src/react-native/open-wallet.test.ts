@@ -1,0 +1,225 @@
+import { mkdtempSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { AccountKey } from "@mobilecoin-ts/account";
+import { beforeEach, describe, expect, onTestFinished, test } from "vitest";
+import { mainnet } from "../network/mainnet.ts";
+import type { MemoryLedger } from "../testing/memory-ledger.ts";
+import { generateMnemonic, openWalletOn } from "./open-wallet.ts";
+import { PAGE_URL } from "./page.ts";
+import { sqliteStore } from "./sqlite-store.ts";
+import { account, expectPaid, fundedLedger, invoice, MOB } from "./testing/funded-ledger.ts";
+import { nodeSqlite } from "./testing/native-libraries.ts";
+import { SimulatedPhone } from "./testing/simulated-phone.ts";
+
+let ledger: MemoryLedger;
+let phone: SimulatedPhone;
+let restarts: string[];
+
+beforeEach(() => {
+  ledger = fundedLedger();
+  phone = new SimulatedPhone(ledger);
+  restarts = [];
+});
+
+const open = () => phone.open({ account, onRestart: (reason) => restarts.push(reason) });
+
+/** Calls `action` once, after the ledger has received a proposal and before the wallet has the response. */
+function afterProposal<T>(action: () => T): Promise<T> {
+  return new Promise((resolve) => {
+    phone.onStep = () => {
+      if (ledger.proposed.length === 0) return;
+      phone.onStep = () => {};
+      resolve(action());
+    };
+  });
+}
+
+test("a wallet in a WebView prepares and submits a valid payment", async () => {
+  ledger.validates = true;
+  const wallet = await open();
+  expect(wallet.engine.kind).toBe("webview");
+  const prepared = await wallet.prepare(invoice);
+  expect(prepared.createdAt).toBeInstanceOf(Date);
+  expect(await (await wallet.submit(prepared)).confirmed()).toBe(1n);
+  ledger.validates = false;
+  await expectPaid(ledger, wallet);
+  expect((await wallet.snapshot.activity()).at(-1)).toMatchObject({ kind: "sent", amount: MOB });
+  await expect(wallet.pay({ ...invoice, amount: 9n * MOB })).rejects.toMatchObject({
+    code: "InsufficientFunds",
+    data: { amount: 9n * MOB },
+  });
+  await wallet.close();
+  expect(phone.views.map(({ isStopped }) => isStopped)).toEqual([true]);
+  await expect(wallet.sync()).rejects.toMatchObject({ code: "WorkerUnavailable" });
+});
+
+test("a wallet that fails to open removes its WebView", async () => {
+  await expect(phone.open({ account: "not a phrase" })).rejects.toMatchObject({ code: "InvalidMnemonic" });
+  expect(phone.views.map(({ isStopped }) => isStopped)).toEqual([true]);
+});
+
+test("the WebView cannot navigate away from its page", async () => {
+  await using _wallet = await open();
+  const urls = [PAGE_URL, `${PAGE_URL}other`, "https://example.com/", "file:///"];
+  expect(urls.filter((url) => phone.view.props.onShouldStartLoadWithRequest({ url }))).toEqual([PAGE_URL]);
+});
+
+test("generateMnemonic returns a new valid phrase each time", async () => {
+  const phrase = await generateMnemonic();
+  expect(phrase.split(" ")).toHaveLength(24);
+  expect(AccountKey.fromMnemonic(phrase)).toBeInstanceOf(AccountKey);
+  expect(await generateMnemonic()).not.toBe(phrase);
+});
+
+test("two wallets on one database make a payment with the same key once", async () => {
+  const directory = mkdtempSync(join(tmpdir(), "react-native-"));
+  const stores = [1, 2].map(() => sqliteStore("wallet", nodeSqlite(directory)));
+  const wallets = await Promise.all(stores.map((store) => phone.open({ account, store })));
+  onTestFinished(async () => {
+    for (const resource of [...wallets, ...stores]) await resource.close();
+    rmSync(directory, { recursive: true });
+  });
+  const paying = wallets.map(async (wallet) =>
+    (await wallet.pay(invoice, { idempotencyKey: "order" })).confirmed(),
+  );
+  expect(await Promise.all(paying)).toEqual([1n, 1n]);
+  for (const wallet of wallets) await expectPaid(ledger, wallet);
+});
+
+describe("after a restart", () => {
+  test("snapshots, payments, subscriptions and subaddresses keep working", async () => {
+    await using wallet = await open();
+    const before = await wallet.sync();
+    const states: string[] = [];
+    await wallet.onPayment(({ status }) => void states.push(status.state));
+    const prepared = await wallet.prepare(invoice);
+    const address = await wallet.addressAt(5000n);
+    phone.view.terminate();
+
+    await wallet.submit(prepared);
+    await prepared.confirmed();
+    expect(JSON.parse(JSON.stringify(prepared)).status).toEqual({ state: "paid", blockIndex: "1" });
+    expect(states.at(-1)).toBe("paid");
+    expect(await before.outputs).toHaveLength(2);
+    ledger.fund(address, [7n], 1n);
+    const after = await wallet.sync();
+    expect(after.balance(1n).total).toBe(7n);
+    expect(after.revision).toBeGreaterThan(before.revision);
+    expect(restarts).toEqual(["the system stopped the WebView's process"]);
+  });
+
+  test("an event stream continues, and can be ended", async () => {
+    await using wallet = await open();
+    const events = wallet.events();
+    for await (const event of events) {
+      if (event.type !== "snapshot") continue;
+      if (event.snapshot.balance().total === 7n * MOB) break;
+      if (restarts.length > 0) continue;
+      phone.view.terminate();
+      ledger.fund(wallet.address, [MOB]);
+    }
+    expect(restarts).toHaveLength(1);
+
+    const second = wallet.events();
+    await second.next();
+    phone.view.terminate();
+    expect(await second.return(undefined)).toEqual({ done: true, value: undefined });
+  });
+
+  test("an interrupted gift is not repeated", async () => {
+    await using wallet = await open();
+    void afterProposal(() => phone.view.terminate());
+    await expect(wallet.gifts.create(MOB)).rejects.toMatchObject({ code: "OutcomeUnknown" });
+    expect(await wallet.gifts.list()).toHaveLength(1);
+  });
+});
+
+describe("if no WebView keeps running", () => {
+  const crashFromNowOn = () => {
+    phone.view.terminate();
+    phone.onStep = () => phone.view.terminate();
+  };
+
+  test("a submitted payment has an unknown outcome, and its key resumes it", async () => {
+    await using wallet = await open();
+    void afterProposal(crashFromNowOn);
+    const error = await wallet.pay(invoice).catch((thrown) => thrown);
+    expect(error).toMatchObject({ code: "OutcomeUnknown", retryable: false });
+    phone.onStep = () => {};
+    await (await wallet.pay(invoice, { idempotencyKey: error.data.idempotencyKey })).confirmed();
+    await expectPaid(ledger, wallet);
+  });
+
+  test("waiting for confirmation reports an unknown outcome", async () => {
+    await using wallet = await open();
+    const payment = await wallet.pay(invoice);
+    crashFromNowOn();
+    await expect(payment.confirmed()).rejects.toMatchObject({ code: "OutcomeUnknown" });
+    await expect(wallet.sync()).rejects.toMatchObject({ code: "WorkerUnavailable" });
+  });
+
+  test("a call that crashes every WebView fails after four attempts", async () => {
+    await using wallet = await open();
+    ledger.networkState = () => {
+      phone.view.terminate();
+      return new Promise(() => {});
+    };
+    await expect(wallet.sync()).rejects.toMatchObject({ code: "WorkerUnavailable" });
+    expect(restarts).toHaveLength(4);
+  });
+
+  test("closing the wallet reports an unknown outcome", async () => {
+    const wallet = await open();
+    const closed = afterProposal(() => {
+      phone.view.terminate();
+      return wallet.close();
+    });
+    await expect(wallet.pay(invoice)).rejects.toMatchObject({ code: "OutcomeUnknown" });
+    await closed;
+    await expect.poll(() => phone.views.every(({ isStopped }) => isStopped)).toBe(true);
+  });
+});
+
+describe("the watchdog", () => {
+  test("does not restart an idle WebView", async () => {
+    await using _wallet = await open();
+    await phone.tick(200);
+    expect(restarts).toEqual([]);
+  });
+
+  test.each([
+    ["with the app, whose timer fires once when it resumes", 1, []],
+    ["alone for less than a minute", 55, []],
+    ["alone for more than a minute", 65, ["the WebView does not respond"]],
+  ])("a payment completes if the WebView is suspended %s", async (_, ticks, expected) => {
+    await using wallet = await open();
+    const suspended = afterProposal(() => phone.view.suspend());
+    const paying = wallet.pay(invoice);
+    const resume = await suspended;
+    await phone.tick(ticks);
+    resume();
+    await (await paying).confirmed();
+    expect(restarts).toEqual(expected);
+    await expectPaid(ledger, wallet);
+  });
+
+  test("gives up on a WebView that never starts", async () => {
+    phone.onStep = () => phone.view.stop();
+    const opening = openWalletOn(phone.platform, { account, network: mainnet, engine: "webview" });
+    await Promise.all([expect(opening).rejects.toThrow("the WebView does not respond"), phone.tick(16)]);
+  });
+});
+
+test.each([
+  ["invalid JSON", 'm{"secret words', "the WebView sent a malformed message"],
+  ["JSON that is not a message", "mnull", "the WebView sent a malformed message"],
+  ["an oversized array", "l9999999999", "a bridge message is too large"],
+  ["a second start message", "S", "the WebView reloaded"],
+])("the wallet replaces a WebView that sends %s", async (_, frame, reason) => {
+  await using wallet = await open();
+  const syncing = wallet.sync();
+  phone.view.say(frame);
+  expect((await syncing).balance().total).toBe(6n * MOB);
+  expect(restarts).toEqual([reason]);
+});

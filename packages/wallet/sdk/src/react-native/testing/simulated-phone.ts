@@ -1,0 +1,132 @@
+/** A phone for tests. The app and its WebViews run the real code in one thread, and exchange only strings. */
+import { setImmediate } from "node:timers/promises";
+import { abortable, type Clock } from "@mobilecoin-ts/runtime";
+import type { LedgerAccess } from "../../network/ledger-access.ts";
+import { mainnet } from "../../network/mainnet.ts";
+import type { Platform } from "../choose-engine.ts";
+import { type NativeWallet, type NativeWalletOptions, openWalletOn } from "../open-wallet.ts";
+import { LOADING } from "../page.ts";
+import { serveEngine } from "../serve-engine.ts";
+import { TextChannel } from "../text-channel.ts";
+import { startWebView, type WebViewProps } from "../web-view-engine.ts";
+
+const never = () => new Promise<never>(() => {});
+
+export class SimulatedPhone {
+  /** Called before a frame is delivered, and before and after each proposal. */
+  onStep = (): void => {};
+  /** The WebViews that have been rendered, oldest first. */
+  readonly views: SimulatedWebView[] = [];
+  readonly #ledger: LedgerAccess;
+  #timers: (() => void)[] = [];
+
+  /** The app's timers, which fire only in `tick`. */
+  readonly #clock: Clock = {
+    now: () => performance.now(),
+    sleep: (_ms, signal) => abortable(new Promise<void>((resolve) => this.#timers.push(resolve)), signal),
+  };
+
+  readonly platform: Platform = {
+    hasWebAssembly: false,
+    startInApp: () => Promise.reject(new Error("the test does not allow a fallback")),
+    startWebView: () =>
+      startWebView(
+        (props) => {
+          const view = new SimulatedWebView(props, this.#ledger, () => this.onStep());
+          this.views.push(view);
+          return () => view.stop();
+        },
+        ["first part", "second part"],
+        this.#clock,
+      ),
+  };
+
+  constructor(ledger: LedgerAccess) {
+    this.#ledger = ledger;
+  }
+
+  /** The newest WebView. */
+  get view(): SimulatedWebView {
+    return this.views.at(-1)!;
+  }
+
+  open(options: Omit<NativeWalletOptions, "network">): Promise<NativeWallet> {
+    return openWalletOn(this.platform, { ...options, network: mainnet });
+  }
+
+  /** Fires the app's timers `count` times, and lets frames cross the bridge in between. */
+  async tick(count: number): Promise<void> {
+    for (let tick = 0; tick < count; tick++) {
+      for (const fire of this.#timers.splice(0)) fire();
+      for (let turn = 0; turn < 4; turn++) await setImmediate();
+    }
+  }
+}
+
+class SimulatedWebView {
+  readonly props: WebViewProps;
+  isStopped = false;
+  readonly #onStep: () => void;
+  #suspension: PromiseWithResolvers<void> | undefined;
+
+  constructor(props: WebViewProps, ledger: LedgerAccess, onStep: () => void) {
+    this.props = props;
+    this.#onStep = onStep;
+    const send = (data: string) => void this.#step().then(() => this.say(data));
+    const channel = new TextChannel(send);
+    const network: LedgerAccess = {
+      networkState: () => ledger.networkState(),
+      blocks: (...range) => ledger.blocks(...range),
+      provenTxOuts: (...indices) => ledger.provenTxOuts(...indices),
+      propose: async (...proposal) => {
+        await this.#step();
+        return ledger.propose(...proposal).finally(() => this.#step());
+      },
+    };
+    // Each wait takes one turn of the event loop. A stopped page never wakes.
+    const clock: Clock = { now: () => performance.now(), sleep: () => this.#turn() };
+    let receive = (part: string) => {
+      if (part !== "") return send(LOADING.nextPart);
+      serveEngine(channel, { own: { network, clock } });
+      receive = (frame) => channel.receive(frame);
+      send(LOADING.ready);
+    };
+    props.ref({ postMessage: (text) => void this.#step().then(() => receive(text)) });
+    send(LOADING.started);
+  }
+
+  /** Delivers a message from the page to the app. */
+  say(data: string): void {
+    this.props.onMessage({ nativeEvent: { data } });
+  }
+
+  /** Stops the page without notifying the app. Frames in flight are lost. */
+  stop(): void {
+    this.isStopped = true;
+  }
+
+  /** Stops the page as the system does when it is low on memory. */
+  terminate(): void {
+    this.stop();
+    this.props.onContentProcessDidTerminate();
+  }
+
+  /** Holds the page's frames and timers until the returned function is called. */
+  suspend(): () => void {
+    const suspension = Promise.withResolvers<void>();
+    this.#suspension = suspension;
+    return suspension.resolve;
+  }
+
+  async #turn(): Promise<void> {
+    await setImmediate();
+    await this.#suspension?.promise;
+    if (this.isStopped) await never();
+  }
+
+  async #step(): Promise<void> {
+    await this.#turn();
+    this.#onStep();
+    if (this.isStopped) await never();
+  }
+}
