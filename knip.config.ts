@@ -77,6 +77,10 @@ const config: KnipConfig = {
       entry: ["src/testing/ledger-process.ts"],
       project: ["src/**/*.ts"],
     },
+    "packages/wallet/sdk": {
+      entry: ["src/react-native/{page-main,peers.react-native}.ts"],
+      project: ["src/**/*.ts"],
+    },
     "packages/base/wire": {
       entry: ["scripts/*.ts"],
       project: ["src/**/*.ts", "scripts/*.ts"],

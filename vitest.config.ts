@@ -28,6 +28,7 @@ const LONG = [
 const SOAK_TESTS = [
   "packages/fog/oblivious/src/oblivious-map.test.ts",
   "packages/protocol/scp/src/{quorum-search,simulator/simulation,slot/slot}.test.ts",
+  "packages/wallet/sdk/src/react-native/interruptions.test.ts",
 ];
 
 // Timeouts catch hangs and do not measure speed. A busy machine can be ten times slower than an idle one.

@@ -39,6 +39,14 @@ const ENTRIES: ReadonlyMap<string, { readonly name: string; readonly path: strin
       },
     ],
     [
+      "wallet/sdk/src/react-native",
+      {
+        name: "sdk-react-native",
+        path: "packages/wallet/sdk/src/react-native/index.ts",
+        intro: "a wallet in a React Native app",
+      },
+    ],
+    [
       "wallet/sdk/src/ledger-device",
       {
         name: "sdk-ledger-device",

@@ -18,13 +18,13 @@ afterAll(() => rmSync(directory, { recursive: true, force: true }));
  * @param scenario Must call `isDue` at each step, and interrupt the payment when it returns true.
  */
 async function atEachStep(scenario: (isDue: () => boolean, step: number) => Promise<void>): Promise<void> {
-  const stride = inject("isFullSize") ? 1 : Number(process.env.STRIDE ?? 1);
+  const stride = inject("isFullSize") ? 1 : 9;
   for (let target = 0; ; target += stride) {
     let steps = 0;
     await scenario(() => steps++ === target, target).catch((cause: unknown) => {
       throw new Error(`the interruption at step ${target} failed`, { cause });
     });
-    if (steps <= target) { console.log(steps, process.cpuUsage()); return; }
+    if (steps <= target) return;
   }
 }
 

@@ -1,5 +1,7 @@
 import type { Peers } from "./peer-types.ts";
 
+declare const require: <Module>(name: string) => Module;
+
 /**
  * The native libraries. Metro treats a dependency as optional only if its `require` call is directly inside a `try`
  * block, so the calls cannot share a helper.

@@ -34,7 +34,7 @@ export function relayedFetch(send: Relay): typeof fetch {
     const reply = await send(String(input), {
       ...init,
       headers: entriesOf(new Headers(headers)),
-      body: body instanceof Uint8Array ? body : undefined,
+      body: body instanceof Uint8Array ? new Uint8Array(body) : undefined,
     });
     const received = new Headers();
     for (const [name, value] of reply.headers) {

@@ -62,8 +62,8 @@ export function restartableMethods(supervisor: Supervisor, subscriptions: Subscr
     supervisor.run(({ services }) => services.generateIdempotencyKey(), signalIn([options]));
 
   const preparing =
-    (name: "prepare" | "prepareUnsigned"): Methods[typeof name] =>
-    async (to, options) =>
+    (name: "prepare" | "prepareUnsigned") =>
+    async (...[to, options]: Parameters<Methods["prepare"]>) =>
       repeated((methods) => methods[name])(to, { ...options, idempotencyKey: await keyOf(options) });
 
   const subscribe = async (start: Select<Promise<Unsubscribe>>): Promise<Unsubscribe> => {
@@ -88,7 +88,7 @@ export function restartableMethods(supervisor: Supervisor, subscriptions: Subscr
         return;
       } catch (error) {
         if (stop.aborted || isInterruption(error)) continue;
-        yield { type: "unreachable", error } as const;
+        yield { type: "unreachable", error: Object(error) } as const;
         await pause(systemClock, RESTART_PAUSE_MS, stop);
       }
     }

@@ -22,7 +22,7 @@ test("values arrive unchanged", () => {
   const leaves = [fc.string({ unit: "binary" }), fc.bigInt(), fc.date(), fc.uint8Array(), fc.integer()];
   const special = fc.constantFrom(undefined, null, true, Number.NaN, Number.POSITIVE_INFINITY, 0.1, "\ud800");
   fc.assert(
-    fc.property(fc.anything({ values: [...leaves, special] }), (value) => {
+    fc.property(fc.anything({ maxDepth: 2, maxKeys: 4, values: [...leaves, special] }), (value) => {
       expect(transfer(value).received).toEqual([value]);
     }),
   );

@@ -47,7 +47,7 @@ export type FromWorker<T> = T extends Value
     : T extends (...args: infer Args) => infer Result
       ? (
           ...args: { [Index in keyof Args]: ToWorker<Args[Index]> }
-        ) => Result extends AsyncGenerator<infer Step>
+        ) => [Result] extends [AsyncGenerator<infer Step>]
           ? AsyncGenerator<FromWorker<Step>>
           : Promise<FromWorker<Awaited<Result>>>
       : T extends ReadonlyMap<infer Key, infer Part>

@@ -108,6 +108,9 @@ export async function serveWallet(
       recover: notifying(async (callOptions: Parameters<OpenWallet["recover"]>[0]) => {
         await wallet.recover(callOptions);
       }),
+      acceptKeyImages: notifying(async (file: string) => {
+        await wallet.acceptKeyImages(file);
+      }),
       events: (callOptions: Parameters<OpenWallet["events"]>[0]) => {
         warmUp();
         return sentEvents(wallet.events(callOptions));

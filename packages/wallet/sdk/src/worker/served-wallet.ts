@@ -18,8 +18,16 @@ export type ReceivedEvent = Received<FromWorker<WalletEvent>>;
 export interface ServedWallet {
   readonly methods: Omit<
     PageWallet,
-    keyof ReceivedState | "events" | "merge" | "recover" | "sync" | typeof Symbol.asyncDispose
+    | keyof ReceivedState
+    | "acceptKeyImages"
+    | "blockCount"
+    | "events"
+    | "merge"
+    | "recover"
+    | "sync"
+    | typeof Symbol.asyncDispose
   > & {
+    readonly acceptKeyImages: (file: string) => Promise<void>;
     readonly merge: (...how: Parameters<PageWallet["merge"]>) => Promise<ReturnType<PageWallet["merge"]>>;
     readonly sync: (...how: Parameters<PageWallet["sync"]>) => Promise<void>;
     readonly recover: (...how: Parameters<PageWallet["recover"]>) => Promise<void>;

@@ -39,6 +39,10 @@ export async function walletBehind(
       await methods.recover(...callOptions);
       return state.snapshot;
     },
+    acceptKeyImages: async (file) => {
+      await methods.acceptKeyImages(file);
+      return state.snapshot;
+    },
     merge: async function* (...callOptions: Parameters<PageWallet["merge"]>) {
       yield* await methods.merge(...callOptions);
     },
@@ -57,7 +61,7 @@ export async function walletBehind(
 }
 
 function stateOf({ snapshot, ...received }: ReceivedState) {
-  return { ...received, snapshot: new PageSnapshot(snapshot) };
+  return { ...received, blockCount: snapshot.blockCount, snapshot: new PageSnapshot(snapshot) };
 }
 
 function eventOf(event: ReceivedEvent) {

@@ -48,6 +48,7 @@ test("a page uses a worker wallet like a local one", async () => {
     addressHash: shortAddressHash(alice.defaultSubaddress),
   });
   const before = await wallet.sync();
+  expect(wallet.blockCount).toBe(2n);
   expect(before.balance()).toEqual({ total: 6n * MOB, spendable: 6n * MOB, unverified: 0n });
 
   const prepared = await wallet.prepare(invoice, { idempotencyKey: "order-42" });
@@ -137,6 +138,17 @@ test("a page signs for a view-only wallet of the same account", async () => {
   const signed = await watching.acceptSigned(await wallet.answerSignerRequest(request));
   expect(signed.status.state).toBe("prepared");
   await watching.close();
+});
+
+test("acceptKeyImages returns a snapshot whose balance is available synchronously", async () => {
+  const { port1, port2 } = new MessageChannel();
+  await using signing = await open();
+  serveWallets({ network: ledger, account: parseViewKeys(await signing.viewKeysFile()) }, port2);
+  port2.start();
+  await using watching = await open({ worker: port1 });
+  const response = await signing.answerSignerRequest((await watching.keyImageRequest())!);
+  expect((await watching.acceptKeyImages(response)).balance().total).toBe(6n * MOB);
+  port1.close();
 });
 
 test("errors retain their code and data, and an abort rejects with the page's own reason", async () => {

@@ -85,7 +85,7 @@ class SimulatedWebView {
     };
     // Each wait takes one turn of the event loop. A stopped page never wakes.
     const clock: Clock = { now: () => performance.now(), sleep: () => this.#turn() };
-    let receive = (part: string) => {
+    let receive = (part: string): void => {
       if (part !== "") return send(LOADING.nextPart);
       serveEngine(channel, { own: { network, clock } });
       receive = (frame) => channel.receive(frame);
