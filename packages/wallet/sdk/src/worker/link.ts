@@ -306,7 +306,7 @@ export class Link {
     for (const [name, part] of Object.entries(fields)) define(name, this.#unpack(part, live), true);
     if (text !== undefined) define("toString", () => text);
     const jsonValue = this.#unpack(json);
-    if (live !== undefined) define("toJSON", () => jsonValue);
+    if (live !== undefined) define("toJSON", () => structuredClone(jsonValue));
     return copy;
   }
 

@@ -86,10 +86,10 @@ class SimulatedWebView {
     // Each wait takes one turn of the event loop. A stopped page never wakes.
     const clock: Clock = { now: () => performance.now(), sleep: () => this.#turn() };
     let receive = (part: string): void => {
-      if (part !== "") return send(LOADING.nextPart);
+      send(part === "" ? LOADING.ready : LOADING.nextPart);
+      if (part !== "") return;
       serveEngine(channel, { own: { network, clock } });
       receive = (frame) => channel.receive(frame);
-      send(LOADING.ready);
     };
     props.ref({ postMessage: (text) => void this.#step().then(() => receive(text)) });
     send(LOADING.started);
