@@ -12,6 +12,12 @@ const FOLDER = "files";
 const SDK_WORKER = /[/\\]sdk[/\\]src[/\\]worker[/\\]start-worker\.ts$/;
 const STARTER = /[/\\]start-worker\.ts$/;
 
+/** Matches the module that opens a Ledger device by default. The wallet's worker uses the page's connection instead. */
+const SDK_DEVICE = /[/\\]sdk[/\\]src[/\\]ledger-device[/\\]default-connect\.ts$/;
+
+/** Matches the libraries that only users of a Ledger device need. The service worker does not download them up front. */
+const ON_DEMAND = /[/\\]node_modules[/\\](?:@ledgerhq|buffer)[/\\]/;
+
 /** Matches the worker's entry point in a module that starts a worker. */
 const PROGRAM = /new URL\("(\.[^"]+\.ts)", import\.meta\.url\)/;
 
@@ -76,7 +82,7 @@ export class Bundler {
       input: join(this.#root, entry),
       platform: "browser",
       transform: { target: this.#target, define },
-      plugins: [this.#programs(), ...plugins],
+      plugins: [this.#programs(), withoutDefaultDevice(), ...plugins],
       // A plugin bundles the workers, so slow plugins are expected.
       checks: { pluginTimings: false },
     });
@@ -90,7 +96,8 @@ export class Bundler {
       banner: ({ modules }) =>
         Object.values(modules).some(({ code }) => /dispose/i.test(code ?? "")) ? DISPOSE_SYMBOLS : "",
       entryFileNames: names,
-      chunkFileNames: names,
+      chunkFileNames: ({ moduleIds }) =>
+        moduleIds.some((id) => ON_DEMAND.test(id)) ? `${FOLDER}/on-demand-[name]-[hash].js` : names,
     });
     await bundle.close();
     const chunks = output.filter((part): part is OutputChunk => part.type === "chunk");
@@ -150,6 +157,12 @@ export class Bundler {
       },
     };
   }
+}
+
+/** Returns a plugin that keeps Ledger's transports out of the worker, which must be a single file. */
+function withoutDefaultDevice(): Plugin {
+  const code = 'export const connectDefault = () => Promise.reject(new Error("the page opens the device"));';
+  return { name: "device", load: { filter: { id: SDK_DEVICE }, handler: () => code } };
 }
 
 /** Returns a plugin that extracts style sheets from scripts, in module execution order. */

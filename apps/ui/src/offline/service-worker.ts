@@ -5,7 +5,7 @@
 
 /**
  * This version's files, as paths relative to the app directory with their integrity hashes. The page itself has the
- * path "".
+ * path "". Files whose name starts with `on-demand-` are downloaded only if the app has requested one of them.
  */
 declare const APP_FILES: readonly (readonly [path: string, hash: string])[];
 
@@ -37,7 +37,8 @@ const baseUrl = scope.registration.scope;
 
 /** A cache name unique to this app and version. Apps on the same origin share cache storage. */
 const cacheName = `${baseUrl} ${APP_FILES.map(([, hash]) => hash).join(" ")}`;
-const urls = new Set(APP_FILES.map(([path]) => new URL(path, baseUrl).href));
+const hashes = new Map(APP_FILES.map(([path, hash]) => [new URL(path, baseUrl).href, hash]));
+const isOnDemand = (url: string) => url.startsWith(`${baseUrl}files/on-demand-`);
 
 scope.addEventListener("install", (event) => event.waitUntil(install()));
 scope.addEventListener("activate", (event) => event.waitUntil(removeOldCaches()));
@@ -45,7 +46,8 @@ scope.addEventListener("message", (event) => event.waitUntil(handleActivationReq
 scope.addEventListener("fetch", (event) => {
   const [requested = ""] = event.request.url.split(/[?#]/, 1);
   const url = requested === `${baseUrl}index.html` ? baseUrl : requested;
-  if (event.request.method === "GET" && urls.has(url)) event.respondWith(cachedResponse(url, event.request));
+  if (event.request.method === "GET" && hashes.has(url))
+    event.respondWith(cachedResponse(url, event.request));
 });
 
 /**
@@ -54,26 +56,44 @@ scope.addEventListener("fetch", (event) => {
  */
 async function install(): Promise<void> {
   const cache = await caches.open(cacheName);
-  await Promise.all(
-    APP_FILES.map(async ([path, integrity]) => {
-      // Files with hashed names can come from the HTTP cache, because the page has just loaded them.
-      const mode = path.startsWith("files/") ? "default" : "no-cache";
-      const file = await fetch(new URL(path, baseUrl), { integrity, cache: mode });
-      if (!file.ok) throw new Error(`failed to load ${path} (HTTP ${file.status})`);
-      await cache.put(new URL(path, baseUrl), file);
-    }),
-  );
+  const needsAll = await hasUsedOnDemandFiles();
+  const urls = [...hashes.keys()].filter((url) => needsAll || !isOnDemand(url));
+  await Promise.all(urls.map(async (url) => cache.put(url, await download(url))));
+}
+
+async function download(url: string): Promise<Response> {
+  // Files with hashed names can come from the HTTP cache, because the page has just loaded them.
+  const mode = url.startsWith(`${baseUrl}files/`) ? "default" : "no-cache";
+  const file = await fetch(url, { integrity: hashes.get(url) ?? "", cache: mode });
+  if (!file.ok) throw new Error(`failed to load ${url} (HTTP ${file.status})`);
+  return file;
+}
+
+async function hasUsedOnDemandFiles(): Promise<boolean> {
+  for (const name of await oldCacheNames()) {
+    const requests = await (await caches.open(name)).keys();
+    if (requests.some(({ url }) => isOnDemand(url))) return true;
+  }
+  return false;
+}
+
+async function oldCacheNames(): Promise<readonly string[]> {
+  return (await caches.keys()).filter((name) => name.startsWith(`${baseUrl} `) && name !== cacheName);
 }
 
 async function removeOldCaches(): Promise<void> {
-  const names = (await caches.keys()).filter((name) => name.startsWith(`${baseUrl} `) && name !== cacheName);
-  await Promise.all(names.map((name) => caches.delete(name)));
+  await Promise.all((await oldCacheNames()).map((name) => caches.delete(name)));
 }
 
 async function cachedResponse(url: string, request: Request): Promise<Response> {
   const cache = await caches.open(cacheName);
+  const cached = await cache.match(url);
   // The browser may evict the cache to free space.
-  return (await cache.match(url)) ?? fetch(request);
+  if (cached !== undefined || !isOnDemand(url)) return cached ?? fetch(request);
+  const file = await download(url);
+  // The file is usable even if there is no space to cache it.
+  await cache.put(url, file.clone()).catch(() => {});
+  return file;
 }
 
 /**

@@ -1,7 +1,7 @@
 import { amount, Button, Link, toast } from "@mobilecoin-ts/ui";
 import { useSignal } from "@preact/signals";
 import type { ComponentChildren } from "preact";
-import { type AccountView, tokenOf, useSession } from "../session/index.ts";
+import { type AccountView, tokenOf, useAccount, useSession } from "../session/index.ts";
 import { FiatValue } from "../settings/rates/fiat-value.tsx";
 import { BalanceNote } from "./balance-note.tsx";
 import { useHiddenAmounts } from "./hidden-amounts.ts";
@@ -18,6 +18,7 @@ export interface BalancesProps {
 /** Shows the selected token's balance prominently, followed by the other tokens. */
 export function Balances({ view: { balances }, children }: BalancesProps) {
   const { network } = useSession();
+  const { isLedgerDevice } = useAccount();
   const { areHidden, show } = useHiddenAmounts();
   const chosen = useSignal<bigint | undefined>(undefined);
   const held = [...balances].filter(([, { total }]) => total > 0n).map(([id]) => id);
@@ -39,7 +40,7 @@ export function Balances({ view: { balances }, children }: BalancesProps) {
       )}
       {!areHidden && <FiatValue value={total} tokenId={main} />}
       {children}
-      {unverified > 0n && !areHidden && (
+      {unverified > 0n && !areHidden && !isLedgerDevice && (
         <p class="quiet">
           {messages.unverified(amount(unverified, token))}{" "}
           <Link to="/settings/signing">{messages.openSigning}</Link>

@@ -1,4 +1,5 @@
 import { Button, Empty, Later, Link, LinkButton, Notice, Page, Section, Waiting } from "@mobilecoin-ts/ui";
+import { UnverifiedFunds } from "../ledger-device/unverified-funds.tsx";
 import { DueGifts } from "../pay/gifts/due-gifts.tsx";
 import { Outbox } from "../payments/outbox.tsx";
 import { type AccountView, useAccount } from "../session/index.ts";
@@ -40,6 +41,7 @@ export function Home({ faucet }: { readonly faucet?: string | undefined }) {
         <HomeBalance view={view} onRefresh={refresh} />
         <MainActions view={view} />
       </header>
+      <UnverifiedFunds />
       <OtherDeviceNotice view={view} />
       <Outbox view={view} />
       <DueGifts />

@@ -3,6 +3,7 @@ import type { messages as contacts } from "../contacts/messages.ts";
 import type { messages as gateway } from "../gateway/messages.ts";
 import type { messages as homeHistory } from "../home/history/messages.ts";
 import type { messages as home } from "../home/messages.ts";
+import type { messages as ledgerDevice } from "../ledger-device/messages.ts";
 import type { messages as notifications } from "../notifications/messages.ts";
 import type { messages as payAmount } from "../pay/amount/messages.ts";
 import type { messages as payGifts } from "../pay/gifts/messages.ts";
@@ -33,6 +34,7 @@ export interface Catalog {
   readonly gateway: typeof gateway;
   readonly home: typeof home;
   readonly "home/history": typeof homeHistory;
+  readonly "ledger-device": typeof ledgerDevice;
   readonly notifications: typeof notifications;
   readonly pay: typeof pay;
   readonly "pay/amount": typeof payAmount;

@@ -1,4 +1,5 @@
 import { amount as amountText, Button, Field, language, Notice, Page } from "@mobilecoin-ts/ui";
+import { UnverifiedFunds } from "../ledger-device/unverified-funds.tsx";
 import { tokenOf, useAccount, useSession } from "../session/index.ts";
 import { useBalanceCheck, useMaxAmount } from "./amount/balance-check.ts";
 import { useOwnTokens } from "./amount/own-tokens.ts";
@@ -76,6 +77,7 @@ export function AmountPage({ draft, onChange, onNext }: AmountPageProps) {
           autocomplete="off"
           maxLength={500}
         />
+        <UnverifiedFunds />
         <SyncNotice />
         <div class="sticky-action">
           <Button type="submit" kind="main" full disabled={!isReady}>

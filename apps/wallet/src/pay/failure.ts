@@ -25,6 +25,15 @@ export type FailureReason =
   | "offerInvalid"
   | "inPieces"
   | "similarPayment"
+  | "deviceNotConnected"
+  | "deviceLocked"
+  | "deviceWrongApp"
+  | "deviceWrongAccount"
+  | "deviceRejected"
+  | "deviceFailed"
+  | "deviceUnsupported"
+  | "deviceNotLoaded"
+  | DeviceAccessError["reason"]
   | "unexpected";
 
 const REASONS: Readonly<Partial<Record<SdkErrorCode, FailureReason>>> = {
@@ -52,6 +61,13 @@ const REASONS: Readonly<Partial<Record<SdkErrorCode, FailureReason>>> = {
   Unauthenticated: "unreachable",
   RateLimited: "unreachable",
   BadAnswer: "unreachable",
+  DeviceNotConnected: "deviceNotConnected",
+  DeviceLocked: "deviceLocked",
+  DeviceWrongApp: "deviceWrongApp",
+  DeviceWrongAccount: "deviceWrongAccount",
+  DeviceRejected: "deviceRejected",
+  DeviceUnsupported: "deviceUnsupported",
+  DeviceFailed: "deviceFailed",
 };
 
 const GIFTS: Readonly<Record<string, FailureReason>> = {
@@ -67,9 +83,22 @@ export class SimilarPaymentError extends Error {
   }
 }
 
+/** The page did not use a Ledger device, because of the browser or the user rather than the device. */
+export class DeviceAccessError extends Error {
+  readonly reason: "deviceNoWebHid" | "deviceCanceled";
+
+  constructor(reason: DeviceAccessError["reason"], cause?: unknown) {
+    super(`cannot use the Ledger device (${reason})`, { cause });
+    this.reason = reason;
+  }
+}
+
 export function failureReasonOf(error: unknown): FailureReason {
+  if (error instanceof DeviceAccessError) return error.reason;
   if (error instanceof SimilarPaymentError) return "similarPayment";
   if (!(error instanceof CodedError)) return "unexpected";
+  // A dynamic import that cannot be downloaded throws a TypeError.
+  if (error.code === "DeviceNotConnected" && error.cause instanceof TypeError) return "deviceNotLoaded";
   if (error.code === "GiftUnavailable") return GIFTS[String(error.data.state)] ?? "giftClaimed";
   return REASONS[error.code as SdkErrorCode] ?? "unexpected";
 }

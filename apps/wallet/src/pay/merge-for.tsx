@@ -1,5 +1,6 @@
 import type { Quote } from "@mobilecoin-ts/sdk";
 import { useEffect, useState } from "preact/hooks";
+import { ledgerDevice } from "../ledger-device/this-browser.ts";
 import { useAccount, useSession } from "../session/index.ts";
 import { MergePage } from "./merge-page.tsx";
 import { Merging } from "./merging.ts";
@@ -15,9 +16,9 @@ export interface MergeForProps {
 
 /** Merges the account's outputs until an amount can be paid. Leaving the page stops merging after the current step. */
 export function MergeFor({ quote, back, outputs, onMerged }: MergeForProps) {
-  const { wallet } = useAccount();
+  const { wallet, isLedgerDevice } = useAccount();
   const { disclosures, network } = useSession();
-  const [merging] = useState(() => new Merging(wallet));
+  const [merging] = useState(() => new Merging(wallet, isLedgerDevice ? ledgerDevice : undefined));
   const [maxWithoutMerging, setMaxWithoutMerging] = useState<bigint | undefined>();
   const { amount, tokenId, fee } = quote;
   useEffect(() => {

@@ -1,5 +1,6 @@
 import type { Quote } from "@mobilecoin-ts/sdk";
 import { amount as amountText, Button, Facts, Money, Notice, number, Page } from "@mobilecoin-ts/ui";
+import { DevicePrompt } from "../ledger-device/device-prompt.tsx";
 import { tokenOf, useSession } from "../session/index.ts";
 import type { MergeState } from "./merging.ts";
 import { messages } from "./messages.ts";
@@ -67,6 +68,7 @@ export function MergePage({ quote, back, state, maxWithoutMerging, onMerge, onSt
           </div>
         </div>
       )}
+      <DevicePrompt />
       {gate.prompt}
     </Page>
   );

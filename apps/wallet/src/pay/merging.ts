@@ -1,5 +1,6 @@
 import type { PageWallet } from "@mobilecoin-ts/sdk/worker";
 import { type ReadonlySignal, signal } from "@preact/signals";
+import type { DeviceAccess } from "../ledger-device/device-access.ts";
 import { type FailureReason, failureReasonOf } from "./failure.ts";
 
 /** The progress of merging an account's outputs. */
@@ -15,10 +16,13 @@ export type MergeState =
 /** Merges small outputs step by step until an amount can be sent in one payment. */
 export class Merging {
   readonly #wallet: Pick<PageWallet, "merge">;
+  readonly #device: Pick<DeviceAccess, "use"> | undefined;
   readonly #state = signal<MergeState>({ is: "idle" });
 
-  constructor(wallet: Pick<PageWallet, "merge">) {
+  /** @param device the Ledger device that signs for the account, if any */
+  constructor(wallet: Pick<PageWallet, "merge">, device?: Pick<DeviceAccess, "use">) {
     this.#wallet = wallet;
+    this.#device = device;
   }
 
   get state(): ReadonlySignal<MergeState> {
@@ -42,7 +46,7 @@ export class Merging {
     let done = 0;
     const isStopping = () => this.#state.value.is === "merging" && this.#state.value.isStopping;
     this.#state.value = { is: "merging", done, left: 1, isStopping: false };
-    try {
+    const merge = async () => {
       for await (const step of this.#wallet.merge(target)) {
         if (isStopping()) return this.#setState({ is: "stopped", done });
         if (step.fee > maxFee) return this.#setState({ is: "failed", done, reason: "feeTooHigh" });
@@ -53,6 +57,9 @@ export class Merging {
       }
       // If the user left during the last step, the payment that needed the merge must not continue.
       this.#setState(isStopping() ? { is: "stopped", done } : { is: "merged" });
+    };
+    try {
+      await (this.#device?.use(merge) ?? merge());
     } catch (error) {
       this.#setState({ is: "failed", done, reason: failureReasonOf(error) });
     }

@@ -122,6 +122,20 @@ export const messages = defineMessages("pay", {
     inPieces: "This amount is spread over too many small deposits. Merge your funds first.",
     similarPayment:
       "A similar transaction is still in progress. Check its status on Home before you try again.",
+    deviceNotConnected:
+      "Your Ledger isn’t connected, or it was unplugged. Plug it in, close Ledger Live and try again.",
+    deviceLocked: "Your Ledger is locked. Enter your PIN on it and try again.",
+    deviceWrongApp: "Open the MobileCoin app on your Ledger and try again.",
+    deviceWrongAccount:
+      "This Ledger holds a different account. Connect the one that you added this account with, and use the same PIN.",
+    deviceRejected: "The request was rejected on your Ledger, or wasn’t approved in time.",
+    deviceFailed: "Your Ledger couldn’t complete the request. Reopen its MobileCoin app and try again.",
+    deviceUnsupported:
+      "The MobileCoin app on your Ledger can’t sign this transaction, or its version isn’t supported.",
+    deviceNoWebHid:
+      "A Ledger needs Chrome, Edge or another Chromium-based browser on a computer, and a site that allows access to USB devices (WebHID).",
+    deviceNotLoaded: "Ledger support couldn’t be downloaded. Check your connection and reload the page.",
+    deviceCanceled: "You canceled the request. If your Ledger still shows it, reject it there.",
     unexpected: "An unexpected error occurred. Reload the page and check Activity before you try again.",
   },
 

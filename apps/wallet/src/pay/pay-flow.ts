@@ -1,6 +1,7 @@
 import type { Quote } from "@mobilecoin-ts/sdk";
 import type { PageWallet } from "@mobilecoin-ts/sdk/worker";
 import { type ReadonlySignal, signal } from "@preact/signals";
+import type { DeviceAccess } from "../ledger-device/device-access.ts";
 import type { Notes, Payments } from "../session/session.ts";
 import { type FailureReason, failureReasonOf } from "./failure.ts";
 import { isUnusualFee } from "./fees.ts";
@@ -36,12 +37,16 @@ export interface Check {
     | { readonly is: "failed"; readonly reason: FailureReason };
   /** Whether the payment is in the journal. Only then can it be confirmed, so that a reload cannot lose it. */
   readonly isPrepared?: boolean;
+  /** Whether the user has asked a Ledger device to sign the payment. */
+  readonly isSigning?: boolean;
 }
 
 export interface PayFlowOptions {
-  readonly wallet: Pick<PageWallet, "quote" | "prepare" | "pay">;
+  readonly wallet: Pick<PageWallet, "quote" | "prepare" | "pay" | "submit">;
   readonly payments: Payments;
   readonly notes: Pick<Notes, "set">;
+  /** The Ledger device that signs for the account, if any. */
+  readonly device?: Pick<DeviceAccess, "use"> | undefined;
 }
 
 /** Holds a payment's draft and review across pages. Once the user confirms it, only the journal knows its status. */
@@ -73,7 +78,7 @@ export class PayFlow {
     if (this.#draft.value !== undefined) this.#draft.value = { ...this.#draft.value, ...change };
   }
 
-  /** Fetches a quote for the draft, then builds the payment while the user reviews it. */
+  /** Fetches a quote for the draft, then builds the payment while the user reviews it, unless a device has to sign it. */
   async review(amount: bigint): Promise<void> {
     const left = this.leaveReview();
     const draft = this.#draft.value;
@@ -85,13 +90,22 @@ export class PayFlow {
       const quote = await this.#options.wallet.quote(payeeOf(order));
       if (isUnusualFee(quote.fee, order.tokenId)) this.#update(order, { is: "failed", reason: "feeTooHigh" });
       else if (quote.merges > 0) this.#update(order, { is: "inPieces", quote });
-      else if (this.#update(order, { is: "ready", quote })) {
+      else if (this.#update(order, { is: "ready", quote }) && this.#options.device === undefined) {
         this.#preparation = this.#prepare(order, quote);
         await this.#preparation;
       }
     } catch (error) {
       this.#update(order, { is: "failed", reason: failureReasonOf(error) });
     }
+  }
+
+  /** Builds the order under review, and has the user approve it on the Ledger device. It can then be confirmed. */
+  async signOnDevice(order: Order): Promise<void> {
+    const check = this.#check.value;
+    if (check?.order !== order || check.state.is !== "ready" || this.#preparation !== undefined) return;
+    this.#check.value = { ...check, isSigning: true };
+    this.#preparation = this.#prepare(order, check.state.quote);
+    await this.#preparation;
   }
 
   /** Repeats the review of an order after a failure or a merge. Does nothing if the user has left that review. */
@@ -121,11 +135,16 @@ export class PayFlow {
   confirm(order: Order): { readonly id: string; readonly isAccepted: Promise<boolean> } | undefined {
     const { order: reviewed, state, isPrepared } = this.#check.value ?? {};
     if (reviewed !== order || state?.is !== "ready" || !isPrepared) return undefined;
-    const { payments, wallet } = this.#options;
+    const { payments, wallet, device } = this.#options;
     const preparation = this.#endReview();
     this.#draft.value = undefined;
+    // Unlike `pay`, `submit` never rebuilds the transaction, which would need another approval on the device.
+    const send = () =>
+      device === undefined
+        ? wallet.pay(payeeOf(order), optionsOf(order, state.quote))
+        : wallet.submit(order.id);
     const isAccepted = payments
-      .send(order.id, () => wallet.pay(payeeOf(order), optionsOf(order, state.quote)))
+      .send(order.id, send)
       .then(
         () => true,
         // The status page shows the error together with the journal's status.
@@ -143,11 +162,12 @@ export class PayFlow {
   }
 
   async #prepare(order: Order, quote: Quote): Promise<() => Promise<void>> {
-    const { payments, notes, wallet } = this.#options;
+    const { payments, notes, wallet, device } = this.#options;
     const release = await payments.hold(order.id);
     try {
       if (order.note !== "") await notes.set(order.id, order.note);
-      await wallet.prepare(payeeOf(order), optionsOf(order, quote));
+      const prepare = () => wallet.prepare(payeeOf(order), optionsOf(order, quote));
+      await (device?.use(prepare) ?? prepare());
       this.#update(order, { is: "ready", quote }, true);
     } catch (error) {
       this.#update(order, { is: "failed", reason: failureReasonOf(error) });

@@ -20,10 +20,10 @@ import { ViewOnlyPage } from "./view-only-page.tsx";
 /** Routes the pages under `#/pay`. */
 export function PayPage() {
   const flow = usePayFlow();
-  const { isWatched } = useAccount();
+  const { isWatched, isLedgerDevice } = useAccount();
   const [, step, id = ""] = route.value.parts;
   if (step === "status") return <StatusPage key={id} id={id} />;
-  if (isWatched) return <ViewOnlyPage />;
+  if (isWatched && !isLedgerDevice) return <ViewOnlyPage />;
   switch (step) {
     case "amount":
       return <Amount flow={flow} />;
@@ -87,6 +87,7 @@ function Amount({ flow }: { readonly flow: PayFlow }) {
 
 function Review({ flow }: { readonly flow: PayFlow }) {
   const session = useSession();
+  const { isLedgerDevice } = useAccount();
   const check = flow.check.value;
   const isSent = useRef(false);
   useEffect(() => () => void flow.leaveReview(), [flow]);
@@ -103,5 +104,6 @@ function Review({ flow }: { readonly flow: PayFlow }) {
     go(statusPath(sent.id), { replace: true });
     void sent.isAccepted.then((isAccepted) => isAccepted && notePayment(session));
   };
-  return <ReviewPage key={order.id} check={check} onAgain={again} onPay={send} />;
+  const pay = isLedgerDevice ? () => void flow.signOnDevice(order).then(send) : send;
+  return <ReviewPage key={order.id} check={check} onAgain={again} onPay={pay} />;
 }

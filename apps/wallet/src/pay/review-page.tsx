@@ -9,6 +9,8 @@ import {
   Notice,
   Page,
 } from "@mobilecoin-ts/ui";
+import { DevicePrompt } from "../ledger-device/device-prompt.tsx";
+import { messages as deviceMessages } from "../ledger-device/messages.ts";
 import { tokenOf, useAccount, useSession } from "../session/index.ts";
 import { FiatValue } from "../settings/rates/fiat-value.tsx";
 import { messages } from "./messages.ts";
@@ -31,7 +33,7 @@ export interface ReviewPageProps {
 export function ReviewPage({ check, onPay, onAgain }: ReviewPageProps) {
   const { order, state } = check;
   const { network, settings } = useSession();
-  const { view, code } = useAccount();
+  const { view, code, isLedgerDevice } = useAccount();
   const token = tokenOf(network, order.tokenId);
   const gate = usePasswordGate(order.amount, token, onPay);
   const amount = amountText(order.amount, token);
@@ -55,7 +57,7 @@ export function ReviewPage({ check, onPay, onAgain }: ReviewPageProps) {
       {state.is === "failed" ? (
         <Notice
           tone="failed"
-          title={messages.cannotPrepare}
+          title={isLedgerDevice ? deviceMessages.notSent : messages.cannotPrepare}
           action={
             state.reason === "notEnough" ? (
               <LinkButton to="/pay/amount">{messages.changeAmount}</LinkButton>
@@ -82,7 +84,21 @@ export function ReviewPage({ check, onPay, onAgain }: ReviewPageProps) {
       <Fold title={messages.privacy}>
         <PrivacySummary payee={order.payee} />
       </Fold>
-      {state.is !== "failed" && (
+      {state.is !== "failed" && isLedgerDevice && (
+        <div class="sticky-action stack stack-close">
+          <DevicePrompt />
+          <Button
+            kind={isBurn ? "danger" : "main"}
+            full
+            disabled={quote === undefined}
+            busy={check.isSigning}
+            onClick={gate.confirm}
+          >
+            {deviceMessages.confirm}
+          </Button>
+        </div>
+      )}
+      {state.is !== "failed" && !isLedgerDevice && (
         <div class="sticky-action">
           <HoldButton kind={isBurn ? "danger" : "main"} disabled={!check.isPrepared} onConfirm={gate.confirm}>
             {isBurn ? messages.holdToBurn(amount) : messages.holdToSend(amount)}

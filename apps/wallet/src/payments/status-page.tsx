@@ -23,7 +23,7 @@ export function StatusPage({ id }: { readonly id: string }) {
 
 function PaymentDetails({ payment }: { readonly payment: PagePayment }) {
   const { network, notes } = useSession();
-  const { view, payments, isWatched } = useAccount();
+  const { view, payments, isWatched, isLedgerDevice } = useAccount();
   const payee = usePayee(payment);
   const { id, purpose, fee, status } = payment;
   const token = tokenOf(network, payment.tokenId);
@@ -58,7 +58,7 @@ function PaymentDetails({ payment }: { readonly payment: PagePayment }) {
           <Button kind={isSettled ? "main" : "plain"} full onClick={() => leave("/")}>
             {messages.done}
           </Button>
-          {isSettled && purpose === "pay" && !isWatched && (
+          {isSettled && purpose === "pay" && (isLedgerDevice || !isWatched) && (
             <Button kind="quiet" full onClick={() => leave("/pay")}>
               {messages.sendAnother}
             </Button>

@@ -11,6 +11,7 @@ import { migrateLegacyPayments } from "./legacy-payments.ts";
 import { OwnOffers } from "./own-offers.ts";
 import { PaymentJournal } from "./payment-journal.ts";
 import type { AccountView, Contact, Notes, OpenAccount, SyncStatus } from "./session.ts";
+import { ignoreAbsentSigner } from "./signer-absence.ts";
 import type { VaultRecord } from "./vault-record.ts";
 
 /** The polling intervals for a visible and a hidden page, in milliseconds. */
@@ -212,7 +213,8 @@ export class AccountTracker {
     };
     try {
       await this.#journal.readHeld();
-      const snapshot = await wallet.sync({ signal, onProgress });
+      await wallet.sync({ signal, onProgress }).catch(ignoreAbsentSigner);
+      const { snapshot } = wallet;
       onSync();
       await this.#show();
       // A full or cleared vault must not make the network look unreachable. The next sync tries again.

@@ -2,6 +2,8 @@ import { TaskQueue } from "@mobilecoin-ts/runtime";
 import type { Network } from "@mobilecoin-ts/sdk";
 import type { PageWallet } from "@mobilecoin-ts/sdk/worker";
 import { signal } from "@preact/signals";
+import { ledgerDevice } from "../ledger-device/this-browser.ts";
+import type { DeviceGate } from "../vault/device-gate.ts";
 import type { Vault, VaultAccount } from "../vault/vault.ts";
 import { AccountTracker } from "./account-tracker.ts";
 import { openContacts } from "./contacts.ts";
@@ -23,6 +25,7 @@ export interface OpenSessionOptions {
   /** Called when the vault is locked from any tab in this browser. */
   readonly onLock: () => void;
   readonly device?: Device;
+  readonly deviceGate?: DeviceGate;
 }
 
 /** Opens a session on a vault. Throws `VaultError`, or any error from `openWallet`. */
@@ -31,6 +34,7 @@ export async function openSession({
   network,
   onLock,
   device = thisDevice,
+  deviceGate = ledgerDevice.gate,
 }: OpenSessionOptions): Promise<Session> {
   let wallet: PageWallet | undefined;
   const reader = (): PageWallet => {
@@ -65,6 +69,7 @@ export async function openSession({
     const opened = await vault.openWallet(account.id, {
       network,
       connect: { onEnclave: (check) => enclaves.note(check) },
+      ...(account.isLedgerDevice ? { deviceGate } : {}),
     });
     const previousWallet = wallet;
     wallet = opened;

@@ -3,6 +3,7 @@ import { type PageWallet, SdkError } from "@mobilecoin-ts/sdk/worker";
 import { batch, computed, type ReadonlySignal, signal } from "@preact/signals";
 import type { AccountRecord } from "./account-record.ts";
 import type { PagePayment, Payments, SendAttempt } from "./session.ts";
+import { ignoreAbsentSigner } from "./signer-absence.ts";
 import type { VaultRecord } from "./vault-record.ts";
 
 /** The prefixes of the locks that a tab holds while it reviews or sends a payment, and only while it sends one. */
@@ -159,11 +160,14 @@ export class PaymentJournal implements Payments {
       // A browser cannot tell whether a failed request arrived, so a payment that is submitted offline would stay
       // pending and could not be canceled.
       const signal = AbortSignal.timeout(CONNECTION_CHECK_MS);
-      await this.#wallet.catchUp({ signal }).catch((cause: unknown) => {
-        throw signal.aborted
-          ? new SdkError("NodeUnavailable", "the network did not respond in time", { cause })
-          : cause;
-      });
+      await this.#wallet
+        .catchUp({ signal })
+        .catch(ignoreAbsentSigner)
+        .catch((cause: unknown) => {
+          throw signal.aborted
+            ? new SdkError("NodeUnavailable", "the network did not respond in time", { cause })
+            : cause;
+        });
       return submit();
     });
   }

@@ -13,8 +13,9 @@ export type StartView =
   | { readonly step: "forgotPassword" }
   /** The user is restoring from a recovery phrase or a file. */
   | { readonly step: "restore" }
-  /** The phrase is valid, and the user must choose a password. */
-  | { readonly step: "newPassword"; readonly words: string }
+  | { readonly step: "connectDevice" }
+  /** The phrase is valid or the Ledger device has sent its view keys, and the user must choose a password. */
+  | { readonly step: "newPassword"; readonly words: string; readonly isLedgerDevice: boolean }
   | { readonly step: "backup"; readonly name: string; readonly file: Uint8Array }
   /** The vault is unlocked but has no account. */
   | { readonly step: "noAccount" }
@@ -118,18 +119,18 @@ export class StartFlow {
     }
   }
 
-  /** Continues with a recovery phrase. `words` must already be validated. */
-  async usePhrase(words: string): Promise<void> {
-    if (this.#options.vault.isOpen) await this.addAccount(words);
-    else this.#view.value = { step: "newPassword", words };
+  /** Continues with a recovery phrase, which must already be validated, or with a Ledger device's view keys. */
+  async usePhrase(words: string, isLedgerDevice = false): Promise<void> {
+    if (this.#options.vault.isOpen) await this.addAccount(words, isLedgerDevice);
+    else this.#view.value = { step: "newPassword", words, isLedgerDevice };
   }
 
   /** Creates a vault from a recovery phrase. Throws `VaultExists` if there is one that the user was not warned about. */
-  async restorePhrase(words: string, password: string): Promise<void> {
+  async restorePhrase(words: string, password: string, isLedgerDevice = false): Promise<void> {
     const { vault } = this.#options;
     await this.#makeRoom();
     await vault.create(password);
-    await this.addAccount(words);
+    await this.addAccount(words, isLedgerDevice);
   }
 
   /**
@@ -150,9 +151,12 @@ export class StartFlow {
   }
 
   /** Adds the account for the recovery phrase `words`, or a new account if it is omitted. */
-  async addAccount(words?: string): Promise<void> {
+  async addAccount(words?: string, isLedgerDevice = false): Promise<void> {
     const { vault, accountName } = this.#options;
-    await vault.addAccount({ name: accountName(), ...(words === undefined ? {} : { words }) });
+    await vault.addAccount({
+      name: accountName(),
+      ...(words === undefined ? {} : { words, isLedgerDevice }),
+    });
     await this.#finish();
   }
 

@@ -1,5 +1,7 @@
 import { Button, Notice, Waiting } from "@mobilecoin-ts/ui";
 import { useEffect, useMemo } from "preact/hooks";
+import { ConnectDevice } from "../ledger-device/connect-device.tsx";
+import { messages as deviceMessages } from "../ledger-device/messages.ts";
 import { GiftGate } from "../pay/gifts/gift-gate.tsx";
 import type { Vault } from "../vault/vault.ts";
 import { explainError } from "./explain-error.ts";
@@ -30,6 +32,7 @@ export function Start({ vault, onOpen }: StartProps) {
   const view = flow.view.value;
   const begin = () => void flow.begin();
   const restore = () => flow.show({ step: "restore" });
+  const connectDevice = () => flow.show({ step: "connectDevice" });
   switch (view.step) {
     case "loading":
       return (
@@ -40,7 +43,11 @@ export function Start({ vault, onOpen }: StartProps) {
     case "welcome":
       return (
         <GiftGate onRestore={restore}>
-          <Welcome onCreate={(password) => flow.create(password)} onRestore={restore} />
+          <Welcome
+            onCreate={(password) => flow.create(password)}
+            onRestore={restore}
+            onDevice={connectDevice}
+          />
         </GiftGate>
       );
     case "unlock": {
@@ -63,12 +70,23 @@ export function Start({ vault, onOpen }: StartProps) {
           vault={vault}
           onPhrase={(phrase) => flow.usePhrase(phrase)}
           onBackup={(name, file) => flow.show({ step: "backup", name, file })}
+          onDevice={connectDevice}
           onBack={begin}
         />
       );
+    case "connectDevice":
+      return (
+        <StartPage title={deviceMessages.connect} onBack={begin}>
+          <ConnectDevice vault={vault} onKeys={(file) => flow.usePhrase(file, true)} />
+        </StartPage>
+      );
     case "newPassword":
       return (
-        <ChoosePassword onSubmit={(password) => flow.restorePhrase(view.words, password)} onBack={restore} />
+        <ChoosePassword
+          isLedgerDevice={view.isLedgerDevice}
+          onSubmit={(password) => flow.restorePhrase(view.words, password, view.isLedgerDevice)}
+          onBack={view.isLedgerDevice ? connectDevice : restore}
+        />
       );
     case "backup":
       return (
@@ -86,15 +104,20 @@ export function Start({ vault, onOpen }: StartProps) {
 }
 
 export interface ChoosePasswordProps {
+  readonly isLedgerDevice?: boolean;
   readonly onSubmit: (password: string) => Promise<unknown>;
   readonly onBack: () => void;
 }
 
-export function ChoosePassword({ onSubmit, onBack }: ChoosePasswordProps) {
+export function ChoosePassword({ isLedgerDevice, onSubmit, onBack }: ChoosePasswordProps) {
   return (
     <StartPage title={messages.newPasswordTitle} onBack={onBack}>
-      <p class="quiet">{messages.newPasswordText}</p>
-      <NewPassword label={messages.password} action={messages.restoreWallet} onSubmit={onSubmit} />
+      <p class="quiet">{isLedgerDevice ? deviceMessages.passwordText : messages.newPasswordText}</p>
+      <NewPassword
+        label={messages.password}
+        action={isLedgerDevice ? messages.continue : messages.restoreWallet}
+        onSubmit={onSubmit}
+      />
     </StartPage>
   );
 }

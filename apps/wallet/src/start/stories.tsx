@@ -28,6 +28,7 @@ function restoreStory(phrase: readonly string[], mistake?: PhraseMistake) {
       : { isValid: false, words: phrase, mistake };
   return (
     <Restore
+      onDevice={noop}
       vault={{ wordList: async () => LIST, readPhrase: async () => reading }}
       initial={phrase}
       onPhrase={never}
@@ -40,7 +41,7 @@ function restoreStory(phrase: readonly string[], mistake?: PhraseMistake) {
 const clearedVault = (isOpen: boolean) => sampleSession({ vault: { isStorageCleared: true, isOpen } }).vault;
 
 export const stories = {
-  "start/welcome": () => <Welcome onCreate={never} onRestore={noop} />,
+  "start/welcome": () => <Welcome onCreate={never} onRestore={noop} onDevice={noop} />,
   "start/unlock": () => <Unlock onUnlock={never} onForgot={noop} />,
   "start/unlock-passkey": () => <Unlock onUnlock={never} onPasskey={never} onForgot={noop} />,
   "start/unlock-storage-cleared": () => (
@@ -53,6 +54,7 @@ export const stories = {
   "start/forgot-password": () => <ForgotPassword vault={{ backup: never }} onRestore={noop} onBack={noop} />,
   "start/restore-empty": () => (
     <Restore
+      onDevice={noop}
       vault={{ wordList: async () => LIST, readPhrase: never }}
       onPhrase={never}
       onBackup={noop}

@@ -2,7 +2,7 @@ import { useState } from "preact/hooks";
 import { explainError } from "./explain-error.ts";
 
 /** Runs a form's action, one call at a time, and provides its busy state and error message. */
-export function useTask() {
+export function useTask(explain = explainError) {
   const [isBusy, setBusy] = useState(false);
   const [error, setError] = useState<unknown>(undefined);
   const run = async (work: () => Promise<unknown>): Promise<void> => {
@@ -17,5 +17,5 @@ export function useTask() {
       setBusy(false);
     }
   };
-  return { isBusy, run, error: error === undefined ? undefined : explainError(error) };
+  return { isBusy, run, error: error === undefined ? undefined : explain(error) };
 }

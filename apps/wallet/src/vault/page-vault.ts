@@ -3,6 +3,7 @@ import type { Network } from "@mobilecoin-ts/sdk";
 import { type FromWorker, openWallet, type PageWallet } from "@mobilecoin-ts/sdk/worker";
 import { Link } from "@mobilecoin-ts/sdk/worker/link";
 import { type LocalValues, readLocalStorage, restoreLocalStorage } from "../local-storage.ts";
+import type { DeviceGate } from "./device-gate.ts";
 import { VaultError, type VaultErrorCode } from "./error.ts";
 import { isSameVault, type VaultIdentity } from "./identity.ts";
 import { formatData, parseData } from "./user-data-json.ts";
@@ -195,6 +196,10 @@ export class PageVault implements Vault {
     return this.#call((calls) => calls.addressOf(id, fog));
   }
 
+  readDeviceKeys(gate: DeviceGate): Promise<string> {
+    return this.#call((calls) => calls.readDeviceKeys(gate));
+  }
+
   addAccount(account: NewAccount): Promise<VaultAccount> {
     return this.#changing({ type: "accounts" }, (calls) => calls.addAccount(account));
   }
@@ -261,9 +266,10 @@ export class PageVault implements Vault {
     this.#broadcast({ type: "data" });
   }
 
-  async openWallet(id: string, options: VaultWalletOptions): Promise<PageWallet> {
-    const { worker, wallets, ended } = await this.#running;
+  async openWallet(id: string, { deviceGate, ...options }: VaultWalletOptions): Promise<PageWallet> {
+    const { worker, calls, wallets, ended } = await this.#running;
     try {
+      if (deviceGate !== undefined) await calls.setDeviceGate(deviceGate);
       const store = walletStoreName(id, options.network);
       const opening = openWallet({ ...options, account: id, store, worker });
       const wallet = await Promise.race([opening, ended.promise]);

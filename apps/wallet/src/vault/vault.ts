@@ -1,5 +1,6 @@
 import type { Network } from "@mobilecoin-ts/sdk";
 import type { PageWallet, PageWalletOptions } from "@mobilecoin-ts/sdk/worker";
+import type { DeviceGate } from "./device-gate.ts";
 import type { VaultIdentity } from "./identity.ts";
 
 export interface VaultAccount {
@@ -10,10 +11,12 @@ export interface VaultAccount {
   /** The time at which the user last verified the recovery phrase, in Unix milliseconds. */
   readonly provenAt?: number;
   /**
-   * Whether the account is view-only. Its spend key and phrase stay with an offline signer, which signs payments via
-   * files.
+   * Whether the vault has only the account's view keys. The spend key and phrase stay with an offline signer, which
+   * signs payments via files, or on a Ledger device.
    */
   readonly isWatched?: boolean;
+  /** Whether a Ledger device signs the account's payments. Implies `isWatched`. */
+  readonly isLedgerDevice?: boolean;
   /** The number of words in the phrase. Legacy root entropy accounts have 16 groups of four digits instead. */
   readonly wordCount: number;
 }
@@ -27,6 +30,8 @@ export interface NewAccount {
   readonly words?: string;
   /** Whether to reject anything other than a view key file. */
   readonly isViewOnly?: boolean;
+  /** Whether `words` is the result of `readDeviceKeys`. */
+  readonly isLedgerDevice?: boolean;
 }
 
 /** The mistake in an invalid recovery phrase. Positions are 1-based. */
@@ -70,7 +75,10 @@ export type VaultChange =
   | { readonly type: "storage" };
 
 /** The options for opening a wallet. The vault supplies the account, store and worker. */
-export type VaultWalletOptions = Omit<PageWalletOptions, "account" | "store" | "worker">;
+export interface VaultWalletOptions extends Omit<PageWalletOptions, "account" | "store" | "worker"> {
+  /** Provides the device for a Ledger account. Without it, the wallet is view-only. */
+  readonly deviceGate?: DeviceGate;
+}
 
 /**
  * The accounts and user data in this browser, encrypted with a password. Keys never leave the vault's worker. Methods
@@ -134,6 +142,8 @@ export interface Vault {
   accounts(): Promise<readonly VaultAccount[]>;
   /** Returns an account's default address on a network as a printable code, without opening its wallet. */
   addressOf(id: string, network: Pick<Network, "fog">): Promise<string>;
+  /** Returns the view key file of a Ledger device's account. Works while the vault is locked. Throws `SdkError`. */
+  readDeviceKeys(gate: DeviceGate): Promise<string>;
   /** Adds an account. Throws `AccountExists`, `InvalidPhrase` or `UnsupportedAccountIndex`. */
   addAccount(account: NewAccount): Promise<VaultAccount>;
   renameAccount(id: string, name: string): Promise<void>;

@@ -2,12 +2,58 @@ import type { Catalog } from "../catalog.ts";
 
 export const pay: Pick<
   Catalog,
-  "gateway" | "pay" | "pay/amount" | "pay/gifts" | "pay/scan" | "pay/swaps" | "payments"
+  "gateway" | "ledger-device" | "pay" | "pay/amount" | "pay/gifts" | "pay/scan" | "pay/swaps" | "payments"
 > = {
   gateway: {
     unsupportedRecipient: "Über diese Website kannst du nicht an diese Adresse senden",
     unsupportedRecipientDetail: (host) =>
       `Die Wallet des Empfängers nutzt den Server ${host}, mit dem sich diese Website nicht verbindet. Bitte den Betreiber der Website, ihn hinzuzufügen, oder frag den Empfänger nach einer anderen Adresse.`,
+  },
+  "ledger-device": {
+    connect: "Ledger verbinden",
+    connectText: "Dein Ausgabeschlüssel bleibt auf deinem Ledger, und du bestätigst dort jede Zahlung.",
+    steps: {
+      plugIn: "Schließe deinen Ledger an und entsperre ihn.",
+      openApp: "Öffne darauf die MobileCoin-App und beende Ledger Live.",
+      allow: "Wähle „Verbinden“, dann deinen Ledger, und erlaube die Synchronisierung auf dem Gerät.",
+    },
+    connectNote:
+      "Dieser Browser speichert einen View-Key, der dein Guthaben und deine Aktivität zeigt. Die erste Synchronisierung liest alle Blöcke und kann lange dauern.",
+    connectAction: "Verbinden",
+    connectFailed: "Verbindung zum Ledger fehlgeschlagen",
+    unsupported: "Dieser Browser kann sich nicht mit einem Ledger verbinden",
+    passwordText: "Dein Passwort verschlüsselt den View-Key deines Kontos in diesem Browser.",
+    prompts: {
+      connecting: "Verbindung zum Ledger wird hergestellt",
+      keyImages: "Dein Guthaben wird auf dem Ledger geprüft",
+      approveSync: "Erlaube die Synchronisierung auf deinem Ledger",
+      approveTransaction: "Prüfe die Zahlung auf deinem Ledger",
+      signing: "Wird signiert. Lass deinen Ledger angeschlossen.",
+    },
+    progress: (current, total) => `${current} von ${total}`,
+    blindAdvice:
+      "In diesem Netzwerk kann dein Ledger weder Betrag noch Empfänger anzeigen. Er zeigt nur diesen Hash. Bestätige die Zahlung nur, wenn du diesem Computer vertraust.",
+    hash: "Transaktions-Hash",
+    alteredAddress: (address) =>
+      `Dein Ledger kennt den Fog-Server des Empfängers nicht und zeigt die Adresse deshalb als ${address} an.`,
+    reviewAdvice: "Bestätige sie nur, wenn Betrag, Empfänger und Gebühr auf dem Gerät stimmen.",
+    cancel: "Abbrechen",
+    confirm: "Auf dem Ledger bestätigen",
+    notSent: "Nicht gesendet. Von deinem Konto wurde nichts abgebucht.",
+    unverifiedTitle: "Dein Guthaben ist möglicherweise unvollständig",
+    unverified: (amounts) =>
+      `Dieses Konto hat einschließlich Wechselgeld ${amounts} erhalten, die noch nicht im Guthaben enthalten sind. Dein Ledger muss prüfen, ob sie schon ausgegeben wurden.`,
+    unverifiedHidden:
+      "Dieses Konto hat Beträge erhalten, die noch nicht im Guthaben enthalten sind. Dein Ledger muss prüfen, ob sie schon ausgegeben wurden.",
+    verify: "Mit Ledger prüfen",
+    verifyFailed: "Guthaben konnte nicht geprüft werden",
+    account: "Ledger-Konto",
+    accountText:
+      "Die Wiederherstellungsphrase hast du beim Einrichten deines Ledgers aufgeschrieben. Gib sie niemals in dieser Wallet ein.",
+    removeText:
+      "Das Konto wird aus diesem Browser entfernt. Du kannst es mit deinem Ledger wieder hinzufügen.",
+    unavailable:
+      "Geschenke, Tauschangebote und Offline-Signieren sind für ein Ledger-Konto nicht verfügbar. Wechsle zu einem anderen Konto.",
   },
   pay: {
     send: "Senden",
@@ -139,6 +185,23 @@ export const pay: Pick<
       inPieces: "Dieser Betrag verteilt sich auf zu viele kleine Eingänge. Bündle zuerst dein Guthaben.",
       similarPayment:
         "Eine ähnliche Transaktion ist noch in Bearbeitung. Prüfe ihren Status auf der Startseite, bevor du es erneut versuchst.",
+      deviceNotConnected:
+        "Dein Ledger ist nicht verbunden oder wurde getrennt. Schließe ihn an, beende Ledger Live und versuche es erneut.",
+      deviceLocked: "Dein Ledger ist gesperrt. Gib darauf deine PIN ein und versuche es erneut.",
+      deviceWrongApp: "Öffne die MobileCoin-App auf deinem Ledger und versuche es erneut.",
+      deviceWrongAccount:
+        "Dieser Ledger enthält ein anderes Konto. Verbinde das Gerät, mit dem du dieses Konto hinzugefügt hast, und verwende dieselbe PIN.",
+      deviceRejected: "Die Anfrage wurde auf deinem Ledger abgelehnt oder nicht rechtzeitig bestätigt.",
+      deviceFailed:
+        "Dein Ledger konnte die Anfrage nicht abschließen. Öffne die MobileCoin-App neu und versuche es erneut.",
+      deviceUnsupported:
+        "Die MobileCoin-App auf deinem Ledger kann diese Transaktion nicht signieren, oder ihre Version wird nicht unterstützt.",
+      deviceNoWebHid:
+        "Für einen Ledger brauchst du Chrome, Edge oder einen anderen Chromium-Browser auf einem Computer und eine Website, die den Zugriff auf USB-Geräte (WebHID) erlaubt.",
+      deviceNotLoaded:
+        "Die Ledger-Unterstützung konnte nicht heruntergeladen werden. Prüfe deine Verbindung und lade die Seite neu.",
+      deviceCanceled:
+        "Du hast die Anfrage abgebrochen. Falls dein Ledger sie noch anzeigt, lehne sie dort ab.",
       unexpected:
         "Ein unerwarteter Fehler ist aufgetreten. Lade die Seite neu und prüfe deine Aktivitäten, bevor du es erneut versuchst.",
     },

@@ -3,12 +3,58 @@ import type { Catalog } from "../catalog.ts";
 
 export const pay: Pick<
   Catalog,
-  "gateway" | "pay" | "pay/amount" | "pay/gifts" | "pay/scan" | "pay/swaps" | "payments"
+  "gateway" | "ledger-device" | "pay" | "pay/amount" | "pay/gifts" | "pay/scan" | "pay/swaps" | "payments"
 > = {
   gateway: {
     unsupportedRecipient: "No puedes enviar a esta dirección desde este sitio",
     unsupportedRecipientDetail: (host) =>
       `La billetera del destinatario usa el servidor ${host}, al que este sitio no se conecta. Pide al operador del sitio que lo agregue, o pide otra dirección al destinatario.`,
+  },
+  "ledger-device": {
+    connect: "Conectar un Ledger",
+    connectText: "Tu clave de gasto permanece en tu Ledger, y apruebas cada pago en él.",
+    steps: {
+      plugIn: "Conecta tu Ledger y desbloquéalo.",
+      openApp: "Abre en él la app MobileCoin y cierra Ledger Live.",
+      allow: "Selecciona Conectar, elige tu Ledger y permite la sincronización en el dispositivo.",
+    },
+    connectNote:
+      "Este navegador guarda una clave de visualización que muestra tu saldo y tu actividad. La primera sincronización lee todos los bloques y puede tardar mucho.",
+    connectAction: "Conectar",
+    connectFailed: "No se pudo conectar con tu Ledger",
+    unsupported: "Este navegador no puede conectarse a un Ledger",
+    passwordText: "Tu contraseña cifra la clave de visualización de tu cuenta en este navegador.",
+    prompts: {
+      connecting: "Conectando con tu Ledger",
+      keyImages: "Comprobando tus fondos en tu Ledger",
+      approveSync: "Permite la sincronización en tu Ledger",
+      approveTransaction: "Revisa el pago en tu Ledger",
+      signing: "Firmando. No desconectes tu Ledger.",
+    },
+    progress: (current, total) => `${current} de ${total}`,
+    blindAdvice:
+      "En esta red, tu Ledger no puede mostrar el monto ni el destinatario. Solo muestra este hash, así que aprueba el pago solo si confías en esta computadora.",
+    hash: "Hash de la transacción",
+    alteredAddress: (address) =>
+      `Tu Ledger no conoce el servidor Fog del destinatario, por lo que muestra su dirección como ${address}.`,
+    reviewAdvice:
+      "Apruébalo solo si el monto, el destinatario y la comisión que muestra el dispositivo son correctos.",
+    cancel: "Cancelar",
+    confirm: "Confirmar en el Ledger",
+    notSent: "No se envió. No salieron fondos de tu cuenta.",
+    unverifiedTitle: "Tu saldo puede estar incompleto",
+    unverified: (amounts) =>
+      `Esta cuenta recibió ${amounts}, incluido el cambio, que aún no forman parte de tu saldo. Tu Ledger debe comprobar si ya se gastaron.`,
+    unverifiedHidden:
+      "Esta cuenta recibió fondos que aún no forman parte de tu saldo. Tu Ledger debe comprobar si ya se gastaron.",
+    verify: "Comprobar con el Ledger",
+    verifyFailed: "No se pudo comprobar tu saldo",
+    account: "Cuenta de Ledger",
+    accountText:
+      "La frase de recuperación es la que anotaste al configurar tu Ledger. Nunca la escribas en esta billetera.",
+    removeText: "Esto quita la cuenta de este navegador. Puedes volver a agregarla con tu Ledger.",
+    unavailable:
+      "Los regalos, los intercambios y la firma sin conexión no están disponibles en una cuenta de Ledger. Cambia a otra cuenta.",
   },
   pay: {
     send: "Enviar",
@@ -139,6 +185,21 @@ export const pay: Pick<
       inPieces: "Este importe está repartido en demasiados depósitos pequeños. Primero consolida tus fondos.",
       similarPayment:
         "Hay una transacción similar todavía en curso. Consulta su estado en Inicio antes de volver a intentarlo.",
+      deviceNotConnected:
+        "Tu Ledger no está conectado o se desconectó. Conéctalo, cierra Ledger Live y vuelve a intentarlo.",
+      deviceLocked: "Tu Ledger está bloqueado. Escribe tu PIN en él y vuelve a intentarlo.",
+      deviceWrongApp: "Abre la app MobileCoin en tu Ledger y vuelve a intentarlo.",
+      deviceWrongAccount:
+        "Este Ledger contiene otra cuenta. Conecta el que usaste para agregar esta cuenta y usa el mismo PIN.",
+      deviceRejected: "La solicitud se rechazó en tu Ledger o no se aprobó a tiempo.",
+      deviceFailed:
+        "Tu Ledger no pudo completar la solicitud. Abre de nuevo la app MobileCoin y vuelve a intentarlo.",
+      deviceUnsupported:
+        "La app MobileCoin de tu Ledger no puede firmar esta transacción, o su versión no es compatible.",
+      deviceNoWebHid:
+        "Para usar un Ledger necesitas Chrome, Edge u otro navegador basado en Chromium en una computadora, y un sitio que permita el acceso a dispositivos USB (WebHID).",
+      deviceNotLoaded: "No se pudo descargar el módulo de Ledger. Revisa tu conexión y recarga la página.",
+      deviceCanceled: "Cancelaste la solicitud. Si tu Ledger aún la muestra, recházala en él.",
       unexpected:
         "Se produjo un error inesperado. Vuelve a cargar la página y revisa Actividad antes de intentarlo de nuevo.",
     },

@@ -2,7 +2,7 @@ import type { Catalog } from "../catalog.ts";
 
 export const pay: Pick<
   Catalog,
-  "gateway" | "pay" | "pay/amount" | "pay/gifts" | "pay/scan" | "pay/swaps" | "payments"
+  "gateway" | "ledger-device" | "pay" | "pay/amount" | "pay/gifts" | "pay/scan" | "pay/swaps" | "payments"
 > = {
   gateway: {
     unsupportedRecipient: "Envoi impossible à cette adresse depuis ce site",
@@ -10,6 +10,54 @@ export const pay: Pick<
       `Le portefeuille du destinataire utilise le serveur ${host}, auquel ce site ne se connecte pas. Demandez à l’opérateur du site de l’ajouter, ou demandez une autre adresse au destinataire.`,
   },
 
+  "ledger-device": {
+    connect: "Connecter un Ledger",
+    connectText: "Votre clé de dépense reste sur votre Ledger, où vous approuvez chaque paiement.",
+    steps: {
+      plugIn: "Branchez votre Ledger et déverrouillez-le.",
+      openApp: "Ouvrez-y l’application MobileCoin et fermez Ledger Live.",
+      allow:
+        "Sélectionnez Connecter, choisissez votre Ledger et autorisez la synchronisation sur l’appareil.",
+    },
+    connectNote:
+      "Ce navigateur enregistre une clé de lecture qui affiche votre solde et votre activité. La première synchronisation lit tous les blocs et peut être longue.",
+    connectAction: "Connecter",
+    connectFailed: "Connexion à votre Ledger impossible",
+    unsupported: "Ce navigateur ne peut pas se connecter à un Ledger",
+    passwordText: "Votre mot de passe chiffre la clé de lecture de votre compte dans ce navigateur.",
+    prompts: {
+      connecting: "Connexion à votre Ledger",
+      keyImages: "Vérification de vos fonds sur votre Ledger",
+      approveSync: "Autorisez la synchronisation sur votre Ledger",
+      approveTransaction: "Vérifiez le paiement sur votre Ledger",
+      signing: "Signature en cours. Laissez votre Ledger branché.",
+    },
+    progress: (current, total) => `${current} sur ${total}`,
+    blindAdvice:
+      "Sur ce réseau, votre Ledger ne peut afficher ni le montant ni le destinataire. Il n’affiche que ce hachage. N’approuvez le paiement que si vous faites confiance à cet ordinateur.",
+    hash: "Hachage de la transaction",
+    alteredAddress: (address) =>
+      `Votre Ledger ne connaît pas le serveur Fog du destinataire et affiche donc son adresse sous la forme ${address}.`,
+    reviewAdvice:
+      "Ne l’approuvez que si le montant, le destinataire et les frais affichés sur l’appareil sont corrects.",
+    cancel: "Annuler",
+    confirm: "Confirmer sur le Ledger",
+    notSent: "Non envoyé. Aucuns fonds n’ont quitté votre compte.",
+    unverifiedTitle: "Votre solde est peut-être incomplet",
+    unverified: (amounts) =>
+      `Ce compte a reçu ${amounts}, monnaie rendue comprise, qui ne figurent pas encore dans votre solde. Votre Ledger doit vérifier si ces fonds ont été dépensés.`,
+    unverifiedHidden:
+      "Ce compte a reçu des fonds qui ne figurent pas encore dans votre solde. Votre Ledger doit vérifier s’ils ont été dépensés.",
+    verify: "Vérifier avec le Ledger",
+    verifyFailed: "Impossible de vérifier votre solde",
+    account: "Compte Ledger",
+    accountText:
+      "La phrase de récupération est celle que vous avez notée en configurant votre Ledger. Ne la saisissez jamais dans ce portefeuille.",
+    removeText:
+      "Le compte sera supprimé de ce navigateur. Vous pourrez l’ajouter de nouveau avec votre Ledger.",
+    unavailable:
+      "Les cadeaux, les échanges et la signature hors ligne ne sont pas disponibles pour un compte Ledger. Changez de compte.",
+  },
   pay: {
     send: "Envoyer",
     viewOnly: "Ce compte est en lecture seule",
@@ -143,6 +191,23 @@ export const pay: Pick<
         "Ce montant est réparti sur un trop grand nombre de petits dépôts. Regroupez d’abord vos fonds.",
       similarPayment:
         "Une transaction similaire est encore en cours. Vérifiez son statut sur l’accueil avant de réessayer.",
+      deviceNotConnected:
+        "Votre Ledger n’est pas connecté ou a été débranché. Branchez-le, fermez Ledger Live et réessayez.",
+      deviceLocked: "Votre Ledger est verrouillé. Saisissez-y votre code PIN et réessayez.",
+      deviceWrongApp: "Ouvrez l’application MobileCoin sur votre Ledger et réessayez.",
+      deviceWrongAccount:
+        "Ce Ledger contient un autre compte. Connectez celui avec lequel vous avez ajouté ce compte et utilisez le même code PIN.",
+      deviceRejected: "La demande a été refusée sur votre Ledger ou n’a pas été approuvée à temps.",
+      deviceFailed:
+        "Votre Ledger n’a pas pu traiter la demande. Rouvrez l’application MobileCoin et réessayez.",
+      deviceUnsupported:
+        "L’application MobileCoin de votre Ledger ne peut pas signer cette transaction, ou sa version n’est pas prise en charge.",
+      deviceNoWebHid:
+        "Un Ledger nécessite Chrome, Edge ou un autre navigateur basé sur Chromium sur un ordinateur, et un site qui autorise l’accès aux appareils USB (WebHID).",
+      deviceNotLoaded:
+        "Le module Ledger n’a pas pu être téléchargé. Vérifiez votre connexion et rechargez la page.",
+      deviceCanceled:
+        "Vous avez annulé la demande. Si votre Ledger l’affiche encore, refusez-la sur l’appareil.",
       unexpected:
         "Une erreur inattendue s’est produite. Actualisez la page et consultez l’historique avant de réessayer.",
     },

@@ -2,12 +2,57 @@ import type { Catalog } from "../catalog.ts";
 
 export const pay: Pick<
   Catalog,
-  "gateway" | "pay" | "pay/amount" | "pay/gifts" | "pay/scan" | "pay/swaps" | "payments"
+  "gateway" | "ledger-device" | "pay" | "pay/amount" | "pay/gifts" | "pay/scan" | "pay/swaps" | "payments"
 > = {
   gateway: {
     unsupportedRecipient: "Não é possível enviar para este endereço por este site",
     unsupportedRecipientDetail: (host) =>
       `A carteira do destinatário usa o servidor ${host}, ao qual este site não se conecta. Peça ao responsável pelo site para adicionar o servidor ou peça outro endereço ao destinatário.`,
+  },
+  "ledger-device": {
+    connect: "Conectar uma Ledger",
+    connectText: "Sua chave de gasto fica na sua Ledger, e você aprova cada pagamento nela.",
+    steps: {
+      plugIn: "Conecte sua Ledger e desbloqueie-a.",
+      openApp: "Abra nela o app MobileCoin e feche o Ledger Live.",
+      allow: "Selecione Conectar, escolha sua Ledger e permita a sincronização no dispositivo.",
+    },
+    connectNote:
+      "Este navegador guarda uma chave de visualização que mostra seu saldo e sua atividade. A primeira sincronização lê todos os blocos e pode demorar bastante.",
+    connectAction: "Conectar",
+    connectFailed: "Não foi possível conectar à sua Ledger",
+    unsupported: "Este navegador não consegue se conectar a uma Ledger",
+    passwordText: "Sua senha criptografa a chave de visualização da sua conta neste navegador.",
+    prompts: {
+      connecting: "Conectando à sua Ledger",
+      keyImages: "Verificando seus fundos na sua Ledger",
+      approveSync: "Permita a sincronização na sua Ledger",
+      approveTransaction: "Revise o pagamento na sua Ledger",
+      signing: "Assinando. Mantenha sua Ledger conectada.",
+    },
+    progress: (current, total) => `${current} de ${total}`,
+    blindAdvice:
+      "Nesta rede, sua Ledger não consegue mostrar o valor nem o destinatário. Ela mostra apenas este hash, então só aprove o pagamento se confiar neste computador.",
+    hash: "Hash da transação",
+    alteredAddress: (address) =>
+      `Sua Ledger não conhece o servidor Fog do destinatário, por isso mostra o endereço como ${address}.`,
+    reviewAdvice: "Só aprove se o valor, o destinatário e a taxa no dispositivo estiverem corretos.",
+    cancel: "Cancelar",
+    confirm: "Confirmar na Ledger",
+    notSent: "Não enviado. Nenhum valor saiu da sua conta.",
+    unverifiedTitle: "Seu saldo pode estar incompleto",
+    unverified: (amounts) =>
+      `Esta conta recebeu ${amounts}, incluindo troco, que ainda não estão no seu saldo. Sua Ledger precisa verificar se esse valor já foi gasto.`,
+    unverifiedHidden:
+      "Esta conta recebeu valores que ainda não estão no seu saldo. Sua Ledger precisa verificar se eles já foram gastos.",
+    verify: "Verificar com a Ledger",
+    verifyFailed: "Não foi possível verificar seu saldo",
+    account: "Conta Ledger",
+    accountText:
+      "A frase de recuperação é a que você anotou ao configurar sua Ledger. Nunca a digite nesta carteira.",
+    removeText: "Isso remove a conta deste navegador. Você pode adicioná-la de novo com sua Ledger.",
+    unavailable:
+      "Presentes, trocas e assinatura offline não estão disponíveis em uma conta Ledger. Mude para outra conta.",
   },
   pay: {
     send: "Enviar",
@@ -127,6 +172,23 @@ export const pay: Pick<
       inPieces: "Este valor está dividido em muitos depósitos pequenos. Agrupe seu saldo primeiro.",
       similarPayment:
         "Uma transação parecida ainda está em andamento. Confira o status no Início antes de tentar de novo.",
+      deviceNotConnected:
+        "Sua Ledger não está conectada ou foi desconectada. Conecte-a, feche o Ledger Live e tente de novo.",
+      deviceLocked: "Sua Ledger está bloqueada. Digite seu PIN nela e tente de novo.",
+      deviceWrongApp: "Abra o app MobileCoin na sua Ledger e tente de novo.",
+      deviceWrongAccount:
+        "Esta Ledger contém outra conta. Conecte a que você usou para adicionar esta conta e use o mesmo PIN.",
+      deviceRejected: "A solicitação foi rejeitada na sua Ledger ou não foi aprovada a tempo.",
+      deviceFailed:
+        "Sua Ledger não conseguiu concluir a solicitação. Reabra o app MobileCoin e tente de novo.",
+      deviceUnsupported:
+        "O app MobileCoin da sua Ledger não consegue assinar esta transação, ou a versão dele não é compatível.",
+      deviceNoWebHid:
+        "Para usar uma Ledger, você precisa do Chrome, do Edge ou de outro navegador baseado no Chromium em um computador, e de um site que permita o acesso a dispositivos USB (WebHID).",
+      deviceNotLoaded:
+        "Não foi possível baixar o módulo da Ledger. Confira sua conexão e recarregue a página.",
+      deviceCanceled:
+        "Você cancelou a solicitação. Se a sua Ledger ainda a mostra, rejeite-a no dispositivo.",
       unexpected:
         "Ocorreu um erro inesperado. Recarregue a página e confira o Extrato antes de tentar de novo.",
     },

@@ -1,4 +1,5 @@
 import { Empty, LinkButton, Notice, Page, route, Waiting } from "@mobilecoin-ts/ui";
+import { UnavailablePage } from "../../ledger-device/unavailable-page.tsx";
 import { useAccount } from "../../session/index.ts";
 import { messages as payMessages } from "../messages.ts";
 import { useAsync } from "../use-async.ts";
@@ -13,7 +14,8 @@ import { useGiftList } from "./use-gift-list.ts";
 
 /** Routes the pages under `#/gifts`. */
 export function GiftsPage() {
-  const { id, isWatched } = useAccount();
+  const { id, isWatched, isLedgerDevice } = useAccount();
+  if (isLedgerDevice) return <UnavailablePage title={messages.gifts} back="/" />;
   if (isWatched) {
     return (
       <Page title={messages.gifts} back="/">

@@ -2,6 +2,7 @@ import { generateMnemonic } from "@mobilecoin-ts/account";
 import { mainnet, memoryStore } from "@mobilecoin-ts/sdk";
 import type { MemoryLedger } from "@mobilecoin-ts/sdk/test-ledger";
 import { onTestFinished } from "vitest";
+import type { DeviceGate } from "../../vault/device-gate.ts";
 import type { PageVault } from "../../vault/page-vault.ts";
 import { openTab } from "../../vault/testing/open-tab.ts";
 import type { Device } from "../device.ts";
@@ -52,7 +53,7 @@ export class TestBrowser {
     return vault;
   }
 
-  async openTab() {
+  async openTab(options: { readonly deviceGate?: DeviceGate } = {}) {
     const listeners = { onReturn: () => {}, onLeave: () => {} };
     const subscribe = (name: keyof typeof listeners) => (listener: () => void) => {
       listeners[name] = listener;
@@ -64,7 +65,13 @@ export class TestBrowser {
     };
     const locks: number[] = [];
     const vault = await this.openVault();
-    const session = await openSession({ vault, network: mainnet, onLock: () => locks.push(1), device });
+    const session = await openSession({
+      ...options,
+      vault,
+      network: mainnet,
+      onLock: () => locks.push(1),
+      device,
+    });
     return {
       ...{ session, locks, words: this.words, store: this.#walletStore },
       returnToTab: () => listeners.onReturn(),

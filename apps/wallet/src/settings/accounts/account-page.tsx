@@ -1,5 +1,6 @@
 import { Button, Field, go, LinkButton, List, Notice, Page, Section } from "@mobilecoin-ts/ui";
 import { useState } from "preact/hooks";
+import { messages as deviceMessages } from "../../ledger-device/messages.ts";
 import { useSession } from "../../session/index.ts";
 import { PasswordPrompt } from "../../start/password-prompt.tsx";
 import { PhraseQuiz } from "../../start/phrase-quiz.tsx";
@@ -49,7 +50,9 @@ export function AccountPage({ account }: AccountProps) {
         />
       </form>
       {error !== undefined && <Notice tone="failed" title={error} />}
-      {account.isWatched ? (
+      {account.isLedgerDevice ? (
+        <Notice title={deviceMessages.account}>{deviceMessages.accountText}</Notice>
+      ) : account.isWatched ? (
         <Notice title={messages.viewOnly} />
       ) : (
         <Section title={messages.phrase}>
@@ -76,7 +79,7 @@ export function AccountPage({ account }: AccountProps) {
         </Section>
       )}
       <Section title={messages.remove}>
-        <p>{account.isWatched ? messages.removeViewOnlyText : messages.removeText}</p>
+        <p>{removeTextOf(account)}</p>
         {session.accounts.value.length === 1 ? (
           <div class="stack stack-close">
             <p class="quiet">{messages.removeLastText}</p>
@@ -90,6 +93,11 @@ export function AccountPage({ account }: AccountProps) {
       </Section>
     </Page>
   );
+}
+
+function removeTextOf({ isLedgerDevice, isWatched }: VaultAccount): string {
+  if (isLedgerDevice) return deviceMessages.removeText;
+  return isWatched ? messages.removeViewOnlyText : messages.removeText;
 }
 
 /** Removes an account. The user must verify the recovery phrase first, even if they have done so before. */

@@ -1,5 +1,7 @@
 import { Button, Field, go, Notice, Page } from "@mobilecoin-ts/ui";
 import { useState } from "preact/hooks";
+import { ConnectDevice } from "../../ledger-device/connect-device.tsx";
+import { messages as deviceMessages } from "../../ledger-device/messages.ts";
 import { useSession } from "../../session/index.ts";
 import { EnterPhrase } from "../../start/enter-phrase.tsx";
 import { PasswordPrompt } from "../../start/password-prompt.tsx";
@@ -12,12 +14,13 @@ export function AddAccount() {
   const { vault, refreshAccounts, chooseAccount } = useSession();
   const [name, setName] = useState("");
   const [isNameMissing, setNameMissing] = useState(false);
-  const [isRestoring, setRestoring] = useState(false);
+  const [source, setSource] = useState<"phrase" | "device">();
   const [backup, setBackup] = useState<Uint8Array>();
   const { isBusy, run, error } = useTask();
   const add = async (phrase?: string) => {
     const added = await vault.addAccount({
       name: name.trim(),
+      isLedgerDevice: source === "device",
       ...(phrase === undefined ? {} : { words: phrase }),
     });
     await refreshAccounts();
@@ -33,7 +36,16 @@ export function AddAccount() {
     await refreshAccounts();
     go("/settings/accounts", { replace: true });
   };
-  if (isRestoring) {
+  if (source === "device") {
+    return (
+      <Page title={deviceMessages.connect} back="/settings/accounts">
+        <div class="settings-narrow">
+          <ConnectDevice vault={vault} onKeys={add} />
+        </div>
+      </Page>
+    );
+  }
+  if (source === "phrase") {
     return (
       <Page title={messages.restoreAccount} back="/settings/accounts">
         <div class="settings-narrow">
@@ -78,8 +90,11 @@ export function AddAccount() {
         <Button type="submit" kind="main" full busy={isBusy}>
           {messages.createAccount}
         </Button>
-        <Button full onClick={() => requireName(() => setRestoring(true))}>
+        <Button full onClick={() => requireName(() => setSource("phrase"))}>
           {messages.restoreAccount}
+        </Button>
+        <Button full onClick={() => requireName(() => setSource("device"))}>
+          {deviceMessages.connect}
         </Button>
       </form>
     </Page>

@@ -1,11 +1,13 @@
 import { date } from "@mobilecoin-ts/ui";
+import { messages as deviceMessages } from "../../ledger-device/messages.ts";
 import { quizDueAt } from "../../start/quiz-plan.ts";
 import type { VaultAccount } from "../../vault/vault.ts";
 import { messages } from "./messages.ts";
 
 /** Shows whether the user has verified an account's recovery phrase, highlighted if they never have. */
 export function PhraseState({ account }: { readonly account: VaultAccount }) {
-  const { provenAt, isWatched } = account;
+  const { provenAt, isWatched, isLedgerDevice } = account;
+  if (isLedgerDevice) return deviceMessages.account;
   if (isWatched) return messages.viewOnly;
   if (provenAt === undefined) return <span class="needs-attention">{messages.phraseUnverified}</span>;
   return quizDueAt(account) <= Date.now()

@@ -1,5 +1,6 @@
 import { Button, Page, Section } from "@mobilecoin-ts/ui";
 import { useState } from "preact/hooks";
+import { UnavailablePage } from "../../ledger-device/unavailable-page.tsx";
 import { useAccount } from "../../session/index.ts";
 import { ConfirmPassword } from "../../start/confirm-password.tsx";
 import { saveFile } from "../../start/save-file.ts";
@@ -10,7 +11,8 @@ import { ViewOnlyAccount } from "./view-only-account.tsx";
 
 /** Renders the offline signing page, where this wallet acts as either the signer or the view-only wallet. */
 export function SigningPage() {
-  const { isWatched, id } = useAccount();
+  const { isWatched, isLedgerDevice, id } = useAccount();
+  if (isLedgerDevice) return <UnavailablePage title={messages.title} back="/settings" />;
   return (
     <Page title={messages.title} back="/settings">
       <p>{messages.intro}</p>

@@ -1,4 +1,5 @@
-import type { WalletAccount } from "@mobilecoin-ts/sdk";
+import { ViewAccountKey } from "@mobilecoin-ts/account";
+import { accountKeysOf, type WalletAccount } from "@mobilecoin-ts/sdk";
 import { type Codec, f, message } from "@mobilecoin-ts/wire";
 import { VaultError } from "../error.ts";
 import type { NewAccount, VaultAccount } from "../vault.ts";
@@ -25,6 +26,8 @@ interface AccountRecord {
   readonly rootEntropy: Uint8Array | undefined;
   /** The view key file of a view-only account. */
   readonly viewKeys: string | undefined;
+  /** Whether the view keys come from a Ledger device, which signs for the account. */
+  readonly isLedgerDevice: boolean;
 }
 
 interface AccountsRecord {
@@ -50,6 +53,7 @@ const accountsCodec: Codec<AccountsRecord> = message("Accounts", {
       accountIndex: f.uint32(6),
       rootEntropy: f.bytes(7, { optional: true }),
       viewKeys: f.string(8, { optional: true }),
+      isLedgerDevice: f.bool(9),
     }),
   ),
 });
@@ -66,9 +70,9 @@ export class Accounts {
     return (await this.#read()).map(publicAccount);
   }
 
-  async add({ name, words, isViewOnly }: NewAccount): Promise<VaultAccount> {
+  async add({ name, words, isViewOnly, isLedgerDevice = false }: NewAccount): Promise<VaultAccount> {
     const secret = words === undefined ? newSecret() : readSecret(words);
-    if (isViewOnly || secret.kind === "viewKeys") await requireViewKeys(secret);
+    if (isViewOnly || isLedgerDevice || secret.kind === "viewKeys") await requireViewKeys(secret);
     const now = BigInt(Date.now());
     const added: AccountRecord = {
       id: accountIdOf(secret),
@@ -80,6 +84,7 @@ export class Accounts {
       accountIndex: secret.kind === "mnemonic" ? secret.accountIndex : 0,
       rootEntropy: secret.kind === "rootEntropy" ? secret.rootEntropy : undefined,
       viewKeys: secret.kind === "viewKeys" ? secret.file : undefined,
+      isLedgerDevice,
     };
     await this.#lock.newRevision();
     await this.#change((accounts) => {
@@ -126,6 +131,14 @@ export class Accounts {
   /** Returns the account's secret for wallets opened in this worker. It is never sent to a page. */
   async walletAccount(id: string): Promise<WalletAccount> {
     return walletAccountOf(secretOf(await this.#find(id)));
+  }
+
+  /** Returns the view keys of a Ledger account, or undefined for any other account. */
+  async deviceKeys(id: string): Promise<ViewAccountKey | undefined> {
+    const account = await this.#find(id);
+    if (!account.isLedgerDevice) return undefined;
+    const keys = await accountKeysOf(walletAccountOf(secretOf(account)));
+    return keys instanceof ViewAccountKey ? keys : undefined;
   }
 
   async #find(id: string): Promise<AccountRecord> {
@@ -179,6 +192,7 @@ function publicAccount(account: AccountRecord): VaultAccount {
     ...{ id, name, createdAt: Number(createdAt), wordCount: wordsOf(secretOf(account)).length },
     ...(provenAt === undefined ? {} : { provenAt: Number(provenAt) }),
     ...(account.viewKeys === undefined ? {} : { isWatched: true }),
+    ...(account.isLedgerDevice ? { isLedgerDevice: true } : {}),
   };
 }
 

@@ -8,11 +8,13 @@ import {
 } from "@mobilecoin-ts/sdk";
 import { Link } from "@mobilecoin-ts/sdk/worker/link";
 import { type MessageTarget, serveWallets } from "@mobilecoin-ts/sdk/worker/serve";
+import type { DeviceGate } from "../device-gate.ts";
 import { VaultError } from "../error.ts";
 import { isSameVault, type VaultIdentity } from "../identity.ts";
 import type { NewAccount, Passkey } from "../vault.ts";
 import { Accounts } from "./accounts.ts";
 import { readBackup, writeBackup } from "./backup-file.ts";
+import { deviceSigner, readDeviceKeys } from "./device-signer.ts";
 import type { HashCost } from "./keyring.ts";
 import { MirroredStore, type VaultCopy } from "./mirrored-store.ts";
 import { readPhrase } from "./phrase-reading.ts";
@@ -38,21 +40,32 @@ export function serveVault({ store, cost, wallets, scope = globalThis }: ServeVa
   const mirrored = new MirroredStore(store);
   const lock = new VaultLock(mirrored, cost);
   const accounts = new Accounts(lock);
-  const calls = vaultCalls(mirrored, lock, accounts);
+  let deviceGate: DeviceGate | undefined;
+  const calls = vaultCalls(mirrored, lock, accounts, (gate) => {
+    deviceGate = gate;
+  });
   scope.addEventListener("message", ({ data, ports: [port] }) => {
     if (data === VAULT_REQUEST && port !== undefined) new Link(port, () => calls);
   });
   serveWallets(
     // A string names one of the vault's accounts. Gift previews pass the keys of a temporary account instead.
-    async ({ account }) => ({
-      ...wallets,
-      account: typeof account === "string" ? await accounts.walletAccount(account) : account,
-    }),
+    async ({ account }) => {
+      if (typeof account !== "string") return { ...wallets, account };
+      const keys = await accounts.deviceKeys(account);
+      if (keys === undefined || deviceGate === undefined)
+        return { ...wallets, account: await accounts.walletAccount(account) };
+      return { ...wallets, account: keys, signer: deviceSigner(deviceGate, keys) };
+    },
     scope,
   );
 }
 
-function vaultCalls(store: MirroredStore, lock: VaultLock, accounts: Accounts) {
+function vaultCalls(
+  store: MirroredStore,
+  lock: VaultLock,
+  accounts: Accounts,
+  setDeviceGate: (gate: DeviceGate) => void,
+) {
   const userData = new UserData(lock);
   return {
     exists: () => lock.exists(),
@@ -97,6 +110,8 @@ function vaultCalls(store: MirroredStore, lock: VaultLock, accounts: Accounts) {
       const keys = await accountKeysOf(await accounts.walletAccount(id), fog);
       return encodePrintable({ kind: "publicAddress", address: keys.defaultSubaddress });
     },
+    readDeviceKeys,
+    setDeviceGate,
     addAccount: (account: NewAccount) => accounts.add(account),
     renameAccount: (id: string, name: string) => accounts.rename(id, name),
     removeAccount: async (id: string, password: string) => {

@@ -1,0 +1,144 @@
+import { AccountKey, encodePrintable, generateMnemonic } from "@mobilecoin-ts/account";
+import { type SimulatedLedgerDevice, simulatedLedgerDevice } from "@mobilecoin-ts/sdk/ledger-device/testing";
+import { expect, test, vi } from "vitest";
+import { failureReasonOf } from "../pay/failure.ts";
+import { Merging } from "../pay/merging.ts";
+import { PayFlow } from "../pay/pay-flow.ts";
+import { understand } from "../pay/payee.ts";
+import { ledgerWithDecoys } from "../session/testing/decoys.ts";
+import { PASSWORD, TestBrowser } from "../session/testing/test-browser.ts";
+import { DeviceAccess } from "./device-access.ts";
+
+const MOB = 10n ** 12n;
+const FEE = 400_000_000n;
+const recipient = encodePrintable({ kind: "publicAddress", address: AccountKey.random().defaultSubaddress });
+
+/** Opens a wallet with a Ledger account that has received `values`. */
+async function openAccount(values: readonly bigint[] = [3n * MOB]) {
+  const mnemonic = generateMnemonic();
+  const ledger = ledgerWithDecoys();
+  const fund = (more: readonly bigint[]) =>
+    ledger.fund(AccountKey.fromMnemonic(mnemonic).defaultSubaddress, more);
+  fund(values);
+  const device = simulatedLedgerDevice({ mnemonic });
+  const port = { device };
+  const access = new DeviceAccess({ choose: async () => {}, connect: () => port.device.connect() });
+  const { session } = await new TestBrowser(ledger).openTab({ deviceGate: access.gate });
+  const words = await access.use(() => session.vault.readDeviceKeys(access.gate));
+  const { id } = await session.vault.addAccount({ name: "Ledger", words, isLedgerDevice: true });
+  await session.refreshAccounts();
+  await session.chooseAccount(id);
+  const account = session.account.value;
+  const { wallet, payments, view } = account;
+  await account.refresh();
+  const flow = new PayFlow({ wallet, payments, notes: session.notes, device: access });
+  /** Reviews and sends 1 MOB. Returns the reason if it was not sent. */
+  const pay = async () => {
+    const read = await understand(recipient, wallet, []);
+    if (read.kind !== "payee") throw new Error(`expected a payee, got ${read.kind}`);
+    flow.begin(read.payee);
+    await flow.review(MOB);
+    const order = flow.check.value?.order;
+    if (order === undefined) throw new Error("expected a review");
+    await flow.signOnDevice(order);
+    const state = flow.check.value?.state;
+    const isAccepted = await flow.confirm(order)?.isAccepted;
+    return state?.is === "failed" ? state.reason : isAccepted;
+  };
+  const balance = async () => {
+    await account.refresh();
+    return view.value.balances.get(0n);
+  };
+  return { ...account, session, ledger, device, port, access, fund, pay, balance };
+}
+
+test("a device failure sends and reserves nothing, and a retry pays once", async () => {
+  const { device, port, access, ledger, view, pay, balance } = await openAccount();
+  /** Runs `action` once the device has reached a stage of the payment. */
+  const when = (kind: string, action: () => void) => {
+    const stop = access.status.subscribe((status) => {
+      if (status.kind !== kind) return;
+      stop();
+      action();
+    });
+  };
+  const faults: readonly (readonly [string, (device: SimulatedLedgerDevice) => void])[] = [
+    ["deviceLocked", () => Object.assign(device, { isLocked: true })],
+    ["deviceWrongApp", () => device.openApp("Bitcoin")],
+    [
+      "deviceWrongAccount",
+      () => Object.assign(port, { device: simulatedLedgerDevice({ mnemonic: generateMnemonic() }) }),
+    ],
+    ["deviceRejected", () => Object.assign(device.answers, { transaction: "reject" })],
+    ["deviceNotConnected", () => when("signing", () => device.unplug())],
+    ["deviceCanceled", () => when("signing", () => access.cancel())],
+  ];
+  for (const [reason, fault] of faults) {
+    fault(device);
+    expect(await pay()).toBe(reason);
+    expect(await balance()).toEqual({ total: 3n * MOB, spendable: 3n * MOB, unverified: 0n });
+    expect([ledger.proposed, view.value.payments.size, device.connections]).toEqual([[], 0, 0]);
+    Object.assign(device, { isLocked: false }).answers.transaction = "approve";
+    device.plugIn();
+    device.openApp("MobileCoin");
+    port.device = device;
+  }
+  expect(await pay()).toBe(true);
+  const rest = 2n * MOB - FEE;
+  await vi.waitFor(async () =>
+    expect(await balance()).toEqual({ total: rest, spendable: rest, unverified: 0n }),
+  );
+  expect([ledger.proposed.length, view.value.madeElsewhere]).toEqual([1, []]);
+});
+
+test("a sync stops using the device after it asks for approval, and reports new funds as unverified", async () => {
+  const { device, access, view, refresh, fund, pay, balance } = await openAccount();
+  // Reopening the app makes it ask for approval again.
+  device.openApp("MobileCoin");
+  device.answers.sync = "wait";
+  fund([MOB]);
+  expect(await balance()).toEqual({ total: 3n * MOB, spendable: 3n * MOB, unverified: MOB });
+  const { exchanges } = device;
+  await refresh();
+  expect([device.exchanges, view.value.syncStatus.state]).toEqual([exchanges, "current"]);
+
+  device.answers.sync = "reject";
+  expect(await access.use(refresh).catch(failureReasonOf)).toBe("deviceRejected");
+  device.answers.sync = "approve";
+  await access.use(refresh);
+  expect(await balance()).toEqual({ total: 4n * MOB, spendable: 4n * MOB, unverified: 0n });
+  expect(await pay()).toBe(true);
+});
+
+test("merging asks for an approval on the device", async () => {
+  const { device, access, wallet } = await openAccount([MOB, MOB]);
+  const merging = new Merging(wallet, access);
+  const goal = { amount: MOB + 1n, tokenId: 0n, maxFee: FEE, outputs: 1 };
+  device.answers.transaction = "reject";
+  await merging.run(goal);
+  expect(merging.state.value).toEqual({ is: "failed", done: 0, reason: "deviceRejected" });
+  device.answers.transaction = "approve";
+  await merging.run(goal);
+  expect(merging.state.value).toEqual({ is: "merged" });
+});
+
+test("locking the wallet during an approval releases the device and sends nothing", async () => {
+  const { device, session, ledger, pay } = await openAccount();
+  device.answers.transaction = "wait";
+  const paying = pay();
+  await vi.waitFor(() => expect(device.prompt).toBe("transaction"), { timeout: 200_000 });
+  await session.lock();
+  expect(await paying).not.toBe(true);
+  await vi.waitFor(() => expect(device.connections).toBe(0));
+  expect(ledger.proposed).toEqual([]);
+});
+
+test("a backup restores a Ledger account", async () => {
+  const { session, ledger } = await openAccount();
+  const restored = new TestBrowser(ledger);
+  await restored.restore(await session.vault.backup());
+  const vault = await restored.openVault();
+  const [own, onDevice] = await vault.accounts();
+  expect([own?.isLedgerDevice, onDevice?.isLedgerDevice]).toEqual([undefined, true]);
+  expect(await vault.words(onDevice?.id ?? "", PASSWORD)).toBe("");
+});

@@ -1,0 +1,141 @@
+import { generateMnemonic } from "@mobilecoin-ts/account";
+import { simulatedLedgerDevice } from "@mobilecoin-ts/sdk/ledger-device/testing";
+import { afterAll, beforeAll, describe, expect, test } from "vitest";
+import { messages as home } from "../../apps/wallet/src/home/messages.ts";
+import { messages as text } from "../../apps/wallet/src/ledger-device/messages.ts";
+import { messages as pay } from "../../apps/wallet/src/pay/messages.ts";
+import { messages as accounts } from "../../apps/wallet/src/settings/accounts/messages.ts";
+import { findChromium } from "../browser/pages.ts";
+import { chromiumDriver } from "./drivers/chromium.ts";
+import { RunningApps } from "./running-apps.ts";
+import { byRole, withText } from "./screen.ts";
+import { UsbPort } from "./usb-port.ts";
+import { WalletPage } from "./wallet-page.ts";
+
+const chromiumPath = findChromium();
+const button = (name: string) => byRole("button", name);
+const notice = (message: string) => withText(".notice", message);
+
+describe.skipIf(chromiumPath === undefined)("a Ledger account in the web wallet", () => {
+  let apps: RunningApps;
+
+  beforeAll(async () => {
+    apps = await RunningApps.start(chromiumPath ?? "");
+  });
+  afterAll(() => apps[Symbol.asyncDispose]());
+
+  test("connects, receives, survives each device failure and pays once", async () => {
+    await using visitor = await apps.newVisitor();
+    const usb = await UsbPort.attach(visitor);
+    const page = await visitor.newPage();
+    const wallet = await WalletPage.open(chromiumDriver(page), apps.wallet);
+    const { screen } = wallet;
+    const device = simulatedLedgerDevice({ mnemonic: generateMnemonic() });
+    const hasCachedTransport = () =>
+      page.evaluate(async () => {
+        await navigator.serviceWorker.ready;
+        const [name = ""] = await caches.keys();
+        return (await (await caches.open(name)).keys()).some(({ url }) => url.includes("/on-demand-"));
+      });
+    expect(await hasCachedTransport()).toBe(false);
+    // The service worker controls a page only from its second load.
+    await page.reload();
+
+    await screen.click(button(text.connect));
+    await screen.click(button(text.connectAction));
+    await screen.find(notice(pay.failures.deviceNotConnected));
+    usb.device = device.connect;
+    await screen.click(button(text.connectAction));
+    await wallet.create();
+    expect([usb.choosers, await hasCachedTransport()]).toEqual([2, true]);
+
+    // Without the device, the wallet opens and receives, but does not count funds that it cannot verify.
+    usb.device = undefined;
+    await page.reload();
+    await wallet.unlock();
+    await wallet.getTestFunds();
+    await screen.find(notice(text.unverified("100 MOB")));
+    await screen.find(withText("summary", home.updatedJustNow));
+    expect([(await wallet.home()).balances, usb.choosers]).toEqual([{ MOB: "0" }, 2]);
+    usb.device = device.connect;
+    await screen.click(button(text.verify));
+    await wallet.home("the verified balance", ({ balances }) => balances.MOB === "100");
+
+    await using other = await apps.newVisitor({ serviceWorkers: "block" });
+    const payee = await WalletPage.open(chromiumDriver(await other.newPage()), apps.wallet);
+    await payee.create();
+    await wallet.enterPayment(await payee.address(), "30");
+    await screen.click(button(pay.continue));
+    const expectFailure = async (reason: keyof typeof pay.failures) => {
+      await screen.find(notice(pay.failures[reason]));
+      expect([await screen.has(notice(text.notSent)), usb.isOpen]).toEqual([true, false]);
+      await screen.click(button(pay.tryAgain));
+    };
+    const confirm = () => screen.click(button(text.confirm));
+
+    device.isLocked = true;
+    await confirm();
+    await expectFailure("deviceLocked");
+    device.isLocked = false;
+    device.openApp("Bitcoin");
+    await confirm();
+    await expectFailure("deviceWrongApp");
+    device.openApp("MobileCoin");
+    usb.device = simulatedLedgerDevice({ mnemonic: generateMnemonic() }).connect;
+    await confirm();
+    await expectFailure("deviceWrongAccount");
+    usb.device = device.connect;
+    const endings = {
+      deviceRejected: async () => {
+        device.answers.transaction = "reject";
+      },
+      deviceCanceled: () => screen.click(button(text.cancel)),
+      deviceNotConnected: async () => {
+        device.answers.transaction = "approve";
+        device.unplug(5);
+      },
+    };
+    for (const reason of ["deviceRejected", "deviceCanceled", "deviceNotConnected"] as const) {
+      device.answers.transaction = "wait";
+      await confirm();
+      await screen.find(notice(text.prompts.approveTransaction));
+      await endings[reason]();
+      await expectFailure(reason);
+    }
+    device.plugIn();
+    await confirm();
+    await wallet.waitForStatus("confirmed");
+    const view = await wallet.home("the change", ({ balances }) => balances.MOB === "69.9996");
+    expect([view.hasAlarm, view.payments, usb.choosers]).toEqual([false, [], 2]);
+    await payee.home("the payment", ({ balances }) => balances.MOB === "30");
+
+    for (const path of ["/gifts/new", "/pay/swap", "/settings/signing"]) {
+      await wallet.go(path);
+      await screen.find(withText("main", text.unavailable));
+    }
+  });
+
+  test("is added next to another account, and explains a browser without WebHID", async () => {
+    await using visitor = await apps.newVisitor({ serviceWorkers: "block" });
+    const page = await visitor.newPage();
+    const wallet = await WalletPage.open(chromiumDriver(page), apps.wallet);
+    const { screen } = wallet;
+    // Chromium's own WebHID rejects this call if the site's headers disable it.
+    expect(await page.evaluate("navigator.hid.getDevices()")).toEqual([]);
+    await page.evaluate("delete Navigator.prototype.hid");
+    await screen.click(button(text.connect));
+    await screen.find(notice(text.unsupported));
+
+    const usb = await UsbPort.attach(visitor);
+    usb.device = simulatedLedgerDevice({ mnemonic: generateMnemonic() }).connect;
+    await page.reload();
+    await wallet.create();
+    await wallet.go("/settings/accounts/add");
+    await screen.fill(byRole("textbox", accounts.name), "Savings");
+    await screen.click(button(text.connect));
+    await screen.click(button(text.connectAction));
+    await screen.find(withText(".account-switch-name", "Savings"));
+    await wallet.getTestFunds();
+    await wallet.home("the balance", ({ balances }) => balances.MOB === "100");
+  });
+});
