@@ -1,3 +1,4 @@
+import { readFileSync } from "node:fs";
 import { generateMnemonic } from "@mobilecoin-ts/account";
 import { simulatedLedgerDevice } from "@mobilecoin-ts/sdk/ledger-device/testing";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
@@ -5,11 +6,13 @@ import { messages as home } from "../../apps/wallet/src/home/messages.ts";
 import { messages as text } from "../../apps/wallet/src/ledger-device/messages.ts";
 import { messages as pay } from "../../apps/wallet/src/pay/messages.ts";
 import { messages as accounts } from "../../apps/wallet/src/settings/accounts/messages.ts";
+import { messages as start } from "../../apps/wallet/src/start/messages.ts";
 import { findChromium } from "../browser/pages.ts";
 import { chromiumDriver } from "./drivers/chromium.ts";
 import { RunningApps } from "./running-apps.ts";
 import { byRole, withText } from "./screen.ts";
 import { UsbPort } from "./usb-port.ts";
+import { chooseRestoreFile, enterPassword, unlocked } from "./vault-steps.ts";
 import { WalletPage } from "./wallet-page.ts";
 
 const chromiumPath = findChromium();
@@ -64,8 +67,12 @@ describe.skipIf(chromiumPath === undefined)("a Ledger account in the web wallet"
     await using other = await apps.newVisitor({ serviceWorkers: "block" });
     const payee = await WalletPage.open(chromiumDriver(await other.newPage()), apps.wallet);
     await payee.create();
-    await wallet.enterPayment(await payee.address(), "30");
-    await screen.click(button(pay.continue));
+    const address = await payee.address();
+    const review = async () => {
+      await wallet.enterPayment(address, "30");
+      await screen.click(button(pay.continue));
+    };
+    await review();
     const expectFailure = async (reason: keyof typeof pay.failures) => {
       await screen.find(notice(pay.failures[reason]));
       expect([await screen.has(notice(text.notSent)), usb.isOpen]).toEqual([true, false]);
@@ -102,7 +109,14 @@ describe.skipIf(chromiumPath === undefined)("a Ledger account in the web wallet"
       await endings[reason]();
       await expectFailure(reason);
     }
+    const untouched = await wallet.home();
+    expect([untouched.balances, untouched.payments]).toEqual([{ MOB: "100" }, []]);
+
+    // The account has a single output, so this payment would fail if a failed attempt had reserved it.
     device.plugIn();
+    await wallet.lock();
+    await wallet.unlock();
+    await review();
     await confirm();
     await wallet.waitForStatus("confirmed");
     const view = await wallet.home("the change", ({ balances }) => balances.MOB === "69.9996");
@@ -115,12 +129,13 @@ describe.skipIf(chromiumPath === undefined)("a Ledger account in the web wallet"
     }
   });
 
-  test("is added next to another account, and explains a browser without WebHID", async () => {
+  test("explains a browser without WebHID, is added next to another account and pays after a restore", async () => {
     await using visitor = await apps.newVisitor({ serviceWorkers: "block" });
     const page = await visitor.newPage();
     const wallet = await WalletPage.open(chromiumDriver(page), apps.wallet);
     const { screen } = wallet;
     // Chromium's own WebHID rejects this call if the site's headers disable it.
+    expect((await page.reload())?.headers()).toHaveProperty("permissions-policy");
     expect(await page.evaluate("navigator.hid.getDevices()")).toEqual([]);
     await page.evaluate("delete Navigator.prototype.hid");
     await screen.click(button(text.connect));
@@ -137,5 +152,23 @@ describe.skipIf(chromiumPath === undefined)("a Ledger account in the web wallet"
     await screen.find(withText(".account-switch-name", "Savings"));
     await wallet.getTestFunds();
     await wallet.home("the balance", ({ balances }) => balances.MOB === "100");
+
+    await wallet.go("/settings/accounts");
+    const download = page.waitForEvent("download");
+    await screen.click(button(start.downloadBackup));
+    await using other = await apps.newVisitor({ serviceWorkers: "block" });
+    (await UsbPort.attach(other)).device = usb.device;
+    const otherPage = await other.newPage();
+    const restored = await WalletPage.open(chromiumDriver(otherPage), apps.wallet);
+    await chooseRestoreFile(otherPage, readFileSync(await (await download).path()));
+    await enterPassword(otherPage);
+    await unlocked(otherPage);
+    await restored.selectAccount("Savings");
+    await restored.screen.click(button(text.verify));
+    await restored.home("the restored balance", ({ balances }) => balances.MOB === "100");
+    await restored.enterPayment(await restored.address(), "1");
+    await restored.screen.click(button(pay.continue));
+    await restored.screen.click(button(text.confirm));
+    await restored.waitForStatus("confirmed");
   });
 });
