@@ -95,6 +95,10 @@ const priced = {
   rate: { value: 0.0841, currency: "EUR", at: new Date() },
 };
 
+const onLedgerDevice = {
+  accounts: [{ id: "a1", name: "Ledger", createdAt: 1, wordCount: 0, isWatched: true, isLedgerDevice: true }],
+};
+
 const maxAmount = 18_446_744_073_709_551_615n;
 
 export const stories = {
@@ -132,6 +136,9 @@ export const stories = {
   "pay/review-new-recipient": () =>
     review(ready(), { payee: { ...toNewRecipient, fogHost: "fog.example.com" } }),
   "pay/review-burn": () => review(ready(), { payee: BURN }),
+  "pay/review-ledger-device": () => review(ready(), {}, onLedgerDevice),
+  "pay/review-ledger-device-failed": () =>
+    review({ is: "failed", reason: "deviceWrongAccount" }, {}, onLedgerDevice),
   "pay/password": () =>
     inSession(<PasswordSheet token={tokenOf(mainnet, 0n)} onClose={noop} onVerified={noop} />, {
       settings: { passwordThreshold: 10n * MOB },

@@ -52,7 +52,7 @@ export const messages = defineMessages("settings/accounts", {
   removeLastText: "This is your only account. To remove it, erase the wallet.",
 
   addText:
-    "Each account has its own address, balance and recovery phrase. The ledger doesn’t link your accounts.",
+    "Each account has its own address, balance and recovery phrase. The blockchain doesn’t link your accounts.",
   addNameHint: "For example, Savings or Rent. Only you can see this name.",
   createAccount: "Create account",
   restoreAccount: "Restore an account",
