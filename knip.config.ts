@@ -78,7 +78,7 @@ const config: KnipConfig = {
       project: ["src/**/*.ts"],
     },
     "packages/wallet/sdk": {
-      entry: ["src/react-native/{page-main,peers.react-native}.ts"],
+      entry: ["src/react-native/{page-main,peers.react-native,testing/install-libraries}.ts"],
       project: ["src/**/*.ts"],
     },
     "packages/base/wire": {

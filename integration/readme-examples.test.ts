@@ -12,24 +12,29 @@ const root = fileURLToPath(new URL("..", import.meta.url));
 // The directory is inside the repository so that the examples' imports resolve to the workspace.
 const directory = join(root, ".state/examples");
 
-/** The pages whose examples all build on the first one, with the variables that it defines. */
-const RECIPES = { page: "docs/sdk/recipes.md", shared: ["network", "shop", "customer"] };
+const NATIVE_LIBRARIES = new URL(
+  "../packages/wallet/sdk/src/react-native/testing/install-libraries.ts",
+  import.meta.url,
+);
 
 interface Page {
   readonly name: string;
   readonly examples: readonly string[];
 }
 
-const recipes: Page = {
-  name: "recipes",
-  examples: [...examplesOf(RECIPES.page), "await shop.close();\nawait customer.close();\n"].map(
-    goOnFromFirst,
+const guides = [
+  guide("recipes", ["network", "shop", "customer"], "await shop.close();\nawait customer.close();\n"),
+  guide(
+    "react-native",
+    ["phrase", "wallet", "address"],
+    "await wallet.close();\n",
+    `import "${NATIVE_LIBRARIES}";\n`,
   ),
-};
+];
 const readmes: readonly Page[] = packagesOf(root)
   .filter(({ layer }) => layer !== "apps")
   .map(({ name, folder: own }) => ({ name, examples: examplesOf(join(own, "README.md")) }));
-const pages = [...readmes, recipes];
+const pages = [...readmes, ...guides];
 
 const fileOf = (name: string, index: number) => join(directory, `${name}-${index}.ts`);
 const urlOf = (name: string, index: number) => pathToFileURL(fileOf(name, index)).href;
@@ -40,18 +45,22 @@ function examplesOf(page: string): string[] {
   return [...text.matchAll(/```ts\n([\s\S]*?)```/g)].map((match) => match[1]!);
 }
 
-function goOnFromFirst(example: string, index: number): string {
-  const names = RECIPES.shared.join(", ");
-  return index === 0
-    ? `${example}export { ${names} };\n`
-    : `import { ${names} } from "./recipes-0.ts";\n${example}`;
+/** Returns a page in docs/sdk whose examples all build on the first one, which defines the variables in `shared`. */
+function guide(name: string, shared: readonly string[], cleanup: string, setup = ""): Page {
+  const names = shared.join(", ");
+  const examples = [...examplesOf(`docs/sdk/${name}.md`), cleanup].map((example, index) =>
+    index === 0
+      ? `${setup}${example}export { ${names} };\n`
+      : `import { ${names} } from "./${name}-0.ts";\n${example}`,
+  );
+  return { name, examples };
 }
 
 /**
  * The pages for app developers, where comments show an example's output. On other pages, comments are only
  * explanations.
  */
-const EXACT = ["recipes", "sdk", "devnet"];
+const EXACT = ["recipes", "react-native", "sdk", "devnet"];
 
 function promisedOutput(example: string): string[] {
   return [...example.matchAll(/console\.log\(.*\/\/ (.+)$/gm)].map((match) => match[1]!);
@@ -97,6 +106,7 @@ describe("documentation examples", () => {
         const onNetwork = example
           .replaceAll("localNetwork()", `localNetwork({ url: "${url}" })`)
           .replaceAll("http://localhost:3100", new URL(url).origin)
+          .replaceAll("http://127.0.0.1:3101", new URL(url).origin)
           .replaceAll('"mobilecoin-ts/', '"@mobilecoin-ts/');
         writeFileSync(fileOf(name, index), onNetwork);
       }
