@@ -1,5 +1,6 @@
 /** Inlines the code that the React Native entry point needs, so that Metro needs no configuration and apps install nothing. */
 import { readFileSync } from "node:fs";
+import { findPackageJSON } from "node:module";
 import { dirname, join } from "node:path";
 import { bundleScript } from "./browser.ts";
 
@@ -14,7 +15,9 @@ async function pageScript(path: string, target: string | string[]): Promise<stri
 }
 
 async function standardUrl(path: string, target: string | string[]): Promise<string> {
-  const license = readFileSync(new URL("LICENSE.md", import.meta.resolve("whatwg-url-minimum/package.json")));
+  const manifest = findPackageJSON("whatwg-url-minimum", path);
+  if (manifest === undefined) throw new Error("whatwg-url-minimum is not installed: run npm install");
+  const license = readFileSync(join(dirname(manifest), "LICENSE.md"));
   return `/*! whatwg-url-minimum\n${license}*/\n${await bundleScript(path, target)}`;
 }
 
