@@ -20,12 +20,14 @@ const END_TO_END = [
 
 /** End-to-end tests that do not fit in the 30 minutes of `.ci/run`. `npm run test:long` runs them. */
 const LONG = [
+  "integration/ledger-device.test.ts",
   "integration/apps/{first-minutes,ledger-device,passkey,shell,slow-network,stories}.test.ts",
   "simulations/{hostile-requests,wallet-ui/walk}.test.ts",
 ];
 
 /** Long randomized tests. `npm test` runs a sample of each, and `npm run test:long` runs them at full size. */
 const SOAK_TESTS = [
+  "packages/wallet/sdk/src/ledger-device/interruptions.test.ts",
   "packages/fog/oblivious/src/oblivious-map.test.ts",
   "packages/protocol/scp/src/{quorum-search,simulator/simulation,slot/slot}.test.ts",
   "packages/wallet/sdk/src/react-native/interruptions.test.ts",

@@ -12,6 +12,13 @@ export function wrongApp(): SdkError {
   );
 }
 
+export function wrongAccount(): SdkError {
+  return new SdkError(
+    "DeviceWrongAccount",
+    "the Ledger device holds a different account: connect the device that holds this account, and check its passphrase and the account index",
+  );
+}
+
 export function rejected(what: "sync request" | "transaction"): SdkError {
   return new SdkError("DeviceRejected", `the ${what} was rejected on the Ledger device`);
 }

@@ -10,7 +10,7 @@ import { commands } from "./commands.ts";
 import { Connection } from "./connection.ts";
 import { connectDefault } from "./default-connect.ts";
 import { DeviceTransaction } from "./device-transaction.ts";
-import { deviceFailed } from "./errors.ts";
+import { deviceFailed, wrongAccount } from "./errors.ts";
 import { deviceRingsOf, requireSupported, signOnDevice } from "./sign-on-device.ts";
 import type { LedgerStatus } from "./status.ts";
 import type { LedgerTransport } from "./transport.ts";
@@ -20,7 +20,8 @@ export interface LedgerSignerOptions {
   readonly accountIndex?: number | undefined;
   /**
    * The expected account. A device with other keys causes `DeviceWrongAccount` before it signs or derives anything.
-   * Defaults to the account on the first device that the signer uses. Always set it if you have stored view keys.
+   * Defaults to the account on the first device that the signer uses. Calls from a wallet are also checked against that
+   * wallet's account.
    */
   readonly account?: ViewAccountKey | undefined;
   /** Opens a transport, at first use and after a disconnection. Defaults to WebHID, or USB in Node.js. */
@@ -108,8 +109,10 @@ export function ledgerSigner(options: LedgerSignerOptions = {}): LedgerSigner {
         const session = await openApp(signal);
         const keys = decodeKeys(await session.requestKeys(commands.accountKeys(accountIndex), 4, 64));
         const account = new ViewAccountKey(keys.viewPrivateKey, keys.spendPublicKey);
+        if (call?.spendPublicKey && !equalBytes(call.spendPublicKey, account.spendPublicKey.encode()))
+          throw wrongAccount();
         expected ??= account;
-        requireSameAccount(expected, account);
+        if (!isSameAccount(expected, account)) throw wrongAccount();
         return await task(session, account);
       } finally {
         report({ kind: "idle" });
@@ -150,13 +153,9 @@ export function ledgerSigner(options: LedgerSignerOptions = {}): LedgerSigner {
   };
 }
 
-function requireSameAccount(expected: ViewAccountKey, found: ViewAccountKey): void {
+function isSameAccount(expected: ViewAccountKey, found: ViewAccountKey): boolean {
   const hasSameViewKey = equalBytes(expected.viewPrivateKey.toBytes(), found.viewPrivateKey.toBytes());
-  if (hasSameViewKey && expected.spendPublicKey.equals(found.spendPublicKey)) return;
-  throw new SdkError(
-    "DeviceWrongAccount",
-    "the Ledger device holds a different account: connect the device that holds this account, and check its passphrase and the account index",
-  );
+  return hasSameViewKey && expected.spendPublicKey.equals(found.spendPublicKey);
 }
 
 async function readSubaddress(

@@ -17,7 +17,7 @@ import { authenticateMemos } from "@mobilecoin-ts/transaction/offline";
 import { fogKeysFor } from "../network/fog-keys.ts";
 import type { NetworkState, PaymentAccess } from "../network/ledger-access.ts";
 import type { AccountKeys } from "../signing/account-keys.ts";
-import type { TransactionSigner } from "../signing/transaction-signer.ts";
+import { signerCall, type TransactionSigner } from "../signing/transaction-signer.ts";
 import { insufficientFunds } from "./errors.ts";
 import { credentialsOf, requiredOutputsOf, type TakenOffer } from "./inputs.ts";
 import { type LockChoice, lockLayoutOf, redirectOutput } from "./lock-layout.ts";
@@ -121,7 +121,7 @@ export async function buildUnsigned(
   if (!(account instanceof AccountKey)) {
     const sender = intent.sender ?? DEFAULT_SUBADDRESS;
     unsigned = await authenticateMemos(unsigned, sender, (memo) =>
-      abortable(Promise.resolve(signer?.memoMac?.(memo, { signal })), signal),
+      abortable(Promise.resolve(signer?.memoMac?.(memo, signerCall(account, signal))), signal),
     );
   }
   if (isChangeLock && changeSubaddress !== CHANGE_SUBADDRESS) {

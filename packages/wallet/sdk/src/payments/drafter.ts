@@ -1,10 +1,10 @@
 import { equalBytes } from "@mobilecoin-ts/crypto";
 import { abortable, TaskQueue } from "@mobilecoin-ts/runtime";
-import { txPrefixHash } from "@mobilecoin-ts/transaction";
+import { keyImagesOf, type Tx, txPrefixHash } from "@mobilecoin-ts/transaction";
 import { SdkError } from "../error.ts";
 import type { NetworkState } from "../network/ledger-access.ts";
 import { signerNeeded } from "../signing/account-keys.ts";
-import { isLocal } from "../signing/transaction-signer.ts";
+import { isLocal, signerCall } from "../signing/transaction-signer.ts";
 import type { AccountSync } from "../sync/account-sync.ts";
 import { type Attempt, newAttempt, spentKeyImages } from "./attempt.ts";
 import { type BuildContext, buildUnsigned, signedPayment } from "./build.ts";
@@ -245,16 +245,29 @@ export class Drafter {
   }
 
   async #sign(plan: PaymentPlan, payment: UnsignedPayment, signal?: AbortSignal): Promise<PreparedPayment> {
-    const { signer } = this.#options;
+    const { account, signer } = this.#options;
     if (signer === undefined) throw signerNeeded();
-    const tx = await abortable(signer.sign(payment.unsigned, { signal }), signal);
-    if (!isLocal(signer) && !equalBytes(txPrefixHash(tx.prefix), txPrefixHash(payment.unsigned.txPrefix))) {
-      throw new SdkError(
-        "ForeignAnswer",
-        "the signer returned a different transaction than the requested one; it was not submitted",
-      );
-    }
+    const tx = await abortable(signer.sign(payment.unsigned, signerCall(account, signal)), signal);
+    if (!isLocal(signer)) requireRequested(tx, payment, plan.inputs);
     return signedPayment(payment, tx, plan.network);
+  }
+}
+
+/** Checks that an external signer signed this payment, and used the key images by which the wallet tracks its inputs. */
+function requireRequested(tx: Tx, { unsigned }: UnsignedPayment, inputs: readonly PaymentInput[]): void {
+  if (!equalBytes(txPrefixHash(tx.prefix), txPrefixHash(unsigned.txPrefix))) {
+    throw new SdkError(
+      "ForeignAnswer",
+      "the signer returned a different transaction than the requested one; it was not submitted",
+    );
+  }
+  const signed = keyImagesOf(tx.signature);
+  const isSigned = (keyImage: Uint8Array) => signed.some((other) => equalBytes(other, keyImage));
+  if (inputs.some((input) => "keyImage" in input && !isSigned(input.keyImage))) {
+    throw new SdkError(
+      "ForeignAnswer",
+      "the signer's transaction does not spend the stored key images, which may be from another account's signer; it was not submitted. Open the wallet with `readsAnew` to request them again",
+    );
   }
 }
 

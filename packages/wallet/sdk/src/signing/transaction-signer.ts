@@ -8,9 +8,15 @@ import {
   type UnsignedTx,
   type UnsyncedTxo,
 } from "@mobilecoin-ts/transaction/offline";
+import { type AccountKeys, viewKeyOf } from "./account-keys.ts";
 
 export interface SignerCallOptions {
   readonly signal?: AbortSignal | undefined;
+  /**
+   * The root spend public key of the calling wallet's account. A signer that holds a different account should reject
+   * the call, because the wallet cannot verify key images or memo MACs.
+   */
+  readonly spendPublicKey?: Uint8Array | undefined;
 }
 
 /**
@@ -35,6 +41,11 @@ export interface TransactionSigner {
   keyImages?(outputs: readonly UnsyncedTxo[], options?: SignerCallOptions): Promise<readonly Uint8Array[]>;
   /** Returns the 16-byte MAC that authenticates the sender to a recipient, as `deviceMemoMac` computes it. */
   memoMac?(memo: DeviceMemo, options?: SignerCallOptions): Promise<Uint8Array>;
+}
+
+/** Returns the options for a signer call on behalf of an account. */
+export function signerCall(account: AccountKeys, signal: AbortSignal | undefined): SignerCallOptions {
+  return { signal, spendPublicKey: viewKeyOf(account).spendPublicKey.encode() };
 }
 
 const localSigners = new WeakSet<TransactionSigner>();

@@ -1,7 +1,8 @@
 import { abortable, type Clock, TaskQueue } from "@mobilecoin-ts/runtime";
 import type { SyncedTxo } from "@mobilecoin-ts/transaction/offline";
 import { SdkError } from "../error.ts";
-import type { TransactionSigner } from "../signing/transaction-signer.ts";
+import type { AccountKeys } from "../signing/account-keys.ts";
+import { signerCall, type TransactionSigner } from "../signing/transaction-signer.ts";
 import type { WalletRecords } from "../store/wallet-records.ts";
 import { ACCOUNT_STATE, loadIssued, recordIdOf, saveIssued } from "./account-records.ts";
 import type { AccountSource, SyncOptions } from "./account-source.ts";
@@ -17,6 +18,7 @@ const SAVE_INTERVAL_MS = 10_000;
 const TRACKING_STEP = 1000n;
 
 export interface AccountSyncOptions {
+  readonly account: AccountKeys;
   readonly source: AccountSource;
   /** Supplies key images for a view-only account. */
   readonly signer: TransactionSigner | undefined;
@@ -199,8 +201,12 @@ export class AccountSync {
   /** Requests missing key images from the signer. A signer failure does not fail the sync. */
   async #fetchKeyImages(signal: AbortSignal | undefined): Promise<void> {
     this.#signerFailure = undefined;
+    const { account, signer } = this.#options;
     try {
-      await this.#verify(await askKeyImages(this.#options.signer, this.source.outputs, signal), signal);
+      await this.#verify(
+        await askKeyImages(signer, this.source.outputs, signerCall(account, signal)),
+        signal,
+      );
     } catch (error) {
       if (!(error instanceof SdkError) || error.code === "FogUnavailable") throw error;
       this.#signerFailure = error;

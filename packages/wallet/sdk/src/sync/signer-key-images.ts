@@ -1,7 +1,7 @@
 import { abortable } from "@mobilecoin-ts/runtime";
 import type { SyncedTxo } from "@mobilecoin-ts/transaction/offline";
 import { SdkError } from "../error.ts";
-import type { TransactionSigner } from "../signing/transaction-signer.ts";
+import type { SignerCallOptions, TransactionSigner } from "../signing/transaction-signer.ts";
 import type { OwnedOutputs } from "./owned-outputs.ts";
 import { keyImageQueriesFor } from "./unverified-outputs.ts";
 
@@ -13,23 +13,21 @@ import { keyImageQueriesFor } from "./unverified-outputs.ts";
 export async function askKeyImages(
   signer: TransactionSigner | undefined,
   outputs: OwnedOutputs,
-  signal: AbortSignal | undefined,
+  call: SignerCallOptions,
 ): Promise<readonly SyncedTxo[]> {
+  const { signal } = call;
   const queries = keyImageQueriesFor(outputs.unverified);
   if (signer?.keyImages === undefined || queries.length === 0) return [];
   let keyImages: readonly Uint8Array[];
   try {
-    keyImages = await abortable(signer.keyImages(queries, { signal }), signal);
+    keyImages = await abortable(signer.keyImages(queries, call), signal);
   } catch (cause) {
     signal?.throwIfAborted();
-    throw new SdkError(
-      "SignerUnavailable",
-      "the signer did not return key images: connect it and sync again",
-      {
-        cause,
-        retryable: true,
-      },
-    );
+    const advice = cause instanceof SdkError ? cause.message : "connect it and sync again";
+    throw new SdkError("SignerUnavailable", `the signer did not return key images: ${advice}`, {
+      cause,
+      retryable: true,
+    });
   }
   if (keyImages.length !== queries.length || keyImages.some(({ length }) => length !== 32)) {
     throw new SdkError(

@@ -134,7 +134,7 @@ export class OpenWallet implements AsyncDisposable {
           [...this.#pipeline.journal.open.values()].filter(({ terms }) => terms.purpose !== "adopted"),
         ),
     });
-    this.#sync = new AccountSync({ signer, source, records, binding, clock });
+    this.#sync = new AccountSync({ account, signer, source, records, binding, clock });
     this.#sync.subscribe((event) => {
       if (event.type === "changed") this.#publishSnapshot();
       else events.emit({ type: "unreachable", error: event.error });

@@ -70,7 +70,7 @@ export class Wallet {
     const random = options.random ?? systemRandom;
     const { clock = systemClock, tombstoneDistance } = options;
     const signer = localSigner(account, random);
-    const sync = new AccountSync({ source: this.#source, signer, records: undefined, clock });
+    const sync = new AccountSync({ account, source: this.#source, signer, records: undefined, clock });
     this.#pipeline = new Pipeline({
       account,
       signer,
