@@ -34,7 +34,8 @@ const guides = [
 const readmes: readonly Page[] = packagesOf(root)
   .filter(({ layer }) => layer !== "apps")
   .map(({ name, folder: own }) => ({ name, examples: examplesOf(join(own, "README.md")) }));
-const pages = [...readmes, ...guides];
+const ledgerDevice: Page = { name: "ledger-device", examples: examplesOf("docs/sdk/ledger.md") };
+const pages = [...readmes, ...guides, ledgerDevice];
 
 const fileOf = (name: string, index: number) => join(directory, `${name}-${index}.ts`);
 const urlOf = (name: string, index: number) => pathToFileURL(fileOf(name, index)).href;
@@ -60,7 +61,7 @@ function guide(name: string, shared: readonly string[], cleanup: string, setup =
  * The pages for app developers, where comments show an example's output. On other pages, comments are only
  * explanations.
  */
-const EXACT = ["recipes", "react-native", "sdk", "devnet"];
+const EXACT = ["recipes", "ledger-device", "react-native", "sdk", "devnet"];
 
 function promisedOutput(example: string): string[] {
   return [...example.matchAll(/console\.log\(.*\/\/ (.+)$/gm)].map((match) => match[1]!);

@@ -221,11 +221,18 @@ describe("a signer", () => {
     onTestFinished(() => void vi.useRealTimers());
     const device = newDevice();
     device.answers.sync = "wait";
+    const transport = await device.connect();
+    // An external engine responds in real time, so the fake clock must not advance during an exchange.
+    let response: Promise<Uint8Array> | undefined;
+    const waiting = { ...transport, exchange: (apdu: Uint8Array) => (response = transport.exchange(apdu)) };
     const hung = { exchange: () => new Promise<never>(() => {}), close: () => new Promise<never>(() => {}) };
-    await using signer = ledgerSigner({ connect: silent === "the user" ? device.connect : async () => hung });
+    await using signer = ledgerSigner({ connect: async () => (silent === "the user" ? waiting : hung) });
     let failure: unknown;
     signer.viewKeys().catch((error: unknown) => (failure = error));
-    while (failure === undefined) await vi.advanceTimersByTimeAsync(250);
+    while (failure === undefined) {
+      await vi.advanceTimersByTimeAsync(250);
+      await response;
+    }
     expect(failure).toMatchObject({ code, message: expect.stringMatching(message) });
   });
 

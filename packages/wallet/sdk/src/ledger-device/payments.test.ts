@@ -48,11 +48,13 @@ describe("a wallet with a Ledger device", () => {
   });
 
   test.each([undefined, 40_000n])("accepts a swap offer (partial fill: %s)", async (fill) => {
-    const { ledger, wallet } = await deviceWallet();
+    const { ledger, wallet } = await deviceWallet([]);
     ledger.fund(bob.defaultSubaddress, [100_000n], 1n);
     await using maker = await walletOf(bob, ledger);
     const options = fill === undefined ? {} : { partial: { minFill: 1n } };
     const offer = await maker.swaps.offer({ value: 100_000n, tokenId: 1n }, MOB, options);
+    // An output that existed earlier could be a mixin in the offer's ring, and the swap could not spend it.
+    ledger.fund(wallet.address, [10n * MOB]);
     await (await wallet.swaps.accept(offer.bytes, fill === undefined ? {} : { fill })).confirmed();
     expect((await wallet.sync()).balance(1n).total).toBeGreaterThanOrEqual((fill ?? 100_000n) - OTHER_FEE);
   });
@@ -63,7 +65,7 @@ describe("a wallet with a Ledger device", () => {
     await using giver = await walletOf(bob, ledger);
     const gift = await giver.gifts.create(MOB);
     await (await wallet.gifts.claim(gift.code)).confirmed();
-    expect((await wallet.sync()).balance().total).toBe(11n * MOB);
+    expect((await wallet.sync()).balance().total).toBe(11n * MOB - FEE);
     expect(device.prompts).toEqual(["sync"]);
   });
 

@@ -294,7 +294,7 @@ describe("an offline signer", () => {
     await using wallet = await open();
     const request = await wallet.keyImageRequest();
     const mismatch = { code: "ForeignAnswer" };
-    const other = request!.replace(/"account_id": "../, '"account_id": "00');
+    const other = request!.replace(/(?<="account_id": ")./, (digit) => (digit === "0" ? "1" : "0"));
     for (const file of ["{}", "no JSON", request!, answerKeyImages(other)]) {
       await expect(wallet.acceptKeyImages(file)).rejects.toMatchObject(mismatch);
     }

@@ -33,7 +33,7 @@ export async function deviceWallet(funds: readonly bigint[] = [10n * MOB]) {
     await wallet.close();
     await signer.close();
   });
-  ledger.fund(wallet.address, funds);
+  if (funds.length > 0) ledger.fund(wallet.address, funds);
   await wallet.sync();
   return { account: AccountKey.fromMnemonic(mnemonic), ledger, device, signer, wallet, statuses, hooks };
 }
