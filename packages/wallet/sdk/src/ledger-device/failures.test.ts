@@ -104,8 +104,8 @@ describe("a wallet", () => {
     const { device, wallet } = setup;
     before(setup, Instruction.complete, () => device.unplug());
     await (await wallet.pay(toBob)).confirmed();
-    const absent = { code: "SignerUnavailable", message: expect.stringContaining("Ledger device") };
-    await expect(wallet.sync()).rejects.toMatchObject({ ...absent, cause: { code: "DeviceNotConnected" } });
+    const absent = { code: "SignerUnavailable", cause: { code: "DeviceNotConnected" } };
+    await expect(wallet.sync()).rejects.toMatchObject(absent);
     expect(wallet.snapshot.balance()).toEqual({ total: 0n, spendable: 0n, unverified: 9n * MOB - FEE });
     await expect(wallet.pay(toBob)).rejects.toMatchObject(absent);
     device.plugIn();

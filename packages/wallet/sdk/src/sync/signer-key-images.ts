@@ -23,11 +23,14 @@ export async function askKeyImages(
     keyImages = await abortable(signer.keyImages(queries, call), signal);
   } catch (cause) {
     signal?.throwIfAborted();
-    const advice = cause instanceof SdkError ? cause.message : "connect it and sync again";
-    throw new SdkError("SignerUnavailable", `the signer did not return key images: ${advice}`, {
-      cause,
-      retryable: true,
-    });
+    throw new SdkError(
+      "SignerUnavailable",
+      "the signer did not return key images: connect it and sync again",
+      {
+        cause,
+        retryable: true,
+      },
+    );
   }
   if (keyImages.length !== queries.length || keyImages.some(({ length }) => length !== 32)) {
     throw new SdkError(
