@@ -50,7 +50,8 @@ const config: KnipConfig = {
         "deploy/**/*.{ts,mjs}",
         "integration/**/*.ts",
       ],
-      ignoreDependencies: ["@biomejs/biome", "preact", ...Object.keys(dependencies)],
+      // The SDK declares whatwg-url-minimum. The packaging script only reads its license.
+      ignoreDependencies: ["@biomejs/biome", "preact", "whatwg-url-minimum", ...Object.keys(dependencies)],
     },
     "scripts/pinned-node": {
       ignoreDependencies: ["node"],
