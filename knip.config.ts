@@ -9,6 +9,7 @@ const config: KnipConfig = {
   rules: { optionalPeerDependencies: "off" },
   ignoreBinaries: [
     "mdb_dump",
+    "mkfifo",
     "mount",
     "nginx",
     "openssl",
@@ -40,11 +41,14 @@ const config: KnipConfig = {
         "bench/wallet-{history,service}/main.ts",
         "bench/browser/{main,page}.ts",
         "bench/apps/main.ts",
+        "bench/react-native/main.ts",
+        "simulations/react-native/native/main.ts",
         "scripts/package/node-22.ts",
       ],
       project: [
         "scripts/**/*.{ts,mjs}",
         "simulations/**/*.ts",
+        "!simulations/react-native/test-apps/**",
         "bench/**/*.ts",
         "conformance/**/*.ts",
         "deploy/**/*.{ts,mjs}",

@@ -1,0 +1,82 @@
+import { formatTokenAmount, type NativeWallet } from "mobilecoin-ts/sdk/react-native";
+import { useState } from "react";
+import { getTestFunds } from "./devnet";
+import { PaymentDetails, STATUSES } from "./payment";
+import { Receive } from "./receive";
+import { Send } from "./send";
+import { Balance, Button, Heading, Note, Problem, Row, Screen, useAction } from "./ui";
+import { type Activity, type Payment, useWallet } from "./use-wallet";
+
+const PAGE_SIZE = 10;
+
+export function Home({ wallet }: { wallet: NativeWallet }) {
+  const { snapshot, activity, payments, isOffline, error } = useWallet(wallet);
+  const [page, setPage] = useState<"home" | "send" | "receive" | Payment>("home");
+  const [rowCount, setRowCount] = useState(PAGE_SIZE);
+  const faucet = useAction();
+  const goHome = () => setPage("home");
+
+  if (page === "send") return <Send wallet={wallet} onPrepared={setPage} onBack={goHome} />;
+  if (page === "receive") return <Receive wallet={wallet} onBack={goHome} />;
+  if (page !== "home") {
+    return <PaymentDetails wallet={wallet} payment={payments.get(page.id) ?? page} onBack={goHome} />;
+  }
+
+  const fund = () =>
+    faucet.run(async () => {
+      await getTestFunds(await wallet.encodePrintable({ kind: "publicAddress", address: wallet.address }));
+      await wallet.sync();
+    });
+  const { total, spendable } = snapshot.balance();
+  const isSynced = snapshot.blockCount > 0n;
+  const unfinished = [...payments.values()].filter(({ status }) => status.state !== "paid");
+
+  return (
+    <Screen
+      title="Devnet wallet"
+      actions={
+        <>
+          <Button primary label="Send" onPress={() => setPage("send")} />
+          <Button label="Receive" onPress={() => setPage("receive")} />
+          <Button label="Get test MOB" disabled={faucet.isBusy} onPress={fund} />
+        </>
+      }
+    >
+      {isSynced ? <Balance>{formatTokenAmount(total)}</Balance> : <Note>Syncing…</Note>}
+      {spendable < total && <Note>{formatTokenAmount(spendable)} available to send</Note>}
+      {isOffline && <Note tone="amber">Offline. The balance may be out of date. Retrying.</Note>}
+      {snapshot.freshness.isLagging && <Note tone="amber">Catching up. Recent payments may be missing.</Note>}
+      <Problem error={error ?? faucet.error} />
+
+      {unfinished.map((payment) => (
+        <Row
+          key={payment.id}
+          label={STATUSES[payment.status.state].title}
+          value={formatTokenAmount(payment.amount, payment.tokenId)}
+          tone="amber"
+          onPress={() => setPage(payment)}
+        />
+      ))}
+
+      <Heading>Activity</Heading>
+      {isSynced && activity?.length === 0 && <Note>No payments yet. Get test MOB to try the wallet.</Note>}
+      {activity && <History entries={activity.slice(-rowCount).reverse()} />}
+      {activity && activity.length > rowCount && (
+        <Button label="Show more" onPress={() => setRowCount(rowCount + PAGE_SIZE)} />
+      )}
+    </Screen>
+  );
+}
+
+function History({ entries }: { entries: Activity }) {
+  return entries.map(({ kind, amount, tokenId, time, blockIndex }, index) => (
+    <Row
+      // biome-ignore lint/suspicious/noArrayIndexKey: entries have no id, and rows have no state
+      key={index}
+      label={kind === "received" ? "Received" : "Sent"}
+      detail={time === undefined ? `Block ${blockIndex}` : new Date(Number(time) * 1000).toLocaleString()}
+      value={`${kind === "received" ? "+" : "−"}${formatTokenAmount(amount, tokenId)}`}
+      tone={kind === "received" ? "green" : "ink"}
+    />
+  ));
+}

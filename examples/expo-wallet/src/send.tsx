@@ -1,0 +1,47 @@
+import { randomUUID } from "expo-crypto";
+import { type NativeWallet, parseTokenAmount } from "mobilecoin-ts/sdk/react-native";
+import { useState } from "react";
+import { Button, Field, Problem, Screen, useAction } from "./ui";
+import type { Payment } from "./use-wallet";
+
+interface SendProps {
+  wallet: NativeWallet;
+  onPrepared: (payment: Payment) => void;
+  onBack: () => void;
+}
+
+export function Send({ wallet, onPrepared, onBack }: SendProps) {
+  const [to, setTo] = useState("");
+  const [amount, setAmount] = useState("");
+  const { run, isBusy, error } = useAction();
+
+  // `prepare` sends nothing. It stores the signed payment under its idempotency key, so the key survives if the app is
+  // killed, and the payment is made at most once however often the user presses Send.
+  const review = () =>
+    run(async () => {
+      // Decimal keyboards have a comma instead of a point in many regions.
+      const payee = { to: to.trim(), amount: parseTokenAmount(amount.replace(",", ".")) };
+      onPrepared(await wallet.prepare(payee, { idempotencyKey: randomUUID() }));
+    });
+
+  return (
+    <Screen
+      title="Send"
+      actions={
+        <>
+          <Button
+            primary
+            label={isBusy ? "Preparing…" : "Review"}
+            disabled={isBusy || to === "" || amount === ""}
+            onPress={review}
+          />
+          <Button label="Back" disabled={isBusy} onPress={onBack} />
+        </>
+      }
+    >
+      <Field label="Address" value={to} onChangeText={setTo} />
+      <Field label="Amount in MOB" inputMode="decimal" value={amount} onChangeText={setAmount} />
+      <Problem error={error} />
+    </Screen>
+  );
+}

@@ -1,0 +1,175 @@
+/** `npm run react-native-test`: tests the packed SDK and the Expo example as close to a phone as a computer allows. */
+import assert from "node:assert/strict";
+import { parseArgs } from "node:util";
+import { startChromium } from "../integration/apps/drivers/chromium.ts";
+import { findProgram } from "../integration/apps/drivers/driver.ts";
+import { startWebKit } from "../integration/apps/drivers/webkit.ts";
+import { findChromium } from "../integration/browser/pages.ts";
+import { buildPackages } from "../integration/installed-package.ts";
+import { firstPayment, INTERRUPTIONS } from "./react-native/example-scenarios.ts";
+import { DEVNET_URLS, Phone, type PhoneOptions } from "./react-native/phone.ts";
+import { startPhoneDevnet } from "./react-native/phone-devnet.ts";
+import {
+  bundleWithExpo,
+  bundleWithoutExpo,
+  compileNativeSide,
+  exportForWeb,
+  installProject,
+  SCREENSHOTS,
+  typeCheck,
+} from "./react-native/project.ts";
+import { runStep, STEPS_APP } from "./react-native/run-step.ts";
+import { inWebPreview } from "./react-native/web-preview.ts";
+import { Browser } from "./react-native/web-views.ts";
+
+const USAGE = `usage: npm run -s react-native-test [-- --only PATTERN]
+
+Installs the packed SDK in a copy of examples/expo-wallet, type-checks it, bundles it with Metro, and runs the bundles in Hermes
+against a devnet, with their WebViews in Chromium and WebKit. Checks whose programs are missing are skipped: set HERMES_PATH,
+CHROMIUM_PATH, WEBKIT_DRIVER_PATH and XVFB_PATH.
+
+  --only PATTERN  run only the checks whose names match this regular expression
+`;
+
+const { values } = parseArgs({
+  options: { only: { type: "string", default: "" }, help: { type: "boolean", short: "h", default: false } },
+});
+if (values.help) {
+  process.stdout.write(USAGE);
+  process.exit(0);
+}
+
+const programs = {
+  HERMES_PATH: findProgram("HERMES_PATH", ["hermes"]),
+  CHROMIUM_PATH: findChromium(),
+  WEBKIT_DRIVER_PATH: findProgram("WEBKIT_DRIVER_PATH", ["WebKitWebDriver"]),
+  XVFB_PATH: findProgram("XVFB_PATH", ["Xvfb"]),
+};
+type Program = keyof typeof programs;
+const counts = { passed: 0, failed: 0, skipped: 0 };
+
+async function check(name: string, needs: readonly Program[], work: () => Promise<unknown>): Promise<void> {
+  if (!new RegExp(values.only).test(name)) return;
+  const missing = needs.filter((program) => programs[program] === undefined);
+  if (missing.length > 0) {
+    counts.skipped += 1;
+    process.stdout.write(`${name}: skipped (set ${missing.join(" and ")})\n`);
+    return;
+  }
+  const start = performance.now();
+  let result = "passed";
+  try {
+    await work();
+    counts.passed += 1;
+  } catch (error) {
+    counts.failed += 1;
+    result = `FAILED: ${error instanceof Error ? error.message : error}`;
+  }
+  process.stdout.write(`${name}, ${Math.round((performance.now() - start) / 1000)} s: ${result}\n`);
+}
+
+/** Defers `create` until a check needs its result, and runs it only once. */
+function lazy<T>(create: () => Promise<T>): () => Promise<T> {
+  let result: Promise<T> | undefined;
+  return () => (result ??= create());
+}
+
+process.stdout.write("Packing the SDK and installing the example's dependencies…\n");
+await installProject((await buildPackages()).whole);
+const parts = new AsyncDisposableStack();
+const devnet = lazy(async () => parts.use(await startPhoneDevnet()));
+const nativeSide = lazy(compileNativeSide);
+const DEVICES = {
+  ios: {
+    name: "iOS bundle, WebKit",
+    needs: ["HERMES_PATH", "WEBKIT_DRIVER_PATH", "XVFB_PATH"],
+    browser: lazy(async () =>
+      parts.use(new Browser(await startWebKit(programs.WEBKIT_DRIVER_PATH!, programs.XVFB_PATH!))),
+    ),
+  },
+  android: {
+    name: "Android bundle, Chromium",
+    needs: ["HERMES_PATH", "CHROMIUM_PATH"],
+    browser: lazy(async () => parts.use(new Browser(await startChromium(programs.CHROMIUM_PATH!)))),
+  },
+} as const;
+
+async function launch(options: Pick<PhoneOptions, "app" | "platform" | "browser">): Promise<Phone> {
+  const { gateway } = await devnet();
+  const phone = new Phone({
+    ...options,
+    gateway,
+    hermes: programs.HERMES_PATH!,
+    nativeSide: await nativeSide(),
+  });
+  phone.launch();
+  return phone;
+}
+
+/** Pays from the steps app on iOS, and checks which engine the SDK chose. */
+async function payWith(
+  engine: string,
+  app: string,
+  browser: Browser | undefined,
+  options = {},
+): Promise<void> {
+  const [sender, payee] = [await (await devnet()).account(), await (await devnet()).account()];
+  await sender.fund();
+  await using phone = await launch({ app, browser, platform: "ios" });
+  const step = async (name: string, argument?: object) => (await runStep(phone, name, argument)).value;
+  await step("load");
+  assert.equal(await step("open", { network: DEVNET_URLS.ios, account: sender.phrase, ...options }), engine);
+  assert.equal(await step("sync"), "100 MOB");
+  assert.equal(await step("pay", { to: payee.address, amount: "7", idempotencyKey: "order-1" }), "paid");
+  assert.equal(await payee.balance(), "7 MOB");
+  await step("close");
+}
+
+try {
+  await check("the example type-checks", [], typeCheck);
+
+  for (const platform of ["ios", "android"] as const) {
+    const { name, needs, browser } = DEVICES[platform];
+    const app = lazy(() => bundleWithExpo("index.ts", platform));
+    await check(`the example bundles and compiles for ${platform}`, [], app);
+    for (const [story, scenario] of Object.entries({ "first payment": firstPayment, ...INTERRUPTIONS })) {
+      await check(`${name}: ${story}`, needs, async () => {
+        await using phone = await launch({ platform, app: await app(), browser: await browser() });
+        await scenario(phone, await devnet());
+      });
+    }
+  }
+
+  await check("JavaScript fallback with Expo", ["HERMES_PATH"], async () =>
+    payWith("javascript", await bundleWithExpo(STEPS_APP, "ios"), undefined, {
+      engine: "javascript",
+      store: "wallet",
+    }),
+  );
+
+  const withWebView = lazy(() => bundleWithoutExpo(STEPS_APP, "expo[^/]*"));
+  await check("bare React Native bundles with only react-native-webview", [], withWebView);
+  await check("bare React Native pays in WebKit", DEVICES.ios.needs, async () =>
+    payWith("webview", await withWebView(), await DEVICES.ios.browser()),
+  );
+  const withoutPeers = lazy(() => bundleWithoutExpo(STEPS_APP, "expo[^/]*|react-native-webview"));
+  await check("bare React Native bundles without optional peers", [], withoutPeers);
+  await check("bare React Native falls back to JavaScript", ["HERMES_PATH"], async () =>
+    payWith("javascript", await withoutPeers(), undefined),
+  );
+
+  await check("react-native-web, Chromium: first payment", ["CHROMIUM_PATH"], async () => {
+    const [site, network] = [await exportForWeb(), await devnet()];
+    const options = {
+      site,
+      chromium: programs.CHROMIUM_PATH!,
+      gateway: network.gateway,
+      screenshots: SCREENSHOTS,
+    };
+    await inWebPreview(options, (user) => firstPayment(user, network));
+  });
+} finally {
+  await parts.disposeAsync();
+}
+process.stdout.write(`${counts.passed} passed, ${counts.failed} failed, ${counts.skipped} skipped\n`);
+process.exit(counts.failed > 0 ? 1 : 0);

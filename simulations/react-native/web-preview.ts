@@ -1,0 +1,64 @@
+import { once } from "node:events";
+import { createServer } from "node:http";
+import type { AddressInfo } from "node:net";
+import { join } from "node:path";
+import { staticFiles } from "@mobilecoin-ts/service";
+import { launchChromium } from "../../integration/apps/drivers/chromium.ts";
+import { type AppUser, DEVNET_URLS } from "./phone.ts";
+
+interface WebPreviewOptions {
+  readonly chromium: string;
+  /** The directory of the exported app. */
+  readonly site: string;
+  readonly gateway: string;
+  /** The directory that receives a light and a dark screenshot before each button press, and at the end. */
+  readonly screenshots: string;
+}
+
+/** Opens the example's react-native-web build in a phone-sized Chromium window, and runs `scenario` on it. */
+export async function inWebPreview(
+  { chromium, site, gateway, screenshots }: WebPreviewOptions,
+  scenario: (user: AppUser) => Promise<void>,
+): Promise<void> {
+  const files = staticFiles(site);
+  await using server = createServer(async (request, response) => {
+    if (!(await files(request, response))) response.writeHead(404).end();
+  }).listen(0, "127.0.0.1");
+  await once(server, "listening");
+  await using browser = await launchChromium(chromium);
+  const page = await browser.newPage({ viewport: { width: 360, height: 740 } });
+  page.setDefaultTimeout(120_000);
+  const errors: Error[] = [];
+  page.on("pageerror", (error) => errors.push(error));
+  await page
+    .context()
+    .route(`${DEVNET_URLS.ios}/**`, (route) =>
+      route.continue({ url: route.request().url().replace(DEVNET_URLS.ios, gateway) }),
+    );
+  await page.goto(`http://127.0.0.1:${(server.address() as AddressInfo).port}/`);
+
+  let count = 0;
+  const capture = async () => {
+    const number = String(++count).padStart(2, "0");
+    for (const colorScheme of ["dark", "light"] as const) {
+      await page.emulateMedia({ colorScheme });
+      await page.screenshot({ path: join(screenshots, `${number}-${colorScheme}.png`) });
+    }
+  };
+  try {
+    await scenario({
+      async press(name) {
+        const button = page.getByRole("button", { name, exact: true });
+        await button.waitFor();
+        await capture();
+        await button.click();
+      },
+      type: (label, text) => page.getByLabel(label).fill(text),
+      see: async (expected) => (await page.getByText(expected, { exact: true }).first().textContent()) ?? "",
+    });
+  } finally {
+    await capture();
+    if (errors.length > 0) console.log(...errors);
+  }
+  if (errors.length > 0) throw new AggregateError(errors, "the page threw errors");
+}
