@@ -1,5 +1,6 @@
 /** `npm run react-native-test`: tests the packed SDK and the Expo example as close to a phone as a computer allows. */
 import assert from "node:assert/strict";
+import { resolve } from "node:path";
 import { parseArgs } from "node:util";
 import { startChromium } from "../integration/apps/drivers/chromium.ts";
 import { findProgram } from "../integration/apps/drivers/driver.ts";
@@ -22,17 +23,18 @@ import { runStep, STEPS_APP } from "./react-native/run-step.ts";
 import { inWebPreview } from "./react-native/web-preview.ts";
 import { Browser } from "./react-native/web-views.ts";
 
-const USAGE = `usage: npm run -s react-native-test [-- --only PATTERN]
+const USAGE = `usage: npm run -s react-native-test [-- --only PATTERN] [--package FILE]
 
 Installs the packed SDK in a copy of examples/expo-wallet, type-checks it, bundles it with Metro, and runs the bundles in Hermes
 against a devnet, with their WebViews in Chromium and WebKit. Checks whose programs are missing are skipped: set HERMES_PATH,
 CHROMIUM_PATH, WEBKIT_DRIVER_PATH and XVFB_PATH.
 
   --only PATTERN  run only the checks whose names match this regular expression
+  --package FILE  test this tarball instead of packing the repository
 `;
 
 const { values } = parseArgs({
-  options: { only: { type: "string", default: "" }, help: { type: "boolean", short: "h", default: false } },
+  options: { package: { type: "string" }, only: { type: "string", default: "" }, help: { type: "boolean", short: "h", default: false } },
 });
 if (values.help) {
   process.stdout.write(USAGE);
@@ -74,8 +76,8 @@ function lazy<T>(create: () => Promise<T>): () => Promise<T> {
   return () => (result ??= create());
 }
 
-process.stdout.write("Packing the SDK and installing the example's dependencies…\n");
-await installProject((await buildPackages()).whole);
+process.stdout.write("Installing the SDK and the example's dependencies…\n");
+await installProject(resolve(values.package ?? (await buildPackages()).whole));
 const parts = new AsyncDisposableStack();
 const devnet = lazy(async () => parts.use(await startPhoneDevnet()));
 const nativeSide = lazy(compileNativeSide);
