@@ -2,29 +2,30 @@ import { randomUUID } from "node:crypto";
 import { once } from "node:events";
 import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
-import { WebSocketServer } from "ws";
+import { type WebSocket as Socket, WebSocketServer } from "ws";
 import type { Driver, Engine } from "../../integration/apps/drivers/driver.ts";
 import type { MountedWebView, Platform, ToApp } from "./protocol.ts";
 
 interface HostedPage {
   readonly html: string;
   readonly onMessage: (data: string) => void;
+  readonly onError: (error: unknown) => void;
 }
 
 /** A page in a browser tab. Once it is closed, none of its messages are delivered. */
 interface OpenPage {
-  /** Runs a script in the page. Like a native WebView's scripts, it is exempt from the page's security policy. */
-  evaluate(script: string): Promise<void>;
+  /** Dispatches a message event on `target`. As in a native WebView, it is lost if the page has not loaded. */
+  dispatch(target: "window" | "document", data: unknown): void;
   close(): Promise<void>;
 }
 
 /**
  * Hosts WebView pages in a real browser. They are served from loopback, which is a secure context like their HTTPS base
- * URL, and `ReactNativeWebView.postMessage` is a WebSocket that opens before the page's security policy applies.
+ * URL, and the native bridge is a WebSocket that opens before the page's security policy applies.
  */
 export class Browser implements AsyncDisposable {
   readonly #engine: Engine;
-  readonly #pages = new Map<string, HostedPage>();
+  readonly #pages = new Map<string, HostedPage & { socket?: Socket }>();
   /** Tabs are reused, because each new WebKit tab starts a browser. */
   readonly #spareTabs: Driver[] = [];
   readonly #server = createServer(({ url = "" }, response) => {
@@ -37,6 +38,8 @@ export class Browser implements AsyncDisposable {
   constructor(engine: Engine) {
     this.#engine = engine;
     new WebSocketServer({ server: this.#server }).on("connection", (socket, { url = "" }) => {
+      const page = this.#pages.get(url);
+      if (page !== undefined) page.socket = socket;
       socket.on("message", (data) => this.#pages.get(url)?.onMessage(String(data)));
     });
   }
@@ -45,16 +48,11 @@ export class Browser implements AsyncDisposable {
     const path = `/${randomUUID()}`;
     this.#pages.set(path, page);
     const loading = this.#load(path);
-    let queue: Promise<unknown> = loading;
+    loading.catch(page.onError);
     return {
-      evaluate: async (script) => {
-        const run = new Function(script) as () => void;
-        queue = queue.then(async () => this.#pages.has(path) && (await loading).evaluate(run, null));
-        await queue;
-      },
+      dispatch: (target, data) => this.#pages.get(path)?.socket?.send(JSON.stringify({ target, data })),
       close: async () => {
         if (!this.#pages.delete(path)) return;
-        await queue;
         const tab = await loading;
         await tab.goto("about:blank");
         this.#spareTabs.push(tab);
@@ -83,6 +81,10 @@ function installBridge(): void {
     socket.readyState === WebSocket.OPEN
       ? socket.send(String(data))
       : opened.then(() => socket.send(String(data)));
+  socket.addEventListener("message", (event) => {
+    const { target, data } = JSON.parse(event.data);
+    (target === "window" ? window : document).dispatchEvent(new MessageEvent("message", { data }));
+  });
   Object.assign(window, { ReactNativeWebView: { postMessage } });
 }
 
@@ -113,16 +115,17 @@ export class WebViews {
     for (const view of mounted) {
       if (this.#pages.has(view.tag)) continue;
       if (browser === undefined) fail("it mounted a WebView, but the phone has none");
-      else
-        this.#pages.set(view.tag, browser.open({ ...view, onMessage: (data) => this.#deliver(view, data) }));
+      else {
+        const onMessage = (data: string) => this.#deliver(view, data);
+        this.#pages.set(view.tag, browser.open({ html: view.html, onMessage, onError: fail }));
+      }
     }
   }
 
   command(tag: number, command: string, data: unknown): void {
     const { platform, fail } = this.#options;
     const target = platform === "ios" ? "window" : "document";
-    const script = `${target}.dispatchEvent(new MessageEvent("message", ${JSON.stringify({ data })}))`;
-    if (command === "postMessage") this.#pages.get(tag)?.evaluate(script).catch(fail);
+    if (command === "postMessage") this.#pages.get(tag)?.dispatch(target, data);
     else fail(`the WebView command ${command} is not simulated`);
   }
 
