@@ -34,7 +34,11 @@ CHROMIUM_PATH, WEBKIT_DRIVER_PATH and XVFB_PATH.
 `;
 
 const { values } = parseArgs({
-  options: { package: { type: "string" }, only: { type: "string", default: "" }, help: { type: "boolean", short: "h", default: false } },
+  options: {
+    package: { type: "string" },
+    only: { type: "string", default: "" },
+    help: { type: "boolean", short: "h", default: false },
+  },
 });
 if (values.help) {
   process.stdout.write(USAGE);

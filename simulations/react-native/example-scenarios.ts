@@ -33,7 +33,7 @@ export async function firstPayment(user: AppUser, devnet: PhoneDevnet): Promise<
   await review(user, payee.address.slice(1));
   await user.see(/checksum/);
   await review(user, payee.address, "500");
-  await user.see(/500.*100 MOB|100 MOB.*500/);
+  await user.see("You need 500.0004 MOB with the fee, but 100 MOB is available.");
   await review(user, payee.address, "3");
   await user.press("Cancel payment");
   await user.see("Not paid");

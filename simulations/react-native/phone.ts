@@ -10,7 +10,7 @@ import type { Control, HttpRequest, HttpResponse, Platform, Screen } from "./pro
 import { type Browser, WebViews } from "./web-views.ts";
 
 /** Stops a wait that hangs. The JavaScript fallback can need minutes to pay on a busy machine. */
-const TIMEOUT_MS = Number(process.env.PHONE_TIMEOUT_MS ?? 300_000);
+export const TIMEOUT_MS = Number(process.env.PHONE_TIMEOUT_MS ?? 300_000);
 const EMPTY_SCREEN: Screen = { texts: [], controls: [], webViews: [] };
 const ERROR_LEVEL = 3;
 
@@ -186,9 +186,14 @@ export class Phone implements AppUser, AsyncDisposable {
 
   async #fetch({ url, ...init }: HttpRequest): Promise<HttpResponse> {
     const { gateway, platform } = this.#options;
-    const origin = DEVNET_URLS[platform];
-    if (!url.startsWith(`${origin}/`)) throw new Error(`the phone cannot reach ${url}`);
-    const response = await fetch(gateway + url.slice(origin.length), init);
-    return { url, status: response.status, headers: [...response.headers], body: await response.bytes() };
+    const { origin, pathname, search, href } = new URL(url);
+    if (origin !== DEVNET_URLS[platform]) throw new Error(`the phone cannot reach ${url}`);
+    const response = await fetch(gateway + pathname + search, init);
+    return {
+      url: href,
+      status: response.status,
+      headers: [...response.headers],
+      body: await response.bytes(),
+    };
   }
 }

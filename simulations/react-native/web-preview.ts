@@ -1,10 +1,10 @@
 import { once } from "node:events";
+import { readFile } from "node:fs/promises";
 import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
-import { join } from "node:path";
-import { staticFiles } from "@mobilecoin-ts/service";
+import { join, normalize } from "node:path";
 import { launchChromium } from "../../integration/apps/drivers/chromium.ts";
-import { type AppUser, DEVNET_URLS } from "./phone.ts";
+import { type AppUser, DEVNET_URLS, TIMEOUT_MS } from "./phone.ts";
 
 interface WebPreviewOptions {
   readonly chromium: string;
@@ -20,14 +20,17 @@ export async function inWebPreview(
   { chromium, site, gateway, screenshots }: WebPreviewOptions,
   scenario: (user: AppUser) => Promise<void>,
 ): Promise<void> {
-  const files = staticFiles(site);
-  await using server = createServer(async (request, response) => {
-    if (!(await files(request, response))) response.writeHead(404).end();
+  // The services' `staticFiles` would hide Expo's `_expo` directory.
+  await using server = createServer(async ({ url = "/" }, response) => {
+    const path = url === "/" ? "/index.html" : normalize(url);
+    const content = await readFile(join(site, path)).catch(() => undefined);
+    const type = path.endsWith(".js") ? "text/javascript" : "text/html";
+    response.writeHead(content ? 200 : 404, { "content-type": `${type}; charset=utf-8` }).end(content);
   }).listen(0, "127.0.0.1");
   await once(server, "listening");
   await using browser = await launchChromium(chromium);
   const page = await browser.newPage({ viewport: { width: 360, height: 740 } });
-  page.setDefaultTimeout(120_000);
+  page.setDefaultTimeout(TIMEOUT_MS);
   const errors: Error[] = [];
   page.on("pageerror", (error) => errors.push(error));
   await page

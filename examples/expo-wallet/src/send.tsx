@@ -1,5 +1,10 @@
 import { randomUUID } from "expo-crypto";
-import { type NativeWallet, parseTokenAmount } from "mobilecoin-ts/sdk/react-native";
+import {
+  formatTokenAmount,
+  type NativeWallet,
+  parseTokenAmount,
+  SdkError,
+} from "mobilecoin-ts/sdk/react-native";
 import { useState } from "react";
 import { Button, Field, Problem, Screen, useAction } from "./ui";
 import type { Payment } from "./use-wallet";
@@ -41,7 +46,14 @@ export function Send({ wallet, onPrepared, onBack }: SendProps) {
     >
       <Field label="Address" value={to} onChangeText={setTo} />
       <Field label="Amount in MOB" inputMode="decimal" value={amount} onChangeText={setAmount} />
-      <Problem error={error} />
+      <Problem error={explain(error)} />
     </Screen>
   );
+}
+
+/** The SDK's messages are written for developers. Use an error's code and data to write your own. */
+function explain(error: unknown): unknown {
+  if (!(error instanceof SdkError && error.is("InsufficientFunds"))) return error;
+  const { required, available } = error.data;
+  return `You need ${formatTokenAmount(required)} with the fee, but ${formatTokenAmount(available)} is available.`;
 }

@@ -21,8 +21,12 @@ interface View {
   readonly handle: unknown;
 }
 
+const TEXT_VIEWS = new Set(["RCTText", "RCTSelectableText"]);
+
 let roots: View[] = [];
 let hasChanged = false;
+/** React renders the result of a press or a keystroke before the next event. */
+let isUserEvent = false;
 let handleEvent: (target: unknown, type: string, payload: object) => void;
 
 const withProps = (view: View, props: Props): View => ({ ...view, props: { ...view.props, ...props } });
@@ -54,11 +58,11 @@ export const nativeFabricUIManager = {
   unstable_DiscreteEventPriority: 1,
   unstable_ContinuousEventPriority: 2,
   unstable_IdleEventPriority: 3,
-  unstable_getCurrentEventPriority: () => 0,
+  unstable_getCurrentEventPriority: () => (isUserEvent ? 1 : 0),
 };
 
 function flatten(views: View[]): View[] {
-  return views.flatMap((view) => [view, ...(view.name === "RCTText" ? [] : flatten(view.children))]);
+  return views.flatMap((view) => [view, ...(TEXT_VIEWS.has(view.name) ? [] : flatten(view.children))]);
 }
 
 function textOf({ name, props, children }: View): string {
@@ -68,7 +72,9 @@ function textOf({ name, props, children }: View): string {
 /** Sends an event to a view, unless it has been unmounted. */
 export function emitViewEvent(tag: number, type: string, payload: object): void {
   const view = flatten(roots).find((candidate) => candidate.tag === tag);
+  isUserEvent = type === "topClick" || type === "topChange";
   if (view !== undefined) handleEvent(view.handle, type, { ...payload, target: tag });
+  isUserEvent = false;
 }
 
 /** Returns the screen if React has committed since the last call. */
@@ -80,7 +86,7 @@ export function changedScreen(): Screen | undefined {
   const webViews: MountedWebView[] = [];
   for (const view of flatten(roots)) {
     const { tag, name, props } = view;
-    if (name === "RCTText") texts.push(textOf(view));
+    if (TEXT_VIEWS.has(name)) texts.push(textOf(view));
     if (name.includes("TextInput") || (props.role ?? props.accessibilityRole) === "button") {
       const label = props.accessibilityLabel ?? textOf(view);
       controls.push({ tag, label, isDisabled: props.accessibilityState?.disabled === true });
