@@ -32,7 +32,6 @@ function Start() {
       const phrase = await keys.load();
       setWallet(phrase === undefined ? "none" : await open(phrase));
     });
-  // biome-ignore lint/correctness/useExhaustiveDependencies: the wallet is opened once and stays open
   useEffect(() => void load(), []);
 
   async function setUp(phrase: string) {

@@ -71,7 +71,6 @@ export function Home({ wallet }: { wallet: NativeWallet }) {
 function History({ entries }: { entries: Activity }) {
   return entries.map(({ kind, amount, tokenId, time, blockIndex }, index) => (
     <Row
-      // biome-ignore lint/suspicious/noArrayIndexKey: entries have no id, and rows have no state
       key={index}
       label={kind === "received" ? "Received" : "Sent"}
       detail={time === undefined ? `Block ${blockIndex}` : new Date(Number(time) * 1000).toLocaleString()}
