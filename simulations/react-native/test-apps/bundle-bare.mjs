@@ -5,6 +5,7 @@ import Metro from "metro";
 
 const [entry, out, missing] = process.argv.slice(2);
 const config = mergeConfig(getDefaultConfig(process.cwd()), {
+  watchFolders: [process.cwd()],
   resolver: { blockList: new RegExp(`/node_modules/(?:${missing})/`) },
   serializer: {
     getModulesRunBeforeMainModule: () => [createRequire(import.meta.url).resolve("react-native/setup-env")],
