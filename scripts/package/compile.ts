@@ -171,6 +171,8 @@ async function javaScriptOf(
     loader: "ts",
     tsconfigRaw: { compilerOptions: { verbatimModuleSyntax: true } },
     target,
+    // React Native's Babel preset rejects static blocks.
+    supported: { "class-static-blocks": false },
     charset: "utf8",
     ...(commit === undefined ? {} : { define: { "process.env.GIT_COMMIT": JSON.stringify(commit) } }),
   });
