@@ -38,6 +38,10 @@ export async function prepare(): Promise<void> {
   await wallet.prepare({ to: wallet.address, amount: parseTokenAmount("0.5") });
 }
 
+export async function discardAll(): Promise<void> {
+  for (const { id } of wallet.openPayments) await wallet.discard(id);
+}
+
 export async function close(): Promise<void> {
   await wallet.close();
 }

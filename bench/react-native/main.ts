@@ -113,19 +113,29 @@ const [app, nativeSide] = [await bundleWithExpo(STEPS_APP, "android"), await com
     const page = await pages.newPage();
     const pageAccount = { door: devnet.gateway, words: account.phrase };
     for (const step of ["open", "sync", "warmUp", "prepare"]) await runPageStep(page, step, pageAccount);
-    // The two take turns, so that other load on the machine affects them equally.
-    const [inWorker, inWebView]: [number[], number[]] = [[], []];
-    for (let run = 0; run < Number(options.runs); run++) {
-      const timed = `import("/page.js").then(async (page) => {
-        const start = performance.now();
-        await page.prepare();
-        return performance.now() - start;
-      })`;
-      inWorker.push(await page.evaluate<number>(timed));
-      inWebView.push((await runStep(phone, "prepare")).ms);
-    }
-    workerMs = median(inWorker);
-    results.push({ name: "webview.prepare", value: median(inWebView), unit: "ms", baseline: workerMs });
+    const timed = `import("/page.js").then(async (page) => {
+      const start = performance.now();
+      await page.prepare();
+      return performance.now() - start;
+    })`;
+    const discardAll = async () => {
+      await runPageStep(page, "discardAll", pageAccount);
+      await runStep(phone, "discardAll");
+    };
+    /** Prepares payments in both, alternately, so that other load on the machine affects them equally. */
+    const compare = async (name: string, beforeEach?: () => Promise<void>) => {
+      const [inWorker, inWebView]: [number[], number[]] = [[], []];
+      for (let run = 0; run < Number(options.runs); run++) {
+        await beforeEach?.();
+        inWorker.push(await page.evaluate<number>(timed));
+        inWebView.push((await runStep(phone, "prepare")).ms);
+      }
+      results.push({ name, value: median(inWebView), unit: "ms", baseline: median(inWorker) });
+      return median(inWorker);
+    };
+    workerMs = await compare("webview.prepare", discardAll);
+    await discardAll();
+    await compare("webview.prepare.open-payments");
   }
   {
     progress("Measuring ten times that history");

@@ -14,8 +14,13 @@ async function review(user: AppUser, to: string, amount = AMOUNT): Promise<void>
   await user.press("Review");
 }
 
-/** Creates a wallet, funds it, corrects two mistakes, cancels one payment and sends another. */
+/** Mistypes a phrase, creates a wallet, funds it, corrects two mistakes, cancels one payment and sends another. */
 export async function firstPayment(user: AppUser, devnet: PhoneDevnet): Promise<void> {
+  await user.press("Restore wallet");
+  await user.type("Recovery phrase", "abandon ".repeat(PHRASE_LENGTH));
+  await user.press("Restore");
+  await user.see(/checksum does not match/);
+  await user.press("Back");
   await user.press("Create wallet");
   const words: string[] = [];
   for (let n = 1; n <= PHRASE_LENGTH; n++)

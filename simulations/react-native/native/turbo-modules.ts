@@ -62,7 +62,12 @@ function sendRequest(
 
 export const turboModules: Record<string, object> = {
   AppState: { ...emitter, ...constants({ initialAppState: "active" }), getCurrentAppState: ignore },
-  BlobModule: { ...constants({}), addNetworkingHandler: ignore, release: (id: string) => blobs.delete(id) },
+  BlobModule: {
+    ...constants({}),
+    addNetworkingHandler: ignore,
+    createFromParts: ignore,
+    release: (id: string) => blobs.delete(id),
+  },
   DeviceInfo: constants({ Dimensions: { window: WINDOW, screen: WINDOW } }),
   ExceptionsManager: { reportException: ({ message }: Error) => reportError(message) },
   FileReaderModule: {

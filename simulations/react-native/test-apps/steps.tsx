@@ -29,6 +29,9 @@ const steps = {
     await payment.confirmed();
     return payment.status.state;
   },
+  async discardAll() {
+    for (const { id } of wallet.openPayments) await wallet.discard(id);
+  },
   close: () => wallet.close(),
 };
 
