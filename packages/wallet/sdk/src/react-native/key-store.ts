@@ -1,14 +1,7 @@
 import { reasonOf, TaskQueue } from "@mobilecoin-ts/runtime";
 import { SdkError } from "../error.ts";
+import type { SecureStoreLibrary } from "./peer-types.ts";
 import { peers } from "./peers.ts";
-
-/** The expo-secure-store module, or an adapter for another keychain library. */
-export interface SecureStoreLibrary {
-  readonly WHEN_UNLOCKED_THIS_DEVICE_ONLY: number;
-  getItemAsync(key: string, options: object): Promise<string | null>;
-  setItemAsync(key: string, value: string, options: object): Promise<void>;
-  deleteItemAsync(key: string, options: object): Promise<void>;
-}
 
 export interface KeyStoreOptions {
   /** The name of the entry, which consists of letters, digits, `.`, `-` and `_`. Defaults to `wallet`. */

@@ -1,5 +1,23 @@
-import type { SecureStoreLibrary } from "./key-store.ts";
-import type { SqliteLibrary } from "./sqlite-store.ts";
+/** The expo-secure-store module, or an adapter for another keychain library. */
+export interface SecureStoreLibrary {
+  readonly WHEN_UNLOCKED_THIS_DEVICE_ONLY: number;
+  getItemAsync(key: string, options: object): Promise<string | null>;
+  setItemAsync(key: string, value: string, options: object): Promise<void>;
+  deleteItemAsync(key: string, options: object): Promise<void>;
+}
+
+/** The methods of an expo-sqlite database that `sqliteStore` uses. */
+export interface SqliteDatabase {
+  execAsync(sql: string): Promise<void>;
+  runAsync(sql: string, parameters: (string | Uint8Array)[]): Promise<{ readonly changes: number }>;
+  getAllAsync(sql: string, parameters: (string | Uint8Array)[]): Promise<readonly unknown[]>;
+  closeAsync(): Promise<void>;
+}
+
+/** The expo-sqlite module, or an adapter for another SQLite library. */
+export interface SqliteLibrary {
+  openDatabaseAsync(name: string, options: { useNewConnection: boolean }): Promise<SqliteDatabase>;
+}
 
 /** The parts of the optional peer dependencies that the SDK uses. */
 interface PeerModules {

@@ -3,7 +3,8 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, expect, test } from "vitest";
 import { storeChecks } from "../store/testing/store-checks.ts";
-import { type SqliteLibrary, sqliteStore } from "./sqlite-store.ts";
+import type { SqliteLibrary } from "./peer-types.ts";
+import { sqliteStore } from "./sqlite-store.ts";
 import { nodeSqlite } from "./testing/native-libraries.ts";
 
 let directory: string;

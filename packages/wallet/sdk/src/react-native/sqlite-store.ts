@@ -2,20 +2,8 @@ import { reasonOf, TaskQueue } from "@mobilecoin-ts/runtime";
 import { SdkError } from "../error.ts";
 import { requireStoreName, type Store } from "../store/store.ts";
 import { swappingUpdate } from "../store/swapping-update.ts";
+import type { SqliteDatabase, SqliteLibrary } from "./peer-types.ts";
 import { peers } from "./peers.ts";
-
-/** The methods of an expo-sqlite database that `sqliteStore` uses. */
-export interface SqliteDatabase {
-  execAsync(sql: string): Promise<void>;
-  runAsync(sql: string, parameters: (string | Uint8Array)[]): Promise<{ readonly changes: number }>;
-  getAllAsync(sql: string, parameters: (string | Uint8Array)[]): Promise<readonly unknown[]>;
-  closeAsync(): Promise<void>;
-}
-
-/** The expo-sqlite module, or an adapter for another SQLite library. */
-export interface SqliteLibrary {
-  openDatabaseAsync(name: string, options: { useNewConnection: boolean }): Promise<SqliteDatabase>;
-}
 
 const VERSION = 1;
 

@@ -1,8 +1,7 @@
 /** Node.js implementations of the interfaces of expo-sqlite and expo-secure-store. */
 import { join } from "node:path";
 import { DatabaseSync } from "node:sqlite";
-import type { SecureStoreLibrary } from "../key-store.ts";
-import type { SqliteLibrary } from "../sqlite-store.ts";
+import type { SecureStoreLibrary, SqliteLibrary } from "../peer-types.ts";
 
 /** Returns a library whose databases are real SQLite files in `directory`. */
 export function nodeSqlite(directory: string): SqliteLibrary {
