@@ -27,6 +27,8 @@ class HolderIndex {
 
 interface Holders {
   readonly blockCount: BlockCount;
+  /** The revision of the outputs. The key images of an unsigned transaction's inputs can arrive without a new block. */
+  readonly revision: number;
   /** The exclusive reservations, indexed by key image. */
   readonly exclusive: HolderIndex;
   /**
@@ -73,12 +75,14 @@ export class Reservations {
   }
 
   get #current(): Holders {
-    if (this.#holders?.blockCount !== this.#outputs.blockCount) this.#holders = this.#collect();
+    const { blockCount, revision } = this.#outputs;
+    if (this.#holders?.blockCount !== blockCount || this.#holders.revision !== revision)
+      this.#holders = this.#collect();
     return this.#holders;
   }
 
   #collect(): Holders {
-    const { blockCount } = this.#outputs;
+    const { blockCount, revision } = this.#outputs;
     const exclusive = new HolderIndex();
     const soft = new HolderIndex();
     for (const record of this.#journal.open.values()) {
@@ -92,7 +96,7 @@ export class Reservations {
         for (const key of keys) (isSoft ? soft : exclusive).add(key, record);
       }
     }
-    return { blockCount, exclusive, soft };
+    return { blockCount, revision, exclusive, soft };
   }
 }
 

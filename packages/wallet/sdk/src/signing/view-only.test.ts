@@ -123,6 +123,15 @@ describe("a connected signer", () => {
     memoMac: async (memo) => deviceMemoMac(alice, memo),
   });
 
+  test("supplies key images after a rescan, and a pending payment's input stays reserved", async () => {
+    ledger.fate = "forgotten";
+    const first = await open({ signer: reachable() });
+    await first.pay(toBob);
+    await first.close();
+    await using second = await open({ signer: reachable(), readsAnew: true });
+    expect((await second.sync()).balance()).toEqual({ total: 6n * MOB, spendable: 3n * MOB, unverified: 0n });
+  });
+
   test("supplies key images, signs, and authenticates the sender to recipients", async () => {
     await using wallet = await open({ signer: reachable() });
     expect((await wallet.sync()).balance()).toEqual({ total: 6n * MOB, spendable: 6n * MOB, unverified: 0n });
@@ -188,6 +197,20 @@ describe("an offline signer", () => {
     const { total, unverified } = (await third.sync()).balance();
     expect([total, unverified]).toEqual([3n * MOB, 2n * MOB - FEE]);
     expect(third.snapshot.activity().at(-1)).toMatchObject({ kind: "sent", amount: MOB, fee: FEE });
+  });
+
+  test("keeps its inputs reserved after a rescan, even if the key images arrive in several files", async () => {
+    const first = await open();
+    const keyImages = txoSyncResponseFile.parse(answerKeyImages((await first.keyImageRequest())!));
+    await first.acceptKeyImages(txoSyncResponseFile.format(keyImages));
+    await first.prepareUnsigned({ ...toBob, amount: 4n * MOB });
+    await first.close();
+
+    await using second = await open({ readsAnew: true });
+    await second.sync();
+    for (const txo of keyImages.txos)
+      await second.acceptKeyImages(txoSyncResponseFile.format({ ...keyImages, txos: [txo] }));
+    expect(second.snapshot.balance()).toEqual({ total: 6n * MOB, spendable: 0n, unverified: 0n });
   });
 
   test("cannot contradict key images that the wallet has accepted", async () => {

@@ -8,8 +8,8 @@ import { txoIdOf } from "./txo-id.ts";
 /** An output that an account received. */
 export class OwnTxo {
   found: AccountOutput;
-  /** The id of the pending payment that spends this output. */
-  reservedBy: string | undefined;
+  /** Whether a pending payment spends this output. */
+  isReserved = false;
   #id: string | undefined;
 
   /** The output's public key, in hex. */
@@ -37,7 +37,7 @@ export class OwnTxo {
     const { state } = this.found;
     if (state === "unclaimed") return "orphaned";
     if (this.spentIn !== undefined) return "spent";
-    if (this.reservedBy !== undefined) return "pending";
+    if (this.isReserved) return "pending";
     return state === "owned" ? "unspent" : "unverified";
   }
 }
@@ -67,7 +67,10 @@ export class AccountTxos {
   readonly #txos = new Map<string, OwnTxo>();
   /** Maps each key image to the public key of its output. Both are in hex. */
   readonly #keyImages = new Map<string, string>();
-  readonly #reservations = new Map<string, readonly OwnTxo[]>();
+  /** The hex keys that each pending payment passed to `hold`, by payment id. */
+  readonly #reservations = new Map<string, readonly string[]>();
+  /** The number of pending payments that hold each hex key. */
+  readonly #holders = new Map<string, number>();
   readonly #all = new TxoList();
   readonly #bySubaddress = new Map<bigint, TxoList>();
 
@@ -92,6 +95,7 @@ export class AccountTxos {
     const isPlaced = subaddressIndex !== undefined && !wasPlaced;
     if (isPlaced) this.#listOf(subaddressIndex).add(txo);
     if (found.state === "owned") this.#keyImages.set(bytesToHex(found.output.keyImage), publicKey);
+    txo.isReserved = this.#isHeld(txo);
     this.#count(txo, "add");
     return { txo, isNew, isPlaced };
   }
@@ -111,18 +115,35 @@ export class AccountTxos {
     return this.#txos.values();
   }
 
-  /** Replaces the outputs that a pending payment reserves. Pass an empty list when the payment has finished. */
-  hold(payment: string, txos: readonly OwnTxo[]): void {
-    for (const txo of this.#reservations.get(payment) ?? []) this.#setReservation(txo, undefined);
-    for (const txo of txos) this.#setReservation(txo, payment);
-    if (txos.length > 0) this.#reservations.set(payment, txos);
+  /**
+   * Replaces the inputs that a pending payment reserves. Pass an empty list when the payment has finished.
+   *
+   * @param inputKeys The key image or the public key of each input. A reservation also applies if its output or key
+   * image becomes known later, as it does after a rescan.
+   */
+  hold(payment: string, inputKeys: readonly Uint8Array[]): void {
+    const keys = inputKeys.map((key) => bytesToHex(key));
+    for (const key of this.#reservations.get(payment) ?? []) this.#changeHolders(key, -1);
+    for (const key of keys) this.#changeHolders(key, 1);
+    if (keys.length > 0) this.#reservations.set(payment, keys);
     else this.#reservations.delete(payment);
   }
 
-  #setReservation(txo: OwnTxo, payment: string | undefined): void {
+  #changeHolders(key: string, change: 1 | -1): void {
+    const holders = (this.#holders.get(key) ?? 0) + change;
+    if (holders > 0) this.#holders.set(key, holders);
+    else this.#holders.delete(key);
+    const txo = this.#txos.get(this.#keyImages.get(key) ?? key);
+    if (txo === undefined) return;
     this.#count(txo, "remove");
-    txo.reservedBy = payment;
+    txo.isReserved = this.#isHeld(txo);
     this.#count(txo, "add");
+  }
+
+  #isHeld({ name, found }: OwnTxo): boolean {
+    if (this.#holders.size === 0) return false;
+    if (this.#holders.has(name)) return true;
+    return found.state === "owned" && this.#holders.has(bytesToHex(found.output.keyImage));
   }
 
   /** Adds an amount to the `secreted` balance (the total paid to others), or subtracts the amount from that balance. */

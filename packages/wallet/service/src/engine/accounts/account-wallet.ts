@@ -8,7 +8,7 @@ import type { EngineHeights, TransactionLog } from "../engine.ts";
 import type { HardwareWallet } from "../hardware-wallet.ts";
 import type { LedgerReads } from "../ledger-reads.ts";
 import { blockOfEquivalentPayment } from "../logs/equivalent-payment.ts";
-import { type BuiltPayment, logOfPayment, spentBy } from "../logs/log-of-payment.ts";
+import { type BuiltPayment, inputKeysOf, inputsToLog, logOfPayment } from "../logs/log-of-payment.ts";
 import type { LogRecord } from "../logs/log-record.ts";
 import { type TransactionLogs, transactionLogOf } from "../logs/transaction-logs.ts";
 import type { AccountKeys } from "../store/account-record.ts";
@@ -85,12 +85,12 @@ export class AccountWallet {
         const previous = this.txos.find(found.output.txOut.publicKey)?.found;
         const { txo, isNew } = this.txos.put(found);
         this.deposits.note(txo, previous);
-        this.#hasUnexplainedSpend ||= txo.spentIn !== undefined && txo.reservedBy === undefined;
+        this.#hasUnexplainedSpend ||= txo.spentIn !== undefined && !txo.isReserved;
         if (isNew) context.onTxo(txo);
       },
       payment: (payment, built) => {
         const isPending = payment.status.state === "underWay" && built !== undefined;
-        this.txos.hold(payment.id, isPending ? spentBy(this.txos, built) : []);
+        this.txos.hold(payment.id, isPending ? inputKeysOf(built) : []);
         this.note(payment, built).catch(context.onFailure);
       },
     });
@@ -156,7 +156,7 @@ export class AccountWallet {
         const log = await logOfPayment({ ...this.owner, txos: this.txos, ledger }, payment, built);
         const isLost = log.status === "failed" && known !== undefined;
         const finalizedBlockIndex = isLost ? await blockOfEquivalentPayment(ledger, known) : undefined;
-        if (finalizedBlockIndex === undefined) return log;
+        if (finalizedBlockIndex === undefined) return { ...log, inputs: inputsToLog(log, known, built) };
         // The payees were paid by a different transaction, so this log's inputs and change do not apply.
         return { ...log, status: "succeeded", finalizedBlockIndex, inputs: [], change: [] };
       };

@@ -36,6 +36,29 @@ export function spentBy(
   return found.filter((txo) => txo !== undefined);
 }
 
+/** Returns the key images of a transaction's inputs, or their public keys if the transaction is unsigned. */
+export function inputKeysOf(built: BuiltPayment): readonly Uint8Array[] {
+  return "tx" in built ? keyImagesOf(built.tx.signature) : built.inputs;
+}
+
+/**
+ * Returns the inputs to store in a payment's updated log. After a rescan, the account cannot identify a transaction's
+ * inputs until it has their key images again, so the inputs in the previous log are preserved.
+ */
+export function inputsToLog(
+  updated: Pick<LogRecord, "inputs" | "tombstoneBlockIndex">,
+  previous: LogRecord | undefined,
+  built: BuiltPayment | undefined,
+): LogRecord["inputs"] {
+  const { inputs, tombstoneBlockIndex } = updated;
+  if (previous === undefined || built === undefined || inputs.length === inputKeysOf(built).length)
+    return inputs;
+  const isSameTransaction =
+    previous.tombstoneBlockIndex === tombstoneBlockIndex &&
+    inputs.every(({ txoId }) => previous.inputs.some((input) => input.txoId === txoId));
+  return isSameTransaction ? previous.inputs : inputs;
+}
+
 /** Returns the outputs of a transaction. */
 export function txOutsOf(built: BuiltPayment): readonly TxOut[] {
   return ("tx" in built ? built.tx.prefix : built.unsigned.txPrefix).outputs;
