@@ -86,6 +86,8 @@ export async function sendPayment(context: CommandContext, options: SendOptions)
         const hasFailed = cause instanceof SdkError && DEFINITE_FAILURES.has(cause.code);
         throw hasFailed ? explain(cause, account, idempotencyKey) : unknownOutcome(cause, idempotencyKey);
       }
+      // Let a Ledger device finish checking the change. A failure does not affect the payment, which has been reported.
+      if (wallet.snapshot.unverified.length > 0) await wallet.sync({ signal }).catch(() => {});
     },
   );
 }

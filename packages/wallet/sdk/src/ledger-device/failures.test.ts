@@ -112,6 +112,40 @@ describe("a wallet", () => {
     expect((await wallet.sync()).balance().spendable).toBe(9n * MOB - FEE);
   });
 
+  test("confirms a payment while a sync waits for the prompt, and verifies all outputs afterwards", async () => {
+    const { ledger, device, wallet } = await deviceWallet();
+    ledger.fate = "forgotten";
+    const payment = await wallet.pay(toBob);
+    device.openApp("MobileCoin");
+    device.answers.sync = "wait";
+    ledger.fund(wallet.address, [5n * MOB]);
+    const sync = wallet.sync();
+    await vi.waitUntil(() => device.prompt === "sync", { timeout: 30_000 });
+    ledger.fate = "appended";
+    await ledger.propose(ledger.proposed[0]!);
+    await payment.confirmed();
+    expect([device.prompt, wallet.snapshot.balance().unverified]).toEqual(["sync", 14n * MOB - FEE]);
+
+    device.answers.sync = "approve";
+    expect((await sync).balance()).toMatchObject({ spendable: 14n * MOB - FEE, unverified: 0n });
+    expect(device.prompts).toEqual(["sync", "transaction", "sync"]);
+  });
+
+  test("withdraws an unanswered prompt for the change when it is closed", async () => {
+    const setup = await deviceWallet();
+    const { ledger, device, wallet } = setup;
+    ledger.fate = "forgotten";
+    const payment = await wallet.pay(toBob);
+    device.openApp("MobileCoin");
+    device.answers.sync = "wait";
+    ledger.fate = "appended";
+    await ledger.propose(ledger.proposed[0]!);
+    await payment.confirmed();
+    await vi.waitUntil(() => device.prompt === "sync", { timeout: 30_000 });
+    await wallet.close();
+    await vi.waitUntil(() => setup.statuses.at(-1)?.kind === "idle", { timeout: 30_000 });
+  });
+
   test("syncs after a signature that is in progress, without disturbing it", async () => {
     const setup = await deviceWallet();
     const { ledger, wallet } = setup;

@@ -377,7 +377,7 @@ export class Submission {
   async #check({ onRetry, signal }: WaitOptions): Promise<void> {
     const { sync, settler, clock } = this.#context;
     try {
-      await sync.sync(signal && { signal });
+      await sync.syncLedger(signal && { signal });
       if (this.record === undefined || this.hasEnded) return;
       const options = { canRebuild: this.canRebuild, probes: this.#shouldProbe };
       const before = this.record;

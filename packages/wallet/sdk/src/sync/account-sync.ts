@@ -1,4 +1,4 @@
-import { abortable, type Clock, TaskQueue } from "@mobilecoin-ts/runtime";
+import { abortable, type Clock, pause, TaskQueue } from "@mobilecoin-ts/runtime";
 import type { SyncedTxo } from "@mobilecoin-ts/transaction/offline";
 import { SdkError } from "../error.ts";
 import type { AccountKeys } from "../signing/account-keys.ts";
@@ -13,6 +13,9 @@ import { coversMore } from "./stored-state.ts";
 
 /** The minimum time between automatic saves of the synced state, in milliseconds. */
 const SAVE_INTERVAL_MS = 10_000;
+
+/** How long a key image request may block other syncs, in milliseconds. A signer may be waiting for its user. */
+const SIGNER_WAIT_MS = 1_000;
 
 /** The number of subaddresses to add per `lookAt` call. Every source supports at least this many per call. */
 const TRACKING_STEP = 1000n;
@@ -41,6 +44,8 @@ export class AccountSync {
   readonly #recoveries = new TaskQueue();
   readonly #saves = new TaskQueue();
   readonly #listeners = new Set<(event: SyncEvent) => void>();
+  /** A key image request that has exceeded `SIGNER_WAIT_MS`. It settles once its result has been applied. */
+  #slowRequest: Promise<void> | undefined;
   #signerFailure: SdkError | undefined;
   #saveFailure: unknown;
   #savedAt = Number.NEGATIVE_INFINITY;
@@ -72,8 +77,22 @@ export class AccountSync {
     this.#listeners.add(listener);
   }
 
-  /** Fetches new blocks or Fog records. Concurrent calls run one after another. */
-  sync(options: SyncOptions = {}): Promise<void> {
+  /** Fetches new blocks or Fog records, and waits for the signer to supply any missing key images. */
+  async sync(options: SyncOptions = {}): Promise<void> {
+    // The second round covers the outputs that arrived while a slow signer was responding.
+    for (let round = 0; round < 2; round++) {
+      const { slowRequest } = await this.syncLedger(options);
+      if (slowRequest === undefined) return;
+      await abortable(slowRequest, options.signal);
+      if (this.#signerFailure !== undefined) return;
+    }
+  }
+
+  /**
+   * Works like `sync`, but returns a slow key image request instead of waiting for it. In that case, new outputs are
+   * still unverified. Concurrent calls run one after another.
+   */
+  syncLedger(options: SyncOptions = {}): Promise<{ readonly slowRequest: Promise<void> | undefined }> {
     const sync = this.#syncs.run(async () => {
       options.signal?.throwIfAborted();
       const { source, binding, clock } = this.#options;
@@ -91,6 +110,7 @@ export class AccountSync {
         else if (source.heights.known !== known) this.#emit({ type: "changed" });
       }
       if (!this.#isSaved && clock.now() - this.#savedAt >= SAVE_INTERVAL_MS) this.#saveInBackground();
+      return { slowRequest: this.#slowRequest };
     });
     return abortable(sync, options.signal);
   }
@@ -198,15 +218,43 @@ export class AccountSync {
     return recordIdOf(this.source.recover !== undefined);
   }
 
-  /** Requests missing key images from the signer. A signer failure does not fail the sync. */
+  /** Requests missing key images from the signer, unless an earlier request is still running. */
   async #fetchKeyImages(signal: AbortSignal | undefined): Promise<void> {
-    this.#signerFailure = undefined;
-    const { account, signer } = this.#options;
+    if (this.#slowRequest !== undefined) return;
+    const { account, signer, clock } = this.#options;
+    const { outputs } = this.source;
+    const request = askKeyImages(signer, outputs, signerCall(account, signal));
+    if (outputs.unverified.length === 0) return this.#applyKeyImages(request, signal);
+    const answered = new AbortController();
+    const response = Promise.allSettled([request]).then(() => answered.abort());
+    await pause(clock, SIGNER_WAIT_MS, answered.signal);
+    if (answered.signal.aborted) return this.#applyKeyImages(request, signal);
+
+    const apply = async () => {
+      const { revision } = outputs;
+      try {
+        await this.#applyKeyImages(request, signal);
+      } catch (error) {
+        // If the caller that started the request has aborted, other callers make their own request.
+        if (signal?.aborted !== true) throw error;
+      } finally {
+        this.#slowRequest = undefined;
+        if (outputs.revision !== revision) this.markChanged();
+      }
+    };
+    this.#slowRequest = response.then(() => this.#syncs.run(apply));
+    // If no caller is waiting, the next sync repeats the request and reports the error.
+    this.#slowRequest.catch(() => {});
+  }
+
+  /** Applies the result of a key image request. A signer failure does not fail the sync. */
+  async #applyKeyImages(
+    request: Promise<readonly SyncedTxo[]>,
+    signal: AbortSignal | undefined,
+  ): Promise<void> {
     try {
-      await this.#verify(
-        await askKeyImages(signer, this.source.outputs, signerCall(account, signal)),
-        signal,
-      );
+      await this.#verify(await request, signal);
+      this.#signerFailure = undefined;
     } catch (error) {
       if (!(error instanceof SdkError) || error.code === "FogUnavailable") throw error;
       this.#signerFailure = error;
