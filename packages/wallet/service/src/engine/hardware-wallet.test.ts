@@ -210,6 +210,23 @@ test("a retry during the prompt joins the first call", async () => {
   expect(device.prompts).toEqual(["transaction"]);
 });
 
+test("a resync during the prompt abandons the payment and reserves no funds", async () => {
+  await sync();
+  const [before, proposed] = [balance(), network.proposed.length];
+  device.answers.transaction = "wait";
+  const payment = pay("resynced");
+  await eventually(() => expect(device.prompt).toBe("transaction"));
+  await service.engine.account(accountId).resync();
+  expect((await payment).error.data.code).toBe("OutcomeUnknown");
+  await eventually(() => expect(device.prompt).toBeUndefined());
+  restoreDevice();
+  await inStep(service.engine, network);
+  await sync();
+  expect(balance()).toEqual(before);
+  expect(network.proposed).toHaveLength(proposed);
+  await expectPaid(await pay("resynced"));
+});
+
 test("after a restart, a signed payment completes without the device", async () => {
   network.fate = "forgotten";
   const pending = await pay("before the restart");
