@@ -133,7 +133,7 @@ test.each([
 test.each(["sync", "transaction"] as const)(
   "Ctrl-C at the %s prompt leaves no pending payment",
   async (prompt) => {
-    expect((await interrupt(prompt, send)).err).toContain("stopped");
+    expect((await interrupt(prompt, send)).err).toMatch(/stopped.*this command sent nothing/s);
     // A late confirmation on the device has no effect.
     device.answers[prompt] = "approve";
     expect(await run("account", "balance", "savings")).toEqual({ out: "10 MOB\n", err: "" });

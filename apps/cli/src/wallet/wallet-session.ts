@@ -24,8 +24,9 @@ import {
   type SyncOptions,
 } from "@mobilecoin-ts/sdk";
 import { fileStore } from "@mobilecoin-ts/sdk/files";
+import { CliError } from "../core/cli-error.ts";
 import { type CommandContext, dataDirFor } from "../core/command-context.ts";
-import { interruptible } from "../core/interruptible.ts";
+import { INTERRUPTED, interruptible } from "../core/interruptible.ts";
 import type { DeviceOptions } from "../ledger-device/device-options.ts";
 import { deviceSignerOf } from "../ledger-device/wallet-signer.ts";
 import { fogUrisOf } from "../network/fog-uris.ts";
@@ -84,6 +85,14 @@ export async function withWallet<T>(
       wallet.close().catch((error: unknown) => {
         terminal.err.write(`warning: the wallet state was not saved: ${reasonOf(error)}\n`);
       });
+    // A payment is stored before it is sent, so a payment that is not in the store cannot complete.
+    const explainStop = async (wallet: OpenWallet, error: unknown) => {
+      if (sending === undefined || !signal.aborted || error !== signal.reason) return error;
+      const isStored = await wallet.payment(sending.idempotencyKey).then(Boolean, () => true);
+      return isStored
+        ? error
+        : new CliError("stopped", { advice: "this command sent nothing", exitCode: INTERRUPTED });
+    };
     const open = async (network: LedgerAccess | FogAccess) => {
       const subaddresses = accounts.subaddressesOf(account.name).indices();
       const wallet = await openWallet({
@@ -97,8 +106,9 @@ export async function withWallet<T>(
       try {
         await sync(wallet, terminal, signal);
       } catch (error) {
+        const failure = await explainStop(wallet, error);
         await close(wallet);
-        throw error;
+        throw failure;
       }
       return cleanup.adopt(wallet, close);
     };
@@ -114,7 +124,9 @@ export async function withWallet<T>(
       if (payment.id !== sending?.idempotencyKey) reportPending(payment, terminal);
     }
     if (sending === undefined) reportUnverified(wallet, signer?.failure, terminal);
-    return await use(wallet, account, accounts, signal);
+    return await use(wallet, account, accounts, signal).catch(async (error: unknown) => {
+      throw await explainStop(wallet, error);
+    });
   });
 }
 
