@@ -8,7 +8,8 @@ export type Activity = Awaited<ReturnType<PageSnapshot["activity"]>>;
 export function useWallet(wallet: NativeWallet) {
   const [snapshot, setSnapshot] = useState(wallet.snapshot);
   const [activity, setActivity] = useState<Activity>();
-  const [payments, setPayments] = useState(() => new Map(wallet.openPayments.map((open) => [open.id, open])));
+  // The event stream starts with the status of each open payment.
+  const [payments, setPayments] = useState(new Map<string, Payment>());
   const [isOffline, setOffline] = useState(false);
   const [error, setError] = useState<unknown>();
 

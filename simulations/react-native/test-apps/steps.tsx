@@ -27,7 +27,7 @@ const steps = {
   async pay({ to, amount, idempotencyKey }: { to: string; amount: string; idempotencyKey: string }) {
     const payment = await wallet.pay({ to, amount: sdk!.parseTokenAmount(amount) }, { idempotencyKey });
     await payment.confirmed();
-    return payment.status.state;
+    return JSON.parse(JSON.stringify(payment)).status.state;
   },
   async discardAll() {
     for (const { id } of wallet.openPayments) await wallet.discard(id);

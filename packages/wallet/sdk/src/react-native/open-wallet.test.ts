@@ -4,13 +4,16 @@ import { join } from "node:path";
 import { AccountKey } from "@mobilecoin-ts/account";
 import { beforeEach, describe, expect, onTestFinished, test } from "vitest";
 import { mainnet } from "../network/mainnet.ts";
+import { memoryStore } from "../store/memory-store.ts";
 import type { MemoryLedger } from "../testing/memory-ledger.ts";
-import { generateMnemonic, openWalletOn } from "./open-wallet.ts";
+import { generateMnemonic, type NativeWallet, openWalletOn } from "./open-wallet.ts";
 import { PAGE_URL } from "./page.ts";
 import { sqliteStore } from "./sqlite-store.ts";
 import { account, expectPaid, fundedLedger, invoice, MOB } from "./testing/funded-ledger.ts";
 import { nodeSqlite } from "./testing/native-libraries.ts";
 import { SimulatedPhone } from "./testing/simulated-phone.ts";
+
+type PaymentListener = Parameters<NativeWallet["onPayment"]>[0];
 
 let ledger: MemoryLedger;
 let phone: SimulatedPhone;
@@ -125,6 +128,41 @@ describe("after a restart", () => {
     await second.next();
     phone.view.terminate();
     expect(await second.return(undefined)).toEqual({ done: true, value: undefined });
+  });
+
+  test.each([
+    [
+      "an event stream",
+      async (wallet: NativeWallet, onPayment: PaymentListener) => {
+        const read = async () => {
+          for await (const event of wallet.events()) if (event.type === "payment") onPayment(event.payment);
+        };
+        void read();
+      },
+    ],
+    ["a listener", (wallet: NativeWallet, onPayment: PaymentListener) => wallet.onPayment(onPayment)],
+  ])("%s receives a status that the stopped WebView stored but did not deliver", async (_, subscribe) => {
+    const store = memoryStore();
+    await using wallet = await phone.open({ account, store });
+    const { id } = await wallet.prepare(invoice);
+    const states: string[] = [];
+    await subscribe(wallet, ({ status }) => void states.push(status.state));
+    await expect.poll(() => states).toEqual(["prepared"]);
+
+    const stopped = phone.view;
+    stopped.stop();
+    {
+      await using other = await phone.open({ account, store });
+      await (await other.submit(id)).confirmed();
+    }
+    stopped.terminate();
+    await expect.poll(() => states).toEqual(["prepared", "paid"]);
+
+    // A final status is not repeated.
+    await wallet.sync();
+    phone.view.terminate();
+    await wallet.sync();
+    expect(states).toEqual(["prepared", "paid"]);
   });
 
   test("an interrupted gift is not repeated", async () => {

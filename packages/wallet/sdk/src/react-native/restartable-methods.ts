@@ -4,6 +4,7 @@ import { SdkError } from "../error.ts";
 import type { ServedWallet } from "../worker/served-wallet.ts";
 import { isInterruption } from "./session.ts";
 import type { Instance, Supervisor } from "./supervisor.ts";
+import { UnfinishedPayments } from "./unfinished-payments.ts";
 
 type Methods = ServedWallet["methods"];
 type Select<Method> = (methods: Methods) => Method;
@@ -66,10 +67,10 @@ export function restartableMethods(supervisor: Supervisor, subscriptions: Subscr
     async (...[to, options]: Parameters<Methods["prepare"]>) =>
       repeated((methods) => methods[name])(to, { ...options, idempotencyKey: await keyOf(options) });
 
-  const subscribe = async (start: Select<Promise<Unsubscribe>>): Promise<Unsubscribe> => {
+  const subscribe = async (start: (instance: Instance) => Promise<Unsubscribe>): Promise<Unsubscribe> => {
     let stop: Promise<Unsubscribe> | undefined;
-    const renew = async ({ methods }: Instance) => {
-      stop = start(methods);
+    const renew = async (instance: Instance) => {
+      stop = start(instance);
       await stop;
     };
     await supervisor.run(renew);
@@ -82,9 +83,17 @@ export function restartableMethods(supervisor: Supervisor, subscriptions: Subscr
 
   const events = async function* (options: Parameters<Methods["events"]>[0]) {
     const stop = AbortSignal.any([supervisor.ended, options?.signal ?? supervisor.ended]);
+    const unfinished = new UnfinishedPayments();
     while (!stop.aborted) {
       try {
-        yield* await repeated((methods) => methods.events)(options);
+        const instance = await supervisor.run(async (current) => current, options?.signal);
+        const stream = await instance.methods.events(options);
+        // A stream subscribes when the loop requests its first event, so catch up after that.
+        queueMicrotask(() => unfinished.catchUp(instance));
+        for await (const event of stream) {
+          if (event.type === "payment") unfinished.record(event.payment);
+          yield event;
+        }
         return;
       } catch (error) {
         if (stop.aborted || isInterruption(error)) continue;
@@ -92,6 +101,18 @@ export function restartableMethods(supervisor: Supervisor, subscriptions: Subscr
         await pause(systemClock, RESTART_PAUSE_MS, stop);
       }
     }
+  };
+
+  const onPayment: Methods["onPayment"] = (listener) => {
+    const unfinished = new UnfinishedPayments();
+    return subscribe(async (instance) => {
+      const unsubscribe = await instance.methods.onPayment((payment) => {
+        unfinished.record(payment);
+        return listener(payment);
+      });
+      unfinished.catchUp(instance);
+      return unsubscribe;
+    });
   };
 
   return {
@@ -119,7 +140,7 @@ export function restartableMethods(supervisor: Supervisor, subscriptions: Subscr
     lookAt: saved((methods) => methods.lookAt),
     maxSpendable: repeated((methods) => methods.maxSpendable),
     merge: once((methods) => methods.merge),
-    onPayment: (listener) => subscribe((methods) => methods.onPayment(listener)),
+    onPayment,
     pay: async (to, options) => {
       const idempotencyKey = await keyOf(options);
       return sending(
@@ -157,7 +178,7 @@ export function restartableMethods(supervisor: Supervisor, subscriptions: Subscr
     verifyReceipt: repeated((methods) => methods.verifyReceipt),
     viewKeysFile: repeated((methods) => methods.viewKeysFile),
     warmUp: repeated((methods) => methods.warmUp),
-    watch: (watcher) => subscribe((methods) => methods.watch(watcher)),
+    watch: (watcher) => subscribe(({ methods }) => methods.watch(watcher)),
   };
 }
 

@@ -10,11 +10,10 @@ import { isInterruption, Session } from "./session.ts";
 const MAX_CRASHES = 4;
 
 /** A wallet that is open in one engine. */
-export interface Instance {
+export interface Instance extends Omit<ServedWallet, "state"> {
   /** The number of engines that were started before this one. */
   readonly generation: number;
   readonly services: EngineServices;
-  readonly methods: ServedWallet["methods"];
   state: ReceivedState;
 }
 
@@ -104,12 +103,12 @@ export class Supervisor {
       this.ended.throwIfAborted();
       let instance: Instance | undefined;
       let latest: ReceivedState | undefined;
-      const { methods, state } = await services.open(wanted, session.share(store), (next) => {
+      const served = await services.open(wanted, session.share(store), (next) => {
         latest = next;
         if (instance !== undefined) instance.state = next;
         onState(next);
       });
-      instance = { generation, services, methods, state: latest ?? state };
+      instance = { ...served, generation, services, state: latest ?? served.state };
       onOpen(instance);
       return instance;
     } catch (error) {

@@ -10,7 +10,7 @@ import { type ChannelEnd, Link } from "./link.ts";
 import type { PageWalletOptions } from "./page-wallet.ts";
 import { readCode } from "./read-code.ts";
 import type { SentSnapshot } from "./sent-snapshot.ts";
-import { WALLET_WANTED } from "./served-wallet.ts";
+import { type ServedWallet, WALLET_WANTED } from "./served-wallet.ts";
 
 /** The event target that receives a page's messages, normally the worker's global scope. */
 export interface MessageTarget {
@@ -57,7 +57,7 @@ export async function serveWallet(
   { network, store: name, ...wanted }: PageWalletOptions,
   own: OwnOptions,
   sendState: (state: Fields) => void,
-): Promise<{ readonly methods: Fields; readonly state: Fields }> {
+): Promise<Pick<ServedWallet, "reportPayments"> & { readonly methods: Fields; readonly state: Fields }> {
   const store = name === undefined ? undefined : indexedDbStore(name);
   const events = new EventHub();
   const options = {
@@ -126,6 +126,12 @@ export async function serveWallet(
       },
     },
     state: stateOf(wallet),
+    reportPayments: async (ids) => {
+      for (const id of new Set([...ids, ...wallet.openPayments.map((open) => open.id)])) {
+        const payment = await wallet.payment(id);
+        if (payment !== undefined) events.emit({ type: "payment", payment });
+      }
+    },
   };
 }
 

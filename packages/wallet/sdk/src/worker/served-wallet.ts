@@ -34,4 +34,6 @@ export interface ServedWallet {
     readonly events: (...how: Parameters<PageWallet["events"]>) => Promise<AsyncGenerator<ReceivedEvent>>;
   };
   readonly state: ReceivedState;
+  /** Emits a `payment` event with the current status of each listed payment and each open payment. */
+  readonly reportPayments: (ids: readonly string[]) => Promise<void>;
 }

@@ -11,7 +11,7 @@ import type { ReceivedEvent, ReceivedState, ServedWallet } from "./served-wallet
  * @param end Releases the connection after the wallet is closed. Pending calls must reject with `reason`.
  */
 export async function walletBehind(
-  open: (onState: (state: ReceivedState) => void) => Promise<ServedWallet>,
+  open: (onState: (state: ReceivedState) => void) => Promise<Pick<ServedWallet, "methods" | "state">>,
   end: (reason: SdkError) => void | Promise<void>,
 ): Promise<PageWallet> {
   let state: ReturnType<typeof stateOf>;
