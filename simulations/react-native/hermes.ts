@@ -6,8 +6,8 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { createInterface } from "node:readline";
 import {
-  decode,
-  encode,
+  decodeFromApp,
+  encodeToApp,
   type FromApp,
   type Platform,
   type Screen,
@@ -48,7 +48,7 @@ export class HermesProcess {
       stdio: ["ignore", "pipe", "inherit"],
     });
     this.#child = child;
-    createInterface({ input: child.stdout }).on("line", (line) => void this.#receive(decode<FromApp>(line)));
+    createInterface({ input: child.stdout }).on("line", (line) => void this.#receive(decodeFromApp(line)));
     child.once("exit", (code, signal) => {
       if (!this.#isKilled) options.onCrash(`Hermes exited (${signal ?? code})`);
     });
@@ -117,9 +117,11 @@ export class HermesProcess {
 
   #write(message: ToApp): void {
     if (this.#isKilled) return;
-    writeFile(this.#fifo, encode(message), { flag: constants.O_WRONLY }).catch((error) => {
-      if (!this.#isKilled) this.#options.onCrash(String(error));
-    });
+    writeFile(this.#fifo, Buffer.concat(encodeToApp(message)), { flag: constants.O_WRONLY }).catch(
+      (error) => {
+        if (!this.#isKilled) this.#options.onCrash(String(error));
+      },
+    );
   }
 
   /** Returns the CPU time of the JavaScript thread, or infinity if the operating system does not report it. */

@@ -87,24 +87,55 @@ export type ToApp =
       readonly args: unknown[];
     };
 
-/** Serializes a message. Byte arrays become base64. */
-export function encode(message: FromApp | ToApp): string {
-  return JSON.stringify(message, function (this: Record<string, unknown>, key, value: unknown) {
-    // `value` is the result of `toJSON` if the array is a Buffer.
-    const original = this[key];
-    return original instanceof Uint8Array ? { base64: toBase64(original) } : value;
-  });
+/** Serializes a message as one line of text, because Hermes can only print strings. Byte arrays become base64. */
+export function encodeFromApp(message: FromApp): string {
+  return stringify(message, (bytes) => ({ base64: toBase64(bytes) }));
 }
 
-export function decode<Message extends FromApp | ToApp>(text: string): Message {
+export function decodeFromApp(text: string): FromApp {
   return JSON.parse(text, (_, value) =>
     typeof value?.base64 === "string" ? fromBase64(value.base64) : value,
   );
 }
 
+/**
+ * Serializes a message as the length of its JSON, the JSON, and its byte arrays. Real native modules pass bytes without
+ * encoding them, and decoding base64 in Hermes would distort the benchmarks.
+ */
+export function encodeToApp(message: ToApp): Uint8Array[] {
+  const arrays: Uint8Array[] = [];
+  const text = stringify(message, (bytes) => {
+    arrays.push(bytes);
+    return { rawBytes: bytes.length };
+  });
+  const json = new TextEncoder().encode(text);
+  return [new Uint8Array(Uint32Array.of(json.length).buffer), json, ...arrays];
+}
+
+export function decodeToApp(bytes: Uint8Array): ToApp {
+  let offset = 0;
+  const take = (length: number) => {
+    offset += length;
+    return bytes.slice(offset - length, offset);
+  };
+  const [textLength = 0] = new Uint32Array(take(4).buffer);
+  return JSON.parse(new TextDecoder().decode(take(textLength)), (_, value) =>
+    typeof value?.rawBytes === "number" ? take(value.rawBytes) : value,
+  );
+}
+
+function stringify(message: object, replaceBytes: (bytes: Uint8Array) => object): string {
+  return JSON.stringify(message, function (this: Record<string, unknown>, key, value: unknown) {
+    // `value` is the result of `toJSON` if the array is a Buffer.
+    const original = this[key];
+    return original instanceof Uint8Array ? replaceBytes(original) : value;
+  });
+}
+
 export function toBase64(bytes: Uint8Array): string {
   let text = "";
-  for (let i = 0; i < bytes.length; i += 4096) text += String.fromCharCode(...bytes.subarray(i, i + 4096));
+  for (let i = 0; i < bytes.length; i += 4096)
+    text += Reflect.apply(String.fromCharCode, undefined, bytes.subarray(i, i + 4096));
   return btoa(text);
 }
 

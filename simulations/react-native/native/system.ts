@@ -1,5 +1,12 @@
 /** Calls the phone's operating system. The Hermes CLI has no sockets, so it writes to stdout and reads from a FIFO. */
-import { decode, encode, type FromApp, type Platform, type System, type ToApp } from "../protocol.ts";
+import {
+  decodeToApp,
+  encodeFromApp,
+  type FromApp,
+  type Platform,
+  type System,
+  type ToApp,
+} from "../protocol.ts";
 
 /** Defined by the Hermes CLI if it runs with `-Xhermes-internal-test-methods`. */
 declare const hermescli: {
@@ -10,7 +17,6 @@ declare const hermescli: {
 declare function print(line: string): void;
 
 const cli = hermescli;
-const decoder = new TextDecoder();
 const [fifo, platform] = cli.getScriptArgs();
 
 export { platform };
@@ -25,13 +31,13 @@ export let overheadMs = 0;
 
 export function send(message: FromApp): void {
   const start = Date.now();
-  print(encode(message));
+  print(encodeFromApp(message));
   overheadMs += Date.now() - start;
 }
 
 /** Blocks until the next message arrives. */
 export function receive(): ToApp {
-  return decode(decoder.decode(cli.loadFile(fifo)));
+  return decodeToApp(cli.loadFile(fifo));
 }
 
 export function runBytecode(file: string): void {

@@ -35,8 +35,8 @@ test("large and numerous messages arrive in order, in small ASCII batches", () =
   const { received, turns } = transfer(...messages);
   expect(received).toEqual(messages);
   for (const frames of turns) {
-    expect(frames.length).toBeLessThanOrEqual(17);
-    expect(frames.join("")).toMatch(/^[ -~]{1,66000}$/);
+    expect(frames.length).toBeLessThanOrEqual(49);
+    expect(frames.join("")).toMatch(/^[ -~]{1,132000}$/);
   }
 });
 

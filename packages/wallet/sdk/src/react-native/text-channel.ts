@@ -1,9 +1,11 @@
 import type { ChannelEnd } from "../worker/link.ts";
 
-/** The maximum length of a frame's payload, and the number of characters that are sent before an acknowledgment. */
-const WINDOW = 32_768;
+/** The maximum length of a frame's payload. The receiver decodes each frame in a separate task. */
+const FRAME_LENGTH = 32_768;
+/** The number of characters that are sent before an acknowledgment. A typical stored payment fits. */
+const WINDOW = 3 * FRAME_LENGTH;
 /** The number of bytes whose base64 encoding fills a frame. */
-const FRAME_BYTES = (WINDOW / 4) * 3;
+const FRAME_BYTES = (FRAME_LENGTH / 4) * 3;
 /** The least that a frame counts toward the window. It bounds the number of small frames in flight. */
 const MIN_FRAME_COST = 2_048;
 /** The maximum size of a message. The largest legitimate one is an HTTP response of 32 MiB. */
@@ -70,7 +72,7 @@ export class TextChannel implements ChannelEnd {
     if (this.#isClosed) return;
     const incoming = this.#incoming;
     const payload = frame.slice(1);
-    if (payload.length > WINDOW) throw tooLarge();
+    if (payload.length > FRAME_LENGTH) throw tooLarge();
     switch (frame[0]) {
       case FRAME.message:
         if (incoming.missing > 0) throw malformed();
@@ -160,7 +162,8 @@ function* framesOf(message: unknown): Generator<string> {
     for (let start = 0; start < array.length; start += FRAME_BYTES)
       yield FRAME.bytes + toBase64(array.subarray(start, start + FRAME_BYTES));
   }
-  for (; text.length > WINDOW; text = text.slice(WINDOW)) yield FRAME.text + text.slice(0, WINDOW);
+  for (; text.length > FRAME_LENGTH; text = text.slice(FRAME_LENGTH))
+    yield FRAME.text + text.slice(0, FRAME_LENGTH);
   yield FRAME.message + text;
 }
 
