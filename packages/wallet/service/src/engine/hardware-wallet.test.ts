@@ -15,7 +15,7 @@ import { type Answer, ApiClient } from "../testing/api-client.ts";
 import { eventually } from "../testing/eventually.ts";
 import { writeFullServiceDatabase } from "../testing/full-service-database.ts";
 import { httpRequest } from "../testing/http-request.ts";
-import { FEE, inStep, ledgerOfStrangers, MOB, testEngine } from "../testing/test-engine.ts";
+import { FEE, inStep, ledgerOfStrangers, MOB, synced, testEngine } from "../testing/test-engine.ts";
 import { MAX_DEVICE_OPERATIONS } from "./hardware-wallet.ts";
 
 const OPERATOR = "the operator's key";
@@ -79,6 +79,21 @@ function restoreDevice(): void {
   device.plugIn();
   device.openApp("MobileCoin");
 }
+
+/** Opens a separate engine with its own ledger and device, and imports an account that has one unverified output. */
+async function separateEngine(value: bigint) {
+  const [ledger, device] = [ledgerOfStrangers(), simulatedLedgerDevice({ mnemonic })];
+  const engine = await testEngine({ network: ledger, connectLedgerDevice: device.connect });
+  const account = await engine.importFromHardwareWallet();
+  const deposit = async (value: bigint) => {
+    ledger.fund(owner.defaultSubaddress, [value]);
+    await inStep(engine, ledger);
+  };
+  await deposit(value);
+  return { engine, ledger, device, account, deposit, [Symbol.asyncDispose]: () => engine.close() };
+}
+
+const orderOf = (value: bigint) => ({ payees: [{ to: stranger, amount: { value, tokenId: 0n } }] });
 
 beforeAll(async () => {
   network.validates = true;
@@ -227,6 +242,20 @@ test("a resync during the prompt abandons the payment and reserves no funds", as
   await expectPaid(await pay("resynced"));
 });
 
+test("a shutdown during the prompt responds to the caller and releases the limit", async () => {
+  await fund(2n * MOB);
+  const limited = await newKey({ scopes: ["submit"], daily_limits: { 0: `${MOB + FEE}` } });
+  device.answers.transaction = "wait";
+  const payment = pay("shut down", limited).catch((error: unknown) => ({ error }));
+  await eventually(() => expect(device.prompt).toBe("transaction"));
+  await service.close();
+  restoreDevice();
+  service = await start("first");
+  expect(await payment).toMatchObject({ error: { data: { code: "Closed" } } });
+  await synced(service.engine, network);
+  await expectPaid(await pay("after the shutdown", limited));
+});
+
 test("after a restart, a signed payment completes without the device", async () => {
   network.fate = "forgotten";
   const pending = await pay("before the restart");
@@ -281,6 +310,30 @@ test("an import with fog_info has a Fog address that the account has signed", as
   expect(() => verifyFogAuthority(mainAddress, spki)).not.toThrow();
 });
 
+test("concurrent payments from one output each spend the change of the previous one", async () => {
+  await using setup = await separateEngine(20n * MOB);
+  const { account, ledger } = setup;
+  await Promise.all(Array.from({ length: 8 }, () => account.pay(orderOf(MOB))));
+  expect(ledger.proposed).toHaveLength(8);
+  await expect(account.pay(orderOf(12n * MOB))).rejects.toMatchObject({ code: "InsufficientFunds" });
+});
+
+test("a sync or payment that joins an earlier sync also covers the outputs that arrived in between", async () => {
+  await using setup = await separateEngine(MOB);
+  const { account, device, deposit } = setup;
+  // Reopening the app makes it prompt again.
+  device.openApp("MobileCoin");
+  device.answers.sync = "wait";
+  const first = account.syncWithHardwareWallet();
+  await eventually(() => expect(device.prompt).toBe("sync"));
+  await deposit(100n * MOB);
+  const unverified = account.syncWithHardwareWallet().then(() => account.balances().get(0n)?.unverified);
+  const payment = account.pay(orderOf(50n * MOB));
+  device.answers.sync = "approve";
+  const [, remaining] = await Promise.all([first, unverified, payment]);
+  expect(remaining).toBe(0n);
+});
+
 test("closing the engine during a prompt abandons the payment", async () => {
   const options = { network: ledgerOfStrangers(), store: memoryStore(), connectLedgerDevice: device.connect };
   const engine = await testEngine(options);
@@ -288,10 +341,9 @@ test("closing the engine during a prompt abandons the payment", async () => {
   options.network.fund(owner.defaultSubaddress, [2n * MOB]);
   await inStep(engine, options.network);
   device.answers.transaction = "wait";
-  const payees = [{ to: stranger, amount: { value: MOB, tokenId: 0n } }];
   // The code depends on whether the device or the account's wallet reports the shutdown first.
   const code = expect.stringMatching(/^(Closed|OutcomeUnknown)$/);
-  const payment = expect(account.pay({ payees })).rejects.toMatchObject({ code });
+  const payment = expect(account.pay(orderOf(MOB))).rejects.toMatchObject({ code });
   await eventually(() => expect(device.prompt).toBe("transaction"));
   await engine.close();
   await payment;

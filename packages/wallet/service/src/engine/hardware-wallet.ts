@@ -24,9 +24,13 @@ export class HardwareWallet {
   readonly #signingCalls = new Map<string, number>();
   #operations = 0;
 
-  /** @param connect Opens a connection to the device. Defaults to USB. */
-  constructor(connect: (() => Promise<LedgerTransport>) | undefined) {
+  /**
+   * @param connect Opens a connection to the device. Defaults to USB.
+   * @param shutdown Calls `close` when it aborts.
+   */
+  constructor(connect: (() => Promise<LedgerTransport>) | undefined, shutdown: AbortSignal | undefined) {
     this.#connect = connect;
+    shutdown?.addEventListener("abort", () => void this.close());
   }
 
   /** Returns the view keys and the main address of the device's first account. */

@@ -53,6 +53,11 @@ export interface EngineOptions {
   readonly signerFor?: (account: AccountKey) => TransactionSigner;
   /** Opens a connection to the Ledger device that hardware wallet accounts use. Defaults to USB. */
   readonly connectLedgerDevice?: () => Promise<LedgerTransport>;
+  /**
+   * Signals that the engine is about to close. Current and later operations on the Ledger device then fail with
+   * `Closed`, so that calls in progress can finish without waiting for the device's user.
+   */
+  readonly shutdown?: AbortSignal;
   readonly clock?: Clock;
 }
 
@@ -73,7 +78,7 @@ export async function openEngine(options: EngineOptions): Promise<WalletEngine> 
       network instanceof StoreAccess ? network.store : undefined,
       options.watcher,
     ),
-    hardwareWallet: new HardwareWallet(options.connectLedgerDevice),
+    hardwareWallet: new HardwareWallet(options.connectLedgerDevice, options.shutdown),
     clock,
     pollInterval: options.pollInterval ?? ("openAccount" in network ? 1_000 : 200),
     // Each account's wallet keeps its own records in the same store.

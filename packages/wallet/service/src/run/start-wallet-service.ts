@@ -39,8 +39,8 @@ export interface WalletService extends AsyncDisposable {
    */
   readonly leaseLost: AbortSignal;
   /**
-   * Stops accepting calls, waits for in-flight calls to finish and stores the state. Pending payments resume at the
-   * next start.
+   * Stops accepting calls, waits for in-flight calls to finish and stores the state. Calls that are waiting for a
+   * Ledger device fail with `Closed`. Pending payments resume at the next start.
    */
   close(): Promise<void>;
 }
@@ -67,9 +67,10 @@ export async function startWalletService(options: WalletServiceOptions): Promise
   const disconnect = async () => served?.disconnect();
   const store = claimed ? new LeasedStore(claimed.lease, disconnect) : lmdbStore(storeDirectoryOf(folder));
   parts.defer(() => store.close());
+  const shutdown = new AbortController();
   let engine: WalletEngine;
   try {
-    engine = parts.use(await openEngine({ ...options, store }));
+    engine = parts.use(await openEngine({ ...options, store, shutdown: shutdown.signal }));
     if (options.takesOver !== undefined) await takeOver(engine, options.takesOver);
     const port = await claimed?.freePort();
     served = parts.use(await serveEngine(engine, { ...options, metrics, ...known({ port }) }));
@@ -80,6 +81,8 @@ export async function startWalletService(options: WalletServiceOptions): Promise
   const running = parts.move();
   let closing: Promise<void> | undefined;
   const close = () => {
+    // After a lost lease, calls must get no response, so the device is released only when the engine closes.
+    if (!leaseLost.aborted) shutdown.abort();
     closing ??= running.disposeAsync().catch((error: unknown) => {
       // Without the lease, the engine cannot save its sync progress. The next holder scans those blocks again.
       if (!leaseLost.aborted) throw error;

@@ -62,6 +62,7 @@ export class ManagedAccount implements ServiceAccount {
   #opened: AccountWallet;
   /** The key image request in progress. Concurrent callers share it, so that a rejection is not followed by a prompt. */
   #deviceSync: Promise<void> | undefined;
+  #keyImageImports = 0;
 
   private constructor(
     record: AccountRecord,
@@ -290,14 +291,22 @@ export class ManagedAccount implements ServiceAccount {
     }));
   }
 
+  /** The number of `acceptKeyImages` calls that have completed. */
+  get keyImageImports(): number {
+    return this.#keyImageImports;
+  }
+
   async acceptKeyImages(txos: readonly SyncedTxo[]): Promise<void> {
     const accountId = accountIdOf(this.secrets().viewAccountKey.defaultSubaddress);
     await this.#opened.wallet.acceptKeyImages(
       txoSyncResponseFile.format({ accountId: hexToBytes(accountId), txos }),
     );
+    this.#keyImageImports++;
   }
 
-  syncWithHardwareWallet(): Promise<void> {
+  async syncWithHardwareWallet(): Promise<void> {
+    // A request in progress does not cover the outputs that were found after it started, so another one follows it.
+    await this.#deviceSync;
     this.#deviceSync ??= this.#requestKeyImages().finally(() => {
       this.#deviceSync = undefined;
     });

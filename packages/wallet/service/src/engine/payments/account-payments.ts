@@ -34,6 +34,7 @@ interface PayingAccount
     Pick<ServiceAccount, "kind" | "isTracked" | "lookAt" | "nextBlockIndex" | "requiresSpendSubaddress">,
     Pick<ServiceAccount, "isManagedByHardwareWallet" | "syncWithHardwareWallet"> {
   readonly opened: AccountWallet;
+  readonly keyImageImports: number;
 }
 
 export interface PaymentsContext extends AccountContext {
@@ -302,21 +303,20 @@ export class AccountPayments {
   async #signed(...step: Parameters<AccountWallet["logOf"]>): Promise<TransactionLog> {
     const account = this.#account;
     if (!account.isManagedByHardwareWallet) return this.#logged(...step);
-    let syncedAt: bigint | undefined;
-    const sync = () => {
-      syncedAt = account.nextBlockIndex;
-      return account.syncWithHardwareWallet();
-    };
     // Repeating a payment that was already built must work without the device.
     const known = this.#context.logs.ofPayment(account.id, step[0]);
-    if (known === undefined || known.status === "failed") await sync();
+    if (known === undefined || known.status === "failed") await account.syncWithHardwareWallet();
     for (;;) {
+      const imports = account.keyImageImports;
       try {
         return await this.#context.hardwareWallet.withSigning(account.id, () => this.#logged(...step));
       } catch (error) {
-        // New blocks may have added outputs, such as the change that this payment waited for.
-        if (!isAboutFunds(error) || syncedAt === account.nextBlockIndex) throw error;
-        await sync();
+        const isBehind = error instanceof WalletServiceError && error.code === "NotSynced";
+        if (!isBehind && !isAboutFunds(error)) throw error;
+        // Coin selection skips outputs without key images, such as the change that this payment waited for. Retry if
+        // this call or a concurrent one has imported key images since the attempt started.
+        await account.syncWithHardwareWallet();
+        if (account.keyImageImports === imports) throw error;
       }
     }
   }
