@@ -59,7 +59,7 @@ export class Pipeline {
     const ledger = new LedgerReader(sync.source, network);
     const reservations = new Reservations(journal, ledger.owned, options.softReservations === true);
     const planner = new Planner({ ...options, ledger, reservations, earmarks, tombstoneDistance });
-    const settler = new Settler(account, ledger, journal);
+    const settler = new Settler(account, ledger, journal, sync);
     const drafter = new Drafter({ ...options, journal, settler, planner, earmarks });
     const tracksInBackground = records !== undefined;
     this.tracker = new Tracker({ ...options, journal, planner, drafter, settler, tracksInBackground });

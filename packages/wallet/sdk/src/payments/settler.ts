@@ -1,5 +1,6 @@
 import { MAX_OUTPUTS } from "@mobilecoin-ts/transaction";
 import type { AccountKeys } from "../signing/account-keys.ts";
+import type { AccountSync } from "../sync/account-sync.ts";
 import { type AttemptFailure, spentKeyImages } from "./attempt.ts";
 import { examineAttempt } from "./attempt-evidence.ts";
 import type { Journal } from "./journal.ts";
@@ -24,6 +25,7 @@ export class Settler {
   readonly #account: AccountKeys;
   readonly #ledger: LedgerReader;
   readonly #journal: Journal;
+  readonly #sync: AccountSync;
   /**
    * A cache of ledger check results. It saves work, because open payments are polled far more often than blocks arrive.
    */
@@ -32,10 +34,11 @@ export class Settler {
     { readonly syncState: string; readonly verdict: Verdict }
   >();
 
-  constructor(account: AccountKeys, ledger: LedgerReader, journal: Journal) {
+  constructor(account: AccountKeys, ledger: LedgerReader, journal: Journal, sync: AccountSync) {
     this.#account = account;
     this.#ledger = ledger;
     this.#journal = journal;
+    this.#sync = sync;
   }
 
   /** Updates every open payment from the ledger. If any update fails, throws the first error after trying them all. */
@@ -66,6 +69,8 @@ export class Settler {
     }
     const event = { type: "observed", terms: record.terms, verdict, canRebuild: options.canRebuild } as const;
     const changes = transition(record, event) !== record;
+    // Otherwise a wallet that is killed now would reopen with its old balance and without the payment, until it syncs.
+    if (changes && verdict.paid !== undefined) await this.#sync.saveIfQuick();
     return { verdict, record: changes ? await this.#journal.apply(record, event) : record };
   }
 

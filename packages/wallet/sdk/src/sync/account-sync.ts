@@ -14,6 +14,9 @@ import { coversMore } from "./stored-state.ts";
 /** The minimum time between automatic saves of the synced state, in milliseconds. */
 const SAVE_INTERVAL_MS = 10_000;
 
+/** The number of unspent outputs above which saving the synced state is too slow to do for every payment. */
+const MAX_OUTPUTS_FOR_QUICK_SAVE = 5_000;
+
 /** How long a key image request may block other syncs, in milliseconds. A signer may be waiting for its user. */
 const SIGNER_WAIT_MS = 1_000;
 
@@ -186,6 +189,13 @@ export class AccountSync {
   async save(): Promise<void> {
     await this.#saves.run(() => this.#save());
     this.#savedAt = Number.NEGATIVE_INFINITY;
+  }
+
+  /** Saves the state now, unless the account is too large for that to be quick. Never throws. */
+  async saveIfQuick(): Promise<void> {
+    if (this.source.outputs.unspentCount > MAX_OUTPUTS_FOR_QUICK_SAVE) return;
+    // After a failure the state is still unsaved, so the next periodic save retries, and reports its own failure.
+    await this.#saves.run(() => this.#save()).catch(() => {});
   }
 
   /** Stores the subaddresses that callers have asked to track. */

@@ -81,6 +81,11 @@ export abstract class OwnedOutputs {
     return this.#revision;
   }
 
+  /** @internal The number of unspent outputs. */
+  get unspentCount(): number {
+    return this.#unspent.size;
+  }
+
   /** The ids of all tokens that the account has received, including those in spent outputs. */
   get tokenIds(): readonly bigint[] {
     return [...this.#tokenIds];

@@ -64,6 +64,13 @@ describe("an open wallet", () => {
     ]);
   });
 
+  test("a confirmed payment is in the stored balance, even if the wallet was not closed", async () => {
+    await using wallet = await open();
+    await (await wallet.pay(invoice)).confirmed();
+    await using next = await open();
+    expect(next.snapshot.balance().total).toBe(5n * MOB - 400_000_000n);
+  });
+
   test("restores the state that store() saved, even if the wallet was not closed", async () => {
     await using wallet = await open();
     await wallet.sync();

@@ -644,8 +644,8 @@ export class OpenWallet implements AsyncDisposable {
   }
 
   /**
-   * Saves the synced state immediately. The wallet also saves the state automatically, at most once every ten seconds
-   * and when it is closed. Payments are always saved before they are submitted.
+   * Saves the synced state immediately. The wallet also saves the state automatically, every ten seconds while it
+   * changes and when the wallet is closed. Payments are always saved before they are submitted.
    */
   store(): Promise<void> {
     return this.#sync.save();
