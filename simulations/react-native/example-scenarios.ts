@@ -1,5 +1,6 @@
 /** What a user does with examples/expo-wallet, and what goes wrong meanwhile. The ledger confirms each outcome. */
 import assert from "node:assert/strict";
+import { encodePrintable, readPrintable } from "@mobilecoin-ts/account";
 import type { AppUser, Phone } from "./phone.ts";
 import type { PhoneDevnet } from "./phone-devnet.ts";
 
@@ -14,7 +15,15 @@ async function review(user: AppUser, to: string, amount = AMOUNT): Promise<void>
   await user.press("Review");
 }
 
-/** Mistypes a phrase, creates a wallet, funds it, corrects two mistakes, cancels one payment and sends another. */
+/** Returns a request for a token other than MOB. */
+function paymentRequestTo(code: string): string {
+  const content = readPrintable(code);
+  assert.equal(content.kind, "publicAddress");
+  const request = { address: content.address, value: 5n, tokenId: 1n, memo: "", paymentId: 0n };
+  return encodePrintable({ kind: "paymentRequest", request });
+}
+
+/** Mistypes a phrase, creates a wallet, funds it, corrects three mistakes, cancels one payment and sends another. */
 export async function firstPayment(user: AppUser, devnet: PhoneDevnet): Promise<void> {
   await user.press("Restore wallet");
   await user.type("Recovery phrase", "abandon ".repeat(PHRASE_LENGTH));
@@ -37,6 +46,8 @@ export async function firstPayment(user: AppUser, devnet: PhoneDevnet): Promise<
   await user.press("Send");
   await review(user, payee.address.slice(1));
   await user.see(/checksum/);
+  await review(user, paymentRequestTo(payee.address));
+  await user.see(/^Enter an address/);
   await review(user, payee.address, "500");
   await user.see("You need 500.0004 MOB with the fee, but 100 MOB is available.");
   await review(user, payee.address, "3");

@@ -40,7 +40,9 @@ export function PaymentDetails({ wallet, payment, onBack }: PaymentProps) {
       actions={
         <>
           {canSend && <Button primary label="Send now" disabled={isBusy || !recipient} onPress={send} />}
-          {canSend && <Button label="Cancel payment" disabled={isBusy} onPress={cancel} />}
+          {status.state === "prepared" && (
+            <Button label="Cancel payment" disabled={isBusy} onPress={cancel} />
+          )}
           <Button label={canSend ? "Back" : "Done"} onPress={onBack} />
         </>
       }

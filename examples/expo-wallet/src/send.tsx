@@ -24,8 +24,12 @@ export function Send({ wallet, onPrepared, onBack }: SendProps) {
   // killed, and the payment is made at most once however often the user presses Send.
   const review = () =>
     run(async () => {
+      // A payment request can name another token, whose amounts have a different number of decimals.
+      const code = await wallet.readCode(to.trim());
+      if (code.kind !== "publicAddress")
+        throw new Error("Enter an address. This app does not accept payment requests or gifts.");
       // Decimal keyboards have a comma instead of a point in many regions.
-      const payee = { to: to.trim(), amount: parseTokenAmount(amount.replace(",", ".")) };
+      const payee = { to: code.address, amount: parseTokenAmount(amount.replace(",", ".")) };
       onPrepared(await wallet.prepare(payee, { idempotencyKey: randomUUID() }));
     });
 
