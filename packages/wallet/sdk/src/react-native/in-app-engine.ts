@@ -18,6 +18,6 @@ export async function startInApp(): Promise<Engine> {
     start: () => {},
     close: () => listeners.splice(0),
   });
-  serveEngine(endOf(0));
+  serveEngine(endOf(0), { isInApp: true });
   return { channel: endOf(1), crashed: new Promise(() => {}) };
 }

@@ -51,7 +51,7 @@ export function secureKeyStore(options: KeyStoreOptions = {}): KeyStore {
           "expo-secure-store is not available: install it, and run on iOS or Android",
         );
       try {
-        // The library returns null for an entry whose key was invalidated. The marker tells that from an absent entry.
+        // The library returns null for an entry whose key was invalidated. The marker shows that it existed.
         return await work(
           entryOf(library, "mobilecoin-ts.phrase", name, requireAuthentication),
           entryOf(library, "mobilecoin-ts.marker", name, false),

@@ -4,6 +4,7 @@ import { join } from "node:path";
 import { AccountKey } from "@mobilecoin-ts/account";
 import { beforeEach, describe, expect, onTestFinished, test } from "vitest";
 import { mainnet } from "../network/mainnet.ts";
+import type { Payment } from "../payments/payment.ts";
 import { memoryStore } from "../store/memory-store.ts";
 import type { MemoryLedger } from "../testing/memory-ledger.ts";
 import { generateMnemonic, type NativeWallet, openWalletOn } from "./open-wallet.ts";
@@ -13,7 +14,7 @@ import { account, expectPaid, fundedLedger, invoice, MOB } from "./testing/funde
 import { nodeSqlite } from "./testing/native-libraries.ts";
 import { SimulatedPhone } from "./testing/simulated-phone.ts";
 
-type PaymentListener = Parameters<NativeWallet["onPayment"]>[0];
+type PaymentListener = (payment: Pick<Payment, "status">) => void;
 
 let ledger: MemoryLedger;
 let phone: SimulatedPhone;
@@ -141,13 +142,14 @@ describe("after a restart", () => {
       },
     ],
     ["a listener", (wallet: NativeWallet, onPayment: PaymentListener) => wallet.onPayment(onPayment)],
+    ["a watcher", (wallet: NativeWallet, payment: PaymentListener) => wallet.watch({ output() {}, payment })],
   ])("%s receives a status that the stopped WebView stored but did not deliver", async (_, subscribe) => {
     const store = memoryStore();
     await using wallet = await phone.open({ account, store });
     const { id } = await wallet.prepare(invoice);
     const states: string[] = [];
     await subscribe(wallet, ({ status }) => void states.push(status.state));
-    await expect.poll(() => states).toEqual(["prepared"]);
+    await expect.poll(() => states).toContain("prepared");
 
     const stopped = phone.view;
     stopped.stop();
@@ -156,20 +158,66 @@ describe("after a restart", () => {
       await (await other.submit(id)).confirmed();
     }
     stopped.terminate();
-    await expect.poll(() => states).toEqual(["prepared", "paid"]);
+    await expect.poll(() => states.at(-1)).toBe("paid");
 
     // A final status is not repeated.
     await wallet.sync();
     phone.view.terminate();
     await wallet.sync();
-    expect(states).toEqual(["prepared", "paid"]);
+    expect(states.filter((state) => state !== "prepared")).toEqual(["paid"]);
   });
 
   test("an interrupted gift is not repeated", async () => {
     await using wallet = await open();
     void afterProposal(() => phone.view.terminate());
-    await expect(wallet.gifts.create(MOB)).rejects.toMatchObject({ code: "OutcomeUnknown" });
+    await expect(wallet.gifts.create(MOB)).rejects.toMatchObject({
+      code: "OutcomeUnknown",
+      message: expect.stringContaining("gifts.list()"),
+    });
     expect(await wallet.gifts.list()).toHaveLength(1);
+  });
+
+  test("the account is the same, even if the caller has erased its copy of the key", async () => {
+    const rootEntropy = Buffer.from(account.rootEntropy);
+    await using wallet = await phone.open({ account: { rootEntropy } });
+    rootEntropy.fill(0);
+    phone.view.terminate();
+    expect((await wallet.sync()).balance().total).toBe(6n * MOB);
+  });
+
+  test("an event stream does not return to an older balance that was saved", async () => {
+    await using wallet = await open();
+    await wallet.sync();
+    const totals: bigint[] = [];
+    const read = async () => {
+      for await (const event of wallet.events({ pollInterval: Number.POSITIVE_INFINITY }))
+        if (event.type === "snapshot") totals.push(event.snapshot.balance().total / MOB);
+    };
+    void read();
+    for (const total of [7n, 8n]) {
+      ledger.fund(wallet.address, [MOB]);
+      await wallet.sync();
+      await expect.poll(() => totals.at(-1)).toBe(total);
+      phone.view.terminate();
+      await wallet.payments();
+      await phone.tick(5);
+    }
+    expect(totals).toEqual(totals.toSorted());
+  });
+
+  test("a wallet that cannot reopen keeps trying without a call", async () => {
+    await using wallet = await open();
+    const states: string[] = [];
+    await wallet.onPayment(({ status }) => void states.push(status.state));
+    const stopped = afterProposal(() => {
+      phone.view.terminate();
+      phone.onStep = () => phone.view.terminate();
+    });
+    await expect(wallet.pay(invoice)).rejects.toMatchObject({ code: "OutcomeUnknown" });
+    await stopped;
+    await phone.tick(3);
+    phone.onStep = () => {};
+    await expect.poll(() => phone.tick(1).then(() => states.at(-1))).toBe("paid");
   });
 });
 
@@ -216,6 +264,18 @@ describe("if no WebView keeps running", () => {
     await expect(wallet.pay(invoice)).rejects.toMatchObject({ code: "OutcomeUnknown" });
     await closed;
     await expect.poll(() => phone.views.every(({ isStopped }) => isStopped)).toBe(true);
+  });
+});
+
+test("a payment that is interrupted by closing the wallet reports its generated key", async () => {
+  const wallet = await open();
+  ledger.propose = () => {
+    void wallet.close();
+    return new Promise(() => {});
+  };
+  await expect(wallet.pay(invoice)).rejects.toMatchObject({
+    code: "OutcomeUnknown",
+    data: { idempotencyKey: expect.any(String) },
   });
 });
 

@@ -1,3 +1,4 @@
+import { type Clock, systemClock } from "@mobilecoin-ts/runtime";
 import { SdkError } from "../error.ts";
 import { indexedDbStore } from "../store/indexed-db-store.ts";
 import { memoryStore } from "../store/memory-store.ts";
@@ -8,7 +9,7 @@ import { walletBehind } from "../worker/wallet-behind.ts";
 import { chooseEngine, type EngineChoice, type EngineKind, type Platform } from "./choose-engine.ts";
 import { startInApp } from "./in-app-engine.ts";
 import { peers } from "./peers.ts";
-import { restartableMethods, type Subscriptions } from "./restartable-methods.ts";
+import { restartableMethods } from "./restartable-methods.ts";
 import { makeRestartable } from "./restartable-objects.ts";
 import { Session } from "./session.ts";
 import { sqliteStore } from "./sqlite-store.ts";
@@ -16,7 +17,7 @@ import { Supervisor } from "./supervisor.ts";
 import { startHostedWebView } from "./wallet-host.ts";
 
 export interface NativeWalletOptions extends Omit<PageWalletOptions, "account" | "store" | "worker"> {
-  /** The account. It stays in the app's memory while the wallet is open, so that a WebView can be restarted. */
+  /** The account. A copy stays in the app's memory while the wallet is open, so that a WebView can be restarted. */
   readonly account: PageWalletOptions["account"];
   /**
    * The name of the database that stores the wallet, or a custom store, which the caller must close. A name refers to
@@ -75,27 +76,20 @@ export async function generateMnemonic(): Promise<string> {
 export async function openWalletOn(
   platform: Platform,
   { store: given = memoryStore(), engine: kind, onRestart, ...options }: NativeWalletOptions,
+  clock: Clock = systemClock,
 ): Promise<NativeWallet> {
-  const wanted = { ...options, subaddresses: [...(options.subaddresses ?? [])] };
+  const wanted = {
+    ...options,
+    account: copyOf(options.account),
+    subaddresses: [...(options.subaddresses ?? [])],
+  };
   const store = typeof given === "string" ? namedStore(given) : given;
   const engine = await chooseEngine(platform, kind);
-  const subscriptions: Subscriptions = new Set();
-  let latest: ReceivedState | undefined;
   let publish: ((state: ReceivedState) => void) | undefined;
-  const onState = (state: ReceivedState) => {
-    // A new engine starts from the saved state. Keep the later balance until the engine has caught up.
-    const { snapshot } = latest ?? state;
-    latest = state.snapshot.blockCount < snapshot.blockCount ? { ...state, snapshot } : state;
-    publish?.(latest);
-  };
   const supervisor: Supervisor = new Supervisor({
-    ...{ engine, wanted, store, onState, onRestart },
+    ...{ engine, wanted, store, clock, onRestart },
+    onState: (state) => publish?.(state),
     onObject: (copy, generation) => makeRestartable(copy, generation, supervisor),
-    onOpen: (instance) => {
-      onState(instance.state);
-      // A renewal fails only if this engine stops, and then the next engine renews the subscription.
-      for (const renew of subscriptions) renew(instance).catch(() => {});
-    },
   });
   const release = async (reason: unknown) => {
     await supervisor.end(reason);
@@ -105,13 +99,20 @@ export async function openWalletOn(
     const wallet = await walletBehind(async (listener) => {
       publish = listener;
       const { state } = await supervisor.run(async (instance) => instance);
-      return { methods: restartableMethods(supervisor, subscriptions), state };
+      return { methods: restartableMethods(supervisor), state };
     }, release);
     return Object.assign(wallet, { engine: engine.choice });
   } catch (error) {
     await release(error);
     throw error;
   }
+}
+
+/** Copies an account's keys. If the caller erased them, a restart would otherwise open a different, public account. */
+function copyOf(account: NativeWalletOptions["account"]): NativeWalletOptions["account"] {
+  if (typeof account !== "object" || account === null) return account;
+  const keys = Object.entries(account).filter(([, value]) => value instanceof Uint8Array);
+  return { ...account, ...Object.fromEntries(keys.map(([name, key]) => [name, new Uint8Array(key)])) };
 }
 
 function namedStore(name: string): Store {

@@ -12,17 +12,19 @@ import type { Relay } from "./relayed-fetch.ts";
 export interface ServeOptions {
   /** Receives the function that sends HTTP requests through the app. */
   readonly onRelay?: (relay: Relay) => void;
+  /** Whether the engine shares the app's thread. If it does, it starts no slow work that the app has not requested. */
+  readonly isInApp?: boolean;
   /** Options that override the app's. */
   readonly own?: OwnOptions;
 }
 
 /** Offers `EngineServices` to the app at the other end of a channel. */
-export function serveEngine(channel: ChannelEnd, { onRelay, own }: ServeOptions = {}): void {
+export function serveEngine(channel: ChannelEnd, { onRelay, isInApp, own }: ServeOptions = {}): void {
   const begin = (relay: Relay) => {
     onRelay?.(relay);
     return {
       open: (wanted: PageWalletOptions, store: RemoteStore, onState: (state: unknown) => void) =>
-        serveWallet(wanted, { ...own, store: storeOf(store) }, onState),
+        serveWallet(wanted, { ...own, store: storeOf(store) }, onState, !isInApp),
       generateMnemonic: () => generateMnemonic(),
       generateIdempotencyKey: () => idempotencyKeyOf(undefined, systemRandom),
     };

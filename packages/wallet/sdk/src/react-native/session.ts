@@ -11,6 +11,11 @@ export function isInterruption(error: unknown): boolean {
   return typeof error === "object" && error !== null && interruptions.has(error);
 }
 
+/** Rethrows an error, unless it is an interruption. */
+export function unlessInterrupted(error: unknown): void {
+  if (!isInterruption(error)) throw error;
+}
+
 /** The app's connection to one engine. */
 export class Session {
   readonly services: Promise<EngineServices>;

@@ -1,4 +1,4 @@
-import { abortable } from "@mobilecoin-ts/runtime";
+import { abortable, type Clock, pause } from "@mobilecoin-ts/runtime";
 import { SdkError } from "../error.ts";
 import type { Store } from "../store/store.ts";
 import type { ReceivedState, ServedWallet } from "../worker/served-wallet.ts";
@@ -8,6 +8,9 @@ import { isInterruption, Session } from "./session.ts";
 
 /** The number of engine crashes after which a call fails, in case the call itself causes them. */
 const MAX_CRASHES = 4;
+
+/** The delays between background attempts to reopen a wallet, which double from the first to the longest. */
+const REOPEN_DELAY_MS = { first: 1_000, longest: 60_000 };
 
 /** A wallet that is open in one engine. */
 export interface Instance extends Omit<ServedWallet, "state"> {
@@ -21,10 +24,10 @@ export interface SupervisorOptions {
   readonly engine: ChosenEngine;
   readonly wanted: Parameters<EngineServices["open"]>[0];
   readonly store: Store;
+  readonly clock: Clock;
+  /** Called with each new state. Its snapshot is never older than the previous one. */
   readonly onState: (state: ReceivedState) => void;
   readonly onObject: (copy: object, generation: number) => void;
-  /** Called whenever the wallet has been opened in an engine. */
-  readonly onOpen: (instance: Instance) => void;
   readonly onRestart: ((reason: string) => void) | undefined;
 }
 
@@ -32,11 +35,15 @@ export interface SupervisorOptions {
 export class Supervisor {
   readonly #options: SupervisorOptions;
   readonly #ended = new AbortController();
+  readonly #openListeners = new Set<(instance: Instance) => void>();
+  #snapshot: ReceivedState["snapshot"] | undefined;
   #session: Session | undefined;
   #instance: Promise<Instance> | undefined;
   #generation = 0;
   /** The number of crashes since a call last succeeded. */
   #crashes = 0;
+  #reopenDelayMs = REOPEN_DELAY_MS.first;
+  #isReopenScheduled = false;
 
   constructor(options: SupervisorOptions) {
     this.#options = options;
@@ -52,6 +59,17 @@ export class Supervisor {
     return this.#instance;
   }
 
+  /** Calls `listener` whenever the wallet has been opened in a new engine. Returns an unsubscribe function. */
+  onOpen(listener: (instance: Instance) => void): () => void {
+    this.#openListeners.add(listener);
+    return () => this.#openListeners.delete(listener);
+  }
+
+  /** Returns whether the app has seen a later snapshot. A new engine starts from the saved state, which can be older. */
+  isOutdated({ blockCount }: ReceivedState["snapshot"]): boolean {
+    return blockCount < (this.#snapshot?.blockCount ?? 0n);
+  }
+
   /**
    * Runs `work` on the open wallet, and again after each crash that interrupts it. `work` must be safe to repeat.
    *
@@ -62,6 +80,7 @@ export class Supervisor {
       try {
         const result = await work(await abortable(this.#current(), signal));
         this.#crashes = 0;
+        this.#reopenDelayMs = REOPEN_DELAY_MS.first;
         return result;
       } catch (cause) {
         if (!isInterruption(cause)) throw cause;
@@ -85,13 +104,14 @@ export class Supervisor {
       this.#instance = opening;
       opening.catch(() => {
         if (this.#instance === opening) this.#instance = undefined;
+        void this.#reopenLater();
       });
     }
     return abortable(this.#instance, this.ended);
   }
 
   async #open(generation: number): Promise<Instance> {
-    const { engine: chosen, wanted, store, onState, onObject, onOpen } = this.#options;
+    const { engine: chosen, wanted, store, onObject } = this.#options;
     await this.#session?.end(undefined);
     const engine = generation === 0 ? chosen.first : await chosen.restart();
     // This handler runs before the session rejects its calls, so that they are repeated on the next engine.
@@ -106,10 +126,11 @@ export class Supervisor {
       const served = await services.open(wanted, session.share(store), (next) => {
         latest = next;
         if (instance !== undefined) instance.state = next;
-        onState(next);
+        this.#publish(next);
       });
       instance = { ...served, generation, services, state: latest ?? served.state };
-      onOpen(instance);
+      this.#publish(instance.state);
+      for (const listener of this.#openListeners) listener(instance);
       return instance;
     } catch (error) {
       await session.end(error);
@@ -117,14 +138,29 @@ export class Supervisor {
     }
   }
 
+  #publish(state: ReceivedState): void {
+    if (this.#snapshot === undefined || !this.isOutdated(state.snapshot)) this.#snapshot = state.snapshot;
+    this.#options.onState({ ...state, snapshot: this.#snapshot });
+  }
+
   #restartAfterCrash({ crashed }: Engine): void {
     void crashed.then((reason) => {
       this.#instance = undefined;
       if (this.ended.aborted) return;
-      // Reopen without waiting for a call, so that pending payments are tracked. The next call reports any failure.
+      // Reopen without waiting for a call, so that pending payments are tracked.
       if (++this.#crashes < MAX_CRASHES) queueMicrotask(() => this.#reopen());
+      else void this.#reopenLater();
       this.#options.onRestart?.(reason);
     });
+  }
+
+  async #reopenLater(): Promise<void> {
+    if (this.#isReopenScheduled) return;
+    this.#isReopenScheduled = true;
+    await pause(this.#options.clock, this.#reopenDelayMs, this.ended);
+    this.#isReopenScheduled = false;
+    this.#reopenDelayMs = Math.min(2 * this.#reopenDelayMs, REOPEN_DELAY_MS.longest);
+    this.#reopen();
   }
 
   #reopen(): void {

@@ -52,11 +52,16 @@ export function serveWallets(
   });
 }
 
-/** Opens a wallet, and returns the object that the page receives as a `ServedWallet`. */
+/**
+ * Opens a wallet, and returns the object that the page receives as a `ServedWallet`.
+ *
+ * @param warmsUp Whether to prepare for the first payment after the first sync. This blocks the current thread.
+ */
 export async function serveWallet(
   { network, store: name, ...wanted }: PageWalletOptions,
   own: OwnOptions,
   sendState: (state: Fields) => void,
+  warmsUp = true,
 ): Promise<Pick<ServedWallet, "reportPayments"> & { readonly methods: Fields; readonly state: Fields }> {
   const store = name === undefined ? undefined : indexedDbStore(name);
   const events = new EventHub();
@@ -85,7 +90,7 @@ export async function serveWallet(
   let isWarm = false;
   /** Prepares for a payment while the worker is idle. */
   const warmUp = () => {
-    if (isWarm) return;
+    if (isWarm || !warmsUp) return;
     isWarm = true;
     // If the warm-up fails, its work is done during the first payment instead.
     setTimeout(() => wallet.warmUp().catch(() => {}));

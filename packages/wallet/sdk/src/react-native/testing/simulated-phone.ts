@@ -51,7 +51,7 @@ export class SimulatedPhone {
   }
 
   open(options: Omit<NativeWalletOptions, "network">): Promise<NativeWallet> {
-    return openWalletOn(this.platform, { ...options, network: mainnet });
+    return openWalletOn(this.platform, { ...options, network: mainnet }, this.#clock);
   }
 
   /** Fires the app's timers `count` times, and lets frames cross the bridge in between. */

@@ -1,0 +1,119 @@
+/** Continues the app's event streams and subscriptions in each new engine. */
+import { pause, systemClock } from "@mobilecoin-ts/runtime";
+import type { Payment } from "../payments/payment.ts";
+import type { ServedWallet } from "../worker/served-wallet.ts";
+import { isInterruption, unlessInterrupted } from "./session.ts";
+import type { Instance, Supervisor } from "./supervisor.ts";
+
+type Methods = Pick<ServedWallet["methods"], "events" | "onPayment" | "watch">;
+type Unsubscribe = () => Promise<void>;
+
+/** The pause before an event stream tries again to start an engine. */
+const RESTART_PAUSE_MS = 5_000;
+
+export function restartableSubscriptions(supervisor: Supervisor): Methods {
+  return {
+    events: async (options) => events(supervisor, options),
+    onPayment: (listener) => onPayment(supervisor, listener),
+    watch: (watcher) => watch(supervisor, watcher),
+  };
+}
+
+async function* events(supervisor: Supervisor, options: Parameters<Methods["events"]>[0]) {
+  const stop = AbortSignal.any([supervisor.ended, options?.signal ?? supervisor.ended]);
+  const unfinished = new UnfinishedPayments();
+  while (!stop.aborted) {
+    try {
+      const instance = await supervisor.run(async (current) => current, options?.signal);
+      const stream = await instance.methods.events(options);
+      // A stream subscribes when the loop requests its first event, so catch up after that.
+      queueMicrotask(() => inBackground(instance.reportPayments(unfinished.ids)));
+      for await (const event of stream) {
+        if (event.type === "payment") unfinished.record(event.payment);
+        if (event.type !== "snapshot" || !supervisor.isOutdated(event.snapshot)) yield event;
+      }
+      return;
+    } catch (error) {
+      if (stop.aborted || isInterruption(error)) continue;
+      yield { type: "unreachable", error: Object(error) } as const;
+      await pause(systemClock, RESTART_PAUSE_MS, stop);
+    }
+  }
+}
+
+function onPayment(supervisor: Supervisor, listener: Parameters<Methods["onPayment"]>[0]) {
+  const unfinished = new UnfinishedPayments();
+  return subscribe(supervisor, async ({ methods, reportPayments }) => {
+    const unsubscribe = await methods.onPayment((payment) => {
+      unfinished.record(payment);
+      return listener(payment);
+    });
+    inBackground(reportPayments(unfinished.ids));
+    return unsubscribe;
+  });
+}
+
+function watch(supervisor: Supervisor, watcher: Parameters<Methods["watch"]>[0]) {
+  const unfinished = new UnfinishedPayments();
+  return subscribe(supervisor, async ({ methods }) => {
+    // `watch` replays only the open payments. The others have to be looked up.
+    const missed = new Set(unfinished.ids);
+    const deliver: typeof watcher.payment = (payment, built) => {
+      missed.delete(payment.id);
+      unfinished.record(payment);
+      return watcher.payment(payment, built);
+    };
+    const lookUp = async (id: string) => {
+      const [payment, built] = await Promise.all([methods.payment(id), methods.transaction(id)]);
+      // The watcher's parameters are declared with the engine's types, although it always receives the app's copies.
+      if (payment !== undefined && missed.has(id)) Reflect.apply(deliver, undefined, [payment, built]);
+    };
+    const unsubscribe = await methods.watch({ output: (output) => watcher.output(output), payment: deliver });
+    for (const id of missed) inBackground(lookUp(id));
+    return () => {
+      missed.clear();
+      return unsubscribe();
+    };
+  });
+}
+
+/** Starts a subscription in the current engine and in each later one. */
+async function subscribe(
+  supervisor: Supervisor,
+  start: (instance: Instance) => Promise<Unsubscribe>,
+): Promise<Unsubscribe> {
+  let stop: Promise<Unsubscribe> | undefined;
+  const renew = (instance: Instance) => {
+    stop = start(instance);
+    return stop;
+  };
+  await supervisor.run(renew);
+  const stopRenewing = supervisor.onOpen((instance) => inBackground(renew(instance)));
+  return async () => {
+    stopRenewing();
+    await stop?.then((unsubscribe) => unsubscribe()).catch(unlessInterrupted);
+  };
+}
+
+/** Ignores a failure of `work`. If the cause is a crash, the work is repeated in the next engine. */
+function inBackground(work: Promise<unknown>): void {
+  work.catch(() => {});
+}
+
+/**
+ * The payments whose final status one subscriber has not received yet. An engine can store a status and crash before it
+ * reports the change, so the next engine has to report these payments again.
+ */
+class UnfinishedPayments {
+  readonly #ids = new Set<string>();
+
+  get ids(): string[] {
+    return [...this.#ids];
+  }
+
+  /** Records a status that the subscriber has received. */
+  record({ id, status: { state } }: Pick<Payment, "id" | "status">): void {
+    if (state === "paid" || state === "void") this.#ids.delete(id);
+    else this.#ids.add(id);
+  }
+}
