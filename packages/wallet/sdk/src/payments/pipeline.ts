@@ -104,11 +104,8 @@ export class Pipeline {
     const outdatedId = isOutdated ? known.attempts.at(-1)?.id : undefined;
     if (!needsTransaction(known, outdatedId)) return known;
     await this.resume();
-    const draft = await this.drafter.draft(intent, {
-      type: "prepared",
-      outdatedId,
-      ...(unsigned && { unsigned }),
-    });
+    const request = { type: "prepared", outdatedId, ...(unsigned && { unsigned }) } as const;
+    const draft = await this.drafter.draft(intent, request, this.tracker.closing);
     if ("blocker" in draft) throw new Error("a prepared payment must not wait for another payment");
     return draft.record;
   }

@@ -1,6 +1,6 @@
 import type { PublicAddress } from "@mobilecoin-ts/account";
 import type { RandomBytes } from "@mobilecoin-ts/curve";
-import type { Clock } from "@mobilecoin-ts/runtime";
+import { abortable, type Clock } from "@mobilecoin-ts/runtime";
 import type { BlockCount, Tx } from "@mobilecoin-ts/transaction";
 import { SdkError } from "../error.ts";
 import { Gifts } from "../gifts/gifts.ts";
@@ -134,7 +134,10 @@ export class OpenWallet implements AsyncDisposable {
           [...this.#pipeline.journal.open.values()].filter(({ terms }) => terms.purpose !== "adopted"),
         ),
     });
-    this.#sync = new AccountSync({ account, signer, source, records, binding, clock });
+    this.#sync = new AccountSync({
+      ...{ account, source, records, binding, clock },
+      signer: signer && withKeyImageSignal(signer, () => this.#pipeline.tracker.closing),
+    });
     this.#sync.subscribe((event) => {
       if (event.type === "changed") this.#publishSnapshot();
       else events.emit({ type: "unreachable", error: event.error });
@@ -416,7 +419,7 @@ export class OpenWallet implements AsyncDisposable {
   /**
    * Builds and stores a payment without submitting it, so that it can be reviewed before `submit`. A repeated call with
    * the same key returns the stored transaction, unless the call requests a different fee, change subaddress or memo.
-   * Throws the same errors as `pay`.
+   * Throws the same errors as `pay`, or an `AbortError` if the wallet is closed before the payment is stored.
    *
    * @example
    * ```ts
@@ -652,8 +655,8 @@ export class OpenWallet implements AsyncDisposable {
   }
 
   /**
-   * Saves the synced state, stops tracking payments and disconnects. Pending payments resume when the wallet is next
-   * opened. `await using` calls this automatically.
+   * Cancels signer requests, stops tracking payments, saves the synced state and disconnects. Pending payments resume
+   * when the wallet is next opened. `await using` calls this automatically.
    *
    * @example
    * ```ts
@@ -768,6 +771,19 @@ export class OpenWallet implements AsyncDisposable {
       throw (isShort && this.#sync.signerFailure) || error;
     }
   }
+}
+
+/** Returns a signer whose key image requests also abort with `closing`. Most syncs have no signal of their own. */
+function withKeyImageSignal(signer: TransactionSigner, closing: () => AbortSignal): TransactionSigner {
+  if (signer.keyImages === undefined) return signer;
+  return {
+    sign: (unsigned, call) => signer.sign(unsigned, call),
+    keyImages(outputs, call) {
+      const signal = AbortSignal.any([closing(), call?.signal ?? closing()]);
+      signal.throwIfAborted();
+      return abortable(signer.keyImages!(outputs, { ...call, signal }), signal);
+    },
+  };
 }
 
 /**
