@@ -334,6 +334,22 @@ test("a sync or payment that joins an earlier sync also covers the outputs that 
   expect(remaining).toBe(0n);
 });
 
+test.for(["resync", "removal"])("a %s of the account withdraws the prompt of a build", async (action) => {
+  await using setup = await separateEngine(2n * MOB);
+  const { engine, account, device } = setup;
+  device.answers.transaction = "wait";
+  const build = account.build(orderOf(MOB)).then(
+    () => "signed",
+    (error: unknown) => error,
+  );
+  await eventually(() => expect(device.prompt).toBe("transaction"));
+  await (action === "resync" ? account.resync() : engine.removeAccount(account.id));
+  device.answers.transaction = "approve";
+  expect(await build).toMatchObject({ code: "Closed" });
+  await eventually(() => expect(device.connections).toBe(0));
+  expect(engine.transactionLogs()).toEqual([]);
+});
+
 test("closing the engine during a prompt abandons the payment", async () => {
   const options = { network: ledgerOfStrangers(), store: memoryStore(), connectLedgerDevice: device.connect };
   const engine = await testEngine(options);

@@ -56,9 +56,19 @@ export class AccountPayments {
 
   async build(order: ServiceOrder): Promise<BuiltTransaction> {
     const { payees, options, idempotencyKey } = await this.#walletOrder(order);
-    const { id } = await (canSign(this.#account) && !order.isUnsigned
-      ? this.#signed(idempotencyKey, order.comment, (wallet) => wallet.prepare(payees, options))
-      : this.#logged(idempotencyKey, order.comment, (wallet) => wallet.prepareUnsigned(payees, options)));
+    const building =
+      canSign(this.#account) && !order.isUnsigned
+        ? this.#signed(idempotencyKey, order.comment, (wallet) => wallet.prepare(payees, options))
+        : this.#logged(idempotencyKey, order.comment, (wallet) => wallet.prepareUnsigned(payees, options));
+    const { id } = await building.catch((error: unknown) => {
+      // A build takes no signal, so it aborts only if the account's wallet closes.
+      if (!(error instanceof Error && error.name === "AbortError")) throw error;
+      throw new WalletServiceError(
+        "Closed",
+        "the transaction was not built, because the account was resynced or removed, or the service is shutting down",
+        { cause: error },
+      );
+    });
     return this.describe(id);
   }
 
