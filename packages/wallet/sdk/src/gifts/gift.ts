@@ -37,7 +37,7 @@ export class Gift implements Amount {
 
   /**
    * The code to share with the recipient. Anyone who has it can claim the gift. It is a getter so that it is not logged
-   * by accident.
+   * by accident. If the wallet runs in a web worker, it is an ordinary property, so do not log the gift.
    *
    * @throws SdkError `SpendKeyNeeded`.
    */

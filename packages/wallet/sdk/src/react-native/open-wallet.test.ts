@@ -1,12 +1,14 @@
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { inspect } from "node:util";
 import { AccountKey } from "@mobilecoin-ts/account";
-import { beforeEach, describe, expect, onTestFinished, test } from "vitest";
+import { beforeEach, describe, expect, onTestFinished, test, vi } from "vitest";
 import { mainnet } from "../network/mainnet.ts";
 import type { Payment } from "../payments/payment.ts";
 import { memoryStore } from "../store/memory-store.ts";
 import type { MemoryLedger } from "../testing/memory-ledger.ts";
+import { openWallet } from "../wallet/open-wallet.ts";
 import { generateMnemonic, type NativeWallet, openWalletOn } from "./open-wallet.ts";
 import { PAGE_URL } from "./page.ts";
 import { sqliteStore } from "./sqlite-store.ts";
@@ -167,14 +169,58 @@ describe("after a restart", () => {
     expect(states.filter((state) => state !== "prepared")).toEqual(["paid"]);
   });
 
-  test("an interrupted gift is not repeated", async () => {
+  test("an interrupted gift is funded once, and its code is not logged", async () => {
     await using wallet = await open();
     void afterProposal(() => phone.view.terminate());
-    await expect(wallet.gifts.create(MOB)).rejects.toMatchObject({
+    const gift = await wallet.gifts.create(MOB);
+    expect((await wallet.gifts.list()).map(({ code }) => code)).toEqual([gift.code]);
+    expect(inspect(gift)).not.toContain(gift.code);
+  });
+
+  test("an interrupted call that cannot be repeated says what to check", async () => {
+    await using wallet = await open();
+    const { code } = await wallet.gifts.create(MOB);
+    const canceling = wallet.gifts.cancel(code);
+    phone.onStep = () => {
+      phone.onStep = () => {};
+      phone.view.terminate();
+    };
+    await expect(canceling).rejects.toMatchObject({
       code: "OutcomeUnknown",
-      message: expect.stringContaining("gifts.list()"),
+      message: expect.stringContaining("openPayments"),
     });
-    expect(await wallet.gifts.list()).toHaveLength(1);
+  });
+
+  test("a payment that expires is updated when its wait fails", async () => {
+    await using wallet = await phone.open({ account, tombstoneDistance: 3n });
+    ledger.fate = "forgotten";
+    const payment = await wallet.pay(invoice);
+    phone.view.terminate();
+    for (let block = 0; block < 4; block++) ledger.fund(invoice.to, [1n]);
+    await expect(payment.confirmed()).rejects.toMatchObject({ code: "TombstonePassed" });
+    expect(payment.status.state).toBe("void");
+  });
+
+  test("a watcher does not see a spent output as unspent again", async () => {
+    await using wallet = await open();
+    await wallet.sync();
+    const isSpent: boolean[] = [];
+    await wallet.watch({
+      output: (found) => {
+        if (found.state === "owned" && found.output.amount.value === 3n * MOB)
+          isSpent.push(found.output.spentIn !== undefined);
+      },
+      payment() {},
+    });
+    {
+      await using otherDevice = await openWallet({ account, network: ledger });
+      await (await otherDevice.pay({ ...invoice, amount: 5n * MOB })).confirmed();
+    }
+    await wallet.sync();
+    expect(isSpent.splice(0)).toEqual([false, false, true, true]);
+    phone.view.terminate();
+    await vi.waitUntil(() => isSpent.length >= 2);
+    expect(isSpent).toEqual([true, true]);
   });
 
   test("the account is the same, even if the caller has erased its copy of the key", async () => {

@@ -89,7 +89,10 @@ export async function openWalletOn(
   const supervisor: Supervisor = new Supervisor({
     ...{ engine, wanted, store, clock, onRestart },
     onState: (state) => publish?.(state),
-    onObject: (copy, generation) => makeRestartable(copy, generation, supervisor),
+    onObject: (copy, generation) => {
+      hideGiftCode(copy);
+      makeRestartable(copy, generation, supervisor);
+    },
   });
   const release = async (reason: unknown) => {
     await supervisor.end(reason);
@@ -113,6 +116,11 @@ function copyOf(account: NativeWalletOptions["account"]): NativeWalletOptions["a
   if (typeof account !== "object" || account === null) return account;
   const keys = Object.entries(account).filter(([, value]) => value instanceof Uint8Array);
   return { ...account, ...Object.fromEntries(keys.map(([name, key]) => [name, new Uint8Array(key)])) };
+}
+
+/** Keeps a gift's secret code out of logs. It is a getter in the engine, but arrives as an ordinary property. */
+function hideGiftCode(copy: object): void {
+  if ("code" in copy && "createdIn" in copy) Object.defineProperty(copy, "code", { enumerable: false });
 }
 
 function namedStore(name: string): Store {

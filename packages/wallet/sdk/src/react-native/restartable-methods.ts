@@ -26,18 +26,8 @@ export function restartableMethods(supervisor: Supervisor): Methods {
   /** Never repeats a method. If it is interrupted, it rejects with `OutcomeUnknown`. */
   const once =
     <Args extends unknown[], Result>(pick: Select<(...args: Args) => Promise<Result>>) =>
-    async (...args: Args) => {
-      const methods = await supervisor.run(async (instance) => instance.methods, signalIn(args));
-      return pick(methods)(...args).catch((cause: unknown) => {
-        if (!isInterruption(cause)) throw cause;
-        const advice = "check `payments()`, `gifts.list()` or `swaps.list()` before you repeat the call";
-        throw new SdkError(
-          "OutcomeUnknown",
-          `the wallet's WebView stopped, so the outcome is unknown: ${advice}`,
-          { cause },
-        );
-      });
-    };
+    async (...args: Args) =>
+      pick(await supervisor.run(async ({ methods }) => methods, signalIn(args)))(...args);
 
   /** Repeats a call that sends the payment `id`. A failure after a crash counts only if the journal confirms it. */
   const sending = async <Result>(id: string, send: Select<Promise<Result>>, signal?: AbortSignal) => {
@@ -90,7 +80,14 @@ export function restartableMethods(supervisor: Supervisor): Methods {
     gifts: {
       cancel: once(({ gifts }) => gifts.cancel),
       claim: once(({ gifts }) => gifts.claim),
-      create: once(({ gifts }) => gifts.create),
+      create: async (amount, options) => {
+        const idempotencyKey = await keyOf(options);
+        return sending(
+          idempotencyKey,
+          ({ gifts }) => gifts.create(amount, { ...options, idempotencyKey }),
+          options?.signal,
+        );
+      },
       inspect: repeated(({ gifts }) => gifts.inspect),
       list: repeated(({ gifts }) => gifts.list),
     },

@@ -21,9 +21,11 @@ export function makeRestartable(copy: object, generation: number, supervisor: Su
       const call = async (instance: Instance) => {
         const live = instance.generation === generation ? copy : await instance.methods.payment(copy.id);
         if (live === undefined) throw unknownOutcome(copy.id, undefined);
-        const result = await originals.get(live)?.[name]?.(...args);
-        if (live !== copy && name === "confirmed") refresh(copy, live);
-        return result;
+        try {
+          return await originals.get(live)?.[name]?.(...args);
+        } finally {
+          if (live !== copy && name === "confirmed") refresh(copy, live);
+        }
       };
       return supervisor.run(call, signalIn(args)).catch((error: unknown) => {
         throw name === "confirmed" && !isVerdict(error, args) ? unknownOutcome(copy.id, error) : error;

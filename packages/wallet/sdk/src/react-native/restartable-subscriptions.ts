@@ -1,6 +1,7 @@
 /** Continues the app's event streams and subscriptions in each new engine. */
 import { pause, systemClock } from "@mobilecoin-ts/runtime";
 import type { Payment } from "../payments/payment.ts";
+import type { AccountOutput } from "../sync/owned-outputs.ts";
 import type { ServedWallet } from "../worker/served-wallet.ts";
 import { isInterruption, unlessInterrupted } from "./session.ts";
 import type { Instance, Supervisor } from "./supervisor.ts";
@@ -8,8 +9,8 @@ import type { Instance, Supervisor } from "./supervisor.ts";
 type Methods = Pick<ServedWallet["methods"], "events" | "onPayment" | "watch">;
 type Unsubscribe = () => Promise<void>;
 
-/** The pause before an event stream tries again to start an engine. */
-const RESTART_PAUSE_MS = 5_000;
+/** The pause after a subscription has failed to start an engine or to sync. */
+const RETRY_PAUSE_MS = 5_000;
 
 export function restartableSubscriptions(supervisor: Supervisor): Methods {
   return {
@@ -36,7 +37,7 @@ async function* events(supervisor: Supervisor, options: Parameters<Methods["even
     } catch (error) {
       if (stop.aborted || isInterruption(error)) continue;
       yield { type: "unreachable", error: Object(error) } as const;
-      await pause(systemClock, RESTART_PAUSE_MS, stop);
+      await pause(systemClock, RETRY_PAUSE_MS, stop);
     }
   }
 }
@@ -55,7 +56,23 @@ function onPayment(supervisor: Supervisor, listener: Parameters<Methods["onPayme
 
 function watch(supervisor: Supervisor, watcher: Parameters<Methods["watch"]>[0]) {
   const unfinished = new UnfinishedPayments();
-  return subscribe(supervisor, async ({ methods }) => {
+  let hasOutputs = false;
+  return subscribe(supervisor, async (instance) => {
+    const { methods } = instance;
+    const unsubscribed = new AbortController();
+    // A new engine replays its saved outputs, some of which the watcher may know to be spent. Hold them until it syncs.
+    let held = hasOutputs ? new Map<string, AccountOutput>() : undefined;
+    const output = (found: AccountOutput) => {
+      hasOutputs = true;
+      if (held === undefined) watcher.output(found);
+      else held.set(found.output.txOut.publicKey.join(), found);
+    };
+    const release = async () => {
+      await catchUp(supervisor, instance, AbortSignal.any([supervisor.ended, unsubscribed.signal]));
+      const outputs = held?.values() ?? [];
+      held = undefined;
+      for (const found of outputs) output(found);
+    };
     // `watch` replays only the open payments. The others have to be looked up.
     const missed = new Set(unfinished.ids);
     const deliver: typeof watcher.payment = (payment, built) => {
@@ -68,13 +85,28 @@ function watch(supervisor: Supervisor, watcher: Parameters<Methods["watch"]>[0])
       // The watcher's parameters are declared with the engine's types, although it always receives the app's copies.
       if (payment !== undefined && missed.has(id)) Reflect.apply(deliver, undefined, [payment, built]);
     };
-    const unsubscribe = await methods.watch({ output: (output) => watcher.output(output), payment: deliver });
+    const unsubscribe = await methods.watch({ output, payment: deliver });
     for (const id of missed) inBackground(lookUp(id));
+    if (held !== undefined) inBackground(release());
     return () => {
+      unsubscribed.abort();
       missed.clear();
       return unsubscribe();
     };
   });
+}
+
+/** Syncs until an engine has reached the app's snapshot. Rejects if the engine stops or the signal aborts. */
+async function catchUp(supervisor: Supervisor, instance: Instance, signal: AbortSignal): Promise<void> {
+  for (;;) {
+    try {
+      await instance.methods.sync({ signal });
+      if (!supervisor.isOutdated(instance.state.snapshot)) return signal.throwIfAborted();
+    } catch (error) {
+      if (signal.aborted || isInterruption(error)) throw error;
+    }
+    await pause(systemClock, RETRY_PAUSE_MS, signal);
+  }
 }
 
 /** Starts a subscription in the current engine and in each later one. */

@@ -1,4 +1,4 @@
-import { outcomeUnknown } from "../payments/errors.ts";
+import { SdkError } from "../error.ts";
 import type { Store } from "../store/store.ts";
 import { Link } from "../worker/link.ts";
 import { type Engine, type EngineServices, ITEMS_PER_MESSAGE, type RemoteStore } from "./engine.ts";
@@ -26,7 +26,11 @@ export class Session {
     this.#link = new Link(engine.channel, undefined, { itemsPerMessage: ITEMS_PER_MESSAGE, onObject });
     this.services = this.#link.begin(relay) as Promise<EngineServices>;
     void engine.crashed.then((reason) => {
-      const error = outcomeUnknown(`the call was interrupted (${reason})`);
+      const advice = "check `openPayments` and sync before you repeat it";
+      const error = new SdkError(
+        "OutcomeUnknown",
+        `the call was interrupted (${reason}), so it may have taken effect: ${advice}`,
+      );
       interruptions.add(error);
       this.#link.close(error);
     });
