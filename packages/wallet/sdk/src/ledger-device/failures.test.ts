@@ -112,6 +112,29 @@ describe("a wallet", () => {
     expect((await wallet.sync()).balance().spendable).toBe(9n * MOB - FEE);
   });
 
+  test("reports the missing device instead of missing funds", async () => {
+    const { ledger, device, wallet } = await deviceWallet([]);
+    device.unplug();
+    ledger.fund(wallet.address, [10n * MOB]);
+    const absent = { code: "SignerUnavailable", retryable: true, cause: { code: "DeviceNotConnected" } };
+    await expect(wallet.quote(toBob)).rejects.toMatchObject(absent);
+    await expect(wallet.merge({ amount: MOB }).next()).rejects.toMatchObject(absent);
+    await expect(wallet.maxSpendable()).rejects.toMatchObject(absent);
+    expect((await wallet.maxSpendable(1n)).atOnce).toBe(0n);
+    device.plugIn();
+    expect((await wallet.maxSpendable()).atOnce).toBe(10n * MOB - FEE);
+    await expect(wallet.quote({ ...toBob, amount: 11n * MOB })).rejects.toMatchObject({
+      code: "InsufficientFunds",
+    });
+  });
+
+  test("without a signer reports only verified funds", async () => {
+    const { account, ledger } = await deviceWallet();
+    await using wallet = await openWallet({ network: ledger, account: account.viewAccountKey() });
+    await expect(wallet.quote(toBob)).rejects.toMatchObject({ code: "InsufficientFunds" });
+    expect((await wallet.maxSpendable()).atOnce).toBe(0n);
+  });
+
   test("confirms a payment while a sync waits for the prompt, and verifies all outputs afterwards", async () => {
     const { ledger, device, wallet } = await deviceWallet();
     ledger.fate = "forgotten";

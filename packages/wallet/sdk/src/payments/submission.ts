@@ -101,6 +101,8 @@ export class Submission {
    */
   #isOriginator = false;
   #rebuilds = 0;
+  /** The device error that stopped a rebuild. A rebuild prompts the user, so only a caller's retry starts another. */
+  #deviceFailure: CodedError<string> | undefined;
   #blockedSince: number | undefined;
   #proposals = { of: "", count: 0, collisions: 0, dueAt: 0 };
   #shouldProbe = false;
@@ -120,7 +122,7 @@ export class Submission {
   }
 
   get canRebuild(): boolean {
-    return this.intent !== undefined && this.#rebuilds < MAX_REBUILDS;
+    return this.intent !== undefined && this.#rebuilds < MAX_REBUILDS && this.#deviceFailure === undefined;
   }
 
   /**
@@ -132,6 +134,7 @@ export class Submission {
     this.intent = intent;
     this.#builtFor = undefined;
     this.#rebuilds = 0;
+    this.#deviceFailure = undefined;
   }
 
   /** Applies a new revision of the record. */
@@ -146,8 +149,8 @@ export class Submission {
    * Concurrent calls run sequentially.
    *
    * @returns The id of another payment that has to finish first, if there is one.
-   * @throws SdkError `OutcomeUnknown` if the ledger has been unreadable for too long. The submission can continue after
-   * this error.
+   * @throws SdkError `OutcomeUnknown` if the ledger has been unreadable for too long, or if a device failure leaves the
+   * payment pending before any node is known to have accepted it. The submission can continue after this error.
    */
   step(options: WaitOptions, isEnough: () => boolean): Promise<string | undefined> {
     const isDone = () => this.hasEnded || isEnough() || options.signal?.aborted === true;
@@ -160,6 +163,9 @@ export class Submission {
         await this.#propose(due, options);
       }
       if (!isDone()) await this.#check(options);
+      // Otherwise, the caller would wait until the transaction expires.
+      if (this.#deviceFailure !== undefined && !this.isAccepted && !isDone())
+        throw rebuildFailed(this.#deviceFailure);
       return undefined;
     });
   }
@@ -312,6 +318,7 @@ export class Submission {
     } catch (cause) {
       if (signal?.aborted) return;
       error = cause;
+      if (cause instanceof CodedError && cause.code.startsWith("Device")) this.#deviceFailure = cause;
     }
     if (this.#waitsForChange(error)) return onRetry?.(error);
     // Check the ledger first, because nodes also reject a transaction that landed long ago.
@@ -352,17 +359,14 @@ export class Submission {
     // Once a node has accepted the payment, the call has returned, so the caller would not learn of the failure.
     if (this.#mayBeAccepted || this.isAccepted || this.hasEnded || !this.#isOriginator) return;
     // The node that rejected the transaction may still have forwarded it. In that case, a retry without an idempotency
-    // key would pay twice.
+    // key would pay twice, so the submission retries by itself. It cannot do that after a device failure.
     const isRetryUnsafe = this.intent?.hasGeneratedId === true && this.#rejection !== undefined;
-    if (isRetryUnsafe && error instanceof CodedError && error.retryable) return;
-    // To recover from a failed rebuild, the caller would change an option such as `maxFee` and retry. That retry could
-    // also pay twice.
-    if (isRetryUnsafe && error instanceof SdkError && error.code !== "Rejected") {
-      error = outcomeUnknown(
-        `a node rejected the transaction, and rebuilding it failed (${error.code})`,
-        error,
-      );
-    }
+    if (isRetryUnsafe && error instanceof CodedError && error.retryable && error !== this.#deviceFailure)
+      return;
+    // To recover from a failed rebuild, the caller would reconnect the device or change an option such as `maxFee`, and
+    // retry. That retry could also pay twice.
+    const cause = error instanceof SdkError ? error : this.#deviceFailure;
+    if (isRetryUnsafe && cause !== undefined && cause.code !== "Rejected") error = rebuildFailed(cause);
     try {
       const { kind } = (
         await this.#apply({ type: "withdrawn", sender: this.#sender, result: this.#rejection, rejectedId })
@@ -401,4 +405,8 @@ export class Submission {
     this.update(record);
     return record;
   }
+}
+
+function rebuildFailed(cause: CodedError<string>): SdkError {
+  return outcomeUnknown(`a node rejected the transaction, and rebuilding it failed (${cause.code})`, cause);
 }

@@ -338,13 +338,16 @@ export class OpenWallet implements AsyncDisposable {
    * ```
    */
   async quote(to: Payee | readonly Payee[], options: PayOptions = {}): Promise<Quote> {
-    return quoteOf(this.#pipeline, this.#intentOf(to, options));
+    return quoteOf(this.#pipeline, this.#intentOf(to, options)).catch((error: unknown) =>
+      this.#rethrow(error),
+    );
   }
 
   /**
    * Returns the largest amount of a token that can be paid after fees.
    *
-   * @throws SdkError `UnknownToken`, `NodeUnavailable`, `FogUnavailable`.
+   * @throws SdkError `UnknownToken`, `NodeUnavailable`, `FogUnavailable`. `SignerUnavailable` if the signer failed to
+   * verify some of the token's outputs.
    * @example
    * ```ts
    * const { atOnce } = await wallet.maxSpendable();
@@ -353,6 +356,9 @@ export class OpenWallet implements AsyncDisposable {
    */
   async maxSpendable(tokenId = 0n): Promise<MaxSpendable> {
     await this.#pipeline.sync({});
+    const { signerFailure, source } = this.#sync;
+    if (signerFailure && source.outputs.unverified.some(({ amount }) => amount.tokenId === tokenId))
+      throw signerFailure;
     const fee = minimumFeeOf(await this.#options.access.networkState(), tokenId);
     const values = this.#pipeline.planner.available(tokenId).map(({ amount }) => amount.value);
     return maxSpendableOf(values, fee);
@@ -372,8 +378,12 @@ export class OpenWallet implements AsyncDisposable {
    * }
    * ```
    */
-  merge(goal: MergeGoal, options: WaitOptions = {}): AsyncGenerator<MergeStep, void> {
-    return mergeSteps(this.#core, goal, options);
+  async *merge(goal: MergeGoal, options: WaitOptions = {}): AsyncGenerator<MergeStep, void> {
+    try {
+      yield* mergeSteps(this.#core, goal, options);
+    } catch (error) {
+      this.#rethrow(error);
+    }
   }
 
   /**
@@ -763,13 +773,13 @@ export class OpenWallet implements AsyncDisposable {
   }
 
   async #withSigner(record: Promise<PaymentRecord>): Promise<Payment> {
-    try {
-      return this.#paymentOf(await record);
-    } catch (error) {
-      // Without the signer, outputs cannot be verified as unspent, so report the signer failure instead.
-      const isShort = error instanceof SdkError && error.code === "InsufficientFunds";
-      throw (isShort && this.#sync.signerFailure) || error;
-    }
+    return this.#paymentOf(await record.catch((error: unknown) => this.#rethrow(error)));
+  }
+
+  /** Throws `error`, or the signer's failure instead of `InsufficientFunds`, because unverified outputs may be unspent. */
+  #rethrow(error: unknown): never {
+    const isShort = error instanceof SdkError && error.code === "InsufficientFunds";
+    throw (isShort && this.#sync.signerFailure) || error;
   }
 }
 
