@@ -1,8 +1,8 @@
 /** Continues the app's event streams and subscriptions in each new engine. */
-import { pause, systemClock } from "@mobilecoin-ts/runtime";
+import { pause } from "@mobilecoin-ts/runtime";
 import type { Payment } from "../payments/payment.ts";
 import type { AccountOutput } from "../sync/owned-outputs.ts";
-import type { ServedWallet } from "../worker/served-wallet.ts";
+import type { ReceivedWatcher, ServedWallet } from "../worker/served-wallet.ts";
 import { isInterruption, unlessInterrupted } from "./session.ts";
 import type { Instance, Supervisor } from "./supervisor.ts";
 
@@ -37,7 +37,7 @@ async function* events(supervisor: Supervisor, options: Parameters<Methods["even
     } catch (error) {
       if (stop.aborted || isInterruption(error)) continue;
       yield { type: "unreachable", error: Object(error) } as const;
-      await pause(systemClock, RETRY_PAUSE_MS, stop);
+      await pause(supervisor.clock, RETRY_PAUSE_MS, stop);
     }
   }
 }
@@ -54,50 +54,78 @@ function onPayment(supervisor: Supervisor, listener: Parameters<Methods["onPayme
   });
 }
 
-function watch(supervisor: Supervisor, watcher: Parameters<Methods["watch"]>[0]) {
-  const unfinished = new UnfinishedPayments();
-  let hasOutputs = false;
+function watch(supervisor: Supervisor, watcher: ReceivedWatcher) {
+  const outputsFrom = outputRelay(supervisor, watcher);
+  const paymentsFrom = paymentRelay(watcher);
   return subscribe(supervisor, async (instance) => {
-    const { methods } = instance;
     const unsubscribed = new AbortController();
-    // A new engine replays its saved outputs, some of which the watcher may know to be spent. Hold them until it syncs.
-    let held = hasOutputs ? new Map<string, AccountOutput>() : undefined;
-    const output = (found: AccountOutput) => {
-      hasOutputs = true;
-      if (held === undefined) watcher.output(found);
-      else held.set(found.output.txOut.publicKey.join(), found);
-    };
-    const release = async () => {
-      await catchUp(supervisor, instance, AbortSignal.any([supervisor.ended, unsubscribed.signal]));
-      const outputs = held?.values() ?? [];
-      held = undefined;
-      for (const found of outputs) output(found);
-    };
-    // `watch` replays only the open payments. The others have to be looked up.
-    const missed = new Set(unfinished.ids);
-    const deliver: typeof watcher.payment = (payment, built) => {
-      missed.delete(payment.id);
-      unfinished.record(payment);
-      return watcher.payment(payment, built);
-    };
-    const lookUp = async (id: string) => {
-      const [payment, built] = await Promise.all([methods.payment(id), methods.transaction(id)]);
-      // The watcher's parameters are declared with the engine's types, although it always receives the app's copies.
-      if (payment !== undefined && missed.has(id)) Reflect.apply(deliver, undefined, [payment, built]);
-    };
-    const unsubscribe = await methods.watch({ output, payment: deliver });
-    for (const id of missed) inBackground(lookUp(id));
-    if (held !== undefined) inBackground(release());
+    const signal = AbortSignal.any([supervisor.ended, unsubscribed.signal]);
+    const outputs = outputsFrom(instance);
+    const payments = paymentsFrom(instance);
+    const unsubscribe = await instance.methods.watch({ output: outputs.receive, payment: payments.receive });
+    inBackground(outputs.catchUp(signal));
+    inBackground(payments.catchUp(signal));
     return () => {
       unsubscribed.abort();
-      missed.clear();
       return unsubscribe();
     };
   });
 }
 
+/**
+ * Relays each engine's outputs to a watcher. A new engine replays its saved outputs, some of which the watcher may know
+ * to be spent, so they are held until the engine has synced.
+ */
+function outputRelay(supervisor: Supervisor, watcher: ReceivedWatcher) {
+  let hasOutputs = false;
+  return (instance: Instance) => {
+    let held = hasOutputs ? new Map<string, AccountOutput>() : undefined;
+    const receive = (found: AccountOutput) => {
+      hasOutputs = true;
+      if (held === undefined) watcher.output(found);
+      else held.set(found.output.txOut.publicKey.join(), found);
+    };
+    const catchUp = async (signal: AbortSignal) => {
+      if (held === undefined) return;
+      await syncToAppSnapshot(supervisor, instance, signal);
+      const outputs = held.values();
+      held = undefined;
+      for (const found of outputs) receive(found);
+    };
+    return { receive, catchUp };
+  };
+}
+
+/**
+ * Relays each engine's payments to a watcher. A new engine replays only the open payments, so those that finished
+ * during the restart are looked up.
+ */
+function paymentRelay(watcher: ReceivedWatcher) {
+  const unfinished = new UnfinishedPayments();
+  return ({ methods }: Instance) => {
+    const missed = new Set(unfinished.ids);
+    const receive: ReceivedWatcher["payment"] = (payment, built) => {
+      missed.delete(payment.id);
+      unfinished.record(payment);
+      return watcher.payment(payment, built);
+    };
+    const catchUp = (signal: AbortSignal) =>
+      Promise.all(
+        [...missed].map(async (id) => {
+          const [payment, built] = await Promise.all([methods.payment(id), methods.transaction(id)]);
+          if (payment !== undefined && missed.has(id) && !signal.aborted) receive(payment, built);
+        }),
+      );
+    return { receive, catchUp };
+  };
+}
+
 /** Syncs until an engine has reached the app's snapshot. Rejects if the engine stops or the signal aborts. */
-async function catchUp(supervisor: Supervisor, instance: Instance, signal: AbortSignal): Promise<void> {
+async function syncToAppSnapshot(
+  supervisor: Supervisor,
+  instance: Instance,
+  signal: AbortSignal,
+): Promise<void> {
   for (;;) {
     try {
       await instance.methods.sync({ signal });
@@ -105,7 +133,7 @@ async function catchUp(supervisor: Supervisor, instance: Instance, signal: Abort
     } catch (error) {
       if (signal.aborted || isInterruption(error)) throw error;
     }
-    await pause(systemClock, RETRY_PAUSE_MS, signal);
+    await pause(supervisor.clock, RETRY_PAUSE_MS, signal);
   }
 }
 

@@ -54,6 +54,10 @@ export class Supervisor {
     return this.#ended.signal;
   }
 
+  get clock(): Clock {
+    return this.#options.clock;
+  }
+
   /** The open wallet, or undefined if no engine is running or starting. */
   get running(): Promise<Instance> | undefined {
     return this.#instance;
@@ -157,7 +161,7 @@ export class Supervisor {
   async #reopenLater(): Promise<void> {
     if (this.#isReopenScheduled) return;
     this.#isReopenScheduled = true;
-    await pause(this.#options.clock, this.#reopenDelayMs, this.ended);
+    await pause(this.clock, this.#reopenDelayMs, this.ended);
     this.#isReopenScheduled = false;
     this.#reopenDelayMs = Math.min(2 * this.#reopenDelayMs, REOPEN_DELAY_MS.longest);
     this.#reopen();

@@ -1,3 +1,4 @@
+import type { WalletWatcher } from "../wallet/opened-wallet.ts";
 import type { WalletEvent } from "../wallet/wallet-events.ts";
 import type { FromWorker, PageWallet } from "./page-wallet.ts";
 import type { ReceivedSnapshot } from "./sent-snapshot.ts";
@@ -14,6 +15,11 @@ export type ReceivedState = Received<Pick<PageWallet, "address" | "openPayments"
 
 export type ReceivedEvent = Received<FromWorker<WalletEvent>>;
 
+/** A watcher as the page calls it, with copies of the worker's objects. */
+export interface ReceivedWatcher extends Pick<WalletWatcher, "output"> {
+  payment(...change: FromWorker<Parameters<WalletWatcher["payment"]>>): void;
+}
+
 /** The page-side representation of an open wallet. */
 export interface ServedWallet {
   readonly methods: Omit<
@@ -25,6 +31,7 @@ export interface ServedWallet {
     | "merge"
     | "recover"
     | "sync"
+    | "watch"
     | typeof Symbol.asyncDispose
   > & {
     readonly acceptKeyImages: (file: string) => Promise<void>;
@@ -32,6 +39,7 @@ export interface ServedWallet {
     readonly sync: (...how: Parameters<PageWallet["sync"]>) => Promise<void>;
     readonly recover: (...how: Parameters<PageWallet["recover"]>) => Promise<void>;
     readonly events: (...how: Parameters<PageWallet["events"]>) => Promise<AsyncGenerator<ReceivedEvent>>;
+    readonly watch: (watcher: ReceivedWatcher) => ReturnType<PageWallet["watch"]>;
   };
   readonly state: ReceivedState;
   /** Emits a `payment` event with the current status of each listed payment and each open payment. */

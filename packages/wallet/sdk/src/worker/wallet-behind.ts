@@ -46,6 +46,8 @@ export async function walletBehind(
     merge: async function* (...callOptions: Parameters<PageWallet["merge"]>) {
       yield* await methods.merge(...callOptions);
     },
+    // The released signature declares the worker's types for the watcher's arguments, although they are copies.
+    watch: methods.watch as PageWallet["watch"],
     events: async function* (callOptions?: EventOptions) {
       try {
         for await (const event of await methods.events(callOptions)) yield eventOf(event);
