@@ -1,4 +1,5 @@
 import { AccountKey, encodePrintable, generateMnemonic } from "@mobilecoin-ts/account";
+import { openWallet } from "@mobilecoin-ts/sdk";
 import { type SimulatedLedgerDevice, simulatedLedgerDevice } from "@mobilecoin-ts/sdk/ledger-device/testing";
 import { expect, test, vi } from "vitest";
 import { failureReasonOf } from "../pay/failure.ts";
@@ -49,7 +50,7 @@ async function openAccount(values: readonly bigint[] = [3n * MOB]) {
     await account.refresh();
     return view.value.balances.get(0n);
   };
-  return { ...account, session, ledger, device, port, access, fund, pay, balance };
+  return { ...account, mnemonic, session, ledger, device, port, access, fund, pay, balance };
 }
 
 test("a device failure sends and reserves nothing, and a retry pays once", async () => {
@@ -108,6 +109,54 @@ test("a sync stops using the device after it asks for approval, and reports new 
   await access.use(refresh);
   expect(await balance()).toEqual({ total: 4n * MOB, spendable: 4n * MOB, unverified: 0n });
   expect(await pay()).toBe(true);
+});
+
+test("dismissing a warning does not hide an earlier payment that the device reveals later", async () => {
+  const { mnemonic, device, access, ledger, view, refresh, fund, acceptElsewhere } = await openAccount();
+  const flagged = () => view.value.madeElsewhere.map(({ amount }) => amount);
+  device.unplug();
+  fund([500n * MOB]);
+  await using other = await openWallet({ account: mnemonic, network: ledger });
+  await (await other.pay({ to: recipient, amount: 490n * MOB }, { memos: "none" })).confirmed();
+  await (await other.pay({ to: recipient, amount: MOB })).confirmed();
+  await refresh();
+  expect(flagged()).toEqual([MOB]);
+  await acceptElsewhere();
+  expect(flagged()).toEqual([]);
+
+  device.plugIn();
+  await access.use(refresh);
+  expect(flagged()).toEqual([490n * MOB + FEE]);
+  await acceptElsewhere();
+  expect(flagged()).toEqual([]);
+});
+
+test("a deposit during an approval does not replace the prompt", async () => {
+  const { device, access, refresh, fund, pay } = await openAccount();
+  device.answers.transaction = "wait";
+  const paying = pay();
+  await vi.waitFor(() => expect(access.status.value.kind).toBe("approveTransaction"), { timeout: 200_000 });
+  fund([MOB]);
+  const syncing = refresh();
+  await vi.waitUntil(async () => (await navigator.locks.query()).pending?.length, { timeout: 200_000 });
+  expect(access.status.value.kind).toBe("approveTransaction");
+  device.answers.transaction = "approve";
+  expect(await paying).toBe(true);
+  await syncing;
+  await vi.waitFor(() => expect(access.status.value.kind).toBe("idle"));
+});
+
+test("resumed merging counts the steps of earlier attempts", async () => {
+  const { device, access, wallet } = await openAccount(Array<bigint>(18).fill(MOB));
+  const merging = new Merging(wallet, access);
+  const goal = { amount: 17n * MOB, tokenId: 0n, maxFee: FEE, outputs: 1 };
+  const stop = merging.state.subscribe((state) => {
+    if (state.is === "merging" && state.done === 1) device.answers.transaction = "reject";
+  });
+  await merging.run(goal);
+  stop();
+  await merging.run(goal);
+  expect(merging.state.value).toEqual({ is: "failed", done: 1, reason: "deviceRejected" });
 });
 
 test("merging asks for an approval on the device", async () => {

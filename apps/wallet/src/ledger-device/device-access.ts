@@ -27,6 +27,8 @@ export class DeviceAccess {
   /** Controls the action that the user started, such as a payment. It can involve several operations. */
   #action: AbortController | undefined;
   #allowsBackground = false;
+  /** The number of operations that use or wait for the device on the user's behalf. A sync can join an action. */
+  #operations = 0;
 
   constructor(port: DevicePort) {
     this.#port = port;
@@ -78,12 +80,14 @@ export class DeviceAccess {
     const onStatus = (status: LedgerStatus) => {
       if (isRunning) this.#status.value = status;
     };
-    this.#status.value = { kind: "connecting" };
+    // An operation that has to wait must not replace the prompt of the one that is using the device.
+    if (this.#operations++ === 0) onStatus({ kind: "connecting" });
     this.#allowsBackground = false;
     try {
-      await navigator.locks.request(DEVICE_LOCK, { signal }, () =>
-        run(operation, { connect, onStatus, signal }),
-      );
+      await navigator.locks.request(DEVICE_LOCK, { signal }, () => {
+        onStatus({ kind: "connecting" });
+        return run(operation, { connect, onStatus, signal });
+      });
       this.#allowsBackground = true;
     } catch (error) {
       // End the whole action, so that its next operation does not prompt the user again.
@@ -91,7 +95,7 @@ export class DeviceAccess {
       throw error;
     } finally {
       isRunning = false;
-      this.#status.value = { kind: "idle" };
+      if (--this.#operations === 0) this.#status.value = { kind: "idle" };
     }
   }
 

@@ -22,14 +22,13 @@ export function MergeFor({ quote, back, outputs, onMerged }: MergeForProps) {
   const [maxWithoutMerging, setMaxWithoutMerging] = useState<bigint | undefined>();
   const { amount, tokenId, fee } = quote;
   useEffect(() => {
-    if (outputs === undefined) {
-      wallet.maxSpendable(tokenId).then(
-        (max) => setMaxWithoutMerging(max.atOnce),
-        () => {},
-      );
-    }
-    return () => merging.stop();
-  }, []);
+    if (outputs !== undefined) return;
+    wallet.maxSpendable(tokenId).then(
+      (max) => setMaxWithoutMerging(max.atOnce),
+      () => setMaxWithoutMerging(undefined),
+    );
+  }, [merging.state.value.is]);
+  useEffect(() => () => merging.stop(), []);
   const merge = async () => {
     for (const who of ["ledger", ...serversOf(network)]) disclosures.note("merge", who);
     await merging.run({ amount, tokenId, maxFee: fee, ...(outputs === undefined ? {} : { outputs }) });

@@ -2,7 +2,7 @@ import type { Quote } from "@mobilecoin-ts/sdk";
 import { amount as amountText, Button, Facts, Money, Notice, number, Page } from "@mobilecoin-ts/ui";
 import { DevicePrompt } from "../ledger-device/device-prompt.tsx";
 import { tokenOf, useSession } from "../session/index.ts";
-import type { MergeState } from "./merging.ts";
+import { completedSteps, type MergeState } from "./merging.ts";
 import { messages } from "./messages.ts";
 import { usePasswordGate } from "./password-gate.tsx";
 import "./merge-page.css";
@@ -23,7 +23,8 @@ export interface MergePageProps {
 /** Explains merging before it starts, then shows its progress. */
 export function MergePage({ quote, back, state, maxWithoutMerging, onMerge, onStop }: MergePageProps) {
   const { network } = useSession();
-  const { merges, fee, amount, tokenId } = quote;
+  const { fee, amount, tokenId } = quote;
+  const merges = Math.max(quote.merges - completedSteps(state), 1);
   const token = tokenOf(network, tokenId);
   // Merged funds stay in the account, so only the fees count toward the password threshold.
   const fees = fee * BigInt(merges);

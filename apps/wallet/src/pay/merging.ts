@@ -13,6 +13,11 @@ export type MergeState =
   | { readonly is: "merged" }
   | { readonly is: "failed"; readonly done: number; readonly reason: FailureReason };
 
+/** Returns the number of steps that all attempts at an unfinished merge have completed. */
+export function completedSteps(state: MergeState): number {
+  return "done" in state ? state.done : 0;
+}
+
 /** Merges small outputs step by step until an amount can be sent in one payment. */
 export class Merging {
   readonly #wallet: Pick<PageWallet, "merge">;
@@ -43,7 +48,7 @@ export class Merging {
     readonly outputs?: number;
   }): Promise<void> {
     const { maxFee, ...target } = goal;
-    let done = 0;
+    let done = completedSteps(this.#state.value);
     const isStopping = () => this.#state.value.is === "merging" && this.#state.value.isStopping;
     this.#state.value = { is: "merging", done, left: 1, isStopping: false };
     const merge = async () => {

@@ -21,6 +21,8 @@ export interface AccountRecord {
    * this browser's own payments, so that they need no explanation if the journal is lost.
    */
   readonly alertsFrom: bigint | undefined;
+  /** The payments from other devices that the user has recognized, but that `alertsFrom` could not move past. */
+  readonly recognized: readonly string[];
   /** The origin of the vault that last opened the account. A restored backup has a different origin. */
   readonly vault: readonly string[];
   /** The ids of the failed and canceled payments that the user has dismissed. */
@@ -51,6 +53,7 @@ const offerShape = struct<OwnOffer>({
 
 export const accountRecordShape: Shape<AccountRecord> = struct<AccountRecord>({
   alertsFrom: ["alerts_from", optional(u64)],
+  recognized: ["recognized", withDefault(list(text), () => [])],
   vault: ["vault", withDefault(list(text), () => [])],
   dismissed: ["dismissed", list(text)],
   offers: ["offers", list(offerShape)],
@@ -58,6 +61,7 @@ export const accountRecordShape: Shape<AccountRecord> = struct<AccountRecord>({
 
 export const NEW_ACCOUNT_RECORD: AccountRecord = {
   alertsFrom: undefined,
+  recognized: [],
   vault: [],
   dismissed: [],
   offers: [],

@@ -6,7 +6,7 @@ import { batch, computed, type ReadonlySignal, signal } from "@preact/signals";
 import { isSameVault } from "../vault/identity.ts";
 import type { Vault, VaultAccount } from "../vault/vault.ts";
 import { type AccountRecord, openAccountRecord } from "./account-record.ts";
-import { historyOf, withoutGifts } from "./history.ts";
+import { alertKeyOf, historyOf, withoutGifts } from "./history.ts";
 import { migrateLegacyPayments } from "./legacy-payments.ts";
 import { OwnOffers } from "./own-offers.ts";
 import { PaymentJournal } from "./payment-journal.ts";
@@ -82,10 +82,7 @@ export class AccountTracker {
         return this.#sync();
       },
       pauseScan: () => this.#pauseScan(),
-      acceptElsewhere: () => {
-        const alertsFrom = this.#snapshot.value?.blockCount;
-        return record.change((current) => ({ ...current, alertsFrom }));
-      },
+      acceptElsewhere: () => this.#acceptElsewhere(),
     };
   }
 
@@ -120,13 +117,18 @@ export class AccountTracker {
     this.#wake();
   }
 
+  readonly #hasUnverified = computed(() =>
+    [...this.#balances.value.values()].some(({ unverified }) => unverified > 0n),
+  );
+
   /** The history, computed separately from the view so that thousands of entries are not rebuilt on every sync. */
   readonly #history = computed(() => {
     const { contacts, notes, name } = this.#options;
-    const { offers, alertsFrom } = this.record.value.value;
+    const { offers, alertsFrom, recognized } = this.record.value.value;
     return historyOf({
       ...{ activity: this.#activity.value, contacts: contacts.value, notes: notes.all.value },
-      ...{ payments: this.#journal.all.value.values(), offers },
+      ...{ payments: this.#journal.all.value.values(), offers, recognized },
+      hasUnverified: this.#hasUnverified.value,
       noteKeyOf: (id) => `${name} ${id}`,
       alertsFrom: this.#isJournalCurrent.value ? alertsFrom : undefined,
     });
@@ -243,6 +245,16 @@ export class AccountTracker {
     // Blocks that a lagging server has not delivered yet are history too.
     const first = blockCount + freshness.behind;
     await this.record.change((record) => ({ ...record, alertsFrom: record.alertsFrom ?? first }));
+  }
+
+  /** Dismisses the reported payments from other devices, but none that unverified outputs may still reveal. */
+  #acceptElsewhere(): Promise<void> {
+    if (this.#hasUnverified.value) {
+      const keys = this.#history.value.madeElsewhere.map(alertKeyOf);
+      return this.record.change((record) => ({ ...record, recognized: [...record.recognized, ...keys] }));
+    }
+    const alertsFrom = this.#snapshot.value?.blockCount;
+    return this.record.change((record) => ({ ...record, alertsFrom, recognized: [] }));
   }
 
   async #checkOffers(): Promise<void> {

@@ -36,6 +36,8 @@ const history = (activity: readonly ActivityEntry[], sources: Partial<HistorySou
     payments: [],
     offers: [],
     alertsFrom: 0n,
+    recognized: [],
+    hasUnverified: false,
     ...sources,
   });
 
@@ -71,6 +73,12 @@ test("reports an external payment in the same block as an own payment, or while 
 test("reports only the external payments from the first tracked block on", () => {
   expect(history([sent(3n), sent(4n)], { alertsFrom: 4n }).madeElsewhere).toMatchObject([{ blockIndex: 4n }]);
   expect(history([sent(3n)], { alertsFrom: undefined }).madeElsewhere).toEqual([]);
+});
+
+test("moves past own payments only if no unverified output could hide an earlier payment", () => {
+  const payments = [paid("own", 3n)];
+  expect(history([sent(3n)], { payments }).alertsFrom).toBe(4n);
+  expect(history([sent(3n)], { payments, hasUnverified: true }).alertsFrom).toBe(0n);
 });
 
 test("recognizes own payments without memos, which share one entry", () => {

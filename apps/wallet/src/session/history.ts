@@ -17,6 +17,10 @@ export interface HistorySources {
   readonly offers: readonly OwnOffer[];
   /** The first block in which to report payments from other devices, or undefined to report none. */
   readonly alertsFrom: bigint | undefined;
+  /** The payments from other devices that the user has recognized. See `alertKeyOf`. */
+  readonly recognized: readonly string[];
+  /** Whether the account has outputs without key images. Verifying them can reveal payments in earlier blocks. */
+  readonly hasUnverified: boolean;
 }
 
 export interface History {
@@ -44,6 +48,8 @@ export function historyOf({
   payments,
   offers,
   alertsFrom,
+  recognized,
+  hasUnverified,
 }: HistorySources): History {
   const contactById = new Map(contacts.map((contact) => [contact.id, contact]));
   const contactByHash = new Map(contacts.map((contact) => [contact.addressHash, contact]));
@@ -80,11 +86,18 @@ export function historyOf({
     const isExternal = cause === undefined && isOwnSpend(entry);
     if (isExternal && alertsFrom !== undefined && blockIndex >= alertsFrom) madeElsewhere.push(described);
   }
+  const recognizedKeys = new Set(recognized);
   return {
     entries: entries.reverse(),
-    madeElsewhere: madeElsewhere.reverse(),
-    alertsFrom: alertsFrom === undefined ? undefined : skipOwnPayments(alertsFrom, activity, causes),
+    madeElsewhere: madeElsewhere.filter((entry) => !recognizedKeys.has(alertKeyOf(entry))).reverse(),
+    alertsFrom:
+      alertsFrom === undefined || hasUnverified ? alertsFrom : skipOwnPayments(alertsFrom, activity, causes),
   };
+}
+
+/** Identifies a reported payment. The key includes the amount, because verifying outputs can change an entry. */
+export function alertKeyOf({ id, amount }: HistoryEntry): string {
+  return `${id} ${amount}`;
 }
 
 function skipOwnPayments(

@@ -9,7 +9,7 @@ import type { VaultAccount } from "../../vault/vault.ts";
 import { ActionRow } from "./action-row.tsx";
 import { messages } from "./messages.ts";
 import { phrasePath, SCAN_PATH, verifyPath } from "./paths.ts";
-import { PhraseState } from "./phrase-state.tsx";
+import { NoPhraseNotice, PhraseState } from "./phrase-state.tsx";
 
 interface AccountProps {
   readonly account: VaultAccount;
@@ -50,10 +50,8 @@ export function AccountPage({ account }: AccountProps) {
         />
       </form>
       {error !== undefined && <Notice tone="failed" title={error} />}
-      {account.isLedgerDevice ? (
-        <Notice title={deviceMessages.account}>{deviceMessages.accountText}</Notice>
-      ) : account.isWatched ? (
-        <Notice title={messages.viewOnly} />
+      {account.isWatched ? (
+        <NoPhraseNotice account={account} />
       ) : (
         <Section title={messages.phrase}>
           <List>

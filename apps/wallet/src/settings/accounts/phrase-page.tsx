@@ -5,6 +5,7 @@ import { ShowPhrase } from "../../start/show-phrase.tsx";
 import type { VaultAccount } from "../../vault/vault.ts";
 import { messages } from "./messages.ts";
 import { accountPath, phrasePath, verifyPath } from "./paths.ts";
+import { NoPhraseNotice } from "./phrase-state.tsx";
 
 /**
  * Returns the account named in the route, or else the current account. If that was removed and no other has opened yet,
@@ -20,17 +21,22 @@ function useNamedAccount(): VaultAccount {
 /** Renders `#/settings/phrase`, which shows the recovery phrase and then asks for some of its words. */
 export function PhrasePage() {
   const { vault } = useSession();
-  const { id, name, wordCount } = useNamedAccount();
+  const account = useNamedAccount();
+  const { id, name, wordCount } = account;
   return (
     <Page title={messages.phrase} back={accountPath(id)}>
       <div class="settings-narrow">
         <p class="quiet">{messages.accountLabel(name)}</p>
-        <ShowPhrase
-          key={id}
-          wordCount={wordCount}
-          words={(password) => vault.words(id, password)}
-          onWritten={() => go(verifyPath(id), { replace: true })}
-        />
+        {account.isWatched ? (
+          <NoPhraseNotice account={account} />
+        ) : (
+          <ShowPhrase
+            key={id}
+            wordCount={wordCount}
+            words={(password) => vault.words(id, password)}
+            onWritten={() => go(verifyPath(id), { replace: true })}
+          />
+        )}
       </div>
     </Page>
   );
@@ -48,13 +54,17 @@ export function VerifyPhrasePage() {
     <Page title={messages.verifyPhrase} back={accountPath(account.id)}>
       <div class="settings-narrow">
         <p class="quiet">{messages.accountLabel(account.name)}</p>
-        <PhraseQuiz
-          key={account.id}
-          account={account}
-          check={(answers) => vault.checkWords(account.id, answers)}
-          onDone={() => void leave()}
-          onLost={() => go(phrasePath(account.id), { replace: true })}
-        />
+        {account.isWatched ? (
+          <NoPhraseNotice account={account} />
+        ) : (
+          <PhraseQuiz
+            key={account.id}
+            account={account}
+            check={(answers) => vault.checkWords(account.id, answers)}
+            onDone={() => void leave()}
+            onLost={() => go(phrasePath(account.id), { replace: true })}
+          />
+        )}
       </div>
     </Page>
   );

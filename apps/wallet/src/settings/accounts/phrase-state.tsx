@@ -1,8 +1,17 @@
-import { date } from "@mobilecoin-ts/ui";
+import { date, Notice } from "@mobilecoin-ts/ui";
 import { messages as deviceMessages } from "../../ledger-device/messages.ts";
 import { quizDueAt } from "../../start/quiz-plan.ts";
 import type { VaultAccount } from "../../vault/vault.ts";
 import { messages } from "./messages.ts";
+
+/** Explains why this wallet does not have the recovery phrase of a Ledger or view-only account. */
+export function NoPhraseNotice({ account }: { readonly account: VaultAccount }) {
+  return account.isLedgerDevice ? (
+    <Notice title={deviceMessages.account}>{deviceMessages.accountText}</Notice>
+  ) : (
+    <Notice title={messages.viewOnly} />
+  );
+}
 
 /** Shows whether the user has verified an account's recovery phrase, highlighted if they never have. */
 export function PhraseState({ account }: { readonly account: VaultAccount }) {
