@@ -95,13 +95,27 @@ export class Planner {
    * Returns the id of a pending payment whose inputs or change this intent needs. The intent has to wait for that
    * payment.
    */
-  blockerOf({ id, terms, isSelectable = () => true }: Intent): string | undefined {
+  blockerOf(intent: Intent): string | undefined {
+    return this.pendingHolderOf(this.#coveringOutputs(intent), intent.id);
+  }
+
+  /** Returns whether this intent may need change that Fog has not delivered yet, from a payment that is not pending. */
+  awaitsChange(intent: Intent): boolean {
+    const spendable = new Set(this.#options.ledger.owned.spendable(intent.terms.tokenId));
+    const isSpent = (output: WalletTxOut) => !spendable.has(output);
+    return this.blockerOf(intent) === undefined && this.#coveringOutputs(intent).some(isSpent);
+  }
+
+  /**
+   * Returns the outputs that this intent could spend if no other payment used them, or none if they are insufficient.
+   * Over Fog, they include inputs that are known to be spent but whose change has not arrived yet.
+   */
+  #coveringOutputs({ terms, isSelectable = () => true }: Intent): readonly WalletTxOut[] {
     const { ledger, earmarks } = this.#options;
-    // Over Fog, this list includes inputs that are known to be spent but whose change has not arrived yet.
     const unspent = ledger.owned
       .unspent(terms.tokenId)
       .filter((out) => isSelectable(out) && !earmarks?.has(out));
-    return sumOf(unspent) < terms.amount ? undefined : this.pendingHolderOf(unspent, id);
+    return sumOf(unspent) < terms.amount ? [] : unspent;
   }
 
   /**

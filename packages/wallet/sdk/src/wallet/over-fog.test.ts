@@ -48,3 +48,29 @@ test("reports a stale balance if a service lags behind", async () => {
   expect([blockCount, balances.get(0n)?.total]).toEqual([1n, MOB]);
   expect(freshness).toMatchObject({ view: 1n, ledger: 6n, behind: 5n, isLagging: true });
 });
+
+test("a payment can be retried if another device has spent the funds and Fog has not delivered the change", async () => {
+  const network = await MemoryFogNetwork.create();
+  const alice = AccountKey.random(undefined, network.reports.fogAt("insecure-fog://localhost"));
+  const invoice = { to: AccountKey.random().defaultSubaddress, amount: MOB };
+  network.fund(invoice.to, Array<bigint>(26).fill(1n));
+  network.fund(alice.defaultSubaddress, [10n * MOB]);
+  await using wallet = await openWallet({ account: alice, network: network.fog });
+  await wallet.sync();
+  await using otherDevice = await openWallet({ account: alice, network });
+  network.isHeldBack = true;
+  await (await otherDevice.pay(invoice)).confirmed(QUICKLY);
+  network.feed("ledger");
+
+  const key = { idempotencyKey: "invoice" };
+  const retryable = { code: "SpentByAnotherPayment", retryable: true };
+  await expect(wallet.prepare(invoice, key)).rejects.toMatchObject(retryable);
+  await expect(wallet.pay(invoice, key)).rejects.toMatchObject(retryable);
+  await expect(wallet.pay({ ...invoice, amount: 11n * MOB })).rejects.toMatchObject({
+    code: "InsufficientFunds",
+  });
+  network.isHeldBack = false;
+  network.feed("view");
+  await (await wallet.pay(invoice, key)).confirmed(QUICKLY);
+  expect((await wallet.sync()).balance().total).toBe(8n * MOB - 2n * FEE);
+});
