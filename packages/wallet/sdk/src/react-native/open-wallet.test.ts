@@ -60,6 +60,32 @@ test("a wallet in a WebView prepares and submits a valid payment", async () => {
   await expect(wallet.sync()).rejects.toMatchObject({ code: "WorkerUnavailable" });
 });
 
+test("a payment uses the arguments as they were when it was called", async () => {
+  await using wallet = await open();
+  const payee = { ...invoice };
+  const paying = wallet.pay([payee]);
+  payee.amount = 2n * MOB;
+  await (await paying).confirmed();
+  await expectPaid(ledger, wallet);
+});
+
+test("a gift object can be canceled", async () => {
+  await using wallet = await open();
+  await (await wallet.gifts.cancel(await wallet.gifts.create(MOB))).confirmed();
+  expect(await wallet.gifts.list()).toMatchObject([{ state: "cancelled" }]);
+});
+
+test("a listener's errors are ignored, and a paid payment stays confirmed after closing", async () => {
+  const wallet = await open();
+  await wallet.onPayment(() => {
+    throw new Error("a bug in the app");
+  });
+  const payment = await wallet.pay(invoice);
+  const blockIndex = await payment.confirmed();
+  await wallet.close();
+  expect(await payment.confirmed()).toBe(blockIndex);
+});
+
 test("a wallet that fails to open removes its WebView", async () => {
   await expect(phone.open({ account: "not a phrase" })).rejects.toMatchObject({ code: "InvalidMnemonic" });
   expect(phone.views.map(({ isStopped }) => isStopped)).toEqual([true]);

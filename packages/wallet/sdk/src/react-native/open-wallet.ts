@@ -7,6 +7,7 @@ import type { PageWallet, PageWalletOptions } from "../worker/page-wallet.ts";
 import type { ReceivedState } from "../worker/served-wallet.ts";
 import { walletBehind } from "../worker/wallet-behind.ts";
 import { chooseEngine, type EngineChoice, type EngineKind, type Platform } from "./choose-engine.ts";
+import { copyData } from "./copy-data.ts";
 import { startInApp } from "./in-app-engine.ts";
 import { peers } from "./peers.ts";
 import { restartableMethods } from "./restartable-methods.ts";
@@ -78,11 +79,12 @@ export async function openWalletOn(
   { store: given = memoryStore(), engine: kind, onRestart, ...options }: NativeWalletOptions,
   clock: Clock = systemClock,
 ): Promise<NativeWallet> {
-  const wanted = {
+  // Without a copy, a restart would open a different, public account if the caller had erased its keys.
+  const wanted = copyData({
     ...options,
-    account: copyOf(options.account),
+    account: typeof options.account === "object" ? { ...options.account } : options.account,
     subaddresses: [...(options.subaddresses ?? [])],
-  };
+  });
   const store = typeof given === "string" ? namedStore(given) : given;
   const engine = await chooseEngine(platform, kind);
   let publish: ((state: ReceivedState) => void) | undefined;
@@ -109,13 +111,6 @@ export async function openWalletOn(
     await release(error);
     throw error;
   }
-}
-
-/** Copies an account's keys. If the caller erased them, a restart would otherwise open a different, public account. */
-function copyOf(account: NativeWalletOptions["account"]): NativeWalletOptions["account"] {
-  if (typeof account !== "object" || account === null) return account;
-  const keys = Object.entries(account).filter(([, value]) => value instanceof Uint8Array);
-  return { ...account, ...Object.fromEntries(keys.map(([name, key]) => [name, new Uint8Array(key)])) };
 }
 
 /** Keeps a gift's secret code out of logs. It is a getter in the engine, but arrives as an ordinary property. */

@@ -1,6 +1,7 @@
 /** Defines what each wallet method does if its engine crashes during the call. */
 import { SdkError } from "../error.ts";
 import type { ServedWallet } from "../worker/served-wallet.ts";
+import { copyData } from "./copy-data.ts";
 import { restartableSubscriptions } from "./restartable-subscriptions.ts";
 import { isInterruption, unlessInterrupted } from "./session.ts";
 import type { Instance, Supervisor } from "./supervisor.ts";
@@ -10,10 +11,8 @@ type Select<Method> = (methods: Methods) => Method;
 
 export function restartableMethods(supervisor: Supervisor): Methods {
   /** Repeats a method that is safe to repeat. */
-  const repeated =
-    <Args extends unknown[], Result>(pick: Select<(...args: Args) => Promise<Result>>) =>
-    (...args: Args) =>
-      supervisor.run(({ methods }) => pick(methods)(...args), signalIn(args));
+  const repeated = <Args extends unknown[], Result>(pick: Select<(...args: Args) => Promise<Result>>) =>
+    copying((...args: Args) => supervisor.run(({ methods }) => pick(methods)(...args), signalIn(args)));
 
   /** Repeats a method that starts tracking a subaddress, and saves it so that the next engine tracks it too. */
   const saved = <Args extends unknown[], Result>(pick: Select<(...args: Args) => Promise<Result>>) =>
@@ -24,10 +23,10 @@ export function restartableMethods(supervisor: Supervisor): Methods {
     });
 
   /** Never repeats a method. If it is interrupted, it rejects with `OutcomeUnknown`. */
-  const once =
-    <Args extends unknown[], Result>(pick: Select<(...args: Args) => Promise<Result>>) =>
-    async (...args: Args) =>
-      pick(await supervisor.run(async ({ methods }) => methods, signalIn(args)))(...args);
+  const once = <Args extends unknown[], Result>(pick: Select<(...args: Args) => Promise<Result>>) =>
+    copying(async (...args: Args) =>
+      pick(await supervisor.run(async ({ methods }) => methods, signalIn(args)))(...args),
+    );
 
   /** Repeats a call that sends the payment `id`. A failure after a crash counts only if the journal confirms it. */
   const sending = async <Result>(id: string, send: Select<Promise<Result>>, signal?: AbortSignal) => {
@@ -58,17 +57,17 @@ export function restartableMethods(supervisor: Supervisor): Methods {
     options?.idempotencyKey ??
     supervisor.run(({ services }) => services.generateIdempotencyKey(), signalIn([options]));
 
-  const preparing =
-    (name: "prepare" | "prepareUnsigned") =>
-    async (...[to, options]: Parameters<Methods["prepare"]>) =>
-      repeated((methods) => methods[name])(to, { ...options, idempotencyKey: await keyOf(options) });
+  const preparing = (name: "prepare" | "prepareUnsigned") =>
+    copying(async (...[to, options]: Parameters<Methods["prepare"]>) =>
+      repeated((methods) => methods[name])(to, { ...options, idempotencyKey: await keyOf(options) }),
+    );
 
   return {
     ...restartableSubscriptions(supervisor),
     acceptKeyImages: repeated((methods) => methods.acceptKeyImages),
     acceptSigned: repeated((methods) => methods.acceptSigned),
     addressAt: saved((methods) => methods.addressAt),
-    adopt: (id, ...rest) => sending(id, (methods) => methods.adopt(id, ...rest)),
+    adopt: copying((id, ...rest) => sending(id, (methods) => methods.adopt(id, ...rest))),
     answerSignerRequest: repeated((methods) => methods.answerSignerRequest),
     catchUp: repeated((methods) => methods.catchUp),
     close: async () => {
@@ -78,16 +77,18 @@ export function restartableMethods(supervisor: Supervisor): Methods {
     discard: repeated((methods) => methods.discard),
     encodePrintable: repeated((methods) => methods.encodePrintable),
     gifts: {
-      cancel: once(({ gifts }) => gifts.cancel),
+      // A gift's code is not enumerable, so it would not be sent with the gift.
+      cancel: (gift, options) =>
+        once(({ gifts }) => gifts.cancel)(typeof gift === "string" ? gift : gift.code, options),
       claim: once(({ gifts }) => gifts.claim),
-      create: async (amount, options) => {
+      create: copying(async (amount, options) => {
         const idempotencyKey = await keyOf(options);
         return sending(
           idempotencyKey,
           ({ gifts }) => gifts.create(amount, { ...options, idempotencyKey }),
           options?.signal,
         );
-      },
+      }),
       inspect: repeated(({ gifts }) => gifts.inspect),
       list: repeated(({ gifts }) => gifts.list),
     },
@@ -95,14 +96,14 @@ export function restartableMethods(supervisor: Supervisor): Methods {
     lookAt: saved((methods) => methods.lookAt),
     maxSpendable: repeated((methods) => methods.maxSpendable),
     merge: once((methods) => methods.merge),
-    pay: async (to, options) => {
+    pay: copying(async (to, options) => {
       const idempotencyKey = await keyOf(options);
       return sending(
         idempotencyKey,
         (methods) => methods.pay(to, { ...options, idempotencyKey }),
         options?.signal,
       );
-    },
+    }),
     payment: repeated((methods) => methods.payment),
     paymentRequest: saved((methods) => methods.paymentRequest),
     payments: repeated((methods) => methods.payments),
@@ -133,6 +134,11 @@ export function restartableMethods(supervisor: Supervisor): Methods {
     viewKeysFile: repeated((methods) => methods.viewKeysFile),
     warmUp: repeated((methods) => methods.warmUp),
   };
+}
+
+/** Gives `method` a copy of its arguments as they are at the time of the call. */
+function copying<Args extends unknown[], Result>(method: (...args: Args) => Result) {
+  return (...args: Args) => method(...copyData(args));
 }
 
 export function unknownOutcome(

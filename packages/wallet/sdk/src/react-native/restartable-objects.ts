@@ -18,6 +18,7 @@ const originals = new WeakMap<object, Readonly<Record<string, Method>>>();
 export function makeRestartable(copy: object, generation: number, supervisor: Supervisor): void {
   if (isPayment(copy)) {
     redirect(copy, async (name, args) => {
+      if (name === "confirmed" && copy.status.state === "paid") return copy.status.blockIndex;
       const call = async (instance: Instance) => {
         const live = instance.generation === generation ? copy : await instance.methods.payment(copy.id);
         if (live === undefined) throw unknownOutcome(copy.id, undefined);

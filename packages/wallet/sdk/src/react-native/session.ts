@@ -26,7 +26,7 @@ export class Session {
     this.#link = new Link(engine.channel, undefined, { itemsPerMessage: ITEMS_PER_MESSAGE, onObject });
     this.services = this.#link.begin(relay) as Promise<EngineServices>;
     void engine.crashed.then((reason) => {
-      const advice = "check `openPayments` and sync before you repeat it";
+      const advice = "sync, and then check `openPayments` before you repeat it";
       const error = new SdkError(
         "OutcomeUnknown",
         `the call was interrupted (${reason}), so it may have taken effect: ${advice}`,

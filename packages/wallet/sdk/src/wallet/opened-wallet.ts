@@ -800,9 +800,10 @@ function withKeyImageSignal(signer: TransactionSigner, closing: () => AbortSigna
  * Runs an application's listener and ignores its errors. If such an error reached the pipeline, a stored payment would
  * be reported as failed.
  */
-function isolated(listener: () => void): void {
+function isolated(listener: () => unknown): void {
   try {
-    listener();
+    // A listener on another thread reports its errors through a promise.
+    Promise.resolve(listener()).catch(() => {});
   } catch {}
 }
 
