@@ -101,7 +101,6 @@ export interface SdkErrorData {
   readonly Rejected: { readonly result: string };
   /**
    * Another payment, possibly from another device, spent the same inputs. This payment was not made and never will be.
-   * Over Fog, this error also occurs while the change of that payment has not arrived yet.
    * @remedy Retry the payment.
    * @retryable yes
    */

@@ -8,7 +8,7 @@ import { isLocal, signerCall } from "../signing/transaction-signer.ts";
 import type { AccountSync } from "../sync/account-sync.ts";
 import { type Attempt, newAttempt, spentKeyImages } from "./attempt.ts";
 import { type BuildContext, buildUnsigned, signedPayment } from "./build.ts";
-import { keyContested, keyReused, spentByAnother } from "./errors.ts";
+import { keyContested, keyReused } from "./errors.ts";
 import type { PaymentInput } from "./inputs.ts";
 import type { Intent } from "./intent.ts";
 import type { Journal } from "./journal.ts";
@@ -159,7 +159,7 @@ export class Drafter {
         const latest =
           sync.source.outputs.blockCount === blockCount ? record : (await this.#checkKey(intent)).record;
         if (latest.state.kind === "paid") return { record: latest };
-        throw intent.inputs === undefined && planner.awaitsChange(intent) ? spentByAnother() : error;
+        throw planner.explainShortfall(error, intent);
       }
     }
   }

@@ -34,6 +34,14 @@ export function spentByAnother(): SdkError {
   );
 }
 
+export function changeNotDelivered(): SdkError {
+  return new SdkError(
+    "FogUnavailable",
+    "Fog has not delivered the account's latest payment and its change yet; wait a moment, and retry a payment only with the same idempotency key",
+    { retryable: true },
+  );
+}
+
 export function expired(): SdkError {
   const message = "the payment expired before it was included in a block; it can be retried";
   return new SdkError("TombstonePassed", message, { retryable: true });

@@ -102,11 +102,12 @@ function planMerge(core: PaymentContext, goal: MergeGoal) {
     const values = largest.map(({ amount: { value } }) => value);
     const merging = mergingFor(values, target, fee, limit, maxOutputs);
     if (merging === undefined) {
-      throw insufficientFunds(
+      const error = insufficientFunds(
         "the balance does not cover the amount and the fees for merging",
         { tokenId, amount, fee },
         values,
       );
+      throw planner.explainShortfall(error, { terms: { tokenId, amount } });
     }
     const inputs = largest.slice(0, limit);
     return { stepsLeft: merging.merges, inputs, tokenId, amount: sumOf(inputs), fee };

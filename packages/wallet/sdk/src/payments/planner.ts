@@ -5,7 +5,7 @@ import type { NetworkState, PaymentAccess } from "../network/ledger-access.ts";
 import type { UnverifiedTxOut, WalletTxOut } from "../sync/wallet-tx-out.ts";
 import { requireFitsOutput } from "./arguments.ts";
 import { chooseInputs } from "./coin-selection.ts";
-import { insufficientFunds, spentByAnother } from "./errors.ts";
+import { changeNotDelivered, insufficientFunds, spentByAnother } from "./errors.ts";
 import type { PaymentInput } from "./inputs.ts";
 import { sumOf } from "./inputs.ts";
 import type { Intent } from "./intent.ts";
@@ -63,6 +63,11 @@ export interface PlanOptions {
   readonly expiry?: bigint | undefined;
 }
 
+/** The funds that a payment, a merge or an offer needs. */
+type Need = Partial<Pick<Intent, "id" | "inputs" | "isSelectable">> & {
+  readonly terms: Pick<Intent["terms"], "tokenId" | "amount">;
+};
+
 /** Selects the fee and the inputs of a payment from the account's synced state. */
 export class Planner {
   /** The block count that consensus last reported. Fog may lag behind this count without reporting any lag. */
@@ -86,7 +91,7 @@ export class Planner {
   }
 
   /** Returns the id of another pending payment that has reserved one of these outputs. */
-  pendingHolderOf(inputs: readonly PaymentInput[], id: string): string | undefined {
+  pendingHolderOf(inputs: readonly PaymentInput[], id: string | undefined): string | undefined {
     const holders = inputs.map((input) => this.#options.reservations.holderOf(input));
     return holders.find((holder) => holder?.state.kind === "pending" && holder.id !== id)?.id;
   }
@@ -95,22 +100,29 @@ export class Planner {
    * Returns the id of a pending payment whose inputs or change this intent needs. The intent has to wait for that
    * payment.
    */
-  blockerOf(intent: Intent): string | undefined {
-    return this.pendingHolderOf(this.#coveringOutputs(intent), intent.id);
-  }
-
-  /** Returns whether this intent may need change that Fog has not delivered yet, from a payment that is not pending. */
-  awaitsChange(intent: Intent): boolean {
-    const spendable = new Set(this.#options.ledger.owned.spendable(intent.terms.tokenId));
-    const isSpent = (output: WalletTxOut) => !spendable.has(output);
-    return this.blockerOf(intent) === undefined && this.#coveringOutputs(intent).some(isSpent);
+  blockerOf(need: Need): string | undefined {
+    return this.pendingHolderOf(this.#coveringOutputs(need), need.id);
   }
 
   /**
-   * Returns the outputs that this intent could spend if no other payment used them, or none if they are insufficient.
+   * Returns `FogUnavailable` if `error` reports a lack of funds only because Fog has not delivered the change of a
+   * confirmed payment. That payment may be an earlier attempt with the same key. Otherwise, returns `error`.
+   */
+  explainShortfall(error: unknown, need: Need): unknown {
+    const isShort =
+      error instanceof SdkError && (error.is("InsufficientFunds") || error.is("WouldNeedDefragmentation"));
+    if (!isShort || need.inputs !== undefined || this.blockerOf(need) !== undefined) return error;
+    const spendable = new Set(this.#options.ledger.owned.spendable(need.terms.tokenId));
+    return this.#coveringOutputs(need).every((output) => spendable.has(output))
+      ? error
+      : changeNotDelivered();
+  }
+
+  /**
+   * Returns the outputs that could be spent if no other payment used them, or none if they are insufficient.
    * Over Fog, they include inputs that are known to be spent but whose change has not arrived yet.
    */
-  #coveringOutputs({ terms, isSelectable = () => true }: Intent): readonly WalletTxOut[] {
+  #coveringOutputs({ terms, isSelectable = () => true }: Need): readonly WalletTxOut[] {
     const { ledger, earmarks } = this.#options;
     const unspent = ledger.owned
       .unspent(terms.tokenId)

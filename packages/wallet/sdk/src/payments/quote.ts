@@ -31,7 +31,8 @@ export async function quoteOf({ drafter, planner }: Pipeline, intent: Intent): P
   try {
     await drafter.refresh();
     return quote((await planner.plan(intent)).fee, 0);
-  } catch (error) {
+  } catch (cause) {
+    const error = planner.explainShortfall(cause, intent);
     if (!(error instanceof SdkError && error.is("WouldNeedDefragmentation"))) throw error;
     return quote(error.data.mergeFee, error.data.merges);
   }

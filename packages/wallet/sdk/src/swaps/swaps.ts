@@ -113,7 +113,12 @@ export class Swaps {
     await pipeline.resume();
     return pipeline.drafter.exclusively(async () => {
       const free = pipeline.planner.available(give.tokenId);
-      const offer = await signOffer(this.#core, free, { give, want, payTo, minFill, tombstoneDistance });
+      const terms = { give, want, payTo, minFill, tombstoneDistance };
+      const offer = await signOffer(this.#core, free, terms).catch((error: unknown) => {
+        throw pipeline.planner.explainShortfall(error, {
+          terms: { tokenId: give.tokenId, amount: give.value },
+        });
+      });
       await this.#earmarks.add(offer);
       return offerOf(offer);
     });

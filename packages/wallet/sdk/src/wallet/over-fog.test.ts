@@ -49,7 +49,7 @@ test("reports a stale balance if a service lags behind", async () => {
   expect(freshness).toMatchObject({ view: 1n, ledger: 6n, behind: 5n, isLagging: true });
 });
 
-test("a payment can be retried if another device has spent the funds and Fog has not delivered the change", async () => {
+test("reports a retryable error while Fog has not delivered the change of another device's payment", async () => {
   const network = await MemoryFogNetwork.create();
   const alice = AccountKey.random(undefined, network.reports.fogAt("insecure-fog://localhost"));
   const invoice = { to: AccountKey.random().defaultSubaddress, amount: MOB };
@@ -59,11 +59,15 @@ test("a payment can be retried if another device has spent the funds and Fog has
   await wallet.sync();
   await using otherDevice = await openWallet({ account: alice, network });
   network.isHeldBack = true;
-  await (await otherDevice.pay(invoice)).confirmed(QUICKLY);
+  const key = { idempotencyKey: "invoice" };
+  await (await otherDevice.pay(invoice, key)).confirmed(QUICKLY);
   network.feed("ledger");
 
-  const key = { idempotencyKey: "invoice" };
-  const retryable = { code: "SpentByAnotherPayment", retryable: true };
+  // The wallet cannot know yet that the spend was this very payment, so the error must not claim an outcome.
+  const retryable = { code: "FogUnavailable", retryable: true };
+  await expect(wallet.quote(invoice)).rejects.toMatchObject(retryable);
+  await expect(wallet.merge({ amount: MOB }).next()).rejects.toMatchObject(retryable);
+  await expect(wallet.swaps.offer(MOB, { value: 1n, tokenId: 1n })).rejects.toMatchObject(retryable);
   await expect(wallet.prepare(invoice, key)).rejects.toMatchObject(retryable);
   await expect(wallet.pay(invoice, key)).rejects.toMatchObject(retryable);
   await expect(wallet.pay({ ...invoice, amount: 11n * MOB })).rejects.toMatchObject({
@@ -72,5 +76,5 @@ test("a payment can be retried if another device has spent the funds and Fog has
   network.isHeldBack = false;
   network.feed("view");
   await (await wallet.pay(invoice, key)).confirmed(QUICKLY);
-  expect((await wallet.sync()).balance().total).toBe(8n * MOB - 2n * FEE);
+  expect((await wallet.sync()).balance().total).toBe(9n * MOB - FEE);
 });
