@@ -114,5 +114,11 @@ describe.each(ENGINES)("the web wallet's main journeys in $name", ({ name, needs
     await restored.send(bobsAddress, "2");
     await expectHome(restored, "80.4988", [`${sent} -2`, ...afterClaim]);
     await alice.home("the theft alarm", ({ hasAlarm }) => hasAlarm);
+
+    await restored.reviewGift("7");
+    await restored.confirm();
+    await restored.shareGift();
+    await alice.go("/settings/devices");
+    await alice.screen.find(withText("main", "7 MOB"));
   });
 });

@@ -24,7 +24,10 @@ export interface MergePageProps {
 export function MergePage({ quote, back, state, maxWithoutMerging, onMerge, onStop }: MergePageProps) {
   const { network } = useSession();
   const { fee, amount, tokenId } = quote;
-  const merges = Math.max(quote.merges - completedSteps(state), 1);
+  const remaining = quote.merges - completedSteps(state);
+  // The user can stop during the last step. Resuming then only checks that no other step is needed.
+  const isComplete = state.is === "stopped" && remaining <= 0;
+  const merges = Math.max(remaining, 1);
   const token = tokenOf(network, tokenId);
   // Merged funds stay in the account, so only the fees count toward the password threshold.
   const fees = fee * BigInt(merges);
@@ -36,20 +39,24 @@ export function MergePage({ quote, back, state, maxWithoutMerging, onMerge, onSt
         <MergeProgress state={state} onStop={onStop} />
       ) : (
         <div class="stack merge-plan">
-          <p>{messages.mergeReason(amountText(amount, token))}</p>
-          <Facts
-            facts={[
-              { name: messages.mergeSteps, value: number(merges) },
-              { name: messages.mergeFees, value: <Money value={fees} token={token} /> },
-              {
-                name: messages.mergeTime,
-                value:
-                  seconds < 90
-                    ? messages.seconds(number(seconds))
-                    : messages.minutes(number(Math.ceil(seconds / 60))),
-              },
-            ]}
-          />
+          {!isComplete && (
+            <>
+              <p>{messages.mergeReason(amountText(amount, token))}</p>
+              <Facts
+                facts={[
+                  { name: messages.mergeSteps, value: number(merges) },
+                  { name: messages.mergeFees, value: <Money value={fees} token={token} /> },
+                  {
+                    name: messages.mergeTime,
+                    value:
+                      seconds < 90
+                        ? messages.seconds(number(seconds))
+                        : messages.minutes(number(Math.ceil(seconds / 60))),
+                  },
+                ]}
+              />
+            </>
+          )}
           {state.is === "failed" && (
             <Notice tone="failed" title={messages.mergeStopped}>
               <p>{messages.failures[state.reason]}</p>
@@ -61,7 +68,7 @@ export function MergePage({ quote, back, state, maxWithoutMerging, onMerge, onSt
           )}
           <div class="stack stack-close">
             <Button kind="main" full onClick={gate.confirm}>
-              {state.is === "idle" ? messages.merge : messages.resumeMerging}
+              {state.is === "idle" ? messages.merge : isComplete ? messages.continue : messages.resumeMerging}
             </Button>
             {maxWithoutMerging !== undefined && maxWithoutMerging > 0n && (
               <p class="quiet small">{messages.withoutMerging(amountText(maxWithoutMerging, token))}</p>

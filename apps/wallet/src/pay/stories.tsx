@@ -146,6 +146,7 @@ export const stories = {
   "pay/merge": () => merge({ is: "idle" }),
   "pay/merge-running": () => merge({ is: "merging", done: 2, left: 5, isStopping: false }),
   "pay/merge-stopped": () => merge({ is: "stopped", done: 3 }),
+  "pay/merge-stopped-complete": () => merge({ is: "stopped", done: 7 }),
   "pay/merge-failed": () => merge({ is: "failed", done: 3, reason: "unreachable" }),
   "pay/scan": () => inSession(<ScanView onClose={noop} onFile={noop} />),
   "pay/scan-denied": () => inSession(<ScanView problem="denied" onClose={noop} onFile={noop} />),

@@ -1,7 +1,7 @@
 import type { ActivityEntry } from "@mobilecoin-ts/sdk";
 import { expect, test } from "vitest";
 import type { JournalPayment } from "./attribution.ts";
-import { type HistorySources, historyOf } from "./history.ts";
+import { alertKeyOf, type HistorySources, historyOf } from "./history.ts";
 import type { Contact } from "./session.ts";
 
 const alice: Contact = {
@@ -79,6 +79,14 @@ test("moves past own payments only if no unverified output could hide an earlier
   const payments = [paid("own", 3n)];
   expect(history([sent(3n)], { payments }).alertsFrom).toBe(4n);
   expect(history([sent(3n)], { payments, hasUnverified: true }).alertsFrom).toBe(0n);
+});
+
+test("moves past a payment that the user has recognized", () => {
+  const activity = [sent(2n), sent(3n)];
+  const payments = [paid("own", 3n)];
+  const recognized = history(activity, { payments }).madeElsewhere.map(alertKeyOf);
+  expect(history(activity, { payments }).alertsFrom).toBe(2n);
+  expect(history(activity, { payments, recognized })).toMatchObject({ madeElsewhere: [], alertsFrom: 4n });
 });
 
 test("recognizes own payments without memos, which share one entry", () => {

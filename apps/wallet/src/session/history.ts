@@ -28,7 +28,7 @@ export interface History {
   readonly entries: readonly HistoryEntry[];
   /** The payments sent by another device with the same recovery phrase, newest first. */
   readonly madeElsewhere: readonly HistoryEntry[];
-  /** The new `alertsFrom`, which is past every block whose payments this browser is certain to have made. */
+  /** The new `alertsFrom`, which is past every block whose payments this browser made or the user has recognized. */
   readonly alertsFrom: bigint | undefined;
 }
 
@@ -57,6 +57,9 @@ export function historyOf({
   const counts = new Map<string, number>();
   const entries: HistoryEntry[] = [];
   const madeElsewhere: HistoryEntry[] = [];
+  const recognizedKeys = new Set(recognized);
+  /** The spends that this browser is certain to have made, or that the user has recognized. */
+  const explained = new Set<ActivityEntry>();
   for (const entry of activity) {
     const { kind, blockIndex, tokenId, counterparty } = entry;
     const position = `${blockIndex}.${tokenId}`;
@@ -83,30 +86,30 @@ export function historyOf({
       paymentId: payment?.id,
     };
     entries.push(described);
-    const isExternal = cause === undefined && isOwnSpend(entry);
-    if (isExternal && alertsFrom !== undefined && blockIndex >= alertsFrom) madeElsewhere.push(described);
+    if (!isOwnSpend(entry) || cause === "pending") continue;
+    if (cause !== undefined || recognizedKeys.has(alertKeyOf(described))) explained.add(entry);
+    else if (alertsFrom !== undefined && blockIndex >= alertsFrom) madeElsewhere.push(described);
   }
-  const recognizedKeys = new Set(recognized);
   return {
     entries: entries.reverse(),
-    madeElsewhere: madeElsewhere.filter((entry) => !recognizedKeys.has(alertKeyOf(entry))).reverse(),
+    madeElsewhere: madeElsewhere.reverse(),
     alertsFrom:
-      alertsFrom === undefined || hasUnverified ? alertsFrom : skipOwnPayments(alertsFrom, activity, causes),
+      alertsFrom === undefined || hasUnverified ? alertsFrom : skipExplained(alertsFrom, activity, explained),
   };
 }
 
 /** Identifies a reported payment. The key includes the amount, because verifying outputs can change an entry. */
-export function alertKeyOf({ id, amount }: HistoryEntry): string {
-  return `${id} ${amount}`;
+export function alertKeyOf({ id, change }: HistoryEntry): string {
+  return `${id} ${change}`;
 }
 
-function skipOwnPayments(
+function skipExplained(
   from: bigint,
   activity: readonly ActivityEntry[],
-  causes: ReadonlyMap<ActivityEntry, Cause>,
+  explained: ReadonlySet<ActivityEntry>,
 ): bigint {
   const spends = activity.filter((entry) => entry.blockIndex >= from && isOwnSpend(entry));
-  const uncertain = spends.find((entry) => (causes.get(entry) ?? "pending") === "pending");
+  const uncertain = spends.find((entry) => !explained.has(entry));
   return uncertain?.blockIndex ?? (spends.at(-1)?.blockIndex ?? from - 1n) + 1n;
 }
 

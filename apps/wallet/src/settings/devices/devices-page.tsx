@@ -1,4 +1,5 @@
 import { Button, day, LinkButton, List, Money, Notice, Page, Row, Section } from "@mobilecoin-ts/ui";
+import { listedAmount } from "../../home/listed-amount.ts";
 import { tokenOf, useAccount, useSession } from "../../session/index.ts";
 import { messages } from "./messages.ts";
 
@@ -18,12 +19,12 @@ export function DevicesPage() {
             {messages.detectedText}
           </Notice>
           <List label={messages.detected}>
-            {madeElsewhere.map(({ id, person, amount, tokenId, time: seconds }) => (
+            {madeElsewhere.map((entry) => (
               <Row
-                key={id}
-                title={person === undefined ? messages.sent : messages.sentTo(person.name)}
-                detail={seconds !== undefined && day(Number(seconds) * 1000)}
-                trailing={<Money value={-amount} token={tokenOf(network, tokenId)} />}
+                key={entry.id}
+                title={entry.person === undefined ? messages.sent : messages.sentTo(entry.person.name)}
+                detail={entry.time !== undefined && day(Number(entry.time) * 1000)}
+                trailing={<Money {...listedAmount(entry)} token={tokenOf(network, entry.tokenId)} />}
               />
             ))}
           </List>
