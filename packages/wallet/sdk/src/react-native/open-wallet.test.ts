@@ -60,9 +60,30 @@ test("a wallet in a WebView prepares and submits a valid payment", async () => {
   await expect(wallet.sync()).rejects.toMatchObject({ code: "WorkerUnavailable" });
 });
 
-test("a payment uses the arguments as they were when it was called", async () => {
+test("options and accounts can inherit their members", async () => {
+  class Limit {
+    get maxFee() {
+      return 1n;
+    }
+  }
   await using wallet = await open();
-  const payee = { ...invoice };
+  await expect(wallet.pay(invoice, new Limit())).rejects.toMatchObject({ code: "FeeTooHigh" });
+  await expect(wallet.prepare(invoice, new Limit())).rejects.toMatchObject({ code: "FeeTooHigh" });
+  await expectPaid(ledger, wallet, 0n);
+
+  const mnemonic = await generateMnemonic();
+  await using second = await phone.open({ account: Object.create({ mnemonic, accountIndex: 1 }) });
+  await using expected = await phone.open({ account: { mnemonic, accountIndex: 1 } });
+  expect(String(second.address)).toBe(String(expected.address));
+});
+
+test.each([
+  ["a plain object", Object.prototype],
+  ["an object without a prototype", null],
+  ["a class instance", class {}.prototype],
+])("a payment uses %s as it was at the time of the call", async (_, prototype) => {
+  await using wallet = await open();
+  const payee: typeof invoice = Object.assign(Object.create(prototype), invoice);
   const paying = wallet.pay([payee]);
   payee.amount = 2n * MOB;
   await (await paying).confirmed();

@@ -80,11 +80,7 @@ export async function openWalletOn(
   clock: Clock = systemClock,
 ): Promise<NativeWallet> {
   // Without a copy, a restart would open a different, public account if the caller had erased its keys.
-  const wanted = copyData({
-    ...options,
-    account: typeof options.account === "object" ? { ...options.account } : options.account,
-    subaddresses: [...(options.subaddresses ?? [])],
-  });
+  const wanted = copyData({ ...options, subaddresses: [...(options.subaddresses ?? [])] });
   const store = typeof given === "string" ? namedStore(given) : given;
   const engine = await chooseEngine(platform, kind);
   let publish: ((state: ReceivedState) => void) | undefined;

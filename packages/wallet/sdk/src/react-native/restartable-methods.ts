@@ -77,9 +77,7 @@ export function restartableMethods(supervisor: Supervisor): Methods {
     discard: repeated((methods) => methods.discard),
     encodePrintable: repeated((methods) => methods.encodePrintable),
     gifts: {
-      // A gift's code is not enumerable, so it would not be sent with the gift.
-      cancel: (gift, options) =>
-        once(({ gifts }) => gifts.cancel)(typeof gift === "string" ? gift : gift.code, options),
+      cancel: once(({ gifts }) => gifts.cancel),
       claim: once(({ gifts }) => gifts.claim),
       create: copying(async (amount, options) => {
         const idempotencyKey = await keyOf(options);
@@ -137,8 +135,8 @@ export function restartableMethods(supervisor: Supervisor): Methods {
 }
 
 /** Gives `method` a copy of its arguments as they are at the time of the call. */
-function copying<Args extends unknown[], Result>(method: (...args: Args) => Result) {
-  return (...args: Args) => method(...copyData(args));
+function copying<Args extends unknown[], Result>(method: (...args: Args) => Promise<Result>) {
+  return async (...args: Args) => method(...copyData(args));
 }
 
 export function unknownOutcome(
