@@ -34,10 +34,10 @@ export function spentByAnother(): SdkError {
   );
 }
 
-export function changeNotDelivered(): SdkError {
+export function fogBehind(): SdkError {
   return new SdkError(
     "FogUnavailable",
-    "Fog has not delivered the account's latest payment and its change yet; wait a moment, and retry a payment only with the same idempotency key",
+    "Fog is behind the network, so the account's latest payments and change may be missing; wait a moment, and retry a payment only with the same idempotency key",
     { retryable: true },
   );
 }

@@ -5,7 +5,7 @@ import type { NetworkState, PaymentAccess } from "../network/ledger-access.ts";
 import type { UnverifiedTxOut, WalletTxOut } from "../sync/wallet-tx-out.ts";
 import { requireFitsOutput } from "./arguments.ts";
 import { chooseInputs } from "./coin-selection.ts";
-import { changeNotDelivered, insufficientFunds, spentByAnother } from "./errors.ts";
+import { fogBehind, insufficientFunds, spentByAnother } from "./errors.ts";
 import type { PaymentInput } from "./inputs.ts";
 import { sumOf } from "./inputs.ts";
 import type { Intent } from "./intent.ts";
@@ -64,7 +64,7 @@ export interface PlanOptions {
 }
 
 /** The funds that a payment, a merge or an offer needs. */
-type Need = Partial<Pick<Intent, "id" | "inputs" | "isSelectable">> & {
+type Need = Partial<Pick<Intent, "id" | "hasGeneratedId" | "inputs" | "isSelectable">> & {
   readonly terms: Pick<Intent["terms"], "tokenId" | "amount">;
 };
 
@@ -105,17 +105,19 @@ export class Planner {
   }
 
   /**
-   * Returns `FogUnavailable` if `error` reports a lack of funds only because Fog has not delivered the change of a
-   * confirmed payment. That payment may be an earlier attempt with the same key. Otherwise, returns `error`.
+   * Returns `FogUnavailable` if `error` reports a lack of funds that Fog's lag may explain, and otherwise `error`. The
+   * missing blocks may hold another payment's change, or an earlier attempt with the caller's idempotency key.
    */
   explainShortfall(error: unknown, need: Need): unknown {
     const isShort =
       error instanceof SdkError && (error.is("InsufficientFunds") || error.is("WouldNeedDefragmentation"));
     if (!isShort || need.inputs !== undefined || this.blockerOf(need) !== undefined) return error;
-    const spendable = new Set(this.#options.ledger.owned.spendable(need.terms.tokenId));
-    return this.#coveringOutputs(need).every((output) => spendable.has(output))
-      ? error
-      : changeNotDelivered();
+    const { owned } = this.#options.ledger;
+    const usesFog = owned.coverage.kind === "fogOnly" || owned.coverage.kind === "recovered";
+    const mayBePaid = usesFog && need.hasGeneratedId === false && owned.blockCount < this.consensusHeight;
+    const spendable = new Set(owned.spendable(need.terms.tokenId));
+    const awaitsChange = this.#coveringOutputs(need).some((output) => !spendable.has(output));
+    return mayBePaid || awaitsChange ? fogBehind() : error;
   }
 
   /**

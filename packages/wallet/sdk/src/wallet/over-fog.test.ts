@@ -78,3 +78,23 @@ test("reports a retryable error while Fog has not delivered the change of anothe
   await (await wallet.pay(invoice, key)).confirmed(QUICKLY);
   expect((await wallet.sync()).balance().total).toBe(9n * MOB - FEE);
 });
+
+test("a retry does not report insufficient funds while Fog is behind the payment that it repeats", async () => {
+  const network = await MemoryFogNetwork.create();
+  const alice = AccountKey.random(undefined, network.reports.fogAt("insecure-fog://localhost"));
+  const invoice = { to: AccountKey.random().defaultSubaddress, amount: MOB };
+  const key = { idempotencyKey: "invoice" };
+  network.fund(invoice.to, Array<bigint>(26).fill(1n));
+  await using wallet = await openWallet({ account: alice, network: network.fog });
+  await expect(wallet.pay(invoice, key)).rejects.toMatchObject({ code: "InsufficientFunds" });
+  network.isHeldBack = true;
+  network.fund(alice.defaultSubaddress, [10n * MOB]);
+  await using otherDevice = await openWallet({ account: alice, network });
+  await (await otherDevice.pay(invoice, key)).confirmed(QUICKLY);
+
+  await expect(wallet.pay(invoice, key)).rejects.toMatchObject({ code: "FogUnavailable", retryable: true });
+  await expect(wallet.pay(invoice)).rejects.toMatchObject({ code: "InsufficientFunds" });
+  network.feed("ledger");
+  network.feed("view");
+  expect((await wallet.pay(invoice, key)).status.state).toBe("paid");
+});
