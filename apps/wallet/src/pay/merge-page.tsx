@@ -2,7 +2,7 @@ import type { Quote } from "@mobilecoin-ts/sdk";
 import { amount as amountText, Button, Facts, Money, Notice, number, Page } from "@mobilecoin-ts/ui";
 import { DevicePrompt } from "../ledger-device/device-prompt.tsx";
 import { tokenOf, useSession } from "../session/index.ts";
-import { completedSteps, type MergeState } from "./merging.ts";
+import { completedSteps, isCompleteAfterStop, type MergeState } from "./merging.ts";
 import { messages } from "./messages.ts";
 import { usePasswordGate } from "./password-gate.tsx";
 import "./merge-page.css";
@@ -24,10 +24,8 @@ export interface MergePageProps {
 export function MergePage({ quote, back, state, maxWithoutMerging, onMerge, onStop }: MergePageProps) {
   const { network } = useSession();
   const { fee, amount, tokenId } = quote;
-  const remaining = quote.merges - completedSteps(state);
-  // The user can stop during the last step. Resuming then only checks that no other step is needed.
-  const isComplete = state.is === "stopped" && remaining <= 0;
-  const merges = Math.max(remaining, 1);
+  const isComplete = isCompleteAfterStop(state, quote.merges);
+  const merges = Math.max(quote.merges - completedSteps(state), 1);
   const token = tokenOf(network, tokenId);
   // Merged funds stay in the account, so only the fees count toward the password threshold.
   const fees = fee * BigInt(merges);

@@ -18,6 +18,11 @@ export function completedSteps(state: MergeState): number {
   return "done" in state ? state.done : 0;
 }
 
+/** Returns whether the user stopped merging during the last of the `planned` steps, which was then completed. */
+export function isCompleteAfterStop(state: MergeState, planned: number): boolean {
+  return state.is === "stopped" && state.done >= planned;
+}
+
 /** Merges small outputs step by step until an amount can be sent in one payment. */
 export class Merging {
   readonly #wallet: Pick<PageWallet, "merge">;

@@ -21,6 +21,10 @@ export interface AccountRecord {
    * this browser's own payments, so that they need no explanation if the journal is lost.
    */
   readonly alertsFrom: bigint | undefined;
+  /** The first value of `alertsFrom`. Earlier payments predate the account's use in this browser. */
+  readonly trackedFrom: bigint | undefined;
+  /** The payments that a recovery scan has revealed since `trackedFrom`, and that the user has not recognized yet. */
+  readonly revealed: readonly string[];
   /** The payments from other devices that the user has recognized, but that `alertsFrom` could not move past. */
   readonly recognized: readonly string[];
   /** The origin of the vault that last opened the account. A restored backup has a different origin. */
@@ -53,6 +57,8 @@ const offerShape = struct<OwnOffer>({
 
 export const accountRecordShape: Shape<AccountRecord> = struct<AccountRecord>({
   alertsFrom: ["alerts_from", optional(u64)],
+  trackedFrom: ["tracked_from", optional(u64)],
+  revealed: ["revealed", withDefault(list(text), () => [])],
   recognized: ["recognized", withDefault(list(text), () => [])],
   vault: ["vault", withDefault(list(text), () => [])],
   dismissed: ["dismissed", list(text)],
@@ -61,6 +67,8 @@ export const accountRecordShape: Shape<AccountRecord> = struct<AccountRecord>({
 
 export const NEW_ACCOUNT_RECORD: AccountRecord = {
   alertsFrom: undefined,
+  trackedFrom: undefined,
+  revealed: [],
   recognized: [],
   vault: [],
   dismissed: [],

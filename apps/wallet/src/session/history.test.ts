@@ -36,6 +36,7 @@ const history = (activity: readonly ActivityEntry[], sources: Partial<HistorySou
     payments: [],
     offers: [],
     alertsFrom: 0n,
+    revealed: [],
     recognized: [],
     hasUnverified: false,
     ...sources,

@@ -17,6 +17,8 @@ export interface HistorySources {
   readonly offers: readonly OwnOffer[];
   /** The first block in which to report payments from other devices, or undefined to report none. */
   readonly alertsFrom: bigint | undefined;
+  /** The payments to report even if they precede `alertsFrom`. See `alertKeyOf`. */
+  readonly revealed: readonly string[];
   /** The payments from other devices that the user has recognized. See `alertKeyOf`. */
   readonly recognized: readonly string[];
   /** Whether the account has outputs without key images. Verifying them can reveal payments in earlier blocks. */
@@ -48,6 +50,7 @@ export function historyOf({
   payments,
   offers,
   alertsFrom,
+  revealed,
   recognized,
   hasUnverified,
 }: HistorySources): History {
@@ -57,6 +60,7 @@ export function historyOf({
   const counts = new Map<string, number>();
   const entries: HistoryEntry[] = [];
   const madeElsewhere: HistoryEntry[] = [];
+  const revealedKeys = new Set(revealed);
   const recognizedKeys = new Set(recognized);
   /** The spends that this browser is certain to have made, or that the user has recognized. */
   const explained = new Set<ActivityEntry>();
@@ -87,8 +91,10 @@ export function historyOf({
     };
     entries.push(described);
     if (!isOwnSpend(entry) || cause === "pending") continue;
-    if (cause !== undefined || recognizedKeys.has(alertKeyOf(described))) explained.add(entry);
-    else if (alertsFrom !== undefined && blockIndex >= alertsFrom) madeElsewhere.push(described);
+    const key = alertKeyOf(described);
+    if (cause !== undefined || recognizedKeys.has(key)) explained.add(entry);
+    else if (alertsFrom !== undefined && (blockIndex >= alertsFrom || revealedKeys.has(key)))
+      madeElsewhere.push(described);
   }
   return {
     entries: entries.reverse(),

@@ -1,6 +1,5 @@
 import { generateMnemonic } from "@mobilecoin-ts/account";
 import { mainnet, memoryStore } from "@mobilecoin-ts/sdk";
-import type { MemoryLedger } from "@mobilecoin-ts/sdk/test-ledger";
 import { onTestFinished } from "vitest";
 import type { DeviceGate } from "../../vault/device-gate.ts";
 import type { PageVault } from "../../vault/page-vault.ts";
@@ -8,12 +7,14 @@ import { openTab } from "../../vault/testing/open-tab.ts";
 import type { Device } from "../device.ts";
 import { openSession } from "../open-session.ts";
 
+type Network = Parameters<typeof openTab>[2];
+
 export const PASSWORD = "test password";
 
 /** A browser profile with one account, whose tabs share their storage and use an in-memory ledger. */
 export class TestBrowser {
   readonly words: string;
-  readonly #ledger: MemoryLedger;
+  readonly #ledger: Network;
   readonly #vaultStore = memoryStore();
   #walletRecords = memoryStore();
   /** Open tabs share this store, so they too lose its records. */
@@ -24,7 +25,7 @@ export class TestBrowser {
     close: async () => {},
   };
 
-  constructor(ledger: MemoryLedger, words: string = generateMnemonic()) {
+  constructor(ledger: Network, words: string = generateMnemonic()) {
     this.#ledger = ledger;
     this.words = words;
   }

@@ -1,4 +1,4 @@
-import { type LedgerAccess, memoryStore, type Store } from "@mobilecoin-ts/sdk";
+import { type FogAccess, type LedgerAccess, memoryStore, type Store } from "@mobilecoin-ts/sdk";
 import { PageVault } from "../page-vault.ts";
 import { serveVault } from "../worker/serve-vault.ts";
 
@@ -18,7 +18,7 @@ const channels = new WeakMap<Store, string>();
 export function openTab(
   store: Store,
   walletStore: Store = memoryStore(),
-  network = emptyLedger,
+  network: LedgerAccess | FogAccess = emptyLedger,
 ): Promise<PageVault> {
   const channel = channels.get(store) ?? crypto.randomUUID();
   channels.set(store, channel);
