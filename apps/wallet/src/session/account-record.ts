@@ -16,16 +16,13 @@ export interface OwnOffer {
 
 /** The facts about an account that neither the ledger nor the SDK's journal holds. */
 export interface AccountRecord {
-  /**
-   * The first block in which a payment from another device is reported. Undefined until the first sync. It moves past
-   * this browser's own payments, so that they need no explanation if the journal is lost.
-   */
+  /** The first block in which a payment from another device is reported. Undefined until the first sync. */
   readonly alertsFrom: bigint | undefined;
-  /** The first value of `alertsFrom`. Earlier payments predate the account's use in this browser. */
-  readonly trackedFrom: bigint | undefined;
-  /** The payments that a recovery scan has revealed since `trackedFrom`, and that the user has not recognized yet. */
-  readonly revealed: readonly string[];
-  /** The payments from other devices that the user has recognized, but that `alertsFrom` could not move past. */
+  /**
+   * The later payments that need no warning: this browser's own, in case the journal is lost, and those that the user
+   * has recognized. They are listed individually, because checking funds or a recovery scan can reveal a payment
+   * between them.
+   */
   readonly recognized: readonly string[];
   /** The origin of the vault that last opened the account. A restored backup has a different origin. */
   readonly vault: readonly string[];
@@ -57,8 +54,6 @@ const offerShape = struct<OwnOffer>({
 
 export const accountRecordShape: Shape<AccountRecord> = struct<AccountRecord>({
   alertsFrom: ["alerts_from", optional(u64)],
-  trackedFrom: ["tracked_from", optional(u64)],
-  revealed: ["revealed", withDefault(list(text), () => [])],
   recognized: ["recognized", withDefault(list(text), () => [])],
   vault: ["vault", withDefault(list(text), () => [])],
   dismissed: ["dismissed", list(text)],
@@ -67,8 +62,6 @@ export const accountRecordShape: Shape<AccountRecord> = struct<AccountRecord>({
 
 export const NEW_ACCOUNT_RECORD: AccountRecord = {
   alertsFrom: undefined,
-  trackedFrom: undefined,
-  revealed: [],
   recognized: [],
   vault: [],
   dismissed: [],

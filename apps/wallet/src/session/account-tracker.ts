@@ -6,12 +6,11 @@ import { batch, computed, type ReadonlySignal, signal } from "@preact/signals";
 import { isSameVault } from "../vault/identity.ts";
 import type { Vault, VaultAccount } from "../vault/vault.ts";
 import { type AccountRecord, openAccountRecord } from "./account-record.ts";
-import { isOwnSpend } from "./attribution.ts";
-import { alertKeyOf, historyOf, withoutGifts } from "./history.ts";
+import { historyOf, withoutGifts } from "./history.ts";
 import { migrateLegacyPayments } from "./legacy-payments.ts";
 import { OwnOffers } from "./own-offers.ts";
 import { PaymentJournal } from "./payment-journal.ts";
-import type { AccountView, Contact, HistoryEntry, Notes, OpenAccount, SyncStatus } from "./session.ts";
+import type { AccountView, Contact, Notes, OpenAccount, SyncStatus } from "./session.ts";
 import { ignoreAbsentSigner } from "./signer-absence.ts";
 import type { VaultRecord } from "./vault-record.ts";
 
@@ -83,7 +82,7 @@ export class AccountTracker {
         return this.#sync();
       },
       pauseScan: () => this.#pauseScan(),
-      acceptElsewhere: () => this.#acceptElsewhere(),
+      acceptElsewhere: () => this.#recognize(this.#history.value.unrecognized.elsewhere),
     };
   }
 
@@ -118,18 +117,13 @@ export class AccountTracker {
     this.#wake();
   }
 
-  readonly #hasUnverified = computed(() =>
-    [...this.#balances.value.values()].some(({ unverified }) => unverified > 0n),
-  );
-
   /** The history, computed separately from the view so that thousands of entries are not rebuilt on every sync. */
   readonly #history = computed(() => {
     const { contacts, notes, name } = this.#options;
-    const { offers, alertsFrom, revealed, recognized } = this.record.value.value;
+    const { offers, alertsFrom, recognized } = this.record.value.value;
     return historyOf({
       ...{ activity: this.#activity.value, contacts: contacts.value, notes: notes.all.value },
-      ...{ payments: this.#journal.all.value.values(), offers, revealed, recognized },
-      hasUnverified: this.#hasUnverified.value,
+      ...{ payments: this.#journal.all.value.values(), offers, recognized },
       noteKeyOf: (id) => `${name} ${id}`,
       alertsFrom: this.#isJournalCurrent.value ? alertsFrom : undefined,
     });
@@ -162,7 +156,7 @@ export class AccountTracker {
         .change((record) => ({
           ...record,
           vault: origin,
-          ...(this.#isNewStore && { alertsFrom: undefined, trackedFrom: undefined }),
+          alertsFrom: this.#isNewStore ? undefined : record.alertsFrom,
         }))
         .catch(() => {});
     }
@@ -231,7 +225,7 @@ export class AccountTracker {
       this.#journal.resumePending();
       // The next sync repeats a failed check.
       await this.#checkOffers().catch(() => {});
-      await this.#advanceAlerts().catch(() => {});
+      await this.#recordOwnPayments().catch(() => {});
     } catch (error) {
       if (signal.aborted) return;
       const { value } = this.#syncStatus;
@@ -242,23 +236,10 @@ export class AccountTracker {
 
   /** Starts reporting payments from other devices, unless that has already happened. */
   async #startAlerts({ blockCount, freshness }: PageSnapshot): Promise<void> {
-    if (this.record.value.value.trackedFrom !== undefined) return;
+    if (this.record.value.value.alertsFrom !== undefined) return;
     // Blocks that a lagging server has not delivered yet are history too.
     const first = blockCount + freshness.behind;
-    await this.record.change((record) => {
-      const { alertsFrom = first, trackedFrom = alertsFrom } = record;
-      return { ...record, alertsFrom, trackedFrom };
-    });
-  }
-
-  /** Dismisses the reported payments from other devices, but none that unverified outputs may still reveal. */
-  #acceptElsewhere(): Promise<void> {
-    if (this.#hasUnverified.value) {
-      const keys = this.#history.value.madeElsewhere.map(alertKeyOf);
-      return this.record.change((record) => ({ ...record, recognized: [...record.recognized, ...keys] }));
-    }
-    const alertsFrom = this.#snapshot.value?.blockCount;
-    return this.record.change((record) => ({ ...record, alertsFrom, revealed: [], recognized: [] }));
+    await this.record.change((record) => ({ ...record, alertsFrom: record.alertsFrom ?? first }));
   }
 
   async #checkOffers(): Promise<void> {
@@ -309,42 +290,28 @@ export class AccountTracker {
       () => true,
       () => false,
     );
-    const known = this.#history.value.entries;
-    const hasScanned = this.#snapshot.value !== undefined && snapshot.coverage.kind === "recovered";
     batch(() => {
       this.#snapshot.value = snapshot;
       this.#activity.value = activity;
       this.#balances.value = withoutGifts(snapshot.balances, activity);
       this.#isJournalCurrent.value = isJournalCurrent;
     });
-    if (hasScanned) await this.#reportRevealed(known).catch(() => {});
     await this.#moveNotes().catch(() => {});
   }
 
-  /** Reports the payments that a recovery scan has added to `known`, because `alertsFrom` may have moved past them. */
-  async #reportRevealed(known: readonly HistoryEntry[]): Promise<void> {
-    const { trackedFrom, alertsFrom } = this.record.value.value;
-    if (trackedFrom === undefined || alertsFrom === undefined) return;
-    const knownKeys = new Set(known.map(alertKeyOf));
-    const keys = this.#history.value.entries
-      .filter(
-        (entry) => isOwnSpend(entry) && entry.blockIndex >= trackedFrom && entry.blockIndex < alertsFrom,
-      )
-      .map(alertKeyOf)
-      .filter((key) => !knownKeys.has(key));
-    if (keys.length > 0)
-      await this.record.change((record) => ({ ...record, revealed: [...record.revealed, ...keys] }));
-  }
-
   /** Records in the vault which payments the journal has explained, because the browser can lose the journal. */
-  async #advanceAlerts(): Promise<void> {
+  async #recordOwnPayments(): Promise<void> {
     // An offer that has not been checked against this activity may explain a swap that is not ours.
     if (this.#offersCheckedFor !== this.#activity.value) return;
-    const { alertsFrom } = this.#history.value;
-    const isBehind = ({ alertsFrom: stored }: AccountRecord) =>
-      alertsFrom !== undefined && stored !== undefined && stored < alertsFrom;
-    if (!isBehind(this.record.value.value)) return;
-    await this.record.change((record) => (isBehind(record) ? { ...record, alertsFrom } : record));
+    await this.#recognize(this.#history.value.unrecognized.own);
+  }
+
+  async #recognize(keys: readonly string[]): Promise<void> {
+    if (keys.length === 0) return;
+    await this.record.change((record) => ({
+      ...record,
+      recognized: [...new Set([...record.recognized, ...keys])],
+    }));
   }
 
   /** Moves notes from payment ids to history entries, because backups include the notes but not the journal. */

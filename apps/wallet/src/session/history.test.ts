@@ -1,7 +1,7 @@
 import type { ActivityEntry } from "@mobilecoin-ts/sdk";
 import { expect, test } from "vitest";
 import type { JournalPayment } from "./attribution.ts";
-import { alertKeyOf, type HistorySources, historyOf } from "./history.ts";
+import { type HistorySources, historyOf } from "./history.ts";
 import type { Contact } from "./session.ts";
 
 const alice: Contact = {
@@ -36,9 +36,7 @@ const history = (activity: readonly ActivityEntry[], sources: Partial<HistorySou
     payments: [],
     offers: [],
     alertsFrom: 0n,
-    revealed: [],
     recognized: [],
-    hasUnverified: false,
     ...sources,
   });
 
@@ -76,18 +74,17 @@ test("reports only the external payments from the first tracked block on", () =>
   expect(history([sent(3n)], { alertsFrom: undefined }).madeElsewhere).toEqual([]);
 });
 
-test("moves past own payments only if no unverified output could hide an earlier payment", () => {
-  const payments = [paid("own", 3n)];
-  expect(history([sent(3n)], { payments }).alertsFrom).toBe(4n);
-  expect(history([sent(3n)], { payments, hasUnverified: true }).alertsFrom).toBe(0n);
-});
-
-test("moves past a payment that the user has recognized", () => {
-  const activity = [sent(2n), sent(3n)];
-  const payments = [paid("own", 3n)];
-  const recognized = history(activity, { payments }).madeElsewhere.map(alertKeyOf);
-  expect(history(activity, { payments }).alertsFrom).toBe(2n);
-  expect(history(activity, { payments, recognized })).toMatchObject({ madeElsewhere: [], alertsFrom: 4n });
+test("recognized payments stay recognized without the journal, and hide no payment that is found later", () => {
+  const known = [sent(3n), sent(5n)];
+  const { own, elsewhere } = history(known, { payments: [paid("own", 5n)] }).unrecognized;
+  const recognized = [...own, ...elsewhere];
+  expect(history(known, { recognized }).madeElsewhere).toEqual([]);
+  const found = [sent(2n), received(3n), sent(3n), sent(3n), { ...sent(5n), amount: 9n }, sent(5n)];
+  expect(history(found, { recognized }).madeElsewhere.map(({ id }) => id)).toEqual([
+    "5.0.0",
+    "3.0.2",
+    "2.0.0",
+  ]);
 });
 
 test("recognizes own payments without memos, which share one entry", () => {

@@ -17,12 +17,8 @@ export interface HistorySources {
   readonly offers: readonly OwnOffer[];
   /** The first block in which to report payments from other devices, or undefined to report none. */
   readonly alertsFrom: bigint | undefined;
-  /** The payments to report even if they precede `alertsFrom`. See `alertKeyOf`. */
-  readonly revealed: readonly string[];
-  /** The payments from other devices that the user has recognized. See `alertKeyOf`. */
+  /** The keys of the payments that need no warning. */
   readonly recognized: readonly string[];
-  /** Whether the account has outputs without key images. Verifying them can reveal payments in earlier blocks. */
-  readonly hasUnverified: boolean;
 }
 
 export interface History {
@@ -30,8 +26,8 @@ export interface History {
   readonly entries: readonly HistoryEntry[];
   /** The payments sent by another device with the same recovery phrase, newest first. */
   readonly madeElsewhere: readonly HistoryEntry[];
-  /** The new `alertsFrom`, which is past every block whose payments this browser made or the user has recognized. */
-  readonly alertsFrom: bigint | undefined;
+  /** The keys that `recognized` lacks: those of this browser's confirmed payments, and those of `madeElsewhere`. */
+  readonly unrecognized: { readonly own: readonly string[]; readonly elsewhere: readonly string[] };
 }
 
 const GIFT_CATEGORIES = {
@@ -50,9 +46,7 @@ export function historyOf({
   payments,
   offers,
   alertsFrom,
-  revealed,
   recognized,
-  hasUnverified,
 }: HistorySources): History {
   const contactById = new Map(contacts.map((contact) => [contact.id, contact]));
   const contactByHash = new Map(contacts.map((contact) => [contact.addressHash, contact]));
@@ -60,16 +54,13 @@ export function historyOf({
   const counts = new Map<string, number>();
   const entries: HistoryEntry[] = [];
   const madeElsewhere: HistoryEntry[] = [];
-  const revealedKeys = new Set(revealed);
   const recognizedKeys = new Set(recognized);
-  /** The spends that this browser is certain to have made, or that the user has recognized. */
-  const explained = new Set<ActivityEntry>();
+  const own: string[] = [];
+  const elsewhere: string[] = [];
   for (const entry of activity) {
     const { kind, blockIndex, tokenId, counterparty } = entry;
     const position = `${blockIndex}.${tokenId}`;
-    const ordinal = counts.get(position) ?? 0;
-    counts.set(position, ordinal + 1);
-    const id = `${position}.${ordinal}`;
+    const id = `${position}.${count(counts, position)}`;
     // The sender of such a deposit may be able to take it back, so it is not part of the displayed balance.
     if (kind === "received" && entry.gift?.event === "funded") continue;
     const cause = causes.get(entry);
@@ -90,33 +81,26 @@ export function historyOf({
       paymentId: payment?.id,
     };
     entries.push(described);
-    if (!isOwnSpend(entry) || cause === "pending") continue;
-    const key = alertKeyOf(described);
-    if (cause !== undefined || recognizedKeys.has(key)) explained.add(entry);
-    else if (alertsFrom !== undefined && (blockIndex >= alertsFrom || revealedKeys.has(key)))
-      madeElsewhere.push(described);
+    if (!isOwnSpend(entry) || alertsFrom === undefined || blockIndex < alertsFrom) continue;
+    // Unlike the id, this key does not change if the wallet later finds a different entry in the same block.
+    const spend = `${position} ${described.change}`;
+    const key = `${spend} ${count(counts, spend)}`;
+    if (cause === "pending" || recognizedKeys.has(key)) continue;
+    (cause === undefined ? elsewhere : own).push(key);
+    if (cause === undefined) madeElsewhere.push(described);
   }
   return {
     entries: entries.reverse(),
     madeElsewhere: madeElsewhere.reverse(),
-    alertsFrom:
-      alertsFrom === undefined || hasUnverified ? alertsFrom : skipExplained(alertsFrom, activity, explained),
+    unrecognized: { own, elsewhere },
   };
 }
 
-/** Identifies a reported payment. The key includes the amount, because verifying outputs can change an entry. */
-export function alertKeyOf({ id, change }: HistoryEntry): string {
-  return `${id} ${change}`;
-}
-
-function skipExplained(
-  from: bigint,
-  activity: readonly ActivityEntry[],
-  explained: ReadonlySet<ActivityEntry>,
-): bigint {
-  const spends = activity.filter((entry) => entry.blockIndex >= from && isOwnSpend(entry));
-  const uncertain = spends.find((entry) => !explained.has(entry));
-  return uncertain?.blockIndex ?? (spends.at(-1)?.blockIndex ?? from - 1n) + 1n;
+/** Returns how many times `key` was counted before, and counts it again. */
+function count(counts: Map<string, number>, key: string): number {
+  const before = counts.get(key) ?? 0;
+  counts.set(key, before + 1);
+  return before;
 }
 
 /** Returns the balances to display. They exclude unclaimed gifts, which the user has already given away. */
