@@ -114,7 +114,8 @@ export class Planner {
     if (!isShort || need.inputs !== undefined || this.blockerOf(need) !== undefined) return error;
     const { owned } = this.#options.ledger;
     const usesFog = owned.coverage.kind === "fogOnly" || owned.coverage.kind === "recovered";
-    const mayBePaid = usesFog && need.hasGeneratedId === false && owned.blockCount < this.consensusHeight;
+    const isBehind = usesFog && owned.blockCount < this.consensusHeight;
+    const mayBePaid = isBehind && need.hasGeneratedId === false && error.is("InsufficientFunds");
     const spendable = new Set(owned.spendable(need.terms.tokenId));
     const awaitsChange = this.#coveringOutputs(need).some((output) => !spendable.has(output));
     return mayBePaid || awaitsChange ? fogBehind() : error;

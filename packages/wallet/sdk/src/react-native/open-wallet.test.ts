@@ -248,7 +248,7 @@ describe("after a restart", () => {
     expect(payment.status.state).toBe("void");
   });
 
-  test("a watcher does not see a spent output as unspent again", async () => {
+  test("a watcher does not see a spent output as unspent again, and receives all outputs even if it throws", async () => {
     await using wallet = await open();
     await wallet.sync();
     const isSpent: boolean[] = [];
@@ -256,6 +256,7 @@ describe("after a restart", () => {
       output: (found) => {
         if (found.state === "owned" && found.output.amount.value === 3n * MOB)
           isSpent.push(found.output.spentIn !== undefined);
+        if (restarts.length > 0) throw new Error("a bug in the app");
       },
       payment() {},
     });

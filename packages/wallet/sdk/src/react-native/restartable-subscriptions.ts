@@ -90,7 +90,8 @@ function outputRelay(supervisor: Supervisor, watcher: ReceivedWatcher) {
       await syncToAppSnapshot(supervisor, instance, signal);
       const outputs = held.values();
       held = undefined;
-      for (const found of outputs) receive(found);
+      // An error from the watcher must not withhold the remaining outputs.
+      await Promise.allSettled([...outputs].map(async (found) => receive(found)));
     };
     return { receive, catchUp };
   };

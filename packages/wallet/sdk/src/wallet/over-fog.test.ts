@@ -79,6 +79,21 @@ test("reports a retryable error while Fog has not delivered the change of anothe
   expect((await wallet.sync()).balance().total).toBe(9n * MOB - FEE);
 });
 
+test("a quote with a key reports the merges that it needs while Fog is behind", async () => {
+  const network = await MemoryFogNetwork.create();
+  const alice = AccountKey.random(undefined, network.reports.fogAt("insecure-fog://localhost"));
+  const to = AccountKey.random().defaultSubaddress;
+  network.fund(to, Array<bigint>(26).fill(1n));
+  network.fund(alice.defaultSubaddress, Array<bigint>(3).fill(MOB));
+  await using wallet = await openWallet({ account: alice, network: network.fog });
+  network.isHeldBack = true;
+  network.fund(to, [1n]);
+  // The ledger has enough outputs for only two rings.
+  expect(await wallet.quote({ to, amount: 2n * MOB }, { idempotencyKey: "new" })).toMatchObject({
+    merges: 1,
+  });
+});
+
 test("a retry does not report insufficient funds while Fog is behind the payment that it repeats", async () => {
   const network = await MemoryFogNetwork.create();
   const alice = AccountKey.random(undefined, network.reports.fogAt("insecure-fog://localhost"));
