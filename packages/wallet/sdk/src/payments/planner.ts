@@ -115,7 +115,7 @@ export class Planner {
     const { owned } = this.#options.ledger;
     const usesFog = owned.coverage.kind === "fogOnly" || owned.coverage.kind === "recovered";
     const isBehind = usesFog && owned.blockCount < this.consensusHeight;
-    const mayBePaid = isBehind && need.hasGeneratedId === false && error.is("InsufficientFunds");
+    const mayBePaid = isBehind && need.hasGeneratedId === false && error.code === "InsufficientFunds";
     const spendable = new Set(owned.spendable(need.terms.tokenId));
     const awaitsChange = this.#coveringOutputs(need).some((output) => !spendable.has(output));
     return mayBePaid || awaitsChange ? fogBehind() : error;
