@@ -1,5 +1,5 @@
 import type { Quote } from "@mobilecoin-ts/sdk";
-import { useEffect, useState } from "preact/hooks";
+import { useEffect, useMemo, useState } from "preact/hooks";
 import { ledgerDevice } from "../ledger-device/this-browser.ts";
 import { useAccount, useSession } from "../session/index.ts";
 import { MergePage } from "./merge-page.tsx";
@@ -18,7 +18,8 @@ export interface MergeForProps {
 export function MergeFor({ quote, back, outputs, onMerged }: MergeForProps) {
   const { wallet, isLedgerDevice } = useAccount();
   const { disclosures, network } = useSession();
-  const [merging] = useState(() => new Merging(wallet, isLedgerDevice ? ledgerDevice : undefined));
+  // Progress is counted against the quote, so a new quote starts a new merge.
+  const merging = useMemo(() => new Merging(wallet, isLedgerDevice ? ledgerDevice : undefined), [quote]);
   const [maxWithoutMerging, setMaxWithoutMerging] = useState<bigint | undefined>();
   const { amount, tokenId, fee } = quote;
   useEffect(() => {
@@ -28,7 +29,7 @@ export function MergeFor({ quote, back, outputs, onMerged }: MergeForProps) {
       () => setMaxWithoutMerging(undefined),
     );
   }, [merging.state.value.is]);
-  useEffect(() => () => merging.stop(), []);
+  useEffect(() => () => merging.stop(), [merging]);
   const merge = async () => {
     if (isCompleteAfterStop(merging.state.value, quote.merges)) return onMerged();
     for (const who of ["ledger", ...serversOf(network)]) disclosures.note("merge", who);

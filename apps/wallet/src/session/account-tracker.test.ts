@@ -272,6 +272,18 @@ test("reports a payment from another device even if income offsets it exactly", 
   expect(tab.alerts.size).toBe(1);
 });
 
+test("a pending payment does not withdraw the alert about an earlier payment of the same amount", async () => {
+  const tab = await openTab();
+  await using thief = await openWallet({ account: browser.words, network: ledger });
+  await (await thief.pay({ to: bobCode, amount: MOB })).confirmed();
+  await tab.refresh();
+  ledger.fate = "forgotten";
+  const { id } = await tab.wallet.pay({ to: bobCode, amount: MOB });
+  await tab.refresh();
+  expect(tab.view.value.payments.get(id)?.status.state).toBe("underWay");
+  expect(tab.view.value.madeElsewhere).toHaveLength(1);
+});
+
 test("a payment from a second tab raises no alert", async () => {
   const [first, second] = [await openTab(), await openTab()];
   const payment = await second.wallet.pay({ to: bobCode, amount: MOB });

@@ -64,6 +64,8 @@ export class AccountTracker {
   #scan = new AbortController();
   #running: Promise<unknown> | undefined;
   #isMigrated = false;
+  /** The keys of the payments from other devices that were reported after the last sync. */
+  #reported: ReadonlySet<string> = new Set();
   /** The activity against which the offers were last checked. */
   #offersCheckedFor: readonly ActivityEntry[] | undefined;
 
@@ -123,7 +125,7 @@ export class AccountTracker {
     const { offers, alertsFrom, recognized } = this.record.value.value;
     return historyOf({
       ...{ activity: this.#activity.value, contacts: contacts.value, notes: notes.all.value },
-      ...{ payments: this.#journal.all.value.values(), offers, recognized },
+      ...{ payments: this.#journal.all.value.values(), offers, recognized, reported: this.#reported },
       noteKeyOf: (id) => `${name} ${id}`,
       alertsFrom: this.#isJournalCurrent.value ? alertsFrom : undefined,
     });
@@ -225,6 +227,7 @@ export class AccountTracker {
       this.#journal.resumePending();
       // The next sync repeats a failed check.
       await this.#checkOffers().catch(() => {});
+      this.#reported = new Set(this.#history.value.unrecognized.elsewhere);
       await this.#recordOwnPayments().catch(() => {});
     } catch (error) {
       if (signal.aborted) return;

@@ -37,6 +37,7 @@ const history = (activity: readonly ActivityEntry[], sources: Partial<HistorySou
     offers: [],
     alertsFrom: 0n,
     recognized: [],
+    reported: new Set(),
     ...sources,
   });
 

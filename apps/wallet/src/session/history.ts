@@ -19,6 +19,8 @@ export interface HistorySources {
   readonly alertsFrom: bigint | undefined;
   /** The keys of the payments that need no warning. */
   readonly recognized: readonly string[];
+  /** The keys of the payments that were reported earlier. A payment that has since become pending cannot explain them. */
+  readonly reported: ReadonlySet<string>;
 }
 
 export interface History {
@@ -47,6 +49,7 @@ export function historyOf({
   offers,
   alertsFrom,
   recognized,
+  reported,
 }: HistorySources): History {
   const contactById = new Map(contacts.map((contact) => [contact.id, contact]));
   const contactByHash = new Map(contacts.map((contact) => [contact.addressHash, contact]));
@@ -85,9 +88,11 @@ export function historyOf({
     // Unlike the id, this key does not change if the wallet later finds a different entry in the same block.
     const spend = `${position} ${described.change}`;
     const key = `${spend} ${count(counts, spend)}`;
-    if (cause === "pending" || recognizedKeys.has(key)) continue;
-    (cause === undefined ? elsewhere : own).push(key);
-    if (cause === undefined) madeElsewhere.push(described);
+    if (recognizedKeys.has(key)) continue;
+    if (cause === undefined || (cause === "pending" && reported.has(key))) {
+      elsewhere.push(key);
+      madeElsewhere.push(described);
+    } else if (cause !== "pending") own.push(key);
   }
   return {
     entries: entries.reverse(),
