@@ -93,7 +93,7 @@ test("a device failure sends and reserves nothing, and a retry pays once", async
 });
 
 test("a sync stops using the device after it asks for approval, and reports new funds as unverified", async () => {
-  const { device, access, view, refresh, fund, pay, balance } = await openAccount();
+  const { device, access, wallet, view, refresh, fund, pay, balance } = await openAccount();
   // Reopening the app makes it ask for approval again.
   device.openApp("MobileCoin");
   device.answers.sync = "wait";
@@ -102,6 +102,9 @@ test("a sync stops using the device after it asks for approval, and reports new 
   const { exchanges } = device;
   await refresh();
   expect([device.exchanges, view.value.syncStatus.state]).toEqual([exchanges, "current"]);
+
+  const quoting = wallet.quote({ to: recipient, amount: 3n * MOB });
+  expect(await quoting.catch(failureReasonOf)).toBe("fundsUnchecked");
 
   device.answers.sync = "reject";
   expect(await access.use(refresh).catch(failureReasonOf)).toBe("deviceRejected");

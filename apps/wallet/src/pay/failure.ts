@@ -25,6 +25,8 @@ export type FailureReason =
   | "offerInvalid"
   | "inPieces"
   | "similarPayment"
+  /** The amount needs funds that the Ledger device has not checked yet. */
+  | "fundsUnchecked"
   | "deviceNotConnected"
   | "deviceLocked"
   | "deviceWrongApp"
@@ -61,6 +63,7 @@ const REASONS: Readonly<Partial<Record<SdkErrorCode, FailureReason>>> = {
   Unauthenticated: "unreachable",
   RateLimited: "unreachable",
   BadAnswer: "unreachable",
+  SignerUnavailable: "fundsUnchecked",
   DeviceNotConnected: "deviceNotConnected",
   DeviceLocked: "deviceLocked",
   DeviceWrongApp: "deviceWrongApp",

@@ -18,9 +18,9 @@ export function completedSteps(state: MergeState): number {
   return "done" in state ? state.done : 0;
 }
 
-/** Returns whether the user stopped merging during the last of the `planned` steps, which was then completed. */
+/** Returns whether merging was stopped or failed only after all of the `planned` steps were completed. */
 export function isCompleteAfterStop(state: MergeState, planned: number): boolean {
-  return state.is === "stopped" && state.done >= planned;
+  return (state.is === "stopped" || state.is === "failed") && state.done >= planned;
 }
 
 /** Merges small outputs step by step until an amount can be sent in one payment. */

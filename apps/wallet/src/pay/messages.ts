@@ -120,6 +120,8 @@ export const messages = defineMessages("pay", {
     offerGone: "This swap offer is no longer available. Ask for a new one.",
     offerInvalid: "This swap offer is invalid. Ask for a new one.",
     inPieces: "This amount is spread over too many small deposits. Merge your funds first.",
+    fundsUnchecked:
+      "This amount needs funds that your Ledger hasn’t checked yet. Select “Check with Ledger” on Home, and then try again.",
     similarPayment:
       "A similar transaction is still in progress. Check its status on Home before you try again.",
     deviceNotConnected:

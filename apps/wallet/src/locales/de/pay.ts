@@ -183,6 +183,8 @@ export const pay: Pick<
       offerGone: "Dieses Tauschangebot ist nicht mehr verfügbar. Bitte um ein neues.",
       offerInvalid: "Dieses Tauschangebot ist ungültig. Bitte um ein neues.",
       inPieces: "Dieser Betrag verteilt sich auf zu viele kleine Eingänge. Bündle zuerst dein Guthaben.",
+      fundsUnchecked:
+        "Für diesen Betrag wird Guthaben benötigt, das dein Ledger noch nicht geprüft hat. Wähle auf der Startseite „Mit Ledger prüfen“ und versuche es dann erneut.",
       similarPayment:
         "Eine ähnliche Transaktion ist noch in Bearbeitung. Prüfe ihren Status auf der Startseite, bevor du es erneut versuchst.",
       deviceNotConnected:

@@ -183,6 +183,8 @@ export const pay: Pick<
       offerGone: "Esta oferta de intercambio ya no está disponible. Pide una nueva.",
       offerInvalid: "Esta oferta de intercambio no es válida. Pide una nueva.",
       inPieces: "Este importe está repartido en demasiados depósitos pequeños. Primero consolida tus fondos.",
+      fundsUnchecked:
+        "Este importe necesita fondos que tu Ledger aún no ha comprobado. Selecciona «Comprobar con el Ledger» en Inicio y vuelve a intentarlo.",
       similarPayment:
         "Hay una transacción similar todavía en curso. Consulta su estado en Inicio antes de volver a intentarlo.",
       deviceNotConnected:

@@ -189,6 +189,8 @@ export const pay: Pick<
       offerInvalid: "Cette offre d’échange n’est pas valide. Demandez-en une nouvelle.",
       inPieces:
         "Ce montant est réparti sur un trop grand nombre de petits dépôts. Regroupez d’abord vos fonds.",
+      fundsUnchecked:
+        "Ce montant nécessite des fonds que votre Ledger n’a pas encore vérifiés. Sélectionnez « Vérifier avec le Ledger » sur l’accueil, puis réessayez.",
       similarPayment:
         "Une transaction similaire est encore en cours. Vérifiez son statut sur l’accueil avant de réessayer.",
       deviceNotConnected:

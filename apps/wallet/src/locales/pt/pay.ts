@@ -170,6 +170,8 @@ export const pay: Pick<
       offerGone: "Esta oferta de troca não está mais disponível. Peça uma nova.",
       offerInvalid: "Esta oferta de troca é inválida. Peça uma nova.",
       inPieces: "Este valor está dividido em muitos depósitos pequenos. Agrupe seu saldo primeiro.",
+      fundsUnchecked:
+        "Este valor precisa de saldo que sua Ledger ainda não verificou. Selecione “Verificar com a Ledger” no Início e tente de novo.",
       similarPayment:
         "Uma transação parecida ainda está em andamento. Confira o status no Início antes de tentar de novo.",
       deviceNotConnected:
