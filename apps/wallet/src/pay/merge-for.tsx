@@ -3,7 +3,7 @@ import { useEffect, useMemo, useState } from "preact/hooks";
 import { ledgerDevice } from "../ledger-device/this-browser.ts";
 import { useAccount, useSession } from "../session/index.ts";
 import { MergePage } from "./merge-page.tsx";
-import { isCompleteAfterStop, Merging } from "./merging.ts";
+import { hasCompletedPlan, Merging } from "./merging.ts";
 import { serversOf } from "./servers.ts";
 
 export interface MergeForProps {
@@ -31,7 +31,7 @@ export function MergeFor({ quote, back, outputs, onMerged }: MergeForProps) {
   }, [merging.state.value.is]);
   useEffect(() => () => merging.stop(), [merging]);
   const merge = async () => {
-    if (isCompleteAfterStop(merging.state.value, quote.merges)) return onMerged();
+    if (hasCompletedPlan(merging.state.value, quote.merges)) return onMerged();
     for (const who of ["ledger", ...serversOf(network)]) disclosures.note("merge", who);
     await merging.run({ amount, tokenId, maxFee: fee, ...(outputs === undefined ? {} : { outputs }) });
     if (merging.state.value.is === "merged") onMerged();

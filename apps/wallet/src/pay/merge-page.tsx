@@ -2,7 +2,7 @@ import type { Quote } from "@mobilecoin-ts/sdk";
 import { amount as amountText, Button, Facts, Money, Notice, number, Page } from "@mobilecoin-ts/ui";
 import { DevicePrompt } from "../ledger-device/device-prompt.tsx";
 import { tokenOf, useSession } from "../session/index.ts";
-import { completedSteps, isCompleteAfterStop, type MergeState } from "./merging.ts";
+import { completedSteps, hasCompletedPlan, type MergeState } from "./merging.ts";
 import { messages } from "./messages.ts";
 import { usePasswordGate } from "./password-gate.tsx";
 import "./merge-page.css";
@@ -24,7 +24,7 @@ export interface MergePageProps {
 export function MergePage({ quote, back, state, maxWithoutMerging, onMerge, onStop }: MergePageProps) {
   const { network } = useSession();
   const { fee, amount, tokenId } = quote;
-  const isComplete = isCompleteAfterStop(state, quote.merges);
+  const isComplete = hasCompletedPlan(state, quote.merges);
   const merges = Math.max(quote.merges - completedSteps(state), 1);
   const token = tokenOf(network, tokenId);
   // Merged funds stay in the account, so only the fees count toward the password threshold.

@@ -19,7 +19,7 @@ export function completedSteps(state: MergeState): number {
 }
 
 /** Returns whether merging was stopped or failed only after all of the `planned` steps were completed. */
-export function isCompleteAfterStop(state: MergeState, planned: number): boolean {
+export function hasCompletedPlan(state: MergeState, planned: number): boolean {
   return (state.is === "stopped" || state.is === "failed") && state.done >= planned;
 }
 

@@ -63,7 +63,7 @@ export function historyOf({
   for (const entry of activity) {
     const { kind, blockIndex, tokenId, counterparty } = entry;
     const position = `${blockIndex}.${tokenId}`;
-    const id = `${position}.${count(counts, position)}`;
+    const id = `${position}.${nextOrdinal(counts, position)}`;
     // The sender of such a deposit may be able to take it back, so it is not part of the displayed balance.
     if (kind === "received" && entry.gift?.event === "funded") continue;
     const cause = causes.get(entry);
@@ -87,7 +87,7 @@ export function historyOf({
     if (!isOwnSpend(entry) || alertsFrom === undefined || blockIndex < alertsFrom) continue;
     // Unlike the id, this key does not change if the wallet later finds a different entry in the same block.
     const spend = `${position} ${described.change}`;
-    const key = `${spend} ${count(counts, spend)}`;
+    const key = `${spend} ${nextOrdinal(counts, spend)}`;
     if (recognizedKeys.has(key)) continue;
     if (cause === undefined || (cause === "pending" && reported.has(key))) {
       elsewhere.push(key);
@@ -101,8 +101,8 @@ export function historyOf({
   };
 }
 
-/** Returns how many times `key` was counted before, and counts it again. */
-function count(counts: Map<string, number>, key: string): number {
+/** Returns the number of earlier occurrences of `key`, and records this one in `counts`. */
+function nextOrdinal(counts: Map<string, number>, key: string): number {
   const before = counts.get(key) ?? 0;
   counts.set(key, before + 1);
   return before;

@@ -132,8 +132,9 @@ export interface SdkErrorData {
    */
   readonly NodeUnavailable: { readonly code: string; readonly taken: "no" | "unknown" };
   /**
-   * Fog is unreachable, is behind the network, or returned an invalid response.
-   * @remedy Retry later. Until then, the wallet reports its last synced state.
+   * Fog is unreachable, is behind the network, or returned an invalid response. Quotes, payments, merges and offers
+   * also throw this error instead of `InsufficientFunds` if Fog's lag may explain the shortfall.
+   * @remedy Retry later, and repeat a payment only with the same idempotency key. Until then, the wallet reports its last synced state.
    * @retryable unless Fog denied access
    */
   readonly FogUnavailable: ErrorData;

@@ -1,5 +1,5 @@
 import { generateMnemonic } from "@mobilecoin-ts/account";
-import { mainnet, memoryStore } from "@mobilecoin-ts/sdk";
+import { type FogAccess, type LedgerAccess, mainnet, memoryStore } from "@mobilecoin-ts/sdk";
 import { onTestFinished } from "vitest";
 import type { DeviceGate } from "../../vault/device-gate.ts";
 import type { PageVault } from "../../vault/page-vault.ts";
@@ -7,14 +7,12 @@ import { openTab } from "../../vault/testing/open-tab.ts";
 import type { Device } from "../device.ts";
 import { openSession } from "../open-session.ts";
 
-type Network = Parameters<typeof openTab>[2];
-
 export const PASSWORD = "test password";
 
 /** A browser profile with one account, whose tabs share their storage and use an in-memory ledger. */
 export class TestBrowser {
   readonly words: string;
-  readonly #ledger: Network;
+  readonly #ledger: LedgerAccess | FogAccess;
   readonly #vaultStore = memoryStore();
   #walletRecords = memoryStore();
   /** Open tabs share this store, so they too lose its records. */
@@ -25,7 +23,7 @@ export class TestBrowser {
     close: async () => {},
   };
 
-  constructor(ledger: Network, words: string = generateMnemonic()) {
+  constructor(ledger: LedgerAccess | FogAccess, words: string = generateMnemonic()) {
     this.#ledger = ledger;
     this.words = words;
   }

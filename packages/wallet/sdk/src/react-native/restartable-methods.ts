@@ -58,9 +58,10 @@ export function restartableMethods(supervisor: Supervisor): Methods {
     supervisor.run(({ services }) => services.generateIdempotencyKey(), signalIn([options]));
 
   const preparing = (name: "prepare" | "prepareUnsigned") =>
-    copying(async (...[to, options]: Parameters<Methods["prepare"]>) =>
-      repeated((methods) => methods[name])(to, { ...options, idempotencyKey: await keyOf(options) }),
-    );
+    copying(async (...[to, options]: Parameters<Methods["prepare"]>) => {
+      const keyed = { ...options, idempotencyKey: await keyOf(options) };
+      return supervisor.run(({ methods }) => methods[name](to, keyed), signalIn([keyed]));
+    });
 
   return {
     ...restartableSubscriptions(supervisor),

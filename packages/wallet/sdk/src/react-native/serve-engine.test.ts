@@ -10,7 +10,7 @@ import { account, fundedLedger } from "./testing/funded-ledger.ts";
 test.each([
   { engine: "in a WebView", isInApp: false, warmUps: 1 },
   { engine: "on the app's thread", isInApp: true, warmUps: 0 },
-])("an engine $engine starts $warmUps warm-ups after a sync", async ({ isInApp, warmUps }) => {
+])("only a WebView warms up after a sync: an engine $engine", async ({ isInApp, warmUps }) => {
   const warmUp = vi.spyOn(OpenWallet.prototype, "warmUp");
   const { port1, port2 } = new MessageChannel();
   serveEngine(port1, { isInApp, own: { network: fundedLedger() } });
