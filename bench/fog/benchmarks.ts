@@ -31,7 +31,7 @@ export function benchmarks(isQuick: boolean): readonly Benchmark[] {
     ...(isQuick ? [20_000] : [1_000_000, 10_000_000]).flatMap((records) =>
       (["view", "ledger"] as const).map((kind) => ({
         name: `startup.${kind}.${records}.`,
-        // Release 9ddaf5b would take over an hour to load the larger size.
+        // Release 0.2 would take over an hour to load the larger size.
         isComparable: records <= 1_000_000,
         measure: async () =>
           (await import("./startup-figures.ts")).startupFigures(kind, records, { seconds }),

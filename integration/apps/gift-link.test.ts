@@ -36,7 +36,7 @@ test.skipIf(chromiumPath === undefined)(
     await recipient.create();
     await recipient.screen.find(byRole("button", "Claim gift"));
 
-    // Release 9ddaf5b shared gifts as Send links.
+    // Release 0.2 shared gifts as Send links.
     await recipient.screen.driver.goto("about:blank");
     await recipient.screen.driver.goto(`${apps.wallet}#/pay?code=${code}`);
     await recipient.screen.find(summary(/^5 ?MOB Ready to claim/));

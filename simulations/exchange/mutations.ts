@@ -17,7 +17,7 @@ function mutation(name: string, violates: Property, ...edits: readonly Edit[]): 
 }
 
 /**
- * Mutations that reintroduce bugs from release 9ddaf5b. Payment and limit bugs come first, followed by deposit feed
+ * Mutations that reintroduce bugs from release 0.2. Payment and limit bugs come first, followed by deposit feed
  * bugs.
  */
 export const MUTATIONS: readonly Mutation<Property>[] = [

@@ -6,7 +6,7 @@ const ATTEMPT_LOCATED = "const blockIndex = spentIn ?? createdIn;";
 const IS_SWAP = "prefixOf(built).inputs.some(({ inputRules }) => inputRules !== undefined)";
 
 /**
- * Mutations that reintroduce known bugs. The first eleven bugs are from release 9ddaf5b, and the other four were first
+ * Mutations that reintroduce known bugs. The first eleven bugs are from release 0.2, and the other four were first
  * found by this simulation.
  */
 export const MUTATIONS: readonly Mutation<Property>[] = [

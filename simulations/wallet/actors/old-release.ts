@@ -1,5 +1,5 @@
 /**
- * Reproduces the payments of release 9ddaf5b. The derivation is copied from that release, so changes to the SDK cannot
+ * Reproduces the payments of release 0.2. The derivation is copied from that release, so changes to the SDK cannot
  * affect it.
  */
 import { hkdfSync } from "node:crypto";
@@ -50,7 +50,7 @@ function derive(info: Uint8Array): Scalar {
 }
 
 /**
- * Appends a block that contains an invoice payment made by release 9ddaf5b, if the run's plan includes such a payment.
+ * Appends a block that contains an invoice payment made by release 0.2, if the run's plan includes such a payment.
  * This simulates an old wallet whose store has been lost. The block is visible on every server.
  */
 export async function payWithOldRelease(world: World, invoices: Invoices): Promise<void> {
@@ -102,8 +102,8 @@ export async function payWithOldRelease(world: World, invoices: Invoices): Promi
     txPrivateKey: oldChangeKey(intent.key),
   });
   builder.setTombstoneBlock(ledger.blockCount + 1n);
-  world.history.requests.push({ store: "9ddaf5b", intent });
-  world.log("9ddaf5b", `pay ${describeIntent(intent)}`);
+  world.history.requests.push({ store: "release 0.2", intent });
+  world.log("release 0.2", `pay ${describeIntent(intent)}`);
   ledger.submit(await bareSigner(account).sign(builder.buildUnsigned()));
   world.closeBlock();
   world.settledBlockCount = ledger.blocks.length;

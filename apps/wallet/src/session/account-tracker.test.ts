@@ -130,7 +130,7 @@ describe("an offer of 5 MOB", () => {
     expect(await offers.list()).toEqual([]);
   });
 
-  test("raises no alert if only the SDK had stored it, as in release 9ddaf5b", async () => {
+  test("raises no alert if only the SDK had stored it, as in release 0.2", async () => {
     const tab = await openTab();
     const { bytes } = await offer(tab.wallet);
     await tab.session.lock();
@@ -314,7 +314,7 @@ test("sending works after switching to another account and back", async () => {
   expect((await summary(account)).total).toBe(19n * MOB - FEE);
 });
 
-describe("the payment records of release 9ddaf5b", () => {
+describe("the payment records of release 0.2", () => {
   const confirmed = (id: string) => ({
     ...{ id, code: bobCode, token_id: 0, amount: Number(MOB), max_fee: Number(FEE) },
     ...{ note: "Lunch", redemption: "", at: Date.now() },

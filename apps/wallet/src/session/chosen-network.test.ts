@@ -136,7 +136,7 @@ test.each([
 test.each([
   ["chain", testnet],
   ["Fog provider", { ...mainnet, fog: testnet.fog! }],
-])("asks before moving a wallet from release 9ddaf5b to another %s", async (_, next) => {
+])("asks before moving a wallet from release 0.2 to another %s", async (_, next) => {
   isVaultStored = true;
   respond(file(next));
   await chosenNetwork(hasVault);
@@ -147,7 +147,7 @@ test.each([
   expect(await chosenNetwork(hasVault)).toEqual(ready(next));
 });
 
-test("lets a wallet from release 9ddaf5b use a new gateway to the main network", async () => {
+test("lets a wallet from release 0.2 use a new gateway to the main network", async () => {
   isVaultStored = true;
   respond(file({ ...mainnet, gateway: GATEWAY }));
   expect(await chosenNetwork(hasVault)).toMatchObject({ kind: "ready", network: { gateway: GATEWAY } });

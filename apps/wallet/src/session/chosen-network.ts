@@ -43,7 +43,7 @@ async function resolveServed(hasVault: () => Promise<boolean>): Promise<NetworkR
   const { served, cached } = await loadServed();
   if (served === undefined) return { kind: "unknown" };
   const next = served.network ?? mainnet;
-  // Release 9ddaf5b stored nothing if the server had no file, so a wallet without a cached result was on mainnet.
+  // Release 0.2 stored nothing if the server had no file, so a wallet without a cached result was on mainnet.
   const isFirstUse = cached === undefined && !(await hasVault());
   const previous = isFirstUse ? next : (cached?.network ?? mainnet);
   return resolveChange(previous, next, () => cacheServedNetwork(served));

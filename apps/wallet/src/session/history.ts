@@ -78,7 +78,7 @@ export function historyOf({
       ...{ id, person, category: categoryOf(entry, cause), change: changeOf(entry) },
       name: person?.name ?? (hash === undefined ? undefined : notes.get(noteOfAddress(hash))),
       noteKey: noteKeyOf(id),
-      // Release 9ddaf5b stored notes under the entry's id.
+      // Release 0.2 stored notes under the entry's id.
       note: notes.get(noteKeyOf(id)) ?? notes.get(id) ?? (payment && notes.get(payment.id)),
       purpose: payment?.purpose,
       paymentId: payment?.id,

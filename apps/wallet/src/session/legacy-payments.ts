@@ -1,4 +1,4 @@
-/** Migrates the two payment records that release 9ddaf5b stored in the vault, next to the SDK's journal. */
+/** Migrates the two payment records that release 0.2 stored in the vault, next to the SDK's journal. */
 import { list, optional, readJson, type Shape, struct, text, u64 } from "@mobilecoin-ts/documents";
 import { CodedError } from "@mobilecoin-ts/runtime";
 import type { PageWallet } from "@mobilecoin-ts/sdk/worker";

@@ -15,7 +15,7 @@ export type Passphrases = readonly [string, ...string[]];
 /**
  * Reads the wallet service's passphrase from a file, the environment or the terminal. The passphrase is never accepted
  * as a command-line argument, because other users of the machine can read arguments. Returns the normalized passphrase,
- * followed by the unnormalized form if it differs. Release 9ddaf5b encrypted stores with the unnormalized form.
+ * followed by the unnormalized form if it differs. Release 0.2 encrypted stores with the unnormalized form.
  *
  * @throws CliError if no passphrase is provided, or if the store is new and the passphrase from the file or terminal is
  *   empty.

@@ -148,7 +148,7 @@ describe("full-service's options", () => {
 describe("secrets", () => {
   test.for([
     ["green cup", "\uFEFFgreen cup\r\n\r\n"],
-    // Release 9ddaf5b removed only the last line break, and accepted an empty file.
+    // Release 0.2 removed only the last line break, and accepted an empty file.
     ["green cup\r\n", "green cup\r\n\r\n"],
     ["", ""],
   ] as const)("a store with the passphrase %j opens with the file %j", async ([passphrase, content]) => {

@@ -14,7 +14,7 @@ export function EntryNote({ entry: { id, noteKey, note = "" } }: { readonly entr
     failed.value = false;
     try {
       await notes.set(noteKey, text.value);
-      // Remove the copy that release 9ddaf5b may have stored.
+      // Remove the copy that release 0.2 may have stored.
       if (notes.all.value.has(id)) await notes.set(id, "");
       announce(messages.saved);
     } catch {

@@ -18,7 +18,7 @@ afterAll(() => account[Symbol.asyncDispose]());
 const openList = async (vault = memoryVault(), gifts = wallet.gifts, now = new Date()) =>
   new GiftList({ ...wallet, gifts }, await openGiftRecords(vault, "test"), () => now);
 
-/** Returns a vault with a gift that release 9ddaf5b was still creating, and whose reminder is due. */
+/** Returns a vault with a gift that release 0.2 was still creating, and whose reminder is due. */
 async function vaultWithUnconfirmedGift(id: string) {
   const vault = memoryVault();
   const record = { id, value: Number(MOB), token_id: 0, note: "For Tom", remind_at: 1, made_at: Date.now() };

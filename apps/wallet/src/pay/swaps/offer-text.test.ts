@@ -19,7 +19,7 @@ test("reads a link that is wrapped over several lines inside a message", async (
   expect(await readOfferText(`Here is my offer: ${link} Thanks`)).toEqual(bytes);
 });
 
-test("reads the base64 text that release 9ddaf5b shared", async () => {
+test("reads the base64 text that release 0.2 shared", async () => {
   expect(await readOfferText(Buffer.from(bytes).toString("base64"))).toEqual(bytes);
 });
 

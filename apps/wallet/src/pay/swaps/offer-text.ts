@@ -7,7 +7,7 @@ export const MAX_OFFER_TEXT_LENGTH: number = 2 * MAX_OFFER_BYTES;
 /** The number of compressed bytes to expand at a time. Deflate expands its input at most about 1,000 times. */
 const INFLATE_STEP = 256;
 
-/** Encodes an offer as base64, for files. Release 9ddaf5b shared offers in this format. */
+/** Encodes an offer as base64, for files. Release 0.2 shared offers in this format. */
 export function offerText(bytes: Uint8Array): string {
   return btoa(Array.from(bytes, (byte) => String.fromCharCode(byte)).join(""));
 }

@@ -33,7 +33,7 @@ test("a host can resend a query to a store, but cannot substitute the reply to a
   const again = await router.repeatQueryFor({ sealedQuery: first.sealedQuery, responderId: STORE });
   expect(again.messages[0]?.nonce).toBeGreaterThan(second.messages[0]!.nonce);
 
-  // The calls of release 9ddaf5b address every store that has a session.
+  // The calls of release 0.2 address every store that has a session.
   const broadcast = await router.openQuery(client.ask(10));
   const repeated = await router.repeatQuery(broadcast.sealedQuery);
   expect([broadcast.messages.length, repeated.messages.length]).toEqual([1, 1]);

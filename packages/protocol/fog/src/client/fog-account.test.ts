@@ -411,7 +411,7 @@ describe("a Fog account", () => {
   describe.each([
     ["that records its provider", (stored: Uint8Array) => stored],
     // The provider hash is the last field: a tag, a length and 32 bytes.
-    ["from release 9ddaf5b", (stored: Uint8Array) => stored.subarray(0, -34)],
+    ["from release 0.2", (stored: Uint8Array) => stored.subarray(0, -34)],
   ])("with state %s", (_, convert) => {
     const fog = { reportUrl: "fog://first.example", reportId: "", authoritySpki: Uint8Array.of(1) };
 

@@ -34,7 +34,7 @@ interface Envelope extends StoredAccount {
   readonly opened: Uint8Array;
   /** The 16-byte short hash of the default address without Fog, which identifies the owner. */
   readonly addressHash: Uint8Array;
-  /** The 32-byte hash of the account's Fog provider. It is empty in state from release 9ddaf5b. */
+  /** The 32-byte hash of the account's Fog provider. It is empty in state from release 0.2. */
   readonly providerHash: Uint8Array;
 }
 

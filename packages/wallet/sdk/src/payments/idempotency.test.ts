@@ -193,7 +193,7 @@ describe("a third party", () => {
   });
 });
 
-describe("a key that release 9ddaf5b paid", () => {
+describe("a key that release 0.2 paid", () => {
   async function payAsRelease(payees: (typeof toAnn)[], change: PublicAddress): Promise<void> {
     await using wallet = await walletOf(shop, ledger);
     const [input] = (await wallet.sync()).outputs;
@@ -232,7 +232,7 @@ test("the journal records what each output is for", async () => {
   ]);
 });
 
-test("a payment with changeTo conflicts with the transaction that release 9ddaf5b built for it", async () => {
+test("a payment with changeTo conflicts with the transaction that release 0.2 built for it", async () => {
   ledger.validates = true;
   const { tx } = await prepareOnNewDevice([toAnn], { changeTo: 5n });
   const { publicKey } = outputTo(shop.subaddress(5n), 1n, legacyKey(shop, "order-1", "change"));

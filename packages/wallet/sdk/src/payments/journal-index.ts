@@ -144,7 +144,7 @@ export class JournalIndex {
 
   /**
    * Rebuilds the index by reading each payment once. This is needed if the index was damaged, or if the store was
-   * written by the older release 9ddaf5b.
+   * written by the older release 0.2.
    */
   async #rebuild(): Promise<Head> {
     const payments: ReturnType<typeof decodeSummary>[] = [];

@@ -31,7 +31,7 @@ export interface KeyQuery {
   readonly probes: boolean;
   /** Whether to query the network for the legacy lock (see `legacyLockOf`), even if `probes` is false. */
   readonly probesLegacyLock?: boolean;
-  /** Whether to check every subaddress that release 9ddaf5b may have used for the change output. */
+  /** Whether to check every subaddress that release 0.2 may have used for the change output. */
   readonly isThorough: boolean;
 }
 
@@ -104,7 +104,7 @@ export class KeyEvidence {
   }
 
   /**
-   * Returns the other public keys that this payment's legacy lock could have. Release 9ddaf5b used the change output as
+   * Returns the other public keys that this payment's legacy lock could have. Release 0.2 used the change output as
    * the lock, so there is one key for each other subaddress that could have received the change.
    */
   #otherLegacyLocks(): readonly Uint8Array[] {
@@ -169,7 +169,7 @@ export class KeyEvidence {
   }
 
   /**
-   * Finds the required outputs (legs) of a payment made by release 9ddaf5b. That release derived each output's key from
+   * Finds the required outputs (legs) of a payment made by release 0.2. That release derived each output's key from
    * its position, but did not record the order or the fee.
    */
   async #legacyLegs(occupant: Occupant): Promise<readonly RecordedOutput[] | undefined> {

@@ -28,7 +28,7 @@ export interface LockLayout {
   readonly privateKey: Scalar;
   readonly publicKey: Uint8Array;
   /**
-   * The keys for a second lock that is compatible with release 9ddaf5b (see `legacyLockOf`). They are set only if the
+   * The keys for a second lock that is compatible with release 0.2 (see `legacyLockOf`). They are set only if the
    * payment needs this lock and the transaction has room for it.
    */
   readonly legacy: { readonly privateKey: Scalar; readonly publicKey: Uint8Array } | undefined;

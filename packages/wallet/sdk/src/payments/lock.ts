@@ -12,7 +12,7 @@ import { type AccountKeys, viewKeyOf } from "../signing/account-keys.ts";
 import { canonicalLeg, canonicalTerms, type Leg, type NamedTerms, type PaymentTerms } from "./terms.ts";
 
 const DOMAIN = "mobilecoin-ts payment lock";
-/** The domain separator that release 9ddaf5b used to derive all of a payment's keys. */
+/** The domain separator that release 0.2 used to derive all of a payment's keys. */
 const LEGACY_DOMAIN = "mobilecoin-ts payment made once";
 
 /**
@@ -56,7 +56,7 @@ export class PaymentKeys {
 
   /**
    * Returns the transaction private key for a lock output. `generation` is the key's position in the payment's sequence
-   * of lock keys. Generation 0 is the key that release 9ddaf5b used for the change output.
+   * of lock keys. Generation 0 is the key that release 0.2 used for the change output.
    */
   lockKey(generation: number): Scalar {
     return generation === 0
@@ -65,7 +65,7 @@ export class PaymentKeys {
   }
 
   /**
-   * Returns the public key of a lock. If the lock was created by release 9ddaf5b, pass the spend public key of the
+   * Returns the public key of a lock. If the lock was created by release 0.2, pass the spend public key of the
    * subaddress that received the change.
    */
   lockPublicKey(generation: number, spendPublicKey = this.#changeSpendKey): Uint8Array {
@@ -93,7 +93,7 @@ export class PaymentKeys {
   }
 
   /**
-   * Returns the key that release 9ddaf5b used for a required output (leg). Block version 0 also uses this key, because
+   * Returns the key that release 0.2 used for a required output (leg). Block version 0 also uses this key, because
    * it has no memos to store a variant in (see `variantOf`).
    */
   legacyLegKey({ recipient, amount }: Leg, position: number): Scalar {
@@ -156,10 +156,10 @@ export class PaymentKeys {
 
 /**
  * Returns the legacy lock for a payment that specifies `from` or `changeTo`, or undefined if the change goes to the
- * default change subaddress. The legacy lock is the public key that release 9ddaf5b assigned to the change output.
+ * default change subaddress. The legacy lock is the public key that release 0.2 assigned to the change output.
  *
  * The payment uses this key as a second lock, so that its transaction conflicts with any transaction that release
- * 9ddaf5b built for the same payment.
+ * 0.2 built for the same payment.
  */
 export function legacyLockOf(
   account: AccountKeys,

@@ -75,7 +75,7 @@ test("replacing an inherited transaction does not make a discard final", async (
   expect((await wallet.discard("order-1")).status).toEqual({ state: "abandoned" });
 });
 
-test("a gift that release 9ddaf5b claimed is not reported as paid to a subaddress", async () => {
+test("a gift that release 0.2 claimed is not reported as paid to a subaddress", async () => {
   await using giver = await walletOf(shop, ledger);
   const { code } = await giver.gifts.create(MOB, QUICKLY);
   const { keyImage } = giver.snapshot.outputs.find(isGift)!;

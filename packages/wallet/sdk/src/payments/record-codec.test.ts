@@ -22,7 +22,7 @@ interface Version1 {
   readonly voidReason: string;
 }
 
-/** The record as release 9ddaf5b wrote it. */
+/** The record as release 0.2 wrote it. */
 const version1 = message<Version1>("PaymentRecord", {
   version: f.uint32(1),
   id: f.string(2),

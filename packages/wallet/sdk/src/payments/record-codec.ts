@@ -13,7 +13,7 @@ import type { PaymentRecord, PaymentState } from "./state.ts";
 import { legsOf, type NamedTerms, type PaymentTerms, PURPOSES } from "./terms.ts";
 import { inputsOf, type UnsignedPayment } from "./unsigned-payment.ts";
 
-/** The current record version. Release 9ddaf5b wrote version 1, which is converted when it is read. */
+/** The current record version. Release 0.2 wrote version 1, which is converted when it is read. */
 const VERSION = 2;
 
 const FAILURES = ["expired", "inputSpent", "outputTaken"] as const;

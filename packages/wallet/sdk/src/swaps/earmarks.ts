@@ -14,7 +14,7 @@ import type { WalletTxOut } from "../sync/wallet-tx-out.ts";
 /** The record kind for the single record that lists the account's offers. */
 const OFFERS = "offers";
 /**
- * The record kind that release 9ddaf5b used for offers. It stored one record per offer, and these records can only be
+ * The record kind that release 0.2 used for offers. It stored one record per offer, and these records can only be
  * found by listing the whole store.
  */
 const LEGACY_OFFER = "offer";

@@ -29,7 +29,7 @@ export function acceptanceIntent(
   };
 }
 
-/** Returns the payment id that release 9ddaf5b used when accepting an offer. */
+/** Returns the payment id that release 0.2 used when accepting an offer. */
 export function legacyIdOf(offer: SignedContingentInput, received: bigint): string {
   return `${idOfSpending("swap", sciKeyImage(offer))} ${received}`;
 }

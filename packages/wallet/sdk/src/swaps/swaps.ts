@@ -203,7 +203,7 @@ export class Swaps {
       throw unavailable(state);
     const payOrFind = () =>
       pay(intent, waiting).catch((error: unknown) => {
-        // Release 9ddaf5b may have accepted this offer under its legacy payment id. The offer's input is already spent,
+        // Release 0.2 may have accepted this offer under its legacy payment id. The offer's input is already spent,
         // so trying that id cannot pay twice.
         const isSpent = error instanceof SdkError && error.code === "SpentByAnotherPayment";
         if (!isSpent) throw error;

@@ -103,7 +103,7 @@ export class FogSource implements AccountSource {
       ...(known.fog === undefined ? {} : { stored: known.fog }),
       ...(onProblem === undefined ? {} : { onProblem }),
     });
-    // Release 9ddaf5b stored the tracked subaddresses only in the Fog client's state.
+    // Release 0.2 stored the tracked subaddresses only in the Fog client's state.
     if (known.subaddresses.length === 0) {
       for (const index of this.#fog.searchedSubaddresses)
         if (index !== DEFAULT_SUBADDRESS) this.lookAt(index);

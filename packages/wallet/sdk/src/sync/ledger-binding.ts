@@ -23,7 +23,7 @@ interface LedgerBindingOptions {
   readonly rebinds: boolean;
   /**
    * Returns an output that an open payment refers to. The wallet uses it to check that the stored payments belong to
-   * this ledger. This is needed for stores written by release 9ddaf5b, which did not record their ledger.
+   * this ledger. This is needed for stores written by release 0.2, which did not record their ledger.
    */
   readonly landmark: () => Landmark | undefined;
 }

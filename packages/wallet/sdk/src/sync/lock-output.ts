@@ -9,7 +9,7 @@ export function isUnusedMemo(memoPayload: Uint8Array): boolean {
   return memoPayload[0] === 0 && memoPayload[1] === 0;
 }
 
-/** Returns whether a memo payload ends with a payment tag (see `Stamp`). Release 9ddaf5b did not write these tags. */
+/** Returns whether a memo payload ends with a payment tag (see `Stamp`). Release 0.2 did not write these tags. */
 export function hasPaymentTag(memoPayload: Uint8Array): boolean {
   return memoPayload.subarray(TAG_OFFSET).some((byte) => byte !== 0);
 }

@@ -70,14 +70,14 @@ describe("a stored wallet state", () => {
   });
 });
 
-// Release 9ddaf5b stored these after five blocks: 1 and 2 paid to subaddress 0, a lock, 4 paid to the untracked
+// Release 0.2 stored these after five blocks: 1 and 2 paid to subaddress 0, a lock, 4 paid to the untracked
 // subaddress 5000, and the spending of the first output.
 const released: Record<string, string> = JSON.parse(
-  readFileSync(new URL("../testing/states-9ddaf5b.json", import.meta.url), "utf8"),
+  readFileSync(new URL("../testing/states-0.2.json", import.meta.url), "utf8"),
 );
 const releasedBytes = (name: string) => new Uint8Array(Buffer.from(released[name] ?? "", "base64"));
 
-test.each(["ledger", "viewOnly", "fog"])("the %s state of release 9ddaf5b is migrated", async (name) => {
+test.each(["ledger", "viewOnly", "fog"])("the %s state of release 0.2 is migrated", async (name) => {
   const network = await MemoryFogNetwork.create();
   const open = (stored: Uint8Array | undefined) =>
     openSource(name === "fog" ? network.fog : network, {

@@ -29,7 +29,7 @@ import type { UnclaimedTxOut } from "./wallet-tx-out.ts";
 export interface StoredState extends StoredOutputs {
   readonly blockCount: BlockCount;
   readonly txOutCount: bigint;
-  /** The block at which scanning started. Release 9ddaf5b did not store it. */
+  /** The block at which scanning started. Release 0.2 did not store it. */
   readonly firstBlock: BlockIndex | undefined;
   /** The public key of the ledger's first output, 32 bytes; empty if block 0 was not read. */
   readonly firstPublicKey: Uint8Array;

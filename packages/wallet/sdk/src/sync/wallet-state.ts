@@ -98,7 +98,7 @@ export class WalletState extends OwnedOutputs {
     this.#firstBlock = startOf(known, start);
     for (const output of known.unclaimed) this.#addUnclaimed(output);
     // If the spend key is now available, the stored unverified outputs are verified immediately. In a state saved by
-    // release 9ddaf5b, those outputs include locks.
+    // release 0.2, those outputs include locks.
     this.#addEarlierOutputs(
       known.unverified.filter(({ found, subaddressIndex }) => !this.#takeIfLock(found, subaddressIndex)),
     );
@@ -318,7 +318,7 @@ export class WalletState extends OwnedOutputs {
 }
 
 /**
- * Returns the block at which a state's scan started. Release 9ddaf5b did not store this value, so it is inferred for
+ * Returns the block at which a state's scan started. Release 0.2 did not store this value, so it is inferred for
  * that release's states. The first rule that applies is used:
  *
  * - If the scan included block 0, the result is 0.

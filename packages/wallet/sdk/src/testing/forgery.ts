@@ -4,7 +4,7 @@ import { Scalar } from "@mobilecoin-ts/curve";
 import { blockVersion, createTxOut, fakeFogHint, type Tx, type TxOut } from "@mobilecoin-ts/transaction";
 import type { OpenWallet } from "../wallet/opened-wallet.ts";
 
-/** Derives a transaction private key as release 9ddaf5b did. Anyone who has the view key can do this. */
+/** Derives a transaction private key as release 0.2 did. Anyone who has the view key can do this. */
 export function legacyKey(
   account: AccountKey,
   id: string,

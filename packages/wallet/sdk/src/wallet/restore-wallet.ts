@@ -28,7 +28,7 @@ export async function restoreWallet(options: RestoreOptions): Promise<OpenWallet
     loadIssued(records, recordIdOf(true)),
     loadIssued(records, recordIdOf(false)),
   ]);
-  // Release 9ddaf5b stored a Fog wallet's state under the empty id.
+  // Release 0.2 stored a Fog wallet's state under the empty id.
   const stored = options.readsAnew
     ? undefined
     : (own ?? (isOverFog ? await records.get(ACCOUNT_STATE, "") : undefined));

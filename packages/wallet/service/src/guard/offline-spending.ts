@@ -67,7 +67,7 @@ export class OfflineSpending implements Disposable {
   static async open(options: Options): Promise<OfflineSpending> {
     const { engine, hasLimits } = options;
     const spending = new OfflineSpending(options);
-    // Stores written by release 9ddaf5b have no checkpoint. Gaps are recorded even if no key has limits, because a
+    // Stores written by release 0.2 have no checkpoint. Gaps are recorded even if no key has limits, because a
     // key's limit may have been lost in a restore.
     const fallback = hasLimits
       ? (engine.transactionLogs({ limit: 1 })[0]?.submittedBlockIndex ?? 0n)

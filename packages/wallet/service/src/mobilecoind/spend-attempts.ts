@@ -34,7 +34,7 @@ const ATTEMPTS = "spend-attempts";
 /**
  * Reports which outputs are being spent by submitted transactions, based on the engine's pending payments. This class
  * itself stores only the attempts for which no transaction is available. Those come from a migrated mobilecoind
- * database or from release 9ddaf5b.
+ * database or from release 0.2.
  */
 export class SpendAttempts {
   readonly #engine: WalletEngine;

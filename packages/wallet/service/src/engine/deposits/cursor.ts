@@ -11,7 +11,7 @@ export interface ReceivedSet {
 }
 
 /**
- * A cursor in the format of release 9ddaf5b. It identifies only the number of deposits received and the last deposit.
+ * A cursor in the format of release 0.2. It identifies only the number of deposits received and the last deposit.
  */
 export interface LegacyMark {
   readonly count: number;

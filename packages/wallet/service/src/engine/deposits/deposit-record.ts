@@ -13,10 +13,10 @@ export interface DepositRecord {
   readonly tokenId: bigint;
   readonly blockIndex: bigint;
   readonly receivedAt: bigint | undefined;
-  /** The output's position in the ledger. Undefined in records written by release 9ddaf5b. */
+  /** The output's position in the ledger. Undefined in records written by release 0.2. */
   readonly globalIndex: bigint | undefined;
   /**
-   * Whether the receiving account appears to have sent the transaction itself. Release 9ddaf5b omitted deposits from
+   * Whether the receiving account appears to have sent the transaction itself. Release 0.2 omitted deposits from
    * transactions that the service had built.
    */
   readonly isOwnTransfer: boolean;

@@ -64,7 +64,7 @@ test("rejects a cursor instead of skipping or repeating deposits", () => {
     expect(() => read(feed, malformed)).toThrow(/invalid deposit cursor/);
 });
 
-test("resumes cursors of release 9ddaf5b", () => {
+test("resumes cursors of release 0.2", () => {
   const stored = [0, 2, 1].map((n) => deposit(n, { globalIndex: undefined }));
   expect(read(feedOf([...stored, 3]), legacyCursor(1, 2))).toEqual([1, 3]);
   expect(read(feedOf([0, 3, 1, 2]), legacyCursor(2, 2))).toEqual([3]);

@@ -84,7 +84,7 @@ function findRange(
 }
 
 /**
- * Tries to match a cursor from release 9ddaf5b. That release omitted the account's own transfers, so the cursor is
+ * Tries to match a cursor from release 0.2. That release omitted the account's own transfers, so the cursor is
  * accepted if its count matches the deposits in the ledger without those transfers. A count that includes the transfers
  * is rejected, because the difference could also be caused by deposits that are missing from this feed.
  */
@@ -96,7 +96,7 @@ function findLegacy(rows: readonly DepositRecord[], sorted: readonly number[], m
 }
 
 /**
- * Compares deposits by their position in the ledger. Records from release 9ddaf5b have no global index, so they keep
+ * Compares deposits by their position in the ledger. Records from release 0.2 have no global index, so they keep
  * their existing order within a block.
  */
 function compareInLedger(a: DepositRecord, b: DepositRecord): number {
