@@ -63,7 +63,7 @@ export const EXAMPLES: Readonly<Record<"simulated" | "sgx", Settings>> = {
   simulated: {
     ...NAMESPACES,
     chainId: "practice",
-    image: "registry.example.com/mobilecoin-ts:0.1.0",
+    image: "registry.example.com/mobilecoin-ts:0.4.0",
     enclaves: "simulated",
     storageClass: "standard",
     blockVersion: 4,
@@ -74,7 +74,7 @@ export const EXAMPLES: Readonly<Record<"simulated" | "sgx", Settings>> = {
   sgx: {
     ...NAMESPACES,
     chainId: "example",
-    image: "registry.example.com/mobilecoin-ts:0.1.0-sgx",
+    image: "registry.example.com/mobilecoin-ts:0.4.0-sgx",
     enclaves: "sgx",
     storageClass: "fast",
     blockVersion: 4,

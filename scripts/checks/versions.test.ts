@@ -1,6 +1,8 @@
 import { readFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
+import { VERSION } from "@mobilecoin-ts/runtime/version";
 import { expect, test } from "vitest";
+import { planVersionChange } from "../release/version-copies.ts";
 import { packagesOf } from "./layers.ts";
 
 const root = new URL("../../", import.meta.url);
@@ -17,11 +19,11 @@ interface Manifest {
 
 const manifest = (directory: string): Manifest => JSON.parse(textOf(`${directory}package.json`));
 
-test("programs report their package's version", () => {
+test("every copy of the version matches the one that programs report", () => {
   const { version } = manifest("");
-  for (const path of ["apps/cli/src/program.ts", "packages/node/service/src/admin/build-info.ts"]) {
-    expect(textOf(path)).toContain(`const VERSION = "${version}";`);
-  }
+  expect(version).toBe(VERSION);
+  const stale = [...planVersionChange(fileURLToPath(root), VERSION).keys()];
+  expect(stale, `run "npm run set-version -- ${VERSION}"`).toEqual([]);
   for (const { folder } of packagesOf(fileURLToPath(root))) {
     expect([folder, manifest(`${folder}/`).version]).toEqual([folder, version]);
   }

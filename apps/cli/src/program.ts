@@ -1,3 +1,4 @@
+import { VERSION } from "@mobilecoin-ts/runtime/version";
 import { Command, CommanderError } from "commander";
 import type { CommandContext } from "./core/command-context.ts";
 import type { CommandEntry } from "./core/command-entry.ts";
@@ -8,8 +9,6 @@ import { rejectStrayOptions } from "./options/option-guards.ts";
 import { readUserPaths } from "./options/user-path.ts";
 import { REFERENCE_COMMANDS } from "./reference/commands.ts";
 import { resolveCommand } from "./reference/programs.ts";
-
-const VERSION = "0.1.0";
 
 const HELP_FOOTER = `
 The reference programs also run by name, as in "mobilecoin keygen".

@@ -69,7 +69,7 @@ spec:
           type: RuntimeDefault
       initContainers:
         - name: origin
-          image: registry.example.com/mobilecoin-ts:0.1.0-sgx
+          image: registry.example.com/mobilecoin-ts:0.4.0-sgx
           args:
             - ledger
             - import
@@ -99,7 +99,7 @@ spec:
                 - ALL
       containers:
         - name: consensus-node
-          image: registry.example.com/mobilecoin-ts:0.1.0-sgx
+          image: registry.example.com/mobilecoin-ts:0.4.0-sgx
           args:
             - consensus-node
           env:
@@ -211,7 +211,7 @@ spec:
               drop:
                 - ALL
         - name: ledger-distribution
-          image: registry.example.com/mobilecoin-ts:0.1.0-sgx
+          image: registry.example.com/mobilecoin-ts:0.4.0-sgx
           args:
             - ledger-distribution
           env:
@@ -242,7 +242,7 @@ spec:
               drop:
                 - ALL
         - name: admin
-          image: registry.example.com/mobilecoin-ts:0.1.0-sgx
+          image: registry.example.com/mobilecoin-ts:0.4.0-sgx
           args:
             - admin-http-gateway
           env:
@@ -287,7 +287,7 @@ spec:
             - name: pccs
               mountPath: /etc/sgx_default_qcnl.conf
               subPath: sgx_default_qcnl.conf
-          image: registry.example.com/mobilecoin-ts:0.1.0-sgx
+          image: registry.example.com/mobilecoin-ts:0.4.0-sgx
           resources:
             requests:
               cpu: 50m
@@ -481,7 +481,7 @@ spec:
           type: RuntimeDefault
       initContainers:
         - name: origin
-          image: registry.example.com/mobilecoin-ts:0.1.0-sgx
+          image: registry.example.com/mobilecoin-ts:0.4.0-sgx
           args:
             - ledger
             - import
@@ -511,7 +511,7 @@ spec:
                 - ALL
       containers:
         - name: consensus-node
-          image: registry.example.com/mobilecoin-ts:0.1.0-sgx
+          image: registry.example.com/mobilecoin-ts:0.4.0-sgx
           args:
             - consensus-node
           env:
@@ -623,7 +623,7 @@ spec:
               drop:
                 - ALL
         - name: ledger-distribution
-          image: registry.example.com/mobilecoin-ts:0.1.0-sgx
+          image: registry.example.com/mobilecoin-ts:0.4.0-sgx
           args:
             - ledger-distribution
           env:
@@ -654,7 +654,7 @@ spec:
               drop:
                 - ALL
         - name: admin
-          image: registry.example.com/mobilecoin-ts:0.1.0-sgx
+          image: registry.example.com/mobilecoin-ts:0.4.0-sgx
           args:
             - admin-http-gateway
           env:
@@ -699,7 +699,7 @@ spec:
             - name: pccs
               mountPath: /etc/sgx_default_qcnl.conf
               subPath: sgx_default_qcnl.conf
-          image: registry.example.com/mobilecoin-ts:0.1.0-sgx
+          image: registry.example.com/mobilecoin-ts:0.4.0-sgx
           resources:
             requests:
               cpu: 50m
@@ -893,7 +893,7 @@ spec:
           type: RuntimeDefault
       initContainers:
         - name: origin
-          image: registry.example.com/mobilecoin-ts:0.1.0-sgx
+          image: registry.example.com/mobilecoin-ts:0.4.0-sgx
           args:
             - ledger
             - import
@@ -923,7 +923,7 @@ spec:
                 - ALL
       containers:
         - name: consensus-node
-          image: registry.example.com/mobilecoin-ts:0.1.0-sgx
+          image: registry.example.com/mobilecoin-ts:0.4.0-sgx
           args:
             - consensus-node
           env:
@@ -1035,7 +1035,7 @@ spec:
               drop:
                 - ALL
         - name: ledger-distribution
-          image: registry.example.com/mobilecoin-ts:0.1.0-sgx
+          image: registry.example.com/mobilecoin-ts:0.4.0-sgx
           args:
             - ledger-distribution
           env:
@@ -1066,7 +1066,7 @@ spec:
               drop:
                 - ALL
         - name: admin
-          image: registry.example.com/mobilecoin-ts:0.1.0-sgx
+          image: registry.example.com/mobilecoin-ts:0.4.0-sgx
           args:
             - admin-http-gateway
           env:
@@ -1111,7 +1111,7 @@ spec:
             - name: pccs
               mountPath: /etc/sgx_default_qcnl.conf
               subPath: sgx_default_qcnl.conf
-          image: registry.example.com/mobilecoin-ts:0.1.0-sgx
+          image: registry.example.com/mobilecoin-ts:0.4.0-sgx
           resources:
             requests:
               cpu: 50m

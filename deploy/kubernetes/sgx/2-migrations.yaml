@@ -42,7 +42,7 @@ spec:
       initContainers: []
       containers:
         - name: migrations
-          image: registry.example.com/mobilecoin-ts:0.1.0-sgx
+          image: registry.example.com/mobilecoin-ts:0.4.0-sgx
           args:
             - fog-sql-recovery-db-migrations
           env: []

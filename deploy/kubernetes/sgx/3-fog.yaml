@@ -69,7 +69,7 @@ spec:
           type: RuntimeDefault
       initContainers:
         - name: origin
-          image: registry.example.com/mobilecoin-ts:0.1.0-sgx
+          image: registry.example.com/mobilecoin-ts:0.4.0-sgx
           args:
             - ledger
             - import
@@ -97,7 +97,7 @@ spec:
               drop:
                 - ALL
         - name: ledger-sync
-          image: registry.example.com/mobilecoin-ts:0.1.0-sgx
+          image: registry.example.com/mobilecoin-ts:0.4.0-sgx
           args:
             - ledger-sync
           env:
@@ -130,7 +130,7 @@ spec:
                 - ALL
           restartPolicy: Always
         - name: watcher
-          image: registry.example.com/mobilecoin-ts:0.1.0-sgx
+          image: registry.example.com/mobilecoin-ts:0.4.0-sgx
           args:
             - watcher
             - serve
@@ -187,7 +187,7 @@ spec:
           restartPolicy: Always
       containers:
         - name: fog-ingest-server
-          image: registry.example.com/mobilecoin-ts:0.1.0-sgx
+          image: registry.example.com/mobilecoin-ts:0.4.0-sgx
           args:
             - fog-ingest-server
           env:
@@ -275,7 +275,7 @@ spec:
               drop:
                 - ALL
         - name: admin
-          image: registry.example.com/mobilecoin-ts:0.1.0-sgx
+          image: registry.example.com/mobilecoin-ts:0.4.0-sgx
           args:
             - admin-http-gateway
           env:
@@ -320,7 +320,7 @@ spec:
             - name: pccs
               mountPath: /etc/sgx_default_qcnl.conf
               subPath: sgx_default_qcnl.conf
-          image: registry.example.com/mobilecoin-ts:0.1.0-sgx
+          image: registry.example.com/mobilecoin-ts:0.4.0-sgx
           resources:
             requests:
               cpu: 50m
@@ -460,7 +460,7 @@ spec:
       initContainers: []
       containers:
         - name: fog-report-server
-          image: registry.example.com/mobilecoin-ts:0.1.0-sgx
+          image: registry.example.com/mobilecoin-ts:0.4.0-sgx
           args:
             - fog-report-server
           env:
@@ -518,7 +518,7 @@ spec:
               drop:
                 - ALL
         - name: admin
-          image: registry.example.com/mobilecoin-ts:0.1.0-sgx
+          image: registry.example.com/mobilecoin-ts:0.4.0-sgx
           args:
             - admin-http-gateway
           env:
@@ -643,7 +643,7 @@ spec:
       initContainers: []
       containers:
         - name: fog-view-router
-          image: registry.example.com/mobilecoin-ts:0.1.0-sgx
+          image: registry.example.com/mobilecoin-ts:0.4.0-sgx
           args:
             - fog-view-router
           env:
@@ -710,7 +710,7 @@ spec:
               drop:
                 - ALL
         - name: admin
-          image: registry.example.com/mobilecoin-ts:0.1.0-sgx
+          image: registry.example.com/mobilecoin-ts:0.4.0-sgx
           args:
             - admin-http-gateway
           env:
@@ -755,7 +755,7 @@ spec:
             - name: pccs
               mountPath: /etc/sgx_default_qcnl.conf
               subPath: sgx_default_qcnl.conf
-          image: registry.example.com/mobilecoin-ts:0.1.0-sgx
+          image: registry.example.com/mobilecoin-ts:0.4.0-sgx
           resources:
             requests:
               cpu: 50m
@@ -858,7 +858,7 @@ spec:
       initContainers: []
       containers:
         - name: fog-view-store
-          image: registry.example.com/mobilecoin-ts:0.1.0-sgx
+          image: registry.example.com/mobilecoin-ts:0.4.0-sgx
           args:
             - fog-view-store
           env:
@@ -930,7 +930,7 @@ spec:
               drop:
                 - ALL
         - name: admin
-          image: registry.example.com/mobilecoin-ts:0.1.0-sgx
+          image: registry.example.com/mobilecoin-ts:0.4.0-sgx
           args:
             - admin-http-gateway
           env:
@@ -975,7 +975,7 @@ spec:
             - name: pccs
               mountPath: /etc/sgx_default_qcnl.conf
               subPath: sgx_default_qcnl.conf
-          image: registry.example.com/mobilecoin-ts:0.1.0-sgx
+          image: registry.example.com/mobilecoin-ts:0.4.0-sgx
           resources:
             requests:
               cpu: 50m
@@ -1078,7 +1078,7 @@ spec:
       initContainers: []
       containers:
         - name: fog-view-store
-          image: registry.example.com/mobilecoin-ts:0.1.0-sgx
+          image: registry.example.com/mobilecoin-ts:0.4.0-sgx
           args:
             - fog-view-store
           env:
@@ -1150,7 +1150,7 @@ spec:
               drop:
                 - ALL
         - name: admin
-          image: registry.example.com/mobilecoin-ts:0.1.0-sgx
+          image: registry.example.com/mobilecoin-ts:0.4.0-sgx
           args:
             - admin-http-gateway
           env:
@@ -1195,7 +1195,7 @@ spec:
             - name: pccs
               mountPath: /etc/sgx_default_qcnl.conf
               subPath: sgx_default_qcnl.conf
-          image: registry.example.com/mobilecoin-ts:0.1.0-sgx
+          image: registry.example.com/mobilecoin-ts:0.4.0-sgx
           resources:
             requests:
               cpu: 50m
@@ -1306,7 +1306,7 @@ spec:
           type: RuntimeDefault
       initContainers:
         - name: origin
-          image: registry.example.com/mobilecoin-ts:0.1.0-sgx
+          image: registry.example.com/mobilecoin-ts:0.4.0-sgx
           args:
             - ledger
             - import
@@ -1334,7 +1334,7 @@ spec:
               drop:
                 - ALL
         - name: ledger-sync
-          image: registry.example.com/mobilecoin-ts:0.1.0-sgx
+          image: registry.example.com/mobilecoin-ts:0.4.0-sgx
           args:
             - ledger-sync
           env:
@@ -1367,7 +1367,7 @@ spec:
                 - ALL
           restartPolicy: Always
         - name: watcher
-          image: registry.example.com/mobilecoin-ts:0.1.0-sgx
+          image: registry.example.com/mobilecoin-ts:0.4.0-sgx
           args:
             - watcher
             - serve
@@ -1424,7 +1424,7 @@ spec:
           restartPolicy: Always
       containers:
         - name: fog-ledger-router
-          image: registry.example.com/mobilecoin-ts:0.1.0-sgx
+          image: registry.example.com/mobilecoin-ts:0.4.0-sgx
           args:
             - fog-ledger-router
           env:
@@ -1497,7 +1497,7 @@ spec:
               drop:
                 - ALL
         - name: admin
-          image: registry.example.com/mobilecoin-ts:0.1.0-sgx
+          image: registry.example.com/mobilecoin-ts:0.4.0-sgx
           args:
             - admin-http-gateway
           env:
@@ -1542,7 +1542,7 @@ spec:
             - name: pccs
               mountPath: /etc/sgx_default_qcnl.conf
               subPath: sgx_default_qcnl.conf
-          image: registry.example.com/mobilecoin-ts:0.1.0-sgx
+          image: registry.example.com/mobilecoin-ts:0.4.0-sgx
           resources:
             requests:
               cpu: 50m
@@ -1663,7 +1663,7 @@ spec:
           type: RuntimeDefault
       initContainers:
         - name: origin
-          image: registry.example.com/mobilecoin-ts:0.1.0-sgx
+          image: registry.example.com/mobilecoin-ts:0.4.0-sgx
           args:
             - ledger
             - import
@@ -1691,7 +1691,7 @@ spec:
               drop:
                 - ALL
         - name: ledger-sync
-          image: registry.example.com/mobilecoin-ts:0.1.0-sgx
+          image: registry.example.com/mobilecoin-ts:0.4.0-sgx
           args:
             - ledger-sync
           env:
@@ -1724,7 +1724,7 @@ spec:
                 - ALL
           restartPolicy: Always
         - name: watcher
-          image: registry.example.com/mobilecoin-ts:0.1.0-sgx
+          image: registry.example.com/mobilecoin-ts:0.4.0-sgx
           args:
             - watcher
             - serve
@@ -1781,7 +1781,7 @@ spec:
           restartPolicy: Always
       containers:
         - name: key-image-store
-          image: registry.example.com/mobilecoin-ts:0.1.0-sgx
+          image: registry.example.com/mobilecoin-ts:0.4.0-sgx
           args:
             - key-image-store
           env:
@@ -1856,7 +1856,7 @@ spec:
               drop:
                 - ALL
         - name: admin
-          image: registry.example.com/mobilecoin-ts:0.1.0-sgx
+          image: registry.example.com/mobilecoin-ts:0.4.0-sgx
           args:
             - admin-http-gateway
           env:
@@ -1901,7 +1901,7 @@ spec:
             - name: pccs
               mountPath: /etc/sgx_default_qcnl.conf
               subPath: sgx_default_qcnl.conf
-          image: registry.example.com/mobilecoin-ts:0.1.0-sgx
+          image: registry.example.com/mobilecoin-ts:0.4.0-sgx
           resources:
             requests:
               cpu: 50m
@@ -2022,7 +2022,7 @@ spec:
           type: RuntimeDefault
       initContainers:
         - name: origin
-          image: registry.example.com/mobilecoin-ts:0.1.0-sgx
+          image: registry.example.com/mobilecoin-ts:0.4.0-sgx
           args:
             - ledger
             - import
@@ -2050,7 +2050,7 @@ spec:
               drop:
                 - ALL
         - name: ledger-sync
-          image: registry.example.com/mobilecoin-ts:0.1.0-sgx
+          image: registry.example.com/mobilecoin-ts:0.4.0-sgx
           args:
             - ledger-sync
           env:
@@ -2083,7 +2083,7 @@ spec:
                 - ALL
           restartPolicy: Always
         - name: watcher
-          image: registry.example.com/mobilecoin-ts:0.1.0-sgx
+          image: registry.example.com/mobilecoin-ts:0.4.0-sgx
           args:
             - watcher
             - serve
@@ -2140,7 +2140,7 @@ spec:
           restartPolicy: Always
       containers:
         - name: key-image-store
-          image: registry.example.com/mobilecoin-ts:0.1.0-sgx
+          image: registry.example.com/mobilecoin-ts:0.4.0-sgx
           args:
             - key-image-store
           env:
@@ -2215,7 +2215,7 @@ spec:
               drop:
                 - ALL
         - name: admin
-          image: registry.example.com/mobilecoin-ts:0.1.0-sgx
+          image: registry.example.com/mobilecoin-ts:0.4.0-sgx
           args:
             - admin-http-gateway
           env:
@@ -2260,7 +2260,7 @@ spec:
             - name: pccs
               mountPath: /etc/sgx_default_qcnl.conf
               subPath: sgx_default_qcnl.conf
-          image: registry.example.com/mobilecoin-ts:0.1.0-sgx
+          image: registry.example.com/mobilecoin-ts:0.4.0-sgx
           resources:
             requests:
               cpu: 50m

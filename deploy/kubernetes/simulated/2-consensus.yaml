@@ -61,7 +61,7 @@ spec:
           type: RuntimeDefault
       initContainers:
         - name: authority
-          image: registry.example.com/mobilecoin-ts:0.1.0
+          image: registry.example.com/mobilecoin-ts:0.4.0
           command:
             - sh
             - -c
@@ -87,7 +87,7 @@ spec:
               drop:
                 - ALL
         - name: origin
-          image: registry.example.com/mobilecoin-ts:0.1.0
+          image: registry.example.com/mobilecoin-ts:0.4.0
           args:
             - ledger
             - import
@@ -117,7 +117,7 @@ spec:
                 - ALL
       containers:
         - name: consensus-node
-          image: registry.example.com/mobilecoin-ts:0.1.0
+          image: registry.example.com/mobilecoin-ts:0.4.0
           args:
             - consensus-node
           env:
@@ -223,7 +223,7 @@ spec:
               drop:
                 - ALL
         - name: ledger-distribution
-          image: registry.example.com/mobilecoin-ts:0.1.0
+          image: registry.example.com/mobilecoin-ts:0.4.0
           args:
             - ledger-distribution
           env:
@@ -254,7 +254,7 @@ spec:
               drop:
                 - ALL
         - name: admin
-          image: registry.example.com/mobilecoin-ts:0.1.0
+          image: registry.example.com/mobilecoin-ts:0.4.0
           args:
             - admin-http-gateway
           env:
@@ -453,7 +453,7 @@ spec:
           type: RuntimeDefault
       initContainers:
         - name: authority
-          image: registry.example.com/mobilecoin-ts:0.1.0
+          image: registry.example.com/mobilecoin-ts:0.4.0
           command:
             - sh
             - -c
@@ -479,7 +479,7 @@ spec:
               drop:
                 - ALL
         - name: origin
-          image: registry.example.com/mobilecoin-ts:0.1.0
+          image: registry.example.com/mobilecoin-ts:0.4.0
           args:
             - ledger
             - import
@@ -509,7 +509,7 @@ spec:
                 - ALL
       containers:
         - name: consensus-node
-          image: registry.example.com/mobilecoin-ts:0.1.0
+          image: registry.example.com/mobilecoin-ts:0.4.0
           args:
             - consensus-node
           env:
@@ -615,7 +615,7 @@ spec:
               drop:
                 - ALL
         - name: ledger-distribution
-          image: registry.example.com/mobilecoin-ts:0.1.0
+          image: registry.example.com/mobilecoin-ts:0.4.0
           args:
             - ledger-distribution
           env:
@@ -646,7 +646,7 @@ spec:
               drop:
                 - ALL
         - name: admin
-          image: registry.example.com/mobilecoin-ts:0.1.0
+          image: registry.example.com/mobilecoin-ts:0.4.0
           args:
             - admin-http-gateway
           env:
@@ -845,7 +845,7 @@ spec:
           type: RuntimeDefault
       initContainers:
         - name: authority
-          image: registry.example.com/mobilecoin-ts:0.1.0
+          image: registry.example.com/mobilecoin-ts:0.4.0
           command:
             - sh
             - -c
@@ -871,7 +871,7 @@ spec:
               drop:
                 - ALL
         - name: origin
-          image: registry.example.com/mobilecoin-ts:0.1.0
+          image: registry.example.com/mobilecoin-ts:0.4.0
           args:
             - ledger
             - import
@@ -901,7 +901,7 @@ spec:
                 - ALL
       containers:
         - name: consensus-node
-          image: registry.example.com/mobilecoin-ts:0.1.0
+          image: registry.example.com/mobilecoin-ts:0.4.0
           args:
             - consensus-node
           env:
@@ -1007,7 +1007,7 @@ spec:
               drop:
                 - ALL
         - name: ledger-distribution
-          image: registry.example.com/mobilecoin-ts:0.1.0
+          image: registry.example.com/mobilecoin-ts:0.4.0
           args:
             - ledger-distribution
           env:
@@ -1038,7 +1038,7 @@ spec:
               drop:
                 - ALL
         - name: admin
-          image: registry.example.com/mobilecoin-ts:0.1.0
+          image: registry.example.com/mobilecoin-ts:0.4.0
           args:
             - admin-http-gateway
           env:

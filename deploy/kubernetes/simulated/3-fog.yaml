@@ -61,7 +61,7 @@ spec:
           type: RuntimeDefault
       initContainers:
         - name: authority
-          image: registry.example.com/mobilecoin-ts:0.1.0
+          image: registry.example.com/mobilecoin-ts:0.4.0
           command:
             - sh
             - -c
@@ -87,7 +87,7 @@ spec:
               drop:
                 - ALL
         - name: origin
-          image: registry.example.com/mobilecoin-ts:0.1.0
+          image: registry.example.com/mobilecoin-ts:0.4.0
           args:
             - ledger
             - import
@@ -115,7 +115,7 @@ spec:
               drop:
                 - ALL
         - name: ledger-sync
-          image: registry.example.com/mobilecoin-ts:0.1.0
+          image: registry.example.com/mobilecoin-ts:0.4.0
           args:
             - ledger-sync
           env:
@@ -148,7 +148,7 @@ spec:
                 - ALL
           restartPolicy: Always
         - name: watcher
-          image: registry.example.com/mobilecoin-ts:0.1.0
+          image: registry.example.com/mobilecoin-ts:0.4.0
           args:
             - watcher
             - serve
@@ -205,7 +205,7 @@ spec:
           restartPolicy: Always
       containers:
         - name: fog-ingest-server
-          image: registry.example.com/mobilecoin-ts:0.1.0
+          image: registry.example.com/mobilecoin-ts:0.4.0
           args:
             - fog-ingest-server
           env:
@@ -287,7 +287,7 @@ spec:
               drop:
                 - ALL
         - name: admin
-          image: registry.example.com/mobilecoin-ts:0.1.0
+          image: registry.example.com/mobilecoin-ts:0.4.0
           args:
             - admin-http-gateway
           env:
@@ -440,7 +440,7 @@ spec:
       initContainers: []
       containers:
         - name: fog-report-server
-          image: registry.example.com/mobilecoin-ts:0.1.0
+          image: registry.example.com/mobilecoin-ts:0.4.0
           args:
             - fog-report-server
           env:
@@ -498,7 +498,7 @@ spec:
               drop:
                 - ALL
         - name: admin
-          image: registry.example.com/mobilecoin-ts:0.1.0
+          image: registry.example.com/mobilecoin-ts:0.4.0
           args:
             - admin-http-gateway
           env:
@@ -614,7 +614,7 @@ spec:
           type: RuntimeDefault
       initContainers:
         - name: authority
-          image: registry.example.com/mobilecoin-ts:0.1.0
+          image: registry.example.com/mobilecoin-ts:0.4.0
           command:
             - sh
             - -c
@@ -641,7 +641,7 @@ spec:
                 - ALL
       containers:
         - name: fog-view-router
-          image: registry.example.com/mobilecoin-ts:0.1.0
+          image: registry.example.com/mobilecoin-ts:0.4.0
           args:
             - fog-view-router
           env:
@@ -702,7 +702,7 @@ spec:
               drop:
                 - ALL
         - name: admin
-          image: registry.example.com/mobilecoin-ts:0.1.0
+          image: registry.example.com/mobilecoin-ts:0.4.0
           args:
             - admin-http-gateway
           env:
@@ -809,7 +809,7 @@ spec:
           type: RuntimeDefault
       initContainers:
         - name: authority
-          image: registry.example.com/mobilecoin-ts:0.1.0
+          image: registry.example.com/mobilecoin-ts:0.4.0
           command:
             - sh
             - -c
@@ -836,7 +836,7 @@ spec:
                 - ALL
       containers:
         - name: fog-view-store
-          image: registry.example.com/mobilecoin-ts:0.1.0
+          image: registry.example.com/mobilecoin-ts:0.4.0
           args:
             - fog-view-store
           env:
@@ -902,7 +902,7 @@ spec:
               drop:
                 - ALL
         - name: admin
-          image: registry.example.com/mobilecoin-ts:0.1.0
+          image: registry.example.com/mobilecoin-ts:0.4.0
           args:
             - admin-http-gateway
           env:
@@ -1009,7 +1009,7 @@ spec:
           type: RuntimeDefault
       initContainers:
         - name: authority
-          image: registry.example.com/mobilecoin-ts:0.1.0
+          image: registry.example.com/mobilecoin-ts:0.4.0
           command:
             - sh
             - -c
@@ -1036,7 +1036,7 @@ spec:
                 - ALL
       containers:
         - name: fog-view-store
-          image: registry.example.com/mobilecoin-ts:0.1.0
+          image: registry.example.com/mobilecoin-ts:0.4.0
           args:
             - fog-view-store
           env:
@@ -1102,7 +1102,7 @@ spec:
               drop:
                 - ALL
         - name: admin
-          image: registry.example.com/mobilecoin-ts:0.1.0
+          image: registry.example.com/mobilecoin-ts:0.4.0
           args:
             - admin-http-gateway
           env:
@@ -1218,7 +1218,7 @@ spec:
           type: RuntimeDefault
       initContainers:
         - name: authority
-          image: registry.example.com/mobilecoin-ts:0.1.0
+          image: registry.example.com/mobilecoin-ts:0.4.0
           command:
             - sh
             - -c
@@ -1244,7 +1244,7 @@ spec:
               drop:
                 - ALL
         - name: origin
-          image: registry.example.com/mobilecoin-ts:0.1.0
+          image: registry.example.com/mobilecoin-ts:0.4.0
           args:
             - ledger
             - import
@@ -1272,7 +1272,7 @@ spec:
               drop:
                 - ALL
         - name: ledger-sync
-          image: registry.example.com/mobilecoin-ts:0.1.0
+          image: registry.example.com/mobilecoin-ts:0.4.0
           args:
             - ledger-sync
           env:
@@ -1305,7 +1305,7 @@ spec:
                 - ALL
           restartPolicy: Always
         - name: watcher
-          image: registry.example.com/mobilecoin-ts:0.1.0
+          image: registry.example.com/mobilecoin-ts:0.4.0
           args:
             - watcher
             - serve
@@ -1362,7 +1362,7 @@ spec:
           restartPolicy: Always
       containers:
         - name: fog-ledger-router
-          image: registry.example.com/mobilecoin-ts:0.1.0
+          image: registry.example.com/mobilecoin-ts:0.4.0
           args:
             - fog-ledger-router
           env:
@@ -1429,7 +1429,7 @@ spec:
               drop:
                 - ALL
         - name: admin
-          image: registry.example.com/mobilecoin-ts:0.1.0
+          image: registry.example.com/mobilecoin-ts:0.4.0
           args:
             - admin-http-gateway
           env:
@@ -1555,7 +1555,7 @@ spec:
           type: RuntimeDefault
       initContainers:
         - name: authority
-          image: registry.example.com/mobilecoin-ts:0.1.0
+          image: registry.example.com/mobilecoin-ts:0.4.0
           command:
             - sh
             - -c
@@ -1581,7 +1581,7 @@ spec:
               drop:
                 - ALL
         - name: origin
-          image: registry.example.com/mobilecoin-ts:0.1.0
+          image: registry.example.com/mobilecoin-ts:0.4.0
           args:
             - ledger
             - import
@@ -1609,7 +1609,7 @@ spec:
               drop:
                 - ALL
         - name: ledger-sync
-          image: registry.example.com/mobilecoin-ts:0.1.0
+          image: registry.example.com/mobilecoin-ts:0.4.0
           args:
             - ledger-sync
           env:
@@ -1642,7 +1642,7 @@ spec:
                 - ALL
           restartPolicy: Always
         - name: watcher
-          image: registry.example.com/mobilecoin-ts:0.1.0
+          image: registry.example.com/mobilecoin-ts:0.4.0
           args:
             - watcher
             - serve
@@ -1699,7 +1699,7 @@ spec:
           restartPolicy: Always
       containers:
         - name: key-image-store
-          image: registry.example.com/mobilecoin-ts:0.1.0
+          image: registry.example.com/mobilecoin-ts:0.4.0
           args:
             - key-image-store
           env:
@@ -1768,7 +1768,7 @@ spec:
               drop:
                 - ALL
         - name: admin
-          image: registry.example.com/mobilecoin-ts:0.1.0
+          image: registry.example.com/mobilecoin-ts:0.4.0
           args:
             - admin-http-gateway
           env:
@@ -1894,7 +1894,7 @@ spec:
           type: RuntimeDefault
       initContainers:
         - name: authority
-          image: registry.example.com/mobilecoin-ts:0.1.0
+          image: registry.example.com/mobilecoin-ts:0.4.0
           command:
             - sh
             - -c
@@ -1920,7 +1920,7 @@ spec:
               drop:
                 - ALL
         - name: origin
-          image: registry.example.com/mobilecoin-ts:0.1.0
+          image: registry.example.com/mobilecoin-ts:0.4.0
           args:
             - ledger
             - import
@@ -1948,7 +1948,7 @@ spec:
               drop:
                 - ALL
         - name: ledger-sync
-          image: registry.example.com/mobilecoin-ts:0.1.0
+          image: registry.example.com/mobilecoin-ts:0.4.0
           args:
             - ledger-sync
           env:
@@ -1981,7 +1981,7 @@ spec:
                 - ALL
           restartPolicy: Always
         - name: watcher
-          image: registry.example.com/mobilecoin-ts:0.1.0
+          image: registry.example.com/mobilecoin-ts:0.4.0
           args:
             - watcher
             - serve
@@ -2038,7 +2038,7 @@ spec:
           restartPolicy: Always
       containers:
         - name: key-image-store
-          image: registry.example.com/mobilecoin-ts:0.1.0
+          image: registry.example.com/mobilecoin-ts:0.4.0
           args:
             - key-image-store
           env:
@@ -2107,7 +2107,7 @@ spec:
               drop:
                 - ALL
         - name: admin
-          image: registry.example.com/mobilecoin-ts:0.1.0
+          image: registry.example.com/mobilecoin-ts:0.4.0
           args:
             - admin-http-gateway
           env:

@@ -10,6 +10,7 @@ export {
   type Sleep,
   sleep,
 } from "@mobilecoin-ts/runtime";
+export { VERSION } from "@mobilecoin-ts/runtime/version";
 export { CookieJar } from "@mobilecoin-ts/wire";
 export { type AdminOptions, adminRoutes } from "./admin/admin.ts";
 export {
@@ -17,7 +18,7 @@ export {
   type AdminHttpGatewayOptions,
   startAdminHttpGateway,
 } from "./admin/admin-http-gateway.ts";
-export { type BuildInfo, buildInfo, buildInfoJson, buildInfoRoutes, VERSION } from "./admin/build-info.ts";
+export { type BuildInfo, buildInfo, buildInfoJson, buildInfoRoutes } from "./admin/build-info.ts";
 export { type HealthOptions, healthRoutes } from "./admin/health.ts";
 export { startAdminServer } from "./admin/start-admin-server.ts";
 export {

@@ -1,3 +1,4 @@
+import { VERSION } from "@mobilecoin-ts/runtime/version";
 import { Button, Facts, Fold, Link, language, Notice, Page, Section } from "@mobilecoin-ts/ui";
 import { isNewerReady } from "@mobilecoin-ts/ui/newest-version";
 import { useEffect, useState } from "preact/hooks";
@@ -5,8 +6,6 @@ import { useAccount, useSession } from "../../session/index.ts";
 import { saveFile } from "../../start/save-file.ts";
 import { messages } from "./messages.ts";
 import { reportOf } from "./report.ts";
-
-const VERSION = "0.1.0";
 
 /** The build id, taken from the content hash in the page script's file name. */
 const BUILD = /-(\w+)\.js$/.exec(document.querySelector("script[src]")?.getAttribute("src") ?? "")?.[1] ?? "";

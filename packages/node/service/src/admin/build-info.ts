@@ -2,9 +2,6 @@ import { arch, platform } from "node:process";
 import type { ConnectRouter } from "@connectrpc/connect";
 import { BuildInfoApi } from "@mobilecoin-ts/wire/gen/build_info_pb";
 
-/** The software version, which all packages share. */
-export const VERSION = "0.1.0";
-
 /** A server's build information, with the same fields as in the reference (04 section 2.9.4). */
 export interface BuildInfo {
   readonly gitCommit: string;
