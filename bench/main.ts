@@ -36,7 +36,7 @@ if (options.help) {
   process.stdout.write(
     "usage: npm run bench [-- OPTIONS]\n\n" +
       "  --only PREFIX     run only the cases whose names start with PREFIX, such as point.\n" +
-      "  --against COMMIT  report each case's cost relative to another commit\n" +
+      "  --against COMMIT  report each case's cost relative to another commit or a release, such as 0.3\n" +
       "  --rounds N        the number of rounds per implementation (default: 9); use more on a shared machine\n" +
       "  --quick           use short rounds; the results are too noisy to quote\n" +
       "  --json            print one JSON object (use npm run -s)\n",

@@ -1,4 +1,3 @@
-import { execFileSync } from "node:child_process";
 import { mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -8,14 +7,14 @@ import { LedgerStore, verifyLedger } from "@mobilecoin-ts/ledger-store";
 import { WatcherDb } from "@mobilecoin-ts/ledger-sync";
 import { formatTokenAmount, parseTokenAmount, Wallet } from "@mobilecoin-ts/sdk";
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { describeReleases } from "./released.ts";
+import { describeReleases, extractArchive } from "./released.ts";
 
 describeReleases("network and ledger reader data", (released) => {
   let directory: string;
   beforeAll(() => {
     directory = mkdtempSync(join(tmpdir(), "released-"));
-    for (const archive of ["devnet-data.tar.gz", "reader-data.tar.gz"]) {
-      execFileSync("tar", ["-xzf", join(released, archive), "-C", directory]);
+    for (const archive of ["devnet-data.tar", "reader-data.tar"]) {
+      extractArchive(released, archive, directory);
     }
   });
   afterAll(() => rmSync(directory, { recursive: true, force: true }));

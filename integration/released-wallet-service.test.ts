@@ -1,13 +1,12 @@
-import { execFileSync } from "node:child_process";
 import { mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { Devnet } from "@mobilecoin-ts/devnet";
 import { restoreWalletService, startJsonRpc, startWalletService } from "@mobilecoin-ts/wallet-service";
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { describeReleases } from "./released.ts";
+import { describeReleases, extractArchive } from "./released.ts";
 
-const ARCHIVE = "wallet-data.tar.gz";
+const ARCHIVE = "wallet-data.tar";
 const DESCRIPTION = "openrpc.json";
 
 interface Schema {
@@ -86,7 +85,7 @@ describeReleases(
 
     beforeAll(async () => {
       directory = mkdtempSync(join(tmpdir(), "released-"));
-      execFileSync("tar", ["-xzf", join(released, ARCHIVE), "-C", directory]);
+      extractArchive(released, ARCHIVE, directory);
       expected = JSON.parse(readFileSync(join(directory, "expected.json"), "utf8")).service;
       devnet = await Devnet.start(join(directory, "net"), {
         fog: true,

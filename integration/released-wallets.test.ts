@@ -1,4 +1,3 @@
-import { execFileSync } from "node:child_process";
 import { mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -7,9 +6,9 @@ import { Devnet } from "@mobilecoin-ts/devnet";
 import { type FogAccess, memoryStore, openWallet } from "@mobilecoin-ts/sdk";
 import { fileStore, lmdbStore } from "@mobilecoin-ts/sdk/files";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { describeReleases } from "./released.ts";
+import { describeReleases, extractArchive } from "./released.ts";
 
-const ARCHIVE = "wallet-data.tar.gz";
+const ARCHIVE = "wallet-data.tar";
 
 type ExpectedWallet = Record<"mnemonic" | "balance" | "paidKey" | "paidPicoMob" | "payee", string>;
 
@@ -23,7 +22,7 @@ describeReleases(
 
     beforeAll(async () => {
       directory = mkdtempSync(join(tmpdir(), "released-"));
-      execFileSync("tar", ["-xzf", join(released, ARCHIVE), "-C", directory]);
+      extractArchive(released, ARCHIVE, directory);
       ({ wallets } = JSON.parse(readFileSync(join(directory, "expected.json"), "utf8")));
       devnet = await Devnet.start(join(directory, "net"), {
         fog: true,

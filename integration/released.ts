@@ -1,26 +1,51 @@
-import { existsSync, readdirSync } from "node:fs";
+/** Locates the recorded interfaces and data of earlier releases. See releases/README.md. */
+import { execFileSync } from "node:child_process";
+import { existsSync, readdirSync, readFileSync, statSync } from "node:fs";
 import { join } from "node:path";
-import { fileURLToPath } from "node:url";
-import { describe, test } from "vitest";
+import { gunzipSync, zstdDecompressSync } from "node:zlib";
+import { describe } from "vitest";
+import { findRelease, RELEASES } from "../scripts/release/releases.ts";
+
+const COMMITTED = join(import.meta.dirname, "releases");
+const DEFAULT_EXTERNAL = join(import.meta.dirname, "../../shared/released");
+
+const isDirectory = (path: string): boolean => existsSync(path) && statSync(path).isDirectory();
 
 /**
- * The interfaces and data of earlier releases: `MOBILECOIN_RELEASED`, or `../shared/released` relative to the checkout.
+ * Returns the directory of each release by name: the committed releases, and any others in `external`.
+ *
+ * @throws Error if `external` is specified but is not a directory.
  */
-const RELEASED_DIR =
-  process.env.MOBILECOIN_RELEASED ?? fileURLToPath(new URL("../../shared/released", import.meta.url));
-
-/** Defines a suite for each release whose directory contains `file`, or a visible skip if there is none. */
-export function describeReleases(subject: string, define: (directory: string) => void, file = "."): void {
-  const commits = existsSync(RELEASED_DIR)
-    ? readdirSync(RELEASED_DIR, { withFileTypes: true }).filter(
-        (entry) => entry.isDirectory() && existsSync(join(RELEASED_DIR, entry.name, file)),
-      )
-    : [];
-  for (const { name } of commits) {
-    describe(`${subject} of release ${name}`, () => define(join(RELEASED_DIR, name)));
+export function listReleases(external = process.env.MOBILECOIN_RELEASED): ReadonlyMap<string, string> {
+  if (external && !isDirectory(external)) {
+    throw new Error(
+      `MOBILECOIN_RELEASED is set to ${external}, which is not a directory; correct the path, or unset the variable`,
+    );
   }
-  if (commits.length > 0) return;
-  describe(`${subject} of earlier releases`, () => {
-    test.skip(`no releases found in ${RELEASED_DIR} (set MOBILECOIN_RELEASED)`, () => {});
-  });
+  const releases = new Map(RELEASES.map(({ version }) => [version, join(COMMITTED, version)]));
+  const parent = external || DEFAULT_EXTERNAL;
+  for (const name of isDirectory(parent) ? readdirSync(parent) : []) {
+    const directory = join(parent, name);
+    if (isDirectory(directory) && findRelease(name) === undefined) releases.set(name, directory);
+  }
+  return releases;
+}
+
+/** Defines a suite for each release that has a file whose name starts with `file`. Throws if no release has one. */
+export function describeReleases(subject: string, define: (directory: string) => void, file = ""): void {
+  const releases = [...listReleases()].filter(([, directory]) =>
+    readdirSync(directory).some((name) => name.startsWith(file)),
+  );
+  if (releases.length === 0) throw new Error(`no release in ${COMMITTED} has the file ${file}`);
+  for (const [name, directory] of releases)
+    describe(`${subject} of release ${name}`, () => define(directory));
+}
+
+/** Extracts a release's archive, such as `wallet-data.tar`, which is stored with the suffix `.zst` or `.gz`. */
+export function extractArchive(release: string, archive: string, target: string): void {
+  const path = join(release, archive);
+  const input = existsSync(`${path}.zst`)
+    ? zstdDecompressSync(readFileSync(`${path}.zst`))
+    : gunzipSync(readFileSync(`${path}.gz`));
+  execFileSync("tar", ["-xf", "-"], { input, cwd: target });
 }

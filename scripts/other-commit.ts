@@ -2,6 +2,7 @@ import { execFileSync, spawnSync } from "node:child_process";
 import { cpSync, existsSync, rmSync } from "node:fs";
 import { basename, join } from "node:path";
 import { fileURLToPath } from "node:url";
+import { findRelease, RELEASES } from "./release/releases.ts";
 
 const root = fileURLToPath(new URL("..", import.meta.url));
 
@@ -13,7 +14,7 @@ const COPIED_CODE_DIRECTORY = "compared";
 
 /** Another commit of this repository with its dependencies installed, used as a baseline for comparisons. */
 export interface OtherCommit {
-  /** The abbreviated commit hash. */
+  /** The release's version, or the abbreviated hash of a commit that is not a release. */
   readonly name: string;
   /** The path of the commit's pinned Node.js, or of the running Node.js if the pinned version is not installed. */
   readonly node: string;
@@ -28,7 +29,7 @@ export interface OtherCommit {
  * Checks out a commit and installs its dependencies. This takes about a minute the first time. The result is cached in
  * .state/commits.
  *
- * @param revision Any git revision, such as a hash, a tag or `HEAD~3`.
+ * @param revision A release's version, such as `0.3`, or any git revision, such as a hash, a tag or `HEAD~3`.
  * @throws Error if the commit does not exist or its dependencies cannot be installed.
  */
 export function otherCommit(revision: string): OtherCommit {
@@ -36,10 +37,17 @@ export function otherCommit(revision: string): OtherCommit {
     execFileSync("git", args, { cwd: root, encoding: "utf8", stdio: ["ignore", "pipe", "pipe"] }).trim();
   let hash: string;
   try {
-    hash = git("rev-parse", "--verify", "--end-of-options", `${revision}^{commit}`);
+    hash = git(
+      "rev-parse",
+      "--verify",
+      "--end-of-options",
+      `${findRelease(revision)?.commit ?? revision}^{commit}`,
+    );
   } catch (cause) {
+    const versions = RELEASES.map(({ version }) => version).join(", ");
     throw new Error(
-      `commit "${revision}" not found in this clone; a shallow clone (--depth) contains only the latest commits`,
+      `"${revision}" not found in this clone: expected a git revision or a release (${versions}); ` +
+        "in a shallow clone, run git fetch --unshallow first",
       { cause },
     );
   }
@@ -56,7 +64,7 @@ export function otherCommit(revision: string): OtherCommit {
   if (setup.status !== 0) throw new Error(`failed to set up commit ${hash}; see the error above`);
   const pinned = join(directory, "node_modules/node/bin/node");
   return {
-    name: hash.slice(0, 7),
+    name: findRelease(hash)?.version ?? hash.slice(0, 7),
     node: existsSync(pinned) ? pinned : process.execPath,
     lend: (path, into = COPIED_CODE_DIRECTORY) => {
       const target = join(directory, into, basename(path));

@@ -11,7 +11,7 @@ Starts networks on this machine with one process per node, and submits payments 
 throughput, the latency from proposal to ledger, the CPU time per payment and node, and a breakdown of that time. CPU time is also
 shown relative to decoding and validating one payment, measured on all cores in the same run. Clients and nodes share the cores.
   --nodes LIST      the network sizes (default: 1,3,5)
-  --against COMMIT  submit the same payments to networks built from that commit and from this one, and print the ratios
+  --against COMMIT  submit the same payments to networks built from that commit or release, such as 0.3, and from this checkout, and print the ratios
   --lone            measure only single payments; without --against, print each size's ratio to the previous size
   --memory          compare consensus-node processes with and without their memory settings (Linux only)
   --runs N          with --against or --lone, print the medians of N alternating runs (default: 1)

@@ -1,0 +1,86 @@
+/** Records this checkout's exports, CLI options and API descriptions as release fixtures. See docs/releases.md. */
+import { existsSync, mkdirSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { startJsonRpc } from "@mobilecoin-ts/wallet-service";
+import type { Command } from "commander";
+import { buildProgram } from "../apps/cli/src/program.ts";
+import { openApiDocument } from "../packages/node/explorer-api/src/http/openapi.ts";
+import { readWorkspace } from "./package/workspace.ts";
+
+/** Wildcards, and entry points that need a test runner, a worker or an enclave. */
+const UNRECORDED_ENTRY = /\*|\/testing$|^\.\/worker|^\.\/enclave$/;
+
+const [directory] = process.argv.slice(2);
+if (directory === undefined || directory.startsWith("-") || existsSync(directory)) {
+  process.stderr.write(
+    "usage: npx node scripts/record-interface.ts DIRECTORY\nThe directory must not exist yet.\n",
+  );
+  process.exit(2);
+}
+const files = {
+  "exports.json": JSON.stringify(await listExports(), null, 1),
+  "flags.txt": (await listFlags()).join("\n"),
+  "openrpc.json": await fetchOpenRpc(),
+  "explorer-openapi.json": JSON.stringify(openApiDocument()),
+};
+mkdirSync(directory, { recursive: true });
+for (const [name, content] of Object.entries(files)) writeFileSync(join(directory, name), `${content}\n`);
+process.stdout.write(`Wrote ${Object.keys(files).join(", ")} to ${directory}.\n`);
+
+async function listExports(): Promise<object> {
+  const entries: Record<string, object | null> = {};
+  for (const { manifest } of readWorkspace(join(import.meta.dirname, ".."))) {
+    for (const entry of Object.keys(manifest.exports ?? {})) {
+      const specifier = manifest.name + entry.slice(1);
+      entries[specifier] = UNRECORDED_ENTRY.test(entry) ? null : describeModule(await import(specifier));
+    }
+  }
+  return entries;
+}
+
+function describeModule(module: object): object {
+  return Object.fromEntries(Object.entries(module).map(([name, value]) => [name, describeValue(value)]));
+}
+
+/** Returns the members of a class, or the type of any other value. */
+function describeValue(value: unknown): string | object {
+  if (typeof value !== "function" || !/^class\b/.test(String(value))) return typeof value;
+  const listMembers = (owner: object, builtIn: readonly string[]) =>
+    Object.getOwnPropertyNames(owner)
+      .filter((name) => !builtIn.includes(name))
+      .sort();
+  return {
+    class: listMembers(value.prototype, ["constructor"]),
+    static: listMembers(value, ["length", "name", "prototype"]),
+  };
+}
+
+async function listFlags(): Promise<string[]> {
+  const context = { terminal: { out: process.stdout, err: process.stderr } };
+  const program = await buildProgram([], context);
+  const lines = listOptions(program, "");
+  for (const name of program.commands.map((command) => command.name())) {
+    // A program loads only the command that its arguments select.
+    const { commands } = await buildProgram([name], context);
+    for (const command of commands) if (command.name() === name) lines.push(...listCommand(command, name));
+  }
+  return lines;
+}
+
+function listCommand(command: Command, path: string): string[] {
+  const subcommands = command.commands.flatMap((child) => listCommand(child, `${path} ${child.name()}`));
+  return [path, ...listOptions(command, path), ...subcommands];
+}
+
+function listOptions(command: Command, path: string): string[] {
+  return command
+    .createHelp()
+    .visibleOptions(command)
+    .map(({ long, short }) => `${path}: ${long ?? short}`);
+}
+
+async function fetchOpenRpc(): Promise<string> {
+  const guard = { admit: () => Promise.reject(new Error("this server only describes its methods")) };
+  await using server = await startJsonRpc({ guard, port: 0 });
+  return await (await fetch(`${server.url}/wallet/v2/openrpc.json`)).text();
+}

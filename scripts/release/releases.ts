@@ -1,0 +1,26 @@
+export interface Release {
+  readonly version: string;
+  readonly commit: string;
+}
+
+/** The commit of each release, oldest first. Releases 0.1, 0.2 and 0.3 all report their version as 0.1.0. */
+export const RELEASES: readonly Release[] = [
+  { version: "0.1", commit: "b6185666f1525374763056b2a0a9acec35177ef4" },
+  { version: "0.2", commit: "9ddaf5b314272b1b8d6e75e2d339678cc6a9da68" },
+  { version: "0.3", commit: "8f8a04089dad766dfb4b1db11a174bacc083f306" },
+];
+
+const SHORT_HASH_LENGTH = 7;
+
+/** Returns the release with this version (`0.2`, `0.2.0` or `v0.2.0`) or commit hash, or undefined if there is none. */
+export function findRelease(name: string): Release | undefined {
+  const isHash = name.length >= SHORT_HASH_LENGTH;
+  return RELEASES.find(
+    ({ version, commit }) =>
+      shortenVersion(version) === shortenVersion(name) || (isHash && commit.startsWith(name)),
+  );
+}
+
+function shortenVersion(version: string): string {
+  return version.replace(/^v/, "").replace(/^(\d+\.\d+)\.0$/, "$1");
+}
