@@ -27,6 +27,8 @@ describe("enclave imports", () => {
     "@mobilecoin-ts/ledger-store",
     "@mobilecoin-ts/attestation/files",
     "@mobilecoin-ts/service",
+    // A version change alone must not change a measurement, which would make sealed data unreadable.
+    "@mobilecoin-ts/runtime/version",
     "@connectrpc/connect",
     "node:fs",
     "fs",

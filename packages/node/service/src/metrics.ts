@@ -1,3 +1,4 @@
+import { VERSION } from "@mobilecoin-ts/runtime/version";
 import {
   type Counter,
   collectDefaultMetrics,
@@ -34,7 +35,7 @@ export interface MetricsOptions {
    * listeners use this name.
    */
   readonly program?: string;
-  /** Enables prom-client's default metrics for memory, the event loop and garbage collection. */
+  /** Enables `mobilecoin_build_info` and prom-client's default metrics for memory, the event loop and garbage collection. */
   readonly processMetrics?: boolean;
   /** The labels added to every metric, such as the node's name. */
   readonly labels?: Readonly<Record<string, string>>;
@@ -60,6 +61,11 @@ export class MetricsRegistry {
 
   #addProcessMetrics(): void {
     collectDefaultMetrics({ register: this.#registry });
+    this.gauge({
+      name: "mobilecoin_build_info",
+      help: "Always 1. The label has the version of mobilecoin-ts.",
+      labels: ["version"],
+    }).set({ version: VERSION }, 1);
     if (openFileLimit() === undefined) return;
     // Replace two of the defaults, which miss changes to the limit and go stale when no descriptor is available.
     const openFiles = () => {
