@@ -4,6 +4,7 @@ import { dirname } from "node:path";
 import { createSecureContext } from "node:tls";
 import { readTextFile } from "@mobilecoin-ts/documents/files";
 import { reasonOf } from "@mobilecoin-ts/runtime";
+import { isAccessibleToOthers } from "@mobilecoin-ts/runtime/permissions";
 import type { Findings } from "./findings.ts";
 
 export const RENEW_TLS =
@@ -45,9 +46,9 @@ export function checkFile(findings: Findings, about: string, path: string, mayBe
   if (text.includes("-----BEGIN CERTIFICATE-----")) checkCertificates(findings, about, text);
 }
 
-/** Warns if other users can read a secret. Skipped on Windows, which has no POSIX permissions. */
-function checkPrivacy(findings: Findings, about: string, path: string, { mode }: Stats): void {
-  if (process.platform === "win32" || (mode & 0o077) === 0) return;
+/** Warns if other users can read a secret. */
+function checkPrivacy(findings: Findings, about: string, path: string, file: Stats): void {
+  if (!isAccessibleToOthers(file)) return;
   findings.warning(
     about,
     `other users can read ${path}, which contains a secret`,

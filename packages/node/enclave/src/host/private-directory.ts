@@ -1,7 +1,8 @@
 import { lstatSync, mkdirSync } from "node:fs";
+import { isAccessibleToOthers } from "@mobilecoin-ts/runtime/permissions";
 import { EnclaveError } from "../error.ts";
 
-const OTHERS_MAY_WRITE = 0o022;
+const READ_AND_SEARCH = 0o055;
 
 /**
  * Creates a directory if necessary, and verifies that only the current user can add or replace files in it.
@@ -17,7 +18,7 @@ export function ensurePrivateDirectory(directory: string): void {
     ? "it is not a directory"
     : uid !== undefined && found.uid !== uid
       ? "it belongs to another user"
-      : uid !== undefined && (found.mode & OTHERS_MAY_WRITE) !== 0
+      : isAccessibleToOthers(found, READ_AND_SEARCH)
         ? "other users can write to it"
         : undefined;
   if (problem !== undefined) {

@@ -3,6 +3,7 @@
  * `passfile` parameter nor Unix sockets.
  */
 import { readFile, stat } from "node:fs/promises";
+import { isAccessibleToOthers } from "@mobilecoin-ts/runtime/permissions";
 import { defaultSocketDirectory, type Host, type Settings } from "./settings.ts";
 
 const FIELD = String.raw`((?:[^:\\]|\\.)*)`;
@@ -14,7 +15,7 @@ export async function passwordFor(settings: Settings, host: Host): Promise<strin
   const path = settings.passwordFile;
   const file = await stat(path).catch(() => undefined);
   if (file?.isFile()) {
-    if ((file.mode & 0o077) !== 0) {
+    if (isAccessibleToOthers(file)) {
       throw new Error(`the password file ${path} is accessible to other users; run chmod 600 on it`);
     }
     const name = host.name === defaultSocketDirectory() ? "localhost" : host.name;

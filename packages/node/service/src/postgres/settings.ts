@@ -171,7 +171,7 @@ export function settingsOf(url: string, env: Environment): Settings {
   const parameters = new Parameters(url, env);
   // GSSAPI is not implemented, so it must not be required.
   parameters.choice("gssencmode", ["disable", "prefer"], "prefer");
-  const home = env.HOME || homeDirectory();
+  const defaults = defaultPaths(env);
   const user = parameters.text("user") ?? systemUser();
   const timeout = parameters.integer("connect_timeout");
   return {
@@ -181,7 +181,7 @@ export function settingsOf(url: string, env: Environment): Settings {
     user,
     database: parameters.text("dbname") ?? user,
     password: parameters.text("password"),
-    passwordFile: parameters.text("passfile") ?? join(home, ".pgpass"),
+    passwordFile: parameters.text("passfile") ?? defaults.passwordFile,
     channelBinding: parameters.choice("channel_binding", ["disable", "prefer", "require"], "prefer"),
     options: parameters.text("options"),
     applicationName: parameters.text("application_name") ?? parameters.text("fallback_application_name"),
@@ -190,7 +190,7 @@ export function settingsOf(url: string, env: Environment): Settings {
       parameters.integer("keepalives") === 0
         ? undefined
         : Math.max(parameters.integer("keepalives_idle") ?? 5, 0) * 1000,
-    tls: tlsSettingsOf(parameters, join(home, ".postgresql")),
+    tls: tlsSettingsOf(parameters, defaults.tlsDirectory),
   };
 }
 
@@ -251,6 +251,19 @@ function tlsSettingsOf(parameters: Parameters, directory: string): TlsSettings {
 /** Returns the socket directory of the Linux distributions' packages if it exists, or else PostgreSQL's own default. */
 export function defaultSocketDirectory(): string {
   return existsSync("/var/run/postgresql") ? "/var/run/postgresql" : "/tmp";
+}
+
+/** Returns libpq's default locations of the password file and the TLS files. */
+function defaultPaths(env: Environment): { passwordFile: string; tlsDirectory: string } {
+  const home = env.HOME || homeDirectory();
+  const paths = { passwordFile: join(home, ".pgpass"), tlsDirectory: join(home, ".postgresql") };
+  if (process.platform !== "win32" || !env.APPDATA) return paths;
+  const directory = join(env.APPDATA, "postgresql");
+  return {
+    passwordFile: join(directory, "pgpass.conf"),
+    // Release 0.3 read ~/.postgresql on Windows too. Ignoring a root certificate there would turn off verification.
+    tlsDirectory: existsSync(paths.tlsDirectory) ? paths.tlsDirectory : directory,
+  };
 }
 
 /** Returns the home directory. A container's user may not have one, and then has no default files. */

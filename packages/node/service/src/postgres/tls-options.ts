@@ -3,7 +3,10 @@ import { X509Certificate } from "node:crypto";
 import { existsSync, readFileSync, statSync } from "node:fs";
 import { isIP } from "node:net";
 import tls, { type ConnectionOptions } from "node:tls";
+import { isAccessibleToOthers } from "@mobilecoin-ts/runtime/permissions";
 import type { TlsSettings } from "./settings.ts";
+
+const GROUP_READ = 0o040;
 
 /** Returns the TLS options for a host. It reads the files each time, so renewed certificates need no restart. */
 export function tlsOptions(settings: TlsSettings, hostName: string): ConnectionOptions {
@@ -46,8 +49,8 @@ function revocationLists(path: string): string[] {
 
 function clientCertificate({ certificate, key, keyPassword }: TlsSettings): tls.SecureContextOptions {
   if (!existsSync(certificate)) return {};
-  const { uid, mode } = statSync(key);
-  if ((mode & (uid === 0 ? 0o037 : 0o077)) !== 0) {
+  const file = statSync(key);
+  if (isAccessibleToOthers(file, file.uid === 0 ? GROUP_READ : 0)) {
     throw new Error(
       `the private key ${key} is accessible to other users; use mode 0600, or 0640 if root owns it`,
     );

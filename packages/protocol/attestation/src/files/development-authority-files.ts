@@ -3,6 +3,7 @@ import { link, mkdir, open, readFile, rename, rm, stat } from "node:fs/promises"
 import { join } from "node:path";
 import type { RandomBytes } from "@mobilecoin-ts/curve";
 import { readTextFile } from "@mobilecoin-ts/documents/files";
+import { isAccessibleToOthers } from "@mobilecoin-ts/runtime/permissions";
 import { p256 } from "@noble/curves/nist.js";
 import { AttestationError } from "../error.ts";
 import {
@@ -170,9 +171,8 @@ function parseSecrets(text: string): DevelopmentAuthoritySecrets | undefined {
 }
 
 async function requirePrivate(path: string): Promise<void> {
-  if (process.platform === "win32") return;
   const { mode } = await stat(path);
-  if ((mode & 0o077) !== 0) {
+  if (isAccessibleToOthers({ mode })) {
     throw new AttestationError(
       "InvalidTrust",
       `development authority ${path}: found mode ${(mode & 0o777).toString(8)}, expected 600, because other users could forge evidence with this key`,
