@@ -226,3 +226,50 @@ test("merges outputs step by step, can stop and resume, and raises no alert", as
   expect(flow.check.value?.state.is).toBe("ready");
   await flow.leaveReview();
 });
+
+test("does not build a payment with a higher fee than the review shows", async () => {
+  const fee = ledger.minimumFees.get(0n)! - 1n;
+  const quote = async () => ({ tokenId: 0n, amount: MOB, fee, merges: 0, total: MOB + fee });
+  const { flow, review } = await openTab({ quote });
+  await review();
+  expect(flow.check.value?.state).toEqual({ is: "failed", reason: "feeTooHigh" });
+  expect([confirm(flow), ledger.proposed]).toEqual([undefined, []]);
+});
+
+test.each(["payment", "burn"])(
+  "a %s is prepared and sent with the reviewed token, fee and key",
+  async (kind) => {
+    ledger.fund(AccountKey.fromMnemonic(browser.words).defaultSubaddress, [MOB], 1n);
+    const { wallet, payments, session } = await openTab();
+    const [prepare, pay] = [vi.fn(wallet.prepare), vi.fn(wallet.pay)];
+    const flow = new PayFlow({ wallet: { ...wallet, prepare, pay }, payments, notes: session.notes });
+    const read = await understand((await wallet.paymentRequest({})).uri, wallet, []);
+    if (read.kind !== "payee") throw new Error(`expected a payee, got ${read.kind}`);
+    const payee = kind === "burn" ? BURN : read.payee;
+    flow.begin(payee, "", 1n);
+    await flow.review(5000n);
+    const sent = confirm(flow);
+    expect([await sent?.isAccepted, flow.draft.value]).toEqual([true, undefined]);
+    const memos = kind === "burn" ? { redemption: new Uint8Array(64) } : undefined;
+    const expected = [
+      { to: payee.code, amount: 5000n, tokenId: 1n },
+      { idempotencyKey: sent?.id, maxFee: ledger.minimumFees.get(1n), memos },
+    ];
+    expect([...prepare.mock.calls, ...pay.mock.calls]).toEqual([expected, expected]);
+  },
+);
+
+test("a device signs only the order under review, once, and its transaction is never rebuilt", async () => {
+  const { wallet, payments, session } = await openTab();
+  const pay = vi.fn(wallet.pay);
+  const use = vi.fn().mockImplementation((sign: () => unknown) => sign());
+  const flow = new PayFlow({ wallet: { ...wallet, pay }, payments, notes: session.notes, device: { use } });
+  flow.begin(BURN);
+  await flow.review(MOB);
+  const { order } = flow.check.value!;
+  await flow.signOnDevice({ ...order, amount: 2n * MOB });
+  expect([confirm(flow), use.mock.calls]).toEqual([undefined, []]);
+  await Promise.all([flow.signOnDevice(order), flow.signOnDevice(order)]);
+  expect(await confirm(flow)?.isAccepted).toBe(true);
+  expect([use.mock.calls.length, pay.mock.calls.length, ledger.proposed.length]).toEqual([1, 0, 1]);
+});

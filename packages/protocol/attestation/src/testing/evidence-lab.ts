@@ -44,6 +44,21 @@ const issuers = {
 };
 const serials = { root: 1, pckCa: 2, pck: 3, signer: 4 };
 
+/** Caches the results of a signing function. Signing is slow, and most parts are identical in all test evidence. */
+function memoize<Args extends unknown[]>(sign: (...args: Args) => Uint8Array): typeof sign {
+  const results = new Map<string, Uint8Array>();
+  return (...args) => {
+    const key = JSON.stringify(args, (_name, value) => (value instanceof Uint8Array ? value.join() : value));
+    const result = results.get(key) ?? sign(...args);
+    results.set(key, result);
+    return result.slice();
+  };
+}
+
+const cachedCertificate = memoize(certificate);
+const cachedRevocationList = memoize(revocationList);
+const cachedSignature = memoize(signRaw);
+
 export const LAB_PROGRAM = new Uint8Array(32).fill(0xa1);
 export const LAB_SIGNER = new Uint8Array(32).fill(0xb2);
 
@@ -108,7 +123,7 @@ export function labEvidence(changes: LabChanges = {}): LabEvidence {
     who: keyof typeof serials,
     more: { pathLength?: number; extensions?: readonly Uint8Array[] } = {},
   ) =>
-    certificate(issuer, {
+    cachedCertificate(issuer, {
       ...(who === "root" ? { notBefore: FROM, notAfter: UNTIL } : dates),
       serial: Uint8Array.of(serials[who]),
       subject: names[who],
@@ -116,7 +131,7 @@ export function labEvidence(changes: LabChanges = {}): LabEvidence {
       ...more,
     });
   const list = (issuer: Issuer, key: keyof typeof keys) =>
-    revocationList(
+    cachedRevocationList(
       { name: issuer.name, key: keys[key] },
       { ...lists, revoked: (changes.revoked ?? []).map((who) => Uint8Array.of(serials[who])) },
     );
@@ -212,7 +227,7 @@ function qeIdentityOf({ qeIdentity }: LabChanges) {
 
 function signedJson(key: keyof typeof keys, member: string, value: object): string {
   const text = JSON.stringify(value);
-  return `{"${member}":${text},"signature":"${bytesToHex(signRaw(keys[key], utf8(text)))}"}`;
+  return `{"${member}":${text},"signature":"${bytesToHex(cachedSignature(keys[key], utf8(text)))}"}`;
 }
 
 function quoteOf(changes: LabChanges, body: Uint8Array, chain: readonly Uint8Array[]): Uint8Array {
@@ -232,10 +247,10 @@ function quoteOf(changes: LabChanges, body: Uint8Array, chain: readonly Uint8Arr
   const text = chain.map(pem).join("");
   const certification = utf8(changes.certificationText?.(text) ?? text);
   const signature = concat(
-    signRaw(keys[changes.bodySigner ?? "attestation"], signedPart),
+    cachedSignature(keys[changes.bodySigner ?? "attestation"], signedPart),
     attestationKey,
     qeBody,
-    signRaw(keys[changes.qeReportSigner ?? "pck"], qeBody),
+    cachedSignature(keys[changes.qeReportSigner ?? "pck"], qeBody),
     u16(authData.length),
     authData,
     u16(changes.certificationType ?? 5),

@@ -1,6 +1,8 @@
 import { concat } from "@mobilecoin-ts/crypto";
 import { describe, expect, test } from "vitest";
 import { AttestationError, type AttestationErrorCode } from "../error.ts";
+import type { Collateral } from "../evidence.ts";
+import { der } from "../simulation/der-writer.ts";
 import {
   LAB_PROGRAM,
   LAB_SIGNER,
@@ -9,7 +11,8 @@ import {
   labEvidence,
   sgxExtension,
 } from "../testing/evidence-lab.ts";
-import { type DcapVerificationOptions, verifyDcapEvidence } from "./dcap.ts";
+import { editDer, runCheck } from "../testing/x509-lab.ts";
+import { type DcapVerificationOptions, verifyDcapEvidence, verifyDcapQuote } from "./dcap.ts";
 import { INTEL_SGX_ROOT } from "./roots.ts";
 import type { TrustedIdentity } from "./trusted-identity.ts";
 
@@ -41,6 +44,19 @@ function verdict(changes: LabChanges, options: Partial<DcapVerificationOptions> 
 
 const reference: Partial<DcapVerificationOptions> = { strict: false, crlPolicy: "reference" };
 const anyTime = new Date("2026-06-20T00:00:00Z");
+
+const UP_TO_DATE = { tcbDate: "2026-01-01T00:00:00Z", tcbStatus: "UpToDate" };
+
+function withComponents(svns: readonly number[]): LabChanges {
+  const tcb = { sgxtcbcomponents: svns.map((svn) => ({ svn })), pcesvn: 7 };
+  return { tcbInfo: { tcbLevels: [{ ...UP_TO_DATE, tcb }] } };
+}
+
+function checkCollateral(edit: (collateral: Collateral) => Partial<Collateral>): string {
+  const { evidence, root } = labEvidence();
+  const collateral = { ...evidence.collateral, ...edit(evidence.collateral) };
+  return runCheck(() => verifyDcapQuote(evidence.quote, collateral, { identities: [program], root }));
+}
 
 describe("DCAP evidence", () => {
   test("is accepted if valid, by measurement or by signer", () => {
@@ -105,6 +121,19 @@ describe("DCAP evidence", () => {
     ["another platform", { tcbInfo: { fmspc: "000000000000" } }, "FmspcMismatch"],
     ["an outdated component", { tcbLevels: [{ svn: 201, status: "UpToDate" }] }, "UnsupportedTcbLevel"],
     ["an outdated PCE", { tcbLevels: [{ pceSvn: 8, status: "UpToDate" }] }, "UnsupportedTcbLevel"],
+    ["one outdated component", withComponents([...Array(15).fill(200), 201]), "UnsupportedTcbLevel"],
+    ["15 components", withComponents(Array(15).fill(200)), "Serde"],
+    ["no TCB type", { tcbInfo: { tcbType: undefined } }, "Serde"],
+    ["no TCB evaluation number", { tcbInfo: { tcbEvaluationDataNumber: undefined } }, "Serde"],
+    ["an invalid month", { tcbInfo: { issueDate: "2025-13-01T00:00:00Z" } }, "Serde"],
+    ["fractional seconds", { tcbInfo: { issueDate: "2026-05-01T00:00:00.0Z" } }, "Serde"],
+    ["a six-digit year", { tcbInfo: { nextUpdate: "+012026-05-01T00:00:00Z" } }, "Serde"],
+    ["a NUL after a date", { tcbInfo: { issueDate: "2026-05-01T00:00:00Z\0" } }, "Serde"],
+    [
+      "a QE with an advisory",
+      { qeIdentity: { tcbLevels: [{ ...UP_TO_DATE, tcb: { isvsvn: 5 }, advisoryIDs: ["INTEL-SA-1"] }] } },
+      "QeReport",
+    ],
     ["an unknown status", { tcbLevels: [{ status: "Fine" }] }, "Serde"],
     ["an unsupported TCB info version", { tcbInfo: { version: 2 } }, "TcbInfoVersion"],
     ["a forged TCB info", { tcbSigner: "stranger" }, "SignatureVerification"],
@@ -166,6 +195,11 @@ describe("DCAP evidence", () => {
     ["TCB info for TDX", { tcbInfo: { id: "TDX" } }, "TcbInfoId"],
     ["the identity of a different enclave", { qeIdentity: { id: "TD_QE" } }, "QeIdentityId"],
     ["another PCE", { tcbInfo: { pceId: "0002" } }, "PceIdMismatch"],
+    [
+      "a missing PCE id and an empty one in the TCB info",
+      { pckExtension: sgxExtension({ leaveOut: "3" }), tcbInfo: { pceId: "" } },
+      "PceIdMismatch",
+    ],
     ["a missing PCE id", { pckExtension: sgxExtension({ leaveOut: "3" }) }, "PceIdMismatch"],
     ["a platform certificate that is an authority", { pckPathLength: 0 }, "CertificatePurpose"],
     ["collateral signed by a platform certificate", { signerIsPlatform: true }, "CertificatePurpose"],
@@ -184,6 +218,44 @@ describe("DCAP evidence", () => {
     const options = { identities: [program], root, time: LAB_TIME };
     expect(() => verifyDcapEvidence(longer, options)).toThrow("1 trailing bytes, expected none");
     expect(verifyDcapEvidence(longer, { ...options, strict: false }).tcbStatus).toBe("UpToDate");
+  });
+
+  test.each<[string, LabChanges]>([
+    ["TCB info that was just issued", { tcbInfo: { issueDate: "2026-06-01T00:00:00Z" } }],
+    ["a QE identity that was just issued", { qeIdentity: { issueDate: "2026-06-01T00:00:00Z" } }],
+    ["the lowest up-to-date QE version", { qeBody: { isvSvn: 5 } }],
+    ["a QE with a CPU version", { qeBody: { cpuSvn: new Uint8Array(16).fill(1) } }],
+    [
+      "an uppercase PCE id",
+      {
+        tcbInfo: { pceId: "00AB" },
+        pckExtension: editDer(sgxExtension(), [1], (pair) =>
+          pair.with(1, der.octets(Uint8Array.of(0, 0xab))),
+        ),
+      },
+    ],
+  ])("is accepted with %s", (_name, changes) => {
+    expect(verdict(changes)).toBe("UpToDate");
+  });
+
+  test.each(["zz", "0", "00"])("is rejected with %s appended to a collateral signature", (suffix) => {
+    expect(checkCollateral(({ tcbInfo }) => ({ tcbInfo: tcbInfo.replace(/"}$/, `${suffix}"}`) }))).toBe(
+      "SignatureDecodeError",
+    );
+  });
+
+  test("is rejected if any chain in the collateral is invalid", () => {
+    expect(checkCollateral(() => ({ pckCrlIssuerChain: [new Uint8Array(4)] }))).toBe("Der");
+    for (const name of ["tcbInfoIssuerChain", "qeIdentityIssuerChain"]) {
+      expect(checkCollateral(({ pckCrlIssuerChain }) => ({ [name]: pckCrlIssuerChain }))).toBe(
+        "SignatureVerification",
+      );
+    }
+  });
+
+  test("is rejected if only the root has expired", () => {
+    const dates = { notAfter: new Date("2027-01-01") };
+    expect(verdict({ dates }, { time: new Date("2026-07-02") })).toBe("CertificateExpired");
   });
 
   test("may end in one NUL", () => {

@@ -48,3 +48,32 @@ describe("DER", () => {
     expect(() => dottedOid(one(Uint8Array.of(6, 1, 0x80)), "test")).toThrow(rejected);
   });
 });
+
+test("an element is rejected if it is truncated or has a multi-octet tag or an indefinite length", () => {
+  for (const bytes of [
+    [4, 2, 0],
+    [4, 0x81],
+    [0x1f, 0],
+    [4, 0x80, ...new Uint8Array(128)],
+  ]) {
+    expect(() => one(Uint8Array.from(bytes))).toThrow(rejected);
+  }
+});
+
+test.each([
+  [128, [0x81, 0x80]],
+  [256, [0x82, 1, 0]],
+  [2 ** 24, [0x84, 1, 0, 0, 0]],
+])("an element may have %i bytes", (length, encoded) => {
+  const bytes = new Uint8Array(length + 6);
+  bytes.set([4, ...encoded]);
+  expect(one(bytes).content.length).toBe(length);
+});
+
+test("an object identifier is complete and has arcs of at most 32 bits", () => {
+  for (const dotted of ["1.2.4294967295", "2.999.16384"])
+    expect(dottedOid(one(der.oid(dotted)), "test")).toBe(dotted);
+  for (const bytes of [der.oid("1.2.4294967296"), Uint8Array.of(6, 3, 42, 1, 0x80), Uint8Array.of(6, 0)]) {
+    expect(() => dottedOid(one(bytes), "test")).toThrow(rejected);
+  }
+});

@@ -1,14 +1,12 @@
-import { constants, generateKeyPairSync, sign } from "node:crypto";
+import { constants, sign } from "node:crypto";
 import { describe, expect, test } from "vitest";
+import { getRsaKeys } from "../testing/rsa-keys.ts";
 import { bigEndian, type RsaHash, verifyRsaPkcs1, verifyRsaPss } from "./rsa.ts";
 
 const message = new TextEncoder().encode("message");
 
 function keyPair(bits: number, exponent = 65537) {
-  const { publicKey, privateKey } = generateKeyPairSync("rsa", {
-    modulusLength: bits,
-    publicExponent: exponent,
-  });
+  const { publicKey, privateKey } = getRsaKeys(bits, exponent);
   const { n, e } = publicKey.export({ format: "jwk" });
   const number = (text: string) => bigEndian(Uint8Array.from(Buffer.from(text, "base64url")));
   return { privateKey, key: { modulus: number(n!), exponent: number(e!) } };

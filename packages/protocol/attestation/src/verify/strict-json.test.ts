@@ -74,3 +74,21 @@ describe("strict JSON parsing", () => {
     expect(objectOf('{"a": "aBCd"}').hex("a", 2)).toEqual(Uint8Array.of(0xab, 0xcd));
   });
 });
+
+test("the size and depth limits are exact", () => {
+  expect(parseStrictJson("1".padEnd(2 ** 20), "test").raw).toBe("1");
+  const nest = (depth: number) => `${'{"a":'.repeat(depth)}1${"}".repeat(depth)}`;
+  expect(parseStrictJson(nest(32), "test").kind).toBe("object");
+  expect(() => parseStrictJson(nest(33), "test")).toThrow(serde);
+});
+
+test.each(['{"a":1', '{"a" 1}', "[1", '"\\u1"'])("rejects the incomplete value %s", (text) => {
+  expect(() => parseStrictJson(text, "test")).toThrow(serde);
+});
+
+test("a reader checks the type of each value, and accepts the maximum integer", () => {
+  expect(() => objectOf("[]")).toThrow(serde);
+  expect(() => objectOf('{"a": 5}').string("a")).toThrow(serde);
+  expect(() => objectOf('{"a": 5}').list("a", plainOf)).toThrow(serde);
+  expect(objectOf('{"a": 5}').unsigned("a", 5)).toBe(5);
+});

@@ -20,6 +20,8 @@ test.each([
   [0x17, "4912312359Z"],
   [0x17, "491331235959Z"],
   [0x17, "491231235959+0100"],
+  [0x17, "491231235959Z0"],
+  [0x0c, "20491231235959Z"],
   [0x0c, "491231235959Z"],
 ])("rejects a time with tag %i and text %s", (tag, text) => {
   expect(() => time(tag, text)).toThrow(rejected);

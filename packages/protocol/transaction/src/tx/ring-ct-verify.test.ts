@@ -1,6 +1,6 @@
 import { Point, Scalar } from "@mobilecoin-ts/curve";
 import { beforeAll, describe, expect, test } from "vitest";
-import { type BlockVersion, blockVersion } from "../tx-out/block-version.ts";
+import { blockVersion } from "../tx-out/block-version.ts";
 import type { InputRules } from "./input-rules.ts";
 import { verifyRingCt, verifyRingCtBatch } from "./ring-ct-verify.ts";
 import { chainOf, rejectionsOf } from "./testing/rejections-of.ts";
@@ -19,16 +19,10 @@ const NO_RULES: InputRules = {
   minPartialFillValue: 0n,
 };
 
-const payments = new Map<BlockVersion, TestPayment>();
-const txs = new Map<BlockVersion, Tx>();
+const txs: Tx[] = [];
 let mixed: Tx;
 
 beforeAll(() => {
-  for (const version of VERSIONS) {
-    const payment = TestPayment.make(version);
-    payments.set(version, payment);
-    txs.set(version, payment.sign());
-  }
   mixed = TestPayment.make(blockVersion(3), {
     inputs: [
       { value: 10n, tokenId: 7n },
@@ -41,7 +35,10 @@ beforeAll(() => {
   }).sign();
 });
 
-const at = (version: number): Tx => txs.get(blockVersion(version))!;
+function at(version: number): Tx {
+  txs[version] ??= TestPayment.make(blockVersion(version)).sign();
+  return txs[version];
+}
 
 function verdict(version: number, tx: Tx, changes: Partial<SignatureRctBulletproofs> = {}): string[] {
   const statement = {
@@ -277,7 +274,7 @@ describe("a signature is rejected", () => {
 
 describe("lenient checks", () => {
   test("the public keys of outputs and ring members do not have to be valid points", () => {
-    const payment = payments.get(blockVersion(3))!;
+    const payment = TestPayment.make(blockVersion(3));
     const mutated = payment.withOutput(0, (output) => ({
       ...output,
       publicKey: NO_POINT,
@@ -287,7 +284,7 @@ describe("lenient checks", () => {
   });
 
   test("rings of any size verify", () => {
-    const payment = payments.get(blockVersion(3))!;
+    const payment = TestPayment.make(blockVersion(3));
     const index = payment.signable(0).realInputIndex;
     const cut = (size: number): TestPayment =>
       [0, 1].reduce<TestPayment>((mutated, i) => {

@@ -2,7 +2,7 @@ import { bytesToHex, concat, u64le } from "@mobilecoin-ts/crypto";
 import { ORDER, Scalar } from "@mobilecoin-ts/curve";
 import { WireError } from "@mobilecoin-ts/wire";
 import fc from "fast-check";
-import { beforeAll, describe, expect, test } from "vitest";
+import { describe, expect, test } from "vitest";
 import { type BlockVersion, blockVersion } from "../tx-out/block-version.ts";
 import { txOutCodec } from "../tx-out/tx-out.ts";
 import type { InputRules } from "./input-rules.ts";
@@ -26,15 +26,15 @@ interface Made {
   readonly context: ValidationContext;
 }
 
-const created = new Map<BlockVersion, Made>();
-beforeAll(() => {
-  for (const version of V) {
-    const payment = TestPayment.make(version, { seed: "properties" });
-    created.set(version, { payment, tx: payment.sign(), context: payment.context() });
-  }
-});
+const created: Made[] = [];
 
-const at = (version: number): Made => created.get(blockVersion(version))!;
+function at(version: number): Made {
+  if (created[version] === undefined) {
+    const payment = TestPayment.make(blockVersion(version), { seed: "properties" });
+    created[version] = { payment, tx: payment.sign(), context: payment.context() };
+  }
+  return created[version];
+}
 
 /** Validates the candidates as a batch and returns the result for each. */
 function verdicts(candidates: readonly ValidationCandidate[]): string[][] {

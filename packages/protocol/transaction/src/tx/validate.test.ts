@@ -1,5 +1,5 @@
 import { compareBytes } from "@mobilecoin-ts/crypto";
-import { beforeAll, describe, expect, test } from "vitest";
+import { describe, expect, test } from "vitest";
 import type { BlockVersion } from "../tx-out/block-version.ts";
 import { blockVersion } from "../tx-out/block-version.ts";
 import { MAX_TOMBSTONE_BLOCKS } from "../tx-out/constants.ts";
@@ -24,18 +24,19 @@ const NO_RULES: InputRules = {
 };
 const mob = (value: bigint) => ({ value, tokenId: 0n });
 
-const payments = new Map<BlockVersion, TestPayment>();
-const txs = new Map<BlockVersion, Tx>();
-beforeAll(() => {
-  for (const version of V) {
-    const created = TestPayment.make(version);
-    payments.set(version, created);
-    txs.set(version, created.sign());
-  }
-});
+const payments: TestPayment[] = [];
+const txs: Tx[] = [];
 
-const at = (version: number): TestPayment => payments.get(blockVersion(version))!;
-const signed = (version: number): Tx => txs.get(blockVersion(version))!;
+function at(version: number): TestPayment {
+  payments[version] ??= TestPayment.make(blockVersion(version));
+  return payments[version];
+}
+
+function signed(version: number): Tx {
+  txs[version] ??= at(version).sign();
+  return txs[version];
+}
+
 const code = (name: string): string[] => [`validation: ${name}`];
 
 /** Validates a modified prefix without signing it again, to test the rules that precede the signature check. */
