@@ -27,6 +27,7 @@ const config: KnipConfig = {
         "scripts/*.{ts,mjs}",
         "scripts/apps/{main,draw-icons}.ts",
         "scripts/apps/screenshots.ts",
+        "scripts/mutation/{main,test-process-main,vitest-runner}.ts",
         "simulations/*.ts",
         "simulations/deployment/{sandbox/main,images/weed}.ts",
         "simulations/fuzz/main.ts",

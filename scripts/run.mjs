@@ -20,6 +20,7 @@ const entries = {
   "test:e2e": ["scripts/test.ts", "--e2e"],
   "test:long": ["scripts/test.ts", "--long"],
   "test:conformance": ["scripts/test.ts", "--conformance"],
+  "test:mutation": ["scripts/mutation/main.ts"],
   bench: ["bench/main.ts"],
   fuzz: ["simulations/fuzz/main.ts"],
   "kill-test": ["simulations/kill-test.ts"],
