@@ -1,7 +1,8 @@
 import { AccountKey, mnemonicEntropy } from "@mobilecoin-ts/account";
 import { Point, Scalar } from "@mobilecoin-ts/curve";
 import { expect, test } from "vitest";
-import { describeVectors, readVectorText } from "./vectors.ts";
+import type { VectorSet } from "./vector-sets.ts";
+import { describeBothSets } from "./vectors.ts";
 
 type Bytes = number[];
 
@@ -16,8 +17,9 @@ interface SubaddressRow {
 }
 
 /** Reads rows with their u64 fields as strings, because JSON numbers would lose precision. */
-function loadExact<Row>(path: string): Row[] {
-  return readVectorText(path)
+function loadExact<Row>(vectors: VectorSet, path: string): Row[] {
+  return vectors
+    .text(path)
     .split("\n")
     .filter((line) => line !== "")
     .map((line) => JSON.parse(line.replace(/"subaddress_index":(\d+)/g, '"subaddress_index":"$1"')) as Row);
@@ -44,8 +46,9 @@ function expectSubaddress(row: SubaddressRow): void {
   expect(Point.tryDecode(Uint8Array.from(row.subaddress_view_public_key))).toBeDefined();
 }
 
-describeVectors("account_keys", () => {
+describeBothSets("account_keys", (vectors) => {
   loadExact<{ root_entropy: Bytes; view_private_key: Bytes; spend_private_key: Bytes }>(
+    vectors,
     "account_keys/acct_priv_keys_from_root_entropy.jsonl",
   ).forEach((row, i) => {
     test(`root entropy ${i}`, () => {
@@ -61,7 +64,7 @@ describeVectors("account_keys", () => {
     account_index: number;
     view_private_key: Bytes;
     spend_private_key: Bytes;
-  }>("account_keys/acct_priv_keys_from_bip39.jsonl").forEach((row, i) => {
+  }>(vectors, "account_keys/acct_priv_keys_from_bip39.jsonl").forEach((row, i) => {
     test(`mnemonic ${i}`, () => {
       expectBytes(mnemonicEntropy(row.mnemonic), row.entropy);
       const account = AccountKey.fromMnemonic(row.mnemonic, row.account_index);
@@ -70,13 +73,15 @@ describeVectors("account_keys", () => {
     });
   });
 
-  loadExact<SubaddressRow>("account_keys/default_subaddr_keys_from_acct_priv_keys.jsonl").forEach(
+  loadExact<SubaddressRow>(vectors, "account_keys/default_subaddr_keys_from_acct_priv_keys.jsonl").forEach(
     (row, i) => {
       test(`default subaddress ${i}`, () => expectSubaddress(row));
     },
   );
 
-  loadExact<SubaddressRow>("account_keys/subaddr_keys_from_acct_priv_keys.jsonl").forEach((row, i) => {
-    test(`subaddress ${i}`, () => expectSubaddress(row));
-  });
+  loadExact<SubaddressRow>(vectors, "account_keys/subaddr_keys_from_acct_priv_keys.jsonl").forEach(
+    (row, i) => {
+      test(`subaddress ${i}`, () => expectSubaddress(row));
+    },
+  );
 });

@@ -1,7 +1,7 @@
 import { bytesToHex } from "@mobilecoin-ts/crypto";
 import { expect, test } from "vitest";
 import { valueGenerator } from "../packages/protocol/transaction/src/proofs/pedersen.ts";
-import { describeVectors, loadVectors } from "./vectors.ts";
+import { describeBothSets } from "./vectors.ts";
 
 interface GeneratorRow {
   readonly name: string;
@@ -9,8 +9,8 @@ interface GeneratorRow {
   readonly value_generator: string;
 }
 
-describeVectors("amounts", () => {
-  test.each(loadVectors<GeneratorRow>("amounts/generators.jsonl"))("$name", (row) => {
+describeBothSets("amounts", (vectors) => {
+  test.each(vectors.rows<GeneratorRow>("amounts/generators.jsonl"))("$name", (row) => {
     expect(bytesToHex(valueGenerator(BigInt(row.token_id)).encode())).toBe(row.value_generator);
   });
 });

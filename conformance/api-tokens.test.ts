@@ -2,7 +2,7 @@ import { hexToBytes } from "@mobilecoin-ts/crypto";
 import { tokenAuthenticator } from "@mobilecoin-ts/service";
 import { authToken, basicAuthorization } from "@mobilecoin-ts/wire";
 import { expect, test } from "vitest";
-import { describeVectors, loadVectors } from "./vectors.ts";
+import { describeBothSets } from "./vectors.ts";
 
 interface Row {
   readonly name: string;
@@ -13,8 +13,8 @@ interface Row {
   readonly authorization_header: string;
 }
 
-describeVectors("api_tokens", () => {
-  test.each(loadVectors<Row>("api_tokens/tokens.jsonl"))("$name", (row) => {
+describeBothSets("api_tokens", (vectors) => {
+  test.each(vectors.rows<Row>("api_tokens/tokens.jsonl"))("$name", (row) => {
     const password = authToken(hexToBytes(row.secret), row.username, BigInt(row.timestamp));
     expect(password).toBe(row.password);
     expect(basicAuthorization(row.username, password)).toBe(row.authorization_header);

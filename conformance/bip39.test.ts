@@ -1,7 +1,7 @@
 import { AccountError, mnemonicEntropy, mnemonicFromEntropy } from "@mobilecoin-ts/account";
 import { bytesToHex, hexToBytes } from "@mobilecoin-ts/crypto";
 import { expect, test } from "vitest";
-import { describeVectors, loadVectors } from "./vectors.ts";
+import { describeBothSets } from "./vectors.ts";
 
 interface Row {
   name: string;
@@ -10,8 +10,8 @@ interface Row {
   valid: boolean;
 }
 
-describeVectors("bip39", () => {
-  for (const { name, entropy, mnemonic, valid } of loadVectors<Row>("bip39/mnemonics.jsonl")) {
+describeBothSets("bip39", (vectors) => {
+  for (const { name, entropy, mnemonic, valid } of vectors.rows<Row>("bip39/mnemonics.jsonl")) {
     test(name, () => {
       if (valid) {
         expect(mnemonicFromEntropy(hexToBytes(entropy!))).toBe(mnemonic);

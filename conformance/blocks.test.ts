@@ -20,7 +20,7 @@ import {
   type PublishedBlockRow,
   publishedBlockOf,
 } from "../apps/cli/src/commands/demo/vector-blocks.ts";
-import { describeVectors, loadVectors } from "./vectors.ts";
+import { describeBothSets, describeVectors, loadVectors } from "./vectors.ts";
 
 interface HashedContentsRow extends ContentsRow {
   readonly contents_hash: string;
@@ -81,9 +81,9 @@ describeVectors("blocks: block ids", () => {
   );
 });
 
-describeVectors("blocks: archive paths", () => {
+describeBothSets("blocks: archive paths", (vectors) => {
   test.each(
-    loadVectors<{ readonly name: string; readonly block_index: string; readonly path: string }>(
+    vectors.rows<{ readonly name: string; readonly block_index: string; readonly path: string }>(
       "blocks/archive_paths.jsonl",
     ),
   )("$name", (row) => {

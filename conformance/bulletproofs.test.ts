@@ -7,7 +7,7 @@ import {
 } from "../packages/protocol/transaction/src/proofs/bulletproof-generators.ts";
 import type { RangeStatement } from "../packages/protocol/transaction/src/proofs/range-equation.ts";
 import { verifyRangeStatements } from "../packages/protocol/transaction/src/proofs/range-verify.ts";
-import { describeVectors, loadVectors } from "./vectors.ts";
+import { describeBothSets } from "./vectors.ts";
 
 interface GeneratorRow {
   readonly name: string;
@@ -42,14 +42,14 @@ function statementOf(row: RangeProofRow): RangeStatement {
   };
 }
 
-describeVectors("bulletproofs", () => {
-  test.each(loadVectors<GeneratorRow>("bulletproofs/generators.jsonl"))("generator $name", (row) => {
+describeBothSets("bulletproofs", (vectors) => {
+  test.each(vectors.rows<GeneratorRow>("bulletproofs/generators.jsonl"))("generator $name", (row) => {
     const at = Math.floor(row.flat_index / row.bits) * GENERATORS_PER_PARTY + (row.flat_index % row.bits);
     expect(bytesToHex(vectorGenerators("G", row.parties)[at]!.encode())).toBe(row.g);
     expect(bytesToHex(vectorGenerators("H", row.parties)[at]!.encode())).toBe(row.h);
   });
 
-  const rows = loadVectors<RangeProofRow>("bulletproofs/range_proofs.jsonl");
+  const rows = vectors.rows<RangeProofRow>("bulletproofs/range_proofs.jsonl");
 
   test.each(rows)("range proof $name", (row) => {
     expect(verifyRangeStatements([statementOf(row)]).length === 0).toBe(row.valid);

@@ -1,54 +1,47 @@
-import { readdirSync, readFileSync } from "node:fs";
-import { expect, test } from "vitest";
-import { REFERENCE_SUBJECTS, SUBJECTS } from "./subjects.ts";
-import { publishedVectors, referenceVectors } from "./vectors.ts";
+import { globSync, readFileSync } from "node:fs";
+import { join } from "node:path";
+import { describe, expect, test } from "vitest";
+import { referenceVectors } from "./vector-sets.ts";
+import { describeVectors } from "./vectors.ts";
 
-/** The only test file in this directory that reads no vectors. */
-const READS_NOTHING = "coverage.test.ts";
+const sources = globSync("**/*.test.ts", { cwd: import.meta.dirname })
+  .map((path) => readFileSync(join(import.meta.dirname, path), "utf8"))
+  .join("\n");
 
-const COLLECTIONS = [
-  { name: "published vectors", vectors: publishedVectors, readers: SUBJECTS },
-  { name: "vectors of the reference", vectors: referenceVectors, readers: REFERENCE_SUBJECTS },
-];
-
-const sourceOf = (testFile: string) => readFileSync(new URL(testFile, import.meta.url), "utf8");
-
-/** Returns whether a test's source mentions the file, either by path or in a list by its name without the extension. */
-function names(source: string, path: string): boolean {
-  const stem = path.slice(path.indexOf("/") + 1).replace(/\.jsonl$/, "");
-  return source.includes(`"${path}"`) || source.includes(`"${stem}"`);
+/** Returns the source code of all top-level suites that are declared with one of the given functions. */
+function findSuites(...functions: readonly string[]): string {
+  return sources.match(new RegExp(`^(${functions.join("|")})\\(.*?^\\}\\);`, "gms"))?.join("\n") ?? "";
 }
 
-test("every conformance test belongs to a subject", () => {
-  const claimed = COLLECTIONS.flatMap(({ readers }) => [...readers.values()]).flatMap(({ tests }) => tests);
-  const present = readdirSync(new URL(".", import.meta.url), { encoding: "utf8", recursive: true })
-    .map((path) => path.replaceAll("\\", "/"))
-    .filter((path) => path.endsWith(".test.ts"));
-  expect(claimed.concat(READS_NOTHING).toSorted()).toEqual(present.toSorted());
+describe("the reference's vectors", () => {
+  const unconditional = findSuites("describe", "describeBothSets");
+
+  test.each(referenceVectors.files())("%s has rows and is read by a suite that always runs", (path) => {
+    expect(unconditional.includes(`"${path}"`), "no such suite reads this file").toBe(true);
+    const names = referenceVectors.rows(path).map(({ name }) => name);
+    expect(names.length).toBeGreaterThan(0);
+    expect(new Set(names).size).toBe(names.length);
+  });
+
+  test("those suites skip nothing and need no third-party files", () => {
+    expect(unconditional.match(/\b(skip|skipIf|runIf|(load|read)Vector\w+)[.(<].*/g)).toBeNull();
+  });
 });
 
-for (const { name, vectors, readers } of COLLECTIONS) {
-  vectors.describe(`${name}: every file is tested`, () => {
+describeVectors("the third-party vectors", (vectors) => {
+  test("every file is read", () => {
     const files = vectors.files();
-    const subjects = [...new Set(files.map((path) => path.slice(0, path.indexOf("/"))))];
-
-    test("the directories match the declared subjects", () => {
-      expect(subjects.toSorted()).toEqual([...readers.keys()].toSorted());
+    const unread = files.filter((path) => {
+      const subject = path.slice(0, path.indexOf("/") + 1);
+      const name = path.slice(subject.length);
+      if (sources.includes(`"${path}"`) || sources.includes(`"${name.replace(/\.jsonl$/, "")}"`))
+        return false;
+      // Binary files are referenced by a case list of the same subject.
+      return !files
+        .filter((list) => list.startsWith(subject) && list.endsWith(".json") && sources.includes(`"${list}"`))
+        .some((list) => vectors.text(list).includes(`"${name}"`));
     });
-
-    for (const [subject, { tests }] of readers) {
-      test(`${subject}: every file is read`, () => {
-        const sources = tests.map(sourceOf).join("\n");
-        const own = files.filter((path) => path.startsWith(`${subject}/`));
-        const named = own.filter((path) => names(sources, path));
-        // Binary files are referenced by the case list in the same directory.
-        const lists = named.filter((path) => path.endsWith(".json")).map((path) => vectors.text(path));
-        const listed = (path: string) =>
-          lists.some((list) => list.includes(`"${path.slice(subject.length + 1)}"`));
-        const unread = own.filter((path) => !named.includes(path) && !listed(path));
-        expect(unread).toEqual([]);
-        expect(own.length).toBeGreaterThan(0);
-      });
-    }
+    expect(unread).toEqual([]);
+    expect(files.length).toBeGreaterThan(0);
   });
-}
+});

@@ -8,7 +8,7 @@ import {
 } from "@mobilecoin-ts/crypto";
 import { Point, Scalar } from "@mobilecoin-ts/curve";
 import { expect, test } from "vitest";
-import { describeVectors, loadVectors } from "./vectors.ts";
+import { describeBothSets } from "./vectors.ts";
 
 interface BoxRow {
   name: string;
@@ -42,8 +42,8 @@ function scalarOf(hex: string): Scalar {
   return Scalar.fromBytes(hexToBytes(hex));
 }
 
-describeVectors("crypto_box", () => {
-  for (const row of loadVectors<BoxRow>("crypto_box/boxes.jsonl")) {
+describeBothSets("crypto_box", (vectors) => {
+  for (const row of vectors.rows<BoxRow>("crypto_box/boxes.jsonl")) {
     test(row.name, () => {
       const privateKey = scalarOf(row.recipient_private_key);
       expect(bytesToHex(Point.multiplyBase(privateKey).encode())).toBe(row.recipient_public_key);
@@ -65,7 +65,7 @@ describeVectors("crypto_box", () => {
     });
   }
 
-  for (const row of loadVectors<HintRow>("crypto_box/fog_hints.jsonl")) {
+  for (const row of vectors.rows<HintRow>("crypto_box/fog_hints.jsonl")) {
     test(`hint ${row.name}`, () => {
       const privateKey = scalarOf(row.fog_private_key);
       expect(bytesToHex(Point.multiplyBase(privateKey).encode())).toBe(row.fog_public_key);

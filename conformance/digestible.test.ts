@@ -1,6 +1,6 @@
 import { bytesToHex, type Digestible, d, digest32, hexToBytes } from "@mobilecoin-ts/crypto";
 import { expect, test } from "vitest";
-import { describeVectors, loadVectors } from "./vectors.ts";
+import { describeBothSets } from "./vectors.ts";
 
 /** A tree in the vectors that describes the value to hash. */
 type Tree =
@@ -74,8 +74,8 @@ function schemaOf(tree: Tree): Digestible<unknown> {
   }
 }
 
-describeVectors("digestible", () => {
-  for (const row of loadVectors<{ name: string; context: string; value: Tree; digest32: string }>(
+describeBothSets("digestible", (vectors) => {
+  for (const row of vectors.rows<{ name: string; context: string; value: Tree; digest32: string }>(
     "digestible/digests.jsonl",
   )) {
     test(row.name, () => {

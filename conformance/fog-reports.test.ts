@@ -8,7 +8,7 @@ import {
   verifyReportChain,
 } from "@mobilecoin-ts/fog";
 import { expect, test } from "vitest";
-import { describeVectors, loadVectorJson, loadVectors, readVectorBytes } from "./vectors.ts";
+import { describeBothSets, describeVectors, loadVectorJson, readVectorBytes } from "./vectors.ts";
 
 interface ReportCase {
   readonly name: string;
@@ -78,8 +78,10 @@ describeVectors("fog_report", () => {
       expect(bytesToHex(reportBody.reportData.subarray(32))).toBe(expected.ingress_public_key);
     }
   });
+});
 
-  test.each(loadVectors<DigestRow>("fog_report/report_digests.jsonl"))(
+describeBothSets("fog_report: digests", (vectors) => {
+  test.each(vectors.rows<DigestRow>("fog_report/report_digests.jsonl"))(
     "digest of $name",
     ({ reports, digest }) => {
       const list = reports.map((row): FogReport => {

@@ -1,6 +1,6 @@
 import { commonHeight } from "@mobilecoin-ts/fog-view";
 import { expect, test } from "vitest";
-import { describeVectors, loadVectors } from "./vectors.ts";
+import { describeBothSets } from "./vectors.ts";
 
 interface ShardsRow {
   readonly name: string;
@@ -17,8 +17,8 @@ interface ShardsRow {
 
 const range = (start: string, end: string) => ({ startBlock: BigInt(start), endBlock: BigInt(end) });
 
-describeVectors("fog_view: combined height of multiple shards", () => {
-  test.each(loadVectors<ShardsRow>("fog_view/shard_block_data.jsonl"))("$name", (row) => {
+describeBothSets("fog_view: combined height of multiple shards", (vectors) => {
+  test.each(vectors.rows<ShardsRow>("fog_view/shard_block_data.jsonl"))("$name", (row) => {
     const shards = row.shards.map((shard) => ({
       blocks: range(shard.range_start, shard.range_end),
       blockCount: BigInt(shard.processed_block_count),

@@ -1,7 +1,7 @@
 import { bytesToHex, hexToBytes, KexRng } from "@mobilecoin-ts/crypto";
 import { Point, Scalar } from "@mobilecoin-ts/curve";
 import { expect, test } from "vitest";
-import { describeVectors, loadVectors } from "./vectors.ts";
+import { describeBothSets } from "./vectors.ts";
 
 interface Row {
   name: string;
@@ -11,8 +11,8 @@ interface Row {
   outputs: string[];
 }
 
-describeVectors("kex_rng", () => {
-  for (const row of loadVectors<Row>("kex_rng/outputs.jsonl")) {
+describeBothSets("kex_rng", (vectors) => {
+  for (const row of vectors.rows<Row>("kex_rng/outputs.jsonl")) {
     test(row.name, () => {
       const rng = KexRng.fromKeyExchange(
         Scalar.fromBytes(hexToBytes(row.private_key)),

@@ -9,7 +9,7 @@ import {
   txOutMerkleLeaf,
 } from "@mobilecoin-ts/transaction";
 import { expect, test } from "vitest";
-import { describeVectors, loadVectors } from "./vectors.ts";
+import { describeBothSets } from "./vectors.ts";
 
 interface ProofRow {
   readonly name: string;
@@ -27,8 +27,8 @@ interface ProofRow {
   readonly valid: boolean;
 }
 
-describeVectors("merkle: membership proofs", () => {
-  test.each(loadVectors<ProofRow>("merkle/membership_proofs.jsonl"))("$name", (row) => {
+describeBothSets("merkle: membership proofs", (vectors) => {
+  test.each(vectors.rows<ProofRow>("merkle/membership_proofs.jsonl"))("$name", (row) => {
     const txOut = txOutCodec.decode(hexToBytes(row.tx_out));
     const proof = membershipProofCodec.decode(hexToBytes(row.proof));
     expect(bytesToHex(txOutCodec.encode(txOut))).toBe(row.tx_out);

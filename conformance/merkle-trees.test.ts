@@ -2,7 +2,7 @@ import { bytesToHex, hexToBytes } from "@mobilecoin-ts/crypto";
 import { MerkleTree } from "@mobilecoin-ts/ledger";
 import { deriveProofAtIndex, impliedMerkleRoot } from "@mobilecoin-ts/transaction";
 import { expect, test } from "vitest";
-import { describeVectors, loadVectors } from "./vectors.ts";
+import { describeBothSets } from "./vectors.ts";
 
 interface TreeRow {
   readonly name: string;
@@ -10,8 +10,8 @@ interface TreeRow {
   readonly root_hash: string;
 }
 
-describeVectors("merkle: trees", () => {
-  test.each(loadVectors<TreeRow>("merkle/trees.jsonl"))("$name", (row) => {
+describeBothSets("merkle: trees", (vectors) => {
+  test.each(vectors.rows<TreeRow>("merkle/trees.jsonl"))("$name", (row) => {
     const tree = new MerkleTree();
     const roots = row.leaf_hashes.map((leaf) => {
       tree.push(hexToBytes(leaf));

@@ -1,7 +1,7 @@
 import { bytesToHex, hexToBytes, Transcript } from "@mobilecoin-ts/crypto";
 import { expect, test } from "vitest";
 import { Strobe128 } from "../packages/base/crypto/src/strobe.ts";
-import { describeVectors, loadVectors } from "./vectors.ts";
+import { describeBothSets } from "./vectors.ts";
 
 type TranscriptOperation =
   | { op: "append"; label: string; message: string }
@@ -11,8 +11,8 @@ type StrobeOperation =
   | { op: "meta_ad" | "ad" | "key"; data: string; more: boolean }
   | { op: "prf"; length: number; more: boolean; output: string };
 
-describeVectors("merlin", () => {
-  const transcripts = loadVectors<{
+describeBothSets("merlin", (vectors) => {
+  const transcripts = vectors.rows<{
     name: string;
     transcript_label: string;
     operations: TranscriptOperation[];
@@ -28,7 +28,7 @@ describeVectors("merlin", () => {
     });
   }
 
-  const strobes = loadVectors<{ name: string; protocol_label: string; operations: StrobeOperation[] }>(
+  const strobes = vectors.rows<{ name: string; protocol_label: string; operations: StrobeOperation[] }>(
     "merlin/strobe.jsonl",
   );
   for (const row of strobes) {

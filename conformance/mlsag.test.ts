@@ -1,7 +1,7 @@
 import { hexToBytes } from "@mobilecoin-ts/crypto";
 import { expect, test } from "vitest";
 import { verifyRing } from "../packages/protocol/transaction/src/proofs/ring-verify.ts";
-import { describeVectors, loadVectors } from "./vectors.ts";
+import { describeBothSets } from "./vectors.ts";
 
 interface RingSignatureRow {
   readonly name: string;
@@ -14,8 +14,8 @@ interface RingSignatureRow {
   readonly valid: boolean;
 }
 
-describeVectors("mlsag", () => {
-  test.each(loadVectors<RingSignatureRow>("mlsag/ring_signatures.jsonl"))("$name", (row) => {
+describeBothSets("mlsag", (vectors) => {
+  test.each(vectors.rows<RingSignatureRow>("mlsag/ring_signatures.jsonl"))("$name", (row) => {
     const verify = () =>
       verifyRing({
         message: hexToBytes(row.message),

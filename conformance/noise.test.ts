@@ -8,7 +8,7 @@ import {
   utf8,
 } from "@mobilecoin-ts/crypto";
 import { expect, test } from "vitest";
-import { describeVectors, loadVectors } from "./vectors.ts";
+import { describeBothSets, describeVectors, loadVectors } from "./vectors.ts";
 
 interface HandshakeRow {
   name: string;
@@ -56,8 +56,8 @@ function patternOf(protocolName: string): NoisePattern {
   return pattern;
 }
 
-describeVectors("noise", () => {
-  for (const row of loadVectors<HandshakeRow>("noise/handshakes.jsonl")) {
+describeBothSets("noise", (vectors) => {
+  for (const row of vectors.rows<HandshakeRow>("noise/handshakes.jsonl")) {
     test(row.name, () => {
       const side = (role: "initiator" | "responder") => {
         const key = row[`${role}_static_private_key`];
@@ -87,14 +87,16 @@ describeVectors("noise", () => {
     });
   }
 
-  for (const row of loadVectors<HashRow>("noise/handshake_hashes.jsonl")) {
+  for (const row of vectors.rows<HashRow>("noise/handshake_hashes.jsonl")) {
     test(`hash ${row.name}`, () => {
       const state = new NoiseSymmetricState(row.protocol_name);
       state.mixHash(hexToBytes(row.mixed_data));
       expect(bytesToHex(state.hash)).toBe(row.handshake_hash);
     });
   }
+});
 
+describeVectors("noise: recorded sessions", () => {
   for (const row of loadVectors<SessionRow>("noise/recorded_sessions.jsonl")) {
     test(`session ${row.name}`, () => {
       const client = new NoiseHandshake({

@@ -1,7 +1,7 @@
 import { bytesToHex, Hc128Rng, hexToBytes } from "@mobilecoin-ts/crypto";
 import { ChaChaRng, seedFromU64, Xoshiro256StarStar } from "@mobilecoin-ts/crypto/test-rng";
 import { expect, test } from "vitest";
-import { describeVectors, loadVectors } from "./vectors.ts";
+import { describeBothSets } from "./vectors.ts";
 
 interface Row {
   name: string;
@@ -29,8 +29,8 @@ function generatorOf(row: Row): { bytes(length: number): Uint8Array } {
   }
 }
 
-describeVectors("rng", () => {
-  for (const row of loadVectors<Row>("rng/streams.jsonl")) {
+describeBothSets("rng", (vectors) => {
+  for (const row of vectors.rows<Row>("rng/streams.jsonl")) {
     test(row.name, () => {
       expect(bytesToHex(generatorOf(row).bytes(row.output.length / 2))).toBe(row.output);
       if (row.seed_u64 !== undefined) {

@@ -1,7 +1,7 @@
 import { bytesToHex, hexToBytes, schnorrkelSign, schnorrkelVerify, utf8 } from "@mobilecoin-ts/crypto";
 import { Scalar } from "@mobilecoin-ts/curve";
 import { expect, test } from "vitest";
-import { describeVectors, loadVectors } from "./vectors.ts";
+import { describeBothSets } from "./vectors.ts";
 
 interface Row {
   name: string;
@@ -15,8 +15,8 @@ interface Row {
   valid: boolean;
 }
 
-describeVectors("schnorrkel", () => {
-  for (const row of loadVectors<Row>("schnorrkel/signatures.jsonl")) {
+describeBothSets("schnorrkel", (vectors) => {
+  for (const row of vectors.rows<Row>("schnorrkel/signatures.jsonl")) {
     test(row.name, () => {
       const privateKey = Scalar.fromBytes(hexToBytes(row.signer_private_key));
       const signature = schnorrkelSign(privateKey, utf8(row.sign_context), hexToBytes(row.sign_message));

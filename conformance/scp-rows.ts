@@ -8,7 +8,7 @@ import {
   valueSet,
 } from "@mobilecoin-ts/scp";
 import type { NodeId } from "@mobilecoin-ts/wire";
-import { loadVectors } from "./vectors.ts";
+import { referenceVectors } from "./vector-sets.ts";
 
 /*
  * Slot statements in the format of the vectors. Nodes are identified by name (`consensus/test_nodes.jsonl`). Values are
@@ -67,7 +67,7 @@ const nodes = new Map<string, NodeId>();
 
 export function nodeOf(name: string): NodeId {
   if (nodes.size === 0) {
-    for (const row of loadVectors<NodeRow>("consensus/test_nodes.jsonl")) {
+    for (const row of referenceVectors.rows<NodeRow>("consensus/test_nodes.jsonl")) {
       nodes.set(row.name, { responderId: row.responder_id, publicKey: hexToBytes(row.public_key) });
     }
   }

@@ -18,7 +18,7 @@ import {
   rules,
 } from "./scp-rows.ts";
 import { playSlot, type ScenarioRow, TIMEOUTS } from "./scp-scenario.ts";
-import { describeVectors, loadVectors } from "./vectors.ts";
+import { describeBothSets, describeVectors, loadVectors } from "./vectors.ts";
 
 interface SearchRow {
   readonly name: string;
@@ -30,8 +30,8 @@ interface SearchRow {
   readonly quorum: readonly string[];
 }
 
-describeVectors("scp: quorum search", () => {
-  test.each(loadVectors<SearchRow>("scp/quorum_search.jsonl"))("$name", (row) => {
+describeBothSets("scp: quorum search", (vectors) => {
+  test.each(vectors.rows<SearchRow>("scp/quorum_search.jsonl"))("$name", (row) => {
     const messages = new Map(
       row.messages.map(({ sender, quorum_set }) => {
         const topic: Topic<bigint> = { kind: "nominate", x: [], y: [] };
@@ -58,8 +58,8 @@ interface ValidityRow {
   readonly valid: boolean;
 }
 
-describeVectors("scp: quorum set validity", () => {
-  test.each(loadVectors<ValidityRow>("scp/quorum_set_validity.jsonl"))("$name", (row) => {
+describeBothSets("scp: quorum set validity", (vectors) => {
+  test.each(vectors.rows<ValidityRow>("scp/quorum_set_validity.jsonl"))("$name", (row) => {
     expect(isValidQuorumSet(quorumSetOf(row.quorum_set))).toBe(row.valid);
   });
 });

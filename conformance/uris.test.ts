@@ -1,6 +1,6 @@
 import { parseMobUri, type ServiceKind, ServiceUri, WireError } from "@mobilecoin-ts/wire";
 import { expect, test } from "vitest";
-import { describeVectors, loadVectors } from "./vectors.ts";
+import { describeBothSets, describeVectors, loadVectors } from "./vectors.ts";
 
 interface ServiceRow {
   readonly name: string;
@@ -35,8 +35,8 @@ const KINDS = {
   key_image_store: "keyImageStore",
 } as const satisfies Record<string, ServiceKind>;
 
-describeVectors("uris", () => {
-  test.each(loadVectors<ServiceRow>("uris/service_uris.jsonl"))("service $name", (row) => {
+describeBothSets("uris", (vectors) => {
+  test.each(vectors.rows<ServiceRow>("uris/service_uris.jsonl"))("service $name", (row) => {
     const kind: ServiceKind = KINDS[row.uri_kind];
     if (!row.valid) {
       expect(() => new ServiceUri(kind, row.uri)).toThrow(WireError);
@@ -63,7 +63,9 @@ describeVectors("uris", () => {
       responder_id_parameter: row.responder_id_parameter,
     });
   });
+});
 
+describeVectors("uris: mob", () => {
   test.each(loadVectors<MobRow>("uris/mob_uris.jsonl"))("mob $name", (row) => {
     if (row.valid) expect(parseMobUri(row.uri)).toBe(row.payload);
     else expect(() => parseMobUri(row.uri)).toThrow(WireError);

@@ -11,8 +11,8 @@ import {
   verifyFogAuthority,
 } from "@mobilecoin-ts/account";
 import { bytesToHex, hexToBytes } from "@mobilecoin-ts/crypto";
-import { expect, test } from "vitest";
-import { referenceVectors } from "../vectors.ts";
+import { describe, expect, test } from "vitest";
+import { referenceVectors } from "../vector-sets.ts";
 
 interface AccountRow {
   readonly name: string;
@@ -43,7 +43,7 @@ function accountOf(row: AccountRow): AccountKey {
     : AccountKey.fromMnemonic(row.mnemonic, row.account_index ?? 0, fog);
 }
 
-referenceVectors.describe("reference: accounts", () => {
+describe("reference: accounts", () => {
   test.each(referenceVectors.rows<AccountRow>("accounts/reference_accounts.jsonl"))("$name", (row) => {
     const account = accountOf(row);
     expect(bytesToHex(encodeAccountKey(account))).toBe(row.account_key);

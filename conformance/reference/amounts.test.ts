@@ -7,8 +7,8 @@ import {
   recoverAmount,
   recoverAmountWithAmountSharedSecret,
 } from "@mobilecoin-ts/transaction";
-import { expect, test } from "vitest";
-import { referenceVectors } from "../vectors.ts";
+import { describe, expect, test } from "vitest";
+import { referenceVectors } from "../vector-sets.ts";
 
 interface AmountRow {
   readonly name: string;
@@ -25,7 +25,7 @@ interface AmountRow {
   readonly commitment_crc32: number;
 }
 
-referenceVectors.describe("reference: masked amounts", () => {
+describe("reference: masked amounts", () => {
   test.each(referenceVectors.rows<AmountRow>("amounts/reference_masked_amounts.jsonl"))("$name", (row) => {
     const sharedSecret = hexToBytes(row.shared_secret);
     const amount = { value: BigInt(row.value), tokenId: BigInt(row.token_id) };

@@ -4,7 +4,7 @@ import { Scalar } from "@mobilecoin-ts/curve";
 import { confirmationNumber, txOutGiftCodeCodec } from "@mobilecoin-ts/transaction";
 import { describe, expect, test } from "vitest";
 import { decodeBase58Check, encodeBase58Check } from "../../packages/protocol/account/src/base58-check.ts";
-import { referenceVectors } from "../vectors.ts";
+import { referenceVectors } from "../vector-sets.ts";
 
 interface CodeRow {
   readonly name: string;
@@ -79,7 +79,7 @@ interface GiftCodeRow {
   readonly confirmation_number: string;
 }
 
-referenceVectors.describe("reference: printable codes", () => {
+describe("reference: printable codes", () => {
   describe("every kind", () => {
     test.each(referenceVectors.rows<CodeRow>("b58_wrappers/reference_codes.jsonl"))("$name", (row) => {
       expect(bytesToHex(decodeBase58Check(row.b58))).toBe(row.wrapper);

@@ -11,8 +11,8 @@ import {
   isBlockSignatureValid,
   requireBlockMetadata,
 } from "@mobilecoin-ts/ledger";
-import { expect, test } from "vitest";
-import { referenceVectors } from "../vectors.ts";
+import { describe, expect, test } from "vitest";
+import { referenceVectors } from "../vector-sets.ts";
 
 interface BlockRow {
   readonly name: string;
@@ -29,7 +29,7 @@ interface BlockRow {
   readonly metadata_valid: boolean | null;
 }
 
-referenceVectors.describe("reference: blocks", () => {
+describe("reference: blocks", () => {
   test.each(referenceVectors.rows<BlockRow>("blocks/reference_blocks.jsonl"))("$name", (row) => {
     const data = blockDataCodec.decode(hexToBytes(row.block_data));
     expect(bytesToHex(blockDataCodec.encode(data))).toBe(row.block_data);

@@ -17,7 +17,7 @@ import {
   signerSetCodec,
 } from "@mobilecoin-ts/transaction";
 import { describe, expect, test } from "vitest";
-import { referenceVectors } from "../vectors.ts";
+import { referenceVectors } from "../vector-sets.ts";
 import { expectVerdict, type VerdictRow } from "./verdict.ts";
 
 interface FeeRow {
@@ -77,7 +77,7 @@ const NAMES: Readonly<Record<string, readonly string[]>> = {
   InvalidPeerKey: ["InvalidUri"],
 };
 
-referenceVectors.describe("reference: configurations", () => {
+describe("reference: configurations", () => {
   describe("fee maps", () => {
     test.each(referenceVectors.rows<FeeMapRow>("consensus/reference_fee_maps.jsonl"))("$name", (row) => {
       const fees = feesOf(row.minimum_fees);

@@ -9,8 +9,8 @@ import {
   txSummaryCodec,
 } from "@mobilecoin-ts/transaction";
 import { type Codec, WireError } from "@mobilecoin-ts/wire";
-import { expect, test } from "vitest";
-import { referenceVectors } from "../vectors.ts";
+import { describe, expect, test } from "vitest";
+import { referenceVectors } from "../vector-sets.ts";
 
 interface DecodingRow {
   readonly name: string;
@@ -37,7 +37,7 @@ const REWRITE: Readonly<Record<string, (bytes: Uint8Array) => Uint8Array>> = {
   BlockMetadata: again(blockMetadataCodec),
 };
 
-referenceVectors.describe("reference: altered messages in the ledger format", () => {
+describe("reference: altered messages in the ledger format", () => {
   test.each(referenceVectors.rows<DecodingRow>("decoding/ledger_messages.jsonl"))("$name", (row) => {
     const rewrite = REWRITE[row.message];
     if (rewrite === undefined) throw new Error(`unknown message type ${row.message}`);

@@ -11,8 +11,8 @@ import {
   signerSetCodec,
   txCodec,
 } from "@mobilecoin-ts/transaction";
-import { expect, test } from "vitest";
-import { referenceVectors } from "../vectors.ts";
+import { describe, expect, test } from "vitest";
+import { referenceVectors } from "../vector-sets.ts";
 import { rootProofsOf } from "./judged-tx.ts";
 
 interface FormedRow {
@@ -35,7 +35,7 @@ interface FormedRow {
   readonly block_contents: string;
 }
 
-referenceVectors.describe("reference: block formation", () => {
+describe("reference: block formation", () => {
   test.each(referenceVectors.rows<FormedRow>("blocks/formed_blocks.jsonl"))("$name", (row) => {
     const transactions = row.transactions.map((bytes) => {
       const tx = txCodec.decode(hexToBytes(bytes));

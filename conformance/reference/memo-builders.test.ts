@@ -11,8 +11,8 @@ import {
   RthMemoBuilder,
   reservedSubaddresses,
 } from "@mobilecoin-ts/transaction";
-import { expect, test } from "vitest";
-import { referenceVectors } from "../vectors.ts";
+import { describe, expect, test } from "vitest";
+import { referenceVectors } from "../vector-sets.ts";
 import { expectVerdict, type VerdictRow } from "./verdict.ts";
 
 interface StepRow extends VerdictRow {
@@ -89,7 +89,7 @@ function perform(builder: MemoBuilder, row: StepRow, reserved: ReservedSubaddres
   }
 }
 
-referenceVectors.describe("reference: memo builders", () => {
+describe("reference: memo builders", () => {
   test.each(referenceVectors.rows<ScriptRow>("memos/memo_builder_scripts.jsonl"))("$name", (row) => {
     const builder = expectVerdict({ errors: row.refused_at_start }, () => builderOf(row));
     if (builder === undefined) return;

@@ -10,8 +10,8 @@ import {
   type SenderMemoStatement,
   validateSenderMemo,
 } from "@mobilecoin-ts/transaction";
-import { expect, test } from "vitest";
-import { referenceVectors } from "../vectors.ts";
+import { describe, expect, test } from "vitest";
+import { referenceVectors } from "../vector-sets.ts";
 import { expectVerdict, type VerdictRow } from "./verdict.ts";
 
 interface MemoRow extends VerdictRow {
@@ -81,7 +81,7 @@ function contentOf(row: MemoRow): Memo | SenderMemoStatement {
 const isStatement = (content: Memo | SenderMemoStatement): content is SenderMemoStatement =>
   content.kind.startsWith("authenticatedSender");
 
-referenceVectors.describe("reference: memos", () => {
+describe("reference: memos", () => {
   test.each(referenceVectors.rows<MemoRow>("memos/reference_memos.jsonl"))("$name", (row) => {
     const sender = decodeAccountKey(hexToBytes(row.sender_account_key));
     const recipient = decodeAccountKey(hexToBytes(row.recipient_account_key));

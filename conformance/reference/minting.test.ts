@@ -15,7 +15,7 @@ import {
 import { decodeApiMessage } from "@mobilecoin-ts/wire";
 import { MintConfigTxSchema, MintTxSchema } from "@mobilecoin-ts/wire/gen/external_pb";
 import { describe, expect, test } from "vitest";
-import { referenceVectors } from "../vectors.ts";
+import { referenceVectors } from "../vector-sets.ts";
 import { expectVerdict, type VerdictRow } from "./verdict.ts";
 
 interface JudgedRow extends VerdictRow {
@@ -32,7 +32,7 @@ const contextOf = (row: JudgedRow) => ({
   blockIndex: BigInt(row.block_index),
 });
 
-referenceVectors.describe("reference: minting", () => {
+describe("reference: minting", () => {
   describe("mint transactions", () => {
     test.each(
       referenceVectors.rows<JudgedRow & { readonly mint_tx: string; readonly mint_config: string }>(

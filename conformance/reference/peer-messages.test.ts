@@ -8,8 +8,8 @@ import {
 } from "@mobilecoin-ts/consensus";
 import { bytesToHex, hexToBytes } from "@mobilecoin-ts/crypto";
 import { isValidMessage } from "@mobilecoin-ts/scp";
-import { expect, test } from "vitest";
-import { referenceVectors } from "../vectors.ts";
+import { describe, expect, test } from "vitest";
+import { referenceVectors } from "../vector-sets.ts";
 
 interface PeerMessageRow {
   readonly name: string;
@@ -24,7 +24,7 @@ interface PeerMessageRow {
   readonly statement_valid: boolean;
 }
 
-referenceVectors.describe("reference: peer messages", () => {
+describe("reference: peer messages", () => {
   test.each(referenceVectors.rows<PeerMessageRow>("scp/reference_peer_messages.jsonl"))("$name", (row) => {
     const signed = decodeConsensusMessage(hexToBytes(row.cbor));
     expect(bytesToHex(encodeConsensusMessage(signed))).toBe(row.cbor);

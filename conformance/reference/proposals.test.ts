@@ -7,14 +7,14 @@ import {
   mintTxCodec,
   signerSetCodec,
 } from "@mobilecoin-ts/transaction";
-import { expect, test } from "vitest";
+import { describe, expect, test } from "vitest";
 import type { WellFormedTxContext } from "../../packages/node/consensus/src/enclave-api/index.ts";
 import type { ConsensusValue } from "../../packages/node/consensus/src/messages/index.ts";
 import { MintManager } from "../../packages/node/consensus/src/node/mint-manager.ts";
 import { TestStore } from "../../packages/node/consensus/src/node/testing/test-store.ts";
 import { TxManager } from "../../packages/node/consensus/src/node/tx-manager.ts";
 import { combineNodeValues } from "../../packages/node/consensus/src/node/value-rules.ts";
-import { referenceVectors } from "../vectors.ts";
+import { referenceVectors } from "../vector-sets.ts";
 
 interface TxRow {
   readonly tx_hash: string;
@@ -65,7 +65,7 @@ function enclaveOf(rows: readonly TxRow[]): ConstructorParameters<typeof TxManag
   };
 }
 
-referenceVectors.describe("reference: transaction proposals", () => {
+describe("reference: transaction proposals", () => {
   test.each(referenceVectors.rows<ProposalsRow>("consensus/reference_proposals.jsonl"))(
     "$name",
     async (row) => {

@@ -1,8 +1,8 @@
 import { decodeAccountKey } from "@mobilecoin-ts/account";
 import { bytesToHex, hexToBytes } from "@mobilecoin-ts/crypto";
 import { checkReceipt, receiptCodec, receiptMatchesTxOut, txOutCodec } from "@mobilecoin-ts/transaction";
-import { expect, test } from "vitest";
-import { referenceVectors } from "../vectors.ts";
+import { describe, expect, test } from "vitest";
+import { referenceVectors } from "../vector-sets.ts";
 
 interface ReceiptRow {
   readonly name: string;
@@ -15,7 +15,7 @@ interface ReceiptRow {
   readonly valid: boolean;
 }
 
-referenceVectors.describe("reference: receipts", () => {
+describe("reference: receipts", () => {
   test.each(referenceVectors.rows<ReceiptRow>("receipts/reference_receipts.jsonl"))("$name", (row) => {
     const receipt = receiptCodec.decode(hexToBytes(row.receipt), { form: "wire" });
     expect(bytesToHex(receiptCodec.encode(receipt, "wire"))).toBe(row.receipt);

@@ -15,7 +15,7 @@ import {
   validateSignedContingentInput,
 } from "@mobilecoin-ts/transaction";
 import { describe, expect, test } from "vitest";
-import { referenceVectors } from "../vectors.ts";
+import { referenceVectors } from "../vector-sets.ts";
 import { judge, type LedgerRow } from "./judged-tx.ts";
 import { type DigestsRow, expectDigests } from "./tx-digests.ts";
 import { expectVerdict, type VerdictRow } from "./verdict.ts";
@@ -83,7 +83,7 @@ function expectFill(sci: SignedContingentInput, fill: bigint, { prefix, signatur
   expect(balances).toEqual(new Map(expected));
 }
 
-referenceVectors.describe("reference: signed contingent inputs", () => {
+describe("reference: signed contingent inputs", () => {
   describe("offers", () => {
     test.each(referenceVectors.rows<OfferRow>("signed_contingent_inputs/offers.jsonl"))("$name", (row) => {
       const sci = signedContingentInputCodec.decode(hexToBytes(row.sci));

@@ -9,8 +9,8 @@ import {
   txCodec,
   txOutCodec,
 } from "@mobilecoin-ts/transaction";
-import { expect, test } from "vitest";
-import { referenceVectors } from "../vectors.ts";
+import { describe, expect, test } from "vitest";
+import { referenceVectors } from "../vector-sets.ts";
 import { judge, judgeTx, type LedgerRow } from "./judged-tx.ts";
 import { type DigestsRow, expectDigests } from "./tx-digests.ts";
 import { expectVerdict, type VerdictRow } from "./verdict.ts";
@@ -51,7 +51,7 @@ function expectFound(row: FoundRow): void {
   ]);
 }
 
-referenceVectors.describe("reference: transactions", () => {
+describe("reference: transactions", () => {
   test.each(referenceVectors.rows<TransactionRow>("transactions/reference_transactions.jsonl"))(
     "$name",
     (row) => {
@@ -72,15 +72,17 @@ interface RefusedRow extends LedgerRow, VerdictRow {
   readonly valid: boolean;
 }
 
-for (const path of ["transactions/refused_transactions.jsonl", "transactions/signed_but_refused.jsonl"]) {
-  referenceVectors.describe(path, () => {
-    test.each(referenceVectors.rows<RefusedRow>(path))("$name", (row) => {
-      if (!row.decodes) {
-        expect(() => txCodec.decode(hexToBytes(row.tx))).toThrow();
-        return;
-      }
-      expect(row.errors === null).toBe(row.valid);
-      expectVerdict(row, () => judgeTx(row.tx, row));
+describe("reference: rejected transactions", () => {
+  for (const path of ["transactions/refused_transactions.jsonl", "transactions/signed_but_refused.jsonl"]) {
+    describe(path, () => {
+      test.each(referenceVectors.rows<RefusedRow>(path))("$name", (row) => {
+        if (!row.decodes) {
+          expect(() => txCodec.decode(hexToBytes(row.tx))).toThrow();
+          return;
+        }
+        expect(row.errors === null).toBe(row.valid);
+        expectVerdict(row, () => judgeTx(row.tx, row));
+      });
     });
-  });
-}
+  }
+});

@@ -8,8 +8,8 @@ import {
   txOutCodec,
   txOutRecordCodec,
 } from "@mobilecoin-ts/transaction";
-import { expect, test } from "vitest";
-import { referenceVectors } from "../vectors.ts";
+import { describe, expect, test } from "vitest";
+import { referenceVectors } from "../vector-sets.ts";
 import { expectVerdict } from "./verdict.ts";
 
 interface RecordRow {
@@ -37,7 +37,7 @@ function recordOf(txOut: TxOut, row: RecordRow): Uint8Array {
   return txOutRecordCodec.encode(recordOfTxOut(txOut, place));
 }
 
-referenceVectors.describe("reference: Fog records", () => {
+describe("reference: Fog records", () => {
   test.each(referenceVectors.rows<RecordRow>("tx_out_records/reference_records.jsonl"))("$name", (row) => {
     const record = txOutRecordCodec.decode(hexToBytes(row.tx_out_record));
     expect(bytesToHex(txOutRecordCodec.encode(record))).toBe(row.tx_out_record);

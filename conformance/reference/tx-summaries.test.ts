@@ -11,8 +11,8 @@ import {
   USUAL_SUBADDRESSES,
   verifyTxSummary,
 } from "@mobilecoin-ts/transaction";
-import { expect, test } from "vitest";
-import { referenceVectors } from "../vectors.ts";
+import { describe, expect, test } from "vitest";
+import { referenceVectors } from "../vector-sets.ts";
 import { expectVerdict, type VerdictRow } from "./verdict.ts";
 
 interface ReportRow extends VerdictRow {
@@ -58,7 +58,7 @@ function accountOf({ outputs }: TxSummary, viewPrivateKey: Scalar): ViewAccountK
   return new ViewAccountKey(viewPrivateKey, common ?? Point.IDENTITY);
 }
 
-referenceVectors.describe("reference: signing device reports", () => {
+describe("reference: signing device reports", () => {
   test.each(referenceVectors.rows<ReportRow>("tx_summaries/reports.jsonl"))("$name", (row) => {
     const summary = txSummaryCodec.decode(hexToBytes(row.tx_summary));
     const data = txSummaryUnblindingDataCodec.decode(hexToBytes(row.unblinding_data));

@@ -7,8 +7,8 @@ import {
   signUnsignedTx,
   txPrefixHash,
 } from "@mobilecoin-ts/transaction";
-import { expect, test } from "vitest";
-import { referenceVectors } from "../vectors.ts";
+import { describe, expect, test } from "vitest";
+import { referenceVectors } from "../vector-sets.ts";
 import { judge, type LedgerRow } from "./judged-tx.ts";
 
 interface UnsignedRow extends LedgerRow {
@@ -18,7 +18,7 @@ interface UnsignedRow extends LedgerRow {
   readonly prefix_hash: string;
 }
 
-referenceVectors.describe("reference: unsigned transactions", () => {
+describe("reference: unsigned transactions", () => {
   test.each(referenceVectors.rows<UnsignedRow>("transactions/unsigned_transactions.jsonl"))(
     "$name",
     (row) => {

@@ -1,9 +1,8 @@
-import { existsSync, readFileSync } from "node:fs";
-import { fileURLToPath } from "node:url";
 import type { DescMessage } from "@bufbuild/protobuf";
 import { ed25519PublicKey, hexToBytes } from "@mobilecoin-ts/crypto";
 import { Point, Scalar } from "@mobilecoin-ts/curve";
 import type { Codec, FieldOrder } from "@mobilecoin-ts/wire";
+import { referenceVectors } from "../../conformance/vector-sets.ts";
 import { type SampleChoices, sampleMessage } from "../../packages/base/wire/src/testing/sample-message.ts";
 import { FuzzRandom } from "./random.ts";
 
@@ -96,20 +95,14 @@ export function recordSamplesOf<T>(
   return samplesOf(schema, decode, count).map((bytes) => codec.encode(decode(bytes), form));
 }
 
-const vectors =
-  process.env.MOBILECOIN_VECTORS ?? fileURLToPath(new URL("../../../shared/vectors", import.meta.url));
-
-/** Returns the string values of `field` from a test vector file, or an empty list if the file is missing. */
+/** Returns the string values of `field` from a file of the reference's vectors. Throws if there are none. */
 export function vectorTexts(path: string, field: string): string[] {
-  const file = `${vectors}/${path}`;
-  if (!existsSync(file)) return [];
-  const rows = readFileSync(file, "utf8")
-    .split("\n")
-    .filter((line) => line.trim() !== "");
-  return rows.flatMap((line) => {
-    const value = (JSON.parse(line) as Record<string, unknown>)[field];
-    return typeof value === "string" ? [value] : [];
-  });
+  const values = referenceVectors
+    .rows(path)
+    .map((row) => row[field])
+    .filter((value) => typeof value === "string");
+  if (values.length === 0) throw new Error(`no row of ${path} has a string field named ${field}`);
+  return values;
 }
 
 /** Returns the hex-decoded values of `field` from a test vector file. */

@@ -67,7 +67,7 @@ const codes = acceptedBy(decodePrintable, [
   ...samplesOf(PrintableWrapperSchema, (bytes) => decodePrintable(encodeBase58Check(bytes))).map(
     encodeBase58Check,
   ),
-  ...vectorTexts("b58_wrappers/wrappers.jsonl", "b58"),
+  ...vectorTexts("b58_wrappers/reference_codes.jsonl", "b58"),
 ]);
 
 /**

@@ -115,7 +115,7 @@ const payments = ([0, 2, 4] as const).map((version) => {
 
 const txs = [
   ...payments.map(({ tx }) => txCodec.encode(tx)),
-  ...vectorBytes("transactions/signed.jsonl", "tx"),
+  ...vectorBytes("transactions/reference_transactions.jsonl", "tx"),
 ];
 const rangeProofs = payments.flatMap(({ tx }) => [
   ...(tx.signature.rangeProofBytes.length > 0 ? [tx.signature.rangeProofBytes] : []),
@@ -143,7 +143,7 @@ export function transactionTargets(): Target[] {
   return [
     codecTarget("TxOut", txOutCodec, {
       schema: TxOutSchema,
-      samples: vectorBytes("tx_outs/owned_tx_outs.jsonl", "tx_out"),
+      samples: vectorBytes("tx_out_records/reference_records.jsonl", "tx_out"),
       weight: 250,
       also: (txOut, input) => {
         // Hash only a fraction of the inputs, because hashing costs more than decoding.
@@ -170,13 +170,13 @@ export function transactionTargets(): Target[] {
     }),
     codecTarget("MintTx", mintTxCodec, {
       schema: MintTxSchema,
-      samples: vectorBytes("minting/mint_tx.jsonl", "mint_tx"),
+      samples: vectorBytes("minting/reference_mint_txs.jsonl", "mint_tx"),
       weight: 60,
     }),
     codecTarget("MintConfig", mintConfigCodec, { schema: MintConfigSchema, weight: 30 }),
     codecTarget("MintConfigTx", mintConfigTxCodec, {
       schema: MintConfigTxSchema,
-      samples: vectorBytes("minting/mint_config_tx.jsonl", "mint_config_tx"),
+      samples: vectorBytes("minting/reference_mint_config_txs.jsonl", "mint_config_tx"),
       weight: 30,
     }),
     codecTarget("ValidatedMintConfigTx", validatedMintConfigTxCodec, {
@@ -188,7 +188,7 @@ export function transactionTargets(): Target[] {
     codecTarget("UnmaskedAmount", unmaskedAmountCodec, { schema: UnmaskedAmountSchema, weight: 60 }),
     codecTarget("Receipt", receiptCodec, {
       schema: ReceiptSchema,
-      samples: vectorBytes("receipts/receipts.jsonl", "receipt"),
+      samples: vectorBytes("receipts/reference_receipts.jsonl", "receipt"),
       weight: 60,
     }),
     codecTarget("SignedContingentInput", signedContingentInputCodec, {
@@ -218,7 +218,7 @@ export function transactionTargets(): Target[] {
           publicKey: points[2]!,
           maskedTokenId: { version: 2, bytes: randomBytes(8) },
         }),
-        ...vectorBytes("tx_out_records/correct_tx_out_records.jsonl", "tx_out_record_hex_proto_bytes"),
+        ...vectorBytes("tx_out_records/reference_records.jsonl", "tx_out_record"),
       ],
       weight: 60,
     }),

@@ -14,16 +14,18 @@ import { loadMainNetworkBlocks, type PublishedBlock } from "./vector-blocks.ts";
 export async function verifyRealBlocks(
   narrator: Narrator,
   archives: readonly string[],
-  vectorsDirectory: string,
+  vectorsDirectory: string | undefined,
 ): Promise<void> {
   narrator.step("Real blocks");
   if (archives.length > 0) await verifyArchives(narrator, archives);
-  const blocks = readVectors(vectorsDirectory);
+  const blocks = vectorsDirectory === undefined ? undefined : readVectors(vectorsDirectory);
   if (blocks !== undefined) {
     await verifyPublished(narrator, blocks);
   } else if (archives.length === 0) {
     narrator.say("No real blocks were verified: no archive files were specified, and there are");
-    narrator.say(`no test vectors in ${vectorsDirectory}.`);
+    narrator.say(
+      `no third-party test vectors${vectorsDirectory === undefined ? "" : ` in ${vectorsDirectory}`}.`,
+    );
     narrator.say(
       "Pass archive files with --archive, or set MOBILECOIN_VECTORS to the test vector directory.",
     );

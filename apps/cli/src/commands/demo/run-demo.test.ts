@@ -1,12 +1,4 @@
-import {
-  existsSync,
-  mkdirSync,
-  mkdtempSync,
-  readdirSync,
-  readFileSync,
-  rmSync,
-  writeFileSync,
-} from "node:fs";
+import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { AccountKey } from "@mobilecoin-ts/account";
@@ -16,10 +8,10 @@ import { encodeArchiveBlock, sampleLedger } from "@mobilecoin-ts/ledger";
 import { afterEach, beforeAll, beforeEach, describe, expect, test, vi } from "vitest";
 import { CliError } from "../../core/cli-error.ts";
 import { runDemo } from "./run-demo.ts";
-import { defaultVectorsDirectory } from "./vector-blocks.ts";
+import { findVectorsDirectory } from "./vectors-directory.ts";
 
-const vectors = defaultVectorsDirectory();
-const blocksFile = join(vectors, "blocks", "blocks.jsonl");
+const vectors = findVectorsDirectory();
+const NO_VECTORS = "no third-party vectors found (set MOBILECOIN_VECTORS)";
 
 let directory: string;
 let lines: string[];
@@ -75,7 +67,8 @@ function expectFullDemo(): void {
 }
 
 describe("demo", () => {
-  test.skipIf(!existsSync(blocksFile))("runs the whole demo, starting with real blocks", async () => {
+  test("runs the whole demo, starting with real blocks", async ({ skip }) => {
+    if (vectors === undefined) return skip(NO_VECTORS);
     await runDemo({ archives: [], print });
     expect(lines.join("\n")).toMatch(
       /17 signatures in .* ms; with one bit of each id flipped, 0 of them are valid/,
@@ -104,6 +97,13 @@ describe("demo", () => {
     expect(text).toContain("The files contain 2 separate ranges of the chain");
   });
 
+  test("fails if MOBILECOIN_VECTORS is not a directory", async () => {
+    for (const path of [join(directory, "missing"), import.meta.filename]) {
+      vi.stubEnv("MOBILECOIN_VECTORS", path);
+      await expect(runDemo({ archives: [], print })).rejects.toThrow(`${path}, which is not a directory`);
+    }
+  });
+
   test("fails on invalid or missing archive files", async () => {
     const [first] = archiveFiles();
     const bytes = readFileSync(first!);
@@ -114,34 +114,32 @@ describe("demo", () => {
     expect(lines.join("\n")).not.toContain("A local network");
   });
 
-  test.skipIf(!existsSync(blocksFile))(
-    "fails if any published part of a real block is corrupted",
-    async () => {
-      const [row] = readFileSync(blocksFile, "utf8").split("\n");
-      const block = JSON.parse(row!);
-      const tamper = (hex: string) => `${hex.startsWith("0") ? "1" : "0"}${hex.slice(1)}`;
-      const [signature] = block.signatures;
-      mkdirSync(join(directory, "blocks"));
-      for (const [tampered, message] of [
-        [{ ...block, key_images: block.key_images.map(tamper) }, "matches its contents hash"],
-        [{ ...block, parent_id: tamper(block.parent_id) }, "an id that matches its header"],
-        [{ ...block, signatures: [] }, "has a signature"],
-        [
-          { ...block, signatures: [{ ...signature, signature: tamper(signature.signature) }] },
-          "signature of main",
-        ],
-      ] as const) {
-        writeFileSync(join(directory, "blocks", "blocks.jsonl"), JSON.stringify(tampered));
-        const failure = await runDemo({ archives: [], vectors: directory, print }).catch(
-          (error: unknown) => error,
-        );
-        expect(failure).toBeInstanceOf(CliError);
-        expect(failure).toMatchObject({ message: expect.stringContaining(message), exitCode: 1 });
-      }
-      writeFileSync(join(directory, "blocks", "blocks.jsonl"), "{");
-      await expect(runDemo({ archives: [], vectors: directory, print })).rejects.toThrow(
-        "cannot read the blocks",
+  test("fails if any published part of a real block is corrupted", async ({ skip }) => {
+    if (vectors === undefined) return skip(NO_VECTORS);
+    const [row] = readFileSync(join(vectors, "blocks", "blocks.jsonl"), "utf8").split("\n");
+    const block = JSON.parse(row!);
+    const tamper = (hex: string) => `${hex.startsWith("0") ? "1" : "0"}${hex.slice(1)}`;
+    const [signature] = block.signatures;
+    mkdirSync(join(directory, "blocks"));
+    for (const [tampered, message] of [
+      [{ ...block, key_images: block.key_images.map(tamper) }, "matches its contents hash"],
+      [{ ...block, parent_id: tamper(block.parent_id) }, "an id that matches its header"],
+      [{ ...block, signatures: [] }, "has a signature"],
+      [
+        { ...block, signatures: [{ ...signature, signature: tamper(signature.signature) }] },
+        "signature of main",
+      ],
+    ] as const) {
+      writeFileSync(join(directory, "blocks", "blocks.jsonl"), JSON.stringify(tampered));
+      const failure = await runDemo({ archives: [], vectors: directory, print }).catch(
+        (error: unknown) => error,
       );
-    },
-  );
+      expect(failure).toBeInstanceOf(CliError);
+      expect(failure).toMatchObject({ message: expect.stringContaining(message), exitCode: 1 });
+    }
+    writeFileSync(join(directory, "blocks", "blocks.jsonl"), "{");
+    await expect(runDemo({ archives: [], vectors: directory, print })).rejects.toThrow(
+      "cannot read the blocks",
+    );
+  });
 });

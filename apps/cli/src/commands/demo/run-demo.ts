@@ -10,7 +10,7 @@ import { milliseconds, Narrator, timed } from "./narrator.ts";
 import { showViews } from "./payment-views.ts";
 import { showPayments } from "./payments.ts";
 import { verifyRealBlocks } from "./real-blocks.ts";
-import { defaultVectorsDirectory } from "./vector-blocks.ts";
+import { findVectorsDirectory } from "./vectors-directory.ts";
 
 export interface DemoOptions {
   /** The archive files of real blocks to verify, in chain order. */
@@ -29,7 +29,7 @@ export async function runDemo(options: DemoOptions): Promise<void> {
   const narrator = new Narrator(options.print);
   const { ms } = await timed(async () => {
     try {
-      await verifyRealBlocks(narrator, options.archives, options.vectors ?? defaultVectorsDirectory());
+      await verifyRealBlocks(narrator, options.archives, options.vectors ?? findVectorsDirectory());
       await playOnTemporaryNetwork(narrator);
     } catch (cause) {
       if (cause instanceof CliError) throw cause;

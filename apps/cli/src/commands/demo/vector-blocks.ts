@@ -1,6 +1,5 @@
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
-import { fileURLToPath } from "node:url";
 import { hexToBytes } from "@mobilecoin-ts/crypto";
 import type { Block, BlockContents, BlockSignature } from "@mobilecoin-ts/ledger";
 import type { TxOut } from "@mobilecoin-ts/transaction";
@@ -49,14 +48,6 @@ export interface PublishedBlockRow extends HeaderRow, ContentsRow {
     readonly signature: string;
     readonly signed_at?: string | null;
   }[];
-}
-
-/** Returns the test vector directory: `MOBILECOIN_VECTORS`, or `../shared/vectors` next to the checkout. */
-export function defaultVectorsDirectory(): string {
-  return (
-    process.env.MOBILECOIN_VECTORS ??
-    fileURLToPath(new URL("../../../../../../shared/vectors", import.meta.url))
-  );
 }
 
 /** Loads the main network blocks from a test vector directory. Returns undefined if it has none. */
