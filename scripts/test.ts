@@ -1,22 +1,28 @@
 /**
- * Runs checks and tests, then prints the failures again, followed by a one-line summary.
+ * Runs checks and tests, then prints the skips, the failures and a one-line summary. The tests' own output is printed only
+ * if one of them fails.
  *
  * - `npm test` runs the static checks and all tests except the end-to-end ones.
  * - `npm test -- FILE... -t NAME` runs any tests whose path contains a FILE and whose name matches NAME.
+ * - `--watch` reruns the affected tests whenever a file changes. `--verbose` lists every test and shows all output.
  * - `npm run test:e2e` runs the end-to-end tests, and `npm run test:long` runs those that are too slow for CI.
- * - `npm run test:conformance` runs the reference's vectors.
+ * - `npm run test:conformance` runs the conformance vectors.
  */
-import { spawn, spawnSync } from "node:child_process";
+import { execFile, spawn } from "node:child_process";
 import { once } from "node:events";
-import { mkdirSync, rmSync } from "node:fs";
+import { closeSync, mkdirSync, openSync, readFileSync, rmSync } from "node:fs";
 import { constants, getPriority, setPriority } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { parseArgs } from "node:util";
+import { findVectorsDirectory } from "../apps/cli/src/commands/demo/vectors-directory.ts";
+import { CliError } from "../apps/cli/src/core/cli-error.ts";
 import { checkEnclaveImports } from "./checks/enclave-imports.ts";
 import { checkImportCycles } from "./checks/import-cycles.ts";
 import { checkLayers } from "./checks/layers.ts";
-import { type Failure, readReport } from "./test-run/report.ts";
+import { showProgress } from "./test-run/progress.ts";
+import { type Failure, readReport, type Skip } from "./test-run/report.ts";
+import { formatSummary } from "./test-run/summary.ts";
 
 const root = fileURLToPath(new URL("..", import.meta.url));
 const { values: options, positionals: filters } = parseArgs({
@@ -26,85 +32,109 @@ const { values: options, positionals: filters } = parseArgs({
     e2e: { type: "boolean", default: false },
     long: { type: "boolean", default: false },
     testNamePattern: { type: "string", short: "t" },
+    verbose: { type: "boolean", default: false },
+    watch: { type: "boolean", default: false },
   },
 });
-const conformanceOnly = options.conformance;
+const files = options.conformance && filters.length === 0 ? ["conformance"] : filters;
 const isWhole = filters.length === 0 && options.testNamePattern === undefined;
 
-/** The maximum number of output lines from a failed check to repeat in the summary. */
-const MAX_REPEATED_LINES = 40;
-
 let passed = 0;
-const skipped: string[] = [];
+const skipped: Skip[] = [];
 const failures: Failure[] = [];
-/** The output of the static checks. It is printed after the tests, because Vitest redraws the terminal while it runs. */
-let checkOutput = "";
 
-const tests = runTests(conformanceOnly && filters.length === 0 ? ["conformance"] : filters);
-if (!conformanceOnly && !options.e2e && !options.long && isWhole) {
+if (!checkEnvironment()) {
+  finish();
+} else if (options.watch) {
+  await watchTests();
+} else {
+  const tests = runTests();
+  if (!options.conformance && !options.e2e && !options.long && isWhole) await runStaticChecks();
+  await tests;
+  finish();
+}
+
+function finish(): void {
+  process.stdout.write(formatSummary({ passed, skipped, failures }));
+  process.exitCode = failures.length === 0 ? 0 : 1;
+}
+
+/** Returns whether the environment is valid. If not, records one failure instead of one per test file. */
+function checkEnvironment(): boolean {
+  try {
+    findVectorsDirectory();
+    return true;
+  } catch (error) {
+    if (!(error instanceof CliError)) throw error;
+    failures.push({ where: "the environment", reason: error.message });
+    return false;
+  }
+}
+
+async function runStaticChecks(): Promise<void> {
   // The checks inherit this priority, so they mostly use the CPU time that waiting tests leave idle.
   setPriority(Math.max(getPriority(), constants.priority.PRIORITY_BELOW_NORMAL));
-  check("type check", () => tool("typescript/bin/tsc", ["-p", "."]));
-  check("lint and format", () => tool("@biomejs/biome/bin/biome", ["check", "--error-on-warnings", "."]));
-  check("unused code", () => tool("knip/bin/knip.js", []));
-  check("layering", () => checkLayers(root).join("\n"));
-  check("import cycles", () => checkImportCycles(root).join("\n"));
-  check("enclave imports", () => checkEnclaveImports(root).join("\n"));
+  record("type check", await runTool("typescript/bin/tsc", ["-p", "."]));
+  record("lint and format", await runTool("@biomejs/biome/bin/biome", ["check", "--error-on-warnings", "."]));
+  record("unused code", await runTool("knip/bin/knip.js", []));
+  record("layering", checkLayers(root).join("\n"));
+  record("import cycles", checkImportCycles(root).join("\n"));
+  record("enclave imports", checkEnclaveImports(root).join("\n"));
 }
-await tests;
 
-process.stdout.write(checkOutput);
-for (const name of skipped) process.stdout.write(`skipped: ${name}\n`);
-for (const { where, reason } of failures) {
-  process.stdout.write(`\nFAILED ${where}\n${reason.replace(/^/gm, "  ")}\n`);
-}
-process.stdout.write(`\n${passed} passed, ${failures.length} failed, ${skipped.length} skipped\n`);
-process.exitCode = failures.length === 0 ? 0 : 1;
-
-/**
- * Runs a check and records its result. The callback returns a description of the problems, or an empty string on
- * success.
- */
-function check(name: string, findProblems: () => string): void {
-  const start = performance.now();
-  const found = findProblems();
-  const seconds = ((performance.now() - start) / 1000).toFixed(1);
-  checkOutput += `${found === "" ? "ok    " : "FAILED"} ${name} (${seconds} s)\n`;
-  if (found === "") {
-    passed += 1;
-    return;
-  }
-  checkOutput += `${found}\n`;
-  failures.push({ where: name, reason: found.split("\n").slice(0, MAX_REPEATED_LINES).join("\n") });
+/** Records the result of a check. `problems` is empty on success. */
+function record(check: string, problems: string): void {
+  if (problems === "") passed += 1;
+  else failures.push({ where: check, reason: problems });
 }
 
 /** Runs a tool, and returns its output if it fails or an empty string if it succeeds. */
-function tool(script: string, args: readonly string[]): string {
+function runTool(script: string, args: readonly string[]): Promise<string> {
   const path = join(root, "node_modules", script);
-  const { status, signal, stdout, stderr } = spawnSync(process.execPath, [path, ...args], {
-    cwd: root,
-    encoding: "utf8",
-    maxBuffer: 2 ** 26,
+  return new Promise((resolve) => {
+    execFile(process.execPath, [path, ...args], { cwd: root, maxBuffer: 2 ** 26 }, (error, stdout, stderr) =>
+      resolve(
+        error === null ? "" : `${stdout}${stderr}`.trim() || `exited with ${error.signal ?? error.code}`,
+      ),
+    );
   });
-  return status === 0 ? "" : `${stdout}${stderr}`.trim() || `exited with ${signal ?? status}`;
+}
+
+/** Starts Vitest's watch mode, which keeps this process running until the user quits. */
+async function watchTests(): Promise<void> {
+  const { startVitest } = await import("vitest/node");
+  const { testNamePattern, verbose } = options;
+  await startVitest(files, {
+    root,
+    watch: true,
+    project: [...projects()],
+    reporters: [verbose ? "verbose" : "default"],
+    ...(testNamePattern === undefined ? {} : { testNamePattern }),
+  });
 }
 
 /** Starts the tests in a child process immediately, and records their results when it exits. */
-async function runTests(only: readonly string[]): Promise<void> {
+async function runTests(): Promise<void> {
   const path = join(root, ".state/test-report.jsonl");
+  const logPath = join(root, ".state/test-output.log");
   mkdirSync(join(root, ".state"), { recursive: true });
   rmSync(path, { force: true });
   const main = fileURLToPath(new URL("./test-run/main.ts", import.meta.url));
+  const { testNamePattern = "", verbose } = options;
+  // A file also captures the output of the processes that tests start, which Vitest cannot intercept.
+  const log = openSync(logPath, "w");
   const child = spawn(
     process.execPath,
-    [main, path, projects().join(), options.testNamePattern ?? "", ...only],
-    {
-      cwd: root,
-      stdio: "inherit",
-    },
+    [main, path, verbose ? "verbose" : "quiet", projects().join(), testNamePattern, ...files],
+    { cwd: root, stdio: verbose ? "inherit" : ["ignore", log, log] },
   );
-  await once(child, "exit");
+  closeSync(log);
+  {
+    using _progress = verbose ? undefined : showProgress(path);
+    await once(child, "exit");
+  }
   const { exitCode: status, signalCode: signal } = child;
+  if (status !== 0) process.stdout.write(readFileSync(logPath));
   const report = readReport(path);
   passed += report.passed;
   skipped.push(...report.skipped);
@@ -114,10 +144,10 @@ async function runTests(only: readonly string[]): Promise<void> {
   }
   if (status === 0 || (status !== null && report.unfinished.length === 0 && report.failures.length > 0))
     return;
-  const files = report.unfinished.join(", ") || "none; see the output above";
+  const unfinished = report.unfinished.join(", ") || "none; see the output above";
   failures.push({
     where: "the test run",
-    reason: `exited with ${signal ?? status}; files still running: ${files}`,
+    reason: `exited with ${signal ?? status}; files still running: ${unfinished}`,
   });
 }
 

@@ -1,13 +1,14 @@
-// Runs tests and writes a report file. Usage: REPORT PROJECTS NAME-PATTERN [FILTER...]. An empty pattern matches every
-// name. This is a separate process because a test can kill the process that it runs in.
+// Runs tests and writes a report file. Usage: REPORT quiet|verbose PROJECTS NAME-PATTERN [FILTER...]. An empty pattern
+// matches every name. This is a separate process because a test can kill the process that it runs in.
 import { relative } from "node:path";
 import { stripVTControlCharacters } from "node:util";
-import { type Reporter, type SerializedError, startVitest } from "vitest/node";
+import { type Reporter, type SerializedError, startVitest, type TestCase } from "vitest/node";
 import { type Failure, tell } from "./report.ts";
 
 const MAX_REASON_LINES = 25;
 
-const [report = "", projects = "*", testNamePattern = "", ...filters] = process.argv.slice(2);
+const [report = "", output = "quiet", projects = "*", testNamePattern = "", ...filters] =
+  process.argv.slice(2);
 
 function reasonOf(error: SerializedError & { readonly diff?: string }): string {
   const frame = error.stacks?.[0];
@@ -25,7 +26,17 @@ const failed = (where: string, errors: readonly SerializedError[] = []): Failure
   reason: errors.map(reasonOf).join("\n"),
 });
 
+/** Returns the note passed to `skip()`, or the name of a placeholder test such as "no Chromium found (set CHROMIUM_PATH)". */
+function findSkipReason(test: TestCase): string {
+  const result = test.result();
+  if (result.state === "skipped" && result.note !== undefined) return result.note;
+  return /^no .*\(set .+\)$/.test(test.name)
+    ? test.name
+    : "not applicable to this platform or setup (--verbose lists the tests)";
+}
+
 const reporter: Reporter = {
+  onTestRunStart: (files) => tell(report, { kind: "planned", files: files.length }),
   onTestModuleStart: ({ relativeModuleId: file }) => tell(report, { kind: "begun", file }),
   onTestModuleEnd: (module) => {
     const file = module.relativeModuleId;
@@ -39,7 +50,9 @@ const reporter: Reporter = {
       kind: "ended",
       file,
       passed: tests.filter(({ state }) => state === "passed").length,
-      skipped: tests.filter(({ state }) => state === "skipped").map(({ test }) => test.fullName),
+      skipped: tests
+        .filter(({ state }) => state === "skipped")
+        .map(({ test }) => ({ file, reason: findSkipReason(test) })),
       failures: [
         ...suites.map((suite) =>
           failed(suite.type === "module" ? file : `${file} > ${suite.fullName}`, suite.errors()),
@@ -64,7 +77,7 @@ const vitest = await startVitest(filters, {
   run: true,
   watch: false,
   project: projects.split(","),
-  reporters: ["default", reporter],
+  reporters: [output === "verbose" ? "verbose" : "minimal", reporter],
   ...(testNamePattern === "" ? {} : { testNamePattern }),
 });
 await vitest.exit();

@@ -6,22 +6,31 @@ export interface Failure {
   readonly reason: string;
 }
 
+/** A skipped test. */
+export interface Skip {
+  readonly file: string;
+  readonly reason: string;
+}
+
 /** A test run event. Events are appended one per line as they occur, so an interrupted run still leaves a report. */
 export type TestEvent =
+  | { readonly kind: "planned"; readonly files: number }
   | { readonly kind: "begun"; readonly file: string }
   | {
       readonly kind: "ended";
       readonly file: string;
       readonly passed: number;
-      readonly skipped: readonly string[];
+      readonly skipped: readonly Skip[];
       readonly failures: readonly Failure[];
     }
   /** An error thrown or rejected outside any test. */
   | { readonly kind: "stray"; readonly failure: Failure };
 
 export interface TestReport {
+  readonly totalFiles: number;
+  readonly finishedFiles: number;
   readonly passed: number;
-  readonly skipped: readonly string[];
+  readonly skipped: readonly Skip[];
   readonly failures: readonly Failure[];
   /** The files that had started but not finished when the run ended. */
   readonly unfinished: readonly string[];
@@ -37,10 +46,12 @@ export function readReport(path: string): TestReport {
   const ended = events.filter((event) => event.kind === "ended");
   const files = new Set(ended.map(({ file }) => file));
   return {
+    totalFiles: events.find((event) => event.kind === "planned")?.files ?? 0,
+    finishedFiles: ended.length,
     passed: ended.reduce((sum, { passed }) => sum + passed, 0),
     skipped: ended.flatMap(({ skipped }) => skipped),
     failures: events.flatMap((event) => {
-      if (event.kind === "begun") return [];
+      if (event.kind === "planned" || event.kind === "begun") return [];
       return event.kind === "ended" ? event.failures : [event.failure];
     }),
     unfinished: events.flatMap((event) =>
