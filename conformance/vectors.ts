@@ -9,7 +9,7 @@ const thirdParty = directory === undefined ? undefined : new VectorSet(directory
 /** Declares a suite that needs the third-party vectors, or one skipped test if they are missing. */
 export function describeVectors(subject: string, define: (vectors: VectorSet) => void): void {
   if (thirdParty === undefined) {
-    test(subject, ({ skip }) => skip("no third-party vectors found (set MOBILECOIN_VECTORS)"));
+    test(subject, ({ skip }) => skip("optional third-party vectors not found (set MOBILECOIN_VECTORS)"));
   } else {
     describe(subject, () => define(thirdParty));
   }

@@ -11,7 +11,7 @@ import { runDemo } from "./run-demo.ts";
 import { findVectorsDirectory } from "./vectors-directory.ts";
 
 const vectors = findVectorsDirectory();
-const NO_VECTORS = "no third-party vectors found (set MOBILECOIN_VECTORS)";
+const NO_VECTORS = "optional third-party vectors not found (set MOBILECOIN_VECTORS)";
 
 let directory: string;
 let lines: string[];
