@@ -1,7 +1,16 @@
 import { concat } from "@mobilecoin-ts/crypto";
+import { p256 } from "@noble/curves/nist.js";
+import { sha256 } from "@noble/hashes/sha2.js";
 import { describe, expect, test } from "vitest";
 import { AttestationError, type AttestationErrorCode } from "../error.ts";
 import type { Collateral } from "../evidence.ts";
+import {
+  certificate,
+  distinguishedName,
+  type Issuer,
+  revocationList,
+  signingKeyOf,
+} from "../simulation/certificates.ts";
 import { der } from "../simulation/der-writer.ts";
 import {
   LAB_PROGRAM,
@@ -12,8 +21,10 @@ import {
   sgxExtension,
 } from "../testing/evidence-lab.ts";
 import { editDer, runCheck } from "../testing/x509-lab.ts";
+import { parseRevocationList } from "./crl.ts";
 import { type DcapVerificationOptions, verifyDcapEvidence, verifyDcapQuote } from "./dcap.ts";
 import { INTEL_SGX_ROOT } from "./roots.ts";
+import { bigEndian } from "./rsa.ts";
 import type { TrustedIdentity } from "./trusted-identity.ts";
 
 const program: TrustedIdentity = {
@@ -307,4 +318,34 @@ describe("DCAP evidence", () => {
       "identity: found a platform that is ConfigurationNeeded (INTEL-SA-1), expected at worst UpToDate",
     );
   });
+});
+
+test("a collateral signer below an intermediate is rejected, even if the root's revocation list covers both", () => {
+  const { Fn } = p256.Point;
+  const createIssuer = (secret: bigint) => ({
+    name: distinguishedName("root"),
+    key: signingKeyOf(Fn.toBytes(secret)),
+  });
+  const issue = (issuer: Issuer, { name, key }: Issuer) =>
+    certificate(issuer, {
+      serial: Uint8Array.of(1),
+      subject: name,
+      publicKey: key.publicKey,
+      notBefore: LAB_TIME,
+      notAfter: LAB_TIME,
+      pathLength: 1,
+    });
+  const secret = 7n;
+  const authority = createIssuer(secret);
+  const rootCaCrl = revocationList(authority, { thisUpdate: LAB_TIME, nextUpdate: LAB_TIME, revoked: [] });
+  // An ECDSA signature (r, s) of hash z under the secret d is also valid under -d - 2z/r.
+  const { signed, signature } = parseRevocationList(rootCaCrl);
+  const { r } = p256.Signature.fromBytes(signature, "der");
+  const intermediate = createIssuer(Fn.create(-secret - 2n * bigEndian(sha256(signed)) * Fn.inv(r)));
+  const tcbInfoIssuerChain = [issue(intermediate, createIssuer(8n)), issue(authority, intermediate)];
+  const { quote, collateral } = labEvidence().evidence;
+  const root = { der: issue(authority, authority), kind: "development" } as const;
+  const verify = () =>
+    verifyDcapQuote(quote, { ...collateral, rootCaCrl, tcbInfoIssuerChain }, { identities: [program], root });
+  expect(runCheck(verify)).toBe("CertificatePurpose");
 });

@@ -1,8 +1,10 @@
+import { sign } from "node:crypto";
 import { describe, expect, test } from "vitest";
+import { getRsaKeys } from "../testing/rsa-keys.ts";
 import { type Advisories, allowedAdvisories, areAdvisoriesAllowed, TCB_STATUSES } from "./advisories.ts";
 import { iasAdvisories, parseIasReportBody, verifyIasReport } from "./ias.ts";
 import { isSigStructSigned, parseSigStruct, SIGSTRUCT_LENGTH } from "./sigstruct.ts";
-import { parseTrustedIdentities } from "./trusted-identities-file.ts";
+import { formatTrustedIdentities, parseTrustedIdentities } from "./trusted-identities-file.ts";
 
 const rejected = (code: string) => expect.objectContaining({ code });
 
@@ -36,6 +38,21 @@ describe("the advisory rule", () => {
 
 describe("trusted identities", () => {
   const hex = "ab".repeat(32);
+
+  test.each([{ MRENCLAVE: hex }, { MRSIGNER: hex, product_id: 65535, minimum_svn: 2 }])(
+    "allow only the listed advisories, and round-trip (%#)",
+    (identity) => {
+      const advisories = { mitigated_config_advisories: ["x"], mitigated_hardening_advisories: ["y"] };
+      const parsed = parseTrustedIdentities(
+        JSON.stringify({ v1: { a: identity }, v2: { a: { ...identity, ...advisories } } }),
+      );
+      expect(parsed.forEnclave("a")).toMatchObject([
+        { configAdvisories: [], hardeningAdvisories: [] },
+        { configAdvisories: ["x"], hardeningAdvisories: ["y"] },
+      ]);
+      expect(parseTrustedIdentities(formatTrustedIdentities(parsed))).toEqual(parsed);
+    },
+  );
 
   test("are collected from all releases for an enclave", () => {
     const one = { MRENCLAVE: hex };
@@ -109,6 +126,14 @@ describe("SIGSTRUCT", () => {
   sample.set(Buffer.from("01010000600000006000000001000000", "hex"), 24);
   const patched = (offset: number, value: number) => sample.with(offset, value);
 
+  test.each([3, 65537])("counts as signed only with exponent 3 (exponent %i)", (exponent) => {
+    const { privateKey } = getRsaKeys(2048, exponent);
+    const read = parseSigStruct(sample);
+    const modulus = Buffer.from(privateKey.export({ format: "jwk" }).n!, "base64url").reverse();
+    const signature = sign("sha256", read.signedBytes, privateKey).reverse();
+    expect(isSigStructSigned({ ...read, modulus, exponent, signature })).toBe(exponent === 3);
+  });
+
   test("parses even if its signature is invalid", () => {
     const read = parseSigStruct(sample);
     expect(read.date).toBe("20200128");
@@ -125,6 +150,10 @@ describe("SIGSTRUCT", () => {
     ["the wrong second header", patched(24, 7), "BadHeader2"],
     ["an unknown vendor", patched(16, 1), "UnknownVendor"],
     ["an invalid day", patched(20, 0x32), "BadDate"],
+    ["February 30", patched(20, 0x30).with(21, 2), "BadDate"],
+    ["a nonzero first reserved field", patched(44, 1), "NonZeroReserved"],
+    ["a nonzero second reserved field", patched(908, 1), "NonZeroReserved"],
+    ["a nonzero third reserved field", patched(992, 1), "NonZeroReserved"],
     ["invalid digits", patched(20, 0x0a), "BadDate"],
     ["a nonzero reserved byte", patched(1030, 1), "NonZeroReserved"],
   ])("fails to parse with %s", (_name, bytes, code) => {

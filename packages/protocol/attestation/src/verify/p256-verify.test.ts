@@ -1,7 +1,7 @@
 import { concat } from "@mobilecoin-ts/crypto";
 import { p256 } from "@noble/curves/nist.js";
 import fc from "fast-check";
-import { expect, test } from "vitest";
+import { expect, test, vi } from "vitest";
 import { nativeP256, portableP256 } from "./p256-verify.ts";
 
 const native = nativeP256()!;
@@ -39,4 +39,13 @@ test("OpenSSL and the portable verifier accept and reject the same signatures, w
     }),
     { numRuns: 20 },
   );
+});
+
+test.each([undefined, {}])("there is no native verifier if the process global is %o", (value) => {
+  vi.stubGlobal("process", value);
+  try {
+    expect(nativeP256()).toBeUndefined();
+  } finally {
+    vi.unstubAllGlobals();
+  }
 });

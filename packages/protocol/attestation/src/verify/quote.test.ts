@@ -5,7 +5,7 @@ import { labEvidence, sgxExtension } from "../testing/evidence-lab.ts";
 import { editDer, runCheck } from "../testing/x509-lab.ts";
 import { pckChainOf, platformTcbOf, SGX_EXTENSION } from "./pck-certificates.ts";
 import { parseQuote } from "./quote.ts";
-import { parseReportBody } from "./report-body.ts";
+import { encodeReportBody, parseReportBody } from "./report-body.ts";
 
 const bytes = labEvidence().evidence.quote;
 const pad = (length: number) => concat(bytes, new Uint8Array(length - bytes.length));
@@ -80,4 +80,10 @@ describe("a quote's certificates", () => {
     const platform = readPlatform(editDer(changeType(1), [], (pairs) => [...pairs, repeated]));
     expect(platform).toMatchObject({ fmspc: new Uint8Array(6).fill(0xf0), pceId: undefined });
   });
+});
+
+test("every field of a report body round-trips, and must have the correct length", () => {
+  const body = parseReportBody(Uint8Array.from({ length: 384 }, (_, i) => i));
+  expect(parseReportBody(encodeReportBody(body))).toEqual(body);
+  expect(runCheck(() => encodeReportBody({ mrEnclave: new Uint8Array(31) }))).toBe("InputLength");
 });

@@ -92,3 +92,7 @@ test("a reader checks the type of each value, and accepts the maximum integer", 
   expect(() => objectOf('{"a": 5}').list("a", plainOf)).toThrow(serde);
   expect(objectOf('{"a": 5}').unsigned("a", 5)).toBe(5);
 });
+
+test("parses empty containers and every number notation", () => {
+  expect(plainOf(parseStrictJson("[{},[],1.25,1e2,1E-12]", "test"))).toEqual([{}, [], 1.25, 100, 1e-12]);
+});

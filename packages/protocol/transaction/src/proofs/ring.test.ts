@@ -340,3 +340,9 @@ describe("signRing errors", () => {
     expect(rejection({ realIndex: 0 })).toBe("ValueNotConserved");
   });
 });
+
+test("rejects a ring of only invalid members, although its challenge never changes", () => {
+  const valid = signed(signer(1, 2, 0));
+  const ring = valid.ring.map((member) => ({ ...member, targetKey: new Uint8Array(32).fill(0xff) }));
+  expect(verdict({ ...valid, ring })).toBe("InvalidCurvePoint");
+});

@@ -257,3 +257,17 @@ describe("a proof derived at its own index", () => {
     expect(deriveProofAtIndex(at(MAX_U64)).index).toBe(MAX_U64);
   });
 });
+
+test.each([
+  ["no elements", "MissingLeafHash", []],
+  ["a leaf that starts before its index", "MissingLeafHash", [element(2n, 3n)]],
+  ["a leaf that ends after its index", "MissingLeafHash", [element(3n, 4n)]],
+  ["a reversed range", "RangeError", [element(3n, 3n), element(4n, 0n)]],
+])("a proof with %s implies no root", (_name, code, elements) => {
+  expect(rejectionsOf(() => impliedMerkleRoot(withElements(elements)))).toEqual([`membership: ${code}`]);
+});
+
+test("a derived proof retains a range that ends exactly at its index", () => {
+  const elements = [element(3n, 3n), element(2n, 3n, root.hash)];
+  expect(deriveProofAtIndex(withElements(elements)).elements).toEqual(elements);
+});

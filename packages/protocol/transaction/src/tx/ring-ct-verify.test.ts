@@ -2,7 +2,7 @@ import { Point, Scalar } from "@mobilecoin-ts/curve";
 import { beforeAll, describe, expect, test } from "vitest";
 import { blockVersion } from "../tx-out/block-version.ts";
 import type { InputRules } from "./input-rules.ts";
-import { verifyRingCt, verifyRingCtBatch } from "./ring-ct-verify.ts";
+import { keyImagesOf, verifyRingCt, verifyRingCtBatch } from "./ring-ct-verify.ts";
 import { chainOf, rejectionsOf } from "./testing/rejections-of.ts";
 import { TestPayment } from "./testing/test-payment.ts";
 import type { SignatureRctBulletproofs, Tx } from "./tx.ts";
@@ -334,4 +334,9 @@ test("the identity is accepted as a commitment", () => {
     "ringCt: RangeProof",
     "range-proof: VerificationError",
   ]);
+});
+
+test("a signature's key images are listed in input order", () => {
+  const [first, second] = mixed.signature.ringSignatures;
+  expect(keyImagesOf(mixed.signature)).toEqual([first!.keyImage, second!.keyImage]);
 });

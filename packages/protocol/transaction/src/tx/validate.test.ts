@@ -475,3 +475,10 @@ test("batch validation matches individual validation", () => {
     "validation: InvalidLedgerContext",
   ]);
 });
+
+test("a duplicate ring member is found behind a different output with the same public key", () => {
+  const first = at(3).prefix.inputs[0]!.ring[0]!;
+  const twin = { ...first, targetKey: first.publicKey };
+  const payment = withRing(at(3), 1, (ring) => [twin, twin, ...ring.slice(2)]);
+  expect(unsigned(payment)).toEqual(code("DuplicateRingElements"));
+});
