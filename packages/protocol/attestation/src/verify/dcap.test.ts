@@ -275,7 +275,7 @@ describe("DCAP evidence", () => {
 
   test("skips date checks if no time is given", () => {
     const { evidence, root } = labEvidence({
-      tcbInfo: { nextUpdate: "2020-01-01T00:00:00Z" },
+      tcbInfo: { issueDate: "unparsed", nextUpdate: "2020-01-01T00:00:00Z" },
       qeIdentity: { nextUpdate: "2020-01-01T00:00:00Z" },
       crlDates: { nextUpdate: new Date("2020-01-01") },
     });

@@ -1,5 +1,7 @@
-import { bytesToHex, Transcript, u64le, utf8 } from "@mobilecoin-ts/crypto";
+import { bytesToHex, digest32, Transcript, u64le, utf8 } from "@mobilecoin-ts/crypto";
 import { expect, test } from "vitest";
+import { inputRulesDigest } from "./input-rules.ts";
+import { membershipProofDigestible } from "./membership-proof.ts";
 import { extendedMessageDigest } from "./signing-digest.ts";
 import { type Tx, txHash, txPrefixHash } from "./tx.ts";
 
@@ -106,4 +108,57 @@ test("an extended message omits the single range proof if it is empty", () => {
   expect(digest({ rangeProofs: [proof, NO_BYTES] })).toBe(
     start().seq("range_proofs", 2n).prim("", "bytes", proof).prim("", "bytes", NO_BYTES).digest(),
   );
+});
+
+test("a membership proof hashes its indices and each element's range and hash", () => {
+  const hash = new Uint8Array(32).fill(5);
+  const proof = { index: 1n, highestIndex: 2n, elements: [{ range: { from: 3n, to: 4n }, hash }] };
+  const expected = new Steps("digestible")
+    .begin("test", "TxOutMembershipProof")
+    .prim("index", "uint", u64le(1n))
+    .prim("highest_index", "uint", u64le(2n))
+    .seq("elements", 1n)
+    .begin("", "TxOutMembershipElement")
+    .begin("range", "Range")
+    .prim("from", "uint", u64le(3n))
+    .prim("to", "uint", u64le(4n))
+    .end("range", "Range")
+    .prim("hash", "bytes", hash)
+    .end("", "TxOutMembershipElement")
+    .end("test", "TxOutMembershipProof")
+    .digest();
+  expect(bytesToHex(digest32("test", membershipProofDigestible, proof))).toBe(expected);
+});
+
+test("input rules hash the partial fill change and its secret", () => {
+  const fill = (value: number, length = 32) => new Uint8Array(length).fill(value);
+  const txOut = {
+    maskedAmount: undefined,
+    targetKey: fill(1),
+    publicKey: fill(2),
+    eFogHint: fill(3, 84),
+    eMemo: undefined,
+  };
+  const rules = {
+    requiredOutputs: [],
+    maxTombstoneBlock: 5n,
+    partialFillOutputs: [],
+    partialFillChange: { txOut, amountSharedSecret: fill(4) },
+    minPartialFillValue: 6n,
+  };
+  const expected = new Steps("digestible")
+    .begin("mc-input-rules", "InputRules")
+    .prim("max_tombstone_block", "uint", u64le(5n))
+    .begin("partial_fill_change", "RevealedTxOut")
+    .begin("tx_out", "TxOut")
+    .prim("target_key", "ristretto", fill(1))
+    .prim("public_key", "ristretto", fill(2))
+    .prim("e_fog_hint", "bytes", fill(3, 84))
+    .end("tx_out", "TxOut")
+    .prim("amount_shared_secret", "bytes", fill(4))
+    .end("partial_fill_change", "RevealedTxOut")
+    .prim("min_partial_fill_value", "uint", u64le(6n))
+    .end("mc-input-rules", "InputRules")
+    .digest();
+  expect(bytesToHex(inputRulesDigest(rules))).toBe(expected);
 });
