@@ -373,3 +373,9 @@ describe("proving errors", () => {
     expect(codeOf(() => proveRangeStatement(parameters, [256n], [one]))).toBe("ValueOutOfRange");
   });
 });
+
+test("a proof that satisfies the equation is rejected if it contains the identity point", () => {
+  // Without randomness, the commitments S, T1 and T2 are the identity.
+  const unblinded = proveRange([1n], [Scalar.ONE], 0n, (length) => new Uint8Array(length));
+  expect(verdict({ tokenId: 0n, ...unblinded })).toBe("VerificationError");
+});

@@ -1,7 +1,7 @@
 import { AccountKey } from "@mobilecoin-ts/account";
 import { expect, test } from "vitest";
-import { printableAddress } from "../records/shapes.ts";
-import { isApprovedBy, type Payout, payoutOf, valuesOf, withDetailsOf } from "./payout.ts";
+import { jsonLine, printableAddress } from "../records/shapes.ts";
+import { isApprovedBy, type Payout, payout, payoutOf, valuesOf, withDetailsOf } from "./payout.ts";
 
 const pay = (address: string, value: bigint, tokenId = 0n) => ({ address, amount: { value, tokenId } });
 const [alice, bob] = [pay("alice", 100n), pay("bob", 50n, 1n)];
@@ -65,4 +65,17 @@ test("a payout records the request's terms, and never treats an unknown payee as
     },
   );
   expect(payoutOf({ ...request, isGift: true }, outflow).payees).toEqual([pay("gift code", 100n), unknown]);
+});
+
+test("a stored payout retains every term under its released field name", () => {
+  const burn = { ...approved, redemptionMemo: "01" };
+  const stored = payout.write(burn);
+  expect(payout.read(stored)).toEqual(burn);
+  expect(JSON.parse(jsonLine(stored))).toMatchObject({
+    account_id: "hot",
+    idempotency_key: "order-1",
+    payees: [{ address: "alice", amount: expect.anything() }, { address: "bob" }],
+    fee: expect.anything(),
+    redemption_memo: "01",
+  });
 });
