@@ -64,6 +64,11 @@ const ENTRIES: ReadonlyMap<string, { readonly name: string; readonly path: strin
     ],
   ]);
 
+/** Returns the import path of the entry point with this page name. */
+function formatImportPath(name: string): string {
+  return `mobilecoin-ts/${name.replace("-", "/")}`;
+}
+
 const options: TypeDocOptions & PluginOptions = {
   plugin: ["typedoc-plugin-markdown"],
   entryPoints: [...ENTRIES.values()].map(({ path }) => join(root, path)),
@@ -78,6 +83,7 @@ const options: TypeDocOptions & PluginOptions = {
   logLevel: "Error",
   groupOrder: ["Functions", "Variables", "Classes", "Interfaces", "Type Aliases", "Constructors", "*"],
   router: "module",
+  pageTitleTemplates: { module: ({ name }) => formatImportPath(name) },
   hideBreadcrumbs: true,
   hidePageHeader: true,
   hideGroupHeadings: true,
@@ -114,11 +120,11 @@ async function write(output: string): Promise<void> {
   await app.generateOutputs(project);
   writeFileSync(join(output, "errors.md"), errorPage(project));
   const rows = [...ENTRIES.values()].map(
-    ({ name, intro }) => `| [\`mobilecoin-ts/${name.replace("-", "/")}\`](${name}.md) | ${intro} |`,
+    ({ name, intro }) => `| [\`${formatImportPath(name)}\`](${name}.md) | ${intro} |`,
   );
   writeFileSync(
     join(output, "README.md"),
-    `# Reference\n\nGenerated from the code by \`npm run reference\`.\n\n| Entry point | Contents |\n|---|---|\n${rows.join("\n")}\n| [Errors](errors.md) | every error and how to handle it |\n`,
+    `# API reference\n\nGenerated from the code by \`npm run reference\`.\n\n| Entry point | Contents |\n|---|---|\n${rows.join("\n")}\n| [Errors](errors.md) | every error and how to handle it |\n`,
   );
 }
 

@@ -11,7 +11,13 @@ import { type MarkdownPageEvent, MarkdownTheme, MarkdownThemeContext } from "typ
 /** TypeDoc's name for destructured parameters. */
 const UNNAMED = "__namedParameters";
 
-const TAG_TITLES: Readonly<Record<string, string>> = { "@throws": "Throws", "@returns": "Returns" };
+/** The text before each tag's content. An example is a code block, which must start on a new line. */
+const TAG_PREFIXES: Readonly<Record<string, string>> = {
+  "@throws": "Throws ",
+  "@returns": "Returns ",
+  "@deprecated": "**Deprecated.** ",
+  "@example": "Example:\n\n",
+};
 
 const LONGEST_LINE = 100;
 
@@ -55,7 +61,9 @@ class ReferenceContext extends MarkdownThemeContext {
     if (comment === undefined) return "";
     const tags = comment.blockTags
       .filter(({ tag }) => tag !== "@param" && tag !== "@typeParam")
-      .map(({ tag, content }) => `${TAG_TITLES[tag] ?? tag} ${this.helpers.getCommentParts(content).trim()}`);
+      .map(
+        ({ tag, content }) => (TAG_PREFIXES[tag] ?? `${tag} `) + this.helpers.getCommentParts(content).trim(),
+      );
     return paragraphs(this.helpers.getCommentParts(comment.summary), ...tags);
   }
 
