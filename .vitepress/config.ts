@@ -1,7 +1,7 @@
 /** The documentation site. `npm run docs` serves it, and `npm run docs -- build` writes it to dist/docs. */
 import { defineConfig } from "vitepress";
 import { escapeVueSyntax, githubSlug, renderDiagrams, rewriteLinks } from "./markdown.ts";
-import { PAGES, sitePath } from "./pages.ts";
+import { LANDING_PAGE, PAGES, sitePath } from "./pages.ts";
 import { sidebar } from "./sidebar.ts";
 
 export default defineConfig({
@@ -15,7 +15,12 @@ export default defineConfig({
     PAGES.map((page) => [page, sitePath(page)]).filter(([from, to]) => from !== to),
   ),
   ignoreDeadLinks: "localhostLinks",
+  transformPageData(page) {
+    // The layout is set here because GitHub would display front matter as a table.
+    if (page.filePath === LANDING_PAGE) page.frontmatter.layout = "home";
+  },
   markdown: {
+    theme: { light: "github-light-default", dark: "github-dark-default" },
     // GitHub treats `{…}` as text, not as attributes.
     attrs: { disable: true },
     anchor: { slugify: githubSlug },
@@ -23,7 +28,7 @@ export default defineConfig({
   },
   themeConfig: {
     nav: [
-      { text: "Overview", link: "/docs/overview" },
+      { text: "Get started", link: "/getting-started" },
       { text: "SDK", link: "/packages/wallet/sdk/" },
       { text: "Operators", link: "/docs/operators/" },
       { text: "Protocol", link: "/docs/protocol/" },

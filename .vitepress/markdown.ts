@@ -18,13 +18,14 @@ export function githubSlug(heading: string): string {
 export function rewriteLinks(md: MarkdownRenderer): void {
   const sourceUrl = process.env.DOCS_SOURCE_URL?.replace(/\/$/, "");
   md.core.ruler.push("repository-links", ({ tokens, env }) => {
+    const source = PAGES.find((page) => sitePath(page) === env.relativePath) ?? "";
     const inline = tokens.flatMap(({ children }) => children ?? []);
     for (const [index, token] of inline.entries()) {
       const href = token.type === "link_open" ? token.attrGet("href") : null;
       if (href === null || /^([a-z]+:|#|\/)/.test(href)) continue;
       const [path = "", anchor] = href.split("#");
       const hash = anchor === undefined ? "" : `#${anchor}`;
-      const target = posix.join(posix.dirname(env.relativePath ?? ""), path);
+      const target = posix.join(posix.dirname(source), path);
       const page = [target, posix.join(target, "README.md")].find((name) => PAGES.includes(name));
       if (page !== undefined) token.attrSet("href", `/${sitePath(page)}${hash}`);
       else if (sourceUrl !== undefined) token.attrSet("href", `${sourceUrl}/${target}${hash}`);
@@ -50,8 +51,13 @@ export function renderDiagrams(md: MarkdownRenderer): void {
 /** The HTML that pages use on purpose. Anything else in angle brackets is a placeholder or a type parameter. */
 const INTENDED_HTML = /^(?!<)|^<(!--|\/?(a|br|sub|sup)[ />])/;
 
-/** Stops Vue from interpreting `<placeholder>` in text and `{{ … }}` in inline code. */
+/** Stops Vue from interpreting `<placeholder>` and `{{ … }}` in text and inline code. */
 export function escapeVueSyntax(md: MarkdownRenderer): void {
+  const text = md.renderer.rules.text!;
+  md.renderer.rules.text = (...args) => {
+    const html = text(...args);
+    return html.includes("{{") ? `<span v-pre>${html}</span>` : html;
+  };
   md.renderer.rules.html_inline = (tokens, index) => {
     const { content } = tokens[index]!;
     return INTENDED_HTML.test(content) ? content : md.utils.escapeHtml(content);

@@ -11,7 +11,12 @@ export const PAGES = globSync(
   .map((page) => page.replaceAll("\\", "/"))
   .sort();
 
-/** Returns a page's path on the site, where each README is the index of its directory. */
+/** The page that the site shows at its root. */
+export const LANDING_PAGE = "docs/README.md";
+
+/** Returns a page's path on the site. Apart from the two top-level ones, each README is the index of its directory. */
 export function sitePath(page: string): string {
-  return page.replace(/(^|\/)README\.md$/, "$1index.md");
+  if (page === LANDING_PAGE) return "index.md";
+  if (page === "README.md") return "getting-started.md";
+  return page.replace(/\/README\.md$/, "/index.md");
 }

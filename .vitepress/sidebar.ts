@@ -1,48 +1,44 @@
 import { readFileSync } from "node:fs";
 import { join, matchesGlob } from "node:path";
 import type { DefaultTheme } from "vitepress";
-import { PAGES, root, sitePath } from "./pages.ts";
+import { LANDING_PAGE, PAGES, root, sitePath } from "./pages.ts";
+import { SECTIONS, type Section } from "./sections.ts";
 
-/** The sidebar's sections. A page appears under the first pattern that matches it. */
-const SECTIONS: Readonly<Record<string, readonly string[]>> = {
-  Introduction: [
-    "README.md",
-    "docs/overview.md",
-    "docs/fog-privacy.md",
-    "docs/glossary.md",
-    "bench/README.md",
-  ],
-  SDK: ["packages/wallet/sdk/README.md", "docs/sdk/*.md", "examples/**"],
-  "API reference": ["docs/sdk/api/**"],
-  Operators: ["docs/operators/*.md", "docs/web-apps.md"],
-  "Operator tasks": ["docs/operators/**"],
-  "Wallet service": ["docs/wallet-service/**"],
-  Protocol: ["docs/protocol/**"],
-  Internals: ["docs/*.md"],
-  "Design decisions": ["docs/adr/**"],
-  Packages: ["packages/**", "apps/**"],
-  Project: ["**"],
-};
-
-const unlisted = new Set(PAGES);
-
-/** Removes the matching pages from `unlisted` and returns them, READMEs first. */
-function take(pattern: string): string[] {
-  const pages = [...unlisted].filter((page) => matchesGlob(page, pattern));
-  for (const page of pages) unlisted.delete(page);
-  return pages.sort((a, b) => Number(b.endsWith("README.md")) - Number(a.endsWith("README.md")));
+/** Returns the pages and patterns of a section and its nested sections, in order. */
+function listPatterns({ entries }: Section): string[] {
+  return entries.flatMap((entry) => {
+    if (typeof entry === "string") return entry;
+    return "title" in entry ? listPatterns(entry) : entry[0];
+  });
 }
 
-function itemFor(page: string): DefaultTheme.SidebarItem {
-  const title = /^# (.+)$/m.exec(readFileSync(join(root, page), "utf8"))?.[1] ?? page;
-  return {
-    text: title.replaceAll("`", "").replace("@mobilecoin-ts/", ""),
+const PATTERNS = SECTIONS.flatMap(listPatterns);
+
+/** The pages that each entry lists. An entry that names a page takes precedence over any pattern. */
+const PAGES_BY_PATTERN = Map.groupBy(
+  PAGES.filter((page) => page !== LANDING_PAGE),
+  (page) => (PATTERNS.includes(page) ? page : PATTERNS.find((pattern) => matchesGlob(page, pattern))),
+);
+
+function readHeading(page: string): string {
+  const heading = /^# (.+)$/m.exec(readFileSync(join(root, page), "utf8"))?.[1] ?? page;
+  return heading.replaceAll("`", "").replace(/^@mobilecoin-ts\/(.+)/, "<code>$1</code>");
+}
+
+function buildLinks(pattern: string, label?: string): DefaultTheme.SidebarItem[] {
+  return (PAGES_BY_PATTERN.get(pattern) ?? []).map((page) => ({
+    text: label ?? readHeading(page),
     link: `/${sitePath(page).replace(/(index)?\.md$/, "")}`,
-  };
+  }));
 }
 
-export const sidebar = Object.entries(SECTIONS).map(([text, patterns], index) => ({
-  text,
-  collapsed: index > 1,
-  items: patterns.flatMap(take).map(itemFor),
-}));
+/** Builds a section's group, unless it has no pages. VitePress expands the group that contains the current page. */
+function buildGroup({ title, entries }: Section): DefaultTheme.SidebarItem[] {
+  const items = entries.flatMap((entry) => {
+    if (typeof entry === "string") return buildLinks(entry);
+    return "title" in entry ? buildGroup(entry) : buildLinks(...entry);
+  });
+  return items.length === 0 ? [] : [{ text: title, collapsed: true, items }];
+}
+
+export const sidebar = SECTIONS.flatMap(buildGroup);

@@ -1,6 +1,8 @@
 import { type Theme, useData } from "vitepress";
-import DefaultTheme from "vitepress/theme";
+import DefaultTheme from "vitepress/theme-without-fonts";
 import { defineComponent, h, onMounted, ref, watch } from "vue";
+import "./theme.css";
+import "./landing.css";
 
 let diagramCount = 0;
 

@@ -1,0 +1,172 @@
+/** A sidebar group. Each entry is a page, a glob pattern, a page with its label, or a nested group. */
+export interface Section {
+  readonly title: string;
+  readonly entries: readonly (string | readonly [page: string, label: string] | Section)[];
+}
+
+/**
+ * The sidebar, ordered by audience. A page that is not named here appears under the first pattern that matches it, and the
+ * last pattern matches every page. A page's default label is its heading.
+ */
+export const SECTIONS: readonly Section[] = [
+  {
+    title: "Introduction",
+    entries: [["README.md", "Getting started"], "docs/overview.md", "docs/glossary.md"],
+  },
+  {
+    title: "Use a wallet",
+    entries: ["docs/web-wallet.md", ["apps/cli/README.md", "Command line"], "docs/fog-privacy.md"],
+  },
+  {
+    title: "Build an app",
+    entries: [
+      ["packages/wallet/sdk/README.md", "SDK guide"],
+      "docs/sdk/recipes.md",
+      "docs/sdk/*.md",
+      ["packages/devnet/README.md", "Devnet and test kit"],
+      "examples/**",
+      {
+        title: "API reference",
+        entries: [
+          ["docs/sdk/api/README.md", "Entry points"],
+          ["docs/sdk/api/sdk.md", "Wallets and payments"],
+          ["docs/sdk/api/account.md", "Accounts and addresses"],
+          ["docs/sdk/api/sdk-files.md", "File stores and local ledgers"],
+          ["docs/sdk/api/sdk-worker.md", "Browser workers"],
+          ["docs/sdk/api/sdk-react-native.md", "React Native"],
+          ["docs/sdk/api/sdk-ledger-device.md", "Ledger hardware wallets"],
+          "docs/sdk/api/*.md",
+        ],
+      },
+    ],
+  },
+  {
+    title: "Run an exchange or a shop",
+    entries: [
+      ["docs/operators/wallet-service.md", "Wallet service"],
+      "docs/wallet-service/deposits.md",
+      "docs/wallet-service/**/*.md",
+    ],
+  },
+  {
+    title: "Run validators or Fog",
+    entries: [
+      ["docs/operators/README.md", "Operator manual"],
+      "docs/operators/first-hour.md",
+      {
+        title: "Plan",
+        entries: ["docs/operators/platforms.md", "docs/operators/sizing.md", "docs/operators/fog-sizing.md"],
+      },
+      {
+        title: "Servers",
+        entries: [
+          "docs/operators/consensus.md",
+          "docs/operators/archives.md",
+          "docs/operators/fog.md",
+          "docs/operators/gateway.md",
+          ["docs/operators/explorer.md", "Explorer"],
+          ["docs/web-apps.md", "Hosting the web apps"],
+        ],
+      },
+      {
+        title: "Deploy",
+        entries: [
+          "docs/operators/deployment.md",
+          "docs/operators/systemd.md",
+          "docs/operators/kubernetes.md",
+          "docs/operators/postgresql.md",
+          "docs/operators/tls.md",
+          "docs/operators/load-balancing.md",
+          ["docs/operators/deployment-consensus.md", "Validator upgrades and backups"],
+          ["docs/operators/deployment-fog.md", "Fog upgrades and backups"],
+        ],
+      },
+      {
+        title: "Tasks",
+        entries: ["docs/operators/tasks-network/**", "docs/operators/tasks/**"],
+      },
+      {
+        title: "Monitor and troubleshoot",
+        entries: [
+          "docs/operators/monitoring.md",
+          "docs/operators/alerts.md",
+          "docs/operators/doctor.md",
+          "docs/operators/messages.md",
+        ],
+      },
+      {
+        title: "Migrate from Rust",
+        entries: [
+          "docs/operators/migration.md",
+          "docs/operators/flags.md",
+          "docs/operators/deployment-reference.md",
+        ],
+      },
+      "docs/operators/**",
+    ],
+  },
+  {
+    title: "Study the internals",
+    entries: [
+      "docs/architecture.md",
+      ["docs/rules.md", "Validation rules"],
+      "docs/byzantine-peers.md",
+      "docs/stored-data.md",
+      "bench/**",
+      {
+        title: "Protocol",
+        entries: [["docs/protocol/README.md", "Conventions and versions"], "docs/protocol/**/*.md"],
+      },
+      {
+        title: "Design decisions",
+        entries: ["docs/adr/**"],
+      },
+      {
+        title: "Packages",
+        entries: [
+          {
+            title: "Base",
+            entries: ["packages/base/**"],
+          },
+          {
+            title: "Protocol",
+            entries: ["packages/protocol/**"],
+          },
+          {
+            title: "Node",
+            entries: ["packages/node/**"],
+          },
+          {
+            title: "Fog",
+            entries: ["packages/fog/**"],
+          },
+          {
+            title: "Wallet",
+            entries: ["packages/wallet/**"],
+          },
+          {
+            title: "Apps",
+            entries: [
+              ["apps/wallet/README.md", "Web wallet"],
+              ["apps/explorer/README.md", "Explorer"],
+              ["apps/ui/README.md", "Shared UI"],
+              "apps/**",
+            ],
+          },
+        ],
+      },
+    ],
+  },
+  {
+    title: "Releases",
+    entries: ["CHANGELOG.md", "docs/upgrading.md", "docs/releases.md"],
+  },
+  {
+    title: "Contribute",
+    entries: ["CONTRIBUTING.md", "SECURITY.md", "conformance/**", "docs/*-testing.md", "simulations/**"],
+  },
+  {
+    title: "More",
+    entries: ["**"],
+  },
+];
