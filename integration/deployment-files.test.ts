@@ -36,6 +36,14 @@ function takes(help: string, name: string): boolean {
   return name.startsWith("--") ? help.includes(` ${name} `) : new RegExp(`env: ${name}\\b`).test(help);
 }
 
+test("the runbook contains no Prometheus template expressions", () => {
+  expect(
+    deploymentFiles()
+      .get("docs/operators/alerts.md")
+      ?.match(/\{\{.*?\}\}/g),
+  ).toBeNull();
+});
+
 test("the generated files are up to date (regenerate them with: npm run deployment)", () => {
   const files = deploymentFiles();
   const outdated = [...files].filter(([path, text]) => readFileSync(join(root, path), "utf8") !== text);

@@ -89,5 +89,6 @@ function withPlaceholders(summary: string): string {
     .replace(/\{\{ \$labels\.remote_responder_id \}\}/g, "ARCHIVE")
     .replace(/\{\{ \$labels\.job \}\} /g, "")
     .replace(/\{\{ \$labels\.instance \}\}/g, "SERVER")
+    .replace(/\{\{ \$labels\.(\w+) \}\}/g, (_, label: string) => label.toUpperCase())
     .replace(/\{\{ \$value[^}]*\}\}/g, "N");
 }
