@@ -9,12 +9,17 @@ const external = mkdtempSync(join(tmpdir(), "released-"));
 afterAll(() => rmSync(external, { recursive: true }));
 
 test("an external directory adds only the releases that are not committed", () => {
-  for (const name of [RELEASES[0]!.commit.slice(0, 7), "0.2.0", "abcdef0"]) mkdirSync(join(external, name));
+  for (const name of [RELEASES[0]!.commit.slice(0, 7), "0.2.0", "abcdef0", ".git"])
+    mkdirSync(join(external, name));
   writeFileSync(join(external, "README.md"), "");
   expect([...listReleases(external)]).toEqual([
     ...RELEASES.map(({ version }) => [version, join(import.meta.dirname, "releases", version)]),
     ["abcdef0", join(external, "abcdef0")],
   ]);
+});
+
+test("one release's directory is not accepted as the directory of all releases", () => {
+  expect(() => listReleases(join(import.meta.dirname, "releases", "0.1"))).toThrow(/has no releases/);
 });
 
 test("a missing external directory is an error", () => {

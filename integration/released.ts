@@ -14,7 +14,7 @@ const isDirectory = (path: string): boolean => existsSync(path) && statSync(path
 /**
  * Returns the directory of each release by name: the committed releases, and any others in `external`.
  *
- * @throws Error if `external` is specified but is not a directory.
+ * @throws Error if `external` is specified but is not a directory, or has no releases.
  */
 export function listReleases(external = process.env.MOBILECOIN_RELEASED): ReadonlyMap<string, string> {
   if (external && !isDirectory(external)) {
@@ -24,9 +24,16 @@ export function listReleases(external = process.env.MOBILECOIN_RELEASED): Readon
   }
   const releases = new Map(RELEASES.map(({ version }) => [version, join(COMMITTED, version)]));
   const parent = external || DEFAULT_EXTERNAL;
-  for (const name of isDirectory(parent) ? readdirSync(parent) : []) {
-    const directory = join(parent, name);
-    if (isDirectory(directory) && findRelease(name) === undefined) releases.set(name, directory);
+  const names = (isDirectory(parent) ? readdirSync(parent) : []).filter(
+    (name) => !name.startsWith(".") && isDirectory(join(parent, name)),
+  );
+  if (external && names.length === 0) {
+    throw new Error(
+      `MOBILECOIN_RELEASED is set to ${external}, which has no releases; set it to a directory with one subdirectory per release`,
+    );
+  }
+  for (const name of names) {
+    if (findRelease(name) === undefined) releases.set(name, join(parent, name));
   }
   return releases;
 }

@@ -24,18 +24,17 @@ import { showProgress } from "./test-run/progress.ts";
 import { type Failure, readReport, type Skip } from "./test-run/report.ts";
 import { formatSummary } from "./test-run/summary.ts";
 
+const USAGE = `Usage: npm test -- [FILE...] [options]
+
+Runs the test files whose path contains a FILE (default: the static checks, and all tests except the end-to-end ones).
+
+  -t PATTERN   run only the tests whose name matches this regular expression
+  --watch      rerun the affected tests whenever a file changes
+  --verbose    list every test, and show the logs of passing tests
+`;
+
 const root = fileURLToPath(new URL("..", import.meta.url));
-const { values: options, positionals: filters } = parseArgs({
-  allowPositionals: true,
-  options: {
-    conformance: { type: "boolean", default: false },
-    e2e: { type: "boolean", default: false },
-    long: { type: "boolean", default: false },
-    testNamePattern: { type: "string", short: "t" },
-    verbose: { type: "boolean", default: false },
-    watch: { type: "boolean", default: false },
-  },
-});
+const { values: options, positionals: filters } = parseArguments();
 const files = options.conformance && filters.length === 0 ? ["conformance"] : filters;
 const isWhole = filters.length === 0 && options.testNamePattern === undefined;
 
@@ -43,7 +42,9 @@ let passed = 0;
 const skipped: Skip[] = [];
 const failures: Failure[] = [];
 
-if (!checkEnvironment()) {
+if (options.help) {
+  process.stdout.write(USAGE);
+} else if (!checkEnvironment()) {
   finish();
 } else if (options.watch) {
   await watchTests();
@@ -52,6 +53,27 @@ if (!checkEnvironment()) {
   if (!options.conformance && !options.e2e && !options.long && isWhole) await runStaticChecks();
   await tests;
   finish();
+}
+
+/** Parses the command line. If it is invalid, prints the usage and exits with status 2. */
+function parseArguments() {
+  try {
+    return parseArgs({
+      allowPositionals: true,
+      options: {
+        conformance: { type: "boolean", default: false },
+        e2e: { type: "boolean", default: false },
+        help: { type: "boolean", short: "h", default: false },
+        long: { type: "boolean", default: false },
+        testNamePattern: { type: "string", short: "t" },
+        verbose: { type: "boolean", default: false },
+        watch: { type: "boolean", default: false },
+      },
+    });
+  } catch (error) {
+    process.stderr.write(`${error instanceof Error ? error.message : error}\n\n${USAGE}`);
+    process.exit(2);
+  }
 }
 
 function finish(): void {
