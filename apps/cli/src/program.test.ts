@@ -27,7 +27,8 @@ function run(...lines: readonly string[]) {
 test("prints help without loading the command implementations", () => {
   const names = ["account", "send", "activity", "signer", "mint-client", "consensus-tool", "attest", "demo"];
   const { said, loaded } = run("--help", ...names.map((name) => `${name} --help`));
-  expect(loaded).toBe("");
+  // The version entry point is a single constant, which `--version` needs.
+  expect(loaded).toBe("@mobilecoin-ts/runtime/version");
   for (const name of names) {
     expect(said).toMatch(new RegExp(`^  ${name} +\\S`, "m"));
     expect(said).toContain(`Usage: mobilecoin ${name}`);
