@@ -80,10 +80,10 @@ export const MUTATIONS: readonly Mutation<Property>[] = [
       "await account.pay(order, known({ comment }))",
       "await account.submit((await account.build(order)).log.id)",
     ],
-    ["../../sdk/src/payments/planner.ts", "reservations.softHolderOf(output)", "undefined"],
+    ["../../sdk/src/payments/plan/planner.ts", "reservations.softHolderOf(output)", "undefined"],
   ),
   mutation("unsigned-locks-funds", "unavailable", [
-    "../../sdk/src/payments/reservations.ts",
+    "../../sdk/src/payments/plan/reservations.ts",
     '(kind === "prepared" || kind === "unsigned")',
     'kind === "prepared"',
   ]),

@@ -29,7 +29,7 @@ export const MUTATIONS: readonly Mutation<Property>[] = [
     violates: "falsePaid",
     edits: [
       {
-        file: `${SDK}/payments/attempt-evidence.ts`,
+        file: `${SDK}/payments/evidence/attempt-evidence.ts`,
         find: ATTEMPT_LOCATED,
         replace: `if (createdIn !== undefined && owned.maySpendIn(createdIn)) return createdIn; ${ATTEMPT_LOCATED}`,
       },
@@ -54,7 +54,7 @@ export const MUTATIONS: readonly Mutation<Property>[] = [
     violates: "falsePaid",
     edits: [
       {
-        file: `${SDK}/payments/key-evidence.ts`,
+        file: `${SDK}/payments/evidence/key-evidence.ts`,
         find: "await this.#paidLegs(occupant)",
         replace:
           "(await this.#paidLegs(occupant)) ?? (this.#ledger.owned.maySpendIn(blockIndex) ? undefined : [])",
@@ -67,7 +67,7 @@ export const MUTATIONS: readonly Mutation<Property>[] = [
     violates: "falsePaid",
     edits: [
       {
-        file: `${SDK}/payments/attempt-evidence.ts`,
+        file: `${SDK}/payments/evidence/attempt-evidence.ts`,
         find: ATTEMPT_LOCATED,
         replace: `if (createdIn !== undefined && spentIn === undefined && ${IS_SWAP}) return createdIn; ${ATTEMPT_LOCATED}`,
       },
@@ -79,7 +79,7 @@ export const MUTATIONS: readonly Mutation<Property>[] = [
     violates: "keystreamReuse",
     edits: [
       {
-        file: `${SDK}/payments/build.ts`,
+        file: `${SDK}/payments/plan/build.ts`,
         find: "const room =",
         replace: 'const room = terms.purpose === "pay" ? 0 :',
       },
@@ -104,7 +104,7 @@ export const MUTATIONS: readonly Mutation<Property>[] = [
     violates: "falseVoid",
     edits: [
       {
-        file: `${SDK}/payments/settler.ts`,
+        file: `${SDK}/payments/evidence/settler.ts`,
         find: "const changes = transition(record, event) !== record;",
         replace: `const changes = transition(record, event) !== record;
           if (transition(record, event).state.kind === "void") event.verdict = { ...verdict, failures: { get: () => "expired" } };`,
@@ -117,7 +117,7 @@ export const MUTATIONS: readonly Mutation<Property>[] = [
     violates: "blocked",
     edits: [
       {
-        file: `${SDK}/payments/key-evidence.ts`,
+        file: `${SDK}/payments/evidence/key-evidence.ts`,
         find: "else if (key === undefined) skipped.push(",
         replace:
           "else if (key === undefined && this.#ledger.owned.blockOf(publicKey) !== undefined) skipped.push(",
@@ -153,7 +153,7 @@ export const MUTATIONS: readonly Mutation<Property>[] = [
     // The wallet does not look for occupied output keys if a transaction expires after fewer than three proposals.
     name: "expires-before-probe",
     violates: "blocked",
-    edits: [{ file: `${SDK}/payments/settler.ts`, find: "probes || hasExpired", replace: "probes" }],
+    edits: [{ file: `${SDK}/payments/evidence/settler.ts`, find: "probes || hasExpired", replace: "probes" }],
   },
   {
     // A Fog wallet mistakes a genuine lock for a forgery, because it cannot see the non-Fog funds that the payment
@@ -162,7 +162,7 @@ export const MUTATIONS: readonly Mutation<Property>[] = [
     violates: "paidTwice",
     edits: [
       {
-        file: `${SDK}/payments/key-evidence.ts`,
+        file: `${SDK}/payments/evidence/key-evidence.ts`,
         find: "isVisible && coversAllBlocksThrough(owned.coverage, blockIndex)",
         replace: "isVisible",
       },
@@ -174,7 +174,7 @@ export const MUTATIONS: readonly Mutation<Property>[] = [
     violates: "falsePaid",
     edits: [
       {
-        file: `${SDK}/payments/attempt-evidence.ts`,
+        file: `${SDK}/payments/evidence/attempt-evidence.ts`,
         find: "spends.every((spend) => spend === blockIndex)",
         replace: "spends.every((spend, i) => spend === blockIndex || owned.find(keyImages[i]) === undefined)",
       },
@@ -185,7 +185,7 @@ export const MUTATIONS: readonly Mutation<Property>[] = [
     violates: "paidTwice",
     edits: [
       {
-        file: `${SDK}/payments/submission.ts`,
+        file: `${SDK}/payments/submit/submission.ts`,
         find: "this.intent?.hasGeneratedId === true && this.#rejection !== undefined",
         replace: "false",
       },

@@ -59,18 +59,18 @@ export {
 export { testnet } from "./network/testnet.ts";
 export type { AmountInput } from "./payments/arguments.ts";
 export type { MergeGoal, MergeStep } from "./payments/merge.ts";
-export { chooseMixins } from "./payments/mixins.ts";
 export type { PaymentOutput } from "./payments/outputs.ts";
 export type { MemoOptions, Payee, PayOptions } from "./payments/payee.ts";
 export type { Payment, PaymentStatus } from "./payments/payment.ts";
 export type { PaymentRequestOptions, RequestedPayment } from "./payments/payment-request.ts";
+export { chooseMixins } from "./payments/plan/mixins.ts";
+export type { MaxSpendable, Quote } from "./payments/plan/quote.ts";
 export type {
   PaymentOptions,
   PreparedPayment,
   SubmittedPayment,
   WaitOptions,
 } from "./payments/prepared-payment.ts";
-export type { MaxSpendable, Quote } from "./payments/quote.ts";
 export type { PaidOutput, PaymentReceipt, ReceiptStatus } from "./payments/receipts.ts";
 export type { PaymentPurpose, PaymentTerms } from "./payments/terms.ts";
 export type { UnsignedPayment } from "./payments/unsigned-payment.ts";

@@ -2,7 +2,7 @@ import { AccountKey } from "@mobilecoin-ts/account";
 import { systemRandom } from "@mobilecoin-ts/curve";
 import { MAX_TOMBSTONE_BLOCKS, receiptCodec } from "@mobilecoin-ts/transaction";
 import { beforeEach, expect, test, vi } from "vitest";
-import { chooseMixins } from "../payments/mixins.ts";
+import { chooseMixins } from "../payments/plan/mixins.ts";
 import { verifyReserve } from "../swaps/reserve-proof.ts";
 import { MemoryFogNetwork } from "../testing/memory-fog-network.ts";
 import { MOB, QUICKLY, walletOf } from "../testing/people.ts";

@@ -16,7 +16,7 @@ import {
 } from "@mobilecoin-ts/transaction";
 import { SdkError } from "../error.ts";
 import type { PaymentContext } from "../payments/context.ts";
-import type { GiftOutput } from "../payments/inputs.ts";
+import type { GiftOutput } from "../payments/plan/inputs.ts";
 
 /**
  * Returns the output that a gift code refers to, or undefined if it is not in the ledger yet. Errors never include the

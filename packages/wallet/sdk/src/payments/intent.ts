@@ -4,10 +4,10 @@ import { decryptMemo, type MemoBuilder, RthMemoBuilder } from "@mobilecoin-ts/tr
 import type { AccountKeys } from "../signing/account-keys.ts";
 import type { OwnedOutputs } from "../sync/owned-outputs.ts";
 import type { UnverifiedTxOut, WalletTxOut } from "../sync/wallet-tx-out.ts";
-import { prefixOf, spentKeyImages } from "./attempt.ts";
-import type { GiftOutput, PaymentInput, TakenOffer } from "./inputs.ts";
+import { prefixOf, spentKeyImages } from "./journal/attempt.ts";
+import type { PaymentRecord } from "./journal/state.ts";
 import type { PaymentOutput } from "./outputs.ts";
-import type { PaymentRecord } from "./state.ts";
+import type { GiftOutput, PaymentInput, TakenOffer } from "./plan/inputs.ts";
 import { idOfSpending, type NamedTerms, type PaymentPurpose } from "./terms.ts";
 import type { UnsignedPayment } from "./unsigned-payment.ts";
 

@@ -2,15 +2,15 @@ import { bytesToHex, readU64le } from "@mobilecoin-ts/crypto";
 import { DefragmentationMemoBuilder, MAX_INPUTS } from "@mobilecoin-ts/transaction";
 import type { WalletTxOut } from "../sync/wallet-tx-out.ts";
 import { type AmountInput, amountWithToken } from "./arguments.ts";
-import { mergingFor, mostInputs } from "./coin-selection.ts";
 import type { PaymentContext } from "./context.ts";
 import { insufficientFunds } from "./errors.ts";
-import { sumOf } from "./inputs.ts";
 import type { Intent } from "./intent.ts";
 import type { Payment } from "./payment.ts";
-import { minimumFeeOf } from "./planner.ts";
+import { mergingFor, mostInputs } from "./plan/coin-selection.ts";
+import { sumOf } from "./plan/inputs.ts";
+import { minimumFeeOf } from "./plan/planner.ts";
+import { stateForRings } from "./plan/rings.ts";
 import type { WaitOptions } from "./prepared-payment.ts";
-import { stateForRings } from "./rings.ts";
 
 export interface MergeGoal {
   /** The amount to be paid once merging is complete, excluding the fee for that payment. */

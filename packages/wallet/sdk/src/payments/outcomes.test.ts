@@ -17,9 +17,9 @@ import { legacyKey, outputTo } from "../testing/forgery.ts";
 import type { MemoryLedger } from "../testing/memory-ledger.ts";
 import { FEE, ledgerOfStrangers, MOB, QUICKLY, walletOf } from "../testing/people.ts";
 import { openWallet } from "../wallet/open-wallet.ts";
-import { newAttempt } from "./attempt.ts";
-import { Journal } from "./journal.ts";
-import { PAYMENT } from "./journal-index.ts";
+import { newAttempt } from "./journal/attempt.ts";
+import { Journal } from "./journal/journal.ts";
+import { PAYMENT } from "./journal/journal-index.ts";
 import { idOfSpending } from "./terms.ts";
 
 const shop = AccountKey.random();

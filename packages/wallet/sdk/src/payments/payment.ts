@@ -4,11 +4,11 @@ import { type BlockIndex, keyImagesOf } from "@mobilecoin-ts/transaction";
 import { SdkError } from "../error.ts";
 import type { AccountKeys } from "../signing/account-keys.ts";
 import { signingRequestOf } from "../signing/signer-files.ts";
+import { outputsOf, type PaymentRecord, requireSameTerms, type VoidReason } from "./journal/state.ts";
 import type { PaymentOutput } from "./outputs.ts";
 import { blockIndexOf, type Pipeline } from "./pipeline.ts";
 import type { WaitOptions } from "./prepared-payment.ts";
 import { type PaidOutput, type PaymentReceipt, paidOutputsOf, receiptsOf } from "./receipts.ts";
-import { outputsOf, type PaymentRecord, requireSameTerms, type VoidReason } from "./state.ts";
 import type { PaymentTerms } from "./terms.ts";
 
 /**

@@ -14,8 +14,8 @@ import { WireError } from "@mobilecoin-ts/wire";
 import type { PaymentAccess } from "../network/ledger-access.ts";
 import type { AccountKeys } from "../signing/account-keys.ts";
 import type { AccountSource } from "../sync/account-source.ts";
-import { prefixOf } from "./attempt.ts";
-import { outputsOf, type PaymentRecord } from "./state.ts";
+import { prefixOf } from "./journal/attempt.ts";
+import { outputsOf, type PaymentRecord } from "./journal/state.ts";
 import { canonicalLeg, type PaymentTerms, payeesOf } from "./terms.ts";
 
 /** The wallet internals needed to verify a receipt. */

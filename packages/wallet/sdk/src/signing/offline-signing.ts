@@ -2,7 +2,7 @@ import { MAX_TOMBSTONE_BLOCKS } from "@mobilecoin-ts/transaction";
 import { SdkError } from "../error.ts";
 import type { PaymentContext } from "../payments/context.ts";
 import type { Intent } from "../payments/intent.ts";
-import type { PaymentRecord } from "../payments/state.ts";
+import type { PaymentRecord } from "../payments/journal/state.ts";
 import type { AccountSync } from "../sync/account-sync.ts";
 import { keyImageRequestOf, readSignedPayment } from "./signer-files.ts";
 

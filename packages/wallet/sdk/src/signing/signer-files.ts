@@ -13,9 +13,9 @@ import {
 } from "@mobilecoin-ts/transaction/offline";
 import { SdkError } from "../error.ts";
 import type { NetworkState } from "../network/ledger-access.ts";
-import { newAttempt, prefixOf } from "../payments/attempt.ts";
-import { signedPayment } from "../payments/build.ts";
-import type { PaymentEvent, PaymentRecord } from "../payments/state.ts";
+import { newAttempt, prefixOf } from "../payments/journal/attempt.ts";
+import type { PaymentEvent, PaymentRecord } from "../payments/journal/state.ts";
+import { signedPayment } from "../payments/plan/build.ts";
 import type { UnsignedPayment } from "../payments/unsigned-payment.ts";
 import type { OwnedOutputs } from "../sync/owned-outputs.ts";
 import { keyImageQueriesFor } from "../sync/unverified-outputs.ts";

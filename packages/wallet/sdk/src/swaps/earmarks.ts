@@ -6,7 +6,7 @@ import {
 } from "@mobilecoin-ts/transaction";
 import { f, message } from "@mobilecoin-ts/wire";
 import { isGift } from "../gifts/gift.ts";
-import type { Earmarks } from "../payments/planner.ts";
+import type { Earmarks } from "../payments/plan/planner.ts";
 import type { WalletRecords } from "../store/wallet-records.ts";
 import type { AccountSource } from "../sync/account-source.ts";
 import type { WalletTxOut } from "../sync/wallet-tx-out.ts";

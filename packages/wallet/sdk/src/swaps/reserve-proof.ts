@@ -13,7 +13,7 @@ import { SdkError } from "../error.ts";
 import type { LedgerAccess, PaymentAccess } from "../network/ledger-access.ts";
 import { OutputLookup } from "../network/output-lookup.ts";
 import type { PaymentContext } from "../payments/context.ts";
-import { credentialsOf } from "../payments/inputs.ts";
+import { credentialsOf } from "../payments/plan/inputs.ts";
 import { requireSpendKey } from "../signing/account-keys.ts";
 import { readOffer } from "./swap-terms.ts";
 

@@ -9,12 +9,12 @@ import {
 } from "@mobilecoin-ts/transaction";
 import { SdkError } from "../error.ts";
 import { fogKeysFor } from "../network/fog-keys.ts";
-import { mergingFor, mostInputs } from "../payments/coin-selection.ts";
 import type { PaymentContext } from "../payments/context.ts";
 import { insufficientFunds } from "../payments/errors.ts";
-import { credentialsOf } from "../payments/inputs.ts";
-import { minimumFeeOf } from "../payments/planner.ts";
-import { ringsOf, stateForRings } from "../payments/rings.ts";
+import { mergingFor, mostInputs } from "../payments/plan/coin-selection.ts";
+import { credentialsOf } from "../payments/plan/inputs.ts";
+import { minimumFeeOf } from "../payments/plan/planner.ts";
+import { ringsOf, stateForRings } from "../payments/plan/rings.ts";
 import { requireSpendKey } from "../signing/account-keys.ts";
 import type { WalletTxOut } from "../sync/wallet-tx-out.ts";
 

@@ -2,7 +2,7 @@ import { AccountKey } from "@mobilecoin-ts/account";
 import { sciKeyImage, signedContingentInputCodec } from "@mobilecoin-ts/transaction";
 import { beforeEach, expect, test, vi } from "vitest";
 import { SdkError } from "../error.ts";
-import { requiredOutputsOf } from "../payments/inputs.ts";
+import { requiredOutputsOf } from "../payments/plan/inputs.ts";
 import type { MemoryLedger } from "../testing/memory-ledger.ts";
 import { ledgerOfStrangers, MOB, QUICKLY, walletOf } from "../testing/people.ts";
 

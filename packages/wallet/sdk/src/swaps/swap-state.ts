@@ -8,8 +8,8 @@ import {
 } from "@mobilecoin-ts/transaction";
 import { SdkError } from "../error.ts";
 import type { PaymentContext } from "../payments/context.ts";
-import { requiredOutputsOf } from "../payments/inputs.ts";
-import { txOutCountFor } from "../payments/mixins.ts";
+import { requiredOutputsOf } from "../payments/plan/inputs.ts";
+import { txOutCountFor } from "../payments/plan/mixins.ts";
 import { invalidOffer, type SwapTerms } from "./swap-terms.ts";
 
 /**

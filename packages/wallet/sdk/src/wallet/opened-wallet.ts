@@ -6,9 +6,10 @@ import { SdkError } from "../error.ts";
 import { Gifts } from "../gifts/gifts.ts";
 import type { PaymentAccess } from "../network/ledger-access.ts";
 import { idempotencyKeyOf } from "../payments/arguments.ts";
-import { preparedPaymentOf, ringMemberOf } from "../payments/attempt.ts";
 import type { PaymentContext } from "../payments/context.ts";
 import type { Intent } from "../payments/intent.ts";
+import { preparedPaymentOf, ringMemberOf } from "../payments/journal/attempt.ts";
+import type { PaymentRecord } from "../payments/journal/state.ts";
 import { type MergeGoal, type MergeStep, mergeSteps } from "../payments/merge.ts";
 import { type Payee, type PayOptions, payIntent } from "../payments/payee.ts";
 import { Payment } from "../payments/payment.ts";
@@ -18,11 +19,10 @@ import {
   requestPayment,
 } from "../payments/payment-request.ts";
 import { Pipeline } from "../payments/pipeline.ts";
-import { minimumFeeOf } from "../payments/planner.ts";
+import { minimumFeeOf } from "../payments/plan/planner.ts";
+import { type MaxSpendable, maxSpendableOf, type Quote, quoteOf } from "../payments/plan/quote.ts";
 import type { PreparedPayment, WaitOptions } from "../payments/prepared-payment.ts";
-import { type MaxSpendable, maxSpendableOf, type Quote, quoteOf } from "../payments/quote.ts";
 import { type ReceiptStatus, verifyReceipt } from "../payments/receipts.ts";
-import type { PaymentRecord } from "../payments/state.ts";
 import type { UnsignedPayment } from "../payments/unsigned-payment.ts";
 import type { AccountKeys } from "../signing/account-keys.ts";
 import {

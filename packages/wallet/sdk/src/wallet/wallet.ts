@@ -14,7 +14,7 @@ import type {
   SubmittedPayment,
   WaitOptions,
 } from "../payments/prepared-payment.ts";
-import type { Submission } from "../payments/submission.ts";
+import type { Submission } from "../payments/submit/submission.ts";
 import { localSigner } from "../signing/transaction-signer.ts";
 import type { AccountSource, SyncOptions } from "../sync/account-source.ts";
 import { AccountSync } from "../sync/account-sync.ts";

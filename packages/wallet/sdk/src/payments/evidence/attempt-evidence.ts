@@ -1,0 +1,55 @@
+import { equalBytes } from "@mobilecoin-ts/crypto";
+import { type BlockIndex, maskedAmountEquals, type TxOut } from "@mobilecoin-ts/transaction";
+import { type Attempt, type AttemptFailure, prefixOf, spentKeyImages } from "../journal/attempt.ts";
+import type { LedgerReader } from "./ledger-reader.ts";
+
+/**
+ * Determines a transaction's outcome from the ledger. The transaction is confirmed only if a single block contains all
+ * of its outputs. A spent input or a matching public key is not enough, because either could come from another
+ * transaction.
+ *
+ * @param probes Whether to query the network for output public keys that were not found while syncing.
+ * @returns The block index if the transaction is confirmed, or the failure reason if it can never be confirmed.
+ * Undefined if the outcome is still open.
+ */
+export async function examineAttempt(
+  ledger: LedgerReader,
+  { built }: Attempt,
+  probes: boolean,
+): Promise<BlockIndex | AttemptFailure | undefined> {
+  const { owned } = ledger;
+  // Read the block count once. Otherwise, a concurrent sync could advance it and make the transaction look expired
+  // based on blocks that were not examined.
+  const { blockCount } = owned;
+  const txOuts = prefixOf(built).outputs;
+  const keyImages = spentKeyImages(built, owned);
+  const spends = await Promise.all(keyImages.map((keyImage) => ledger.spentIn(keyImage)));
+  const spentIn = spends.find((blockIndex) => blockIndex !== undefined);
+  let createdIn: BlockIndex | undefined;
+  for (const { publicKey } of txOuts) createdIn ??= owned.blockOf(publicKey);
+  if (probes && spentIn === undefined) {
+    for (const { publicKey } of txOuts) createdIn ??= await ledger.locate(publicKey);
+  }
+  const blockIndex = spentIn ?? createdIn;
+  if (blockIndex === undefined) return blockCount >= built.tombstoneBlock ? "expired" : undefined;
+
+  const contents = await ledger.contentsOf(blockIndex);
+  let hasOutputs = true;
+  for (const txOut of txOuts) hasOutputs &&= isSameOutput(await contents(txOut.publicKey), txOut);
+  if (hasOutputs && spends.every((spend) => spend === blockIndex)) return blockIndex;
+  // A concurrent sync found these outputs after the key images were checked.
+  if (blockIndex >= blockCount) return undefined;
+  return spentIn === undefined ? "outputTaken" : "inputSpent";
+}
+
+/**
+ * Returns whether two outputs are the same. Fog hints are not compared, because they differ between builds and do not
+ * affect who can spend the output.
+ */
+function isSameOutput(found: TxOut | undefined, expected: TxOut): boolean {
+  if (found === undefined) return false;
+  return (
+    equalBytes(found.targetKey, expected.targetKey) &&
+    maskedAmountEquals(found.maskedAmount, expected.maskedAmount)
+  );
+}

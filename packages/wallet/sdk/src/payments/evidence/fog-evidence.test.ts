@@ -1,0 +1,99 @@
+import { AccountKey, CHANGE_SUBADDRESS } from "@mobilecoin-ts/account";
+import { txOutEquals } from "@mobilecoin-ts/transaction";
+import { beforeEach, expect, test, vi } from "vitest";
+import { legacyKey, outputTo, squatter, transactionOf } from "../../testing/forgery.ts";
+import { MemoryFogNetwork } from "../../testing/memory-fog-network.ts";
+import { MOB, QUICKLY, walletOf } from "../../testing/people.ts";
+import { openWallet } from "../../wallet/open-wallet.ts";
+
+const invoice = { to: AccountKey.random().defaultSubaddress, amount: MOB };
+const key = { idempotencyKey: "order-1", ...QUICKLY };
+
+let network: MemoryFogNetwork;
+let shop: AccountKey;
+
+beforeEach(async () => {
+  network = await MemoryFogNetwork.create();
+  network.fund(invoice.to, Array<bigint>(200).fill(1n));
+  shop = AccountKey.random(undefined, network.reports.fogAt("insecure-fog://localhost"));
+  network.fund(shop.defaultSubaddress, [5n * MOB, 5n * MOB]);
+});
+
+const openOverFog = () => openWallet({ account: shop, network: network.fog });
+
+test("an ordinary payment looks up no output key", async () => {
+  const lookup = vi.spyOn(network.ledgerService.client, "findTxOuts");
+  await using wallet = await openOverFog();
+  await wallet.pay(invoice, key);
+  await wallet.sync();
+  expect((await wallet.payment("order-1"))?.status.state).toBe("paid");
+  expect(lookup).not.toHaveBeenCalled();
+});
+
+test("an output that took the lock becomes a ring member, so that consensus verifies it", async () => {
+  await using observed = await openOverFog();
+  const [lock] = (await transactionOf(observed, (await observed.prepare(invoice, key)).id)).outputs("lock");
+  const junk = squatter(lock!);
+  network.append([junk]);
+  await using wallet = await openOverFog();
+  await wallet.pay(invoice, key);
+  const members = network.proposed.at(-1)!.prefix.inputs.flatMap(({ ring }) => ring);
+  expect(members.some((member) => txOutEquals(member, junk))).toBe(true);
+});
+
+test("a key that a wallet without Fog paid is not paid again", async () => {
+  await using desktop = await walletOf(new AccountKey(shop), network);
+  await desktop.pay(invoice, key);
+  await using phone = await openOverFog();
+  expect((await phone.pay(invoice, key)).status).toEqual({ state: "paid", blockIndex: 2n });
+});
+
+test("a forged lock blocks a key only until a recovery scan shows that the account spent nothing in its block", async () => {
+  const hint = network.hintFor(shop.defaultSubaddress);
+  network.append([
+    outputTo(shop.subaddress(CHANGE_SUBADDRESS), 1n, legacyKey(shop, "order-1", "change"), hint),
+  ]);
+  await using wallet = await openOverFog();
+  await expect(wallet.pay(invoice, key)).rejects.toMatchObject({ code: "IdempotencyKeyContested" });
+  await wallet.recover();
+  await wallet.pay(invoice, key);
+  await wallet.sync();
+  expect((await wallet.payment("order-1"))?.status).toEqual({ state: "paid", blockIndex: 3n });
+});
+
+test("a replica that is behind does not make a claim void after its tombstone block", async () => {
+  await using giver = await openOverFog();
+  const { code } = await giver.gifts.create(MOB, QUICKLY);
+  const account = AccountKey.random(undefined, network.reports.fogAt("insecure-fog://localhost"));
+  const { client } = network.ledgerService;
+  await using taker = await openWallet({ account, network: network.fog });
+  network.isHeldBack = true;
+  const { id, keyImages } = await taker.gifts.claim(code);
+  const stale = await client.checkKeyImages(keyImages);
+  for (let block = 0; block < 60; block++) network.append([]);
+  network.feed("view");
+  network.feed("ledger");
+  const current = client.checkKeyImages.bind(client);
+  const isGiftQuery = (requested: readonly Uint8Array[]) => String(requested) === String(keyImages);
+  const replica = vi
+    .spyOn(client, "checkKeyImages")
+    .mockImplementation(async (requested) => (isGiftQuery(requested) ? stale : current(requested)));
+  await expect(taker.sync()).rejects.toMatchObject({ code: "FogUnavailable", retryable: true });
+  replica.mockRestore();
+  await taker.sync();
+  expect((await taker.payment(id))?.status.state).toBe("paid");
+});
+
+test("submitting an undecided payment again takes a recovery scan into account", async () => {
+  await using wallet = await openOverFog();
+  await wallet.prepare(invoice, key);
+  const hint = network.hintFor(shop.defaultSubaddress);
+  network.append([
+    outputTo(shop.subaddress(CHANGE_SUBADDRESS), 1n, legacyKey(shop, "order-1", "change"), hint),
+  ]);
+  await wallet.sync();
+  await expect(wallet.submit("order-1")).rejects.toMatchObject({ code: "IdempotencyKeyContested" });
+  await wallet.recover();
+  await expect(wallet.submit("order-1")).rejects.toMatchObject({ code: "Rejected", retryable: true });
+  expect((await wallet.payment("order-1"))?.status).toEqual({ state: "void", reason: "outputTaken" });
+});

@@ -1,0 +1,223 @@
+/**
+ * Determines which payment, if any, was made with an idempotency key, using only the ledger. docs/adr/0009 explains
+ * each rule.
+ */
+import { CHANGE_SUBADDRESS } from "@mobilecoin-ts/account";
+import { equalBytes } from "@mobilecoin-ts/crypto";
+import { Point, type Scalar } from "@mobilecoin-ts/curve";
+import { type Amount, type BlockIndex, decryptMemo, type Memo, type TxOut } from "@mobilecoin-ts/transaction";
+import type { AccountKeys } from "../../signing/account-keys.ts";
+import { coversAllBlocksThrough } from "../../sync/coverage.ts";
+import { readMemo } from "../../sync/wallet-tx-out.ts";
+import type { Verdict } from "../journal/state.ts";
+import { legacyLockOf, PaymentKeys, type Stamp } from "../lock.ts";
+import { amountOf, keyedLeg, openOutput, otherOutput, type RecordedOutput } from "../outputs.ts";
+import { dependsOnKey, keyImageInId, type Leg, legsOf, type NamedTerms } from "../terms.ts";
+import type { BlockContents, LedgerReader } from "./ledger-reader.ts";
+
+/**
+ * How many later lock generations to check. Each generation is an alternative lock output for the same idempotency key,
+ * used if the earlier ones are taken. Finding a later lock therefore shows that the current one is taken, even if
+ * syncing did not find it.
+ */
+const LOOKAHEAD = 2;
+
+export type KeyVerdict = Omit<Verdict, "failures">;
+
+export interface KeyQuery {
+  /** The number of lock generations that earlier checks found to be taken. */
+  readonly generation: number;
+  /** Whether to query the network for lock outputs that were not found while syncing. */
+  readonly probes: boolean;
+  /** Whether to query the network for the legacy lock (see `legacyLockOf`), even if `probes` is false. */
+  readonly probesLegacyLock?: boolean;
+  /** Whether to check every subaddress that release 0.2 may have used for the change output. */
+  readonly isThorough: boolean;
+}
+
+/**
+ * An output that occupies a payment's lock. It has the public key derived for the lock, and the account's view key can
+ * decrypt it.
+ */
+interface Occupant {
+  readonly publicKey: Uint8Array;
+  readonly blockIndex: BlockIndex;
+  readonly contents: BlockContents;
+  readonly amount: Amount;
+  readonly memo: Memo | undefined;
+  readonly stamp: Stamp | undefined;
+}
+
+type Finding = NonNullable<Verdict["paid"]> | "reused" | "contested" | { readonly skipped: TxOut };
+
+/** Determines whether a payment's idempotency key has been used, by looking for its lock outputs in the ledger. */
+export class KeyEvidence {
+  readonly #account: AccountKeys;
+  readonly #ledger: LedgerReader;
+  readonly #payment: NamedTerms;
+  readonly #keys: PaymentKeys;
+
+  constructor(account: AccountKeys, ledger: LedgerReader, payment: NamedTerms) {
+    this.#account = account;
+    this.#ledger = ledger;
+    this.#payment = payment;
+    this.#keys = new PaymentKeys(account, payment);
+  }
+
+  async verdict({
+    generation: known,
+    probes,
+    probesLegacyLock = false,
+    isThorough,
+  }: KeyQuery): Promise<KeyVerdict> {
+    let key: Verdict["key"];
+    let isLegacyLockFree = false;
+    const requested = legacyLockOf(this.#account, this.#keys, this.#payment.terms);
+    for (const publicKey of [
+      ...(requested === undefined ? [] : [requested]),
+      ...(isThorough ? this.#otherLegacyLocks() : []),
+    ]) {
+      const isLocated = publicKey === requested && (probes || probesLegacyLock);
+      const blockIndex = isLocated
+        ? await this.#ledger.locate(publicKey)
+        : this.#ledger.owned.blockOf(publicKey);
+      if (publicKey === requested) isLegacyLockFree = blockIndex === undefined;
+      const finding = blockIndex === undefined ? undefined : await this.#examine(publicKey, blockIndex);
+      if (typeof finding === "string") key ??= finding;
+      else if (finding !== undefined && "outputs" in finding) return { paid: finding };
+    }
+    const skipped: TxOut[] = [];
+    // Keep searching even if a lock blocks this wallet, because a device with more information may have paid using a
+    // later lock generation.
+    for (let generation = 0; ; generation++) {
+      const publicKey = this.#keys.lockPublicKey(generation);
+      let blockIndex = this.#ledger.owned.blockOf(publicKey);
+      if (blockIndex === undefined && (probes || generation < known || this.#hasLaterLock(generation))) {
+        blockIndex = await this.#ledger.locate(publicKey);
+      }
+      if (blockIndex === undefined) return { skipped, isLegacyLockFree, ...(key && { key }) };
+      const finding = await this.#examine(publicKey, blockIndex);
+      if (typeof finding === "string") key ??= finding;
+      else if ("outputs" in finding) return { paid: finding };
+      else if (key === undefined) skipped.push(finding.skipped);
+    }
+  }
+
+  /**
+   * Returns the other public keys that this payment's legacy lock could have. Release 0.2 used the change output as
+   * the lock, so there is one key for each other subaddress that could have received the change.
+   */
+  #otherLegacyLocks(): readonly Uint8Array[] {
+    const spendKeys = this.#payment.terms.purpose === "pay" ? [...this.#ledger.owned.changeSpendKeys()] : [];
+    const privateKey = this.#keys.lockKey(0);
+    return Point.encodeBatch(spendKeys.map((spendKey) => Point.decode(spendKey).multiply(privateKey)));
+  }
+
+  #hasLaterLock(generation: number): boolean {
+    const later = Array.from({ length: LOOKAHEAD }, (_, i) => this.#keys.lockPublicKey(generation + 1 + i));
+    return later.some((publicKey) => this.#ledger.owned.blockOf(publicKey) !== undefined);
+  }
+
+  async #examine(publicKey: Uint8Array, blockIndex: BlockIndex): Promise<Finding> {
+    const contents = await this.#ledger.contentsOf(blockIndex);
+    const txOut = await contents(publicKey);
+    const { owned, isRemote } = this.#ledger;
+    const isVisible = owned.blockOf(publicKey) !== undefined;
+    const opened = txOut && openOutput(txOut, this.#account.viewPrivateKey);
+    if (txOut === undefined || (isVisible && opened === undefined))
+      throw this.#ledger.inconsistent(blockIndex);
+    const thirdParty = { skipped: txOut };
+    if (opened === undefined) return thirdParty;
+    const payload = decryptMemo(txOut.eMemo, opened.sharedSecret);
+    const memo = readMemo(payload, CHANGE_SUBADDRESS);
+    const hasRoomForStamp = memo?.kind === "unused" || (memo !== undefined && "recipientHash" in memo);
+    const stamp = hasRoomForStamp ? this.#keys.readStamp(payload) : undefined;
+    const occupant = { publicKey, blockIndex, contents, amount: opened.amount, memo, stamp };
+
+    const outputs = await this.#paidLegs(occupant);
+    if (outputs !== undefined) return { blockIndex, outputs, attemptId: undefined };
+    const hasLockFormat = hasRoomForStamp || memo?.kind === "giftCodeFunding";
+    if (!dependsOnKey(this.#payment.terms) || !hasLockFormat) return thirdParty;
+
+    // The legs are missing. Either the account used this key for other terms, or a view-key holder forged the lock.
+    if (stamp?.hasSameTerms) {
+      // A Fog operator could hide the legs and inputs of a genuine payment, which would make its lock look like a
+      // replay.
+      return owned.maySpendIn(blockIndex) || (isRemote && stamp.isAuthentic) ? "contested" : thirdParty;
+    }
+    if (stamp?.isAuthentic || owned.maySpendIn(blockIndex)) return "reused";
+    // Another device may have spent outputs that this wallet has not found. Only a scan of all blocks rules that out.
+    return isVisible && coversAllBlocksThrough(owned.coverage, blockIndex) ? thirdParty : "contested";
+  }
+
+  /**
+   * Returns the outputs that the payment's terms require (its legs). Returns undefined unless all of them are in the
+   * same block as `occupant`.
+   */
+  async #paidLegs(occupant: Occupant): Promise<readonly RecordedOutput[] | undefined> {
+    const { stamp, blockIndex } = occupant;
+    const { terms } = this.#payment;
+    const keyImage = keyImageInId(this.#payment);
+    if (keyImage !== undefined && (await this.#ledger.spentIn(keyImage)) !== blockIndex) return undefined;
+    if (stamp === undefined) return this.#legacyLegs(occupant);
+    // Some legs have the fee deducted from their amount, so a forged fee could make any amount look correct.
+    if (!stamp.hasSameTerms || !(dependsOnKey(terms) || stamp.isAuthentic)) return undefined;
+    const legs = legsOf(this.#account, terms, stamp.fee);
+    const keys = this.#keys.legKeys(legs, stamp.variant);
+    const found = await Promise.all(legs.map((leg, i) => findLeg(occupant, leg, keys[i]!)));
+    return found.every((leg) => leg !== undefined) ? found : undefined;
+  }
+
+  /**
+   * Finds the required outputs (legs) of a payment made by release 0.2. That release derived each output's key from
+   * its position, but did not record the order or the fee.
+   */
+  async #legacyLegs(occupant: Occupant): Promise<readonly RecordedOutput[] | undefined> {
+    const { memo, amount, publicKey } = occupant;
+    const { terms } = this.#payment;
+    if (memo !== undefined && "recipientHash" in memo && terms.purpose === "pay") {
+      if (memo.totalOutlay - memo.fee !== terms.amount) return undefined;
+    }
+    const [first] = legsOf(this.#account, terms, 0n);
+    const fee = dependsOnKey(terms) ? 0n : await this.#ledger.minimumFee(first?.amount.tokenId ?? 0n);
+    const legs = legsOf(this.#account, terms, fee);
+    const [only] = legs;
+    if (
+      only?.role === "proceeds" &&
+      // That release always sent proceeds to the change subaddress.
+      (terms.changeSubaddress ?? CHANGE_SUBADDRESS) === CHANGE_SUBADDRESS &&
+      only.amount.tokenId === amount.tokenId &&
+      only.amount.value <= amount.value
+    ) {
+      return [otherOutput("proceeds", publicKey, amount)];
+    }
+    const positions = new Set(legs.keys());
+    const found: RecordedOutput[] = [];
+    for (const leg of legs) {
+      for (const position of positions) {
+        const output = await findLeg(occupant, leg, this.#keys.legacyLegKey(leg, position));
+        if (output === undefined) continue;
+        found.push(output);
+        positions.delete(position);
+        break;
+      }
+    }
+    return positions.size === 0 ? found : undefined;
+  }
+}
+
+/**
+ * Searches a block for one of a payment's required outputs (a leg). Returns the output only if it has the right amount
+ * and the recipient can spend it.
+ */
+async function findLeg(
+  { contents }: Occupant,
+  leg: Leg,
+  txPrivateKey: Scalar,
+): Promise<RecordedOutput | undefined> {
+  const keyed = keyedLeg(leg, txPrivateKey);
+  const txOut = await contents(keyed.publicKey);
+  if (txOut === undefined || !equalBytes(txOut.targetKey, keyed.targetKey)) return undefined;
+  const amount = amountOf(txOut, keyed.sharedSecret);
+  return amount?.value === leg.amount.value && amount.tokenId === leg.amount.tokenId ? keyed : undefined;
+}

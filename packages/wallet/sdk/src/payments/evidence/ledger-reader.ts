@@ -1,0 +1,114 @@
+import { bytesToHex } from "@mobilecoin-ts/crypto";
+import { LruMap } from "@mobilecoin-ts/runtime";
+import type { BlockIndex, TxOut } from "@mobilecoin-ts/transaction";
+import type { SdkError } from "../../error.ts";
+import { missingBlock } from "../../network/call-failure.ts";
+import type { PaymentAccess } from "../../network/ledger-access.ts";
+import { OutputLookup } from "../../network/output-lookup.ts";
+import type { AccountSource } from "../../sync/account-source.ts";
+import type { OwnedOutputs } from "../../sync/owned-outputs.ts";
+
+/** The number of blocks to cache, so that payments in the same block share one download. */
+const CACHED_BLOCKS = 4;
+
+/** Looks up an output by public key within one block. */
+export type BlockContents = (publicKey: Uint8Array) => Promise<TxOut | undefined>;
+
+interface IndexedBlock {
+  readonly firstTxOutIndex: bigint;
+  /** The block's outputs, keyed by hex public key. */
+  readonly outputs: ReadonlyMap<string, TxOut>;
+}
+
+/** Looks up outputs and key images for any account. Results cover only the blocks that the wallet has synced. */
+export class LedgerReader {
+  readonly lookup: OutputLookup;
+  readonly #source: AccountSource;
+  readonly #network: PaymentAccess;
+  readonly #blocks = new LruMap<IndexedBlock>(CACHED_BLOCKS);
+
+  constructor(source: AccountSource, network: PaymentAccess) {
+    this.lookup = new OutputLookup(network);
+    this.#source = source;
+    this.#network = network;
+  }
+
+  get owned(): OwnedOutputs {
+    return this.#source.outputs;
+  }
+
+  /** Whether blocks come from Fog instead of from a trusted ledger. A Fog operator could alter them. */
+  get isRemote(): boolean {
+    return !("blocks" in this.#network);
+  }
+
+  /** Evicts a cached block that contradicts the account's synced outputs, and returns a retryable error. */
+  inconsistent(blockIndex: BlockIndex): SdkError {
+    this.#blocks.take(String(blockIndex));
+    return missingBlock(this.isRemote ? "FogUnavailable" : "NodeUnavailable", blockIndex);
+  }
+
+  /**
+   * Returns the index of the block that spent a key image, or undefined if no synced block did. The network is queried
+   * only for other accounts' key images.
+   */
+  async spentIn(keyImage: Uint8Array): Promise<BlockIndex | undefined> {
+    const own = this.owned.find(keyImage);
+    const blockIndex =
+      own === undefined ? await this.lookup.spentIn(keyImage, this.owned.blockCount) : own.spentIn;
+    return blockIndex !== undefined && blockIndex < this.owned.blockCount ? blockIndex : undefined;
+  }
+
+  async minimumFee(tokenId: bigint): Promise<bigint> {
+    return (await this.#network.networkState()).minimumFees.get(tokenId) ?? 0n;
+  }
+
+  /** Reads a block. If the wallet uses Fog, the server learns which block was requested. */
+  async contentsOf(blockIndex: BlockIndex): Promise<BlockContents> {
+    const block = await this.#block(blockIndex);
+    if (block === undefined) return (publicKey) => this.#fetch(publicKey);
+    return async (publicKey) => block.outputs.get(bytesToHex(publicKey));
+  }
+
+  /**
+   * Finds an output by public key and returns its block index, or undefined if it is not in a synced block. The output
+   * may belong to any account. If the wallet uses Fog, the server learns the public key.
+   */
+  async locate(publicKey: Uint8Array): Promise<BlockIndex | undefined> {
+    const known = this.owned.blockOf(publicKey);
+    if (known !== undefined) return known;
+    const globalIndex = await this.lookup.txOutIndex(publicKey, this.owned.blockCount);
+    if (globalIndex === undefined) return undefined;
+    // The output is usually recent, so search backwards from the newest block in increasing steps.
+    let low = 0n;
+    let high = this.owned.blockCount;
+    for (let step = 1n; low < high; step *= 2n) {
+      const middle = high - step > (low + high) / 2n ? high - step : (low + high) / 2n;
+      const block = await this.#block(middle);
+      if (block === undefined) return undefined;
+      if (globalIndex < block.firstTxOutIndex) high = middle;
+      else if (globalIndex < block.firstTxOutIndex + BigInt(block.outputs.size)) return middle;
+      else low = middle + 1n;
+    }
+    return undefined;
+  }
+
+  /** Returns a block. Returns undefined if the wallet uses a custom source that cannot read blocks. */
+  async #block(blockIndex: BlockIndex): Promise<IndexedBlock | undefined> {
+    const cached = this.#blocks.get(String(blockIndex));
+    if (cached !== undefined) return cached;
+    const read = await this.#source.readBlock?.(blockIndex);
+    if (read === undefined) return undefined;
+    const outputs = new Map(read.outputs.map((txOut) => [bytesToHex(txOut.publicKey), txOut]));
+    const block = { firstTxOutIndex: read.firstTxOutIndex, outputs };
+    this.#blocks.set(String(blockIndex), block);
+    return block;
+  }
+
+  async #fetch(publicKey: Uint8Array): Promise<TxOut | undefined> {
+    const globalIndex = await this.lookup.txOutIndex(publicKey, this.owned.blockCount);
+    return globalIndex === undefined
+      ? undefined
+      : (await this.#network.provenTxOuts([globalIndex]))[0]?.txOut;
+  }
+}

@@ -1,0 +1,126 @@
+import { MAX_OUTPUTS } from "@mobilecoin-ts/transaction";
+import type { AccountKeys } from "../../signing/account-keys.ts";
+import type { AccountSync } from "../../sync/account-sync.ts";
+import { type AttemptFailure, spentKeyImages } from "../journal/attempt.ts";
+import type { Journal } from "../journal/journal.ts";
+import { isOpen, liveAttempts, type PaymentRecord, transition, type Verdict } from "../journal/state.ts";
+import { examineAttempt } from "./attempt-evidence.ts";
+import { KeyEvidence } from "./key-evidence.ts";
+import type { LedgerReader } from "./ledger-reader.ts";
+
+export interface SettleOptions {
+  /** Whether the caller would build a new transaction if the existing transactions have failed. */
+  readonly canRebuild: boolean;
+  /** Whether to query the network for output public keys that were not found while syncing. */
+  readonly probes?: boolean;
+  /**
+   * Whether to run the full idempotency key check, ignoring cached results. Set this if a transaction is about to be
+   * built.
+   */
+  readonly isThorough?: boolean;
+}
+
+/** Updates payments in the journal based on the synced ledger. Only this class marks a payment as `paid`. */
+export class Settler {
+  readonly #account: AccountKeys;
+  readonly #ledger: LedgerReader;
+  readonly #journal: Journal;
+  readonly #sync: AccountSync;
+  /**
+   * A cache of ledger check results. It saves work, because open payments are polled far more often than blocks arrive.
+   */
+  readonly #verdicts = new WeakMap<
+    PaymentRecord,
+    { readonly syncState: string; readonly verdict: Verdict }
+  >();
+
+  constructor(account: AccountKeys, ledger: LedgerReader, journal: Journal, sync: AccountSync) {
+    this.#account = account;
+    this.#ledger = ledger;
+    this.#journal = journal;
+    this.#sync = sync;
+  }
+
+  /** Updates every open payment from the ledger. If any update fails, throws the first error after trying them all. */
+  async settleAll(canRebuild: (id: string) => boolean): Promise<void> {
+    const errors: unknown[] = [];
+    for (const record of [...this.#journal.open.values()]) {
+      await this.settle(record, { canRebuild: canRebuild(record.id) }).catch((error: unknown) =>
+        errors.push(error),
+      );
+    }
+    if (errors.length > 0) throw errors[0];
+  }
+
+  /**
+   * Updates one payment from the ledger. The payment does not have to be stored yet. Propagates network and store
+   * errors.
+   */
+  async settle(
+    record: PaymentRecord,
+    options: SettleOptions,
+  ): Promise<{ record: PaymentRecord; verdict: Verdict }> {
+    const verdict = await this.#cachedVerdict(record, options);
+    if (verdict.paid !== undefined && verdict.paid.attemptId === undefined) {
+      // The transaction that landed may have been stored by another process in the meantime.
+      const latest = await this.#journal.find(record.id);
+      if (latest !== undefined && latest.revision > record.revision && isOpen(latest))
+        return this.settle(latest, options);
+    }
+    const event = { type: "observed", terms: record.terms, verdict, canRebuild: options.canRebuild } as const;
+    const changes = transition(record, event) !== record;
+    // Otherwise a wallet that is killed now would reopen with its old balance and without the payment, until it syncs.
+    if (changes && verdict.paid !== undefined) await this.#sync.saveIfQuick();
+    return { verdict, record: changes ? await this.#journal.apply(record, event) : record };
+  }
+
+  async #cachedVerdict(record: PaymentRecord, options: SettleOptions): Promise<Verdict> {
+    const { owned } = this.#ledger;
+    const syncState = `${owned.blockCount} ${owned.revision}`;
+    const cached = this.#verdicts.get(record);
+    if (cached?.syncState === syncState && !options.probes && !options.isThorough) return cached.verdict;
+    const verdict = await this.#verdict(record, options);
+    // A lagging server may change its response about other accounts' key images even if there is no new block.
+    const keyImages = liveAttempts(record).flatMap(({ built }) => spentKeyImages(built, owned));
+    const isStable = keyImages.every((keyImage) => owned.find(keyImage) !== undefined);
+    if (isStable) this.#verdicts.set(record, { syncState, verdict });
+    return verdict;
+  }
+
+  async #verdict(
+    record: PaymentRecord,
+    { probes = false, isThorough = false }: SettleOptions,
+  ): Promise<Verdict> {
+    const failures = new Map<string, AttemptFailure>();
+    for (const attempt of liveAttempts(record)) {
+      // Look up the output keys of an expired transaction on the network. If the transaction expired because one of
+      // those keys was already used, every retry would expire too unless the collision is detected.
+      const hasExpired =
+        record.state.kind === "pending" && attempt.built.tombstoneBlock <= this.#ledger.owned.blockCount;
+      const outcome = await examineAttempt(this.#ledger, attempt, probes || hasExpired);
+      if (typeof outcome === "bigint") {
+        return { failures, paid: { blockIndex: outcome, outputs: attempt.outputs, attemptId: attempt.id } };
+      }
+      if (outcome !== undefined) failures.set(attempt.id, outcome);
+    }
+    const { generation } = record;
+    const isUnaffected = liveAttempts(record).length > 0 && failures.size === 0;
+    // An attempt fails as soon as any output takes its lock, so the idempotency key needs to be checked only after an
+    // attempt has failed.
+    if (generation === undefined || (isUnaffected && !isThorough)) return { failures };
+    const evidence = new KeyEvidence(this.#account, this.#ledger, record);
+    // The largest batches have no room for a second lock. Consensus cannot detect a used legacy lock for those batches,
+    // so the wallet has to look it up.
+    const probesLegacyLock = record.hasCollided || record.terms.recipients.length + 3 > MAX_OUTPUTS;
+    const hasCollided = [...failures.values()].includes("outputTaken");
+    return {
+      failures,
+      ...(await evidence.verdict({
+        generation,
+        probes: probes || hasCollided,
+        probesLegacyLock,
+        isThorough,
+      })),
+    };
+  }
+}

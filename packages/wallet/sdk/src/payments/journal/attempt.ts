@@ -1,0 +1,90 @@
+import { bytesToHex } from "@mobilecoin-ts/crypto";
+import { keyImagesOf, type Tx, type TxPrefix, txHash, txPrefixHash } from "@mobilecoin-ts/transaction";
+import type { Landmark } from "../../sync/ledger-binding.ts";
+import type { OwnedOutputs } from "../../sync/owned-outputs.ts";
+import { otherOutput, type RecordedOutput } from "../outputs.ts";
+import type { PreparedPayment } from "../prepared-payment.ts";
+import type { UnsignedPayment } from "../unsigned-payment.ts";
+
+export type BuiltTransaction = PreparedPayment | UnsignedPayment;
+
+/** The reason why a transaction can never be included in a block. */
+export type AttemptFailure = "expired" | "inputSpent" | "outputTaken";
+
+/** One transaction that was built for a payment. The ledger accepts at most one attempt per payment. */
+export interface Attempt {
+  /** The transaction hash in hex, or the prefix hash if the transaction is unsigned. */
+  readonly id: string;
+  readonly built: BuiltTransaction;
+  /**
+   * The transaction's outputs. Those required by the payment's terms (the legs) come first, in the order that the terms
+   * list them.
+   */
+  readonly outputs: readonly RecordedOutput[];
+  /**
+   * Whether a copy of the transaction exists outside the wallet. Proposing the transaction to a node does not set this
+   * flag immediately, so it can be false for a pending payment whose transaction has already been sent.
+   */
+  readonly isExposed: boolean;
+  readonly failure: AttemptFailure | undefined;
+  readonly changeSubaddress?: bigint | undefined;
+  /**
+   * Whether an offline signer signed the transaction. Signing again is costly, so its inputs stay reserved until it is
+   * submitted.
+   */
+  readonly isSignedOffline?: boolean;
+}
+
+export function newAttempt(
+  built: BuiltTransaction,
+  outputs: readonly RecordedOutput[],
+  isExposed = false,
+): Attempt {
+  const id = bytesToHex("tx" in built ? built.txHash : txPrefixHash(built.unsigned.txPrefix));
+  return { id, built, outputs, isExposed, failure: undefined };
+}
+
+/** Creates the `Attempt` that describes a transaction built outside the payment pipeline. */
+export function externalAttempt(built: PreparedPayment): Attempt {
+  const outputs = built.tx.prefix.outputs.map(({ publicKey }) => otherOutput("unknown", publicKey));
+  return newAttempt(built, outputs, true);
+}
+
+/**
+ * Wraps a raw transaction in a `PreparedPayment`. The confirmation number is all zeros, because only the party that
+ * built the transaction knows the real value.
+ */
+export function preparedPaymentOf(tx: Tx): PreparedPayment {
+  const { fee, tombstoneBlock, outputs } = tx.prefix;
+  const none = new Uint8Array(32);
+  const outputPublicKey = outputs[0]?.publicKey ?? none;
+  return { tx, txHash: txHash(tx), fee, tombstoneBlock, outputPublicKey, confirmationNumber: none };
+}
+
+export function prefixOf(built: BuiltTransaction): TxPrefix {
+  return "tx" in built ? built.tx.prefix : built.unsigned.txPrefix;
+}
+
+/**
+ * Returns the key images that a transaction spends. If the transaction is unsigned, its key images are looked up in
+ * `outputs`.
+ */
+export function spentKeyImages(built: BuiltTransaction, outputs: OwnedOutputs): readonly Uint8Array[] {
+  if ("tx" in built) return keyImagesOf(built.tx.signature);
+  return built.inputs.flatMap((publicKey) => outputs.findByPublicKey(publicKey)?.keyImage ?? []);
+}
+
+/**
+ * Returns a stored transaction's first ring member, or undefined if there is none. It is safe to request this output
+ * from the network again, because the request does not reveal which ring member is the real input.
+ */
+export function ringMemberOf(
+  payments: Iterable<{ readonly attempts: readonly Attempt[] }>,
+): Landmark | undefined {
+  for (const { attempts } of payments) {
+    const input = attempts[0] && prefixOf(attempts[0].built).inputs[0];
+    const [txOut, proof] = [input?.ring[0], input?.proofs[0]];
+    if (txOut !== undefined && proof !== undefined) return { index: proof.index, publicKey: txOut.publicKey };
+  }
+  return undefined;
+}

@@ -1,0 +1,191 @@
+import { f, message } from "@mobilecoin-ts/wire";
+import { SdkError } from "../../error.ts";
+import type { WalletRecords } from "../../store/wallet-records.ts";
+import { decodeSummary } from "./record-codec.ts";
+
+/**
+ * The record kind for payments, which are stored by payment id. The journal index has its own kind, `INDEX`. The index
+ * consists of numbered pages and a head record with an empty id.
+ */
+export const PAYMENT = "payment";
+const INDEX = "payment-index";
+
+const PAGE_SIZE = 64;
+
+/**
+ * How long an orphaned index entry is kept. An entry is orphaned if a process crashes between indexing a payment and
+ * storing it.
+ */
+const ORPHAN_LIFETIME_MS = 24n * 60n * 60n * 1000n;
+
+interface OpenEntry {
+  readonly id: string;
+  /**
+   * The payment record's revision when the payment was opened. The entry must not be removed just because an older
+   * revision had a final state.
+   */
+  readonly revision: number;
+  /** Milliseconds since the Unix epoch. */
+  readonly since: bigint;
+  /**
+   * Whether the payment has been added to the list of all payments. It is added only after it is stored, so that a
+   * reader's cursor cannot skip it.
+   */
+  readonly isListed: boolean;
+}
+
+interface Listed {
+  readonly id: string;
+}
+
+interface Head {
+  /** The number of full pages. */
+  readonly pages: number;
+  /** The most recently listed payments, which do not fill a page yet. */
+  readonly recent: readonly Listed[];
+  readonly open: readonly OpenEntry[];
+}
+
+const listedCodec = message<Listed>("ListedPayment", { id: f.string(1) });
+const headCodec = message<Head>("PaymentIndex", {
+  pages: f.uint32(1),
+  recent: f.repeated(2, listedCodec),
+  open: f.repeated(
+    3,
+    message<OpenEntry>("OpenPayment", {
+      id: f.string(1),
+      revision: f.uint32(2),
+      since: f.uint64(3),
+      isListed: f.bool(4),
+    }),
+  ),
+});
+const EMPTY: Head = { pages: 0, recent: [], open: [] };
+
+/**
+ * An index that lists all of a wallet's payments, and separately tracks the open (unfinished) ones. Lookups do not get
+ * slower as the history grows.
+ *
+ * An open payment is indexed before it is stored. A crash can therefore leave an extra entry, but never a missing one.
+ */
+export class JournalIndex {
+  readonly #records: WalletRecords;
+  readonly #now: () => bigint;
+
+  constructor(records: WalletRecords, now: () => bigint) {
+    this.#records = records;
+    this.#now = now;
+  }
+
+  async openIds(): Promise<readonly string[]> {
+    return (await this.#head()).open.map(({ id }) => id);
+  }
+
+  /**
+   * Returns the payment ids starting at position `start`. The result has at most `limit` ids and covers at most one
+   * page.
+   */
+  async ids(start: number, limit: number): Promise<readonly string[]> {
+    const head = await this.#head();
+    const page = Math.min(Math.floor(start / PAGE_SIZE), head.pages);
+    const bytes = page < head.pages ? await this.#records.get(INDEX, String(page)) : headCodec.encode(head);
+    if (bytes === undefined) {
+      throw new SdkError(
+        "StoreDamaged",
+        "part of the payment list is missing; restore the store from a backup",
+      );
+    }
+    const offset = start - page * PAGE_SIZE;
+    const listed = headCodec.decode(bytes).recent;
+    return listed.slice(offset, offset + limit).map(({ id }) => id);
+  }
+
+  /** Marks a payment as open. Call this before storing the given revision of the payment. */
+  async add(id: string, revision: number, isNew: boolean): Promise<void> {
+    await this.#flush(await this.#head());
+    await this.#update((head) => {
+      const known = head.open.find((entry) => entry.id === id);
+      const isListed = known?.isListed ?? (!isNew || head.recent.some((entry) => entry.id === id));
+      const entry = { id, revision: Math.max(revision, known?.revision ?? 0), since: this.#now(), isListed };
+      return { ...head, open: [...head.open.filter((other) => other !== known), entry] };
+    });
+  }
+
+  /** Appends each open payment that has already been stored to the list of all payments. */
+  async listOpen(): Promise<void> {
+    const stored = new Set<string>();
+    for (const { id, isListed } of (await this.#head()).open) {
+      if (!isListed && (await this.#records.get(PAYMENT, id)) !== undefined) stored.add(id);
+    }
+    if (stored.size > 0) await this.#update((head) => listing(head, (id) => stored.has(id)));
+  }
+
+  /**
+   * Moves finished payments from the open set to the list of all payments. A payment that is being reopened stays in
+   * the open set.
+   *
+   * @param revisions The stored revision of each payment, or undefined if the payment is not stored.
+   */
+  async close(revisions: ReadonlyMap<string, number | undefined>): Promise<void> {
+    const isClosed = ({ id, revision, since }: OpenEntry) =>
+      revisions.has(id) &&
+      ((revisions.get(id) ?? -1) >= revision || since + ORPHAN_LIFETIME_MS < this.#now());
+    if (revisions.size === 0 || !(await this.#head()).open.some(isClosed)) return;
+    await this.#update((current) => {
+      const head = listing(current, (id) => revisions.get(id) !== undefined);
+      return { ...head, open: head.open.filter((entry) => !isClosed(entry)) };
+    });
+  }
+
+  async #head(): Promise<Head> {
+    const bytes = await this.#records.get(INDEX, "");
+    return bytes === undefined ? this.#rebuild() : headCodec.decode(bytes);
+  }
+
+  /**
+   * Rebuilds the index by reading each payment once. This is needed if the index was damaged, or if the store was
+   * written by the older release 0.2.
+   */
+  async #rebuild(): Promise<Head> {
+    const payments: ReturnType<typeof decodeSummary>[] = [];
+    for await (const bytes of this.#records.each(PAYMENT)) payments.push(decodeSummary(bytes));
+    if (payments.length === 0) return EMPTY;
+    payments.sort((a, b) => Number(a.createdAt - b.createdAt) || (a.id < b.id ? -1 : 1));
+    const pages = Math.floor(payments.length / PAGE_SIZE);
+    for (let page = 0; page < pages; page++) {
+      await this.#writePage(page, payments.slice(page * PAGE_SIZE, (page + 1) * PAGE_SIZE));
+    }
+    const open = payments
+      .filter(({ isOpen }) => isOpen)
+      .map((payment) => ({ ...payment, since: this.#now(), isListed: true }));
+    const rebuilt = headCodec.encode({ pages, recent: payments.slice(pages * PAGE_SIZE), open });
+    return headCodec.decode(
+      (await this.#records.update(INDEX, "", (current) => current ?? rebuilt)) ?? rebuilt,
+    );
+  }
+
+  /** Moves a full page of entries from the head record into a separate page record. */
+  async #flush({ pages, recent }: Head): Promise<void> {
+    if (recent.length < PAGE_SIZE) return;
+    await this.#writePage(pages, recent.slice(0, PAGE_SIZE));
+    await this.#update((head) =>
+      head.pages === pages ? { ...head, pages: pages + 1, recent: head.recent.slice(PAGE_SIZE) } : head,
+    );
+  }
+
+  async #writePage(page: number, recent: readonly Listed[]): Promise<void> {
+    await this.#records.update(INDEX, String(page), () => headCodec.encode({ ...EMPTY, recent }));
+  }
+
+  async #update(change: (head: Head) => Head): Promise<void> {
+    await this.#records.update(INDEX, "", (bytes) =>
+      headCodec.encode(change(bytes === undefined ? EMPTY : headCodec.decode(bytes))),
+    );
+  }
+}
+
+function listing(head: Head, isStored: (id: string) => boolean): Head {
+  const added = head.open.filter(({ id, isListed }) => !isListed && isStored(id));
+  const open = head.open.map((entry) => (added.includes(entry) ? { ...entry, isListed: true } : entry));
+  return { ...head, recent: [...head.recent, ...added], open };
+}

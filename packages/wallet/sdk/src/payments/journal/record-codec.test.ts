@@ -1,0 +1,81 @@
+import { AccountKey, publicAddressCodec } from "@mobilecoin-ts/account";
+import { txCodec } from "@mobilecoin-ts/transaction";
+import { f, message } from "@mobilecoin-ts/wire";
+import { expect, test } from "vitest";
+import { ledgerOfStrangers, MOB } from "../../testing/people.ts";
+import { Wallet } from "../../wallet/wallet.ts";
+import type { PreparedPayment } from "../prepared-payment.ts";
+import { decodeRecord, decodeSummary, encodeRecord } from "./record-codec.ts";
+
+const account = AccountKey.random();
+const to = AccountKey.random().defaultSubaddress;
+const terms = { purpose: "pay", tokenId: 0n, amount: 1n, recipients: Object.freeze([to]) };
+
+interface Version1 {
+  readonly version: number;
+  readonly id: string;
+  readonly terms: typeof terms;
+  readonly attempts: readonly PreparedPayment[];
+  readonly isSent: boolean;
+  readonly refusal: string | undefined;
+  readonly paidIn: bigint | undefined;
+  readonly voidReason: string;
+}
+
+/** The record as release 0.2 wrote it. */
+const version1 = message<Version1>("PaymentRecord", {
+  version: f.uint32(1),
+  id: f.string(2),
+  terms: f.message(
+    3,
+    message("PaymentTerms", {
+      purpose: f.string(1),
+      tokenId: f.uint64(2),
+      amount: f.uint64(3),
+      recipients: f.repeated(4, publicAddressCodec),
+    }),
+  ),
+  attempts: f.repeated(
+    4,
+    message<PreparedPayment>("PaymentAttempt", {
+      tx: f.message(1, txCodec),
+      txHash: f.bytes(2),
+      fee: f.uint64(3),
+      tombstoneBlock: f.uint64(4),
+      outputPublicKey: f.bytes(5),
+      confirmationNumber: f.bytes(6),
+    }),
+  ),
+  isSent: f.bool(5),
+  refusal: f.string(6, { optional: true }),
+  paidIn: f.uint64(7, { optional: true }),
+  voidReason: f.string(8),
+});
+
+async function stored(fields: Partial<Version1>): Promise<Uint8Array> {
+  const ledger = ledgerOfStrangers();
+  ledger.fund(account.defaultSubaddress, [MOB]);
+  const attempts = [await new Wallet({ account, ledger }).prepare({ to, amount: 1n })];
+  const nothing = { isSent: false, refusal: undefined, paidIn: undefined, voidReason: "" };
+  return version1.encode({ version: 1, id: "order-1", terms, attempts, ...nothing, ...fields });
+}
+
+test.each<[Partial<Version1>, object, boolean]>([
+  [{}, { kind: "prepared" }, true],
+  [{ isSent: true }, { kind: "pending", sender: undefined }, true],
+  [{ isSent: true, refusal: "TxFeeError" }, { kind: "refused", result: "TxFeeError" }, true],
+  [{ voidReason: "discarded" }, { kind: "abandoned" }, true],
+  [{ voidReason: "expired" }, { kind: "void", reason: "expired" }, false],
+  [{ isSent: true, paidIn: 7n }, { kind: "paid", blockIndex: 7n }, false],
+])("a version 1 record with %o is converted", async (fields, state, isOpen) => {
+  const bytes = await stored(fields);
+  const record = decodeRecord(account, bytes);
+  expect(record).toMatchObject({ id: "order-1", terms, state, attempts: [{ isExposed: true }] });
+  expect(decodeSummary(bytes).isOpen).toBe(isOpen);
+  expect(decodeRecord(account, encodeRecord(record))).toEqual(record);
+});
+
+test("a record of a later release is rejected", async () => {
+  const bytes = await stored({ version: 3 });
+  expect(() => decodeRecord(account, bytes)).toThrow(expect.objectContaining({ code: "StoreTooNew" }));
+});

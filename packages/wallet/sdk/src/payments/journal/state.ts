@@ -1,0 +1,357 @@
+/** The payment state machine. See docs/adr/0007 for a diagram and the reasoning behind each transition. */
+import type { BlockIndex, TxOut } from "@mobilecoin-ts/transaction";
+import { SdkError } from "../../error.ts";
+import {
+  discarded,
+  expired,
+  keyContested,
+  keyReused,
+  keyStoredWithOtherTerms,
+  outputTaken,
+  spentByAnother,
+} from "../errors.ts";
+import type { RecordedOutput } from "../outputs.ts";
+import { canonicalTerms, keyImageInId, type NamedTerms, type PaymentTerms } from "../terms.ts";
+import type { Attempt, AttemptFailure } from "./attempt.ts";
+
+/**
+ * The reason why a payment can never be included in a block. `outputTaken` means that another transaction used the
+ * public key of one of the payment's outputs. `keyReused` means that the idempotency key was used for a payment with
+ * different terms.
+ */
+export type VoidReason = "expired" | "inputSpent" | "discarded" | "outputTaken" | "keyReused";
+
+export type PaymentState =
+  /** Nothing is stored yet. */
+  | { readonly kind: "new" }
+  | { readonly kind: "unsigned" }
+  | { readonly kind: "prepared" }
+  /**
+   * The payment is being submitted. `sender` identifies the submission that is proposing it. It is undefined if another
+   * submission may also have proposed a transaction that can still be confirmed.
+   */
+  | { readonly kind: "pending"; readonly sender: string | undefined }
+  | { readonly kind: "refused"; readonly result: string }
+  /**
+   * The wallet has stopped proposing the payment. However, a copy of its transaction exists outside the wallet and can
+   * still be included in a block.
+   */
+  | { readonly kind: "abandoned" }
+  | { readonly kind: "undecided" }
+  | { readonly kind: "void"; readonly reason: VoidReason }
+  | { readonly kind: "paid"; readonly blockIndex: BlockIndex; readonly outputs: readonly RecordedOutput[] };
+
+/** Everything that the journal stores about one payment. */
+export interface PaymentRecord extends NamedTerms {
+  readonly state: PaymentState;
+  /**
+   * The transactions built for this payment, oldest first. Failed ones are dropped when a new one is added. A paid
+   * record keeps only the confirmed transaction.
+   */
+  readonly attempts: readonly Attempt[];
+  /**
+   * The first lock generation that may still be free. A generation numbers one of the payment's possible lock outputs
+   * (see lock.ts). Undefined if the payment has no lock.
+   */
+  readonly generation: number | undefined;
+  /**
+   * Whether a third party has used one of this payment's output keys. If so, later transactions use random keys for the
+   * required outputs.
+   */
+  readonly hasCollided: boolean;
+  /** Milliseconds since the Unix epoch. */
+  readonly createdAt: bigint;
+  /** The record's revision number, which increases with every change. */
+  readonly revision: number;
+}
+
+/**
+ * The result of checking a payment against the ledger. The result is permanent, so it also applies to any later
+ * revision of the payment's record.
+ */
+export interface Verdict {
+  readonly paid?: {
+    readonly blockIndex: BlockIndex;
+    readonly outputs: readonly RecordedOutput[];
+    /** The id of the confirmed attempt, or undefined if the transaction was built elsewhere. */
+    readonly attemptId: string | undefined;
+  };
+  /** The failure reason of each failed attempt, keyed by attempt id. */
+  readonly failures: ReadonlyMap<string, AttemptFailure>;
+  /**
+   * The idempotency key conflict, if any. A conflict means that the ledger contains the key's lock output, and this
+   * account may have created it. However, the transaction that created it did not make the requested payment.
+   */
+  readonly key?: "reused" | "contested";
+  /** The third-party outputs that have taken this payment's first lock keys, one per lock generation. */
+  readonly skipped?: readonly TxOut[];
+  /**
+   * Whether the payment's legacy lock (see `legacyLockOf`) is free, as far as the wallet knows. False if the payment
+   * has no legacy lock.
+   */
+  readonly isLegacyLockFree?: boolean;
+}
+
+interface NewAttempt {
+  readonly terms: PaymentTerms;
+  readonly attempt: Attempt;
+  readonly generation: number | undefined;
+}
+
+export type PaymentEvent =
+  /** A caller requested that a transaction be built but not proposed yet. For `outdatedId`, see `needsTransaction`. */
+  | ({ readonly type: "prepared"; readonly outdatedId?: string | undefined } & NewAttempt)
+  /** A caller requested the payment, and its transaction is about to be proposed. */
+  | ({ readonly type: "started"; readonly sender: string } & NewAttempt)
+  /**
+   * A submission replaced a pending payment's transaction. Unlike `started`, this event never reopens a void payment.
+   */
+  | ({ readonly type: "rebuilt"; readonly sender: string } & NewAttempt)
+  /** A caller supplied a transaction that was built elsewhere. */
+  | { readonly type: "adopted"; readonly attempt: Attempt; readonly isSent: boolean }
+  | { readonly type: "signed"; readonly unsignedId: string; readonly attempt: Attempt }
+  /** The newest transaction is about to be handed to the caller. */
+  | { readonly type: "exported" }
+  /** A caller requested that the stored transaction be proposed. */
+  | { readonly type: "submitted"; readonly sender: string; readonly terms?: PaymentTerms }
+  /** A submission is about to propose a payment that another submission started. */
+  | { readonly type: "joined"; readonly sender: string }
+  /** No node accepted this submission's proposals. If a node was reached, `result` is its rejection code. */
+  | {
+      readonly type: "withdrawn";
+      readonly sender: string;
+      readonly result: string | undefined;
+      readonly rejectedId?: string | undefined;
+    }
+  | { readonly type: "discarded" }
+  /**
+   * The payment was checked against the ledger. If `canRebuild` is set, a pending payment stays open as long as a new
+   * transaction could complete it.
+   */
+  | {
+      readonly type: "observed";
+      readonly terms: PaymentTerms;
+      readonly verdict: Verdict;
+      readonly canRebuild: boolean;
+    };
+
+export function newRecord({ id, terms }: NamedTerms, createdAt: bigint): PaymentRecord {
+  const state = { kind: "new" } as const;
+  return {
+    id,
+    terms,
+    state,
+    attempts: [],
+    generation: undefined,
+    hasCollided: false,
+    createdAt,
+    revision: 0,
+  };
+}
+
+/**
+ * Applies an event to a payment record and returns the new record. Returns the same object if the event changes
+ * nothing.
+ *
+ * @throws SdkError `IdempotencyKeyReused` if the event has different terms. `InvalidPayment` if the event discards a
+ * payment that was submitted.
+ */
+export function transition(record: PaymentRecord, event: PaymentEvent): PaymentRecord {
+  if ("terms" in event && event.terms !== undefined) requireSameTerms(record, event.terms);
+  const changes = changesOf(record, event);
+  return changes === undefined ? record : { ...record, ...changes, revision: record.revision + 1 };
+}
+
+type Changes = Partial<PaymentRecord> | undefined;
+
+function changesOf(record: PaymentRecord, event: PaymentEvent): Changes {
+  const { state, attempts } = record;
+  if (state.kind === "paid" && event.type !== "discarded") return undefined;
+  switch (event.type) {
+    case "prepared": {
+      if (!needsTransaction(record, event.outdatedId)) return undefined;
+      return withAttempt(record, event, { kind: "tx" in event.attempt.built ? "prepared" : "unsigned" });
+    }
+    case "rebuilt":
+      return state.kind === "pending"
+        ? withAttempt(record, event, pendingFor(record, event.sender))
+        : undefined;
+    case "started":
+      return withAttempt(record, event, pendingFor(record, event.sender));
+    case "adopted": {
+      if (state.kind !== "new") return undefined;
+      return {
+        state: event.isSent ? { kind: "pending", sender: undefined } : { kind: "prepared" },
+        attempts: [event.attempt],
+      };
+    }
+    case "signed": {
+      if (state.kind !== "unsigned" || attempts.at(-1)?.id !== event.unsignedId) return undefined;
+      const signed = {
+        ...event.attempt,
+        changeSubaddress: record.terms.changeSubaddress,
+        isSignedOffline: true,
+      };
+      return { state: { kind: "prepared" }, attempts: [...attempts.slice(0, -1), signed] };
+    }
+    case "exported":
+      return liveAttempts(record).every(({ isExposed }) => isExposed)
+        ? undefined
+        : { attempts: exposed(attempts) };
+    case "submitted":
+      if (state.kind === "prepared" || state.kind === "refused") {
+        return { state: { kind: "pending", sender: event.sender } };
+      }
+      return joined(state, event.sender);
+    case "joined":
+      return joined(state, event.sender);
+    case "withdrawn": {
+      // Any submission may set the `refused` state, because that state does not guarantee an outcome. The only
+      // condition is that the rejected transaction is the payment's newest.
+      const isRejected = event.rejectedId !== undefined && event.rejectedId === attempts.at(-1)?.id;
+      if (state.kind !== "pending" || (state.sender !== event.sender && !isRejected)) return undefined;
+      if (event.result === undefined) return { state: { kind: "prepared" } };
+      // A node that reports a rejection may still have forwarded the transaction.
+      return { state: { kind: "refused", result: event.result }, attempts: exposed(attempts) };
+    }
+    case "discarded":
+      return discard(record);
+    case "observed":
+      return observe(record, event);
+  }
+}
+
+function withAttempt(
+  record: PaymentRecord,
+  { terms, attempt, generation }: NewAttempt,
+  state: PaymentState,
+): Changes {
+  const live = liveAttempts(record);
+  // A transaction that never left the wallet can simply be deleted.
+  const earlier = record.state.kind === "pending" ? exposed(live) : live.filter(({ isExposed }) => isExposed);
+  return {
+    terms,
+    state,
+    attempts: [...earlier, { ...attempt, changeSubaddress: terms.changeSubaddress }],
+    generation: laterOf(record.generation, generation),
+  };
+}
+
+function pendingFor(record: PaymentRecord, sender: string): PaymentState {
+  const { state } = record;
+  const isShared = state.kind === "pending" && state.sender !== sender && liveAttempts(record).length > 0;
+  return { kind: "pending", sender: isShared ? undefined : sender };
+}
+
+function joined(state: PaymentState, sender: string): Changes {
+  if (state.kind !== "pending" || state.sender === undefined || state.sender === sender) return undefined;
+  return { state: { kind: "pending", sender: undefined } };
+}
+
+function discard(record: PaymentRecord): Changes {
+  const { kind } = record.state;
+  if (kind === "pending" || kind === "refused" || kind === "paid") {
+    throw new SdkError("InvalidPayment", "cannot discard this payment: it may already have been submitted");
+  }
+  if (kind !== "prepared" && kind !== "unsigned") return undefined;
+  if (liveAttempts(record).some(({ isExposed }) => isExposed)) return { state: { kind: "abandoned" } };
+  // The payment becomes void because the only copy of its transaction is deleted here.
+  return { state: { kind: "void", reason: "discarded" }, attempts: [] };
+}
+
+function observe(
+  record: PaymentRecord,
+  { terms, verdict, canRebuild }: PaymentEvent & { type: "observed" },
+): Changes {
+  const { paid, failures, key } = verdict;
+  if (paid !== undefined) {
+    const { blockIndex, outputs, attemptId } = paid;
+    const attempts = record.attempts.filter(({ id }) => id === attemptId);
+    // Use the change subaddress of the transaction that landed, because a retry may have specified a different
+    // subaddress.
+    const landed = attempts[0] && { ...record.terms, changeSubaddress: attempts[0].changeSubaddress };
+    return {
+      state: { kind: "paid", blockIndex, outputs },
+      attempts,
+      terms: landed ?? terms,
+    };
+  }
+  // A recovery scan can show that the output which holds a contested lock was forged.
+  const isLockSkipped = (verdict.skipped?.length ?? 0) > (record.generation ?? 0);
+  const isDecided =
+    record.state.kind === "undecided" && (key === undefined ? isLockSkipped : key === "reused");
+  if (!isOpen(record) && !isDecided) return undefined;
+  const attempts = record.attempts.map((attempt) => {
+    const failure = attempt.failure ?? failures.get(attempt.id);
+    return failure === attempt.failure ? attempt : { ...attempt, failure };
+  });
+  const reasons = attempts.map(({ failure }) => failure);
+  const changes = {
+    attempts,
+    generation: laterOf(record.generation, verdict.skipped?.length),
+    hasCollided: record.hasCollided || reasons.includes("outputTaken"),
+  };
+  const progress = attempts.every((attempt, i) => attempt === record.attempts[i]) ? undefined : changes;
+  // Only the newest attempt is ever proposed.
+  const newest = reasons.at(-1);
+  if (newest === undefined) return progress;
+  const isRepairable = newest !== "expired" && key === undefined && canRebuild;
+  if (isRepairable && record.state.kind === "pending") return progress;
+  if (reasons.includes(undefined)) {
+    return record.state.kind === "abandoned" ? progress : { ...changes, state: { kind: "abandoned" } };
+  }
+  if (key === "contested") return { ...changes, state: { kind: "undecided" } };
+  return { ...changes, state: { kind: "void", reason: key === "reused" ? "keyReused" : newest } };
+}
+
+/** Checks that a record has these terms. @throws SdkError `IdempotencyKeyReused` if its terms differ. */
+export function requireSameTerms(record: PaymentRecord, terms: PaymentTerms): void {
+  // The SDK derives a swap's id from the offer's input, and a maker may offer that input again at a different price.
+  const isReplaceable = record.state.kind === "void" && keyImageInId(record) !== undefined;
+  if (!isReplaceable && canonicalTerms(record.terms) !== canonicalTerms(terms)) {
+    throw record.state.kind === "paid" ? keyReused() : keyStoredWithOtherTerms();
+  }
+}
+
+/** Returns whether a payment is open, meaning that its outcome is not final yet. */
+export function isOpen({ state: { kind } }: Pick<PaymentRecord, "state">): boolean {
+  return kind !== "new" && kind !== "paid" && kind !== "void" && kind !== "undecided";
+}
+
+/**
+ * Returns true if preparing the payment must build a new transaction, and false if the stored transaction can be
+ * reused.
+ *
+ * @param outdatedId The id of an attempt that has to be replaced if it is still the newest attempt.
+ */
+export function needsTransaction({ state: { kind }, attempts }: PaymentRecord, outdatedId?: string): boolean {
+  if (kind !== "prepared" && kind !== "unsigned" && kind !== "pending") return kind !== "paid";
+  return outdatedId !== undefined && outdatedId === attempts.at(-1)?.id;
+}
+
+/** Returns the attempts that may still be included in a block. */
+export function liveAttempts(record: PaymentRecord): readonly Attempt[] {
+  return isOpen(record) ? record.attempts.filter(({ failure }) => failure === undefined) : [];
+}
+
+/**
+ * Returns the confirmed transaction's outputs. If the payment is not paid, returns the newest transaction's outputs.
+ */
+export function outputsOf({ state, attempts }: PaymentRecord): readonly RecordedOutput[] {
+  return state.kind === "paid" ? state.outputs : (attempts.at(-1)?.outputs ?? []);
+}
+
+/** Returns the error for a payment that ended without being paid, or undefined in any other state. */
+export function failureOf({ state }: PaymentRecord): SdkError | undefined {
+  if (state.kind === "undecided") return keyContested();
+  if (state.kind !== "void") return undefined;
+  return { expired, inputSpent: spentByAnother, outputTaken, keyReused, discarded }[state.reason]();
+}
+
+function exposed(attempts: readonly Attempt[]): readonly Attempt[] {
+  return attempts.map((attempt) => ({ ...attempt, isExposed: true }));
+}
+
+function laterOf(a: number | undefined, b: number | undefined): number | undefined {
+  return a === undefined || b === undefined ? (a ?? b) : Math.max(a, b);
+}

@@ -1,0 +1,191 @@
+import { MAX_INPUTS, RING_SIZE, selectInputs } from "@mobilecoin-ts/transaction";
+import { formatTokenAmount } from "../../amounts.ts";
+import { SdkError } from "../../error.ts";
+import type { UnverifiedTxOut } from "../../sync/wallet-tx-out.ts";
+import { insufficientFunds } from "../errors.ts";
+import type { PaymentInput } from "./inputs.ts";
+import { sumOf } from "./inputs.ts";
+
+/**
+ * The target number of unspent outputs per token. It equals the input limit of a transaction, so the whole balance can
+ * be sent in one transaction, and payments can still run concurrently. If the account has more outputs than this,
+ * payments consolidate the smallest ones.
+ */
+const TARGET_OUTPUT_COUNT = MAX_INPUTS;
+
+/**
+ * The largest range proof that a phone can build quickly, measured in amounts. A proof covers the inputs, the payment
+ * and the change, and its size is rounded up to a power of two.
+ *
+ * Inputs added to consolidate small outputs must fit in a proof of this size. If the payment already needs a larger
+ * proof, they can fill that one.
+ */
+const FAST_PROOF_SIZE = 8;
+
+const MAX_VALUE = (1n << 64n) - 1n;
+
+export interface InputChoiceOptions {
+  /** The token's unspent outputs that no other payment has reserved, oldest first. */
+  readonly free: readonly UnverifiedTxOut[];
+  /**
+   * Groups of outputs to fall back on if `free` does not cover the amount. They are added one group at a time, as
+   * needed.
+   */
+  readonly fallbacks?: readonly (readonly UnverifiedTxOut[])[];
+  /** The outputs that the payment must spend. */
+  readonly fixed: readonly PaymentInput[];
+  readonly tokenId: bigint;
+  readonly amount: bigint;
+  /** The fee, or 0 if it is not paid from these outputs. */
+  readonly fee: bigint;
+  /** The fee for each merge transaction. Defaults to `fee`. */
+  readonly mergeFee?: bigint;
+  /** The number of inputs that other parties contribute. */
+  readonly otherInputs?: number;
+  /**
+   * The number of lock outputs (zero-value outputs that enforce the idempotency key). They count toward the range
+   * proof's size.
+   */
+  readonly locks?: number;
+  /** The number of outputs in the ledger. Rings cannot share members, so a small ledger limits the number of inputs. */
+  readonly txOutCount: bigint;
+}
+
+/**
+ * Performs coin selection. Returns the oldest outputs that cover the payment. If the account has many outputs, the
+ * result also includes the smallest outputs, which are consolidated into the change at no extra cost.
+ *
+ * @throws SdkError `InsufficientFunds` or `WouldNeedDefragmentation`. The `data` of `WouldNeedDefragmentation` contains
+ * the number of merges needed (`merges`), the amount of the first merge (`mergeAmount`) and the fee per merge
+ * (`mergeFee`).
+ */
+export function chooseInputs(options: InputChoiceOptions): readonly PaymentInput[] {
+  const {
+    free,
+    fallbacks = [],
+    fixed,
+    tokenId,
+    amount,
+    fee,
+    mergeFee = fee,
+    otherInputs = 0,
+    txOutCount,
+  } = options;
+  const target = amount + fee - sumOf(fixed);
+  if (target <= 0n) return fixed;
+  const limit = Math.max(1, mostInputs(txOutCount) - otherInputs - fixed.length);
+  const isCandidate = (output: UnverifiedTxOut) => output.amount.value > 0n && !fixed.includes(output);
+  const preferred = free.filter(isCandidate);
+  let candidates = preferred;
+  let values = candidates.map((output) => output.amount.value);
+  let narrow = selectInputs(values, target, limit);
+  for (const group of fallbacks) {
+    if (narrow.result === "selected") break;
+    candidates = [...candidates, ...group.filter(isCandidate)];
+    values = candidates.map((output) => output.amount.value);
+    narrow = selectInputs(values, target, limit);
+  }
+  const merging = narrow.result === "wouldNeedDefragmentation" && mergingFor(values, target, mergeFee, limit);
+  // If the only problem is that the ledger has too few outputs, let ring selection report that error later.
+  const selection = merging === undefined ? selectInputs(values, target, MAX_INPUTS - otherInputs) : narrow;
+  if (selection.result === "selected") {
+    const chosen = [...fixed, ...selection.positions.map((position) => candidates[position]!)];
+    return [...chosen, ...consolidationInputs(preferred, chosen, options)];
+  }
+  const data = { tokenId, outputs: candidates.length };
+  if (merging === undefined || merging === false) {
+    const spendable = [...fixed.map((input) => input.amount.value), ...values];
+    throw insufficientFunds(
+      "the spendable balance does not cover the amount and the fee",
+      options,
+      spendable,
+    );
+  }
+  const { merges, mergeAmount } = merging;
+  const again = merges === 1 ? "" : `; ${merges} such merges are needed`;
+  throw new SdkError(
+    "WouldNeedDefragmentation",
+    `the amount is spread over more than the ${limit} outputs that one payment can spend; first pay ` +
+      `${formatTokenAmount(mergeAmount, tokenId)} to yourself, which merges ${limit} outputs into one and costs ` +
+      `${formatTokenAmount(mergeFee, tokenId)}${again}`,
+    { data: { ...data, merges, mergeAmount, mergeFee } },
+  );
+}
+
+/**
+ * Returns the account's smallest outputs as extra inputs, so that the payment consolidates them. The count is capped so
+ * that the transaction's rings use at most half of the ledger's outputs.
+ */
+function consolidationInputs(
+  candidates: readonly UnverifiedTxOut[],
+  chosen: readonly PaymentInput[],
+  { amount, fee, otherInputs = 0, locks = 0, txOutCount }: InputChoiceOptions,
+): readonly UnverifiedTxOut[] {
+  const others = candidates.filter((output) => !chosen.includes(output));
+  const outputCount = 2 + locks;
+  const proven = chosen.length + otherInputs + outputCount;
+  const room = Math.max(FAST_PROOF_SIZE, 2 ** Math.ceil(Math.log2(proven))) - outputCount;
+  const maxCount =
+    Math.min(room, MAX_INPUTS, Number(txOutCount / BigInt(2 * RING_SIZE)) + otherInputs) - otherInputs;
+  // Add 1, because the payment's change becomes another unspent output.
+  const count = Math.min(maxCount - chosen.length, others.length + 1 - TARGET_OUTPUT_COUNT);
+  if (count <= 0) return [];
+  let change = sumOf(chosen) - amount - fee;
+  return smallest(others, count).filter((output) => {
+    change += output.amount.value;
+    return change <= MAX_VALUE;
+  });
+}
+
+/**
+ * Returns the `count` smallest outputs in ascending order, with ties ordered oldest first. It avoids a full sort,
+ * because an account may have a very large number of outputs.
+ */
+function smallest(outputs: readonly UnverifiedTxOut[], count: number): readonly UnverifiedTxOut[] {
+  const found: UnverifiedTxOut[] = [];
+  for (const output of outputs) {
+    const last = found.at(-1);
+    if (found.length === count && last !== undefined && last.amount.value <= output.amount.value) continue;
+    const insertAt = found.findIndex(({ amount }) => amount.value > output.amount.value);
+    found.splice(insertAt < 0 ? found.length : insertAt, 0, output);
+    if (found.length > count) found.pop();
+  }
+  return found;
+}
+
+/** Returns the maximum number of inputs that a payment can have, given the number of outputs in the ledger. */
+export function mostInputs(txOutCount: bigint): number {
+  return Math.min(MAX_INPUTS, Math.max(1, Number(txOutCount / BigInt(RING_SIZE))));
+}
+
+/**
+ * Plans the merge transactions needed before `target` can be paid. Each merge combines up to `limit` of the largest
+ * outputs. Merging stops once `inputs` outputs (default: `limit`) cover the target. Returns undefined if the target
+ * cannot be reached after merge fees.
+ */
+export function mergingFor(
+  values: readonly bigint[],
+  target: bigint,
+  fee: bigint,
+  limit: number,
+  inputs = limit,
+) {
+  const descending = values.toSorted((a, b) => ascending(b, a));
+  const sum = (from: number, to: number) => descending.slice(from, to).reduce((a, b) => a + b, 0n);
+  let payable = sum(0, inputs);
+  let merging = sum(0, limit);
+  let mergeAmount: bigint | undefined;
+  for (let merges = 1, next = limit; ; merges++, next += limit - 1) {
+    const merged = merging - fee < MAX_VALUE ? merging - fee : MAX_VALUE;
+    mergeAmount ??= merged;
+    const payableThen = merged + sum(next, next + inputs - 1);
+    if (payableThen <= payable) return undefined;
+    if (payableThen >= target) return { merges, mergeAmount };
+    payable = payableThen;
+    merging = merged + sum(next, next + limit - 1);
+  }
+}
+
+function ascending(a: bigint, b: bigint): number {
+  return Number(a > b) - Number(a < b);
+}

@@ -1,0 +1,288 @@
+import { equalBytes } from "@mobilecoin-ts/crypto";
+import { abortable, TaskQueue } from "@mobilecoin-ts/runtime";
+import { keyImagesOf, type Tx, txPrefixHash } from "@mobilecoin-ts/transaction";
+import { SdkError } from "../../error.ts";
+import type { NetworkState } from "../../network/ledger-access.ts";
+import { signerNeeded } from "../../signing/account-keys.ts";
+import { isLocal, signerCall } from "../../signing/transaction-signer.ts";
+import type { AccountSync } from "../../sync/account-sync.ts";
+import { keyContested, keyReused } from "../errors.ts";
+import type { Settler } from "../evidence/settler.ts";
+import type { Intent } from "../intent.ts";
+import { type Attempt, newAttempt, spentKeyImages } from "../journal/attempt.ts";
+import type { Journal } from "../journal/journal.ts";
+import {
+  isOpen,
+  liveAttempts,
+  needsTransaction,
+  type PaymentRecord,
+  requireSameTerms,
+} from "../journal/state.ts";
+import { PaymentKeys } from "../lock.ts";
+import type { PreparedPayment } from "../prepared-payment.ts";
+import type { UnsignedPayment } from "../unsigned-payment.ts";
+import { type BuildContext, buildUnsigned, signedPayment } from "./build.ts";
+import type { PaymentInput } from "./inputs.ts";
+import type { LockChoice } from "./lock-layout.ts";
+import type { Earmarks, PaymentPlan, Planner } from "./planner.ts";
+
+export interface DrafterOptions extends BuildContext {
+  readonly sync: AccountSync;
+  readonly journal: Journal;
+  readonly settler: Settler;
+  readonly planner: Planner;
+  readonly earmarks: Earmarks | undefined;
+}
+
+/** Specifies which journal event to apply when a new transaction is stored. */
+export type DraftRequest =
+  | {
+      readonly type: "prepared";
+      readonly unsigned?: { readonly tombstoneDistance: bigint };
+      readonly outdatedId?: string | undefined;
+    }
+  | { readonly type: "started" | "rebuilt"; readonly sender: string };
+
+export type Draft =
+  /**
+   * The resulting payment record. `network` is the network state that the transaction was built for, or undefined if no
+   * transaction had to be built.
+   */
+  | { readonly record: PaymentRecord; readonly network?: NetworkState }
+  /** The id of a pending payment that has to finish first. */
+  | { readonly blocker: string };
+
+interface Job {
+  readonly intent: Intent;
+  readonly request: DraftRequest;
+  readonly signal: AbortSignal | undefined;
+  isStoring: boolean;
+}
+
+/**
+ * Turns payment intents into stored transactions. It selects inputs, builds and signs the transaction, and records it
+ * in the journal. It handles one payment at a time.
+ */
+export class Drafter {
+  readonly #options: DrafterOptions;
+  readonly #queue = new TaskQueue();
+  /** Maps each payment id to the id of the last transaction (attempt) that this process built for it. */
+  readonly #built = new Map<string, string>();
+
+  constructor(options: DrafterOptions) {
+    this.#options = options;
+    options.journal.subscribe((record) => {
+      if (!isOpen(record)) this.#built.delete(record.id);
+    });
+  }
+
+  /**
+   * Marks an unsent transaction as exposed (a copy may exist outside the wallet), unless this process built it. Call
+   * this method before discarding or replacing a transaction.
+   *
+   * The store may have been restored from an older backup, so a transaction that looks unsent may have been submitted.
+   * Syncing cannot detect this.
+   */
+  async distrustIfInherited({ id, state: { kind }, attempts }: PaymentRecord): Promise<void> {
+    if ((kind !== "prepared" && kind !== "unsigned") || this.#built.get(id) === attempts.at(-1)?.id) return;
+    await this.#options.journal.apply(id, { type: "exported" });
+  }
+
+  /**
+   * Refreshes the outputs and reservations, then runs a task. No other task or payment can select inputs until the task
+   * finishes.
+   */
+  exclusively<T>(task: () => Promise<T>, signal?: AbortSignal): Promise<T> {
+    return this.#queue.run(async () => {
+      await this.refresh(signal);
+      return task();
+    });
+  }
+
+  /** Syncs the account and brings the reservations up to date. */
+  async refresh(signal?: AbortSignal): Promise<void> {
+    const { sync, settler, earmarks } = this.#options;
+    await sync.sync(signal && { signal });
+    // If another payment cannot be settled now, its inputs simply stay reserved.
+    await settler.settleAll(() => true).catch(() => {});
+    await earmarks?.refresh();
+  }
+
+  /** Builds and signs a transaction without storing it or reserving its inputs. */
+  buildDetached(intent: Intent): Promise<PreparedPayment> {
+    return this.exclusively(async () => {
+      const plan = await this.#options.planner.plan(intent);
+      return this.#sign(plan, (await buildUnsigned(this.#options, plan, undefined)).payment);
+    });
+  }
+
+  /**
+   * Builds and stores a new transaction for an intent, unless the ledger or the journal shows that no new transaction
+   * is needed.
+   *
+   * @throws SdkError `IdempotencyKeyReused`, `IdempotencyKeyContested`, and any planning or build error.
+   */
+  async draft(intent: Intent, request: DraftRequest, signal?: AbortSignal): Promise<Draft> {
+    const job: Job = { intent, request, signal, isStoring: false };
+    const draft = this.exclusively(() => this.#draft(job), signal);
+    // Once storing has started, the caller must receive the result even if it has aborted the call.
+    return abortable(draft, signal).catch((error: unknown) =>
+      job.isStoring ? draft : Promise.reject(error),
+    );
+  }
+
+  /**
+   * Returns the id of a pending payment to wait for after `draft` has failed with `error`. Waiting may help, because
+   * that payment will produce change or release its inputs.
+   */
+  blockerOf(intent: Intent, error: unknown): string | undefined {
+    return isAboutFunds(error) && intent.inputs === undefined
+      ? this.#options.planner.blockerOf(intent)
+      : undefined;
+  }
+
+  async #draft(job: Job): Promise<Draft> {
+    const { planner, sync } = this.#options;
+    const { intent, request, signal } = job;
+    for (;;) {
+      signal?.throwIfAborted();
+      const { blockCount } = sync.source.outputs;
+      const { record, choice } = await this.#checkKey(intent);
+      if (!isWanted(record, request)) return { record };
+      // Two payments that both hold inputs must not wait for each other.
+      const mayWait =
+        request.type === "started" || (request.type === "rebuilt" && liveAttempts(record).length === 0);
+      try {
+        const blocker = mayWait ? planner.pendingHolderOf(intent.inputs?.() ?? [], intent.id) : undefined;
+        const draft = blocker === undefined ? await this.#store(job, record, choice) : { blocker };
+        if (draft !== undefined) return draft;
+      } catch (error) {
+        if (!isAboutFunds(error)) throw error;
+        const blocker = mayWait ? this.blockerOf(intent, error) : undefined;
+        if (blocker !== undefined) return { blocker };
+        // A concurrent sync may have found that the funds are missing because another device already made this same
+        // payment.
+        const latest =
+          sync.source.outputs.blockCount === blockCount ? record : (await this.#checkKey(intent)).record;
+        if (latest.state.kind === "paid") return { record: latest };
+        throw planner.explainShortfall(error, intent);
+      }
+    }
+  }
+
+  /**
+   * Checks the journal and the ledger for earlier uses of the intent's idempotency key. Also selects an unused lock,
+   * which is the output that will mark the key as used.
+   */
+  async #checkKey(intent: Intent): Promise<{ record: PaymentRecord; choice: LockChoice | undefined }> {
+    const { journal, settler } = this.#options;
+    const known = await journal.findOrNew(intent);
+    requireSameTerms(known, intent.terms);
+    if (intent.isUnkeyed || known.state.kind === "paid") return { record: known, choice: undefined };
+    const { record, verdict } = await settler.settle(
+      { ...known, terms: intent.terms, generation: known.generation ?? 0 },
+      { canRebuild: true, isThorough: true },
+    );
+    if (verdict.key !== undefined) throw verdict.key === "reused" ? keyReused() : keyContested();
+    return {
+      record,
+      choice: {
+        skipped: verdict.skipped ?? [],
+        isLegacyLockFree: verdict.isLegacyLockFree ?? false,
+        hasCollided: record.hasCollided,
+      },
+    };
+  }
+
+  /**
+   * Builds and stores a transaction. Returns undefined if another process reserved one of the inputs while the
+   * transaction was being built.
+   */
+  async #store(job: Job, record: PaymentRecord, choice: LockChoice | undefined): Promise<Draft | undefined> {
+    const { intent, request, signal } = job;
+    const { journal, planner, sync } = this.#options;
+    const unsigned = request.type === "prepared" ? request.unsigned : undefined;
+    const fixed = this.#inputsToRespend(record, choice);
+    const isContested = request.type === "rebuilt" && liveAttempts(record).length === 0;
+    const expiry = request.type === "rebuilt" ? record.attempts.at(-1)?.built.tombstoneBlock : undefined;
+    const plan = await planner.plan(intent, { fixed, isContested, expiry, ...unsigned });
+    const { payment, outputs } = await buildUnsigned(this.#options, plan, choice, signal);
+    await intent.authorize?.(payment, outputs);
+    const attempt =
+      unsigned === undefined
+        ? newAttempt(await this.#sign(plan, payment, signal), outputs, !isLocal(this.#options.signer))
+        : newAttempt(payment, outputs);
+
+    // After a crash, the wallet has to find the change even if the payment is no longer open.
+    if (intent.terms.changeSubaddress !== undefined) await sync.saveIssued();
+    await journal.refresh((id) => journal.open.has(id));
+    const selected = intent.inputs === undefined ? plan.inputs.filter((input) => !fixed.includes(input)) : [];
+    if (planner.pendingHolderOf(selected, intent.id) !== undefined) return undefined;
+    await this.distrustIfInherited(journal.open.get(intent.id) ?? record);
+    signal?.throwIfAborted();
+    job.isStoring = true;
+    const event = { ...request, terms: intent.terms, attempt, generation: choice?.skipped.length };
+    const stored = await journal.apply(intent, event);
+    if (journal.open.get(intent.id)?.attempts.at(-1)?.id === attempt.id)
+      this.#built.set(intent.id, attempt.id);
+    return { record: stored, network: plan.network };
+  }
+
+  /**
+   * Returns the inputs that a replacement transaction must spend again to prevent a double payment. The replacement
+   * must conflict with every earlier transaction that can still be confirmed. Transactions with the same lock output
+   * already conflict with it, so their inputs are left out.
+   */
+  #inputsToRespend(record: PaymentRecord, choice: LockChoice | undefined): readonly PaymentInput[] {
+    const { account, sync } = this.#options;
+    const { outputs } = sync.source;
+    const hasLock = (attempt: Attempt) => {
+      const lock = choice && new PaymentKeys(account, record).lockPublicKey(choice.skipped.length);
+      return lock !== undefined && attempt.outputs.some(({ publicKey }) => equalBytes(publicKey, lock));
+    };
+    const inputs = liveAttempts(record)
+      .filter((attempt) => !hasLock(attempt))
+      .flatMap(({ built }): readonly (PaymentInput | undefined)[] =>
+        "unsigned" in built
+          ? built.inputs.map((publicKey) => outputs.received(publicKey))
+          : spentKeyImages(built, outputs).map((keyImage) => outputs.find(keyImage)),
+      );
+    return [...new Set(inputs.filter((input) => input !== undefined))];
+  }
+
+  async #sign(plan: PaymentPlan, payment: UnsignedPayment, signal?: AbortSignal): Promise<PreparedPayment> {
+    const { account, signer } = this.#options;
+    if (signer === undefined) throw signerNeeded();
+    const tx = await abortable(signer.sign(payment.unsigned, signerCall(account, signal)), signal);
+    if (!isLocal(signer)) requireRequested(tx, payment, plan.inputs);
+    return signedPayment(payment, tx, plan.network);
+  }
+}
+
+/** Checks that an external signer signed this payment, and used the key images by which the wallet tracks its inputs. */
+function requireRequested(tx: Tx, { unsigned }: UnsignedPayment, inputs: readonly PaymentInput[]): void {
+  if (!equalBytes(txPrefixHash(tx.prefix), txPrefixHash(unsigned.txPrefix))) {
+    throw new SdkError(
+      "ForeignAnswer",
+      "the signer returned a different transaction than the requested one; it was not submitted",
+    );
+  }
+  const signed = keyImagesOf(tx.signature);
+  const isSigned = (keyImage: Uint8Array) => signed.some((other) => equalBytes(other, keyImage));
+  if (inputs.some((input) => "keyImage" in input && !isSigned(input.keyImage))) {
+    throw new SdkError(
+      "ForeignAnswer",
+      "the signer's transaction does not spend the stored key images, which may be from another account's signer; it was not submitted. Open the wallet with `readsAnew` to request them again",
+    );
+  }
+}
+
+function isWanted(record: PaymentRecord, request: DraftRequest): boolean {
+  if (request.type === "prepared") return needsTransaction(record, request.outdatedId);
+  return request.type === "started" ? record.state.kind !== "paid" : record.state.kind === "pending";
+}
+
+function isAboutFunds(error: unknown): boolean {
+  const codes: readonly string[] = ["InsufficientFunds", "WouldNeedDefragmentation", "SpentByAnotherPayment"];
+  return error instanceof SdkError && codes.includes(error.code);
+}

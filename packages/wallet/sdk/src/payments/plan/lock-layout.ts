@@ -1,0 +1,132 @@
+import { AccountKey, type PublicAddress } from "@mobilecoin-ts/account";
+import { bytesToHex, equalBytes } from "@mobilecoin-ts/crypto";
+import { Point, type RandomBytes, type Scalar } from "@mobilecoin-ts/curve";
+import { blockVersion, type MemoBuilder, supports, type TxOut } from "@mobilecoin-ts/transaction";
+import type { UnsignedTx } from "@mobilecoin-ts/transaction/offline";
+import type { AccountKeys } from "../../signing/account-keys.ts";
+import type { TransactionSigner } from "../../signing/transaction-signer.ts";
+import { legacyLockOf, PaymentKeys, TAG_LENGTH } from "../lock.ts";
+import { canonicalLeg, type Leg } from "../terms.ts";
+import type { PaymentPlan } from "./planner.ts";
+
+export interface LockChoice {
+  /**
+   * The third-party outputs that have taken this payment's first lock keys, one per lock generation. The list's length
+   * is therefore the first free generation.
+   */
+  readonly skipped: readonly TxOut[];
+  readonly isLegacyLockFree: boolean;
+  /**
+   * Whether a third party has already used the keys derived for the payment's required outputs (legs). If so, those
+   * outputs need random keys.
+   */
+  readonly hasCollided: boolean;
+}
+
+/** The output keys and memos for a transaction with a lock, which is the output that enforces the idempotency key. */
+export interface LockLayout {
+  readonly privateKey: Scalar;
+  readonly publicKey: Uint8Array;
+  /**
+   * The keys for a second lock that is compatible with release 0.2 (see `legacyLockOf`). They are set only if the
+   * payment needs this lock and the transaction has room for it.
+   */
+  readonly legacy: { readonly privateKey: Scalar; readonly publicKey: Uint8Array } | undefined;
+  readonly legKeys: readonly Scalar[];
+  /** The memo builder. It writes the intent's memos and adds a `Stamp` to the lock output's memo. */
+  readonly memoBuilder: MemoBuilder;
+}
+
+interface Payer {
+  readonly account: AccountKeys;
+  readonly signer: TransactionSigner | undefined;
+  readonly random: RandomBytes;
+}
+
+/**
+ * Returns the output keys and memos for a transaction with a lock, which is the output that enforces the idempotency
+ * key.
+ *
+ * @param room The number of outputs that can be added after the change. If it is 0, the change serves as the lock.
+ */
+export function lockLayoutOf(
+  payer: Payer,
+  plan: PaymentPlan,
+  legs: readonly Leg[],
+  { skipped, isLegacyLockFree, hasCollided }: LockChoice,
+  room: number,
+): LockLayout {
+  const { intent, fee, network } = plan;
+  const keys = new PaymentKeys(payer.account, intent);
+  const generation = skipped.length;
+  const publicKey = keys.lockPublicKey(generation);
+  // Payees keep the same outputs when a payment is rebuilt, so that previously issued receipts stay valid.
+  const isStable = intent.terms.purpose === "pay" && !hasCollided;
+  const variant = isStable ? keys.variantOf(memoFingerprint(payer, plan, legs)) : payer.random(TAG_LENGTH);
+  const canStateVariant = supports(blockVersion(network.blockVersion), "encryptedMemos");
+  const legacyKey =
+    isLegacyLockFree && room > 1 ? legacyLockOf(payer.account, keys, intent.terms) : undefined;
+  const memos = intent.memoBuilder();
+  return {
+    legacy: legacyKey && { privateKey: keys.lockKey(0), publicKey: legacyKey },
+    privateKey: keys.lockKey(generation),
+    publicKey,
+    legKeys:
+      canStateVariant || hasCollided
+        ? keys.legKeys(legs, variant)
+        : legs.map((leg, i) => keys.legacyLegKey(leg, i)),
+    memoBuilder: {
+      setFee: (amount) => memos.setFee(amount),
+      memoForOutput: (amount, recipient, context) => memos.memoForOutput(amount, recipient, context),
+      memoForChange(amount, addresses, context) {
+        const isLock = [publicKey, legacyKey].some((key) => key && equalBytes(context.txPublicKey, key));
+        if (isLock && room > 0) return keys.lockMemo(variant, fee);
+        const memo = memos.memoForChange(amount, addresses, context);
+        return isLock ? keys.stamp(memo, variant) : memo;
+      },
+    },
+  };
+}
+
+/**
+ * Returns a fingerprint that changes whenever the payees' memos would change. The fingerprint is computed from a sample
+ * memo for one payee.
+ */
+function memoFingerprint(
+  { account, signer }: Payer,
+  { intent, fee }: PaymentPlan,
+  legs: readonly Leg[],
+): string {
+  const { amount, recipient } = legs.reduce((a, b) => (canonicalLeg(a) <= canonicalLeg(b) ? a : b));
+  const memos = intent.memoBuilder();
+  memos.setFee({ value: fee, tokenId: amount.tokenId });
+  const sample = memos.memoForOutput(amount, recipient, { txPublicKey: new Uint8Array(32) });
+  // A view-only wallet blanks its sender memos unless a signer can authenticate them.
+  return `${bytesToHex(sample)} ${account instanceof AccountKey || signer?.memoMac !== undefined}`;
+}
+
+/**
+ * Redirects an output to another of the account's subaddresses, keeping its public key. The amount and the memo stay
+ * readable, because the shared secret depends only on the public key and the account's view key.
+ */
+export function redirectOutput(
+  unsigned: UnsignedTx,
+  publicKey: Uint8Array,
+  from: PublicAddress,
+  to: PublicAddress,
+): UnsignedTx {
+  const { txPrefix, txOutUnblindingData } = unsigned;
+  const at = txPrefix.outputs.findIndex((txOut) => equalBytes(txOut.publicKey, publicKey));
+  const txOut = txPrefix.outputs[at]!;
+  const offset = Point.decode(to.spendPublicKey).subtract(Point.decode(from.spendPublicKey));
+  const targetKey = Point.decode(txOut.targetKey).add(offset).encode();
+  return {
+    ...unsigned,
+    txPrefix: { ...txPrefix, outputs: txPrefix.outputs.with(at, { ...txOut, targetKey }) },
+    txOutUnblindingData: txOutUnblindingData.with(at, {
+      ...txOutUnblindingData[at]!,
+      address: to,
+      txPrivateKey: undefined,
+    }),
+  };
+}

@@ -1,0 +1,242 @@
+import type { RandomBytes } from "@mobilecoin-ts/curve";
+import { sciKeyImage } from "@mobilecoin-ts/transaction";
+import { SdkError } from "../../error.ts";
+import type { NetworkState, PaymentAccess } from "../../network/ledger-access.ts";
+import type { UnverifiedTxOut, WalletTxOut } from "../../sync/wallet-tx-out.ts";
+import { requireFitsOutput } from "../arguments.ts";
+import { fogBehind, insufficientFunds, spentByAnother } from "../errors.ts";
+import type { LedgerReader } from "../evidence/ledger-reader.ts";
+import type { Intent } from "../intent.ts";
+import { chooseInputs } from "./coin-selection.ts";
+import type { PaymentInput } from "./inputs.ts";
+import { sumOf } from "./inputs.ts";
+import { randomBelow } from "./mixins.ts";
+import type { Reservations } from "./reservations.ts";
+import { stateForRings } from "./rings.ts";
+
+/** Everything that determines a transaction, apart from its output keys and randomness. */
+export interface PaymentPlan {
+  readonly intent: Intent;
+  readonly fee: bigint;
+  readonly inputs: readonly PaymentInput[];
+  /** The value of the change output, or undefined if the transaction has no change output. */
+  readonly change: bigint | undefined;
+  readonly network: NetworkState;
+  readonly tombstoneBlock: bigint;
+}
+
+/**
+ * Tracks the outputs that are reserved for a gift or an offer. Only an intent that specifies these outputs explicitly
+ * can spend them.
+ */
+export interface Earmarks {
+  has(output: WalletTxOut): boolean;
+  /** Loads the gift and offer reservations that other processes have stored. */
+  refresh(): Promise<void>;
+}
+
+export interface PlannerOptions {
+  readonly network: PaymentAccess;
+  readonly ledger: LedgerReader;
+  readonly reservations: Reservations;
+  readonly earmarks: Earmarks | undefined;
+  readonly random: RandomBytes;
+  readonly tombstoneDistance: bigint;
+}
+
+export interface PlanOptions {
+  /**
+   * The outputs that the transaction must spend. Spending them makes it conflict with the payment's earlier
+   * transactions, so only one can be confirmed.
+   */
+  readonly fixed?: readonly PaymentInput[];
+  /**
+   * Whether another device is competing for the same outputs. If so, inputs are selected at random instead of oldest
+   * first.
+   */
+  readonly isContested?: boolean;
+  readonly tombstoneDistance?: bigint | undefined;
+  /**
+   * The tombstone (expiry) block of the transaction being replaced. Existing receipts contain this block, so the new
+   * transaction reuses it unless it has already passed.
+   */
+  readonly expiry?: bigint | undefined;
+}
+
+/** The funds that a payment, a merge or an offer needs. */
+type Need = Partial<Pick<Intent, "id" | "hasGeneratedId" | "inputs" | "isSelectable">> & {
+  readonly terms: Pick<Intent["terms"], "tokenId" | "amount">;
+};
+
+/** Selects the fee and the inputs of a payment from the account's synced state. */
+export class Planner {
+  /** The block count that consensus last reported. Fog may lag behind this count without reporting any lag. */
+  consensusHeight = 0n;
+  readonly #options: PlannerOptions;
+
+  constructor(options: PlannerOptions) {
+    this.#options = options;
+  }
+
+  /** Returns whether an output is reserved, ignoring any reservation held by the payment with this id. */
+  isReserved(output: WalletTxOut, id?: string): boolean {
+    const { reservations, earmarks } = this.#options;
+    const holder = reservations.holderOf(output);
+    return (holder !== undefined && holder.id !== id) || earmarks?.has(output) === true;
+  }
+
+  /** Returns the outputs that coin selection may use, oldest first. */
+  available(tokenId: bigint, id?: string): readonly WalletTxOut[] {
+    return this.#options.ledger.owned.spendable(tokenId).filter((output) => !this.isReserved(output, id));
+  }
+
+  /** Returns the id of another pending payment that has reserved one of these outputs. */
+  pendingHolderOf(inputs: readonly PaymentInput[], id: string | undefined): string | undefined {
+    const holders = inputs.map((input) => this.#options.reservations.holderOf(input));
+    return holders.find((holder) => holder?.state.kind === "pending" && holder.id !== id)?.id;
+  }
+
+  /**
+   * Returns the id of a pending payment whose inputs or change this intent needs. The intent has to wait for that
+   * payment.
+   */
+  blockerOf(need: Need): string | undefined {
+    return this.pendingHolderOf(this.#coveringOutputs(need), need.id);
+  }
+
+  /**
+   * Returns `FogUnavailable` if `error` reports a lack of funds that Fog's lag may explain, and otherwise `error`. The
+   * missing blocks may hold another payment's change, or an earlier attempt with the caller's idempotency key.
+   */
+  explainShortfall(error: unknown, need: Need): unknown {
+    const isShort =
+      error instanceof SdkError && (error.is("InsufficientFunds") || error.is("WouldNeedDefragmentation"));
+    if (!isShort || need.inputs !== undefined || this.blockerOf(need) !== undefined) return error;
+    const { owned } = this.#options.ledger;
+    const usesFog = owned.coverage.kind === "fogOnly" || owned.coverage.kind === "recovered";
+    const isBehind = usesFog && owned.blockCount < this.consensusHeight;
+    const mayBePaid = isBehind && need.hasGeneratedId === false && error.code === "InsufficientFunds";
+    const spendable = new Set(owned.spendable(need.terms.tokenId));
+    const awaitsChange = this.#coveringOutputs(need).some((output) => !spendable.has(output));
+    return mayBePaid || awaitsChange ? fogBehind() : error;
+  }
+
+  /**
+   * Returns the outputs that could be spent if no other payment used them, or none if they are insufficient.
+   * Over Fog, they include inputs that are known to be spent but whose change has not arrived yet.
+   */
+  #coveringOutputs({ terms, isSelectable = () => true }: Need): readonly WalletTxOut[] {
+    const { ledger, earmarks } = this.#options;
+    const unspent = ledger.owned
+      .unspent(terms.tokenId)
+      .filter((out) => isSelectable(out) && !earmarks?.has(out));
+    return sumOf(unspent) < terms.amount ? [] : unspent;
+  }
+
+  /**
+   * Returns the plan for an intent.
+   *
+   * @throws SdkError `UnknownToken`, `FeeTooHigh`, `InsufficientFunds`, `WouldNeedDefragmentation`,
+   * `SpentByAnotherPayment`.
+   */
+  async plan(intent: Intent, options: PlanOptions = {}): Promise<PaymentPlan> {
+    const { fixed = [], isContested = false, tombstoneDistance = this.#options.tombstoneDistance } = options;
+    const { terms, taken } = intent;
+    const { tokenId, purpose } = terms;
+    const named = intent.inputs?.();
+    await this.#requireUnspent(named ?? [], intent);
+    const network = await stateForRings(this.#options.network);
+    this.consensusHeight = network.blockCount;
+    const fee = intent.fee ?? minimumFeeOf(network, taken?.tokenId ?? tokenId);
+    requireAcceptableFee(fee, intent);
+    const isSweep = purpose === "claimGift" || purpose === "cancelGift" || purpose === "cancelSwap";
+    // Sweeps and merges pay the fee out of their amount, and swaps pay it out of the token that they receive.
+    const amount = isSweep ? 0n : purpose === "merge" ? terms.amount - fee : terms.amount;
+    const cost = { tokenId, amount, fee: taken === undefined ? fee : 0n };
+    const inputs =
+      named === undefined
+        ? chooseInputs({
+            ...{ ...cost, fixed, txOutCount: network.txOutCount },
+            ...this.#candidates(intent, isContested),
+            mergeFee: taken === undefined ? fee : (network.minimumFees.get(tokenId) ?? 0n),
+            locks: intent.isUnkeyed ? 0 : terms.changeSubaddress === undefined ? 1 : 2,
+            otherInputs: taken === undefined ? 0 : 1,
+          })
+        : [...named, ...fixed.filter((input) => !named.some((one) => one.globalIndex === input.globalIndex))];
+    const change = sumOf(inputs) - cost.amount - cost.fee;
+    if (change < 0n) {
+      const values = inputs.map((input) => input.amount.value);
+      throw insufficientFunds("the selected outputs do not cover the amount and the fee", cost, values);
+    }
+    requireFitsOutput(terms.amount);
+    const nodeLag = this.#options.ledger.owned.blockCount - network.blockCount;
+    const height = network.blockCount + (nodeLag > 0n ? nodeLag : 0n);
+    const { expiry = 0n } = options;
+    const keepsExpiry = height < expiry && expiry < height + tombstoneDistance;
+    const tombstoneBlock = intent.tombstoneBlock ?? (keepsExpiry ? expiry : height + tombstoneDistance);
+    return { intent, fee, inputs, change: isSweep ? undefined : change, network, tombstoneBlock };
+  }
+
+  /**
+   * Groups the selectable outputs in order of preference. Verified outputs come first, then outputs whose key images
+   * are unknown, and last those with a soft reservation (see `Reservations`).
+   */
+  #candidates(
+    { id, terms: { tokenId }, isSelectable = () => true, spendsUnverified }: Intent,
+    isContested: boolean,
+  ) {
+    const { ledger, reservations, random } = this.#options;
+    // The older an unverified output is, the more likely it has been spent.
+    const unverified = spendsUnverified
+      ? ledger.owned.unverified.filter(({ amount }) => amount.tokenId === tokenId).reverse()
+      : [];
+    const held: { readonly output: UnverifiedTxOut; readonly since: bigint }[] = [];
+    const unreserved = (outputs: readonly UnverifiedTxOut[]) =>
+      outputs.filter(isSelectable).filter((output) => {
+        const holder = reservations.softHolderOf(output);
+        if (holder === undefined || holder.id === id) return true;
+        held.push({ output, since: holder.createdAt });
+        return false;
+      });
+    const free = unreserved(this.available(tokenId, id));
+    const freeUnverified = unreserved(unverified);
+    // The older a reservation is, the more likely its transaction has been abandoned.
+    held.sort((a, b) => Number(a.since - b.since));
+    return {
+      free: isContested ? shuffled(free, random) : free,
+      fallbacks: [freeUnverified, held.map(({ output }) => output)].filter((group) => group.length > 0),
+    };
+  }
+
+  async #requireUnspent(inputs: readonly PaymentInput[], { taken }: Intent): Promise<void> {
+    const keyImages = inputs.flatMap((input) => ("keyImage" in input ? [input.keyImage] : []));
+    if (taken !== undefined) keyImages.push(sciKeyImage(taken.offer));
+    for (const keyImage of keyImages) {
+      if ((await this.#options.ledger.spentIn(keyImage)) !== undefined) throw spentByAnother();
+    }
+  }
+}
+
+/** Returns the minimum fee in a token. @throws SdkError `UnknownToken`. */
+export function minimumFeeOf({ minimumFees }: NetworkState, tokenId: bigint): bigint {
+  const fee = minimumFees.get(tokenId);
+  if (fee !== undefined) return fee;
+  const message = `the network has no fee for token ${tokenId}, so it cannot be used for payments`;
+  throw new SdkError("UnknownToken", message, { data: { tokenId } });
+}
+
+/** Checks a fee against the intent's `maxFee`. @throws SdkError `FeeTooHigh`. */
+export function requireAcceptableFee(fee: bigint, { maxFee }: Intent): void {
+  if (maxFee === undefined || fee <= maxFee) return;
+  const message = `the fee is ${fee}, but maxFee is ${maxFee}; increase maxFee to send the payment`;
+  throw new SdkError("FeeTooHigh", message, { data: { fee, maxFee } });
+}
+
+function shuffled<T>(items: readonly T[], random: RandomBytes): readonly T[] {
+  const result = [...items];
+  for (let end = result.length; end > 1; end--) {
+    const chosen = Number(randomBelow(BigInt(end), random));
+    [result[chosen], result[end - 1]] = [result[end - 1]!, result[chosen]!];
+  }
+  return result;
+}
