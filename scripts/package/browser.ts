@@ -7,6 +7,7 @@ import { dirname, join } from "node:path";
 import { build, type Plugin } from "esbuild";
 import { rolldown } from "rolldown";
 import { DISPOSE_SYMBOLS } from "./dispose-symbols.ts";
+import { packWords } from "./word-packing.ts";
 
 /** The module that starts the worker, relative to the root. */
 export const WORKER_STARTER = "packages/wallet/sdk/src/worker/start-worker.ts";
@@ -35,9 +36,10 @@ export async function withWorkerInside(path: string, target: string | string[]):
   const source = readFileSync(path, "utf8");
   const [address, program] = ADDRESS.exec(source) ?? [];
   if (address === undefined || program === undefined) throw new Error(`${path} does not start a worker`);
-  const parts = (await bundleScript(join(dirname(path), program), target)).match(PARTS) ?? [];
+  const script = await bundleScript(join(dirname(path), program), target);
+  const { parts, unpack } = packWords(script.match(PARTS) ?? []);
   const texts = parts.map((part) => `() => ${JSON.stringify(part)}`);
-  return `const PROGRAM = [${texts}];\n${PROGRAM_URL}${source.replace(address, "await programUrl()")}`;
+  return `const PROGRAM = [${texts}];\nconst unpack = ${unpack};\n${PROGRAM_URL}${source.replace(address, "await programUrl()")}`;
 }
 
 /**
@@ -51,7 +53,7 @@ const PROGRAM_URL = `let url;
 async function programUrl() {
   const parts = [];
   for (const part of url ? [] : PROGRAM) {
-    parts.push(new Blob([part()]));
+    parts.push(new Blob([unpack(part())]));
     await new Promise((resolve) => setTimeout(resolve));
   }
   return (url ??= URL.createObjectURL(new Blob(parts, { type: "text/javascript" })));

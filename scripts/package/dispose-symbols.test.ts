@@ -2,10 +2,11 @@ import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
-import { compileFunction } from "node:vm";
+import { compileFunction, runInNewContext } from "node:vm";
+import { transform } from "esbuild";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { Bundler } from "../apps/bundler.ts";
-import { bundleForPages, WORKER_STARTER, withWorkerInside } from "./browser.ts";
+import { bundleForPages, bundleScript, WORKER_STARTER, withWorkerInside } from "./browser.ts";
 import { oldestBrowsers, readManifest } from "./workspace.ts";
 
 const root = fileURLToPath(new URL("../..", import.meta.url));
@@ -91,8 +92,16 @@ test("a bundled wallet yields events in an engine without the dispose symbols", 
 
 test("the SDK's worker defines the symbols first, and needs no other disposal built-ins", async () => {
   const starter = await withWorkerInside(join(root, WORKER_STARTER), target);
-  expect(starter).toMatch(/^const PROGRAM = \[\(\) => "Symbol\.dispose\?\?=/);
+  const { code } = await transform(starter, { loader: "ts", format: "iife", globalName: "starter" });
+  const program = await new Promise<string>((resolve) => {
+    function Worker(url: string) {
+      resolve(fetch(url).then((response) => response.text()));
+    }
+    runInNewContext(`${code}; starter.startWorker()`, { Blob, URL, Worker, setTimeout });
+  });
+  expect(program).toBe(await bundleScript(join(root, WORKER_STARTER, "../main.ts"), target));
+  expect(program).toMatch(/^Symbol\.dispose\?\?=/);
   // Rolldown compiles `using` only because of the Chrome and Firefox targets; it does not know that Safari lacks it.
-  expect(starter).not.toMatch(/\busing [\w$]+=/);
-  expect(starter).not.toMatch(/new (?:Async)?DisposableStack\b/);
+  expect(program).not.toMatch(/\busing [\w$]+=/);
+  expect(program).not.toMatch(/new (?:Async)?DisposableStack\b/);
 });
