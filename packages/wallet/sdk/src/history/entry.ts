@@ -1,0 +1,111 @@
+import type { PublicAddress } from "@mobilecoin-ts/account";
+import type { Amount, BlockIndex } from "@mobilecoin-ts/transaction";
+import type { Counterparty } from "../sync/activity.ts";
+
+/**
+ * The kind of a history entry.
+ *
+ * - `received`, `sent`: a payment from or to another account. A batch is one `sent` entry.
+ * - `selfTransfer`: a payment whose payees are all subaddresses of the account.
+ * - `burn`: a payment to the burn address.
+ * - `merge`: several outputs were merged into one.
+ * - `swap`: the account took an offer, or its own offer was taken.
+ * - `swapCancelled`: the account cancelled an offer.
+ * - `giftFunded`, `giftCancelled`: a gift was created or taken back. A gift stays in the balance until it is claimed.
+ * - `giftClaimed`: one of the account's gifts was claimed, and left the balance.
+ * - `giftReceived`: the account claimed a gift.
+ */
+export type HistoryKind =
+  | "received"
+  | "sent"
+  | "selfTransfer"
+  | "burn"
+  | "merge"
+  | "swap"
+  | "swapCancelled"
+  | "giftFunded"
+  | "giftCancelled"
+  | "giftClaimed"
+  | "giftReceived";
+
+/**
+ * The source of a history entry's transaction.
+ *
+ * - `thisStore`: the wallet's store has the transaction or the offer, because a wallet built or adopted it there.
+ * - `otherDevice`: the account's spend key was used without this store.
+ * - `thirdParty`: the transaction did not need the account's spend key, as for an incoming payment or a claimed gift.
+ * - `unsettled`: the block has the inputs and the change of an open payment in this store, but the wallet has not
+ * verified the payees' outputs yet. The next successful sync decides.
+ */
+export type HistoryOrigin = "thisStore" | "otherDevice" | "thirdParty" | "unsettled";
+
+/** The sender or a payee of a history entry. */
+export interface HistoryCounterparty extends Counterparty {
+  /** The payee's address, if the store has the payment. */
+  readonly address?: PublicAddress | undefined;
+  /** The amount that this payee received, if the store has the payment. */
+  readonly amount?: Amount | undefined;
+  /** The payee's subaddress index, if the account paid itself. */
+  readonly subaddressIndex?: bigint | undefined;
+}
+
+/** An event in the ledger that affected the account. */
+export interface HistoryEntry {
+  /** An opaque id that stays the same after reopening and rescanning. It is also the cursor for `before` and `after`. */
+  readonly id: string;
+  readonly kind: HistoryKind;
+  readonly origin: HistoryOrigin;
+  readonly blockIndex: BlockIndex;
+  /** The block's timestamp in Unix seconds, if known. */
+  readonly time: bigint | undefined;
+  /**
+   * The amount that the recipients received, which is never negative. For a swap, it is the amount that the account
+   * gave. If `fee` is undefined, the amount of a `sent` entry includes the fee.
+   */
+  readonly amount: Amount;
+  /** The amount that a swap returned, after the fee. */
+  readonly proceeds?: Amount | undefined;
+  /** The fee, if the account paid it and it is known. */
+  readonly fee?: Amount | undefined;
+  /**
+   * The signed change of each token's balance, including the fee. Unchanged tokens are omitted. The changes of all entries
+   * add up to `Balance.total`, provided that the wallet has no unverified outputs.
+   */
+  readonly balanceChanges: readonly Amount[];
+  /** The id of the payment in this store. It can also be set if another device paid that idempotency key. */
+  readonly paymentId?: string | undefined;
+  /** The id of the payment's attempt that is in the block. Undefined if another device built the transaction. */
+  readonly attemptId?: string | undefined;
+  /** The sender or the payees, as far as they are known. The memo of another device's batch names only the last payee. */
+  readonly counterparties: readonly HistoryCounterparty[];
+  /** The number of payees, if the store or a memo records it. */
+  readonly payeeCount?: number | undefined;
+  /** The subaddress that received an incoming payment. */
+  readonly subaddressIndex?: bigint | undefined;
+  /** The payment request id in the memo. Anyone who knows a request's id can put it in a memo. */
+  readonly paymentRequestId?: bigint | undefined;
+  /** The public keys of the outputs that the transaction is known to have created, 32 bytes each. */
+  readonly outputKeys: readonly Uint8Array[];
+}
+
+export interface HistoryOptions {
+  /** Returns the entries that immediately precede the entry with this id. By default, the newest entries are returned. */
+  readonly before?: string | undefined;
+  /** Returns the entries that immediately follow the entry with this id. It cannot be combined with `before`. */
+  readonly after?: string | undefined;
+  /** The maximum number of entries. Defaults to 100. */
+  readonly limit?: number | undefined;
+  /** Addresses by name. A counterparty is named if its address is listed. */
+  readonly contacts?: ReadonlyMap<string, PublicAddress> | undefined;
+  readonly signal?: AbortSignal | undefined;
+}
+
+export interface HistoryPage {
+  /** The entries, newest first. */
+  readonly entries: readonly HistoryEntry[];
+  /**
+   * The cursor for the next page in the same direction, or undefined if there are no more entries. Pass it as `after` if
+   * this page was requested with `after`, and otherwise as `before`.
+   */
+  readonly cursor: string | undefined;
+}
