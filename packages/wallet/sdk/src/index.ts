@@ -95,13 +95,10 @@ export { WalletState } from "./sync/wallet-state.ts";
 export type { FoundTxOut, UnverifiedTxOut, WalletTxOut } from "./sync/wallet-tx-out.ts";
 export { accountKeysOf, type WalletAccount } from "./wallet/account.ts";
 export type { EventOptions } from "./wallet/event-stream.ts";
+export type { PaymentPage, PaymentPageOptions } from "./wallet/journal-methods.ts";
+export type { UnsignedOptions } from "./wallet/offline-methods.ts";
 export { type OpenWalletOptions, openWallet } from "./wallet/open-wallet.ts";
-export type {
-  OpenWallet,
-  PaymentPage,
-  PaymentPageOptions,
-  UnsignedOptions,
-  WalletWatcher,
-} from "./wallet/opened-wallet.ts";
+export type { OpenWallet } from "./wallet/opened-wallet.ts";
+export type { WalletWatcher } from "./wallet/payment-feed.ts";
 export { Wallet, type WalletOptions } from "./wallet/wallet.ts";
 export type { WalletEvent } from "./wallet/wallet-events.ts";

@@ -4,7 +4,8 @@ import type { FogAccess, LedgerAccess } from "../network/ledger-access.ts";
 import { ACCOUNT_STATE, loadIssued, recordIdOf } from "../sync/account-records.ts";
 import type { AccountSource } from "../sync/account-source.ts";
 import { openSource, type SourceOptions } from "../sync/open-source.ts";
-import { type OpenedWalletOptions, OpenWallet } from "./opened-wallet.ts";
+import { OpenWallet } from "./opened-wallet.ts";
+import type { OpenedWalletOptions } from "./wallet-core.ts";
 
 export interface RestoreOptions
   extends Omit<OpenedWalletOptions, "access" | "source" | "damaged">,

@@ -1,4 +1,4 @@
-import type { WalletWatcher } from "../wallet/opened-wallet.ts";
+import type { WalletWatcher } from "../wallet/payment-feed.ts";
 import type { WalletEvent } from "../wallet/wallet-events.ts";
 import type { FromWorker, PageWallet } from "./page-wallet.ts";
 import type { ReceivedSnapshot } from "./sent-snapshot.ts";

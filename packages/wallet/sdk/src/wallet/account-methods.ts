@@ -1,0 +1,203 @@
+import type { PublicAddress } from "@mobilecoin-ts/account";
+import type { BlockCount } from "@mobilecoin-ts/transaction";
+import {
+  type PaymentRequestOptions,
+  type RequestedPayment,
+  requestPayment,
+} from "../payments/payment-request.ts";
+import { type ReceiptStatus, verifyReceipt } from "../payments/receipts.ts";
+import { proveReserve } from "../swaps/reserve-proof.ts";
+import type { SyncOptions } from "../sync/account-source.ts";
+import type { Snapshot } from "../sync/snapshot.ts";
+import type { Subaddresses } from "../sync/subaddress-book.ts";
+import { type EventOptions, eventStream } from "./event-stream.ts";
+import type { WalletWatcher } from "./payment-feed.ts";
+import type { WalletCore } from "./wallet-core.ts";
+import type { WalletEvent } from "./wallet-events.ts";
+
+/** The members of `OpenWallet` that sync the account and report its addresses, funds and incoming payments. */
+export abstract class AccountMethods {
+  readonly #core: WalletCore;
+
+  constructor(core: WalletCore) {
+    this.#core = core;
+  }
+
+  /** The account's default address. */
+  get address(): PublicAddress {
+    return this.#core.options.account.defaultSubaddress;
+  }
+
+  /**
+   * Returns the public address for a subaddress index, and starts tracking that subaddress. The wallet also finds
+   * earlier payments to it.
+   *
+   * @throws RangeError if the index is not an unsigned 64-bit integer.
+   * @example
+   * ```ts
+   * const customerId = 1042n;
+   * console.log(`Deposit to ${wallet.addressAt(customerId)}`);
+   * ```
+   */
+  addressAt(index: bigint): PublicAddress {
+    this.lookAt(index);
+    return this.#core.options.account.subaddress(index);
+  }
+
+  /**
+   * Tracks these subaddresses from now on, and finds earlier payments to them. Throws the same errors as `addressAt`.
+   */
+  lookAt(subaddresses: Subaddresses): void {
+    this.#core.trackSubaddresses(subaddresses);
+  }
+
+  /** The account's state as of the last sync. */
+  get snapshot(): Snapshot {
+    return this.#core.snapshot;
+  }
+
+  /**
+   * The block count to which the wallet is synced. Unlike reading `snapshot.blockCount`, reading this property does not
+   * compute any balances.
+   */
+  get blockCount(): BlockCount {
+    return this.#core.options.source.outputs.blockCount;
+  }
+
+  /**
+   * Replays all outputs and open payments to `watcher`, then reports each change synchronously. Use this in
+   * applications that maintain their own balances and lists. Returns an unsubscribe function.
+   */
+  watch(watcher: WalletWatcher): () => void {
+    return this.#core.feed.watch(watcher);
+  }
+
+  /** The kinds of stored records that were found damaged since the wallet was opened. Normally empty. */
+  get rebuilt(): readonly string[] {
+    return [...this.#core.options.damaged];
+  }
+
+  /**
+   * Syncs the account, updates the status of open payments, and returns a new snapshot.
+   *
+   * @throws SdkError `FogUnavailable` or `NodeUnavailable`. If it throws `SignerUnavailable`, the snapshot is still up
+   * to date, and `Balance.unverified` has the amount that may already have been spent.
+   * @example
+   * ```ts
+   * const snapshot = await wallet.sync({ signal: AbortSignal.timeout(30_000) });
+   * console.log(formatTokenAmount(snapshot.balance().spendable));
+   * ```
+   */
+  async sync(options: SyncOptions = {}): Promise<Snapshot> {
+    await this.#core.reload();
+    await this.catchUp(options);
+    return this.snapshot;
+  }
+
+  /**
+   * Scans all blocks for funds that Fog cannot find, such as funds received by a non-Fog wallet with the same recovery
+   * phrase. Returns a snapshot in which those funds are spendable. Progress is saved, so the next call continues where
+   * this one stopped, even after a restart. If the wallet reads the ledger itself, this is equivalent to `sync`.
+   *
+   * @throws A retryable SdkError `FogUnavailable` if Fog does not have all of the consensus node's blocks yet, or any
+   * error from `PaymentAccess.networkState`.
+   * @throws The same errors as `sync`, the signal's reason, or an `AbortError` if the wallet is closed.
+   * @example
+   * ```ts
+   * if (wallet.snapshot.coverage.kind === "fogOnly") await wallet.recover({ onProgress: console.log });
+   * ```
+   */
+  async recover(options: SyncOptions = {}): Promise<Snapshot> {
+    const { closing } = this.#core.pipeline.tracker;
+    const signal = AbortSignal.any([closing, options.signal ?? closing]);
+    await this.#core.sync.recover({ ...options, signal });
+    return this.sync({ signal });
+  }
+
+  /**
+   * Works like `sync`, but returns the block count instead of computing a snapshot. Intended for applications that use
+   * `watch`.
+   */
+  async catchUp(options: SyncOptions = {}): Promise<BlockCount> {
+    await this.#core.pipeline.sync(options);
+    const failure = this.#core.sync.signerFailure ?? this.#core.sync.takeSaveFailure();
+    if (failure !== undefined) throw failure;
+    return this.blockCount;
+  }
+
+  /**
+   * Yields snapshots, payment updates and connection events, and polls the network while it is in use. It ends when the
+   * signal is aborted or the wallet is closed. A slow consumer receives only the latest event for each subject, such as
+   * a payment or a server.
+   *
+   * @example
+   * ```ts
+   * for await (const event of wallet.events({ pollInterval: 2_000 })) {
+   *   if (event.type === "snapshot") console.log(formatTokenAmount(event.snapshot.balance().total));
+   *   if (event.type === "payment") console.log(event.payment.id, event.payment.status.state);
+   * }
+   * ```
+   */
+  events(options: EventOptions = {}): AsyncGenerator<WalletEvent> {
+    const { events, clock } = this.#core.options;
+    return eventStream(
+      {
+        ...{ events, clock, closing: this.#core.pipeline.tracker.closing },
+        sync: (syncOptions) => this.#core.reload().then(() => this.#core.pipeline.sync(syncOptions)),
+        firstEvent: () => (this.blockCount > 0n ? { type: "snapshot", snapshot: this.snapshot } : undefined),
+      },
+      options,
+    );
+  }
+
+  /**
+   * Checks a receipt from a payer. Receipts are untrusted input, so an invalid one returns a status instead of
+   * throwing. Payments to a subaddress are recognized only if the wallet tracks it.
+   *
+   * @throws SdkError The same errors as `sync`.
+   * @example
+   * ```ts
+   * const status = await wallet.verifyReceipt(receiptBytes);
+   * if (status.state === "received") console.log("The payment has arrived");
+   * ```
+   */
+  verifyReceipt(receipt: Uint8Array): Promise<ReceiptStatus> {
+    return verifyReceipt(
+      { ...this.#core.context, sync: () => this.#core.reload().then(this.#core.context.sync) },
+      receipt,
+    );
+  }
+
+  /**
+   * Returns a proof that the account holds an output with a particular amount. The proof cannot be used to spend the
+   * output, and anyone can check it with `verifyReserve`.
+   *
+   * @param publicKey The output's public key, 32 bytes.
+   * @throws SdkError `UnknownOutput`, and any error from `sync`.
+   */
+  proveReserve(publicKey: Uint8Array): Promise<Uint8Array> {
+    return proveReserve(this.#core.context, publicKey);
+  }
+
+  /**
+   * Creates a payment request. `snapshot.paidRequests()` lists the payments for it. Throws the same errors as
+   * `addressAt`.
+   *
+   * @example
+   * ```ts
+   * const request = wallet.paymentRequest({ amount: parseTokenAmount("3.5"), note: "Two coffees" });
+   * console.log(request.uri); // Show this as a QR code, and save request.id with the order.
+   * ```
+   */
+  paymentRequest(options: PaymentRequestOptions = {}): RequestedPayment {
+    return requestPayment((index) => this.addressAt(index), this.#core.options.random, options);
+  }
+
+  /**
+   * Saves the synced state immediately. The wallet also saves the state automatically, every ten seconds while it
+   * changes and when the wallet is closed. Payments are always saved before they are submitted.
+   */
+  store(): Promise<void> {
+    return this.#core.sync.save();
+  }
+}

@@ -1,0 +1,102 @@
+import type { Payment } from "../payments/payment.ts";
+import type { PreparedPayment } from "../payments/prepared-payment.ts";
+import type { UnsignedPayment } from "../payments/unsigned-payment.ts";
+import { AccountMethods } from "./account-methods.ts";
+import { callListener } from "./payment-feed.ts";
+import type { WalletCore } from "./wallet-core.ts";
+
+export interface PaymentPageOptions {
+  /** The `cursor` of the previous page. Defaults to the start of the journal. */
+  readonly after?: number;
+  /** The maximum number of payments to return. Defaults to 100. */
+  readonly limit?: number;
+}
+
+export interface PaymentPage {
+  /** The payments on this page. The list is empty at the end of the journal. */
+  readonly payments: readonly Payment[];
+  /** The position after this page. Pass it as `after` to read the next page. */
+  readonly cursor: number;
+}
+
+/** The members of `OpenWallet` that read stored payments. */
+export abstract class JournalMethods extends AccountMethods {
+  readonly #core: WalletCore;
+
+  constructor(core: WalletCore) {
+    super(core);
+    this.#core = core;
+  }
+
+  /**
+   * Returns the journal's entry for an idempotency key, or undefined if this store has none.
+   *
+   * @example
+   * ```ts
+   * const payment = await wallet.payment("order-42");
+   * console.log(payment?.status.state ?? "not found");
+   * ```
+   */
+  async payment(id: string): Promise<Payment | undefined> {
+    const record = await this.#core.pipeline.journal.find(id);
+    return record && this.#core.toPayment(record);
+  }
+
+  /**
+   * Reads a page of the payment journal, which lists every payment, gift, swap and merge that was made through this
+   * store. A payment is appended to the list when it ends or is first read, so resuming from a saved cursor never skips
+   * a payment. A listed payment's status can still change: see `onPayment`.
+   *
+   * @throws RangeError if `after` or `limit` is not a non-negative integer.
+   * @example
+   * ```ts
+   * let page = await wallet.payments();
+   * while (page.payments.length > 0) {
+   *   for (const { id, status } of page.payments) console.log(id, status.state);
+   *   page = await wallet.payments({ after: page.cursor });
+   * }
+   * ```
+   */
+  async payments({ after = 0, limit = 100 }: PaymentPageOptions = {}): Promise<PaymentPage> {
+    if (![after, limit].every((value) => Number.isSafeInteger(value) && value >= 0)) {
+      throw new RangeError(`expected after and limit to be non-negative integers, got ${after} and ${limit}`);
+    }
+    const { records, next } = await this.#core.pipeline.journal.list(after, limit);
+    return { payments: records.map((record) => this.#core.toPayment(record)), cursor: next };
+  }
+
+  /**
+   * Calls `listener` synchronously whenever a payment's status or transaction changes. Errors thrown by the listener
+   * are ignored. Returns an unsubscribe function.
+   *
+   * Changes made by other processes are reported when this process next reads the payment. If a payment has already
+   * ended by the first read, it is not reported and appears only in `payments`.
+   *
+   * @example
+   * ```ts
+   * const unsubscribe = wallet.onPayment(({ id, status }) => console.log(id, status.state));
+   * await wallet.sync();
+   * unsubscribe();
+   * ```
+   */
+  onPayment(listener: (payment: Payment) => void): () => void {
+    return this.#core.options.events.watch((event) => {
+      if (event.type === "payment") callListener(() => listener(event.payment));
+    });
+  }
+
+  /**
+   * Returns the payment's confirmed transaction, or its newest transaction if none has been confirmed. Returns
+   * undefined if another device built the transaction or if `discard` deleted it.
+   *
+   * @throws SdkError `UnknownPayment`.
+   */
+  async transaction(id: string): Promise<PreparedPayment | UnsignedPayment | undefined> {
+    return (await this.#core.pipeline.journal.apply(id, { type: "exported" })).attempts.at(-1)?.built;
+  }
+
+  /** The payments that are prepared, unsigned, pending or rejected (state `refused`). */
+  get openPayments(): readonly Payment[] {
+    return this.#core.feed.openRecords.map((record) => this.#core.toPayment(record));
+  }
+}

@@ -1,0 +1,179 @@
+import type { RandomBytes } from "@mobilecoin-ts/curve";
+import { abortable, type Clock } from "@mobilecoin-ts/runtime";
+import { SdkError } from "../error.ts";
+import type { PaymentAccess } from "../network/ledger-access.ts";
+import { idempotencyKeyOf } from "../payments/arguments.ts";
+import type { PaymentContext } from "../payments/context.ts";
+import type { Intent } from "../payments/intent.ts";
+import { ringMemberOf } from "../payments/journal/attempt.ts";
+import type { PaymentRecord } from "../payments/journal/state.ts";
+import { type Payee, type PayOptions, payIntent } from "../payments/payee.ts";
+import { Payment } from "../payments/payment.ts";
+import { Pipeline } from "../payments/pipeline.ts";
+import type { AccountKeys } from "../signing/account-keys.ts";
+import type { TransactionSigner } from "../signing/transaction-signer.ts";
+import type { WalletRecords } from "../store/wallet-records.ts";
+import { GiftsAndOffers } from "../swaps/earmarks.ts";
+import type { AccountSource } from "../sync/account-source.ts";
+import { AccountSync } from "../sync/account-sync.ts";
+import { LedgerBinding } from "../sync/ledger-binding.ts";
+import { type Snapshot, takeSnapshot } from "../sync/snapshot.ts";
+import type { Subaddresses } from "../sync/subaddress-book.ts";
+import { PaymentFeed } from "./payment-feed.ts";
+import type { EventHub } from "./wallet-events.ts";
+
+export interface OpenedWalletOptions {
+  readonly account: AccountKeys;
+  /** The transaction signer, or undefined if the spend key is not available. */
+  readonly signer: TransactionSigner | undefined;
+  readonly access: PaymentAccess;
+  readonly source: AccountSource;
+  readonly records: WalletRecords;
+  /** Whether the stored sync state was discarded. Payments and issued subaddresses are kept. */
+  readonly readsAnew?: boolean | undefined;
+  readonly events: EventHub;
+  readonly random: RandomBytes;
+  readonly clock: Clock;
+  readonly tombstoneDistance: bigint | undefined;
+  readonly softReservations?: boolean | undefined;
+  readonly spendsUnverified?: boolean | undefined;
+  /** The kinds of records that were found damaged and are being rebuilt. */
+  readonly damaged: ReadonlySet<string>;
+  readonly disconnect: () => Promise<void>;
+}
+
+/** Connects the components of an open wallet. `OpenWallet` and its base classes are the public facade over it. */
+export class WalletCore {
+  readonly options: OpenedWalletOptions;
+  readonly sync: AccountSync;
+  readonly pipeline: Pipeline;
+  readonly earmarks: GiftsAndOffers;
+  readonly feed: PaymentFeed;
+  readonly context: PaymentContext;
+  #snapshot: Snapshot | undefined;
+
+  constructor(options: OpenedWalletOptions) {
+    const { account, signer, access, source, records, events, random, clock } = options;
+    this.options = options;
+    const binding = new LedgerBinding({
+      records,
+      network: access,
+      rebinds: options.readsAnew === true,
+      landmark: () =>
+        ringMemberOf(
+          [...this.pipeline.journal.open.values()].filter(({ terms }) => terms.purpose !== "adopted"),
+        ),
+    });
+    this.sync = new AccountSync({
+      account,
+      source,
+      records,
+      binding,
+      clock,
+      signer: signer && withKeyImageSignal(signer, () => this.pipeline.tracker.closing),
+    });
+    this.sync.subscribe((event) => {
+      if (event.type === "changed") this.#publishSnapshot();
+      else events.emit({ type: "unreachable", error: event.error });
+    });
+    const earmarks = new GiftsAndOffers(records, source, () => this.#publishSnapshot());
+    const pipeline = new Pipeline({ ...options, network: access, sync: this.sync, earmarks });
+    const { journal } = pipeline;
+    this.feed = new PaymentFeed({ journal, source, events, toPayment: (record) => this.toPayment(record) });
+    journal.subscribe((record, previous) => {
+      this.feed.publish(record, previous);
+      this.#publishSnapshot();
+    });
+    this.earmarks = earmarks;
+    this.pipeline = pipeline;
+    this.context = {
+      account,
+      network: access,
+      source,
+      random,
+      clock,
+      pipeline,
+      sync: () => pipeline.sync(),
+      pay: (intent, waiting) => this.awaitPayment(pipeline.pay(intent, waiting)),
+    };
+  }
+
+  get snapshot(): Snapshot {
+    const { account, source } = this.options;
+    const { planner } = this.pipeline;
+    if (this.#snapshot === undefined || this.#snapshot.freshness.known < planner.consensusHeight) {
+      this.#snapshot = takeSnapshot(
+        account,
+        source,
+        (output) => planner.isReserved(output),
+        planner.consensusHeight,
+      );
+    }
+    return this.#snapshot;
+  }
+
+  trackSubaddresses(subaddresses: Subaddresses): void {
+    const { source } = this.options;
+    const { revision } = source.outputs;
+    source.lookAt(subaddresses);
+    if (source.outputs.revision === revision) this.sync.markUnsaved();
+    else this.sync.markChanged();
+  }
+
+  /**
+   * Loads the payments, offers and subaddresses that other processes have written to this store. A failure to read the
+   * store must not stop a sync.
+   */
+  async reload(): Promise<void> {
+    await Promise.all([this.pipeline.reload(), this.earmarks.refresh(), this.sync.reloadIssued()]).catch(
+      () => {},
+    );
+  }
+
+  toPayment(record: PaymentRecord): Payment {
+    const { changeSubaddress } = record.terms;
+    // Another process may have chosen a subaddress that this process does not track yet.
+    if (changeSubaddress !== undefined) this.trackSubaddresses(changeSubaddress);
+    return new Payment(record, this.context);
+  }
+
+  createIntent(to: Payee | readonly Payee[], options: PayOptions, spendsUnverified = false): Intent {
+    const id = idempotencyKeyOf(options.idempotencyKey, this.options.random);
+    const { account, source } = this.options;
+    for (const index of [options.from, options.changeTo]) {
+      if (index !== undefined) this.trackSubaddresses(index);
+    }
+    const find = (publicKey: Uint8Array) =>
+      spendsUnverified ? source.outputs.received(publicKey) : source.outputs.findByPublicKey(publicKey);
+    return { ...payIntent(account, [to].flat(), id, options, find), spendsUnverified };
+  }
+
+  async awaitPayment(record: Promise<PaymentRecord>): Promise<Payment> {
+    return this.toPayment(await record.catch((error: unknown) => this.rethrow(error)));
+  }
+
+  /** Throws `error`, or the signer's failure instead of `InsufficientFunds`, because unverified outputs may be unspent. */
+  rethrow(error: unknown): never {
+    const isShort = error instanceof SdkError && error.code === "InsufficientFunds";
+    throw (isShort && this.sync.signerFailure) || error;
+  }
+
+  #publishSnapshot(): void {
+    this.#snapshot = undefined;
+    const { events } = this.options;
+    if (events.hasListeners) events.emit({ type: "snapshot", snapshot: this.snapshot });
+  }
+}
+
+/** Returns a signer whose key image requests also abort with `closing`. Most syncs have no signal of their own. */
+function withKeyImageSignal(signer: TransactionSigner, closing: () => AbortSignal): TransactionSigner {
+  if (signer.keyImages === undefined) return signer;
+  return {
+    sign: (unsigned, call) => signer.sign(unsigned, call),
+    keyImages(outputs, call) {
+      const signal = AbortSignal.any([closing(), call?.signal ?? closing()]);
+      signal.throwIfAborted();
+      return abortable(signer.keyImages!(outputs, { ...call, signal }), signal);
+    },
+  };
+}
