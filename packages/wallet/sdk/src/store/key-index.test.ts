@@ -21,7 +21,11 @@ test("a large index is written in batches, and a lookup reads one path", async (
   const [get, update, names] = [vi.spyOn(store, "get"), vi.spyOn(store, "update"), vi.spyOn(store, "names")];
   await add(store, 0, 5000);
   expect(update.mock.calls.length).toBeLessThan(150);
-  expect(await find(store, 5001)).toEqual({ values: [...listValues(5000), []], position: 5000 });
+  expect(await find(store, 5001)).toEqual({
+    values: [...listValues(5000), []],
+    position: 5000,
+    epoch: expect.any(String),
+  });
   get.mockClear();
   await find(store, 1);
   expect(get.mock.calls.length).toBeLessThanOrEqual(3);
@@ -59,7 +63,11 @@ test("every entry before the position is found between any two writes", async ()
     ...store,
     async update(name, change) {
       const stored = await store.update(name, change);
-      expect(await find(store, 350)).toEqual({ values: listValues(350), position: 350 });
+      expect(await find(store, 350)).toEqual({
+        values: listValues(350),
+        position: 350,
+        epoch: expect.any(String),
+      });
       return stored;
     },
   };
@@ -73,7 +81,11 @@ test.each(["reader", "writer"])("a %s that finds a node missing resets the posit
   if (role === "writer") await add(store, 600, 3000);
   expect((await find(store, role === "writer" ? 0 : 600)).position).toBe(0);
   await add(store, 0, 600);
-  expect(await find(store, 600)).toEqual({ values: listValues(600), position: 600 });
+  expect(await find(store, 600)).toEqual({
+    values: listValues(600),
+    position: 600,
+    epoch: expect.any(String),
+  });
 });
 
 test("dropped entries do not return when the index grows again", async () => {

@@ -58,8 +58,13 @@ export class KeyIndex {
     this.#kind = kind;
   }
 
-  /** Returns the values of each key, in no particular order, and the position up to which the result is complete. */
-  async find(keys: readonly Uint8Array[]): Promise<{ values: string[][]; position: number }> {
+  /**
+   * Returns the values of each key, in no particular order, and the position up to which the result is complete. The
+   * epoch changes whenever the index is dropped, and is undefined until the next `add`.
+   */
+  async find(
+    keys: readonly Uint8Array[],
+  ): Promise<{ values: string[][]; position: number; epoch?: string | undefined }> {
     const root = await this.#read("");
     const nodes = new Map<string, Promise<TrieNode | undefined>>();
     let isDamaged = false;
@@ -78,7 +83,8 @@ export class KeyIndex {
       return [...values];
     };
     const values = await Promise.all(keys.map(hashKey).map(findValues));
-    if (root === undefined || !isDamaged) return { values, position: root?.position ?? 0 };
+    if (root === undefined || !isDamaged)
+      return { values, position: root?.position ?? 0, epoch: root?.epoch };
     await this.#dropEpoch(root.epoch);
     return { values, position: 0 };
   }

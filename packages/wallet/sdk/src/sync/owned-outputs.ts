@@ -2,8 +2,10 @@ import { CHANGE_SUBADDRESS, type ViewAccountKey } from "@mobilecoin-ts/account";
 import { bytesToHex } from "@mobilecoin-ts/crypto";
 import { type BlockCount, type BlockIndex, decryptMemo } from "@mobilecoin-ts/transaction";
 import type { SyncedTxo } from "@mobilecoin-ts/transaction/offline";
+import { type AccountBlock, type BlockQuery, readAccountBlocks, sortOldestFirst } from "./account-blocks.ts";
 import { ChangeKeys, type StoredChangeKeys } from "./change-keys.ts";
 import type { Coverage } from "./coverage.ts";
+import type { HistoryKey } from "./history-chunk.ts";
 import { IndexRanges } from "./index-ranges.ts";
 import { isLockOutput, type Lock } from "./lock-output.ts";
 import { entriesOf, SpentHistory, type StoredHistory } from "./spent-history.ts";
@@ -29,7 +31,7 @@ export interface StoredOutputs {
 
 /**
  * An account's outputs as of a given block count. To save time, spent outputs stay encoded. Only `outputs`,
- * `balancesBySubaddress` and `watch` decode all of them.
+ * `balancesBySubaddress` and `watch` decode all of them. If the history is paged, call `load` before looking up a key.
  */
 export abstract class OwnedOutputs {
   /**
@@ -37,6 +39,8 @@ export abstract class OwnedOutputs {
    * `GAP_LIMIT`) are not included.
    */
   readonly issued: IndexRanges = new IndexRanges();
+  /** @internal */
+  readonly history: SpentHistory;
   readonly #view: ViewAccountKey;
   /** The unspent outputs, keyed by hex key image. */
   readonly #unspent = new Map<string, WalletTxOut>();
@@ -51,7 +55,6 @@ export abstract class OwnedOutputs {
   readonly #untracked = new Map<string, BlockIndex>();
   /** The lowest block in `#untracked`; undefined if it must be recomputed. */
   #firstUntracked: BlockIndex | undefined;
-  readonly #history: SpentHistory;
   readonly #tokenIds: Set<bigint>;
   readonly #changeKeys: ChangeKeys;
   /** A cache of subaddress spend public keys, by index. */
@@ -63,7 +66,7 @@ export abstract class OwnedOutputs {
   /** Restores everything in `stored` except `unclaimed`, which the subclass adds. */
   constructor(view: ViewAccountKey, { outputs, history, tokenIds, changeKeys }: StoredOutputs) {
     this.#view = view;
-    this.#history = new SpentHistory(history.chunks);
+    this.history = new SpentHistory(history.chunks, history.archived);
     this.#tokenIds = new Set(tokenIds);
     this.#changeKeys = new ChangeKeys(changeKeys);
     for (const lock of history.locks) this.putLock(lock);
@@ -110,11 +113,11 @@ export abstract class OwnedOutputs {
    */
   captureOutputs(): () => readonly WalletTxOut[] {
     if (this.#captured === undefined) {
-      const history = this.#history.stored;
+      const history = this.history.stored;
       const unspent = [...this.#unspent.values()];
       let all: readonly WalletTxOut[] | undefined;
       this.#captured = () => {
-        all ??= oldestFirst([...entriesOf(history).flatMap(({ spent }) => spent), ...unspent]);
+        all ??= sortOldestFirst([...entriesOf(history).flatMap(({ spent }) => spent), ...unspent]);
         return all;
       };
     }
@@ -124,7 +127,9 @@ export abstract class OwnedOutputs {
   /** Returns the unspent outputs, oldest first, optionally filtered by token. */
   unspent(tokenId?: bigint): WalletTxOut[] {
     const unspent = [...this.#unspent.values()];
-    return oldestFirst(unspent.filter(({ amount }) => tokenId === undefined || amount.tokenId === tokenId));
+    return sortOldestFirst(
+      unspent.filter(({ amount }) => tokenId === undefined || amount.tokenId === tokenId),
+    );
   }
 
   /**
@@ -150,16 +155,63 @@ export abstract class OwnedOutputs {
     );
   }
 
+  /**
+   * @internal Returns a page of the blocks in which the account received or spent outputs, newest first by default. The
+   * page reflects the state at the time of the call. Throws the store's errors.
+   */
+  readBlocks(query: BlockQuery): Promise<AccountBlock[]> {
+    const to = earlier(query.to ?? this.blockCount, this.blockCount);
+    return readAccountBlocks([...this.#unspent.values(), ...this.unverified], this.history.parts, {
+      ...query,
+      to,
+    });
+  }
+
+  /** @internal Returns the account's part of one block, if it has any. */
+  async readBlock(index: BlockIndex): Promise<AccountBlock | undefined> {
+    return (await this.readBlocks({ from: index, to: index + 1n, limit: 1 }))[0];
+  }
+
+  /** @internal Returns the spent and unspent outputs that match, oldest first. It reads the whole history in parts. */
+  async filter(matches: (output: WalletTxOut) => boolean): Promise<WalletTxOut[]> {
+    const found = this.unspent().filter(matches);
+    for (const part of this.history.parts) found.push(...(await part.readEntries()).spent.filter(matches));
+    return sortOldestFirst(found);
+  }
+
+  /**
+   * @internal Prepares lookups by these key images, public keys and block indexes, and returns this object. If the
+   * history is paged, `find`, `findByPublicKey`, `received`, `blockOf`, `has` and `maySpendIn` throw for other keys.
+   */
+  async load(keys: readonly HistoryKey[]): Promise<this> {
+    await this.history.load(
+      keys,
+      (key) =>
+        typeof key !== "bigint" && (this.findUnspent(key) ?? this.findUnspentByPublicKey(key)) !== undefined,
+    );
+    return this;
+  }
+
+  /** @internal Returns the unspent output with this key image. The key does not need to be loaded. */
+  findUnspent(keyImage: Uint8Array): WalletTxOut | undefined {
+    return this.#unspent.get(bytesToHex(keyImage));
+  }
+
+  /** @internal Returns the unspent output with this public key. The key does not need to be loaded. */
+  findUnspentByPublicKey(publicKey: Uint8Array): WalletTxOut | undefined {
+    return this.#unspentByPublicKey.get(bytesToHex(publicKey));
+  }
+
   /** Returns the account's output with this key image (32 bytes). */
   find(keyImage: Uint8Array): WalletTxOut | undefined {
-    return this.findUnspent(keyImage) ?? this.#history.findSpent(keyImage, (output) => output.keyImage);
+    return this.findUnspent(keyImage) ?? this.history.findSpent(keyImage, (output) => output.keyImage);
   }
 
   /** Returns the account's output with this public key (32 bytes). */
   findByPublicKey(publicKey: Uint8Array): WalletTxOut | undefined {
     return (
-      this.#unspentByPublicKey.get(bytesToHex(publicKey)) ??
-      this.#history.findSpent(publicKey, ({ txOut }) => txOut.publicKey)
+      this.findUnspentByPublicKey(publicKey) ??
+      this.history.findSpent(publicKey, ({ txOut }) => txOut.publicKey)
     );
   }
 
@@ -186,7 +238,7 @@ export abstract class OwnedOutputs {
     return (
       this.received(publicKey) ??
       this.#unclaimed.get(bytesToHex(publicKey)) ??
-      this.#history.findLock(publicKey)
+      this.history.findLock(publicKey)
     );
   }
 
@@ -195,7 +247,7 @@ export abstract class OwnedOutputs {
    * have spent nothing. Any earlier output whose key image is unknown counts as a possible spend.
    */
   maySpendIn(blockIndex: BlockIndex): boolean {
-    if (this.#history.hasSpendIn(blockIndex)) return true;
+    if (this.history.hasSpendIn(blockIndex)) return true;
     if (this.#untracked.size === 0) return false;
     this.#firstUntracked ??= [...this.#untracked.values()].reduce(earlier);
     return this.#firstUntracked < blockIndex;
@@ -226,14 +278,10 @@ export abstract class OwnedOutputs {
     return {
       outputs: [...this.#unspent.values()],
       unclaimed: [...this.#unclaimed.values()],
-      history: this.#history.stored,
+      history: this.history.stored,
       tokenIds: this.tokenIds,
       changeKeys: this.#changeKeys.stored,
     };
-  }
-
-  protected findUnspent(keyImage: Uint8Array): WalletTxOut | undefined {
-    return this.#unspent.get(bytesToHex(keyImage));
   }
 
   protected revise(): void {
@@ -245,7 +293,7 @@ export abstract class OwnedOutputs {
    * `blockOf` reports them.
    */
   protected putLock({ publicKey, blockIndex }: Lock): void {
-    this.#history.addLock({ publicKey: publicKey.slice(), blockIndex });
+    this.history.addLock({ publicKey: publicKey.slice(), blockIndex });
   }
 
   /** Records the output if it is a lock (see `isLockOutput`), and returns whether it was one. */
@@ -282,7 +330,7 @@ export abstract class OwnedOutputs {
     } else {
       this.#unspent.delete(keyImage);
       this.#unspentByPublicKey.delete(publicKey);
-      this.#history.addSpent(output, output.spentIn);
+      this.history.addSpent(output, output.spentIn);
     }
     this.#captured = undefined;
     this.revise();
@@ -312,13 +360,8 @@ export abstract class OwnedOutputs {
   }
 }
 
-function earlier(a: BlockIndex, b: BlockIndex): BlockIndex {
+function earlier(a: bigint, b: bigint): bigint {
   return a < b ? a : b;
-}
-
-/** Sorts outputs in place, oldest first. The input is already nearly sorted, so this takes linear time. */
-function oldestFirst(outputs: WalletTxOut[]): WalletTxOut[] {
-  return outputs.sort((a, b) => (a.globalIndex < b.globalIndex ? -1 : 1));
 }
 
 function sumByToken(outputs: readonly WalletTxOut[]): ReadonlyMap<bigint, bigint> {

@@ -1,15 +1,22 @@
-import { blake2b256, equalBytes } from "@mobilecoin-ts/crypto";
+import { bytesToHex, equalBytes } from "@mobilecoin-ts/crypto";
+import { TaskQueue } from "@mobilecoin-ts/runtime";
 import type { BlockIndex } from "@mobilecoin-ts/transaction";
-import { f, message } from "@mobilecoin-ts/wire";
-import type { Lock } from "./lock-output.ts";
+import type { HistoryPart } from "./account-blocks.ts";
+import type { HistoryArchive } from "./history-archive.ts";
 import {
-  decoding,
-  lockCodec,
-  type OwnedRecord,
-  ownedCodec,
-  ownedOf,
-  ownedRecordOf,
-} from "./output-record.ts";
+  type ChunkSummary,
+  computeFingerprint,
+  createChunk,
+  decodeEntries,
+  type Entries,
+  encodeEntries,
+  type HistoryChunk,
+  type HistoryKey,
+  mayContain,
+  selectEntries,
+} from "./history-chunk.ts";
+import type { Lock } from "./lock-output.ts";
+import { unusableState } from "./output-record.ts";
 import type { WalletTxOut } from "./wallet-tx-out.ts";
 
 /**
@@ -18,59 +25,147 @@ import type { WalletTxOut } from "./wallet-tx-out.ts";
  */
 const CHUNK_SIZE = 1024;
 
-interface Entries {
-  readonly spent: readonly WalletTxOut[];
-  readonly locks: readonly Lock[];
-}
-
-/** An immutable, encoded part of the history. */
-export interface HistoryChunk {
-  /** The BLAKE2b-256 hash of `body`. */
-  readonly digest: Uint8Array;
-  /**
-   * The chunk's lookup index. It holds a fingerprint for each public key, key image and spending block in the chunk.
-   * The fingerprints are sorted, signed, big-endian 32-bit integers.
-   */
-  readonly fingerprints: Uint8Array;
-  readonly body: Uint8Array;
-}
+/** The minimum number of later `load` calls for which a key stays loaded. */
+const RETAINED_LOADS = 2048;
 
 /** The stored form of the history: the encoded chunks, and the recent entries that do not fill a chunk yet. */
 export interface StoredHistory extends Entries {
   readonly chunks: readonly HistoryChunk[];
+  /** The chunks that are in the `HistoryArchive` instead of in `chunks`. */
+  readonly archived: readonly ChunkSummary[];
 }
 
-export const NO_HISTORY: StoredHistory = { chunks: [], spent: [], locks: [] };
+export const NO_HISTORY: StoredHistory = { chunks: [], archived: [], spent: [], locks: [] };
 
-const bodyCodec = message<{ readonly spent: readonly OwnedRecord[]; readonly locks: readonly Lock[] }>(
-  "History",
-  {
-    spent: f.repeated(1, ownedCodec),
-    locks: f.repeated(2, lockCodec),
-  },
-);
+interface LoadedKey {
+  readonly key: HistoryKey;
+  /** The key's archived entries, if any. They are encoded, so that they do not keep their whole chunk in memory. */
+  entries: Uint8Array | undefined;
+}
 
 const decodedChunks = new WeakMap<HistoryChunk, Entries>();
+
+const formatKey = (key: HistoryKey) => (typeof key === "bigint" ? `#${key}` : bytesToHex(key));
 
 /**
  * An account's spent outputs and lock outputs (idempotency markers). They never change, so they are kept in encoded
  * chunks. Each chunk has an index of short key fingerprints, and a lookup decodes only the chunks that match. Looking
  * up an unknown key therefore almost never decodes a chunk.
+ *
+ * In paged mode, chunks move to the archive, and a key must be loaded before it is looked up. A lookup never reports
+ * that a key is absent unless it was loaded, because a lock that seems absent could lead to a second payment.
  */
 export class SpentHistory {
   #chunks: readonly HistoryChunk[];
+  #archived: readonly ChunkSummary[];
   #spent: WalletTxOut[] = [];
   #locks: Lock[] = [];
   /** The fingerprints of the recent entries. */
   readonly #recent = new Set<number>();
+  #chunkSize = CHUNK_SIZE;
+  #archive: HistoryArchive | undefined;
+  readonly #pageOuts = new TaskQueue();
+  #loaded = new Map<string, LoadedKey>();
+  #loadedEarlier = new Map<string, LoadedKey>();
+  #loadCount = 0;
 
-  constructor(chunks: readonly HistoryChunk[]) {
+  constructor(chunks: readonly HistoryChunk[], archived: readonly ChunkSummary[] = []) {
     this.#chunks = chunks;
+    this.#archived = archived;
+  }
+
+  get isPaged(): boolean {
+    return this.#archive !== undefined || this.#archived.length > 0;
   }
 
   /** A copy of the history in its stored form. Later additions do not change the copy. */
   get stored(): StoredHistory {
-    return { chunks: this.#chunks, spent: [...this.#spent], locks: [...this.#locks] };
+    return {
+      chunks: this.#chunks,
+      archived: this.#archived,
+      spent: [...this.#spent],
+      locks: [...this.#locks],
+    };
+  }
+
+  /** The whole history as it is now. No part is read or decoded until the caller requests it. */
+  get parts(): readonly HistoryPart[] {
+    const { stored, isPaged } = this;
+    return [
+      ...stored.archived.map((chunk) => ({
+        span: chunk.span,
+        readBlockList: () => this.#requireArchive().readBlockList(chunk),
+        readEntries: () => this.#requireArchive().readEntries(chunk),
+      })),
+      ...stored.chunks.map((chunk) => ({
+        span: chunk.span,
+        readEntries: () => (isPaged ? decodeEntries(chunk.body) : decode(chunk)),
+      })),
+      { readEntries: () => stored },
+    ];
+  }
+
+  /** Switches to paged mode. */
+  startPaging(archive: HistoryArchive, chunkSize = CHUNK_SIZE): void {
+    this.#archive = archive;
+    this.#chunkSize = chunkSize;
+  }
+
+  /** Reads the chunks that an earlier session archived back into memory. Throws the archive's errors. */
+  async pageIn(archive: HistoryArchive): Promise<void> {
+    const chunks: HistoryChunk[] = [];
+    for (const chunk of this.#archived) chunks.push(await archive.read(chunk));
+    this.#chunks = [...chunks, ...this.#chunks];
+    this.#archived = [];
+  }
+
+  /** Whether `pageOut` has chunks to move. */
+  get canPageOut(): boolean {
+    return this.#archive !== undefined && this.#chunks.length > 0;
+  }
+
+  /** Moves the chunks to the archive, in paged mode. If the archive throws an error, they stay in memory. */
+  pageOut(): Promise<void> {
+    return this.#pageOuts.run(async () => {
+      if (!this.canPageOut) return;
+      const chunks = this.#chunks;
+      this.#archived = await this.#requireArchive().append(this.#archived, chunks);
+      this.#chunks = this.#chunks.slice(chunks.length);
+      for (const loaded of [...this.#loaded.values(), ...this.#loadedEarlier.values()]) {
+        const entries = searchChunks(chunks, loaded.key);
+        if (entries !== undefined) loaded.entries = encodeEntries(entries);
+      }
+    });
+  }
+
+  /** Returns false if no archived entry can have been created in this block. */
+  mayHaveArchived(block: BlockIndex): boolean {
+    return this.#archived.some(({ span }) => span === undefined || block <= span.last);
+  }
+
+  /**
+   * Prepares lookups of these keys, which remain correct if their entries are archived later.
+   *
+   * @param isUnspent Returns true for keys that are known not to be in the history, which saves reading the store.
+   */
+  async load(keys: readonly HistoryKey[], isUnspent: (key: HistoryKey) => boolean): Promise<void> {
+    while (this.isPaged) {
+      const archived = this.#archived;
+      const known = keys.map((key) => this.#findLoaded(key));
+      const missing = keys.filter((key, i) => !known[i] && !isUnspent(key) && !this.findInMemory(key));
+      const found = await this.#requireArchive().find(archived, missing);
+      if (archived !== this.#archived) continue;
+      if (++this.#loadCount % RETAINED_LOADS === 0) {
+        this.#loadedEarlier = this.#loaded;
+        this.#loaded = new Map();
+      }
+      for (const [i, key] of keys.entries()) {
+        // The key is copied, because it may be a view of a whole transaction.
+        const copy = typeof key === "bigint" ? key : Uint8Array.from(key);
+        this.#loaded.set(formatKey(key), known[i] ?? { key: copy, entries: found.get(key) });
+      }
+      return;
+    }
   }
 
   addSpent(output: WalletTxOut, spentIn: BlockIndex): void {
@@ -88,74 +183,68 @@ export class SpentHistory {
    * public key.
    */
   findSpent(key: Uint8Array, keyOf: (output: WalletTxOut) => Uint8Array): WalletTxOut | undefined {
-    return this.#search(key, ({ spent }) => spent.find((output) => equalBytes(keyOf(output), key)));
+    return this.#search(key)?.spent.find((output) => equalBytes(keyOf(output), key));
   }
 
   findLock(publicKey: Uint8Array): Lock | undefined {
-    return this.#search(publicKey, ({ locks }) =>
-      locks.find((lock) => equalBytes(lock.publicKey, publicKey)),
-    );
+    return this.#search(publicKey)?.locks[0];
   }
 
   hasSpendIn(block: BlockIndex): boolean {
-    return this.#search(block, ({ spent }) => spent.find(({ spentIn }) => spentIn === block)) !== undefined;
+    return this.#search(block) !== undefined;
   }
 
-  #search<T>(key: Uint8Array | BlockIndex, find: (entries: Entries) => T | undefined): T | undefined {
-    const fingerprint = fingerprintOf(key);
-    let found = this.#recent.has(fingerprint) ? find({ spent: this.#spent, locks: this.#locks }) : undefined;
-    for (const chunk of this.#chunks) {
-      if (found === undefined && includes(chunk.fingerprints, fingerprint)) found = find(decode(chunk));
-    }
-    return found;
+  /** Returns a key's entries, ignoring the archive. */
+  findInMemory(key: HistoryKey): Entries | undefined {
+    const isRecent = this.#recent.has(computeFingerprint(key));
+    const recent = isRecent ? selectEntries({ spent: this.#spent, locks: this.#locks }, key) : undefined;
+    return recent ?? searchChunks(this.#chunks, key);
+  }
+
+  #search(key: HistoryKey): Entries | undefined {
+    const found = this.findInMemory(key);
+    if (!this.isPaged) return found;
+    const loaded = this.#findLoaded(key);
+    // Fail even if the entry is still in memory, so that a missing load does not stay hidden until the history is long.
+    if (loaded === undefined)
+      throw new Error("a key must be loaded before it is looked up in a paged history");
+    return found ?? (loaded.entries && decodeEntries(loaded.entries));
+  }
+
+  #findLoaded(key: HistoryKey): LoadedKey | undefined {
+    const name = formatKey(key);
+    return this.#loaded.get(name) ?? this.#loadedEarlier.get(name);
+  }
+
+  #requireArchive(): HistoryArchive {
+    if (this.#archive === undefined) throw unusableState("its history is in a store; use openWallet");
+    return this.#archive;
   }
 
   /** Indexes the entry that was just added, and encodes the recent entries once they fill a chunk. */
-  #index(...keys: readonly (Uint8Array | BlockIndex)[]): void {
-    for (const key of keys) this.#recent.add(fingerprintOf(key));
-    if (this.#spent.length + this.#locks.length < CHUNK_SIZE) return;
-    const body = bodyCodec.encode({ spent: this.#spent.map(ownedRecordOf), locks: this.#locks });
-    const fingerprints = new Uint8Array(4 * this.#recent.size);
-    const view = new DataView(fingerprints.buffer);
-    for (const [i, one] of Int32Array.from(this.#recent).sort().entries()) view.setInt32(4 * i, one);
-    this.#chunks = [...this.#chunks, { digest: blake2b256("", body), fingerprints, body }];
+  #index(...keys: readonly HistoryKey[]): void {
+    for (const key of keys) this.#recent.add(computeFingerprint(key));
+    if (this.#spent.length + this.#locks.length < this.#chunkSize) return;
+    this.#chunks = [...this.#chunks, createChunk({ spent: this.#spent, locks: this.#locks }, this.#recent)];
     this.#spent = [];
     this.#locks = [];
     this.#recent.clear();
   }
 }
 
-/** Decodes the whole history. @throws SdkError `StoredState` */
+/** Decodes a whole history that is not paged. @throws SdkError `StoredState` */
 export function entriesOf(history: StoredHistory): readonly Entries[] {
   return [...history.chunks.map(decode), history];
 }
 
+function searchChunks(chunks: readonly HistoryChunk[], key: HistoryKey): Entries | undefined {
+  let found: Entries | undefined;
+  for (const chunk of chunks) if (!found && mayContain(chunk, key)) found = selectEntries(decode(chunk), key);
+  return found;
+}
+
 function decode(chunk: HistoryChunk): Entries {
-  const entries =
-    decodedChunks.get(chunk) ??
-    decoding(() => {
-      const { spent, locks } = bodyCodec.decode(chunk.body);
-      return { spent: spent.map(ownedOf), locks };
-    });
+  const entries = decodedChunks.get(chunk) ?? decodeEntries(chunk.body);
   decodedChunks.set(chunk, entries);
   return entries;
-}
-
-function fingerprintOf(key: Uint8Array | BlockIndex): number {
-  return typeof key === "bigint" ? Number(BigInt.asIntN(32, key)) : int32At(key, 4);
-}
-
-function int32At(bytes: Uint8Array, at: number): number {
-  return (bytes[at]! << 24) | (bytes[at + 1]! << 16) | (bytes[at + 2]! << 8) | bytes[at + 3]!;
-}
-
-function includes(fingerprints: Uint8Array, wanted: number): boolean {
-  for (let low = 0, high = fingerprints.length >> 2; low < high; ) {
-    const middle = (low + high) >> 1;
-    const found = int32At(fingerprints, 4 * middle);
-    if (found === wanted) return true;
-    if (found < wanted) low = middle + 1;
-    else high = middle;
-  }
-  return false;
 }

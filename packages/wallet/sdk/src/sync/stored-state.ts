@@ -4,6 +4,7 @@ import type { BlockCount, BlockIndex } from "@mobilecoin-ts/transaction";
 import { type FieldsOf, f, message } from "@mobilecoin-ts/wire";
 import { type ContentPiece, PiecedList } from "../store/content-pieces.ts";
 import type { StoredChangeKeys } from "./change-keys.ts";
+import { type ChunkSummary, chunkCodec, type HistoryChunk, summaryCodec } from "./history-chunk.ts";
 import type { IndexRange } from "./index-ranges.ts";
 import type { LoggedBlock } from "./key-image-log.ts";
 import type { Lock } from "./lock-output.ts";
@@ -21,7 +22,7 @@ import {
   unusableState,
 } from "./output-record.ts";
 import type { StoredOutputs } from "./owned-outputs.ts";
-import { type HistoryChunk, NO_HISTORY } from "./spent-history.ts";
+import { NO_HISTORY } from "./spent-history.ts";
 import type { SubaddressTxOut } from "./unverified-outputs.ts";
 import type { UnclaimedTxOut } from "./wallet-tx-out.ts";
 
@@ -73,6 +74,11 @@ const FOG_VERSION = 2;
  */
 const FIRST_LEDGER_VERSION = 16;
 const LEDGER_VERSION = 18;
+/** The versions of states that refer to archived chunks. Release 0.3 rejects them, because it would miss those chunks. */
+const PAGED_FOG_VERSION = 3;
+const PAGED_LEDGER_VERSION = 19;
+const FOG_VERSIONS = [FOG_VERSION, PAGED_FOG_VERSION];
+const LEDGER_VERSIONS = [LEDGER_VERSION, PAGED_LEDGER_VERSION];
 
 interface Head
   extends Pick<
@@ -93,6 +99,7 @@ interface Head
   readonly changeKeys: StoredChangeKeys;
   readonly spent: readonly OwnedRecord[];
   readonly locks: readonly Lock[];
+  readonly archived: readonly ChunkSummary[];
   readonly fog: Uint8Array;
 }
 
@@ -133,6 +140,7 @@ const headFields: FieldsOf<Head> = {
   recoveredBlockCount: f.uint64(17),
   scannedBlockCount: f.uint64(20),
   verifiedCount: f.uint64(21),
+  archived: f.repeated(22, summaryCodec),
 };
 
 const output = f.message(1, outputCodec);
@@ -155,10 +163,7 @@ const listFields: FieldsOf<Lists> = {
     9,
     message("UnverifiedOutput", { output, subaddressIndex: f.uint64(2), sharedSecret: f.bytes(3) }),
   ),
-  chunks: f.repeated(
-    18,
-    message("HistoryChunk", { digest: f.bytes(1), fingerprints: f.bytes(2), body: f.bytes(3) }),
-  ),
+  chunks: f.repeated(18, chunkCodec),
   recovery: f.repeatedBytes(19),
 };
 
@@ -186,7 +191,8 @@ export function decodeRanges(bytes: Uint8Array | undefined): readonly IndexRange
  */
 export function coversMore(stored: Uint8Array, pieces: readonly ContentPiece[]): boolean {
   const own = headCodec.decode(pieces[0]!.encode());
-  if (versionCodec.decode(stored).version !== own.version) return false;
+  const comparable = FOG_VERSIONS.includes(own.version) ? FOG_VERSIONS : LEDGER_VERSIONS;
+  if (!comparable.includes(versionCodec.decode(stored).version)) return false;
   const ownRank = rankOf(own);
   const differences = rankOf(headCodec.decode(stored)).map((value, i) => value - ownRank[i]!);
   return (differences.find((difference) => difference !== 0n) ?? 0n) > 0n;
@@ -252,7 +258,8 @@ export class StateEncoder {
     const { fog, history } = state;
     const head = headCodec.encode({
       ...state,
-      version: fog === undefined ? LEDGER_VERSION : FOG_VERSION,
+      version: (fog === undefined ? LEDGER_VERSIONS : FOG_VERSIONS)[history.archived.length > 0 ? 1 : 0]!,
+      archived: history.archived,
       addressHash: this.#addressHash,
       subaddresses: state.subaddresses.map(inclusive),
       spent: history.spent.map(ownedRecordOf),
@@ -289,10 +296,11 @@ export function decodeStoredState(account: ViewAccountKey, bytes: Uint8Array): S
   return decoding(() => {
     const { version } = versionCodec.decode(bytes);
     if (version === FOG_CLIENT_VERSION) return { ...EMPTY_STATE, fog: bytes };
-    if (version !== FOG_VERSION && (version < FIRST_LEDGER_VERSION || version > LEDGER_VERSION)) {
+    const isFog = FOG_VERSIONS.includes(version);
+    if (!isFog && (version < FIRST_LEDGER_VERSION || version > PAGED_LEDGER_VERSION)) {
       throw unusableState(`its format version ${version} is not supported`);
     }
-    const { owned, chunks, spent, locks, ...stored } = envelopeCodec.decode(bytes);
+    const { owned, chunks, archived, spent, locks, ...stored } = envelopeCodec.decode(bytes);
     if (!equalBytes(stored.addressHash, addressHashOf(account))) {
       throw unusableState("it belongs to another account");
     }
@@ -300,7 +308,7 @@ export function decodeStoredState(account: ViewAccountKey, bytes: Uint8Array): S
       ...stored,
       subaddresses: stored.subaddresses.map(exclusive),
       outputs: owned.map(ownedOf),
-      history: { chunks, spent: spent.map(ownedOf), locks },
+      history: { chunks, archived, spent: spent.map(ownedOf), locks },
       unclaimed: stored.unclaimed.map(({ output, ...own }) => ({ ...foundOf(output), ...own })),
       keyImages: stored.keyImages.map(({ blockIndex, signedAt, packed }) => ({
         spending: { spentIn: blockIndex, spentAt: signedAt },
@@ -310,7 +318,7 @@ export function decodeStoredState(account: ViewAccountKey, bytes: Uint8Array): S
         found: { ...foundOf(output), sharedSecret },
         subaddressIndex,
       })),
-      fog: version === FOG_VERSION ? stored.fog : undefined,
+      fog: isFog ? stored.fog : undefined,
       recovery: stored.recovery.map((piece) => ({ encode: () => piece })),
     };
   });
