@@ -71,12 +71,8 @@ interface Turnover {
   readonly time: bigint | undefined;
   readonly tokenId: bigint;
   readonly received: UnverifiedTxOut[];
-  /** The total value of the outputs that are known to have been spent. */
-  spent: bigint;
-  /** The subaddresses that held the spent outputs. */
-  readonly spentFrom: Set<bigint>;
-  /** The spent outputs that were on the gift code subaddress. */
-  readonly spentGifts: UnverifiedTxOut[];
+  /** The outputs that are known to have been spent. */
+  readonly spent: UnverifiedTxOut[];
 }
 
 /**
@@ -96,36 +92,84 @@ export function activityOf(
   contacts: ReadonlyMap<string, PublicAddress>,
   unverified: readonly UnverifiedTxOut[] = [],
 ): readonly ActivityEntry[] {
-  const nameOfHash = new Map(
-    [...contacts].map(([name, address]) => [bytesToHex(shortAddressHash(address)), name]),
-  );
-  const counterpartyOf = (addressHash: Uint8Array): Counterparty => ({
-    addressHash,
-    contact: nameOfHash.get(bytesToHex(addressHash)),
-  });
-  const firstUnverified = new Map(
-    unverified.map(({ amount, blockIndex }) => [amount.tokenId, blockIndex] as const).reverse(),
-  );
-  // The gifts that were funded in earlier blocks and have not been claimed or cancelled yet.
+  const reader = new MemoReader(account, contacts, unverified);
   const openGifts = new Set<UnverifiedTxOut>();
-  return turnoversOf(outputs, unverified).flatMap(({ received, spent, spentFrom, spentGifts, ...common }) => {
-    const unverifiedSince = firstUnverified.get(common.tokenId);
-    const mayHaveSpentMore = unverifiedSince !== undefined && unverifiedSince < common.blockIndex;
-    const entries: ActivityEntry[] = [];
-    let unexplained = spent;
+  return turnoversOf(outputs, unverified).flatMap((turnover) =>
+    reader.read(turnover, openGifts).map(({ entry }) => entry),
+  );
+}
+
+/** An activity entry with the outputs that it was read from. */
+export interface MemoReading {
+  readonly entry: ActivityEntry;
+  /** The received output, the change with the memo, or the claimed gift. Undefined for an unexplained remainder. */
+  readonly source: UnverifiedTxOut | undefined;
+  /** The account's outputs that the transaction is known to have created. */
+  readonly created: readonly UnverifiedTxOut[];
+}
+
+/** Interprets an account's outputs and their memos. Both `activityOf` and the wallet's history use it. */
+export class MemoReader {
+  readonly #account: AccountKeys;
+  readonly #contacts: ReadonlyMap<string, PublicAddress>;
+  readonly #names: ReadonlyMap<string, string>;
+  readonly #firstUnverified: ReadonlyMap<bigint, BlockIndex>;
+
+  /** @param unverified All outputs whose spent status is unknown, oldest first. */
+  constructor(
+    account: AccountKeys,
+    contacts: ReadonlyMap<string, PublicAddress>,
+    unverified: readonly UnverifiedTxOut[],
+  ) {
+    this.#account = account;
+    this.#contacts = contacts;
+    this.#names = new Map(
+      [...contacts].map(([name, address]) => [bytesToHex(shortAddressHash(address)), name]),
+    );
+    this.#firstUnverified = new Map(
+      unverified.map(({ amount, blockIndex }) => [amount.tokenId, blockIndex] as const).reverse(),
+    );
+  }
+
+  /** Returns the counterparty with this address hash, named if it is a contact. */
+  identify(addressHash: Uint8Array): Counterparty {
+    return { addressHash, contact: this.#names.get(bytesToHex(addressHash)) };
+  }
+
+  /** Returns whether a block may have spent outputs of this token whose key images are unknown. */
+  mayHaveSpentMore(blockIndex: BlockIndex, tokenId: bigint): boolean {
+    return (this.#firstUnverified.get(tokenId) ?? blockIndex) < blockIndex;
+  }
+
+  /**
+   * Returns the entries that explain a block's inflows and outflows of one token.
+   *
+   * @param openGifts The gifts that were funded earlier and have not been claimed or cancelled. The call updates it.
+   */
+  read({ received, spent, ...common }: Turnover, openGifts: Set<UnverifiedTxOut>): readonly MemoReading[] {
+    const mayHaveSpentMore = this.mayHaveSpentMore(common.blockIndex, common.tokenId);
+    const spentFrom = new Set(spent.map(({ subaddressIndex }) => subaddressIndex));
+    const readings: MemoReading[] = [];
+    const add = (entry: ActivityEntry, source?: UnverifiedTxOut, created = source ? [source] : []) =>
+      readings.push({ entry, source, created });
+    let unexplained = spent.reduce((sum, { amount }) => sum + amount.value, 0n);
     // The value of the inputs that no memo has accounted for yet.
-    let spentElsewhere = spent;
+    let spentElsewhere = unexplained;
     for (const output of received) {
       const { amount, subaddressIndex } = output;
       const returned = spentFrom.has(subaddressIndex) ? returnMemoOf(output) : undefined;
       if (!isChange(output) && returned === undefined) {
-        const counterparty = senderOf(account, output, contacts, counterpartyOf);
-        const requestId = counterparty === undefined ? {} : paymentRequestIdOf(output.memo);
-        entries.push({
-          ...{ kind: "received", ...common, amount: amount.value, counterparty, subaddressIndex },
-          ...requestId,
+        const counterparty = this.#readSender(output);
+        const entry: ActivityEntry = {
+          kind: "received",
+          ...common,
+          amount: amount.value,
+          counterparty,
+          subaddressIndex,
+          ...(counterparty && paymentRequestIdOf(output.memo)),
           ...(output.memo?.kind === "giftCodeSender" && { gift: { event: "received", value: amount.value } }),
-        });
+        };
+        add(entry, output);
         continue;
       }
       unexplained -= amount.value;
@@ -138,12 +182,16 @@ export function activityOf(
       if (outlay + amount.value > spentElsewhere && !mayHaveSpentMore) continue;
       spentElsewhere -= outlay + amount.value;
       unexplained -= outlay;
-      const counterparty = recipientHash === undefined ? undefined : counterpartyOf(recipientHash);
       const gift = updateGifts(openGifts, output.memo, received);
-      entries.push({
-        ...{ kind: "sent", ...common, ...sent, counterparty, ...paymentRequestIdOf(output.memo) },
-        ...(gift && { gift }),
-      });
+      const entry: ActivityEntry = {
+        kind: "sent",
+        ...common,
+        ...sent,
+        counterparty: recipientHash && this.identify(recipientHash),
+        ...paymentRequestIdOf(output.memo),
+        ...(gift && { gift: { event: gift.event, value: gift.output.amount.value } }),
+      };
+      add(entry, output, gift?.event === "funded" ? [gift.output, output] : [output]);
     }
     const unknown = { ...common, counterparty: undefined };
     for (const output of received) {
@@ -153,30 +201,38 @@ export function activityOf(
       const { value } = output.amount;
       openGifts.add(output);
       unexplained += value;
-      entries.push({ kind: "received", ...unknown, amount: value, gift: { event: "funded", value } });
+      add({ kind: "received", ...unknown, amount: value, gift: { event: "funded", value } }, output);
     }
-    for (const output of spentGifts) {
+    for (const output of spent) {
       if (!openGifts.delete(output)) continue;
       const { value } = output.amount;
       // Another wallet may have spent the gift as an ordinary input, whose outflow a memo has already explained.
       const amount = spentElsewhere < value ? 0n : value;
       spentElsewhere -= amount;
       unexplained -= amount;
-      entries.push({
-        kind: "sent",
-        ...unknown,
-        amount,
-        fee: 0n,
-        recipients: 1,
-        gift: { event: "claimed", value },
-      });
+      const gift = { event: "claimed", value } as const;
+      add({ kind: "sent", ...unknown, amount, fee: 0n, recipients: 1, gift }, output, []);
     }
+    const explained = new Set(readings.flatMap(({ created }) => created));
+    const rest = received.filter((output) => !explained.has(output));
     if (unexplained > 0n)
-      entries.push({ kind: "sent", ...unknown, amount: unexplained, fee: 0n, recipients: 1 });
+      add({ kind: "sent", ...unknown, amount: unexplained, fee: 0n, recipients: 1 }, undefined, rest);
     if (unexplained < 0n && !mayHaveSpentMore)
-      entries.push({ kind: "received", ...unknown, amount: -unexplained });
-    return entries;
-  });
+      add({ kind: "received", ...unknown, amount: -unexplained }, undefined, rest);
+    return readings;
+  }
+
+  #readSender({ memo, memoPayload, txOut, subaddressIndex }: UnverifiedTxOut): Counterparty | undefined {
+    if (memo === undefined || !("senderHash" in memo)) return undefined;
+    const claimed = this.identify(memo.senderHash);
+    const address = claimed.contact === undefined ? undefined : this.#contacts.get(claimed.contact);
+    if (address === undefined) return claimed;
+    // View keys cannot verify the MAC, so do not attribute the payment to a contact.
+    if (!(this.#account instanceof AccountKey)) return { ...claimed, contact: undefined };
+    const viewPrivateKey = this.#account.subaddressViewPrivateKey(subaddressIndex);
+    // An invalid MAC means that the sender is impersonating a contact, so report neither the hash nor the name.
+    return validateSenderMemo(memoPayload, address, viewPrivateKey, txOut.publicKey) ? claimed : undefined;
+  }
 }
 
 /**
@@ -187,7 +243,7 @@ function updateGifts(
   openGifts: Set<UnverifiedTxOut>,
   memo: Memo | undefined,
   received: readonly UnverifiedTxOut[],
-): ActivityEntry["gift"] {
+): { readonly event: "funded" | "cancelled"; readonly output: UnverifiedTxOut } | undefined {
   if (memo?.kind === "giftCodeFunding") {
     const gift = received.find(
       ({ subaddressIndex, txOut }) =>
@@ -196,13 +252,13 @@ function updateGifts(
     );
     if (gift === undefined || openGifts.has(gift)) return undefined;
     openGifts.add(gift);
-    return { event: "funded", value: gift.amount.value };
+    return { event: "funded", output: gift };
   }
   if (memo?.kind !== "giftCodeCancellation") return undefined;
   const gift = [...openGifts].find(({ globalIndex }) => globalIndex === memo.globalIndex);
   if (gift === undefined) return undefined;
   openGifts.delete(gift);
-  return { event: "cancelled", value: gift.amount.value };
+  return { event: "cancelled", output: gift };
 }
 
 /** Groups inflows and outflows by block and token, oldest first. */
@@ -218,21 +274,15 @@ function turnoversOf(
       time,
       tokenId,
       received: [],
-      spent: 0n,
-      spentFrom: new Set<bigint>(),
-      spentGifts: [],
+      spent: [],
     };
     turnovers.set(key, turnover);
     return turnover;
   };
   for (const output of outputs) {
-    const { tokenId, value } = output.amount;
+    const { tokenId } = output.amount;
     turnoverOf(output.blockIndex, tokenId, output.receivedAt).received.push(output);
-    if (output.spentIn === undefined) continue;
-    const spending = turnoverOf(output.spentIn, tokenId, output.spentAt);
-    spending.spent += value;
-    spending.spentFrom.add(output.subaddressIndex);
-    if (output.subaddressIndex === GIFT_CODE_SUBADDRESS) spending.spentGifts.push(output);
+    if (output.spentIn !== undefined) turnoverOf(output.spentIn, tokenId, output.spentAt).spent.push(output);
   }
   for (const output of unverified) {
     turnoverOf(output.blockIndex, output.amount.tokenId, output.receivedAt).received.push(output);
@@ -267,7 +317,9 @@ function statedPayment(memo: Memo | undefined) {
       if (totalOutlay < fee) return undefined;
       // The hash is meaningless if there are no recipients.
       return {
-        ...{ amount: totalOutlay - fee, fee, recipients },
+        amount: totalOutlay - fee,
+        fee,
+        recipients,
         recipientHash: recipients === 0 ? undefined : recipientHash,
       };
     }
@@ -285,21 +337,4 @@ function statedPayment(memo: Memo | undefined) {
 
 function paymentRequestIdOf(memo: Memo | undefined): { readonly paymentRequestId?: bigint } {
   return memo !== undefined && "paymentRequestId" in memo ? { paymentRequestId: memo.paymentRequestId } : {};
-}
-
-function senderOf(
-  account: AccountKeys,
-  { memo, memoPayload, txOut, subaddressIndex }: UnverifiedTxOut,
-  contacts: ReadonlyMap<string, PublicAddress>,
-  counterpartyOf: (addressHash: Uint8Array) => Counterparty,
-): Counterparty | undefined {
-  if (memo === undefined || !("senderHash" in memo)) return undefined;
-  const claimed = counterpartyOf(memo.senderHash);
-  const address = claimed.contact === undefined ? undefined : contacts.get(claimed.contact);
-  if (address === undefined) return claimed;
-  // View keys cannot verify the MAC, so do not attribute the payment to a contact.
-  if (!(account instanceof AccountKey)) return { ...claimed, contact: undefined };
-  const viewPrivateKey = account.subaddressViewPrivateKey(subaddressIndex);
-  // An invalid MAC means that the sender is impersonating a contact, so report neither the hash nor the name.
-  return validateSenderMemo(memoPayload, address, viewPrivateKey, txOut.publicKey) ? claimed : undefined;
 }
