@@ -1,5 +1,5 @@
 import type { Quote } from "@mobilecoin-ts/sdk";
-import type { PageWallet } from "@mobilecoin-ts/sdk/worker";
+import { createIdempotencyKey, type PageWallet } from "@mobilecoin-ts/sdk/worker";
 import { type ReadonlySignal, signal } from "@preact/signals";
 import type { DeviceAccess } from "../ledger-device/device-access.ts";
 import type { Notes, Payments } from "../session/session.ts";
@@ -83,7 +83,7 @@ export class PayFlow {
     const left = this.leaveReview();
     const draft = this.#draft.value;
     if (draft === undefined) return;
-    const order: Order = { ...draft, id: crypto.randomUUID(), amount, note: draft.note.trim() };
+    const order: Order = { ...draft, id: createIdempotencyKey(), amount, note: draft.note.trim() };
     this.#check.value = { order, state: { is: "asking" } };
     await left;
     try {

@@ -71,6 +71,7 @@ export type {
   SubmittedPayment,
   WaitOptions,
 } from "./payments/prepared-payment.ts";
+export { createIdempotencyKey } from "./payments/random-key.ts";
 export type { PaidOutput, PaymentReceipt, ReceiptStatus } from "./payments/receipts.ts";
 export type { PaymentPurpose, PaymentTerms } from "./payments/terms.ts";
 export type { UnsignedPayment } from "./payments/unsigned-payment.ts";

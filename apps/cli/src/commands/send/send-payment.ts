@@ -1,8 +1,8 @@
 import { PROPOSE_TX_RESULTS, type ProposeTxResult } from "@mobilecoin-ts/consensus";
 import { bytesToHex } from "@mobilecoin-ts/crypto";
-import { systemRandom } from "@mobilecoin-ts/curve";
 import { reasonOf } from "@mobilecoin-ts/runtime";
 import {
+  createIdempotencyKey,
   formatTokenAmount,
   type OpenWallet,
   type Payment,
@@ -49,7 +49,7 @@ interface SendResult {
 /** Runs `mobilecoin send`. */
 export async function sendPayment(context: CommandContext, options: SendOptions): Promise<void> {
   const { terminal } = context;
-  const { from: account, idempotencyKey = bytesToHex(systemRandom(16)) } = options;
+  const { from: account, idempotencyKey = createIdempotencyKey() } = options;
   // Check the arguments first, because opening the wallet resubmits pending payments.
   const accounts = new AccountStore(dataDirFor(context, options.dataDir));
   accounts.open(account);

@@ -1,5 +1,5 @@
 import type { Gift } from "@mobilecoin-ts/sdk";
-import type { FromWorker, PageWallet } from "@mobilecoin-ts/sdk/worker";
+import { createIdempotencyKey, type FromWorker, type PageWallet } from "@mobilecoin-ts/sdk/worker";
 import { computed, type ReadonlySignal, signal } from "@preact/signals";
 import type { PagePayment } from "../../session/index.ts";
 import { sanitizeText } from "../../untrusted-text.ts";
@@ -89,7 +89,7 @@ export class GiftList {
   /** Returns the call that funds a new gift. It throws the same errors as `gifts.create`. */
   funding(gift: NewGift): PaymentCall {
     const { value, tokenId, note } = gift;
-    const id = crypto.randomUUID();
+    const id = createIdempotencyKey();
     const send = async () => {
       await this.#records.change((all) => [...all, { ...gift, id, createdAt: this.#now(), code: undefined }]);
       try {

@@ -217,6 +217,8 @@ describe("a key that release 0.2 paid", () => {
       const payment = await payFromNewDevice([toBen, toAnn]);
       expect(payment.status).toEqual({ state: "paid", blockIndex: 2n });
       await expect(payFromNewDevice([{ ...toAnn, amount: 3n * MOB }])).rejects.toMatchObject(reused);
+      await using wallet = await walletOf(shop, ledger);
+      await expect(wallet.gifts.create(MOB, key)).rejects.toMatchObject(reused);
       expect(ledger.proposed).toEqual([]);
     },
   );

@@ -9,7 +9,7 @@ import { AccountKey, CHANGE_SUBADDRESS } from "@mobilecoin-ts/account";
 import { bytesToHex, concat, equalBytes, hkdfSha512, utf8 } from "@mobilecoin-ts/crypto";
 import { type Point, Scalar } from "@mobilecoin-ts/curve";
 import { type AccountKeys, viewKeyOf } from "../signing/account-keys.ts";
-import { canonicalLeg, canonicalTerms, type Leg, type NamedTerms, type PaymentTerms } from "./terms.ts";
+import { canonicalLeg, canonicalTerms, type Leg, type NamedTerms } from "./terms.ts";
 
 const DOMAIN = "mobilecoin-ts payment lock";
 /** The domain separator that release 0.2 used to derive all of a payment's keys. */
@@ -64,12 +64,9 @@ export class PaymentKeys {
       : Scalar.fromBytesWide(this.#derive(64, "lock", generation));
   }
 
-  /**
-   * Returns the public key of a lock. If the lock was created by release 0.2, pass the spend public key of the
-   * subaddress that received the change.
-   */
-  lockPublicKey(generation: number, spendPublicKey = this.#changeSpendKey): Uint8Array {
-    return spendPublicKey.multiply(this.lockKey(generation)).encode();
+  /** Returns the public key of a lock, which is the same for every subaddress that may receive the output. */
+  lockPublicKey(generation: number): Uint8Array {
+    return this.#changeSpendKey.multiply(this.lockKey(generation)).encode();
   }
 
   /**
@@ -93,8 +90,8 @@ export class PaymentKeys {
   }
 
   /**
-   * Returns the key that release 0.2 used for a required output (leg). Block version 0 also uses this key, because
-   * it has no memos to store a variant in (see `variantOf`).
+   * Returns the key of a required output (leg) if the lock has no `Stamp` to state a variant in. That is the case at
+   * block version 0, for a gift whose change is the lock, and for every payment of release 0.2.
    */
   legacyLegKey({ recipient, amount }: Leg, position: number): Scalar {
     const terms = utf8(` ${position} ${amount.value} ${amount.tokenId}`);
@@ -152,23 +149,6 @@ export class PaymentKeys {
     const key = this.#account.viewPrivateKey.toBytes();
     return Scalar.fromBytesWide(hkdfSha512({ salt: LEGACY_DOMAIN, key, info, length: 64 }));
   }
-}
-
-/**
- * Returns the legacy lock for a payment that specifies `from` or `changeTo`, or undefined if the change goes to the
- * default change subaddress. The legacy lock is the public key that release 0.2 assigned to the change output.
- *
- * The payment uses this key as a second lock, so that its transaction conflicts with any transaction that release
- * 0.2 built for the same payment.
- */
-export function legacyLockOf(
-  account: AccountKeys,
-  keys: PaymentKeys,
-  terms: PaymentTerms,
-): Uint8Array | undefined {
-  const { changeSubaddress = CHANGE_SUBADDRESS } = terms;
-  if (changeSubaddress === CHANGE_SUBADDRESS) return undefined;
-  return keys.lockPublicKey(0, viewKeyOf(account).subaddressSpendPublicKey(changeSubaddress));
 }
 
 const changeSpendKeys = new WeakMap<AccountKeys, Point>();

@@ -125,6 +125,8 @@ function mergeIntent(
 ): Intent {
   return {
     id: `merge ${bytesToHex(random(16))}`,
+    // Every attempt spends the same inputs, so a merge needs no lock.
+    isUnkeyed: true,
     terms: { purpose: "merge", tokenId, amount, recipients: [], detail: "" },
     fee,
     inputs: () => inputs,

@@ -10,6 +10,7 @@ export type { PageSnapshot } from "../worker/page-snapshot.ts";
 export type { FromWorker } from "../worker/page-wallet.ts";
 export type { EngineChoice, EngineKind } from "./choose-engine.ts";
 export { type KeyStore, type KeyStoreOptions, secureKeyStore } from "./key-store.ts";
+export { createIdempotencyKey } from "./native-random.ts";
 export { generateMnemonic, type NativeWallet, type NativeWalletOptions, openWallet } from "./open-wallet.ts";
 export type { SecureStoreLibrary, SqliteDatabase, SqliteLibrary } from "./peer-types.ts";
 export { sqliteStore } from "./sqlite-store.ts";

@@ -4,13 +4,14 @@
  */
 import { CHANGE_SUBADDRESS } from "@mobilecoin-ts/account";
 import { equalBytes } from "@mobilecoin-ts/crypto";
-import { Point, type Scalar } from "@mobilecoin-ts/curve";
+import type { Scalar } from "@mobilecoin-ts/curve";
 import { type Amount, type BlockIndex, decryptMemo, type Memo, type TxOut } from "@mobilecoin-ts/transaction";
+import { isLegacyProceeds, legacyLockOf, listLegacyLocks } from "../../compat/legacy-lock.ts";
 import type { AccountKeys } from "../../signing/account-keys.ts";
 import { coversAllBlocksThrough } from "../../sync/coverage.ts";
 import { readMemo } from "../../sync/wallet-tx-out.ts";
 import type { Verdict } from "../journal/state.ts";
-import { legacyLockOf, PaymentKeys, type Stamp } from "../lock.ts";
+import { PaymentKeys, type Stamp } from "../lock.ts";
 import { amountOf, keyedLeg, openOutput, otherOutput, type RecordedOutput } from "../outputs.ts";
 import { dependsOnKey, keyImageInId, type Leg, legsOf, type NamedTerms } from "../terms.ts";
 import type { BlockContents, LedgerReader } from "./ledger-reader.ts";
@@ -108,9 +109,8 @@ export class KeyEvidence {
    * the lock, so there is one key for each other subaddress that could have received the change.
    */
   #otherLegacyLocks(): readonly Uint8Array[] {
-    const spendKeys = this.#payment.terms.purpose === "pay" ? [...this.#ledger.owned.changeSpendKeys()] : [];
-    const privateKey = this.#keys.lockKey(0);
-    return Point.encodeBatch(spendKeys.map((spendKey) => Point.decode(spendKey).multiply(privateKey)));
+    if (!dependsOnKey(this.#payment.terms)) return [];
+    return listLegacyLocks(this.#keys, this.#ledger.owned.changeSpendKeys());
   }
 
   #hasLaterLock(generation: number): boolean {
@@ -159,7 +159,7 @@ export class KeyEvidence {
     const { terms } = this.#payment;
     const keyImage = keyImageInId(this.#payment);
     if (keyImage !== undefined && (await this.#ledger.spentIn(keyImage)) !== blockIndex) return undefined;
-    if (stamp === undefined) return this.#legacyLegs(occupant);
+    if (stamp === undefined) return this.#unstampedLegs(occupant);
     // Some legs have the fee deducted from their amount, so a forged fee could make any amount look correct.
     if (!stamp.hasSameTerms || !(dependsOnKey(terms) || stamp.isAuthentic)) return undefined;
     const legs = legsOf(this.#account, terms, stamp.fee);
@@ -169,10 +169,10 @@ export class KeyEvidence {
   }
 
   /**
-   * Finds the required outputs (legs) of a payment made by release 0.2. That release derived each output's key from
-   * its position, but did not record the order or the fee.
+   * Finds the required outputs (legs) of a payment whose lock has no `Stamp`. Each output's key depends on its
+   * position, and neither the order nor the fee is recorded.
    */
-  async #legacyLegs(occupant: Occupant): Promise<readonly RecordedOutput[] | undefined> {
+  async #unstampedLegs(occupant: Occupant): Promise<readonly RecordedOutput[] | undefined> {
     const { memo, amount, publicKey } = occupant;
     const { terms } = this.#payment;
     if (memo !== undefined && "recipientHash" in memo && terms.purpose === "pay") {
@@ -181,16 +181,7 @@ export class KeyEvidence {
     const [first] = legsOf(this.#account, terms, 0n);
     const fee = dependsOnKey(terms) ? 0n : await this.#ledger.minimumFee(first?.amount.tokenId ?? 0n);
     const legs = legsOf(this.#account, terms, fee);
-    const [only] = legs;
-    if (
-      only?.role === "proceeds" &&
-      // That release always sent proceeds to the change subaddress.
-      (terms.changeSubaddress ?? CHANGE_SUBADDRESS) === CHANGE_SUBADDRESS &&
-      only.amount.tokenId === amount.tokenId &&
-      only.amount.value <= amount.value
-    ) {
-      return [otherOutput("proceeds", publicKey, amount)];
-    }
+    if (isLegacyProceeds(terms, legs[0], amount)) return [otherOutput("proceeds", publicKey, amount)];
     const positions = new Set(legs.keys());
     const found: RecordedOutput[] = [];
     for (const leg of legs) {

@@ -91,7 +91,7 @@ export async function buildUnsigned(
   });
   const { changeSubaddress = CHANGE_SUBADDRESS } = terms;
   const requested = { ...own, changeSubaddress: account.subaddress(changeSubaddress) };
-  const isChangeLock = lock !== undefined && room <= 0;
+  const isChangeLock = lock?.isChange === true;
   if (plan.change !== undefined) {
     const amount = { value: plan.change, tokenId: terms.tokenId };
     const target = isChangeLock ? own : requested;
@@ -104,7 +104,7 @@ export async function buildUnsigned(
       ),
     );
   }
-  if (lock !== undefined && room > 0) {
+  if (lock !== undefined && !isChangeLock) {
     // The lock output uses the fee's token, which is public. Several attempts can therefore share an amount mask
     // safely, because the masked amount is always the same and is already public.
     const amount = { ...feeAmount, value: 0n };

@@ -3,9 +3,11 @@ import { bytesToHex, equalBytes } from "@mobilecoin-ts/crypto";
 import { Point, type RandomBytes, type Scalar } from "@mobilecoin-ts/curve";
 import { blockVersion, type MemoBuilder, supports, type TxOut } from "@mobilecoin-ts/transaction";
 import type { UnsignedTx } from "@mobilecoin-ts/transaction/offline";
+import { legacyLockOf } from "../../compat/legacy-lock.ts";
 import type { AccountKeys } from "../../signing/account-keys.ts";
 import type { TransactionSigner } from "../../signing/transaction-signer.ts";
-import { legacyLockOf, PaymentKeys, TAG_LENGTH } from "../lock.ts";
+import { PaymentKeys, TAG_LENGTH } from "../lock.ts";
+import { isRandomKey } from "../random-key.ts";
 import { canonicalLeg, type Leg } from "../terms.ts";
 import type { PaymentPlan } from "./planner.ts";
 
@@ -25,6 +27,8 @@ export interface LockChoice {
 
 /** The output keys and memos for a transaction with a lock, which is the output that enforces the idempotency key. */
 export interface LockLayout {
+  /** Whether the change is the lock. Otherwise, the lock is an additional output of value 0. */
+  readonly isChange: boolean;
   readonly privateKey: Scalar;
   readonly publicKey: Uint8Array;
   /**
@@ -45,7 +49,7 @@ interface Payer {
 
 /**
  * Returns the output keys and memos for a transaction with a lock, which is the output that enforces the idempotency
- * key.
+ * key. The change is the lock if the key is random, so that the transaction has the usual number of outputs.
  *
  * @param room The number of outputs that can be added after the change. If it is 0, the change serves as the lock.
  */
@@ -63,26 +67,28 @@ export function lockLayoutOf(
   // Payees keep the same outputs when a payment is rebuilt, so that previously issued receipts stay valid.
   const isStable = intent.terms.purpose === "pay" && !hasCollided;
   const variant = isStable ? keys.variantOf(memoFingerprint(payer, plan, legs)) : payer.random(TAG_LENGTH);
-  const canStateVariant = supports(blockVersion(network.blockVersion), "encryptedMemos");
+  // A gift's change memo has no room for a stamp, and only a stamp can select new keys after a collision.
+  const isGift = intent.terms.purpose === "fundGift";
+  const isChange = room <= 0 || (isRandomKey(intent.id) && !(isGift && hasCollided));
+  const hasStamp = supports(blockVersion(network.blockVersion), "encryptedMemos") && !(isGift && isChange);
   const legacyKey =
-    isLegacyLockFree && room > 1 ? legacyLockOf(payer.account, keys, intent.terms) : undefined;
+    isLegacyLockFree && !isChange && room > 1 ? legacyLockOf(payer.account, keys, intent.terms) : undefined;
   const memos = intent.memoBuilder();
   return {
+    isChange,
     legacy: legacyKey && { privateKey: keys.lockKey(0), publicKey: legacyKey },
     privateKey: keys.lockKey(generation),
     publicKey,
     legKeys:
-      canStateVariant || hasCollided
-        ? keys.legKeys(legs, variant)
-        : legs.map((leg, i) => keys.legacyLegKey(leg, i)),
+      hasStamp || hasCollided ? keys.legKeys(legs, variant) : legs.map((leg, i) => keys.legacyLegKey(leg, i)),
     memoBuilder: {
       setFee: (amount) => memos.setFee(amount),
       memoForOutput: (amount, recipient, context) => memos.memoForOutput(amount, recipient, context),
       memoForChange(amount, addresses, context) {
         const isLock = [publicKey, legacyKey].some((key) => key && equalBytes(context.txPublicKey, key));
-        if (isLock && room > 0) return keys.lockMemo(variant, fee);
+        if (isLock && !isChange) return keys.lockMemo(variant, fee);
         const memo = memos.memoForChange(amount, addresses, context);
-        return isLock ? keys.stamp(memo, variant) : memo;
+        return isLock && hasStamp ? keys.stamp(memo, variant) : memo;
       },
     },
   };

@@ -7,6 +7,7 @@ import { requireFitsOutput } from "../arguments.ts";
 import { fogBehind, insufficientFunds, spentByAnother } from "../errors.ts";
 import type { LedgerReader } from "../evidence/ledger-reader.ts";
 import type { Intent } from "../intent.ts";
+import { isRandomKey } from "../random-key.ts";
 import { chooseInputs } from "./coin-selection.ts";
 import type { PaymentInput } from "./inputs.ts";
 import { sumOf } from "./inputs.ts";
@@ -159,7 +160,8 @@ export class Planner {
             ...{ ...cost, fixed, txOutCount: network.txOutCount },
             ...this.#candidates(intent, isContested),
             mergeFee: taken === undefined ? fee : (network.minimumFees.get(tokenId) ?? 0n),
-            locks: intent.isUnkeyed ? 0 : terms.changeSubaddress === undefined ? 1 : 2,
+            locks:
+              intent.isUnkeyed || isRandomKey(intent.id) ? 0 : terms.changeSubaddress === undefined ? 1 : 2,
             otherInputs: taken === undefined ? 0 : 1,
           })
         : [...named, ...fixed.filter((input) => !named.some((one) => one.globalIndex === input.globalIndex))];

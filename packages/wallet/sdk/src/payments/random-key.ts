@@ -1,0 +1,32 @@
+// The worker and React Native entry points export this module, so it must not import cryptography.
+
+/**
+ * Returns a new idempotency key: `random_` followed by 32 random hex digits. Store the key before you pay, and use it
+ * for every retry of that payment.
+ *
+ * A payment with such a key has only the usual outputs, one for each payee and one for the change. A key in any other
+ * format, including a UUID, adds an output that anyone can count on the public ledger.
+ *
+ * @example
+ * ```ts
+ * const idempotencyKey = createIdempotencyKey();
+ * await writeFile("order-42.key", idempotencyKey);
+ * await wallet.pay({ to: recipient, amount: parseTokenAmount("12.5") }, { idempotencyKey });
+ * ```
+ */
+export function createIdempotencyKey(): string {
+  return formatRandomKey(crypto.getRandomValues(new Uint8Array(16)));
+}
+
+/** Formats 16 random bytes as a result of `createIdempotencyKey`. */
+export function formatRandomKey(bytes: Uint8Array): string {
+  return `random_${Array.from(bytes, (byte) => byte.toString(16).padStart(2, "0")).join("")}`;
+}
+
+/**
+ * Returns whether a key came from `createIdempotencyKey` or is the default key of a payment. The format identifies such
+ * keys, because a retry without the store has nothing but the key.
+ */
+export function isRandomKey(key: string): boolean {
+  return /^(random_|generated-)[0-9a-f]{32}$/.test(key);
+}
