@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { formatTokenAmount, parseTokenAmount } from "./amounts.ts";
+import { formatAmount, formatTokenAmount, parseAmount, parseTokenAmount } from "./amounts.ts";
 
 describe("token amounts", () => {
   test.each([
@@ -53,4 +53,21 @@ describe("token amounts", () => {
       }),
     );
   });
+});
+
+test.each([
+  ["1 250.5 MOB", 1_250_500_000_000_000n, 0n],
+  ["9.99 eUSD", 9_990_000n, 1n],
+  ["12 units of token 8192", 12n, 8192n],
+])("%s keeps its token from parsing to display", (text, value, tokenId) => {
+  expect(parseAmount(` ${text.toUpperCase()}\u200e`)).toEqual({ value, tokenId });
+  expect(formatAmount(parseAmount(text, tokenId))).toBe(text);
+  expect(formatAmount({ amount: -value, tokenId })).toBe(`-${text}`);
+});
+
+test("parseAmount never guesses a token", () => {
+  expect(parseAmount("2", 1n)).toEqual({ value: 2_000_000n, tokenId: 1n });
+  for (const text of ["2", "2 USD", ""]) expect(() => parseAmount(text)).toThrow("no known token symbol");
+  expect(() => parseAmount("2 picoMOB")).toThrow("is not in MOB");
+  expect(() => parseAmount("2 MOB", 1n)).toThrow("is not in eUSD");
 });

@@ -1,3 +1,4 @@
+import type { Amount } from "@mobilecoin-ts/transaction";
 import { SdkError } from "./error.ts";
 
 /** The symbol and the number of decimal places of each token, by token id. */
@@ -16,9 +17,65 @@ function tokenFormat(tokenId: bigint): { readonly symbol: string; readonly decim
 const NUMBER = /^(\d{1,3}(?: \d{3})+|\d+)(?:\.(\d+))?$/;
 
 /**
+ * Parses an amount such as `12.5 MOB`, and returns its value in smallest units together with its token. It accepts the
+ * output of `formatAmount` for any non-negative amount, and rejects ambiguous input such as `1,500 MOB`.
+ *
+ * @param tokenId The expected token. If it is set, the text may omit the symbol.
+ * @throws SdkError `AmountFormat` if the text is not a decimal number, does not identify a token, is in a token other
+ * than `tokenId`, or has too many decimal places. `AmountTooLarge` if the amount exceeds 2^64 - 1 smallest units.
+ * @example
+ * ```ts
+ * import { parseAmount } from "mobilecoin-ts/sdk";
+ *
+ * parseAmount("12.5 MOB"); // { value: 12_500_000_000_000n, tokenId: 0n }
+ * parseAmount("9.99", 1n); // { value: 9_990_000n, tokenId: 1n }
+ * ```
+ */
+export function parseAmount(text: string, tokenId: bigint = findToken(text)): Amount {
+  return { value: parseTokenAmount(text, tokenId), tokenId };
+}
+
+function findToken(text: string): bigint {
+  const plain = normalize(text).toLowerCase();
+  for (const [tokenId, { symbol }] of DECIMALS) if (plain.endsWith(symbol.toLowerCase())) return tokenId;
+  const id = /units of token (\d+)$/.exec(plain)?.[1];
+  if (id !== undefined && BigInt(id) < U64_LIMIT) return BigInt(id);
+  throw new SdkError(
+    "AmountFormat",
+    `"${text.slice(0, 50)}" has no known token symbol; enter an amount such as 12.5 MOB or 9.99 eUSD`,
+  );
+}
+
+/** Converts typographic spaces and full-width digits to ASCII, and removes invisible characters. */
+function normalize(text: string): string {
+  return text
+    .normalize("NFKC")
+    .replace(/\p{Cf}/gu, "")
+    .trim();
+}
+
+/**
+ * Formats an amount as a decimal number followed by its token's symbol. It also accepts an object with `amount` and
+ * `tokenId` fields, such as a payment or a quote.
+ *
+ * @example
+ * ```ts
+ * import { formatAmount } from "mobilecoin-ts/sdk";
+ *
+ * formatAmount({ value: 9_990_000n, tokenId: 1n }); // "9.99 eUSD"
+ * ```
+ */
+export function formatAmount(amount: Amount | { readonly amount: bigint; readonly tokenId: bigint }): string {
+  const value = "value" in amount ? amount.value : amount.amount;
+  return value < 0n
+    ? `-${formatTokenAmount(-value, amount.tokenId)}`
+    : formatTokenAmount(value, amount.tokenId);
+}
+
+/**
  * Parses a decimal amount and returns it in the token's smallest unit (picoMOB for token 0). It accepts plain numbers
  * such as `12.5` and the output of `formatTokenAmount`, such as `1 250.5 MOB`. It rejects ambiguous input such as
- * `1,500`.
+ * `1,500`. Prefer `parseAmount`, whose result cannot be mistaken for an amount of another token.
  *
  * @throws SdkError `AmountFormat` if the text is not a decimal number, is in a different unit, or has more decimal
  * places than the token. `AmountTooLarge` if the amount exceeds 2^64 - 1 smallest units.
@@ -33,11 +90,7 @@ const NUMBER = /^(\d{1,3}(?: \d{3})+|\d+)(?:\.(\d+))?$/;
 export function parseTokenAmount(text: string, tokenId = 0n): bigint {
   const { decimals, symbol } = tokenFormat(tokenId);
   const formatError = (reason: string) => new SdkError("AmountFormat", `"${text.slice(0, 50)}" ${reason}`);
-  // Normalization converts typographic spaces and full-width digits to ASCII.
-  const plain = text
-    .normalize("NFKC")
-    .replace(/\p{Cf}/gu, "")
-    .trim();
+  const plain = normalize(text);
   const [number = ""] = /^[^\p{L}]*/u.exec(plain) ?? [];
   const unit = plain.slice(number.length);
   const match = NUMBER.exec(number.trimEnd());
@@ -69,7 +122,8 @@ function explainNumber(number: string): string {
 }
 
 /**
- * Formats an amount in the token's smallest unit as a decimal number followed by the token's symbol.
+ * Formats an amount in the token's smallest unit as a decimal number followed by the token's symbol. Prefer
+ * `formatAmount`, which does not assume a token.
  *
  * @example
  * ```ts

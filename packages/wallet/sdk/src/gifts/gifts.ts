@@ -7,17 +7,23 @@ import {
 } from "@mobilecoin-ts/transaction";
 import { SdkError } from "../error.ts";
 import { missingBlock } from "../network/call-failure.ts";
-import { type AmountInput, idempotencyKeyOf, isGeneratedKey, positiveAmount } from "../payments/arguments.ts";
+import {
+  type AmountInput,
+  idempotencyKeyOf,
+  isGeneratedKey,
+  positiveAmount,
+  readValue,
+} from "../payments/arguments.ts";
 import type { PaymentContext } from "../payments/context.ts";
 import { type Intent, sweepIntent } from "../payments/intent.ts";
 import type { Payment } from "../payments/payment.ts";
-import type { WaitOptions } from "../payments/prepared-payment.ts";
+import type { FeeLimit, WaitOptions } from "../payments/prepared-payment.ts";
 import { requireSpendKey } from "../signing/account-keys.ts";
 import { Gift, giftStateOf, isGift } from "./gift.ts";
 import { findGift } from "./gift-output.ts";
 
-export interface GiftOptions extends WaitOptions {
-  /** The token of the gift. Defaults to 0 (MOB). */
+export interface GiftOptions extends FeeLimit, WaitOptions {
+  /** The token of the gift. Defaults to the token of the amount, and otherwise to 0 (MOB). */
   readonly tokenId?: bigint;
   /**
    * A private note of at most 53 UTF-8 bytes. It is stored encrypted in the ledger, and only the account can read it.
@@ -30,7 +36,7 @@ export interface GiftOptions extends WaitOptions {
   readonly idempotencyKey?: string;
 }
 
-export interface ClaimOptions extends WaitOptions {
+export interface ClaimOptions extends FeeLimit, WaitOptions {
   /**
    * A private note of at most 57 UTF-8 bytes. It is stored encrypted in the ledger, and only the account can read it.
    */
@@ -63,6 +69,7 @@ export class Gifts {
    * Anyone who has both a gift code and the account's view key can compute the account's spend key, even after the gift
    * is claimed or cancelled. Do not create gifts from an account whose view key you have shared.
    *
+   * @throws SdkError `InvalidPayment` if the amount does not exceed the fee for claiming the gift.
    * @throws SdkError The same errors as `OpenWallet.pay` and `Payment.confirmed`. Over Fog, also `UnknownOutput` if a
    * wallet without Fog funded this gift and `recover` has not run since. TransactionError if the note is too long.
    * @example
@@ -75,7 +82,7 @@ export class Gifts {
    * ```
    */
   async create(amount: AmountInput, options: GiftOptions = {}): Promise<Gift> {
-    const { tokenId: token, note = "", idempotencyKey, ...waiting } = options;
+    const { tokenId: token, note = "", idempotencyKey, maxFee, ...waiting } = options;
     const { value, tokenId } = positiveAmount(amount, token);
     const { random, pay, source, sync, clock } = this.#core;
     // The spend key is required, because the gift's code is derived from it.
@@ -85,6 +92,7 @@ export class Gifts {
       id,
       hasGeneratedId: isGeneratedKey(id),
       terms: { purpose: "fundGift", tokenId, amount: value, recipients: [], detail: note },
+      maxFee: readValue(maxFee, tokenId, "maxFee"),
       memoBuilder: () => new GiftCodeFundingMemoBuilder(note),
     };
     const payment = await pay(intent, waiting);
@@ -174,10 +182,13 @@ export class Gifts {
    * await claim.confirmed();
    * ```
    */
-  async claim(code: string, { note = "", subaddress, ...waiting }: ClaimOptions = {}): Promise<Payment> {
+  async claim(
+    code: string,
+    { note = "", subaddress, maxFee, ...waiting }: ClaimOptions = {},
+  ): Promise<Payment> {
     const gift = await findGift(this.#core, code);
     if (gift === undefined) throw unavailable("pending");
-    const intent = sweepIntent("claimGift", gift, () => new GiftCodeSenderMemoBuilder(note));
+    const intent = sweepIntent("claimGift", gift, maxFee, () => new GiftCodeSenderMemoBuilder(note));
     if (subaddress !== undefined) this.#core.source.lookAt(subaddress);
     try {
       return await this.#take(
@@ -208,7 +219,7 @@ export class Gifts {
    * }
    * ```
    */
-  async cancel(gift: Gift | string, waiting: WaitOptions = {}): Promise<Payment> {
+  async cancel(gift: Gift | string, { maxFee, ...waiting }: FeeLimit & WaitOptions = {}): Promise<Payment> {
     const code = typeof gift === "string" ? gift : gift.code;
     const found = await findGift(this.#core, code);
     if (found === undefined) throw unavailable("pending");
@@ -222,7 +233,12 @@ export class Gifts {
         "cannot cancel a gift that another account created; claim it instead",
       );
     }
-    const intent = sweepIntent("cancelGift", own, () => new GiftCodeCancellationMemoBuilder(own.globalIndex));
+    const intent = sweepIntent(
+      "cancelGift",
+      own,
+      maxFee,
+      () => new GiftCodeCancellationMemoBuilder(own.globalIndex),
+    );
     return this.#take(intent, code, waiting);
   }
 

@@ -7,8 +7,8 @@ import type { Amount } from "@mobilecoin-ts/transaction";
 import { SdkError } from "../error.ts";
 
 /**
- * An amount, given either as a bigint in smallest units (as returned by `parseTokenAmount`) or as an object with a
- * value and a token id.
+ * An amount with its token, as returned by `parseAmount`. A bare bigint is also accepted: it counts smallest units of
+ * the token that the call otherwise uses, so the SDK cannot detect that it was meant for another token.
  */
 export type AmountInput = bigint | Amount;
 
@@ -29,7 +29,7 @@ export function amountWithToken(
   const value = nonNegative(
     amount.value,
     "the amount",
-    ' in smallest units, such as parseTokenAmount("12.5")',
+    ' in smallest units, or the result of parseAmount("12.5 MOB")',
   );
   const token = u64(amount.tokenId ?? tokenId ?? defaultTokenId, "tokenId");
   if (token === (tokenId ?? token)) return { value, tokenId: token };
@@ -44,6 +44,20 @@ export function positiveAmount(...input: Parameters<typeof amountWithToken>): Am
   const amount = amountWithToken(...input);
   if (amount.value === 0n) throw new SdkError("InvalidPayment", "the amount must be greater than 0");
   return amount;
+}
+
+/**
+ * Validates an optional amount that must be in a given token, such as a fee, and returns it in smallest units.
+ *
+ * @throws SdkError `InvalidPayment`.
+ */
+export function readValue(input: AmountInput | undefined, tokenId: bigint, name: string): bigint | undefined {
+  if (typeof input !== "object" || input === null) return optionalU64(input, name);
+  if (u64(input.tokenId, `${name}.tokenId`) === tokenId) return u64(input.value, name);
+  throw new SdkError(
+    "InvalidPayment",
+    `expected ${name} to be in token ${tokenId}, got token ${input.tokenId}`,
+  );
 }
 
 /**

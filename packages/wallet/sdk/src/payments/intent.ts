@@ -4,6 +4,7 @@ import { decryptMemo, type MemoBuilder, RthMemoBuilder } from "@mobilecoin-ts/tr
 import type { AccountKeys } from "../signing/account-keys.ts";
 import type { OwnedOutputs } from "../sync/owned-outputs.ts";
 import type { UnverifiedTxOut, WalletTxOut } from "../sync/wallet-tx-out.ts";
+import { type AmountInput, readValue } from "./arguments.ts";
 import { prefixOf, spentKeyImages } from "./journal/attempt.ts";
 import type { PaymentRecord } from "./journal/state.ts";
 import type { PaymentOutput } from "./outputs.ts";
@@ -105,12 +106,14 @@ export function hasRequestedMemos(
 export function sweepIntent(
   purpose: PaymentPurpose,
   input: WalletTxOut | GiftOutput,
+  maxFee: AmountInput | undefined,
   memoBuilder: () => MemoBuilder,
 ): Intent {
   const { tokenId, value } = input.amount;
   return {
     id: idOfSpending(purpose, input.keyImage),
     terms: { purpose, tokenId, amount: value, recipients: [], detail: "" },
+    maxFee: readValue(maxFee, tokenId, "maxFee"),
     inputs: () => [input],
     memoBuilder,
   };

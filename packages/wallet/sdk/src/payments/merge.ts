@@ -1,16 +1,16 @@
 import { bytesToHex, readU64le } from "@mobilecoin-ts/crypto";
 import { DefragmentationMemoBuilder, MAX_INPUTS } from "@mobilecoin-ts/transaction";
 import type { WalletTxOut } from "../sync/wallet-tx-out.ts";
-import { type AmountInput, amountWithToken } from "./arguments.ts";
+import { type AmountInput, amountWithToken, readValue } from "./arguments.ts";
 import type { PaymentContext } from "./context.ts";
 import { insufficientFunds } from "./errors.ts";
 import type { Intent } from "./intent.ts";
 import type { Payment } from "./payment.ts";
 import { mergingFor, mostInputs } from "./plan/coin-selection.ts";
 import { sumOf } from "./plan/inputs.ts";
-import { minimumFeeOf } from "./plan/planner.ts";
+import { minimumFeeOf, requireAcceptableFee } from "./plan/planner.ts";
 import { stateForRings } from "./plan/rings.ts";
-import type { WaitOptions } from "./prepared-payment.ts";
+import type { FeeLimit, WaitOptions } from "./prepared-payment.ts";
 
 export interface MergeGoal {
   /** The amount to be paid once merging is complete, excluding the fee for that payment. */
@@ -46,12 +46,12 @@ export interface MergeStep {
 export async function* mergeSteps(
   core: PaymentContext,
   goal: MergeGoal,
-  waiting: WaitOptions,
+  { maxFee, ...waiting }: FeeLimit & WaitOptions,
 ): AsyncGenerator<MergeStep, void> {
   const defragId = readU64le(core.random(8));
   for (;;) {
     await waitForPendingMerges(core, waiting);
-    const plan = await planMerge(core, goal);
+    const plan = await planMerge(core, goal, maxFee);
     if (plan === undefined) return;
     const { inputs, ...step } = plan;
     let approved: Promise<Payment> | undefined;
@@ -84,8 +84,9 @@ async function waitForPendingMerges({ pipeline }: PaymentContext, waiting: WaitO
  * @throws SdkError `UnknownToken` or `InsufficientFunds`. `InsufficientFunds` is also thrown if the merge fee exceeds
  * the value that merging adds.
  */
-function planMerge(core: PaymentContext, goal: MergeGoal) {
+function planMerge(core: PaymentContext, goal: MergeGoal, feeLimit: AmountInput | undefined) {
   const { value: amount, tokenId } = amountWithToken(goal.amount, goal.tokenId);
+  const maxFee = readValue(feeLimit, tokenId, "maxFee");
   const { outputs = MAX_INPUTS } = goal;
   const { drafter, planner } = core.pipeline;
   return drafter.exclusively(async (): Promise<MergePlan | undefined> => {
@@ -109,6 +110,7 @@ function planMerge(core: PaymentContext, goal: MergeGoal) {
       );
       throw planner.explainShortfall(error, { terms: { tokenId, amount } });
     }
+    requireAcceptableFee(fee, { maxFee });
     const inputs = largest.slice(0, limit);
     return { stepsLeft: merging.merges, inputs, tokenId, amount: sumOf(inputs), fee };
   });

@@ -9,9 +9,10 @@ import {
 import { SdkError } from "../error.ts";
 import type { AccountKeys } from "../signing/account-keys.ts";
 import type { UnverifiedTxOut } from "../sync/wallet-tx-out.ts";
-import { type AmountInput, isGeneratedKey, optionalU64, positiveAmount } from "./arguments.ts";
+import { type AmountInput, isGeneratedKey, optionalU64, positiveAmount, readValue } from "./arguments.ts";
 import { historyMemos, type Intent } from "./intent.ts";
 import type { PaymentOutput } from "./outputs.ts";
+import type { FeeLimit } from "./prepared-payment.ts";
 import type { UnsignedPayment } from "./unsigned-payment.ts";
 
 /** A recipient and an amount. */
@@ -22,8 +23,8 @@ export interface Payee {
    */
   readonly to: PublicAddress | string;
   /**
-   * The amount to pay, either in smallest units or as a value with a token id. Defaults to the amount of the payment
-   * request.
+   * The amount to pay, such as `parseAmount("12.5 MOB")`. Defaults to the amount of the payment request. A payment
+   * request can be paid only in its own token.
    */
   readonly amount?: AmountInput;
   /** The token to pay in. Defaults to the token specified by `amount` or by the payment request, and otherwise to 0. */
@@ -35,7 +36,7 @@ export interface Payee {
   readonly paymentRequestId?: bigint;
 }
 
-export interface PayOptions {
+export interface PayOptions extends FeeLimit {
   /**
    * A unique key for the payment. The payment is made at most once, no matter how often or on which device it is
    * retried. The key must not be empty. Defaults to `generated-` followed by 32 random hex digits. Do not use that
@@ -43,10 +44,8 @@ export interface PayOptions {
    * payment.
    */
   readonly idempotencyKey?: string;
-  /** The fee in smallest units. Defaults to the network's minimum. */
-  readonly fee?: bigint;
-  /** The maximum acceptable fee. If the fee would be higher, the payment is not sent. */
-  readonly maxFee?: bigint;
+  /** The fee, in the payment's token. Defaults to the network's minimum. */
+  readonly fee?: AmountInput;
   /**
    * The memos to attach. By default, memos identify the sender to the recipient. They also record the recipient, so
    * that the account's history survives a restore from the recovery phrase. `none` omits both kinds of memo.
@@ -59,7 +58,7 @@ export interface PayOptions {
   /** Spends exactly the outputs that have these 32-byte public keys. */
   readonly inputs?: readonly Uint8Array[];
   /** Excludes outputs that are worth more than this from coin selection. */
-  readonly maxInputValue?: bigint;
+  readonly maxInputValue?: AmountInput;
   /**
    * The index of the block at which the payment expires. Only earlier blocks can contain it. Defaults to 50 blocks
    * ahead.
@@ -105,7 +104,7 @@ export function payIntent(
   options: PayOptions,
   find: (publicKey: Uint8Array) => UnverifiedTxOut | undefined,
 ): Intent {
-  const { from, changeTo: changeSubaddress = from, inputs, maxInputValue, memos } = options;
+  const { from, changeTo: changeSubaddress = from, inputs, memos } = options;
   const resolved = payees.map(resolvePayee);
   const [first] = resolved;
   if (first === undefined || resolved.length > MAX_PAYEES) {
@@ -125,6 +124,7 @@ export function payIntent(
     throw new SdkError("InvalidPayment", message);
   }
   const amount = resolved.reduce((sum, payee) => sum + payee.amount, 0n);
+  const maxInputValue = readValue(options.maxInputValue, tokenId, "maxInputValue");
   const recipients = resolved.map(({ to }) => to);
   const detail = resolved.length === 1 ? "" : resolved.map((payee) => payee.amount).join(" ");
   const sender = (typeof memos === "object" && "sender" in memos ? memos.sender : undefined) ?? from;
@@ -132,8 +132,8 @@ export function payIntent(
     id,
     hasGeneratedId: isGeneratedKey(id),
     terms: { purpose: "pay", tokenId, amount, recipients, detail, changeSubaddress },
-    fee: optionalU64(options.fee, "fee"),
-    maxFee: optionalU64(options.maxFee, "maxFee"),
+    fee: readValue(options.fee, tokenId, "fee"),
+    maxFee: readValue(options.maxFee, tokenId, "maxFee"),
     tombstoneBlock: optionalU64(options.tombstoneBlock, "tombstoneBlock"),
     inputs: inputs && (() => resolveInputs(inputs.map(find), tokenId)),
     isSelectable: ({ subaddressIndex, amount: { value } }) =>
@@ -183,6 +183,10 @@ function resolveInputs(
 function resolvePayee({ to, amount, tokenId, paymentRequestId }: Payee): ResolvedPayee {
   const requested = typeof to === "string" ? readTarget(to) : { address: to };
   const resolved = positiveAmount(amount ?? requested.value, tokenId, requested.tokenId);
+  if (resolved.tokenId !== (requested.tokenId ?? resolved.tokenId)) {
+    const message = `the payment request is for token ${requested.tokenId}, but the payment is in token ${resolved.tokenId}; pay in the requested token, or ask for a new request`;
+    throw new SdkError("InvalidPayment", message);
+  }
   return {
     to: requested.address,
     amount: resolved.value,

@@ -2,11 +2,12 @@ import { DEFAULT_SUBADDRESS, encodePrintable, type PublicAddress } from "@mobile
 import { readU64le } from "@mobilecoin-ts/crypto";
 import type { RandomBytes } from "@mobilecoin-ts/curve";
 import { formatMobUri } from "@mobilecoin-ts/wire";
+import { type AmountInput, amountWithToken, requireFitsOutput } from "./arguments.ts";
 
 export interface PaymentRequestOptions {
-  /** The amount in smallest units. If it is omitted, the payer chooses it. */
-  readonly amount?: bigint;
-  /** The token to request. Defaults to 0 (MOB). */
+  /** The amount to request. If it is omitted, the payer chooses it. */
+  readonly amount?: AmountInput;
+  /** The token to request. Defaults to the token of `amount`, and otherwise to 0 (MOB). */
   readonly tokenId?: bigint;
   /** A note that is shown to the payer. */
   readonly note?: string;
@@ -31,11 +32,13 @@ export function requestPayment(
   random: RandomBytes,
   options: PaymentRequestOptions,
 ): RequestedPayment {
-  const { amount = 0n, tokenId = 0n, note = "", subaddress = DEFAULT_SUBADDRESS } = options;
+  const { value, tokenId } = amountWithToken(options.amount ?? 0n, options.tokenId);
+  requireFitsOutput(value);
+  const { note = "", subaddress = DEFAULT_SUBADDRESS } = options;
   // An id of 0 means that the request has no id.
   const id = options.id ?? (readU64le(random(8)) || 1n);
   const address = addressAt(subaddress);
-  const request = { address, value: amount, tokenId, memo: note, paymentId: id };
+  const request = { address, value, tokenId, memo: note, paymentId: id };
   const code = encodePrintable({ kind: "paymentRequest", request });
   return { id, code, uri: formatMobUri(code) };
 }

@@ -1,5 +1,6 @@
 // Metro does not remove unused code, so nothing that this file imports statically may load cryptography.
-export { formatTokenAmount, parseTokenAmount } from "../amounts.ts";
+export type { Amount } from "@mobilecoin-ts/transaction";
+export { formatAmount, formatTokenAmount, parseAmount, parseTokenAmount } from "../amounts.ts";
 export { SdkError, type SdkErrorCode } from "../error.ts";
 export { LOCAL_NETWORK } from "../network/local-network-url.ts";
 export { mainnet } from "../network/mainnet.ts";

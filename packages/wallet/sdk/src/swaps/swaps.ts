@@ -6,12 +6,12 @@ import {
   signedContingentInputCodec,
 } from "@mobilecoin-ts/transaction";
 import { SdkError } from "../error.ts";
-import { type AmountInput, optionalU64, positiveAmount, requireFitsOutput } from "../payments/arguments.ts";
+import { type AmountInput, positiveAmount, readValue, requireFitsOutput } from "../payments/arguments.ts";
 import type { PaymentContext } from "../payments/context.ts";
 import { historyMemos, sweepIntent } from "../payments/intent.ts";
 import type { Payment } from "../payments/payment.ts";
 import { TOMBSTONE_DISTANCE } from "../payments/pipeline.ts";
-import type { WaitOptions } from "../payments/prepared-payment.ts";
+import type { FeeLimit, WaitOptions } from "../payments/prepared-payment.ts";
 import type { GiftsAndOffers } from "./earmarks.ts";
 import { acceptanceIntent, legacyIdOf, shortByRing } from "./swap-acceptance.ts";
 import { signOffer } from "./swap-offer.ts";
@@ -25,8 +25,8 @@ export interface SwapOffer {
 }
 
 export interface OfferOptions {
-  /** Allows partial fills of at least `minFill`, in smallest units of the offered token. */
-  readonly partial?: { readonly minFill: bigint };
+  /** Allows partial fills of at least `minFill`, in the offered token. */
+  readonly partial?: { readonly minFill: AmountInput };
   /** The address that receives the requested amount. Defaults to the account's own address. */
   readonly payTo?: PublicAddress;
   /**
@@ -102,7 +102,7 @@ export class Swaps {
     requireFitsOutput(want.value);
     const { partial, payTo = this.#core.account.defaultSubaddress } = options;
     const { tombstoneDistance = TOMBSTONE_DISTANCE } = options;
-    const minFill = optionalU64(partial?.minFill, "minFill");
+    const minFill = readValue(partial?.minFill, give.tokenId, "minFill");
     if (give.tokenId === want.tokenId) {
       throw new SdkError("InvalidPayment", "a swap must exchange two different tokens");
     }
@@ -159,10 +159,10 @@ export class Swaps {
    * if (status.state === "open") console.log("You pay", status.terms.wants, "and receive", status.terms.gives);
    * ```
    */
-  async inspect(bytes: Uint8Array, { fill }: { readonly fill?: bigint } = {}): Promise<SwapStatus> {
+  async inspect(bytes: Uint8Array, { fill }: { readonly fill?: AmountInput } = {}): Promise<SwapStatus> {
     try {
       const offer = readOffer(bytes);
-      const terms = termsOf(offer, fill);
+      const terms = termsOf(offer, typeof fill === "bigint" ? fill : readFill(offer, fill));
       await this.#core.sync();
       return { state: await offerStateOf(this.#core, offer, terms), terms };
     } catch (error) {
@@ -176,6 +176,7 @@ export class Swaps {
    * Accepts an offer: pays the requested amount and receives the offered amount, less the fee. The call is idempotent.
    *
    * @param options.fill The amount to take from an offer that allows partial fills. Defaults to the full amount.
+   * @param options.maxFee The maximum acceptable fee, in the offered token.
    * @throws SdkError `InvalidOffer`, `OfferUnavailable`, and any error from `OpenWallet.pay`. `InsufficientFunds` is
    * also thrown if the payment would have to spend outputs that appear in the offer's ring.
    * @example
@@ -187,13 +188,15 @@ export class Swaps {
    */
   async accept(
     offer: SwapOffer | Uint8Array,
-    { fill, ...waiting }: WaitOptions & { readonly fill?: bigint } = {},
+    { fill: wanted, maxFee, ...waiting }: FeeLimit & WaitOptions & { readonly fill?: AmountInput } = {},
   ): Promise<Payment> {
     const taken = readOffer(bytesOf(offer));
-    const terms = termsOf(taken, optionalU64(fill, "fill"));
+    const fill = readFill(taken, wanted);
+    const terms = termsOf(taken, fill);
+    const feeLimit = readValue(maxFee, terms.gives.tokenId, "maxFee");
     const { sync, pay, pipeline } = this.#core;
     await sync();
-    const intent = acceptanceIntent(taken, terms, fill);
+    const intent = { ...acceptanceIntent(taken, terms, fill), maxFee: feeLimit };
     const stored = (await pipeline.journal.find(intent.id))?.state.kind;
     // If the acceptance may already have been sent, only the ledger can decide its outcome.
     const state =
@@ -228,7 +231,10 @@ export class Swaps {
    * for (const offer of await wallet.swaps.list()) await wallet.swaps.cancel(offer);
    * ```
    */
-  async cancel(offer: SwapOffer | Uint8Array, waiting: WaitOptions = {}): Promise<Payment> {
+  async cancel(
+    offer: SwapOffer | Uint8Array,
+    { maxFee, ...waiting }: FeeLimit & WaitOptions = {},
+  ): Promise<Payment> {
     const withdrawn = readOffer(bytesOf(offer));
     const { account, source, sync, pay } = this.#core;
     await sync();
@@ -240,7 +246,7 @@ export class Swaps {
     const { tombstoneBlock = Number.POSITIVE_INFINITY } = termsOf(withdrawn);
     await this.#earmarks.refresh();
     if (tombstoneBlock <= source.outputs.blockCount && this.#earmarks.has(own)) throw unavailable("expired");
-    const intent = sweepIntent("cancelSwap", own, () => historyMemos(account));
+    const intent = sweepIntent("cancelSwap", own, maxFee, () => historyMemos(account));
     return this.#withOfferState(withdrawn, termsOf(withdrawn), () => pay(intent, waiting));
   }
 
@@ -266,6 +272,10 @@ export class Swaps {
       throw error;
     }
   }
+}
+
+function readFill(offer: SignedContingentInput, fill: AmountInput | undefined): bigint | undefined {
+  return readValue(fill, offer.pseudoOutputAmount.tokenId, "fill");
 }
 
 function offerOf(offer: SignedContingentInput): SwapOffer {

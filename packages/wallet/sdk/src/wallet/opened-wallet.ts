@@ -7,7 +7,7 @@ import type { Payee, PayOptions } from "../payments/payee.ts";
 import type { Payment } from "../payments/payment.ts";
 import { minimumFeeOf } from "../payments/plan/planner.ts";
 import { type MaxSpendable, maxSpendableOf, type Quote, quoteOf } from "../payments/plan/quote.ts";
-import type { WaitOptions } from "../payments/prepared-payment.ts";
+import type { FeeLimit, WaitOptions } from "../payments/prepared-payment.ts";
 import { Swaps } from "../swaps/swaps.ts";
 import { OfflineMethods } from "./offline-methods.ts";
 import { type OpenedWalletOptions, WalletCore } from "./wallet-core.ts";
@@ -105,7 +105,7 @@ export class OpenWallet extends OfflineMethods implements AsyncDisposable {
    * }
    * ```
    */
-  async *merge(goal: MergeGoal, options: WaitOptions = {}): AsyncGenerator<MergeStep, void> {
+  async *merge(goal: MergeGoal, options: FeeLimit & WaitOptions = {}): AsyncGenerator<MergeStep, void> {
     try {
       yield* mergeSteps(this.#core.context, goal, options);
     } catch (error) {

@@ -5,7 +5,7 @@ import { type Clock, systemClock } from "@mobilecoin-ts/runtime";
 import type { BlockCount, Tx } from "@mobilecoin-ts/transaction";
 import { isGift } from "../gifts/gift.ts";
 import type { FogAccess, LedgerAccess } from "../network/ledger-access.ts";
-import { amountWithToken, optionalU64 } from "../payments/arguments.ts";
+import { amountWithToken, readValue } from "../payments/arguments.ts";
 import { historyMemos, type Intent } from "../payments/intent.ts";
 import { blockIndexOf, outcomeOf, Pipeline } from "../payments/pipeline.ts";
 import type {
@@ -189,14 +189,15 @@ export class Wallet {
     return this.#accepted(this.#pipeline.tracker.submission(intent.id, intent), options);
   }
 
-  #intentOf({ to, amount, tokenId: token, fee, paymentRequestId }: PaymentOptions): Intent {
+  #intentOf({ to, amount, tokenId: token, fee, maxFee, paymentRequestId }: PaymentOptions): Intent {
     const { value, tokenId } = amountWithToken(amount, token);
     return {
       id: String(this.#paymentCount++),
       terms: { purpose: "pay", tokenId, amount: value, recipients: [to], detail: "" },
       isUnkeyed: true,
       hasGeneratedId: true,
-      fee: optionalU64(fee, "fee"),
+      fee: readValue(fee, tokenId, "fee"),
+      maxFee: readValue(maxFee, tokenId, "maxFee"),
       memoBuilder: () => historyMemos(this.#account, { paymentRequestId }),
     };
   }

@@ -1,4 +1,5 @@
-export { formatTokenAmount, parseTokenAmount } from "../amounts.ts";
+export type { Amount } from "@mobilecoin-ts/transaction";
+export { formatAmount, formatTokenAmount, parseAmount, parseTokenAmount } from "../amounts.ts";
 export { SdkError, type SdkErrorCode } from "../error.ts";
 export { LOCAL_NETWORK } from "../network/local-network-url.ts";
 export { mainnet } from "../network/mainnet.ts";

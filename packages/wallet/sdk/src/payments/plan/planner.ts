@@ -1,5 +1,6 @@
 import type { RandomBytes } from "@mobilecoin-ts/curve";
 import { sciKeyImage } from "@mobilecoin-ts/transaction";
+import { formatTokenAmount } from "../../amounts.ts";
 import { SdkError } from "../../error.ts";
 import type { NetworkState, PaymentAccess } from "../../network/ledger-access.ts";
 import type { UnverifiedTxOut, WalletTxOut } from "../../sync/wallet-tx-out.ts";
@@ -150,6 +151,7 @@ export class Planner {
     this.consensusHeight = network.blockCount;
     const fee = intent.fee ?? minimumFeeOf(network, taken?.tokenId ?? tokenId);
     requireAcceptableFee(fee, intent);
+    if (purpose === "fundGift") requireClaimable(terms, network);
     const isSweep = purpose === "claimGift" || purpose === "cancelGift" || purpose === "cancelSwap";
     // Sweeps and merges pay the fee out of their amount, and swaps pay it out of the token that they receive.
     const amount = isSweep ? 0n : purpose === "merge" ? terms.amount - fee : terms.amount;
@@ -228,10 +230,17 @@ export function minimumFeeOf({ minimumFees }: NetworkState, tokenId: bigint): bi
 }
 
 /** Checks a fee against the intent's `maxFee`. @throws SdkError `FeeTooHigh`. */
-export function requireAcceptableFee(fee: bigint, { maxFee }: Intent): void {
+export function requireAcceptableFee(fee: bigint, { maxFee }: Pick<Intent, "maxFee">): void {
   if (maxFee === undefined || fee <= maxFee) return;
   const message = `the fee is ${fee}, but maxFee is ${maxFee}; increase maxFee to send the payment`;
   throw new SdkError("FeeTooHigh", message, { data: { fee, maxFee } });
+}
+
+function requireClaimable({ amount, tokenId }: Need["terms"], network: NetworkState): void {
+  const fee = minimumFeeOf(network, tokenId);
+  if (amount > fee) return;
+  const message = `the gift is too small to claim; it must exceed the fee of ${formatTokenAmount(fee, tokenId)}`;
+  throw new SdkError("InvalidPayment", message);
 }
 
 function shuffled<T>(items: readonly T[], random: RandomBytes): readonly T[] {
