@@ -2,7 +2,7 @@ import { createClient } from "@connectrpc/connect";
 import { AttestedConnection, type AttestedConnectionOptions } from "@mobilecoin-ts/connection";
 import { FogKeyImageAPI, FogMerkleProofAPI } from "@mobilecoin-ts/wire/gen/fog_ledger_pb";
 import { FogViewAPI } from "@mobilecoin-ts/wire/gen/fog_view_pb";
-import type { EnclaveCall } from "./enclave-call.ts";
+import type { CallOptions, EnclaveCall } from "./enclave-call.ts";
 import { LedgerClient } from "./ledger-client.ts";
 
 /** A Fog service and the information needed to verify its enclave. The caller owns the transport. */
@@ -34,10 +34,18 @@ export function viewQuery(endpoint: FogEndpoint): EnclaveCall {
   return callIn(new AttestedConnection({ ...endpoint, auth }), query);
 }
 
-/** Returns a caller for Fog ledger's `CheckKeyImages` method, with a dedicated session. */
-export function keyImageCheck(endpoint: FogEndpoint): EnclaveCall {
+/**
+ * Returns a caller for Fog ledger's `CheckKeyImages` method, with a dedicated session. Its `attest` method opens the
+ * session ahead of the first call.
+ */
+export function keyImageCheck(
+  endpoint: FogEndpoint,
+): EnclaveCall & { readonly attest: (options: CallOptions) => Promise<unknown> } {
   const { auth, checkKeyImages } = createClient(FogKeyImageAPI, endpoint.transport);
-  return callIn(new AttestedConnection({ ...endpoint, auth }), checkKeyImages);
+  const session = new AttestedConnection({ ...endpoint, auth });
+  return Object.assign(callIn(session, checkKeyImages), {
+    attest: ({ signal }: CallOptions) => session.attest(signal),
+  });
 }
 
 /** Returns a caller for Fog ledger's `GetOutputs` method, with a dedicated session. */

@@ -178,11 +178,20 @@ describe("a Fog account", () => {
   ])("sends the same queries for any of %j records", async (counts, queries) => {
     for (const count of counts) {
       view = new MemoryView();
+      append([]);
+      const wallet = open();
+      await wallet.sync();
+      const earlier = view.queries.length;
       append(Array.from({ length: count }, () => pay(1n)));
-      const snapshot = await open().sync();
-      expect(snapshot.txOuts).toHaveLength(count);
-      expect(view.queries).toEqual(queries);
+      expect((await wallet.sync()).txOuts).toHaveLength(count);
+      expect(view.queries.slice(earlier)).toEqual(queries);
     }
+  });
+
+  test.each([0, 31])("finds %i records with one query in its first sync", async (count) => {
+    append(Array.from({ length: count }, () => pay(1n)));
+    expect((await open().sync()).txOuts).toHaveLength(count);
+    expect(view.queries).toEqual([0, 32]);
   });
 
   test("syncs in three round trips after a week and 20 payments", async () => {
@@ -304,7 +313,7 @@ describe("a Fog account", () => {
   });
 
   test("resumes after a failed call", async () => {
-    append(Array.from({ length: 5 }, () => pay(1n)));
+    append(Array.from({ length: 35 }, () => pay(1n)));
     let calls = 0;
     const queryView: EnclaveCall = async (request) => {
       if (++calls === 3) throw new Error("offline");
@@ -313,7 +322,7 @@ describe("a Fog account", () => {
     const wallet = open({ queryView });
     await expect(wallet.sync()).rejects.toThrow("offline");
     expect(summarize(wallet.snapshot)).toEqual([0n, 0n]);
-    expect(summarize(await wallet.sync())).toEqual([1n, 5n]);
+    expect(summarize(await wallet.sync())).toEqual([1n, 35n]);
   });
 
   test("does not treat a failed search key lookup as a missing record", async () => {

@@ -7,8 +7,9 @@ const MAX_SEARCH_KEYS = 500;
 const MIN_SEARCH_KEYS = 2;
 
 /**
- * The initial number of search keys for a wallet that is more than `blocks` behind, so that a week of payments takes
- * one query. This leaks nothing, because servers already know which blocks are new to a wallet.
+ * The initial number of search keys for a wallet that starts at the origin block or is more than `blocks` behind, so
+ * that a week of payments takes one query. This leaks nothing, because servers already know which blocks are new to a
+ * wallet.
  */
 const CATCH_UP = { blocks: 100n, searchKeys: 32 };
 
@@ -29,8 +30,9 @@ export class QueryPlan {
   /** The number of search keys in all initial queries, or in the last follow-up query. */
   #size = 0;
 
-  constructor(newBlocks: bigint) {
-    this.#initialCount = newBlocks > CATCH_UP.blocks ? CATCH_UP.searchKeys : MIN_SEARCH_KEYS;
+  constructor(startBlock: bigint, endBlock: bigint) {
+    const isCatchUp = startBlock === 0n || endBlock - startBlock > CATCH_UP.blocks;
+    this.#initialCount = isCatchUp ? CATCH_UP.searchKeys : MIN_SEARCH_KEYS;
   }
 
   /** Returns the contents of the next query, given the users that may have more records. */

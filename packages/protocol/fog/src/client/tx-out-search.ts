@@ -126,7 +126,7 @@ export class TxOutSearch {
   async *poll(options: CallOptions): AsyncGenerator<readonly TxOutRecord[]> {
     let { blockCount } = await this.#query([], options);
     if (blockCount <= this.#blockCount) return;
-    const plan = new QueryPlan(blockCount - this.#blockCount);
+    const plan = new QueryPlan(this.#blockCount, blockCount);
     const done = new Set<UserRng>();
     const activeUsers = () => this.#users().filter((user) => !user.isOver && !done.has(user));
     let isComplete = true;

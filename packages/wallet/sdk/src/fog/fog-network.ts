@@ -1,7 +1,13 @@
 import type { PublicAddress } from "@mobilecoin-ts/account";
 import { bytesToHex, equalBytes } from "@mobilecoin-ts/crypto";
 import { FogError } from "@mobilecoin-ts/fog";
-import type { CallOptions, FogServices, ProvenTxOut, ReportSource } from "@mobilecoin-ts/fog/client";
+import type {
+  CallOptions,
+  FogServices,
+  KeyImageReply,
+  ProvenTxOut,
+  ReportSource,
+} from "@mobilecoin-ts/fog/client";
 import { type Clock, systemClock } from "@mobilecoin-ts/runtime";
 import type { BlockCount, BlockIndex, FogResolver, Tx } from "@mobilecoin-ts/transaction";
 import { SdkError } from "../error.ts";
@@ -11,11 +17,13 @@ import type {
   FogAccess,
   NetworkState,
   NetworkStateOptions,
+  PaymentReads,
+  PrefetchOptions,
   ProposeOptions,
   ProposeOutcome,
 } from "../network/ledger-access.ts";
 import type { AccountSource, AccountSourceOptions } from "../sync/account-source.ts";
-import { FogSource } from "../sync/fog-source.ts";
+import { FogSource, type FogSourceServices } from "../sync/fog-source.ts";
 import type { WalletState } from "../sync/wallet-state.ts";
 import { WatchSource } from "../sync/watch-source.ts";
 
@@ -28,7 +36,15 @@ const BEHIND_DELAYS_MS = [50, 100, 200, 400, 800, 1600];
 /** How many blocks Fog ledger can be behind the consensus node before its outputs are too outdated to build rings. */
 const MAX_LEDGER_LAG = 10n;
 
+/** How long prefetched responses are used, in milliseconds. After a longer sync, the requests are repeated. */
+const PREFETCH_LIFETIME_MS = 10_000;
+
+/** How many blocks can arrive during a sync before the prefetched Fog keys are requested again. */
+const PREFETCH_BLOCKS = 3n;
+
 export interface FogNetworkOptions extends FogServices {
+  /** Opens the session for key image queries. If it is set, the first sync attests both Fog services concurrently. */
+  readonly attestLedger?: (options: CallOptions) => Promise<unknown>;
   /** The consensus connection used to propose transactions. */
   readonly consensus: Pick<ConsensusConnection, "propose" | "lastBlockInfo">;
   /** The source of Fog keys for payments, including the key of the account's own Fog service. */
@@ -47,6 +63,16 @@ export interface FogNetworkOptions extends FogServices {
  */
 export class FogNetwork implements FogAccess {
   readonly #options: FogNetworkOptions;
+  /** The most recent key image response that a sync received. It includes the ledger's size. */
+  #synced: KeyImageReply | undefined;
+  /** The Fog ledger client for syncs, which updates `#synced`. */
+  readonly #syncLedger: FogSourceServices["fogLedger"] = {
+    blocks: (...call) => this.#options.fogLedger.blocks(...call),
+    checkKeyImages: async (...call) => {
+      this.#synced = await this.#options.fogLedger.checkKeyImages(...call);
+      return this.#synced;
+    },
+  };
 
   constructor(options: FogNetworkOptions) {
     this.#options = options;
@@ -61,6 +87,7 @@ export class FogNetwork implements FogAccess {
     return new FogSource(
       {
         ...this.#options,
+        fogLedger: this.#syncLedger,
         currentBlockCount: async (call) => (await this.#state(call, (lag) => lag <= 0n)).blockCount,
       },
       options,
@@ -68,7 +95,7 @@ export class FogNetwork implements FogAccess {
   }
 
   watchAccount(outputs: WalletState): AccountSource {
-    return new WatchSource(this.#options.fogLedger, outputs);
+    return new WatchSource(this.#syncLedger, outputs);
   }
 
   /**
@@ -78,23 +105,50 @@ export class FogNetwork implements FogAccess {
    * @throws SdkError `FogUnavailable`, or any error from `ConsensusConnection.lastBlockInfo`.
    */
   networkState({ minTxOutCount, ...options }: NetworkStateOptions = {}): Promise<NetworkState> {
-    return this.#state(
-      options,
-      (lag, txOutCount) =>
-        minTxOutCount === undefined || lag <= 0n || (lag <= MAX_LEDGER_LAG && txOutCount >= minTxOutCount),
-    );
+    return this.#state(options, acceptLagWith(minTxOutCount));
+  }
+
+  /**
+   * Requests the node's status and the Fog keys in advance. The ledger's size is taken from the last response of the
+   * sync. See `PaymentAccess.prefetch`.
+   */
+  prefetch({ addresses, chooseTombstone, signal }: PrefetchOptions): PaymentReads {
+    const { consensus, clock = systemClock } = this.#options;
+    const expiresAt = clock.now() + PREFETCH_LIFETIME_MS;
+    const earlier = this.#synced;
+    const node = consensus.lastBlockInfo({ signal });
+    const validUntil = node.then(({ blockIndex }) => chooseTombstone(blockIndex + 1n + PREFETCH_BLOCKS));
+    const resolver = validUntil.then((block) => this.fogResolver(addresses, block, { signal }));
+    // The methods below report this error, unless the payment ends before it needs them.
+    resolver.catch(() => {});
+    return {
+      networkState: async (options = {}) => {
+        if (clock.now() > expiresAt || this.#synced === earlier) return this.networkState(options);
+        // Wait for the node before reading `#synced`, because another sync may find more outputs in the meantime.
+        await node;
+        return this.#state(options, acceptLagWith(options.minTxOutCount), node, this.#synced);
+      },
+      fogResolver: async (needed, tombstoneBlock, options) => {
+        const isCovered =
+          clock.now() <= expiresAt &&
+          needed.every((one) =>
+            addresses.some((other) => equalBytes(one.viewPublicKey, other.viewPublicKey)),
+          ) &&
+          tombstoneBlock <= (await validUntil);
+        return isCovered ? resolver : this.fogResolver(needed, tombstoneBlock, options);
+      },
+    };
   }
 
   /** Returns the network state once `isRecent` accepts Fog ledger's lag, in blocks, and its output count. */
   async #state(
     options: CallOptions,
     isRecent: (lag: bigint, txOutCount: bigint) => boolean,
+    node = this.#options.consensus.lastBlockInfo(options),
+    known?: KeyImageReply,
   ): Promise<NetworkState> {
     const query = () => withFogErrors(() => this.#options.fogLedger.checkKeyImages([], options));
-    let [standing, { blockIndex, blockVersion, minimumFees }] = await Promise.all([
-      query(),
-      this.#options.consensus.lastBlockInfo(options),
-    ]);
+    let [standing, { blockIndex, blockVersion, minimumFees }] = await Promise.all([known ?? query(), node]);
     const nodeBlockCount = blockIndex + 1n;
     for (let tried = 0; !isRecent(nodeBlockCount - standing.blockCount, standing.txOutCount); tried++) {
       await this.#backOff(tried, ledgerIsBehind(standing.blockCount, nodeBlockCount), options);
@@ -207,6 +261,12 @@ export class FogNetwork implements FogAccess {
     if (delay === undefined) throw error;
     await clock.sleep(delay, options?.signal);
   }
+}
+
+/** Returns the test of Fog ledger's lag and output count that `NetworkStateOptions.minTxOutCount` describes. */
+function acceptLagWith(minTxOutCount: bigint | undefined) {
+  return (lag: bigint, txOutCount: bigint) =>
+    minTxOutCount === undefined || lag <= 0n || (lag <= MAX_LEDGER_LAG && txOutCount >= minTxOutCount);
 }
 
 function ledgerIsBehind(covered: BlockCount, required: BlockCount): SdkError {

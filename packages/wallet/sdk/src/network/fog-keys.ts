@@ -3,7 +3,7 @@ import { bytesToHex } from "@mobilecoin-ts/crypto";
 import { FogError } from "@mobilecoin-ts/fog";
 import type { BlockCount, FogResolver } from "@mobilecoin-ts/transaction";
 import { SdkError } from "../error.ts";
-import type { PaymentAccess } from "./ledger-access.ts";
+import type { PaymentReads } from "./ledger-access.ts";
 
 /**
  * Fetches and verifies the keys for encrypting Fog hints to these addresses. Each key is valid for at least the next
@@ -13,7 +13,7 @@ import type { PaymentAccess } from "./ledger-access.ts";
  */
 export async function fogKeysFor(
   addresses: readonly PublicAddress[],
-  ledger: PaymentAccess,
+  ledger: PaymentReads,
   blockCount: BlockCount,
   tombstoneBlock: bigint,
 ): Promise<FogResolver | undefined> {

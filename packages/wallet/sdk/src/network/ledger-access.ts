@@ -66,6 +66,16 @@ export interface ProposeOptions {
   readonly signal?: AbortSignal | undefined;
 }
 
+export interface PrefetchOptions extends CallOptions {
+  /** The addresses that the payment needs Fog keys for. */
+  readonly addresses: readonly PublicAddress[];
+  /** Returns the payment's tombstone block, given the network's block count. */
+  readonly chooseTombstone: (blockCount: BlockCount) => bigint;
+}
+
+/** The reads that a payment makes between the sync and the request for its rings. */
+export type PaymentReads = Pick<PaymentAccess, "networkState" | "fogResolver">;
+
 /** The network calls that a wallet needs to send payments, regardless of how it finds its outputs. */
 export interface PaymentAccess {
   /**
@@ -73,6 +83,14 @@ export interface PaymentAccess {
    * after a rejection to check whether the requirements have changed.
    */
   networkState(options?: NetworkStateOptions): Promise<NetworkState>;
+  /**
+   * Starts the reads of one payment, so that they overlap the sync that precedes it. The wallet calls the returned
+   * methods after that sync, and they report any errors.
+   *
+   * Their `txOutCount` must be at least as recent as the wallet's latest sync. If mixins were drawn from an older count,
+   * a newly received input would stand out in its ring.
+   */
+  prefetch?(options: PrefetchOptions): PaymentReads;
   /**
    * Returns the outputs at these global indexes, in the requested order, with their membership proofs. All proofs refer
    * to the same ledger state.

@@ -46,8 +46,15 @@ export interface AccountSource {
   readonly heights: ServiceHeights;
   /** The polling interval while waiting for a payment, in milliseconds. */
   readonly pollInterval: number;
-  /** Fetches new outputs and spends. It is never called concurrently. */
-  sync(options: SyncOptions): Promise<void>;
+  /** Whether `sync` honors `ledgerCheck`. If it does not, the wallet completes the check before it calls `sync`. */
+  readonly awaitsLedgerCheck?: boolean;
+  /**
+   * Fetches new outputs and spends. It is never called concurrently.
+   *
+   * @param ledgerCheck Rejects if the stored state belongs to another ledger. Until it resolves, the source must not
+   * apply a response, or send search keys or key images.
+   */
+  sync(options: SyncOptions, ledgerCheck?: Promise<void>): Promise<void>;
   /**
    * Scans blocks for outputs that `sync` cannot find, and returns the block count reached. The next `sync` reports
    * those outputs. This method can run concurrently with `sync`. It is omitted by sources that already read every

@@ -103,7 +103,10 @@ export class AccountSync {
       const { blockCount, revision } = source.outputs;
       const onProgress = this.#savingProgress(options);
       try {
-        const fetch = () => source.sync({ ...options, onProgress });
+        const fetch = async (ledgerCheck?: Promise<void>) => {
+          if (ledgerCheck !== undefined && !source.awaitsLedgerCheck) await ledgerCheck;
+          await source.sync({ ...options, onProgress }, ledgerCheck);
+        };
         await (binding?.guard(fetch, options.signal) ?? fetch());
         await this.#fetchKeyImages(options.signal);
       } finally {

@@ -1,10 +1,5 @@
 import { DEFAULT_SUBADDRESS, FIRST_RESERVED_SUBADDRESS, type ViewAccountKey } from "@mobilecoin-ts/account";
-import {
-  type CallOptions,
-  FogAccount,
-  type FogAccountOptions,
-  type FogServices,
-} from "@mobilecoin-ts/fog/client";
+import { type CallOptions, FogAccount, type FogAccountOptions } from "@mobilecoin-ts/fog/client";
 import { type BlockCount, decryptMemo } from "@mobilecoin-ts/transaction";
 import { fogUnavailable } from "../network/call-failure.ts";
 import type { ContentPiece } from "../store/content-pieces.ts";
@@ -32,7 +27,10 @@ const MAX_SUBADDRESSES = 1000n;
  */
 const MAX_RECOVERY_LAG = 10n;
 
-export interface FogSourceServices extends FogServices, Pick<FogAccountOptions, "onProblem"> {
+export interface FogSourceServices extends Pick<FogAccountOptions, "queryView" | "onProblem"> {
+  readonly fogLedger: FogAccountOptions["ledger"];
+  /** Opens the session for key image queries. */
+  readonly attestLedger?: (options: CallOptions) => Promise<unknown>;
   /** Returns the network's block count once Fog ledger has reached it. Throws a retryable error if it stays behind. */
   readonly currentBlockCount: (options: CallOptions) => Promise<BlockCount>;
 }
@@ -41,8 +39,9 @@ export interface FogSourceServices extends FogServices, Pick<FogAccountOptions, 
 export class FogSource implements AccountSource {
   readonly outputs: FogOutputs;
   readonly pollInterval = 500;
+  readonly awaitsLedgerCheck = true;
   readonly #view: ViewAccountKey;
-  readonly #ledger: FogServices["fogLedger"];
+  readonly #ledger: FogSourceServices["fogLedger"];
   readonly #currentBlockCount: FogSourceServices["currentBlockCount"];
   readonly #fog: FogAccount;
   readonly #subaddresses: SubaddressBook;
@@ -63,10 +62,14 @@ export class FogSource implements AccountSource {
    */
   #scan: WalletState | undefined;
   #isScanComplete = false;
+  /** Undefined after the first sync has used it. */
+  #attestLedger: FogSourceServices["attestLedger"];
+  /** The attestation and the ledger check that run concurrently with the current sync's first Fog view query. */
+  #preconditions: Promise<unknown> | undefined;
 
   /** @throws SdkError or FogError `StoredState`, or the same RangeError as `lookAt`. */
   constructor(
-    { queryView, fogLedger, onProblem, currentBlockCount }: FogSourceServices,
+    { queryView, fogLedger, onProblem, currentBlockCount, attestLedger }: FogSourceServices,
     options: AccountSourceOptions,
   ) {
     const { account, subaddresses, gapLimit = 0n, stored, firstBlock, issued } = options;
@@ -79,6 +82,7 @@ export class FogSource implements AccountSource {
       : loaded;
     this.outputs = new FogOutputs(this.#view, known, known.firstBlock ?? firstBlock ?? 0n);
     this.#ledger = fogLedger;
+    this.#attestLedger = attestLedger;
     this.#currentBlockCount = currentBlockCount;
     this.#encoder = new StateEncoder(this.#view, known);
     this.#subaddresses = new SubaddressBook(this.#view, gapLimit, [
@@ -92,7 +96,8 @@ export class FogSource implements AccountSource {
     else if (restartsRecovery) this.#scan = this.#openScan();
     this.#fog = new FogAccount({
       account,
-      queryView,
+      // The first query of a sync has no search keys, and nothing else happens until it returns.
+      queryView: async (...call) => (await Promise.all([queryView(...call), this.#preconditions]))[0],
       restartsRecovery,
       ledger: fogLedger,
       isMarker: ({ amount, eMemo, sharedSecret }, subaddressIndex) =>
@@ -118,10 +123,14 @@ export class FogSource implements AccountSource {
     return { ...heights, known: knownBlockCount };
   }
 
-  async sync({ signal, onProgress }: SyncOptions): Promise<void> {
+  async sync({ signal, onProgress }: SyncOptions, ledgerCheck?: Promise<void>): Promise<void> {
     this.#adoptFindings();
     try {
       this.#searchForAll();
+      this.#preconditions = Promise.all([ledgerCheck, this.#attestLedger?.({ signal })]);
+      // The Fog view query reports this error.
+      this.#preconditions.catch(() => {});
+      this.#attestLedger = undefined;
       await this.#fog.sync({ signal });
     } catch (error) {
       signal?.throwIfAborted();

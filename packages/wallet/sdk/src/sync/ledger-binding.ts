@@ -56,14 +56,16 @@ export class LedgerBinding {
   }
 
   /**
-   * Checks that the store belongs to this ledger, then runs `sync`. After a successful sync, binds the store to the
-   * ledger. If binding fails, the next call retries it.
+   * Runs `sync` while it checks that the store belongs to this ledger. `sync` must await the check before it changes any
+   * state. After a successful sync, binds the store to the ledger. If binding fails, the next call retries it.
    */
-  async guard(sync: () => Promise<void>, signal: AbortSignal | undefined): Promise<void> {
-    await this.check(signal);
-    if (this.#isBound) return sync();
-    const requested = this.#publicKeyAt(0n, signal).catch(() => undefined);
-    await sync();
+  async guard(sync: (check: Promise<void>) => Promise<void>, signal: AbortSignal | undefined): Promise<void> {
+    const check = this.check(signal);
+    const requested = check
+      .then(() => (this.#isBound ? undefined : this.#publicKeyAt(0n, signal)))
+      .catch(() => undefined);
+    // If both fail, the check's error takes priority.
+    await sync(check).finally(() => check);
     const publicKey = await requested;
     if (publicKey === undefined) return;
     const { records, rebinds } = this.#options;

@@ -19,6 +19,7 @@ import type { WalletState } from "./wallet-state.ts";
 export class WatchSource implements AccountSource {
   readonly outputs: WalletState;
   readonly pollInterval = 500;
+  readonly awaitsLedgerCheck = true;
   readonly #ledger: Pick<LedgerClient, "blocks" | "checkKeyImages">;
   readonly #keyImages: KeyImagePoller;
   #blockCount: BlockCount = 0n;
@@ -33,9 +34,9 @@ export class WatchSource implements AccountSource {
     return { ledger: this.#blockCount, known: this.#blockCount };
   }
 
-  async sync({ signal, onProgress }: SyncOptions): Promise<void> {
+  async sync({ signal, onProgress }: SyncOptions, ledgerCheck?: Promise<void>): Promise<void> {
     try {
-      const spent = await this.#querySpends(signal);
+      const spent = await this.#querySpends(signal, ledgerCheck);
       const of = this.#blockCount;
       for await (const blocks of fogBlocks(this.#ledger, this.outputs.blockCount, of, signal)) {
         for (const block of blocks) {
@@ -79,11 +80,14 @@ export class WatchSource implements AccountSource {
    * Checks whether any of the unspent outputs have been spent, and returns all spends that it finds. Spends in blocks
    * that the wallet has already read are also recorded.
    */
-  async #querySpends(signal: AbortSignal | undefined): Promise<ReadonlyMap<string, Spending>> {
+  async #querySpends(
+    signal: AbortSignal | undefined,
+    ledgerCheck?: Promise<void>,
+  ): Promise<ReadonlyMap<string, Spending>> {
     // Spends in blocks that the wallet has not read yet were not recorded.
     this.#keyImages.invalidateFrom(this.outputs.blockCount);
     const unspent = () => this.outputs.unspent().map(({ keyImage }) => keyImage);
-    const { blockCount, spent } = await collectSpends(this.#keyImages.poll(unspent, { signal }));
+    const { blockCount, spent } = await collectSpends(this.#keyImages.poll(unspent, { signal }), ledgerCheck);
     this.#blockCount = blockCount;
     this.#noteEarlier(spent);
     return spent;
@@ -113,10 +117,12 @@ export class WatchSource implements AccountSource {
 }
 
 /** Returns the spends in the responses, keyed by hex key image, and the block count that all of the responses cover. */
-async function collectSpends(replies: AsyncIterable<KeyImageReply>) {
+async function collectSpends(replies: AsyncIterable<KeyImageReply>, ledgerCheck?: Promise<void>) {
   const spent = new Map<string, Spending>();
   let covered: BlockCount | undefined;
   for await (const { blockCount, spendings } of replies) {
+    // The first query of a poll has no key images, and the poll does not continue until the check has passed.
+    await ledgerCheck;
     if (covered === undefined || blockCount < covered) covered = blockCount;
     for (const [keyImage, spending] of spendings) {
       if (spending !== undefined)

@@ -22,6 +22,8 @@ import type {
   FogAccess,
   NetworkState,
   NetworkStateOptions,
+  PaymentReads,
+  PrefetchOptions,
   ProposeOptions,
   ProposeOutcome,
   ProvenTxOut,
@@ -101,6 +103,7 @@ export class NetworkConnection implements FogAccess, AsyncDisposable {
         getOutputs: enclaveCall(ledger, ({ getOutputs }) => getOutputs),
         transport: readsOf(ledger, ({ transport }) => transport),
       }),
+      attestLedger: (call) => ledger.read(({ checkKeyImages }) => checkKeyImages.attest(call), call),
       consensus: {
         propose: (tx, callOptions) => this.#propose(tx, callOptions),
         lastBlockInfo: (callOptions) => this.lastBlockInfo(callOptions),
@@ -131,6 +134,10 @@ export class NetworkConnection implements FogAccess, AsyncDisposable {
 
   networkState(options?: NetworkStateOptions): Promise<NetworkState> {
     return this.#access.networkState(options);
+  }
+
+  prefetch(options: PrefetchOptions): PaymentReads {
+    return this.#access.prefetch(options);
   }
 
   provenTxOuts(indices: readonly bigint[], options?: CallOptions): Promise<readonly ProvenTxOut[]> {
