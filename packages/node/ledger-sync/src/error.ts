@@ -8,6 +8,7 @@ export interface LedgerSyncErrorCodes {
     | "EmptyLedger"
     | "InvalidQuorumSet"
     | "InvalidBlockId"
+    | "LedgerMismatch"
     | "NoSafeBlocks"
     | "NoTransactionData"
     | "TransactionFetcher"

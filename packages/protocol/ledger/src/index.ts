@@ -64,6 +64,7 @@ export {
   isBlockSignatureValid,
   signBlock,
 } from "./block-signature.ts";
+export { ChainCheck, type ChainVerdict, type ComparedLedger, type ComparedNode } from "./chain-check.ts";
 export {
   LedgerError,
   type LedgerErrorArea,

@@ -228,6 +228,12 @@ export interface SdkErrorData {
    */
   readonly StoredState: ErrorData;
   /**
+   * The local ledger belongs to a different chain than the network, or has blocks that no node has.
+   * @remedy Check the network setting, or sync the network's ledger into a new directory.
+   * @retryable if the ledger is only longer than the network's chain, because the nodes may be catching up
+   */
+  readonly LedgerMismatch: ErrorData;
+  /**
    * The key store already holds a different recovery phrase, which was not overwritten.
    * @remedy Use another key store name, or call `delete` after the user has backed up the stored phrase.
    * @retryable no

@@ -101,6 +101,7 @@ function checkWalletService(
     starting: "it is starting, or the network has not responded yet",
     unreachable: "the network has stopped responding",
     ledgerBehind: `its ledger or Fog is ${behind} blocks behind the network`,
+    ledgerMismatch: "its ledger or wallet database belongs to a different chain than the network",
     scanning: `it has ${behind} blocks left to scan`,
   };
   if (findings.isHealthy) {

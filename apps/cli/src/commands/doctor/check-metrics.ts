@@ -131,6 +131,10 @@ const STALL_CAUSES: Readonly<Record<string, readonly [what: string, advice: stri
     "too few peers respond to form a quorum",
     "start those peers or restore the connections to them, and check that --quorum-set does not require every peer",
   ],
+  ledgerMismatch: [
+    "the ledger belongs to a different chain than its peers",
+    "check the network setting, or sync this network's ledger into a new directory",
+  ],
   noAgreement: [
     "no quorum of peers agrees on the next block",
     "compare the peers with mobilecoin doctor: they may be behind, forked or on another network",

@@ -26,6 +26,7 @@ import { examples, parseWholeNumber } from "../../options/shared-options.ts";
 import { userPath } from "../../options/user-path.ts";
 import { adminOption, runServer, type ServerRun } from "../../server/server-options.ts";
 import { printLine } from "../../terminal/terminal.ts";
+import { ChainGate } from "./chain-gate.ts";
 
 interface ExplorerOptions {
   readonly ledgerDb: string;
@@ -152,6 +153,8 @@ async function run(options: ExplorerOptions, terminal: CommandContext["terminal"
       const ledger = keep(LedgerStore.open(ledgerDb, { readOnly: true }));
       observeLedger(metrics, ledger);
       const chain = chainId === undefined ? {} : { chainId };
+      const gate = keep(new ChainGate(ledger, peer, chain));
+      await gate.requireSameChain();
       const nodes = keep(new AskedNodes({ uris: peer, logger, ...chain }));
       const explorer = keep(
         await Explorer.open({
@@ -164,7 +167,7 @@ async function run(options: ExplorerOptions, terminal: CommandContext["terminal"
           ...(feeViewKey === undefined ? {} : { feeViewKey }),
         }),
       );
-      const handlers = [explorer.handle, ...(pages === undefined ? [] : [staticFiles(pages)])];
+      const handlers = [gate.handle, explorer.handle, ...(pages === undefined ? [] : [staticFiles(pages)])];
       const server = keep(await startExplorerServer({ host, port, handlers, metrics, logger }));
       const label = pages === undefined ? "Explorer API" : "Explorer";
       printLine(

@@ -18,6 +18,7 @@ const METHODS = {
   consensusClient: [
     AttestedApi.method.auth,
     BlockchainAPI.method.getLastBlockInfo,
+    BlockchainAPI.method.getBlocks,
     ConsensusClientAPI.method.clientTxPropose,
   ],
   fogView: [FogViewAPI.method.auth, FogViewAPI.method.query],

@@ -1,7 +1,13 @@
 import { bytesToHex } from "@mobilecoin-ts/crypto";
 import type { Block } from "@mobilecoin-ts/ledger";
 import { LedgerStore } from "@mobilecoin-ts/ledger-store";
-import { catchUp, type FollowLedgerOptions, followLedger, observeLedger } from "@mobilecoin-ts/ledger-sync";
+import {
+  catchUp,
+  type FollowLedgerOptions,
+  followLedger,
+  LedgerSyncError,
+  observeLedger,
+} from "@mobilecoin-ts/ledger-sync";
 import { createLogger, type Logger } from "@mobilecoin-ts/service";
 import type { ServiceUri } from "@mobilecoin-ts/wire";
 import type { Command } from "commander";
@@ -154,6 +160,7 @@ async function syncOnce(task: SyncTask, options: SyncOptions, terminal: Terminal
       );
     } catch (cause) {
       signal.throwIfAborted();
+      if (cause instanceof LedgerSyncError && cause.code === "LedgerMismatch") throw cause;
       throw new CliError("could not sync the ledger with the network", {
         cause,
         advice: `the ledger has ${store.blockCount()} blocks, all verified; check the peers and archives named in the log, then run the same command again`,

@@ -10,7 +10,7 @@ import { archiveSource, type ContentsSource } from "../sources/contents-source.t
 import { FakeClock } from "../testing/fake-clock.ts";
 import { fakeArchive, fakePeer, never } from "../testing/fake-sources.ts";
 import { childOf, sampleChain } from "../testing/sample-chain.ts";
-import { followLedger } from "./follow-ledger.ts";
+import { catchUp, followLedger } from "./follow-ledger.ts";
 import type { SyncStall } from "./sync-stall.ts";
 
 const chain = sampleChain(4);
@@ -124,3 +124,25 @@ test("names unreadable archives without their credentials, and recovers", async 
   await wait(40);
   expect([store.blockCount(), stalls.slice(1)]).toEqual([4n, [undefined]]);
 });
+
+test.each([1, 6])(
+  "names a ledger of another chain, whose network has %i blocks, and recovers",
+  async (count) => {
+    const other = fakePeer("", sampleChain(count, { seed: 9 }));
+    const peers = [other, other, other];
+    const { store, stalls, wait } = follow(peers);
+    await wait(3);
+    expect(stalls).toEqual([{ cause: "ledgerMismatch", reason: expect.stringContaining("block 0 is") }]);
+    const once = catchUp({
+      store,
+      network: networkOfPeers(NAMES),
+      peers: NAMES.map((name) => ({ ...other, name })),
+      archives: [],
+      signal: new AbortController().signal,
+    });
+    await expect(once).rejects.toMatchObject({ code: "LedgerMismatch" });
+    peers.fill(fakePeer("", sampleChain(6)));
+    await wait(20);
+    expect(stalls.at(-1)).toBeUndefined();
+  },
+);

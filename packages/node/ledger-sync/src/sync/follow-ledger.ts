@@ -1,3 +1,4 @@
+import { ChainCheck } from "@mobilecoin-ts/ledger";
 import { type Clock, pause, reasonOf, systemClock } from "@mobilecoin-ts/runtime";
 import { type MetricsRegistry, silentLogger } from "@mobilecoin-ts/service";
 import { LedgerSyncError } from "../error.ts";
@@ -42,12 +43,15 @@ export async function followLedger(options: FollowLedgerOptions): Promise<void> 
       options.onBlock?.(block);
     },
   });
+  using chain = watchChain(options);
   let failures = 0;
   while (!signal.aborted) {
     const startedAt = clock.now();
     await waitBriefly(poller.poll(), clock, signal);
     if (signal.aborted) return;
     const noQuorum = poller.missingQuorum();
+    // A ledger that is behind needs no comparison, because only the same chain can accept the next block.
+    const mismatch = noQuorum !== undefined || sync.isBehind() ? undefined : await chain.findMismatch();
     if (noQuorum !== undefined) {
       detector.failed(noQuorum, startedAt);
     } else if (sync.isBehind()) {
@@ -59,10 +63,12 @@ export async function followLedger(options: FollowLedgerOptions): Promise<void> 
         if (signal.aborted) return;
         failures += 1;
         log.warn({ reason: reasonOf(error), failures }, "ledger sync failed");
-        detector.failed(stallOf(error, poller), startedAt);
+        detector.failed((await chain.findMismatch()) ?? stallOf(error, poller), startedAt);
         await pause(clock, Math.min(MIN_FAILURE_WAIT_MS * failures, MAX_FAILURE_WAIT_MS), signal);
         continue;
       }
+    } else if (mismatch !== undefined) {
+      detector.failed(mismatch, startedAt);
     } else if (poller.mayBeCurrent(store.blockCount())) {
       detector.succeeded();
     } else {
@@ -78,8 +84,9 @@ export async function followLedger(options: FollowLedgerOptions): Promise<void> 
  * Syncs a ledger to the network's current block, and then returns.
  *
  * @returns the number of blocks appended.
- * @throws LedgerSyncError area `sync`: `NoSafeBlocks` if too few nodes respond, or `InvalidBlockId` if a block cannot
- * be appended. Also throws the same errors as `LedgerSync.attempt`.
+ * @throws LedgerSyncError area `sync`: `NoSafeBlocks` if too few nodes respond, `LedgerMismatch` if the ledger belongs to
+ * a different chain, or `InvalidBlockId` if a block cannot be appended.
+ * Also throws the same errors as `LedgerSync.attempt`.
  */
 export async function catchUp(options: FollowLedgerOptions): Promise<number> {
   const { store, signal, log = silentLogger, clock = systemClock } = options;
@@ -90,8 +97,37 @@ export async function catchUp(options: FollowLedgerOptions): Promise<number> {
   const noQuorum = poller.missingQuorum();
   if (noQuorum !== undefined) throw new LedgerSyncError("sync", "NoSafeBlocks", noQuorum.reason);
   const sync = new LedgerSync(options);
-  while (sync.isBehind()) await appendNext(sync, options);
+  using chain = watchChain(options);
+  const requireSameChain = async () => {
+    const mismatch = await chain.findMismatch();
+    signal.throwIfAborted();
+    if (mismatch !== undefined) throw new LedgerSyncError("sync", "LedgerMismatch", mismatch.reason);
+  };
+  if (!sync.isBehind()) await requireSameChain();
+  try {
+    while (sync.isBehind()) await appendNext(sync, options);
+  } catch (error) {
+    if (!signal.aborted) await requireSameChain();
+    throw error;
+  }
   return Number(store.blockCount() - before);
+}
+
+/** Returns a comparison of the ledger with the peers, which stops when it is disposed or the signal is aborted. */
+function watchChain({ store, peers, clock, signal }: FollowLedgerOptions) {
+  const chain = new ChainCheck(store, peers, clock);
+  const close = () => chain.close();
+  signal.addEventListener("abort", close);
+  return {
+    async findMismatch(): Promise<SyncStall | undefined> {
+      const verdict = await chain.check();
+      return verdict.kind === "mismatch" ? { cause: "ledgerMismatch", reason: verdict.reason } : undefined;
+    },
+    [Symbol.dispose]() {
+      signal.removeEventListener("abort", close);
+      close();
+    },
+  };
 }
 
 /** Appends at least one block. Throws the same errors as `catchUp`. */

@@ -1,7 +1,13 @@
 import type { Clock } from "@mobilecoin-ts/runtime";
 import type { Logger } from "@mobilecoin-ts/service";
 
-export const STALL_CAUSES = ["noQuorum", "noAgreement", "archivesUnreadable", "appendFailed"] as const;
+export const STALL_CAUSES = [
+  "noQuorum",
+  "noAgreement",
+  "archivesUnreadable",
+  "appendFailed",
+  "ledgerMismatch",
+] as const;
 
 /** Explains why a ledger cannot follow the network. */
 export interface SyncStall {
@@ -10,8 +16,9 @@ export interface SyncStall {
    * - `noAgreement`: enough peers respond, but no quorum agrees on the next block.
    * - `archivesUnreadable`: a quorum has a new block, but no archive supplies it.
    * - `appendFailed`: the next block is unsafe or cannot be stored.
+   * - `ledgerMismatch`: the ledger belongs to a different chain than the peers, or is longer than their chain.
    */
-  readonly cause: "noQuorum" | "noAgreement" | "archivesUnreadable" | "appendFailed";
+  readonly cause: "noQuorum" | "noAgreement" | "archivesUnreadable" | "appendFailed" | "ledgerMismatch";
   /** A description that names the peers or archives. It contains no credentials. */
   readonly reason: string;
 }
@@ -43,7 +50,7 @@ export class StallDetector {
   failed(problem: SyncStall, startedAt: number): void {
     const { clock, log, onStall } = this.#options;
     this.#failingSince ??= startedAt;
-    if (clock.now() - this.#failingSince < GRACE_MS) return;
+    if (problem.cause !== "ledgerMismatch" && clock.now() - this.#failingSince < GRACE_MS) return;
     const before = this.#stall;
     this.#stall = problem;
     if (problem.cause !== before?.cause) log.error(problem, "the ledger cannot follow the network");

@@ -1,6 +1,6 @@
 export { requireStoreName } from "../store/store.ts";
 export { fileStore } from "./file-store.ts";
-export { connectLedger, type LedgerConnection } from "./ledger-connection.ts";
+export { connectLedger, LedgerConnection } from "./ledger-connection.ts";
 export { lmdbStore } from "./lmdb-store.ts";
 export { nodeThreads } from "./node-threads.ts";
 export { StoreAccess } from "./store-access.ts";

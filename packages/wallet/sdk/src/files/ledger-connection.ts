@@ -1,16 +1,25 @@
 import type { PublicAddress } from "@mobilecoin-ts/account";
+import { ChainCheck } from "@mobilecoin-ts/ledger";
 import { LedgerStore } from "@mobilecoin-ts/ledger-store";
 import { grpcTransport } from "@mobilecoin-ts/service/client";
 import type { FogResolver, Tx } from "@mobilecoin-ts/transaction";
+import { SdkError } from "../error.ts";
 import {
   type ConnectOptions,
   connectNetwork,
   type NetworkConnection,
 } from "../network/connect/connect-network.ts";
 import { MAX_RESPONSE_BYTES } from "../network/connect/http-transport.ts";
-import type { NetworkState, ProposeOptions, ProposeOutcome } from "../network/ledger-access.ts";
+import { NetworkServices } from "../network/connect/network-services.ts";
+import type {
+  LedgerHeights,
+  NetworkState,
+  ProposeOptions,
+  ProposeOutcome,
+} from "../network/ledger-access.ts";
 import type { Network } from "../network/network.ts";
 import type { ScanThreads } from "../scan/thread-checker.ts";
+import { openComparedNodes } from "./compared-nodes.ts";
 import { StoreAccess } from "./store-access.ts";
 
 export interface ConnectLedgerOptions extends ConnectOptions {
@@ -27,6 +36,9 @@ export interface ConnectLedgerOptions extends ConnectOptions {
  * Connects wallets to a local copy of the ledger and to a network's consensus nodes. Wallets find their outputs in the
  * local ledger without querying a server, and submit payments to the nodes. Fog is contacted only to fetch the keys for
  * addresses that use it. If a server speaks only gRPC, the connection switches to gRPC for that server.
+ *
+ * The connection compares the ledger with the nodes. If they are different chains, syncs and payments throw SdkError
+ * `LedgerMismatch`. If no node responds, wallets can still sync; call `verifyChain` to detect that case.
  *
  * @param ledger A directory that another process keeps synced (`mobilecoin ledger-sync`), or an open ledger that this
  * process syncs (`followLedger` in the ledger-sync package). The caller must close an open ledger.
@@ -46,26 +58,37 @@ export function connectLedger(
   network: Network,
   { scanThreads, quorumBlockCount, ...options }: ConnectLedgerOptions = {},
 ): LedgerConnection {
-  const nodes = connectNetwork(network, {
+  const settings: ConnectOptions = {
     fallbackTransport: (uri) => grpcTransport(uri, { maxResponseBytes: MAX_RESPONSE_BYTES }),
     compareNodes: true,
     ...options,
-  });
+  };
+  const nodes = connectNetwork(network, settings);
+  // Header queries have separate connections, so that their failures do not affect the choice of a node for payments.
+  const headers = new NetworkServices(network, { ...settings, onEndpoint() {} });
   const ownsStore = typeof ledger === "string";
   const store = ownsStore ? LedgerStore.open(ledger, { readOnly: true }) : ledger;
-  return new LedgerConnection(store, nodes, ownsStore, scanThreads, quorumBlockCount);
+  return new LedgerConnection(store, nodes, headers, ownsStore, scanThreads, quorumBlockCount);
 }
 
 /** A connection to a local ledger and to consensus nodes. Create one with `connectLedger`. */
 export class LedgerConnection extends StoreAccess implements AsyncDisposable {
   readonly store: LedgerStore;
+  /** @internal Identifies the network by its chain id and its nodes. */
+  readonly networkId: string;
+  /** @internal The block count in the last result of `networkState`. */
+  reportedBlockCount: bigint | undefined;
   readonly #nodes: NetworkConnection;
+  readonly #headers: NetworkServices;
+  readonly #chain: ChainCheck;
   readonly #ownsStore: boolean;
   readonly #quorumBlockCount: () => bigint;
 
+  /** @internal */
   constructor(
     store: LedgerStore,
     nodes: NetworkConnection,
+    headers: NetworkServices,
     ownsStore: boolean,
     scanThreads?: ScanThreads,
     quorumBlockCount: () => bigint = () => 0n,
@@ -75,25 +98,56 @@ export class LedgerConnection extends StoreAccess implements AsyncDisposable {
     this.#nodes = nodes;
     this.#ownsStore = ownsStore;
     this.#quorumBlockCount = quorumBlockCount;
+    this.#headers = headers;
+    const compared = openComparedNodes(headers);
+    this.#chain = new ChainCheck(store, compared);
+    this.networkId = [nodes.network.chainId, ...compared.map(({ name }) => name).sort()].join(" ");
+  }
+
+  /**
+   * Returns true if the nodes have confirmed that the ledger is their chain, and false if the ledger is empty or no node
+   * has responded yet.
+   *
+   * @throws SdkError `LedgerMismatch` if the ledger belongs to a different chain.
+   */
+  verifyChain(): Promise<boolean> {
+    return this.#verifyChain(false);
+  }
+
+  async #verifyChain(isOnline: boolean): Promise<boolean> {
+    const verdict = await this.#chain.check(isOnline);
+    if (verdict.kind !== "mismatch") return verdict.kind === "same";
+    throw new SdkError("LedgerMismatch", verdict.reason, {
+      retryable: verdict.isAhead,
+      data: { taken: "no" },
+    });
+  }
+
+  /** Returns the ledger's size. Throws the same errors as `verifyChain`. */
+  override async heights(): Promise<LedgerHeights> {
+    const heights = await super.heights();
+    await this.verifyChain();
+    return heights;
   }
 
   /**
    * Returns the network's fees and block version, and the ledger's size. Throws the same errors as
-   * `NetworkConnection.lastBlockInfo`.
+   * `NetworkConnection.lastBlockInfo` and `verifyChain`.
    */
   async networkState(): Promise<NetworkState> {
     const { blockIndex, blockVersion, minimumFees } = await this.#nodes.lastBlockInfo();
-    const { blockCount, txOutCount } = await this.heights();
-    return {
-      // Use the nodes' block count if it is higher than the local ledger's, because they decide whether a transaction
-      // has expired.
-      blockCount: [blockIndex + 1n, this.#quorumBlockCount()].reduce((a, b) => (b > a ? b : a), blockCount),
-      ...{ txOutCount, blockVersion, minimumFees },
-    };
+    const { blockCount, txOutCount } = await super.heights();
+    await this.#verifyChain(true);
+    // Use the nodes' block count if it is higher than the local ledger's, because they decide whether a transaction has
+    // expired.
+    const highest = [blockIndex + 1n, this.#quorumBlockCount()].reduce((a, b) => (b > a ? b : a), blockCount);
+    this.reportedBlockCount = highest;
+    return { blockCount: highest, txOutCount, blockVersion, minimumFees };
   }
 
   /** Proposes a transaction to a consensus node. See `NetworkConnection.propose`. */
-  propose(tx: Tx, options?: ProposeOptions): Promise<ProposeOutcome> {
+  async propose(tx: Tx, options?: ProposeOptions): Promise<ProposeOutcome> {
+    await this.verifyChain();
     return this.#nodes.propose(tx, options);
   }
 
@@ -104,6 +158,8 @@ export class LedgerConnection extends StoreAccess implements AsyncDisposable {
 
   /** Closes the network connections, and the ledger if `connectLedger` opened it. */
   async close(): Promise<void> {
+    this.#chain.close();
+    this.#headers.close();
     await this.#nodes.close();
     if (this.#ownsStore) await this.store.close();
   }

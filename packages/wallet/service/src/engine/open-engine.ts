@@ -7,11 +7,12 @@ import {
   type Store,
   type TransactionSigner,
 } from "@mobilecoin-ts/sdk";
-import { StoreAccess } from "@mobilecoin-ts/sdk/files";
+import { LedgerConnection, StoreAccess } from "@mobilecoin-ts/sdk/files";
 import type { LedgerTransport } from "@mobilecoin-ts/sdk/ledger-device";
 import type { MergingLimits } from "./accounts/auto-merging.ts";
 import type { WalletEngine } from "./engine.ts";
 import { HardwareWallet } from "./hardware-wallet.ts";
+import { ChainGuard } from "./ledger/chain-guard.ts";
 import { LedgerLookups } from "./ledger/ledger-lookups.ts";
 import { sharedLedger } from "./ledger/shared-ledger.ts";
 import type { SignatureSource } from "./ledger-reads.ts";
@@ -69,9 +70,12 @@ export interface EngineOptions {
 export async function openEngine(options: EngineOptions): Promise<WalletEngine> {
   const { store, passphrase, network, tombstoneDistance, signerFor, clock = systemClock } = options;
   const secret = await openKeyring(store, passphrase, options.scryptCostLog2);
-  const readable = "openAccount" in network ? network : sharedLedger(network);
+  const records = new StrictRecords(store, secret);
+  const chainGuard = network instanceof LedgerConnection ? new ChainGuard(network, records) : undefined;
+  const readable = "openAccount" in network ? network : sharedLedger(network, chainGuard);
   return OpenedEngine.open({
-    records: new StrictRecords(store, secret),
+    records,
+    chainGuard,
     network: readable,
     ledger: new LedgerLookups(
       readable,

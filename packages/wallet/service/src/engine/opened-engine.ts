@@ -2,9 +2,9 @@ import { setImmediate } from "node:timers/promises";
 import { AccountKey, generateMnemonic, type PublicAddress } from "@mobilecoin-ts/account";
 import { bytesToHex } from "@mobilecoin-ts/crypto";
 import { type Clock, pause, TaskQueue } from "@mobilecoin-ts/runtime";
-import type { FogAccess, LedgerAccess, NetworkState } from "@mobilecoin-ts/sdk";
+import { type FogAccess, type LedgerAccess, type NetworkState, SdkError } from "@mobilecoin-ts/sdk";
 import type { Tx } from "@mobilecoin-ts/transaction";
-import type { AccountContext } from "./accounts/account-wallet.ts";
+import type { AccountContext, AccountWallet } from "./accounts/account-wallet.ts";
 import { isInvisibleToFog, requireNewKeys, requireVisibleToFog } from "./accounts/admission.ts";
 import { AssignedAddresses } from "./accounts/assigned-addresses.ts";
 import { AutoMerging, type MergingLimits } from "./accounts/auto-merging.ts";
@@ -34,6 +34,7 @@ import type {
 } from "./engine.ts";
 import { WalletServiceError } from "./error.ts";
 import type { HardwareWallet } from "./hardware-wallet.ts";
+import { type ChainGuard, type ChainProblem, otherStore } from "./ledger/chain-guard.ts";
 import type { LedgerReads } from "./ledger-reads.ts";
 import type { LogRecord } from "./logs/log-record.ts";
 import { migratedLog } from "./logs/migrated-log.ts";
@@ -69,6 +70,8 @@ export interface OpenedEngineOptions {
   readonly records: EngineRecords;
   readonly network: LedgerAccess | FogAccess;
   readonly ledger: LedgerReads;
+  /** The guard of a service that has both a local ledger and a network. */
+  readonly chainGuard: ChainGuard | undefined;
   readonly openWallet: AccountContext["openWallet"];
   readonly hardwareWallet: HardwareWallet;
   readonly clock: Clock;
@@ -93,6 +96,8 @@ export class OpenedEngine implements WalletEngine {
   readonly #monitor: SyncMonitor;
   readonly #listeners = new Set<(event: EngineEvent) => void>();
   readonly #syncing = new Set<ManagedAccount>();
+  /** The wallets whose last sync found that their stored state is from a different ledger. */
+  readonly #mismatched = new Set<AccountWallet>();
   /** Serializes the addition and removal of accounts. */
   readonly #changes = new TaskQueue();
   readonly #closing = new AbortController();
@@ -125,7 +130,9 @@ export class OpenedEngine implements WalletEngine {
     const { records } = options;
     const table = await PagedTable.open(records, "accounts", accountRecordCodec);
     const logs = await TransactionLogs.open(records);
-    const engine = new OpenedEngine(options, table, logs, await DepositFeed.load(records));
+    const deposits = await DepositFeed.load(records);
+    await options.chainGuard?.start(deposits.rows);
+    const engine = new OpenedEngine(options, table, logs, deposits);
     try {
       for (const [position, record] of table.rows.entries()) {
         if (record !== undefined) await engine.#open(record, position);
@@ -228,6 +235,7 @@ export class OpenedEngine implements WalletEngine {
   }
 
   txo(by: { readonly id: string } | { readonly publicKey: Uint8Array }): Txo {
+    this.#requireChain();
     const publicKey = "publicKey" in by ? by.publicKey : this.#publicKeyOf(by.id);
     const created = this.#logs.made(bytesToHex(publicKey));
     for (const account of this.#accounts.values()) {
@@ -265,7 +273,7 @@ export class OpenedEngine implements WalletEngine {
   }
 
   deposits(after?: DepositCursor, limit?: number): readonly Deposit[] {
-    return this.#feed.list(after, limit);
+    return this.#chainProblem === undefined ? this.#feed.list(after, limit) : [];
   }
 
   get lastDepositCursor(): DepositCursor | undefined {
@@ -273,14 +281,18 @@ export class OpenedEngine implements WalletEngine {
   }
 
   uncertainDeposits(after?: string, limit = 100): readonly UncertainDeposit[] {
-    return listUncertain(this.accounts, this.#feed, after, limit);
+    return this.#chainProblem === undefined ? listUncertain(this.accounts, this.#feed, after, limit) : [];
   }
 
   get uncertainDepositCount(): number {
     return this.accounts.reduce((count, { opened }) => count + opened.deposits.uncertain.size, 0);
   }
 
-  nextDeposit(after?: DepositCursor, signal?: AbortSignal): Promise<void> {
+  async nextDeposit(after?: DepositCursor, signal?: AbortSignal): Promise<void> {
+    while (this.#chainProblem !== undefined) {
+      if (this.#closing.signal.aborted) throw shuttingDown();
+      await this.#options.clock.sleep(this.#options.pollInterval, signal);
+    }
     return this.#feed.next(after, signal);
   }
 
@@ -313,18 +325,33 @@ export class OpenedEngine implements WalletEngine {
     return "openAccount" in this.#options.network;
   }
 
+  /** The reason why the stored funds may not be the network's, if there is one. */
+  get #chainProblem(): ChainProblem | undefined {
+    const problem = this.#options.chainGuard?.problem;
+    if (problem !== undefined || this.#mismatched.size === 0) return problem;
+    const account = this.accounts.find(({ opened }) => this.#mismatched.has(opened));
+    return account && otherStore("an account's stored outputs do not match the ledger");
+  }
+
+  #requireChain(): void {
+    const problem = this.#chainProblem;
+    if (problem !== undefined) throw problem;
+  }
+
   #updateSyncStatus() {
     const { accounts, heights } = this;
     const hasBacklog =
       this.#collector.hasBacklog(accounts) || accounts.some(({ opened }) => opened.needsSync);
-    return this.#monitor.update({ heights, accounts, hasBacklog, isStalled: this.#options.isStalled() });
+    const problem = this.#chainProblem;
+    const isStalled = problem !== undefined || this.#options.isStalled();
+    const status = this.#monitor.update({ heights, accounts, hasBacklog, isStalled });
+    if (problem?.code !== "LedgerMismatch") return status;
+    return { ...status, state: "ledgerMismatch" as const, mismatch: problem.message };
   }
 
   #add(imported: ImportedKeys, options: AccountOptions, origin: AccountOrigin): Promise<ManagedAccount> {
     return this.#changes.run(async () => {
-      if (this.#closing.signal.aborted) {
-        throw new WalletServiceError("Closed", "the wallet service is shutting down");
-      }
+      if (this.#closing.signal.aborted) throw shuttingDown();
       const isNew = origin === "created";
       const record = newRecord(imported, options, isNew);
       const { mainAddress } = record;
@@ -372,6 +399,7 @@ export class OpenedEngine implements WalletEngine {
         await this.networkState().catch((error) => this.#reportFailure(error));
         return this.heights;
       },
+      requireChain: () => this.#requireChain(),
       fees: () => this.#state?.minimumFees ?? new Map(),
       publicKeyOf: (txoId) => this.#publicKeyOf(txoId),
       openAddresses: (owner) => AssignedAddresses.open(records, owner),
@@ -444,13 +472,16 @@ export class OpenedEngine implements WalletEngine {
   async #sync(account: ManagedAccount): Promise<void> {
     if (this.#syncing.has(account)) return;
     this.#syncing.add(account);
+    const { opened } = account;
     try {
-      await account.opened.sync();
+      await opened.sync();
+      this.#mismatched.delete(opened);
       const tolerance = this.#isOverFog ? USUAL_FOG_LAG : 0n;
       if (account.opened.blockCount + tolerance >= this.#local) await account.markCaughtUp();
       await this.#publishProgress();
       this.#merging.run(account, this.#closing.signal).catch((error) => this.#reportFailure(error));
     } catch (error) {
+      if (error instanceof SdkError && error.is("StoredState")) this.#mismatched.add(opened);
       this.#reportFailure(error);
     } finally {
       this.#syncing.delete(account);
@@ -472,6 +503,7 @@ export class OpenedEngine implements WalletEngine {
 
   /** Publishes new deposits, and reports the block count that all synced accounts have reached. */
   async #publishProgress(): Promise<void> {
+    this.#requireChain();
     const { accounts } = this;
     await this.#publishDeposits();
     this.#late ??= this.#publishLateDeposits().finally(() => {
@@ -485,6 +517,10 @@ export class OpenedEngine implements WalletEngine {
     this.#publishedBlockCount = blockCount;
     this.#emit({ type: "blocks", blockCount });
   }
+}
+
+function shuttingDown(): WalletServiceError {
+  return new WalletServiceError("Closed", "the wallet service is shutting down");
 }
 
 function noTxo(id: string): WalletServiceError {

@@ -64,11 +64,17 @@ export function observeEngine(engine: WalletEngine, metrics: MetricsRegistry, lo
     help: "Failed requests to the ledger or to nodes",
   });
   let isReachable = true;
+  let wasMismatched = false;
   const note = (event: EngineEvent): void => {
     if (event.type === "deposit") deposits.inc();
     else if (event.type === "unreachable") {
       failures.inc();
-      if (isReachable) logger.warn({ err: event.error }, "the network is unreachable; retrying");
+      const { mismatch: reason } = status();
+      if (reason !== undefined && !wasMismatched)
+        logger.error({ cause: "ledgerMismatch", reason }, "the ledger cannot follow the network");
+      wasMismatched = reason !== undefined;
+      if (isReachable && !wasMismatched)
+        logger.warn({ err: event.error }, "the network is unreachable; retrying");
       isReachable = false;
     } else if (event.type === "blocks") {
       if (!isReachable) logger.info("the network is reachable again");

@@ -40,6 +40,8 @@ const KEY_IMAGE_BATCH = 256;
 export interface ManagedAccountContext extends PaymentsContext {
   /** Returns the transaction fee for each token, keyed by token id. */
   readonly fees: () => ReadonlyMap<bigint, bigint>;
+  /** Throws `LedgerMismatch` or `NotSynced` if the stored funds may not be the network's. */
+  readonly requireChain: () => void;
   readonly openAddresses: (owner: {
     readonly id: string;
     readonly keys: AccountKeys;
@@ -224,14 +226,17 @@ export class ManagedAccount implements ServiceAccount {
   }
 
   balances(): ReadonlyMap<bigint, TokenBalance> {
+    this.#context.requireChain();
     return this.#opened.txos.balances(this.#context.fees());
   }
 
   balancesOf(subaddressIndex: bigint): ReadonlyMap<bigint, TokenBalance> {
+    this.#context.requireChain();
     return this.#opened.txos.balances(this.#context.fees(), subaddressIndex);
   }
 
   txos(filter: TxoFilter = {}): readonly Txo[] {
+    this.#context.requireChain();
     return listTxos(this, this.#opened.txos, this.#context.logs, filter);
   }
 

@@ -1,5 +1,6 @@
 import { LruMap } from "@mobilecoin-ts/runtime";
 import { type LedgerAccess, type ScannedBlock, SdkError } from "@mobilecoin-ts/sdk";
+import type { ChainGuard } from "./chain-guard.ts";
 
 /**
  * The number of blocks to cache. Requests for longer ranges bypass the cache, because they come from an account that is
@@ -7,8 +8,12 @@ import { type LedgerAccess, type ScannedBlock, SdkError } from "@mobilecoin-ts/s
  */
 const CACHED_BLOCKS = 64;
 
-/** Wraps a ledger so that each recent block is fetched once, however many accounts scan it. */
-export function sharedLedger(ledger: LedgerAccess): LedgerAccess {
+/**
+ * Wraps a ledger so that each recent block is fetched once, however many accounts scan it.
+ *
+ * @param guard The guard that must approve the ledger before its size is reported. Every scan starts with that call.
+ */
+export function sharedLedger(ledger: LedgerAccess, guard?: ChainGuard): LedgerAccess {
   const cache = new LruMap<Promise<ScannedBlock>>(CACHED_BLOCKS);
   const read = (index: bigint): Promise<ScannedBlock> => {
     const name = String(index);
@@ -29,6 +34,7 @@ export function sharedLedger(ledger: LedgerAccess): LedgerAccess {
   return new Proxy(ledger, {
     get(target, name) {
       if (name === "blocks") return blocks;
+      if (name === "heights" && guard !== undefined) return () => guard.readHeights();
       const value: unknown = Reflect.get(target, name, target);
       return typeof value === "function" ? value.bind(target) : value;
     },

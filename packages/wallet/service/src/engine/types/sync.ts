@@ -9,12 +9,16 @@ export type SyncState =
   | "unreachable"
   /** The local ledger, or Fog, has fewer blocks than the network. */
   | "ledgerBehind"
+  /** The local ledger or the wallet database belongs to a different chain than the network. No funds are reported. */
+  | "ledgerMismatch"
   /** The blocks are available, but an account or the deposit feed has not processed all of them. */
   | "scanning";
 
 /** Describes how current the service's data is. */
 export interface SyncStatus {
   readonly state: SyncState;
+  /** A description of the difference and its fix, if `state` is `ledgerMismatch`. */
+  readonly mismatch?: string;
   /** Whether `state` is `synced`. This is false for a moment after every new block. */
   readonly isSynced: boolean;
   /**

@@ -52,7 +52,7 @@ export function knownBlocks({ heights: { network, local }, accounts, syncStatus 
 const syncStatusModel = model(
   "SyncStatus",
   {
-    state: plain(z.enum(["synced", "starting", "unreachable", "ledgerBehind", "scanning"])),
+    state: plain(z.enum(["synced", "starting", "unreachable", "ledgerBehind", "ledgerMismatch", "scanning"])),
     blocksBehind: decimal,
     lagSeconds: decimal,
   },

@@ -1,0 +1,128 @@
+import { mkdtempSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { fromBinary } from "@bufbuild/protobuf";
+import { Code, ConnectError, createRouterTransport } from "@connectrpc/connect";
+import { AccountKey } from "@mobilecoin-ts/account";
+import { Hc128Rng } from "@mobilecoin-ts/crypto";
+import { type BlockData, blockCodec, makeChildBlock, sampleBlocks } from "@mobilecoin-ts/ledger";
+import { LedgerStore } from "@mobilecoin-ts/ledger-store";
+import { memoryStore, openWallet, type Store, testnet } from "@mobilecoin-ts/sdk";
+import { connectLedger } from "@mobilecoin-ts/sdk/files";
+import { blockVersion } from "@mobilecoin-ts/transaction";
+import { BlockSchema } from "@mobilecoin-ts/wire/gen/blockchain_pb";
+import { BlockchainAPI } from "@mobilecoin-ts/wire/gen/consensus_common_pb";
+import { expect, onTestFinished, test } from "vitest";
+import { serveEngine } from "../../run/serve-engine.ts";
+import type { WalletEngine } from "../engine.ts";
+import { openEngine } from "../open-engine.ts";
+
+type Chain = readonly BlockData[];
+
+const accountKey = AccountKey.random();
+const createChain = (seed: number): Chain => [
+  ...sampleBlocks({
+    blockVersion: blockVersion(0),
+    blockCount: 2,
+    recipients: [accountKey.defaultSubaddress],
+    tokenCount: 1,
+    outputsPerRecipient: 1,
+    amount: 1000n,
+    random: new Hc128Rng(new Uint8Array(32).fill(seed)),
+  }),
+];
+const rehearsal = createChain(1);
+const other = createChain(2);
+const origin = rehearsal[0]!;
+const { contents } = other[1]!;
+const block = makeChildBlock(origin.block, blockVersion(0), contents);
+const fork = [origin, { block, contents, signature: undefined, metadata: undefined }];
+
+/** Connects a ledger to one in-process node, which is down while it has no chain. */
+function connect(local: Chain, node: { chain?: Chain }, host = "node.test") {
+  const directory = mkdtempSync(join(tmpdir(), "chain-guard-"));
+  const ledger = LedgerStore.open(directory, { create: true });
+  for (const data of local) ledger.appendBlock(data);
+  const read = () => {
+    if (node.chain === undefined) throw new ConnectError("down", Code.Unavailable);
+    return node.chain.map((data) => fromBinary(BlockSchema, blockCodec.encode(data.block)));
+  };
+  const transport = () =>
+    createRouterTransport(({ service }) =>
+      service(BlockchainAPI, {
+        getLastBlockInfo: () => ({ index: BigInt(read().length - 1), minimumFees: { "0": 1024n } }),
+        getBlocks: ({ offset, limit }) => ({ blocks: read().slice(Number(offset), Number(offset) + limit) }),
+      }),
+    );
+  const connection = connectLedger(ledger, { ...testnet, consensus: [`mc://${host}/`] }, { transport });
+  onTestFinished(async () => {
+    await connection.close();
+    await ledger.close();
+    rmSync(directory, { recursive: true });
+  });
+  return connection;
+}
+
+async function start(network: ReturnType<typeof connect>, store: Store = memoryStore()) {
+  const engine = await openEngine({ network, store, passphrase: "p", pollInterval: 5, scryptCostLog2: 4 });
+  if (engine.accounts.length === 0) await engine.importAccount({ accountKey });
+  return engine;
+}
+
+async function rehearse(): Promise<Store> {
+  const store = memoryStore();
+  await using engine = await start(connect(rehearsal, { chain: rehearsal }), store);
+  await expect.poll(() => engine.deposits()).toHaveLength(2);
+  return store;
+}
+
+function expectNoFunds(engine: WalletEngine, code: string): void {
+  expect(engine.deposits()).toEqual([]);
+  expect(engine.syncStatus.isReady).toBe(false);
+  expect(() => engine.accounts[0]!.balances()).toThrow(expect.objectContaining({ code }));
+  expect(() => engine.accounts[0]!.txos()).toThrow(expect.objectContaining({ code }));
+}
+
+test("a wallet rejects the ledger of a fork, but syncs while no node responds", async () => {
+  await using online = await openWallet({
+    network: connect(rehearsal, { chain: fork }),
+    account: accountKey,
+  });
+  await expect(online.sync()).rejects.toMatchObject({ code: "LedgerMismatch", retryable: false });
+  await using offline = await openWallet({ network: connect(rehearsal, {}), account: accountKey });
+  expect(await offline.catchUp()).toBe(2n);
+});
+
+test("the service does not scan the ledger of another chain, and its health check names the mismatch", async () => {
+  await using engine = await start(connect(rehearsal, { chain: other }));
+  await using served = await serveEngine(engine, { port: 0, syncStall: () => undefined });
+  expect(await (await fetch(`${served.url}/health`)).json()).toEqual({
+    cause: "ledgerMismatch",
+    reason: expect.stringMatching(/block 1 is \w+ in the ledger, but \w+ at node.test:443/),
+  });
+  expectNoFunds(engine, "LedgerMismatch");
+  expect(engine.syncStatus).toMatchObject({ state: "ledgerMismatch", syncedBlockCount: 0n });
+});
+
+test.each(Object.entries({ other, fork }))(
+  "a store from a rehearsal is not served on a %s chain",
+  async (_, chain) => {
+    await using engine = await start(connect(chain, { chain }), await rehearse());
+    expectNoFunds(engine, "LedgerMismatch");
+  },
+);
+
+test("a store is served during an outage of the nodes that confirmed it", async () => {
+  await using engine = await start(connect(rehearsal, {}), await rehearse());
+  expect(engine.deposits()).toHaveLength(2);
+});
+
+test("a store waits for new nodes to confirm it, and its feed then resumes", async () => {
+  const node: { chain?: Chain } = {};
+  await using engine = await start(connect(rehearsal, node, "new.test"), await rehearse());
+  expectNoFunds(engine, "NotSynced");
+  const listed = engine.nextDeposit().then(() => engine.deposits());
+  node.chain = rehearsal;
+  await engine.networkState();
+  expect(await listed).toHaveLength(2);
+});
