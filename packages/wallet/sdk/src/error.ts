@@ -339,10 +339,17 @@ export interface SdkErrorData {
   /**
    * The wallet has no unspent output with this public key.
    *
-   * @remedy Use one of `snapshot.outputs`. If a wallet without Fog created the output, call `recover` first.
+   * @remedy Use one of `snapshot.unspent`. If a wallet without Fog created the output, call `recover` first.
    * @retryable no
    */
   readonly UnknownOutput: ErrorData;
+  /**
+   * The call needs the account's whole history in memory, but the wallet was opened with `history: "paged"`.
+   *
+   * @remedy Use `snapshot.unspent` or `wallet.history`, or open the wallet with `history: "full"`.
+   * @retryable no
+   */
+  readonly HistoryPaged: ErrorData;
 }
 
 export type SdkErrorCode = keyof SdkErrorData;

@@ -25,12 +25,12 @@ export class Gift implements Amount {
   readonly #account: AccountKeys;
   readonly #output: WalletTxOut;
 
-  constructor(account: AccountKeys, outputs: OwnedOutputs, output: WalletTxOut) {
+  constructor(account: AccountKeys, output: WalletTxOut, note: string, state: Gift["state"]) {
     this.value = output.amount.value;
     this.tokenId = output.amount.tokenId;
-    this.note = noteOf(outputs, output);
+    this.note = note;
     this.createdIn = output.blockIndex;
-    this.state = giftStateOf(outputs, output);
+    this.state = state;
     this.#account = account;
     this.#output = output;
   }
@@ -51,21 +51,32 @@ export function isGift({ subaddressIndex }: WalletTxOut): boolean {
   return subaddressIndex === GIFT_CODE_SUBADDRESS;
 }
 
+/** Returns the gift that an output funds. Throws the store's errors. */
+export async function readGift(
+  account: AccountKeys,
+  outputs: OwnedOutputs,
+  output: WalletTxOut,
+): Promise<Gift> {
+  return new Gift(account, output, await readNote(outputs, output), await readGiftState(outputs, output));
+}
+
 /** Returns the state of the gift that an output funds. */
-export function giftStateOf(outputs: OwnedOutputs, { spentIn, globalIndex }: WalletTxOut): Gift["state"] {
+export async function readGiftState(
+  outputs: OwnedOutputs,
+  { spentIn, globalIndex }: WalletTxOut,
+): Promise<Gift["state"]> {
   if (spentIn === undefined) return "claimable";
-  const isCancelled = outputs.outputs.some(
-    ({ blockIndex, memo }) =>
-      blockIndex === spentIn && memo?.kind === "giftCodeCancellation" && memo.globalIndex === globalIndex,
+  const isCancelled = (await outputs.readBlock(spentIn))?.received.some(
+    ({ memo }) => memo?.kind === "giftCodeCancellation" && memo.globalIndex === globalIndex,
   );
   return isCancelled ? "cancelled" : "claimed";
 }
 
 /** Returns a gift's note. The transaction that funded the gift stores the note in its change output's memo. */
-function noteOf({ outputs }: OwnedOutputs, { blockIndex, txOut }: WalletTxOut): string {
+async function readNote(outputs: OwnedOutputs, { blockIndex, txOut }: WalletTxOut): Promise<string> {
   const hash = giftCodeShortHash(txOut.publicKey);
-  for (const { blockIndex: block, memo } of outputs) {
-    if (block !== blockIndex || memo?.kind !== "giftCodeFunding") continue;
+  for (const { memo } of (await outputs.readBlock(blockIndex))?.received ?? []) {
+    if (memo?.kind !== "giftCodeFunding") continue;
     if (equalBytes(memo.giftCodeHash, hash)) return memo.note;
   }
   return "";

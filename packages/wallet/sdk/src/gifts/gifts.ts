@@ -19,7 +19,7 @@ import { type Intent, sweepIntent } from "../payments/intent.ts";
 import type { Payment } from "../payments/payment.ts";
 import type { FeeLimit, WaitOptions } from "../payments/prepared-payment.ts";
 import { requireSpendKey } from "../signing/account-keys.ts";
-import { Gift, giftStateOf, isGift } from "./gift.ts";
+import { type Gift, isGift, readGift, readGiftState } from "./gift.ts";
 import { findGift } from "./gift-output.ts";
 
 export interface GiftOptions extends FeeLimit, WaitOptions {
@@ -110,8 +110,13 @@ export class Gifts {
       // Do not propagate a sync error, because a retryable error could lead the caller to fund a second gift.
       cause = await sync().catch((error: unknown) => error);
     }
-    const output = gift && source.outputs.findByPublicKey(gift.publicKey);
-    if (output !== undefined) return new Gift(account, source.outputs, output);
+    try {
+      const output = gift && (await source.outputs.load([gift.publicKey])).findByPublicKey(gift.publicKey);
+      if (output !== undefined) return await readGift(account, source.outputs, output);
+    } catch (error) {
+      // A store error must not invite a retry either.
+      cause = error;
+    }
     throw new SdkError(
       "UnknownOutput",
       `the gift was funded in block ${blockIndex}, but this wallet has not found its output; do not fund it again: call recover and then gifts.list to get its code`,
@@ -133,7 +138,10 @@ export class Gifts {
   async list(): Promise<readonly Gift[]> {
     const { account, source, sync } = this.#core;
     await sync();
-    return source.outputs.outputs.filter(isGift).map((output) => new Gift(account, source.outputs, output));
+    const gifts: Gift[] = [];
+    for (const output of await source.outputs.filter(isGift))
+      gifts.push(await readGift(account, source.outputs, output));
+    return gifts;
   }
 
   /**
@@ -155,8 +163,8 @@ export class Gifts {
     const { value, tokenId } = gift.amount;
     const ownState = async () => {
       await sync();
-      const own = source.outputs.find(gift.keyImage);
-      return own && giftStateOf(source.outputs, own);
+      const own = (await source.outputs.load([gift.keyImage])).find(gift.keyImage);
+      return own && readGiftState(source.outputs, own);
     };
     const synced = await ownState();
     // Over Fog, the gift may have been spent in a block that the sync did not reach.
@@ -225,7 +233,7 @@ export class Gifts {
     if (found === undefined) throw unavailable("pending");
     await this.#core.sync();
     const { outputs, heights } = this.#core.source;
-    const own = outputs.find(found.keyImage);
+    const own = (await outputs.load([found.keyImage])).find(found.keyImage);
     if (own === undefined && heights.known > outputs.blockCount) throw unavailable("pending");
     if (own === undefined) {
       throw new SdkError(

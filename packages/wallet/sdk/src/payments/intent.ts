@@ -59,7 +59,7 @@ export function satisfiesIntent(
   const built = attempts.at(-1)?.built;
   if (built === undefined) return false;
   const { fee = built.fee, maxFee = built.fee, tombstoneBlock = built.tombstoneBlock, isSelectable } = intent;
-  const inputs = spentKeyImages(built, outputs).flatMap((keyImage) => outputs.find(keyImage) ?? []);
+  const inputs = spentKeyImages(built, outputs).flatMap((keyImage) => outputs.findUnspent(keyImage) ?? []);
   return (
     intent.inputs === undefined &&
     intent.authorize === undefined &&

@@ -122,7 +122,7 @@ export async function verifyReceipt(core: Recipient, bytes: Uint8Array): Promise
   await core.sync();
   const { outputs, heights } = core.source;
   const { receipt, amount } = claim;
-  const output = outputs.received(receipt.publicKey);
+  const output = (await outputs.load([receipt.publicKey])).received(receipt.publicKey);
   if (output !== undefined) {
     // A gift code reveals the spend key of the gift subaddress, so anyone who holds a code can take back an output sent
     // to that subaddress.

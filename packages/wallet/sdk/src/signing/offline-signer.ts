@@ -72,12 +72,7 @@ function firstBlockOf(outputs: OwnedOutputs): bigint | undefined {
   let first = 0n;
   if (coverage.kind === "allBlocks") first = outputs.blockCount;
   else if (coverage.kind === "recovered" && coverage.firstBlock === 0n) first = coverage.blockCount;
-  if (first === 0n) return undefined;
-  const stop = outputs.watch(({ output }) => {
-    if (output.blockIndex < first) first = output.blockIndex;
-  });
-  stop();
-  return first;
+  return first === 0n ? undefined : outputs.findFirstBlock(first);
 }
 
 /** Implements `OpenWallet.readSignerRequest`. */

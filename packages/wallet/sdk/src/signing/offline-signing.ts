@@ -56,7 +56,7 @@ export async function acceptSigned(
 ): Promise<PaymentRecord> {
   // Another process may have created the signing request.
   await pipeline.resume();
-  const { payment, event, newKeyImages } = readSignedPayment(file, pipeline.journal.open.values(), {
+  const { payment, event, newKeyImages } = await readSignedPayment(file, pipeline.journal.open.values(), {
     keys: account,
     outputs: source.outputs,
     network: await network.networkState(),

@@ -37,9 +37,14 @@ export function keyImageRequestOf(keys: AccountKeys, outputs: readonly Unverifie
  *
  * @throws SdkError `ForeignAnswer` if the response is for another account's outputs.
  */
-export function readKeyImages(keys: AccountKeys, outputs: OwnedOutputs, file: string): readonly SyncedTxo[] {
+export async function readKeyImages(
+  keys: AccountKeys,
+  outputs: OwnedOutputs,
+  file: string,
+): Promise<readonly SyncedTxo[]> {
+  const response = reading(() => txoSyncResponseFile.parse(file));
+  await outputs.load(response.txos.map(({ txOutPublicKey }) => txOutPublicKey));
   return reading(() => {
-    const response = txoSyncResponseFile.parse(file);
     const requested = response.txos.filter(
       ({ txOutPublicKey }) => outputs.received(txOutPublicKey) !== undefined,
     );
@@ -78,13 +83,14 @@ export interface SignedAnswer {
  *
  * @throws SdkError `ForeignAnswer`.
  */
-export function readSignedPayment(
+export async function readSignedPayment(
   file: string,
   open: Iterable<PaymentRecord>,
   { keys, outputs, network }: SigningContext,
-): SignedAnswer {
+): Promise<SignedAnswer> {
+  const response = reading(() => txSignResponseFile.parse(file));
+  await outputs.load(response.txos.map(({ txOutPublicKey }) => txOutPublicKey));
   return reading(() => {
-    const response = txSignResponseFile.parse(file);
     requireKnownKeyImages(response.txos, outputs);
     const hash = txPrefixHash(response.tx.prefix);
     for (const payment of open) {

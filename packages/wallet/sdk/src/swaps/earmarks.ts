@@ -68,6 +68,7 @@ export class GiftsAndOffers implements Earmarks {
       for await (const legacy of this.#records.each(LEGACY_OFFER))
         offers.push(signedContingentInputCodec.decode(legacy));
     }
+    await this.#source.outputs.load(offers.map(sciKeyImage));
     this.#remember(offers);
     return bytes === undefined || this.offers.length < offers.length;
   }
@@ -79,6 +80,7 @@ export class GiftsAndOffers implements Earmarks {
 
   /** Stores an offer. Call this before returning the offer to the application. */
   async add(offer: SignedContingentInput): Promise<void> {
+    await this.#source.outputs.load([sciKeyImage(offer)]);
     await this.#store([offer]);
   }
 
@@ -103,6 +105,7 @@ export class GiftsAndOffers implements Earmarks {
     const { outputs } = this.#source;
     const tombstoneBlock = offer.txIn.inputRules?.maxTombstoneBlock ?? 0n;
     const isExpired = tombstoneBlock !== 0n && tombstoneBlock <= outputs.blockCount;
-    return !isExpired && outputs.find(sciKeyImage(offer))?.spentIn === undefined;
+    // An offer that another process has just stored counts as open until the next `load`.
+    return !isExpired && !outputs.history.isKnownSpent(sciKeyImage(offer));
   }
 }

@@ -44,8 +44,8 @@ export async function proveReserve(
 ): Promise<Uint8Array> {
   const account = requireSpendKey(keys);
   await sync();
-  const output = source.outputs.findByPublicKey(publicKey);
-  if (output === undefined || output.spentIn !== undefined) {
+  const output = source.outputs.findUnspentByPublicKey(publicKey);
+  if (output === undefined) {
     throw new SdkError("UnknownOutput", "the account has no unspent output with this public key");
   }
   const ring = await network.provenTxOuts([output.globalIndex]);

@@ -43,8 +43,9 @@ export async function offerStateOf(
     throw invalidOffer("its ring members are not in the ledger");
   }
   const keyImage = sciKeyImage(offer);
-  const own = source.outputs.find(keyImage);
   const required = requiredOutputsOf(offer);
+  await source.outputs.load([keyImage, ...required.map(({ publicKey }) => publicKey)]);
+  const own = source.outputs.find(keyImage);
   // Accepting the offer creates its required outputs, so check for those outputs before checking the offer's key image.
   const isBlocked = required.some(({ publicKey }) => source.outputs.blockOf(publicKey) !== undefined);
   const { ledger } = pipeline;

@@ -138,6 +138,7 @@ export class Swaps {
     const restored = readOffer(bytesOf(offer));
     const { source, sync, pipeline } = this.#core;
     await sync();
+    await source.outputs.load([sciKeyImage(restored)]);
     if (source.outputs.find(sciKeyImage(restored)) === undefined) {
       throw new SdkError("InvalidOffer", "only the account that made an offer can reserve its funds");
     }
@@ -238,6 +239,7 @@ export class Swaps {
     const withdrawn = readOffer(bytesOf(offer));
     const { account, source, sync, pay } = this.#core;
     await sync();
+    await source.outputs.load([sciKeyImage(withdrawn)]);
     const own = source.outputs.find(sciKeyImage(withdrawn));
     if (own === undefined) {
       throw new SdkError("InvalidOffer", "only the account that made an offer can cancel it");

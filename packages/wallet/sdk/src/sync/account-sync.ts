@@ -190,7 +190,7 @@ export class AccountSync {
 
   /** Saves the state now. A sync that is still running saves again when it finishes. */
   async save(): Promise<void> {
-    await this.#saves.run(() => this.#save());
+    await this.#pageOutAndSave();
     this.#savedAt = Number.NEGATIVE_INFINITY;
   }
 
@@ -279,6 +279,7 @@ export class AccountSync {
     const { source } = this;
     if (txos.length === 0) return;
     if (source.verify !== undefined) return source.verify(txos, signal);
+    await source.outputs.load(txos.map(({ keyImage }) => keyImage));
     source.outputs.verify(txos);
     await source.learnSpent?.();
   }
@@ -288,11 +289,19 @@ export class AccountSync {
   }
 
   #saveInBackground(): void {
-    this.#saves
-      .run(() => this.#save())
-      .catch((error: unknown) => {
-        this.#saveFailure = error;
-      });
+    this.#pageOutAndSave().catch((error: unknown) => {
+      this.#saveFailure = error;
+    });
+  }
+
+  /** Archiving can take seconds, so it runs outside the queue of saves, for which payments wait. */
+  async #pageOutAndSave(): Promise<void> {
+    const { history } = this.source.outputs;
+    try {
+      if (history.canPageOut) await history.pageOut().then(() => this.markUnsaved());
+    } finally {
+      await this.#saves.run(() => this.#save());
+    }
   }
 
   async #save(): Promise<void> {

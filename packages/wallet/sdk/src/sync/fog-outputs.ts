@@ -59,12 +59,23 @@ export class FogOutputs extends OwnedOutputs {
     for (const lock of locks) if (!this.has(lock.publicKey)) this.putLock(lock);
   }
 
-  /** Applies a snapshot and returns true. If the snapshot is older than this state, ignores it and returns false. */
+  /** Returns the public keys of the snapshot's outputs that are new, unless they are in the archived history. */
+  listUnknownKeys({ txOuts, markers, unclaimed }: FogSnapshot): Uint8Array[] {
+    if (!this.history.isPaged) return [];
+    const newUnclaimed = unclaimed.filter(({ publicKey }) => !this.hasInMemory(publicKey));
+    const keys = [...txOuts, ...markers, ...newUnclaimed].map(({ publicKey }) => publicKey);
+    return keys.filter((key) => this.findUnspentByPublicKey(key) === undefined);
+  }
+
+  /**
+   * Applies a snapshot and returns true. If the snapshot is older than this state, ignores it and returns false. Load
+   * the result of `listUnknownKeys` first.
+   */
   take({ blockCount, recoveredBlockCount, txOuts, markers, unclaimed }: FogSnapshot): boolean {
     if (blockCount < this.#blockCount) return false;
     this.takeLocks(markers);
     for (const txOut of unclaimed) {
-      if (!this.has(txOut.publicKey))
+      if (!this.hasInMemory(txOut.publicKey) && !this.has(txOut.publicKey))
         this.putUnclaimed({ ...foundTxOut(txOut), spendPublicKey: txOut.spendPublicKey });
     }
     const spentSince = new Set<string>();
@@ -72,7 +83,7 @@ export class FogOutputs extends OwnedOutputs {
       const { keyImage, spent, subaddressIndex } = txOut;
       const isSpent = spent !== undefined && spent.blockIndex < blockCount;
       if (spent !== undefined && !isSpent) spentSince.add(bytesToHex(keyImage));
-      const known = this.find(keyImage);
+      const known = this.findByPublicKey(txOut.publicKey);
       if (known !== undefined && (known.spentIn !== undefined || !isSpent)) continue;
       const output = known ?? readTxOut(foundTxOut(txOut), { subaddressIndex, keyImage });
       this.put(isSpent ? { ...output, spentIn: spent.blockIndex, spentAt: spent.time } : output);

@@ -103,7 +103,8 @@ export class FogSource implements AccountSource {
       isMarker: ({ amount, eMemo, sharedSecret }, subaddressIndex) =>
         amount.value === 0n &&
         isLockOutput({ amount, subaddressIndex, memoPayload: decryptMemo(eMemo, sharedSecret) }),
-      isPruned: (publicKey) => this.outputs.has(publicKey),
+      // If Fog delivers an archived output again, `FogOutputs.take` recognizes it.
+      isPruned: (publicKey) => this.outputs.hasInMemory(publicKey),
       onPaid: (indices) => this.#extendGapLimit(indices),
       ...(known.fog === undefined ? {} : { stored: known.fog }),
       ...(onProblem === undefined ? {} : { onProblem }),
@@ -115,7 +116,8 @@ export class FogSource implements AccountSource {
     }
     for (const one of subaddresses) this.lookAt(one);
     this.#trackWithinLimit(this.#issuedOverLedger);
-    this.#takeSnapshot();
+    // Outputs that may be archived cannot be checked without reading the store, so they wait for the first sync.
+    if (this.outputs.listUnknownKeys(this.#fog.snapshot).length === 0) this.#takeSnapshot();
   }
 
   get heights(): ServiceHeights {
@@ -124,7 +126,7 @@ export class FogSource implements AccountSource {
   }
 
   async sync({ signal, onProgress }: SyncOptions, ledgerCheck?: Promise<void>): Promise<void> {
-    this.#adoptFindings();
+    if (this.#isScanComplete) await this.#adoptFindings();
     try {
       this.#searchForAll();
       this.#preconditions = Promise.all([ledgerCheck, this.#attestLedger?.({ signal })]);
@@ -136,6 +138,7 @@ export class FogSource implements AccountSource {
       signal?.throwIfAborted();
       throw fogUnavailable(error);
     }
+    await this.outputs.load(this.outputs.listUnknownKeys(this.#fog.snapshot));
     this.#takeSnapshot();
     onProgress?.({ blocks: this.outputs.blockCount, of: this.heights.known });
   }
@@ -168,10 +171,14 @@ export class FogSource implements AccountSource {
    * Passes a completed recovery scan's outputs to the Fog client. The client reports them once it has determined which
    * are spent.
    */
-  #adoptFindings(): void {
-    if (!this.#isScanComplete || this.#scan === undefined) return;
+  async #adoptFindings(): Promise<void> {
+    if (this.#scan === undefined) return;
     const findings = findingsOf(this.#view, this.#scan);
-    this.#fog.adopt(findings);
+    await this.outputs.load([...findings.records, ...findings.locks].map(({ publicKey }) => publicKey));
+    // If the scan has resumed in the meantime, a later sync adopts its findings.
+    if (!this.#isScanComplete || this.#scan.blockCount !== findings.blockCount) return;
+    const records = findings.records.filter(({ publicKey }) => !this.outputs.has(publicKey));
+    this.#fog.adopt({ ...findings, records });
     this.#trackWithinLimit([...findings.subaddresses].map(rangeOf));
     this.outputs.takeLocks(findings.locks);
     this.#scan = this.#openScan(findings.remainder);

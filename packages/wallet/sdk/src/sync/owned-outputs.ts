@@ -2,6 +2,7 @@ import { CHANGE_SUBADDRESS, type ViewAccountKey } from "@mobilecoin-ts/account";
 import { bytesToHex } from "@mobilecoin-ts/crypto";
 import { type BlockCount, type BlockIndex, decryptMemo } from "@mobilecoin-ts/transaction";
 import type { SyncedTxo } from "@mobilecoin-ts/transaction/offline";
+import { SdkError } from "../error.ts";
 import { type AccountBlock, type BlockQuery, readAccountBlocks, sortOldestFirst } from "./account-blocks.ts";
 import { ChangeKeys, type StoredChangeKeys } from "./change-keys.ts";
 import type { Coverage } from "./coverage.ts";
@@ -112,6 +113,7 @@ export abstract class OwnedOutputs {
    * first called.
    */
   captureOutputs(): () => readonly WalletTxOut[] {
+    if (this.history.isPaged) return rejectPaged;
     if (this.#captured === undefined) {
       const history = this.history.stored;
       const unspent = [...this.#unspent.values()];
@@ -234,6 +236,23 @@ export abstract class OwnedOutputs {
     return this.#lookUp(publicKey) !== undefined;
   }
 
+  /** @internal Works like `has` for owned, unclaimed and lock outputs, but ignores the archived part of the history. */
+  hasInMemory(publicKey: Uint8Array): boolean {
+    const known = this.findUnspentByPublicKey(publicKey) ?? this.#unclaimed.get(bytesToHex(publicKey));
+    return (known ?? this.history.findInMemory(publicKey)) !== undefined;
+  }
+
+  /** @internal Returns the first block that contains one of the account's outputs, or `limit` if that is earlier. */
+  findFirstBlock(limit: bigint): bigint {
+    const { isPaged, stored } = this.history;
+    const outputs = [...[...this.all()].map(({ output }) => output), ...stored.spent];
+    const chunks = isPaged ? [...stored.archived, ...stored.chunks] : [];
+    return [
+      ...outputs.map(({ blockIndex }) => blockIndex),
+      ...chunks.map(({ span }) => span?.first ?? 0n),
+    ].reduce(earlier, limit);
+  }
+
   #lookUp(publicKey: Uint8Array): { readonly blockIndex: BlockIndex } | undefined {
     return (
       this.received(publicKey) ??
@@ -269,7 +288,8 @@ export abstract class OwnedOutputs {
   }
 
   protected *all(): Generator<AccountOutput> {
-    for (const output of this.outputs) yield { state: "owned", output };
+    for (const output of this.history.isPaged ? this.unspent() : this.outputs)
+      yield { state: "owned", output };
     for (const output of this.unverified) yield { state: "unverified", output };
     for (const output of this.#unclaimed.values()) yield { state: "unclaimed", output };
   }
@@ -358,6 +378,13 @@ export abstract class OwnedOutputs {
   #notify(output: AccountOutput): void {
     for (const watcher of this.#watchers) watcher(output);
   }
+}
+
+function rejectPaged(): never {
+  throw new SdkError(
+    "HistoryPaged",
+    'spent outputs are not in memory, because the wallet was opened with history: "paged"; use snapshot.unspent or wallet.history',
+  );
 }
 
 function earlier(a: bigint, b: bigint): bigint {

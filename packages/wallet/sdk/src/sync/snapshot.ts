@@ -43,6 +43,7 @@ interface SnapshotOptions {
   readonly revision: number;
   /** Returns all outputs. The list includes spent outputs, so this function is called only on demand. */
   readonly outputs: () => readonly WalletTxOut[];
+  readonly isPaged: boolean;
   readonly unspent: readonly WalletTxOut[];
   /** The ids of the tokens that occur in `outputs`. */
   readonly tokenIds: readonly bigint[];
@@ -97,9 +98,16 @@ export class Snapshot {
     return this.#options.revision;
   }
 
+  /** The unspent outputs, oldest first, including those that are reserved for payments, gifts or offers. */
+  get unspent(): readonly WalletTxOut[] {
+    return this.#options.unspent;
+  }
+
   /**
    * All outputs received in the blocks that this snapshot covers, oldest first. The first access decodes the account's
    * spent history.
+   *
+   * @throws SdkError `HistoryPaged` if the wallet was opened with `history: "paged"`.
    */
   get outputs(): readonly WalletTxOut[] {
     return this.#options.outputs();
@@ -120,6 +128,7 @@ export class Snapshot {
 
   /**
    * Returns the balances of each subaddress that has received an output, by subaddress index and then by token id.
+   * If the history is paged, subaddresses and tokens whose outputs are all spent are omitted.
    *
    * @example
    * ```ts
@@ -130,7 +139,7 @@ export class Snapshot {
    */
   balancesBySubaddress(): ReadonlyMap<bigint, ReadonlyMap<bigint, Balance>> {
     const bySubaddress = Map.groupBy(
-      sharesOf(this.outputs, this.#options),
+      sharesOf(this.#options.isPaged ? this.unspent : this.outputs, this.#options),
       ([{ subaddressIndex }]) => subaddressIndex,
     );
     return new Map(
@@ -143,6 +152,7 @@ export class Snapshot {
   /**
    * Returns the received and sent payments, oldest first. A counterparty is named if `contacts` contains its address.
    *
+   * @throws SdkError `HistoryPaged` if the wallet was opened with `history: "paged"`.
    * @example
    * ```ts
    * const contacts = new Map([["Ann", recipient]]);
@@ -159,6 +169,7 @@ export class Snapshot {
    * Returns received payments, grouped by the payment request id in their memos. The payer chooses that id, so check
    * each entry's token, amount and `subaddressIndex` against the request.
    *
+   * @throws SdkError `HistoryPaged` if the wallet was opened with `history: "paged"`.
    * @example
    * ```ts
    * const amount = parseTokenAmount("3.5");
@@ -183,6 +194,7 @@ export class Snapshot {
    * Returns the account's snapshot at an earlier block count.
    *
    * @throws RangeError if `blockCount` is negative or greater than this snapshot's.
+   * @throws SdkError `HistoryPaged` for an earlier block count, if the wallet was opened with `history: "paged"`.
    * @example
    * ```ts
    * const previous = snapshot.at(snapshot.blockCount - 1n);
@@ -193,6 +205,7 @@ export class Snapshot {
     if (blockCount < 0n || blockCount > this.blockCount) {
       throw new RangeError(`expected a block count between 0 and ${this.blockCount}, got ${blockCount}`);
     }
+    if (blockCount === this.blockCount) return this;
     const outputs = this.outputs
       .filter((output) => output.blockIndex < blockCount)
       .map((output) =>
@@ -226,6 +239,7 @@ export function takeSnapshot(
     heights:
       source.heights.known < consensusHeight ? { ...source.heights, known: consensusHeight } : source.heights,
     outputs: source.outputs.captureOutputs(),
+    isPaged: source.outputs.history.isPaged,
     unspent: source.outputs.unspent(),
     spendable: new Set(source.outputs.spendable().filter((output) => !isReserved(output))),
     activity: (some, others, contacts) => activityOf(account, some, contacts, others),

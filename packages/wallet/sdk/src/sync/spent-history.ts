@@ -138,11 +138,6 @@ export class SpentHistory {
     });
   }
 
-  /** Returns false if no archived entry can have been created in this block. */
-  mayHaveArchived(block: BlockIndex): boolean {
-    return this.#archived.some(({ span }) => span === undefined || block <= span.last);
-  }
-
   /**
    * Prepares lookups of these keys, which remain correct if their entries are archived later.
    *
@@ -192,6 +187,11 @@ export class SpentHistory {
 
   hasSpendIn(block: BlockIndex): boolean {
     return this.#search(block) !== undefined;
+  }
+
+  /** Returns true if the key image is spent. It needs no `load`, but without one, false means only "unknown". */
+  isKnownSpent(keyImage: Uint8Array): boolean {
+    return (this.findInMemory(keyImage) ?? this.#findLoaded(keyImage)?.entries) !== undefined;
   }
 
   /** Returns a key's entries, ignoring the archive. */

@@ -227,7 +227,7 @@ export class WalletState extends OwnedOutputs {
   }
 
   override received(publicKey: Uint8Array): UnverifiedTxOut | undefined {
-    return this.findByPublicKey(publicKey) ?? this.#unverified.find(publicKey);
+    return this.#unverified.find(publicKey) ?? this.findByPublicKey(publicKey);
   }
 
   /** Accepts the key images of unverified outputs, and marks any of those outputs that were already spent. */

@@ -71,6 +71,7 @@ export class WatchSource implements AccountSource {
       throw fogUnavailable(error);
     });
     if (blockCount < this.outputs.blockCount) throw missingBlock("FogUnavailable", blockCount);
+    await this.outputs.load(keyImages);
     this.#keyImages.invalidateFrom(0n);
     this.outputs.verify(txos);
     this.#noteEarlier(spent);

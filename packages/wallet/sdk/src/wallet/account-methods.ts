@@ -67,6 +67,8 @@ export abstract class AccountMethods {
   /**
    * Replays all outputs and open payments to `watcher`, then reports each change synchronously. Use this in
    * applications that maintain their own balances and lists. Returns an unsubscribe function.
+   *
+   * If the history is paged, spent outputs are not replayed, so treat any output that the replay omits as spent.
    */
   watch(watcher: WalletWatcher): () => void {
     return this.#core.feed.watch(watcher);

@@ -77,7 +77,7 @@ export abstract class OfflineMethods extends JournalMethods {
    */
   async acceptKeyImages(file: string): Promise<Snapshot> {
     const { account, source } = this.#core.options;
-    await this.#core.sync.addKeyImages(readKeyImages(account, source.outputs, file));
+    await this.#core.sync.addKeyImages(await readKeyImages(account, source.outputs, file));
     return this.snapshot;
   }
 

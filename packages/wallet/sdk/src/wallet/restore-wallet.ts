@@ -3,6 +3,7 @@ import { CodedError } from "@mobilecoin-ts/runtime";
 import type { FogAccess, LedgerAccess } from "../network/ledger-access.ts";
 import { ACCOUNT_STATE, loadIssued, recordIdOf } from "../sync/account-records.ts";
 import type { AccountSource } from "../sync/account-source.ts";
+import { HistoryArchive } from "../sync/history-archive.ts";
 import { openSource, type SourceOptions } from "../sync/open-source.ts";
 import { OpenWallet } from "./opened-wallet.ts";
 import type { OpenedWalletOptions } from "./wallet-core.ts";
@@ -13,6 +14,8 @@ export interface RestoreOptions
   readonly access: FogAccess | LedgerAccess;
   /** The kinds of records that were found damaged. Restoring adds to this set. */
   readonly damaged: Set<string>;
+  /** Whether spent outputs stay in the store, and the number of entries per chunk. See `OpenWalletOptions.history`. */
+  readonly paging?: { readonly chunkSize: number | undefined } | undefined;
 }
 
 /**
@@ -33,23 +36,27 @@ export async function restoreWallet(options: RestoreOptions): Promise<OpenWallet
   const stored = options.readsAnew
     ? undefined
     : (own ?? (isOverFog ? await records.get(ACCOUNT_STATE, "") : undefined));
-  const source = openStored({ ...options, issued: { overFog, overLedger } }, stored);
+  const source = await openStored({ ...options, issued: { overFog, overLedger } }, stored);
   const wallet = new OpenWallet({ ...options, source });
   await wallet.resume();
   return wallet;
 }
 
-function openStored(
+async function openStored(
   options: RestoreOptions & Pick<SourceOptions, "issued">,
   stored: Uint8Array | undefined,
-): AccountSource {
-  const { access, damaged } = options;
+): Promise<AccountSource> {
+  const { access, damaged, records, paging } = options;
   try {
-    return openSource(access, { ...options, stored });
+    const source = openSource(access, { ...options, stored });
+    const archive = new HistoryArchive(records);
+    if (paging === undefined) await source.outputs.history.pageIn(archive);
+    else source.outputs.history.startPaging(archive, paging.chunkSize);
+    return source;
   } catch (error) {
-    const isDamaged = error instanceof CodedError && error.code === "StoredState";
+    const isDamaged = error instanceof CodedError && ["StoredState", "StoreDamaged"].includes(error.code);
     if (stored === undefined || !isDamaged) throw error;
     damaged.add(ACCOUNT_STATE);
-    return openSource(access, { ...options, stored: undefined });
+    return openStored(options, undefined);
   }
 }

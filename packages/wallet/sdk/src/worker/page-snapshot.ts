@@ -32,6 +32,11 @@ export class PageSnapshot {
     return this.balances.get(tokenId) ?? NO_BALANCE;
   }
 
+  /** The account's unspent outputs. See `Snapshot.unspent`. */
+  get unspent(): Promise<readonly PageTxOut[]> {
+    return this.#remote.unspent();
+  }
+
   /** The account's outputs. See `Snapshot.outputs`. */
   get outputs(): Promise<readonly PageTxOut[]> {
     return this.#remote.outputs();

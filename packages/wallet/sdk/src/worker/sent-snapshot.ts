@@ -10,6 +10,7 @@ export interface PageTxOut extends Omit<WalletTxOut, "amount"> {
 export interface SentSnapshot
   extends Pick<Snapshot, "blockCount" | "freshness" | "coverage" | "revision" | "balances"> {
   readonly outputs: () => readonly PageTxOut[];
+  readonly unspent: () => readonly PageTxOut[];
   readonly balancesBySubaddress: Snapshot["balancesBySubaddress"];
   readonly activity: Snapshot["activity"];
   readonly paidRequests: Snapshot["paidRequests"];

@@ -9,7 +9,7 @@ import { fieldsOf } from "./fields-of.ts";
 import { type ChannelEnd, Link } from "./link.ts";
 import type { PageWalletOptions } from "./page-wallet.ts";
 import { readCode } from "./read-code.ts";
-import type { SentSnapshot } from "./sent-snapshot.ts";
+import type { PageTxOut, SentSnapshot } from "./sent-snapshot.ts";
 import { type ServedWallet, WALLET_WANTED } from "./served-wallet.ts";
 
 /** The event target that receives a page's messages, normally the worker's global scope. */
@@ -144,15 +144,16 @@ function stateOf({ address, openPayments, rebuilt, snapshot }: OpenWallet): Fiel
   return { address, openPayments, rebuilt, snapshot: sentSnapshot(snapshot) };
 }
 
+function omitBlinding({ amount: { value, tokenId }, ...output }: PageTxOut): PageTxOut {
+  return { ...output, amount: { value, tokenId } };
+}
+
 function sentSnapshot(snapshot: Snapshot): SentSnapshot {
   const { blockCount, freshness, coverage, revision, balances } = snapshot;
   return {
     ...{ blockCount, freshness, coverage, revision, balances },
-    outputs: () =>
-      snapshot.outputs.map(({ amount: { value, tokenId }, ...output }) => ({
-        ...output,
-        amount: { value, tokenId },
-      })),
+    outputs: () => snapshot.outputs.map(omitBlinding),
+    unspent: () => snapshot.unspent.map(omitBlinding),
     balancesBySubaddress: () => snapshot.balancesBySubaddress(),
     activity: (contacts) => snapshot.activity(contacts),
     paidRequests: () => snapshot.paidRequests(),

@@ -43,7 +43,11 @@ function examine({
 }: Scenario) {
   const find = (key: Uint8Array) => outputs.find(({ publicKey }) => equalBytes(publicKey, key));
   const ledger = {
-    owned: { blockCount, blockOf: (key) => (areOwned ? find(key) && BLOCK : undefined) },
+    owned: {
+      blockCount,
+      load: async () => {},
+      blockOf: (key) => (areOwned ? find(key) && BLOCK : undefined),
+    },
     spentIn: async (keyImage) => spends[keyImagesOf(tx.signature).indexOf(keyImage)],
     locate: async (key) => find(key) && BLOCK,
     contentsOf: async (index) => async (key) => (index === BLOCK ? find(key) : undefined),

@@ -17,11 +17,15 @@ export async function examineAttempt(
   { built }: Attempt,
   probes: boolean,
 ): Promise<BlockIndex | AttemptFailure | undefined> {
+  const txOuts = prefixOf(built).outputs;
   const { owned } = ledger;
+  await owned.load([
+    ...("unsigned" in built ? built.inputs : []),
+    ...txOuts.map(({ publicKey }) => publicKey),
+  ]);
   // Read the block count once. Otherwise, a concurrent sync could advance it and make the transaction look expired
   // based on blocks that were not examined.
   const { blockCount } = owned;
-  const txOuts = prefixOf(built).outputs;
   const keyImages = spentKeyImages(built, owned);
   const spends = await Promise.all(keyImages.map((keyImage) => ledger.spentIn(keyImage)));
   const spentIn = spends.find((blockIndex) => blockIndex !== undefined);

@@ -53,10 +53,15 @@ export class LedgerReader {
    * only for other accounts' key images.
    */
   async spentIn(keyImage: Uint8Array): Promise<BlockIndex | undefined> {
-    const own = this.owned.find(keyImage);
+    const own = (await this.owned.load([keyImage])).find(keyImage);
     const blockIndex =
       own === undefined ? await this.lookup.spentIn(keyImage, this.owned.blockCount) : own.spentIn;
     return blockIndex !== undefined && blockIndex < this.owned.blockCount ? blockIndex : undefined;
+  }
+
+  /** Returns the block index of an output that syncing found, without querying the network. */
+  async findOwn(publicKey: Uint8Array): Promise<BlockIndex | undefined> {
+    return (await this.owned.load([publicKey])).blockOf(publicKey);
   }
 
   async minimumFee(tokenId: bigint): Promise<bigint> {
@@ -75,7 +80,7 @@ export class LedgerReader {
    * may belong to any account. If the wallet uses Fog, the server learns the public key.
    */
   async locate(publicKey: Uint8Array): Promise<BlockIndex | undefined> {
-    const known = this.owned.blockOf(publicKey);
+    const known = await this.findOwn(publicKey);
     if (known !== undefined) return known;
     const globalIndex = await this.lookup.txOutIndex(publicKey, this.owned.blockCount);
     if (globalIndex === undefined) return undefined;

@@ -81,7 +81,9 @@ export class Settler {
     if (cached?.syncState === syncState && !options.probes && !options.isThorough) return cached.verdict;
     const verdict = await this.#verdict(record, options);
     // A lagging server may change its response about other accounts' key images even if there is no new block.
+    await owned.load(liveAttempts(record).flatMap(({ built }) => ("unsigned" in built ? built.inputs : [])));
     const keyImages = liveAttempts(record).flatMap(({ built }) => spentKeyImages(built, owned));
+    await owned.load(keyImages);
     const isStable = keyImages.every((keyImage) => owned.find(keyImage) !== undefined);
     if (isStable) this.#verdicts.set(record, { syncState, verdict });
     return verdict;
