@@ -1,4 +1,9 @@
-import { AccountKey, CHANGE_SUBADDRESS, DEFAULT_SUBADDRESS } from "@mobilecoin-ts/account";
+import {
+  AccountKey,
+  CHANGE_SUBADDRESS,
+  DEFAULT_SUBADDRESS,
+  type PublicAddress,
+} from "@mobilecoin-ts/account";
 import { equalBytes } from "@mobilecoin-ts/crypto";
 import type { RandomBytes } from "@mobilecoin-ts/curve";
 import { abortable } from "@mobilecoin-ts/runtime";
@@ -15,10 +20,11 @@ import {
 } from "@mobilecoin-ts/transaction";
 import { authenticateMemos } from "@mobilecoin-ts/transaction/offline";
 import { fogKeysFor } from "../../network/fog-keys.ts";
-import type { NetworkState, PaymentAccess } from "../../network/ledger-access.ts";
+import type { NetworkState, PaymentAccess, PaymentReads } from "../../network/ledger-access.ts";
 import type { AccountKeys } from "../../signing/account-keys.ts";
 import { signerCall, type TransactionSigner } from "../../signing/transaction-signer.ts";
 import { insufficientFunds } from "../errors.ts";
+import type { Intent } from "../intent.ts";
 import { otherOutput, type RecordedOutput } from "../outputs.ts";
 import type { PreparedPayment } from "../prepared-payment.ts";
 import { legsOf } from "../terms.ts";
@@ -42,6 +48,7 @@ export interface BuildContext {
  *
  * @param choice Selects the lock, which is the output that enforces the idempotency key. If it is undefined, the
  * payment has no lock and all output keys are random.
+ * @param reads The result of `Planner.prefetch`.
  * @throws SdkError `NotEnoughMixins` or `FogKeyUnavailable`. Also throws `InsufficientFunds` if the fee exceeds the
  * proceeds.
  */
@@ -49,6 +56,7 @@ export async function buildUnsigned(
   context: BuildContext,
   plan: PaymentPlan,
   choice: LockChoice | undefined,
+  reads: PaymentReads,
   signal?: AbortSignal,
 ): Promise<{ readonly payment: UnsignedPayment; readonly outputs: readonly RecordedOutput[] }> {
   const { account, network, random, signer } = context;
@@ -61,9 +69,10 @@ export async function buildUnsigned(
     if (amount.value < 0n)
       throw insufficientFunds("the proceeds do not cover the fee", cost, [amount.value + fee]);
   }
-  // Include the account's own address, because its Fog service has to find the change.
-  const hinted = [...terms.recipients, account.defaultSubaddress];
-  const fogResolver = await fogKeysFor(hinted, network, plan.network.blockCount, tombstoneBlock);
+  // Wait for the keys before requesting the rings. Otherwise, a failing report server would cause retries that show Fog
+  // ledger several rings whose only common member is the real input.
+  const hinted = listHintedAddresses(account, intent);
+  const fogResolver = await fogKeysFor(hinted, reads, plan.network.blockCount, tombstoneBlock);
   const { rings, offerProofs } = await ringsOf(inputs, taken, plan.network, network, random, choice?.skipped);
 
   const offeredCount = taken === undefined ? 0 : requiredOutputsOf(taken.offer).length;
@@ -147,6 +156,11 @@ export async function buildUnsigned(
       ...{ outputPublicKey: txOut.publicKey, confirmationNumber },
     },
   };
+}
+
+/** Returns the addresses that need a Fog key: the payees, and the account, whose Fog service has to find the change. */
+export function listHintedAddresses(account: AccountKeys, { terms }: Intent): readonly PublicAddress[] {
+  return [...terms.recipients, account.defaultSubaddress];
 }
 
 /** Combines an unsigned payment with its signed transaction, using the fees of the given network state. */

@@ -2,7 +2,7 @@ import { equalBytes } from "@mobilecoin-ts/crypto";
 import { abortable, TaskQueue } from "@mobilecoin-ts/runtime";
 import { keyImagesOf, type Tx, txPrefixHash } from "@mobilecoin-ts/transaction";
 import { SdkError } from "../../error.ts";
-import type { NetworkState } from "../../network/ledger-access.ts";
+import type { NetworkState, PaymentReads } from "../../network/ledger-access.ts";
 import { signerNeeded } from "../../signing/account-keys.ts";
 import { isLocal, signerCall } from "../../signing/transaction-signer.ts";
 import type { AccountSync } from "../../sync/account-sync.ts";
@@ -21,7 +21,7 @@ import {
 import { PaymentKeys } from "../lock.ts";
 import type { PreparedPayment } from "../prepared-payment.ts";
 import type { UnsignedPayment } from "../unsigned-payment.ts";
-import { type BuildContext, buildUnsigned, signedPayment } from "./build.ts";
+import { type BuildContext, buildUnsigned, listHintedAddresses, signedPayment } from "./build.ts";
 import type { PaymentInput } from "./inputs.ts";
 import type { LockChoice } from "./lock-layout.ts";
 import type { Earmarks, PaymentPlan, Planner } from "./planner.ts";
@@ -108,11 +108,26 @@ export class Drafter {
     await earmarks?.refresh();
   }
 
+  /** Works like `exclusively`, and overlaps the sync with the other network reads that the intent needs. */
+  #runWithReads<T>(
+    intent: Intent,
+    options: { readonly signal?: AbortSignal | undefined; readonly tombstoneDistance?: bigint },
+    task: (reads: PaymentReads) => Promise<T>,
+  ): Promise<T> {
+    const { account, planner } = this.#options;
+    return this.#queue.run(async () => {
+      options.signal?.throwIfAborted();
+      const reads = planner.prefetch(intent, { ...options, addresses: listHintedAddresses(account, intent) });
+      await this.refresh(options.signal);
+      return task(reads);
+    });
+  }
+
   /** Builds and signs a transaction without storing it or reserving its inputs. */
   buildDetached(intent: Intent): Promise<PreparedPayment> {
-    return this.exclusively(async () => {
-      const plan = await this.#options.planner.plan(intent);
-      return this.#sign(plan, (await buildUnsigned(this.#options, plan, undefined)).payment);
+    return this.#runWithReads(intent, {}, async (reads) => {
+      const plan = await this.#options.planner.plan(intent, { reads });
+      return this.#sign(plan, (await buildUnsigned(this.#options, plan, undefined, reads)).payment);
     });
   }
 
@@ -124,7 +139,8 @@ export class Drafter {
    */
   async draft(intent: Intent, request: DraftRequest, signal?: AbortSignal): Promise<Draft> {
     const job: Job = { intent, request, signal, isStoring: false };
-    const draft = this.exclusively(() => this.#draft(job), signal);
+    const unsigned = request.type === "prepared" ? request.unsigned : undefined;
+    const draft = this.#runWithReads(intent, { ...unsigned, signal }, (reads) => this.#draft(job, reads));
     // Once storing has started, the caller must receive the result even if it has aborted the call.
     return abortable(draft, signal).catch((error: unknown) =>
       job.isStoring ? draft : Promise.reject(error),
@@ -141,7 +157,7 @@ export class Drafter {
       : undefined;
   }
 
-  async #draft(job: Job): Promise<Draft> {
+  async #draft(job: Job, reads: PaymentReads): Promise<Draft> {
     const { planner, sync } = this.#options;
     const { intent, request, signal } = job;
     for (;;) {
@@ -154,7 +170,7 @@ export class Drafter {
         request.type === "started" || (request.type === "rebuilt" && liveAttempts(record).length === 0);
       try {
         const blocker = mayWait ? planner.pendingHolderOf(intent.inputs?.() ?? [], intent.id) : undefined;
-        const draft = blocker === undefined ? await this.#store(job, record, choice) : { blocker };
+        const draft = blocker === undefined ? await this.#store(job, record, choice, reads) : { blocker };
         if (draft !== undefined) return draft;
       } catch (error) {
         if (!isAboutFunds(error)) throw error;
@@ -198,15 +214,20 @@ export class Drafter {
    * Builds and stores a transaction. Returns undefined if another process reserved one of the inputs while the
    * transaction was being built.
    */
-  async #store(job: Job, record: PaymentRecord, choice: LockChoice | undefined): Promise<Draft | undefined> {
+  async #store(
+    job: Job,
+    record: PaymentRecord,
+    choice: LockChoice | undefined,
+    reads: PaymentReads,
+  ): Promise<Draft | undefined> {
     const { intent, request, signal } = job;
     const { journal, planner, sync } = this.#options;
     const unsigned = request.type === "prepared" ? request.unsigned : undefined;
     const fixed = this.#inputsToRespend(record, choice);
     const isContested = request.type === "rebuilt" && liveAttempts(record).length === 0;
     const expiry = request.type === "rebuilt" ? record.attempts.at(-1)?.built.tombstoneBlock : undefined;
-    const plan = await planner.plan(intent, { fixed, isContested, expiry, ...unsigned });
-    const { payment, outputs } = await buildUnsigned(this.#options, plan, choice, signal);
+    const plan = await planner.plan(intent, { fixed, isContested, expiry, reads, ...unsigned });
+    const { payment, outputs } = await buildUnsigned(this.#options, plan, choice, reads, signal);
     await intent.authorize?.(payment, outputs);
     const attempt =
       unsigned === undefined

@@ -2,7 +2,12 @@ import type { RandomBytes } from "@mobilecoin-ts/curve";
 import { sciKeyImage } from "@mobilecoin-ts/transaction";
 import { formatTokenAmount } from "../../amounts.ts";
 import { SdkError } from "../../error.ts";
-import type { NetworkState, PaymentAccess } from "../../network/ledger-access.ts";
+import type {
+  NetworkState,
+  PaymentAccess,
+  PaymentReads,
+  PrefetchOptions,
+} from "../../network/ledger-access.ts";
 import type { UnverifiedTxOut, WalletTxOut } from "../../sync/wallet-tx-out.ts";
 import { requireFitsOutput } from "../arguments.ts";
 import { fogBehind, insufficientFunds, spentByAnother } from "../errors.ts";
@@ -47,6 +52,8 @@ export interface PlannerOptions {
 }
 
 export interface PlanOptions {
+  /** The result of `Planner.prefetch`. */
+  readonly reads?: PaymentReads;
   /**
    * The outputs that the transaction must spend. Spending them makes it conflict with the payment's earlier
    * transactions, so only one can be confirmed.
@@ -135,6 +142,17 @@ export class Planner {
     return sumOf(unspent) < terms.amount ? [] : unspent;
   }
 
+  /** Starts the network reads for an intent. Call it before the sync, and use the result after it. */
+  prefetch(
+    intent: Intent,
+    options: Omit<PrefetchOptions, "chooseTombstone"> & Pick<PlanOptions, "tombstoneDistance">,
+  ): PaymentReads {
+    const { network } = this.#options;
+    const { addresses, signal, tombstoneDistance = this.#options.tombstoneDistance } = options;
+    const chooseTombstone = (blockCount: bigint) => intent.tombstoneBlock ?? blockCount + tombstoneDistance;
+    return network.prefetch?.({ addresses, chooseTombstone, signal }) ?? network;
+  }
+
   /**
    * Returns the plan for an intent.
    *
@@ -147,7 +165,7 @@ export class Planner {
     const { tokenId, purpose } = terms;
     const named = intent.inputs?.();
     await this.#requireUnspent(named ?? [], intent);
-    const network = await stateForRings(this.#options.network);
+    const network = await stateForRings(options.reads ?? this.#options.network);
     this.consensusHeight = network.blockCount;
     const fee = intent.fee ?? minimumFeeOf(network, taken?.tokenId ?? tokenId);
     requireAcceptableFee(fee, intent);

@@ -29,8 +29,10 @@ export async function quoteOf({ drafter, planner }: Pipeline, intent: Intent): P
     return { tokenId, amount, fee, merges, total: amount + fee * BigInt(merges + 1) };
   };
   try {
+    // A quote needs no Fog keys, so the payee's Fog operator does not learn of it.
+    const reads = planner.prefetch(intent, { addresses: [] });
     await drafter.refresh();
-    return quote((await planner.plan(intent)).fee, 0);
+    return quote((await planner.plan(intent, { reads })).fee, 0);
   } catch (cause) {
     const error = planner.explainShortfall(cause, intent);
     if (!(error instanceof SdkError && error.is("WouldNeedDefragmentation"))) throw error;

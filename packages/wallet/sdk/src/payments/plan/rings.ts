@@ -1,7 +1,7 @@
 import type { RandomBytes } from "@mobilecoin-ts/curve";
 import { RING_SIZE, type TxOut, txOutEquals } from "@mobilecoin-ts/transaction";
 import { SdkError } from "../../error.ts";
-import type { NetworkState, PaymentAccess } from "../../network/ledger-access.ts";
+import type { NetworkState, PaymentAccess, PaymentReads } from "../../network/ledger-access.ts";
 import { OutputLookup } from "../../network/output-lookup.ts";
 import type { PaymentInput, TakenOffer } from "./inputs.ts";
 import { chooseMixins, txOutCountFor } from "./mixins.ts";
@@ -13,11 +13,11 @@ import { chooseMixins, txOutCountFor } from "./mixins.ts";
 const MAX_WITNESSES = (RING_SIZE - 1) / 2;
 
 /**
- * Returns the network state for selecting inputs and mixins.
+ * Returns the network state for selecting inputs and mixins. Call it after the sync that finds the inputs.
  *
  * @throws SdkError `FogUnavailable` if Fog ledger is far behind, or any error from `PaymentAccess.networkState`.
  */
-export function stateForRings(network: PaymentAccess): Promise<NetworkState> {
+export function stateForRings(network: PaymentReads): Promise<NetworkState> {
   return network.networkState({ minTxOutCount: BigInt(RING_SIZE) });
 }
 
