@@ -41,6 +41,15 @@ export interface OpenWalletOptions {
    * not use this option to move a store to another network.
    */
   readonly readsAnew?: boolean;
+  /**
+   * Where the wallet holds its spent outputs. With `"full"`, the default, they are in memory. With `"paged"`, they are
+   * read from the store when needed, so that a long history does not make the wallet slower or larger. In that mode, use
+   * `snapshot.unspent` and `wallet.history` instead of `snapshot.outputs` and `snapshot.activity`. Any store can be
+   * opened in either mode.
+   */
+  readonly history?: "full" | "paged";
+  /** @internal The number of entries per chunk of a paged history. Simulations lower it, so that short histories are paged. */
+  readonly historyChunkSize?: number;
   /** The number of blocks after which a payment expires. */
   readonly tombstoneDistance?: bigint;
   /**
@@ -92,6 +101,10 @@ export function openWallet(options: OpenWalletOptions): Promise<OpenWallet> {
  */
 export async function openWalletWith(options: OpenWalletOptions, events: EventHub): Promise<OpenWallet> {
   const { network, store = memoryStore(), subaddresses = [], gapLimit } = options;
+  const { history = "full" } = options;
+  if (history !== "full" && history !== "paged") {
+    throw new RangeError(`expected history to be "full" or "paged", got "${history}"`);
+  }
   const isData = "consensus" in network;
   const account = await accountKeysOf(options.account, isData ? network.fog : undefined);
   const damaged = new Set<string>();
@@ -113,6 +126,7 @@ export async function openWalletWith(options: OpenWalletOptions, events: EventHu
     tombstoneDistance: options.tombstoneDistance,
     softReservations: options.softReservations || options.spendsUnverified,
     spendsUnverified: options.spendsUnverified,
+    paging: history === "paged" ? { chunkSize: options.historyChunkSize } : undefined,
     damaged,
     disconnect: async () => connection?.[Symbol.asyncDispose](),
   });

@@ -42,10 +42,10 @@ function examine({
   probes = false,
 }: Scenario) {
   const find = (key: Uint8Array) => outputs.find(({ publicKey }) => equalBytes(publicKey, key));
-  const ledger = {
+  const ledger: LedgerReader = {
     owned: {
       blockCount,
-      load: async () => {},
+      load: async (_keys): Promise<unknown> => ledger.owned,
       blockOf: (key) => (areOwned ? find(key) && BLOCK : undefined),
     },
     spentIn: async (keyImage) => spends[keyImagesOf(tx.signature).indexOf(keyImage)],
