@@ -6,8 +6,7 @@ const ATTEMPT_LOCATED = "const blockIndex = spentIn ?? createdIn;";
 const IS_SWAP = "prefixOf(built).inputs.some(({ inputRules }) => inputRules !== undefined)";
 
 /**
- * Mutations that reintroduce known bugs. The first eleven bugs are from release 0.2, and the other four were first
- * found by this simulation.
+ * Mutations that reintroduce known bugs. The first eleven bugs are from release 0.2, and the others were found later.
  */
 export const MUTATIONS: readonly Mutation<Property>[] = [
   {
@@ -178,6 +177,14 @@ export const MUTATIONS: readonly Mutation<Property>[] = [
         find: "spends.every((spend) => spend === blockIndex)",
         replace: "spends.every((spend, i) => spend === blockIndex || owned.find(keyImages[i]) === undefined)",
       },
+    ],
+  },
+  {
+    // Every payment has a separate lock output, as in release 0.3.
+    name: "third-output",
+    violates: "extraOutput",
+    edits: [
+      { file: `${SDK}/payments/plan/lock-layout.ts`, find: "isRandomKey(intent.id)", replace: "false" },
     ],
   },
   {

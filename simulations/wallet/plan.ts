@@ -37,6 +37,7 @@ const FEATURE_ODDS = {
   offline: 25,
   simpleWallet: 40,
   keyless: 8,
+  randomKeys: 3,
 };
 
 export type Feature = keyof typeof FEATURE_ODDS;
@@ -58,6 +59,7 @@ export function planOf(seed: number): Plan {
   const hasFog = random.once(3);
   const features = new Set(FEATURES.filter((feature) => random.once(FEATURE_ODDS[feature])));
   if (!hasFog) features.delete("nonFogFunds");
+  if (features.has("oldRelease")) features.delete("randomKeys");
   const faultOdds = random.pick([2, 4, 8]);
   const faults = FAULTS.filter(() => random.once(faultOdds));
   // Enable the faults that make two processes race. A race requires a transaction to expire while one of the processes

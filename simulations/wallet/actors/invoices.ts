@@ -51,7 +51,9 @@ export class Invoices {
     const tokenId = plan.features.has("secondToken") && random.once(2) ? 1n : 0n;
     const step = random.once(6) ? 0 : 10;
     const legs = holders.map((holder, i) => ({ holder, tokenId, value: BigInt(1000 * number + step * i) }));
-    return { key: `${label}-${number}`, terms: { kind: "transfer", legs } };
+    const isRandom = plan.features.has("randomKeys") && (label === "order" || label === "gift");
+    const key = isRandom ? `random_${String(number).padStart(32, "0")}` : `${label}-${number}`;
+    return { key, terms: { kind: "transfer", legs } };
   }
 
   /** Returns the payees of an intent in a random order. */

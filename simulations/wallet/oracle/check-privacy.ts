@@ -1,20 +1,53 @@
 import { shortAddressHash } from "@mobilecoin-ts/account";
 import { bytesToHex } from "@mobilecoin-ts/crypto";
 import { decryptMemo, maskedAmountEquals, type TxOut, type TxPrefix } from "@mobilecoin-ts/transaction";
-import { PAYEES } from "../world/parties.ts";
+import { GIFT, isOwn, PAYEES } from "../world/parties.ts";
 import type { History, Violation } from "./history.ts";
-import { paysExactly } from "./intent.ts";
-import { openOutput } from "./read-ledger.ts";
+import { fulfills, type Intent, paysExactly } from "./intent.ts";
+import { type LedgerFacts, openOutput } from "./read-ledger.ts";
 
 const MAX_PAYEES = 15;
 const PAYEE_HASHES = PAYEES.map(({ address }) => Buffer.from(shortAddressHash(address)));
 
-/** Checks that no two exposed transactions reuse a mask or a memo keystream in a way that reveals payees or amounts. */
+/** Returns whether the SDK chose a transfer's key, either by default or in the format of `createIdempotencyKey`. */
+const hasRandomKey = ({ key }: Intent) => /^(random_|keyless-|adopted-)/.test(key);
+
+/** Checks that merges, and transfers with random keys, add only the usual outputs to the ledger. */
+export function* checkOutputCounts(
+  { requests, exposures }: History,
+  { transactions }: LedgerFacts,
+): Iterable<Violation> {
+  for (const intent of new Set(requests.map((request) => request.intent))) {
+    const { key, terms } = intent;
+    const legs = terms.kind === "transfer" && hasRandomKey(intent) ? terms.legs : undefined;
+    if (legs === undefined && terms.kind !== "merge") continue;
+    const landed = transactions.find((one) => fulfills(one, terms));
+    const count = landed?.tx.prefix.outputs.length;
+    if (count === undefined || count === (legs?.length ?? 1) + 1) continue;
+    // A gift needs a separate lock after another transaction has taken one of its output keys.
+    const taken = new Set(transactions.flatMap((one) => (one === landed ? [] : listKeys(one.tx.prefix))));
+    const isCollidedGift =
+      legs?.[0]?.holder === GIFT &&
+      exposures.some(
+        ({ prefix }) => paysExactly(prefix, legs) && listKeys(prefix).some((one) => taken.has(one)),
+      );
+    if (!isCollidedGift) yield { property: "extraOutput", message: `"${key}" landed with ${count} outputs` };
+  }
+}
+
+function listKeys({ outputs }: TxPrefix): string[] {
+  return outputs.map(({ publicKey }) => bytesToHex(publicKey));
+}
+
+/**
+ * Checks that no two exposed transactions reuse a mask or a memo keystream in a way that reveals payees or amounts.
+ * Change that serves as the lock is exempt, as ADR 0009 states.
+ */
 export function* checkPrivacy(history: History): Iterable<Violation> {
   const seen = new Map<string, { readonly txOut: TxOut; readonly isPublic: boolean }[]>();
   for (const { prefix } of history.exposures) {
-    if (isFullBatch(prefix, history)) continue;
     for (const txOut of ownChoices(prefix)) {
+      if (isChangeLock(txOut, prefix, history)) continue;
       const publicKey = bytesToHex(txOut.publicKey);
       const earlier = seen.get(publicKey) ?? [];
       const isPublic = hasPublicAmount(txOut, prefix);
@@ -48,10 +81,14 @@ function hasPublicAmount(txOut: TxOut, { feeTokenId }: TxPrefix): boolean {
   return opened?.value === 0n && opened.tokenId === feeTokenId;
 }
 
-function isFullBatch(prefix: TxPrefix, { requests }: History): boolean {
+function isChangeLock(txOut: TxOut, prefix: TxPrefix, { requests }: History): boolean {
+  if (!isOwn(openOutput(txOut)?.holder)) return false;
+  const rest = { ...prefix, outputs: prefix.outputs.filter((other) => other !== txOut) };
   return requests.some(
-    ({ intent: { terms } }) =>
-      terms.kind === "transfer" && terms.legs.length === MAX_PAYEES && paysExactly(prefix, terms.legs),
+    ({ intent, intent: { terms } }) =>
+      terms.kind === "transfer" &&
+      (hasRandomKey(intent) || terms.legs.length === MAX_PAYEES) &&
+      paysExactly(rest, terms.legs),
   );
 }
 

@@ -19,6 +19,7 @@ export type Property =
   | "neverEnds"
   | "staleStatus"
   | "unauthorizedSpend"
+  | "extraOutput"
   | "maskReuse"
   | "keystreamReuse"
   | "wrongBalance"

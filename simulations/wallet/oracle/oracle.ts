@@ -2,7 +2,7 @@ import type { Block } from "../world/ledger.ts";
 import { checkBalances } from "./check-balances.ts";
 import { checkKeyErrors } from "./check-key-errors.ts";
 import { checkPaid, checkSpending, checkVoid } from "./check-payments.ts";
-import { checkPrivacy } from "./check-privacy.ts";
+import { checkOutputCounts, checkPrivacy } from "./check-privacy.ts";
 import { checkSummaries } from "./check-summaries.ts";
 import type { History, Violation } from "./history.ts";
 import { readLedger } from "./read-ledger.ts";
@@ -17,6 +17,7 @@ export function findViolations(history: History, blocks: readonly Block[]): Viol
     ...checkKeyErrors(history, facts),
     ...checkBalances(history, facts),
     ...checkPrivacy(history),
+    ...checkOutputCounts(history, facts),
     ...checkSummaries(history),
     ...history.violations,
   ];
