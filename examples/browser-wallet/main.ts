@@ -4,6 +4,7 @@
  * worker, and the state is stored in IndexedDB.
  */
 import {
+  createIdempotencyKey,
   formatTokenAmount,
   LOCAL_NETWORK,
   openWallet,
@@ -75,9 +76,9 @@ async function use(wallet: PageWallet): Promise<void> {
   });
 
   // Use one key per intended payment, so that a double click or a retry after an error pays only once.
-  let idempotencyKey = crypto.randomUUID();
+  let idempotencyKey = createIdempotencyKey();
   const renewKey = () => {
-    idempotencyKey = crypto.randomUUID();
+    idempotencyKey = createIdempotencyKey();
   };
   find("pay").addEventListener("input", renewKey);
   on("pay", "submit", async () => {

@@ -1,5 +1,5 @@
-import { randomUUID } from "expo-crypto";
 import {
+  createIdempotencyKey,
   formatTokenAmount,
   type NativeWallet,
   parseTokenAmount,
@@ -30,7 +30,7 @@ export function Send({ wallet, onPrepared, onBack }: SendProps) {
         throw new Error("Enter an address. This app does not accept payment requests or gifts.");
       // Decimal keyboards have a comma instead of a point in many regions.
       const payee = { to: code.address, amount: parseTokenAmount(amount.replace(",", ".")) };
-      onPrepared(await wallet.prepare(payee, { idempotencyKey: randomUUID() }));
+      onPrepared(await wallet.prepare(payee, { idempotencyKey: createIdempotencyKey() }));
     });
 
   return (

@@ -30,7 +30,7 @@ export interface PaymentOutput {
    * - `merged`: the result of a merge.
    * - `proceeds`: the funds received from a claimed gift, a cancelled gift or a cancelled offer.
    * - `swapLeg`: either side of a swap.
-   * - `lock`: a zero-value output that enforces the idempotency key.
+   * - `lock`: a zero-value output that enforces the idempotency key. If the key is random, the change does that.
    * - `unknown`: an output of a transaction passed to `OpenWallet.adopt`.
    */
   readonly role:

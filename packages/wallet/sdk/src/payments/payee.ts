@@ -42,6 +42,8 @@ export interface PayOptions extends FeeLimit {
    * retried. The key must not be empty. Defaults to `generated-` followed by 32 random hex digits. Do not use that
    * format for your own keys: the SDK treats such keys as single-use, and assumes that any retry by the caller is a new
    * payment.
+   *
+   * A key that you choose adds an output that anyone can count on the ledger. Use `createIdempotencyKey` to avoid that.
    */
   readonly idempotencyKey?: string;
   /** The fee, in the payment's token. Defaults to the network's minimum. */
