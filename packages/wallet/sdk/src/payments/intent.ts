@@ -26,8 +26,6 @@ export interface Intent extends NamedTerms {
    * payment with the same id.
    */
   readonly isUnkeyed?: boolean;
-  /** Whether the SDK generated the id. If so, a retry by the caller would be a new payment. */
-  readonly hasGeneratedId?: boolean;
   /** The fee. Defaults to the network's minimum. */
   readonly fee?: bigint | undefined;
   readonly maxFee?: bigint | undefined;
@@ -112,6 +110,7 @@ export function sweepIntent(
   const { tokenId, value } = input.amount;
   return {
     id: idOfSpending(purpose, input.keyImage),
+    keyImage: input.keyImage,
     terms: { purpose, tokenId, amount: value, recipients: [], detail: "" },
     maxFee: readValue(maxFee, tokenId, "maxFee"),
     inputs: () => [input],

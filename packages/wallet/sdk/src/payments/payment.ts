@@ -1,10 +1,12 @@
 import { encodePrintable } from "@mobilecoin-ts/account";
 import { bytesToHex } from "@mobilecoin-ts/crypto";
-import { type BlockIndex, keyImagesOf } from "@mobilecoin-ts/transaction";
+import type { Amount, BlockIndex } from "@mobilecoin-ts/transaction";
 import { SdkError } from "../error.ts";
 import type { AccountKeys } from "../signing/account-keys.ts";
 import { signingRequestOf } from "../signing/signer-files.ts";
-import { outputsOf, type PaymentRecord, requireSameTerms, type VoidReason } from "./journal/state.ts";
+import type { AttemptSummary } from "./journal/attempt.ts";
+import { findAttemptState } from "./journal/payment-keys-index.ts";
+import { outputsOf, type PaymentSummary, requireSameTerms, type VoidReason } from "./journal/state.ts";
 import type { PaymentOutput } from "./outputs.ts";
 import { blockIndexOf, type Pipeline } from "./pipeline.ts";
 import type { WaitOptions } from "./prepared-payment.ts";
@@ -43,6 +45,31 @@ export type PaymentStatus =
   /** None of the payment's transactions can ever be included in a block. */
   | { readonly state: "void"; readonly reason: VoidReason };
 
+/** One of the transactions that were built for a payment. The ledger accepts at most one of them. */
+export interface PaymentAttempt {
+  /** The transaction hash in hex, or the hash of the transaction's prefix while it is unsigned. */
+  readonly id: string;
+  /**
+   * The state of this transaction. Use `Payment.status`, and never this field, to decide whether to pay again.
+   *
+   * - `open`: it may still be included in a block.
+   * - `paid`: it is the transaction that made the payment.
+   * - `superseded`: another transaction made the payment.
+   * - `failed`: it can never be included in a block.
+   * - `discarded`: it was deleted before it left the wallet.
+   */
+  readonly state: "open" | "paid" | "superseded" | "failed" | "discarded";
+  /** The reason for the state `failed`, if it is known. */
+  readonly failure: "expired" | "inputSpent" | "outputTaken" | undefined;
+  /** The transaction hash in hex, or undefined if the transaction is unsigned. */
+  readonly txHash: string | undefined;
+  readonly fee: Amount;
+  readonly tombstoneBlock: BlockIndex;
+  /** The key images that the transaction spends, 32 bytes each. Empty if it is unsigned. */
+  readonly keyImages: readonly Uint8Array[];
+  readonly outputs: readonly PaymentOutput[];
+}
+
 /** The wallet internals that `Payment` methods need. */
 export interface PaymentOwner {
   readonly account: AccountKeys;
@@ -79,9 +106,11 @@ export class Payment implements PaymentTerms {
    * omitted.
    */
   declare readonly transactionOutputs: readonly PaymentOutput[];
+  /** The transactions that this store built or adopted for the payment, oldest first, with up to 64 replaced ones. */
+  declare readonly attempts: readonly PaymentAttempt[];
   readonly #owner: PaymentOwner;
 
-  constructor(record: PaymentRecord, owner: PaymentOwner) {
+  constructor(record: PaymentSummary, owner: PaymentOwner) {
     const { id, terms, createdAt } = record;
     this.id = id;
     this.purpose = terms.purpose;
@@ -167,25 +196,38 @@ export class Payment implements PaymentTerms {
   }
 }
 
-function progressOf(record: PaymentRecord) {
-  const built = record.attempts.at(-1)?.built;
-  const signed = built !== undefined && "tx" in built ? built : undefined;
+function progressOf(record: PaymentSummary) {
+  const newest = record.attempts.at(-1);
   return {
     status: statusOf(record),
-    fee: built?.fee,
-    txHash: signed && bytesToHex(signed.txHash),
-    tombstoneBlock: built?.tombstoneBlock,
-    keyImages: signed === undefined ? [] : keyImagesOf(signed.tx.signature),
-    transactionOutputs: outputsOf(record).map(({ role, publicKey, amount, recipient }) => ({
-      role,
-      publicKey,
-      amount,
-      recipient,
-    })),
+    fee: newest?.fee,
+    txHash: newest?.isSigned ? newest.id : undefined,
+    tombstoneBlock: newest?.tombstoneBlock,
+    keyImages: [...(newest?.keyImages ?? [])],
+    transactionOutputs: outputsOf(record).map(omitSecret),
+    attempts: record.allAttempts.map((attempt) => describeAttempt(record, attempt)),
   };
 }
 
-function statusOf({ state }: PaymentRecord): PaymentStatus {
+function describeAttempt(record: PaymentSummary, attempt: AttemptSummary): PaymentAttempt {
+  const { id, failure, tombstoneBlock } = attempt;
+  return {
+    id,
+    state: findAttemptState(record, attempt),
+    failure,
+    txHash: attempt.isSigned ? id : undefined,
+    fee: { value: attempt.fee, tokenId: attempt.feeTokenId },
+    tombstoneBlock,
+    keyImages: [...attempt.keyImages],
+    outputs: attempt.outputs.map(omitSecret),
+  };
+}
+
+function omitSecret({ role, publicKey, amount, recipient }: PaymentOutput): PaymentOutput {
+  return { role, publicKey, amount, recipient };
+}
+
+function statusOf({ state }: PaymentSummary): PaymentStatus {
   switch (state.kind) {
     case "paid":
       return { state: "paid", blockIndex: state.blockIndex };

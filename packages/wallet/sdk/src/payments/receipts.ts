@@ -27,7 +27,7 @@ interface Recipient {
 }
 
 /** The maximum size of a receipt in bytes. A typical receipt is about 150 bytes. */
-const MAX_RECEIPT_LENGTH = 1024;
+export const MAX_RECEIPT_LENGTH = 1024;
 
 /** A receipt that the payer gives to a recipient, so that the recipient can identify the payment. */
 export interface PaymentReceipt extends Amount {

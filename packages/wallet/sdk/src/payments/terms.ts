@@ -4,7 +4,7 @@ import {
   GIFT_CODE_SUBADDRESS,
   type PublicAddress,
 } from "@mobilecoin-ts/account";
-import { bytesToHex, hexToBytes } from "@mobilecoin-ts/crypto";
+import { bytesToHex } from "@mobilecoin-ts/crypto";
 import type { Amount } from "@mobilecoin-ts/transaction";
 import type { AccountKeys } from "../signing/account-keys.ts";
 
@@ -60,6 +60,10 @@ export interface PaymentTerms {
 export interface NamedTerms {
   readonly id: string;
   readonly terms: PaymentTerms;
+  /** The key image of the one output that the payment exists to spend: a gift, or the input of an offer. */
+  readonly keyImage?: Uint8Array | undefined;
+  /** Whether the SDK generated the id. If so, a retry by the caller would be a new payment. */
+  readonly hasGeneratedId?: boolean | undefined;
 }
 
 /** An output that a payment's terms require, such as the output for a payee. The change output is not a leg. */
@@ -145,13 +149,4 @@ export function dependsOnKey({ purpose }: PaymentTerms): boolean {
  */
 export function idOfSpending(purpose: PaymentPurpose, keyImage: Uint8Array): string {
   return `${purpose} ${bytesToHex(keyImage)}`;
-}
-
-/**
- * Extracts the key image from a payment id that starts with a result from `idOfSpending`. Returns undefined for any
- * other id.
- */
-export function keyImageInId({ id, terms }: NamedTerms): Uint8Array | undefined {
-  const hex = dependsOnKey(terms) ? undefined : /^\w+ ([0-9a-f]{64})/.exec(id)?.[1];
-  return hex === undefined ? undefined : hexToBytes(hex);
 }

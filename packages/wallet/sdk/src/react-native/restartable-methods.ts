@@ -77,6 +77,7 @@ export function restartableMethods(supervisor: Supervisor): Methods {
     },
     discard: repeated((methods) => methods.discard),
     encodePrintable: repeated((methods) => methods.encodePrintable),
+    findPayment: repeated((methods) => methods.findPayment),
     gifts: {
       cancel: once(({ gifts }) => gifts.cancel),
       claim: once(({ gifts }) => gifts.claim),

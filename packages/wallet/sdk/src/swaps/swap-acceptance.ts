@@ -21,6 +21,7 @@ export function acceptanceIntent(
     // The id includes a required output's public key, because a maker can offer the same output several times with
     // different payees.
     id: `${legacyIdOf(offer, gives.value)} ${bytesToHex(requiredOutputsOf(offer)[0]?.publicKey ?? new Uint8Array(0))}`,
+    keyImage: sciKeyImage(offer),
     terms: { purpose: "swap", tokenId: wants.tokenId, amount: wants.value, recipients: [], detail },
     taken: { offer, change, tokenId },
     isSelectable: (output) => !isInRing(output, offer),

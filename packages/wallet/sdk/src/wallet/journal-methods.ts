@@ -1,4 +1,5 @@
-import type { Payment } from "../payments/payment.ts";
+import { findMatch, type PaymentQuery } from "../payments/find-payment.ts";
+import type { Payment, PaymentAttempt } from "../payments/payment.ts";
 import type { PreparedPayment } from "../payments/prepared-payment.ts";
 import type { UnsignedPayment } from "../payments/unsigned-payment.ts";
 import { AccountMethods } from "./account-methods.ts";
@@ -17,6 +18,12 @@ export interface PaymentPage {
   readonly payments: readonly Payment[];
   /** The position after this page. Pass it as `after` to read the next page. */
   readonly cursor: number;
+}
+
+export interface FoundPayment {
+  readonly payment: Payment;
+  /** The attempt that matches the query, or undefined if the match is a transaction that another device built. */
+  readonly attempt: PaymentAttempt | undefined;
 }
 
 /** The members of `OpenWallet` that read stored payments. */
@@ -38,8 +45,27 @@ export abstract class JournalMethods extends AccountMethods {
    * ```
    */
   async payment(id: string): Promise<Payment | undefined> {
-    const record = await this.#core.pipeline.journal.find(id);
+    const record = await this.#core.pipeline.journal.findSummary(id);
     return record && this.#core.toPayment(record);
+  }
+
+  /**
+   * Returns the payment and attempt that a transaction, receipt, output or key image belongs to, or undefined if this
+   * store has none. If several attempts match, the confirmed one wins, and then one that can still be confirmed. The
+   * method does not sync.
+   *
+   * @throws SdkError `InvalidPayment` if the query is malformed.
+   * @example
+   * ```ts
+   * const found = await wallet.findPayment({ receipt: await readFile("receipt.bin") });
+   * console.log(found?.payment.id, found?.payment.status.state);
+   * ```
+   */
+  async findPayment(query: PaymentQuery): Promise<FoundPayment | undefined> {
+    const match = await findMatch(this.#core.pipeline.journal, query);
+    if (match === undefined) return undefined;
+    const payment = this.#core.toPayment(match.record);
+    return { payment, attempt: payment.attempts.find(({ id }) => id === match.attempt?.id) };
   }
 
   /**
@@ -89,10 +115,11 @@ export abstract class JournalMethods extends AccountMethods {
    * Returns the payment's confirmed transaction, or its newest transaction if none has been confirmed. Returns
    * undefined if another device built the transaction or if `discard` deleted it.
    *
-   * @throws SdkError `UnknownPayment`.
+   * @param attempt The id of one of the payment's `attempts`, to return that transaction instead.
+   * @throws SdkError `UnknownPayment` if there is no such payment or attempt.
    */
-  async transaction(id: string): Promise<PreparedPayment | UnsignedPayment | undefined> {
-    return (await this.#core.pipeline.journal.apply(id, { type: "exported" })).attempts.at(-1)?.built;
+  async transaction(id: string, attempt?: string): Promise<PreparedPayment | UnsignedPayment | undefined> {
+    return this.#core.pipeline.journal.exportTransaction(id, attempt);
   }
 
   /** The payments that are prepared, unsigned, pending or rejected (state `refused`). */

@@ -6,7 +6,7 @@ import { idempotencyKeyOf } from "../payments/arguments.ts";
 import type { PaymentContext } from "../payments/context.ts";
 import type { Intent } from "../payments/intent.ts";
 import { ringMemberOf } from "../payments/journal/attempt.ts";
-import type { PaymentRecord } from "../payments/journal/state.ts";
+import type { PaymentRecord, PaymentSummary } from "../payments/journal/state.ts";
 import { type Payee, type PayOptions, payIntent } from "../payments/payee.ts";
 import { Payment } from "../payments/payment.ts";
 import { Pipeline } from "../payments/pipeline.ts";
@@ -130,7 +130,7 @@ export class WalletCore {
     );
   }
 
-  toPayment(record: PaymentRecord): Payment {
+  toPayment(record: PaymentSummary): Payment {
     const { changeSubaddress } = record.terms;
     // Another process may have chosen a subaddress that this process does not track yet.
     if (changeSubaddress !== undefined) this.trackSubaddresses(changeSubaddress);

@@ -13,7 +13,7 @@ import { readMemo } from "../../sync/wallet-tx-out.ts";
 import type { Verdict } from "../journal/state.ts";
 import { PaymentKeys, type Stamp } from "../lock.ts";
 import { amountOf, keyedLeg, openOutput, otherOutput, type RecordedOutput } from "../outputs.ts";
-import { dependsOnKey, keyImageInId, type Leg, legsOf, type NamedTerms } from "../terms.ts";
+import { dependsOnKey, type Leg, legsOf, type NamedTerms } from "../terms.ts";
 import type { BlockContents, LedgerReader } from "./ledger-reader.ts";
 
 /**
@@ -135,7 +135,7 @@ export class KeyEvidence {
     const occupant = { publicKey, blockIndex, contents, amount: opened.amount, memo, stamp };
 
     const outputs = await this.#paidLegs(occupant);
-    if (outputs !== undefined) return { blockIndex, outputs, attemptId: undefined };
+    if (outputs !== undefined) return { blockIndex, outputs, attemptId: undefined, lock: publicKey };
     const hasLockFormat = hasRoomForStamp || memo?.kind === "giftCodeFunding";
     if (!dependsOnKey(this.#payment.terms) || !hasLockFormat) return thirdParty;
 
@@ -156,8 +156,7 @@ export class KeyEvidence {
    */
   async #paidLegs(occupant: Occupant): Promise<readonly RecordedOutput[] | undefined> {
     const { stamp, blockIndex } = occupant;
-    const { terms } = this.#payment;
-    const keyImage = keyImageInId(this.#payment);
+    const { terms, keyImage } = this.#payment;
     if (keyImage !== undefined && (await this.#ledger.spentIn(keyImage)) !== blockIndex) return undefined;
     if (stamp === undefined) return this.#unstampedLegs(occupant);
     // Some legs have the fee deducted from their amount, so a forged fee could make any amount look correct.

@@ -11,11 +11,22 @@ export type BuiltTransaction = PreparedPayment | UnsignedPayment;
 /** The reason why a transaction can never be included in a block. */
 export type AttemptFailure = "expired" | "inputSpent" | "outputTaken";
 
-/** One transaction that was built for a payment. The ledger accepts at most one attempt per payment. */
-export interface Attempt {
+/** Describes one transaction that was built for a payment. The ledger accepts at most one attempt per payment. */
+export interface AttemptSummary {
   /** The transaction hash in hex, or the prefix hash if the transaction is unsigned. */
   readonly id: string;
-  readonly built: BuiltTransaction;
+  /** The id that the attempt had before an offline signer signed it. */
+  readonly unsignedId: string | undefined;
+  readonly isSigned: boolean;
+  readonly fee: bigint;
+  readonly feeTokenId: bigint;
+  readonly tombstoneBlock: bigint;
+  /** The key images that the transaction spends. Empty if it is unsigned. */
+  readonly keyImages: readonly Uint8Array[];
+  /** The public keys of the outputs that an unsigned transaction spends. Empty if it is signed. */
+  readonly inputs: readonly Uint8Array[];
+  /** Whether the transaction was deleted before it left the wallet. */
+  readonly isDeleted: boolean;
   /**
    * The transaction's outputs. Those required by the payment's terms (the legs) come first, in the order that the terms
    * list them.
@@ -35,13 +46,32 @@ export interface Attempt {
   readonly isSignedOffline?: boolean;
 }
 
+/** An attempt together with its transaction. */
+export interface Attempt extends AttemptSummary {
+  readonly built: BuiltTransaction;
+}
+
 export function newAttempt(
   built: BuiltTransaction,
   outputs: readonly RecordedOutput[],
   isExposed = false,
 ): Attempt {
-  const id = bytesToHex("tx" in built ? built.txHash : txPrefixHash(built.unsigned.txPrefix));
-  return { id, built, outputs, isExposed, failure: undefined };
+  const isSigned = "tx" in built;
+  return {
+    id: bytesToHex(isSigned ? built.txHash : txPrefixHash(built.unsigned.txPrefix)),
+    unsignedId: undefined,
+    built,
+    isSigned,
+    fee: built.fee,
+    feeTokenId: prefixOf(built).feeTokenId,
+    tombstoneBlock: built.tombstoneBlock,
+    keyImages: isSigned ? keyImagesOf(built.tx.signature) : [],
+    inputs: isSigned ? [] : built.inputs,
+    outputs,
+    isExposed,
+    isDeleted: false,
+    failure: undefined,
+  };
 }
 
 /** Creates the `Attempt` that describes a transaction built outside the payment pipeline. */

@@ -1,7 +1,7 @@
 import { f, message } from "@mobilecoin-ts/wire";
 import { SdkError } from "../../error.ts";
 import type { WalletRecords } from "../../store/wallet-records.ts";
-import { decodeSummary } from "./record-codec.ts";
+import { decodeHeader } from "./record-codec.ts";
 
 /**
  * The record kind for payments, which are stored by payment id. The journal index has its own kind, `INDEX`. The index
@@ -71,8 +71,11 @@ const EMPTY: Head = { pages: 0, recent: [], open: [] };
 export class JournalIndex {
   readonly #records: WalletRecords;
   readonly #now: () => bigint;
+  readonly #beforeRebuild: () => Promise<void>;
 
-  constructor(records: WalletRecords, now: () => bigint) {
+  /** @param beforeRebuild Called before a rebuild, which may change the payments' positions. */
+  constructor(records: WalletRecords, now: () => bigint, beforeRebuild: () => Promise<void>) {
+    this.#beforeRebuild = beforeRebuild;
     this.#records = records;
     this.#now = now;
   }
@@ -147,9 +150,10 @@ export class JournalIndex {
    * written by the older release 0.2.
    */
   async #rebuild(): Promise<Head> {
-    const payments: ReturnType<typeof decodeSummary>[] = [];
-    for await (const bytes of this.#records.each(PAYMENT)) payments.push(decodeSummary(bytes));
+    const payments: ReturnType<typeof decodeHeader>[] = [];
+    for await (const bytes of this.#records.each(PAYMENT)) payments.push(decodeHeader(bytes));
     if (payments.length === 0) return EMPTY;
+    await this.#beforeRebuild();
     payments.sort((a, b) => Number(a.createdAt - b.createdAt) || (a.id < b.id ? -1 : 1));
     const pages = Math.floor(payments.length / PAGE_SIZE);
     for (let page = 0; page < pages; page++) {

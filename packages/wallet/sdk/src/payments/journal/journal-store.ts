@@ -1,28 +1,68 @@
 import { equalBytes } from "@mobilecoin-ts/crypto";
 import type { AccountKeys } from "../../signing/account-keys.ts";
+import { KeyIndex } from "../../store/key-index.ts";
 import type { WalletRecords } from "../../store/wallet-records.ts";
 import { outcomeUnknown } from "../errors.ts";
+import type { Attempt, BuiltTransaction } from "./attempt.ts";
 import { JournalIndex, PAYMENT } from "./journal-index.ts";
+import { PaymentKeysIndex } from "./payment-keys-index.ts";
 import { decodeRecord, encodeRecord } from "./record-codec.ts";
-import { isOpen, type PaymentRecord } from "./state.ts";
+import { decodeTransaction, encodeTransaction } from "./record-fields.ts";
+import { isOpen, type PaymentRecord, type PaymentSummary } from "./state.ts";
 
+const TRANSACTION = "payment-transaction";
+const KEYS = "payment-keys";
 const NOTHING = new Uint8Array(0);
 
-/** Persists payment records in a store that several processes may share. All methods throw the store's errors. */
+interface Loaded {
+  readonly bytes: Uint8Array;
+  readonly record?: PaymentRecord;
+  /** Whether the record has an older format, whose transactions are not stored separately or indexed. */
+  readonly isOld?: boolean;
+}
+
+/**
+ * Persists payment records in a store that several processes may share. All methods throw the store's errors.
+ *
+ * Each transaction is stored separately. It is written before a record refers to it, and deleted only after the record
+ * has stopped referring to it. A crash can therefore leave an unreachable transaction, but never a missing one.
+ */
 export class JournalStore {
   readonly index: JournalIndex;
+  readonly keys: PaymentKeysIndex;
   readonly #account: AccountKeys;
   readonly #records: WalletRecords;
+  readonly #open: ReadonlyMap<string, PaymentRecord>;
 
-  constructor(account: AccountKeys, records: WalletRecords, now: () => bigint) {
-    this.index = new JournalIndex(records, now);
+  /** @param open The payments whose transactions are in memory and need not be read again. */
+  constructor(
+    account: AccountKeys,
+    records: WalletRecords,
+    now: () => bigint,
+    open: ReadonlyMap<string, PaymentRecord>,
+  ) {
+    const keys = new KeyIndex(records, KEYS);
+    this.index = new JournalIndex(records, now, () => keys.drop());
+    this.keys = new PaymentKeysIndex(keys, async (start, limit) =>
+      Promise.all((await this.index.ids(start, limit)).map((id) => this.readSummary(id))),
+    );
     this.#account = account;
     this.#records = records;
+    this.#open = open;
   }
 
   async read(id: string): Promise<PaymentRecord | undefined> {
+    return (await this.#load(id)).record;
+  }
+
+  async readSummary(id: string): Promise<PaymentSummary | undefined> {
     const bytes = await this.#records.get(PAYMENT, id);
-    return bytes && decodeRecord(this.#account, bytes);
+    return bytes && decodeRecord(this.#account, bytes).summary;
+  }
+
+  async readTransaction(id: string, attemptId: string): Promise<BuiltTransaction | undefined> {
+    const bytes = await this.#records.get(TRANSACTION, `${attemptId} ${id}`);
+    return bytes && decodeTransaction(bytes);
   }
 
   /** Changes a record atomically and returns the result. `change` may run more than once. */
@@ -30,19 +70,60 @@ export class JournalStore {
     id: string,
     change: (current: PaymentRecord | undefined) => PaymentRecord,
   ): Promise<PaymentRecord> {
+    /** The attempts whose transactions this call has written or has seen stored. */
+    const stored = new Set<string>();
     for (;;) {
-      const seen = await this.#records.get(PAYMENT, id);
-      const before = seen && decodeRecord(this.#account, seen);
+      const { bytes, record: before, isOld } = await this.#load(id);
       const after = change(before);
-      if (after === before || after.state.kind === "new") return after;
-      if (before === undefined || (isOpen(after) && !isOpen(before))) {
-        await this.index.add(id, after.revision, before === undefined);
+      const separated = isOld ? undefined : before;
+      const kept = listStoredIds(after);
+      for (const attemptId of listStoredIds(separated)) stored.add(attemptId);
+      if (after !== before && after.state.kind !== "new") {
+        if (before === undefined || (isOpen(after) && !isOpen(before))) {
+          await this.index.add(id, after.revision, bytes === NOTHING);
+        }
+        for (const attempt of [...(before?.attempts ?? []), ...after.attempts]) {
+          if (stored.has(attempt.id) || !kept.includes(attempt.id)) continue;
+          await this.#writeTransaction(id, attempt.id, encodeTransaction(attempt.built));
+          stored.add(attempt.id);
+        }
+        await this.keys.add(after, separated);
+        if (!(await this.#swap(id, bytes, after))) continue;
+        // The update is already durable, so ignore a failure to clean up the index. The next refresh retries the cleanup.
+        if (!isOpen(after)) await this.index.close(new Map([[id, after.revision]])).catch(() => {});
       }
-      if (!(await this.#swap(id, seen ?? NOTHING, after))) continue;
-      // The update is already durable, so ignore a failure to clean up the index. The next refresh retries the cleanup.
-      if (!isOpen(after)) await this.index.close(new Map([[id, after.revision]])).catch(() => {});
+      for (const attemptId of stored) {
+        // A transaction that cannot be deleted is never read again, so it only takes up space.
+        if (!kept.includes(attemptId)) await this.#writeTransaction(id, attemptId, undefined).catch(() => {});
+      }
       return after;
     }
+  }
+
+  /** Reads a record together with the transactions of its current attempts. */
+  async #load(id: string): Promise<Loaded> {
+    for (let incomplete: Uint8Array = NOTHING; ; ) {
+      const bytes = await this.#records.get(PAYMENT, id);
+      if (bytes === undefined) return { bytes: NOTHING };
+      const { summary, embedded } = decodeRecord(this.#account, bytes);
+      const known = embedded ?? this.#open.get(id)?.attempts;
+      const attempts: Attempt[] = [];
+      for (const attempt of summary.attempts) {
+        const built =
+          known?.find((one) => one.id === attempt.id)?.built ?? (await this.readTransaction(id, attempt.id));
+        if (built !== undefined) attempts.push({ ...attempt, built });
+      }
+      const loaded = { bytes, record: { ...summary, attempts }, isOld: embedded !== undefined };
+      if (attempts.length === summary.attempts.length) return loaded;
+      // If the record has not changed, the transaction was damaged and not discarded. A finished payment keeps its
+      // outcome. An open one cannot be tracked, so it is absent like any damaged record, and its lock protects a retry.
+      if (equalBytes(bytes, incomplete)) return isOpen(summary) ? { bytes } : loaded;
+      incomplete = bytes;
+    }
+  }
+
+  async #writeTransaction(id: string, attemptId: string, bytes: Uint8Array | undefined): Promise<void> {
+    await this.#records.update(TRANSACTION, `${attemptId} ${id}`, () => bytes);
   }
 
   /** Replaces a record if it still equals `expected`, and returns whether it was replaced. */
@@ -70,4 +151,9 @@ export class JournalStore {
     }
     return isSwapped;
   }
+}
+
+/** Returns the ids of the attempts whose transactions a record refers to. */
+function listStoredIds(record: PaymentSummary | undefined): readonly string[] {
+  return record?.allAttempts.filter(({ isDeleted }) => !isDeleted).map(({ id }) => id) ?? [];
 }

@@ -102,18 +102,18 @@ test("a discarded payment is void only if no copy of its transaction has left th
 
 test("a payment goes ahead if the store reports a failure after it has written the record", async () => {
   let failures = 0;
+  await using reader = await walletOf(shop, ledger, store);
   const flakyStore: Store = {
     ...store,
     async update(name, change) {
       const stored = await store.update(name, change);
-      // Only a record with a transaction is this long.
-      if ((stored?.length ?? 0) > 4000 && failures++ === 0)
+      if ((await reader.payment("order-1")) !== undefined && failures++ === 0)
         throw new SdkError("StoreUnavailable", "fsync failed");
       return stored;
     },
   };
   await using wallet = await walletOf(shop, ledger, flakyStore);
-  expect(await (await wallet.pay(invoice)).confirmed(QUICKLY)).toBe(2n);
+  expect(await (await wallet.pay(invoice, key)).confirmed(QUICKLY)).toBe(2n);
   expect(failures).toBeGreaterThan(0);
 });
 

@@ -1,16 +1,29 @@
+import { bytesToHex } from "@mobilecoin-ts/crypto";
 import { TaskQueue, wallClock } from "@mobilecoin-ts/runtime";
 import { SdkError } from "../../error.ts";
 import type { AccountKeys } from "../../signing/account-keys.ts";
 import type { WalletRecords } from "../../store/wallet-records.ts";
 import type { NamedTerms } from "../terms.ts";
+import type { BuiltTransaction } from "./attempt.ts";
 import { JournalStore } from "./journal-store.ts";
-import { isOpen, newRecord, type PaymentEvent, type PaymentRecord, transition } from "./state.ts";
+import { compareMatches, type KeyMatch, matchKeys } from "./payment-keys-index.ts";
+import {
+  isOpen,
+  newRecord,
+  type PaymentEvent,
+  type PaymentRecord,
+  type PaymentSummary,
+  transition,
+} from "./state.ts";
 
 /**
  * A callback that receives a payment record after it changes. `previous` is the record before the change, or undefined
  * if the payment was not open. The callback must not throw.
  */
 export type JournalListener = (record: PaymentRecord, previous: PaymentRecord | undefined) => void;
+
+/** The maximum number of unpaid payments whose revisions are tracked. */
+const MAX_UNPAID = 1024;
 
 const now = () => BigInt(Math.floor(wallClock.now()));
 
@@ -22,7 +35,7 @@ export class Journal {
   readonly #store: JournalStore | undefined;
   readonly #open = new Map<string, PaymentRecord>();
   /**
-   * Maps each stored payment that ended unpaid to its last known revision. These payments are tracked because a retry
+   * Maps the latest payments that ended unpaid to their last known revisions. They are tracked because a retry
    * in another process can reopen them.
    */
   readonly #unpaid = new Map<string, number>();
@@ -32,7 +45,7 @@ export class Journal {
 
   /** Creates a journal. Without `records`, open payments exist only in memory and finished ones are forgotten. */
   constructor(account: AccountKeys, records: WalletRecords | undefined) {
-    this.#store = records && new JournalStore(account, records, now);
+    this.#store = records && new JournalStore(account, records, now, this.#open);
   }
 
   /** The last known state of each open payment in this process, by id. */
@@ -48,6 +61,54 @@ export class Journal {
 
   find(id: string): Promise<PaymentRecord | undefined> {
     return this.#queue.run(() => this.#load(id));
+  }
+
+  /** Returns a payment like `find`, but does not read the transactions of a finished payment. */
+  findSummary(id: string): Promise<PaymentSummary | undefined> {
+    return this.#queue.run(() => this.#loadSummary(id));
+  }
+
+  /**
+   * Returns, for each key, the payments that have it in any attempt, in the order of `compareMatches`. A key is a
+   * transaction hash, an output public key or a key image.
+   */
+  async findByKeys(keys: readonly Uint8Array[]): Promise<readonly (readonly KeyMatch[])[]> {
+    const wanted = keys.map((key) => bytesToHex(key));
+    const ids = new Set(await this.#store?.keys.findIds(keys));
+    // An open payment from an older release may be neither indexed nor listed.
+    for (const record of this.#open.values()) {
+      const matches = matchKeys(record);
+      if (wanted.some((key) => matches.has(key))) ids.add(record.id);
+    }
+    const found = (await this.#loadSummaries([...ids].sort())).map((record) => matchKeys(record));
+    return wanted.map((key) => found.flatMap((matches) => matches.get(key) ?? []).sort(compareMatches));
+  }
+
+  /** Returns the best result of `findByKeys` for one key. */
+  async findByKey(key: Uint8Array): Promise<KeyMatch | undefined> {
+    return (await this.findByKeys([key]))[0]?.[0];
+  }
+
+  /**
+   * Records that a payment's transactions have left the wallet, and returns one of them, or undefined if it is not
+   * stored.
+   *
+   * @param attemptId Defaults to the confirmed attempt, or to the newest one.
+   * @throws SdkError `UnknownPayment`.
+   */
+  async exportTransaction(id: string, attemptId?: string): Promise<BuiltTransaction | undefined> {
+    const isWanted = (attempt: { readonly id: string }) => attempt.id === (attemptId ?? attempt.id);
+    let record = await this.read(id);
+    if (record.attempts.some(isWanted)) record = await this.apply(id, { type: "exported" });
+    const current = record.attempts.findLast(isWanted);
+    if (current !== undefined || attemptId === undefined) return current?.built;
+    const attempt = record.allAttempts.find(isWanted);
+    if (attempt !== undefined)
+      return attempt.isDeleted ? undefined : this.#store?.readTransaction(id, attemptId);
+    throw new SdkError(
+      "UnknownPayment",
+      "the payment has no attempt with this id; use an id from `payment.attempts`",
+    );
   }
 
   /** Returns a payment's record. @throws SdkError `UnknownPayment`. */
@@ -78,15 +139,14 @@ export class Journal {
   }
 
   /** Returns up to `limit` payments starting at position `start`, and the position at which the next page starts. */
-  async list(start: number, limit: number): Promise<{ records: readonly PaymentRecord[]; next: number }> {
+  async list(start: number, limit: number): Promise<{ records: readonly PaymentSummary[]; next: number }> {
     await this.#store?.index.listOpen();
-    const records: PaymentRecord[] = [];
+    const records: PaymentSummary[] = [];
     for (let next = start; ; ) {
       const ids = records.length < limit ? await this.#store?.index.ids(next, limit - records.length) : [];
       if (ids === undefined || ids.length === 0) return { records, next };
       next += ids.length;
-      const found = await this.#queue.run(() => Promise.all(ids.map((id) => this.#load(id))));
-      records.push(...found.filter((record) => record !== undefined));
+      records.push(...(await this.#loadSummaries(ids)));
     }
   }
 
@@ -118,6 +178,23 @@ export class Journal {
     });
   }
 
+  async #loadSummaries(ids: readonly string[]): Promise<readonly PaymentSummary[]> {
+    const found = await this.#queue.run(() => Promise.all(ids.map((id) => this.#loadSummary(id))));
+    return found.filter((record) => record !== undefined);
+  }
+
+  async #loadSummary(id: string): Promise<PaymentSummary | undefined> {
+    if (this.#open.has(id)) return this.#load(id);
+    const summary = await this.#store?.readSummary(id);
+    // Listeners receive a changed payment with its transactions.
+    return summary !== undefined && this.#hasChanged(summary) ? this.#load(id) : summary;
+  }
+
+  #hasChanged(record: PaymentSummary): boolean {
+    const revision = this.#open.get(record.id)?.revision ?? this.#unpaid.get(record.id);
+    return revision === undefined ? isOpen(record) : revision !== record.revision;
+  }
+
   async #load(id: string): Promise<PaymentRecord | undefined> {
     const record = this.#store === undefined ? this.#open.get(id) : await this.#store.read(id);
     // If the stored record was damaged, the copy in memory is all that is left of an open payment.
@@ -128,14 +205,14 @@ export class Journal {
 
   #remember(record: PaymentRecord, isWritten: boolean): void {
     const previous = this.#open.get(record.id);
-    const revision = previous?.revision ?? this.#unpaid.get(record.id);
-    const hasChanged = revision === undefined ? isOpen(record) : revision !== record.revision;
-    if (!isWritten && !hasChanged) return;
+    if (!isWritten && !this.#hasChanged(record)) return;
     if (isOpen(record)) this.#open.set(record.id, record);
     else this.#open.delete(record.id);
     if (this.#store === undefined || isOpen(record) || record.state.kind === "paid")
       this.#unpaid.delete(record.id);
     else this.#unpaid.set(record.id, record.revision);
+    const [oldest] = this.#unpaid.keys();
+    if (oldest !== undefined && this.#unpaid.size > MAX_UNPAID) this.#unpaid.delete(oldest);
     for (const listener of this.#listeners) listener(record, previous);
   }
 }

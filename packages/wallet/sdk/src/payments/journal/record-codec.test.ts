@@ -5,7 +5,7 @@ import { expect, test } from "vitest";
 import { ledgerOfStrangers, MOB } from "../../testing/people.ts";
 import { Wallet } from "../../wallet/wallet.ts";
 import type { PreparedPayment } from "../prepared-payment.ts";
-import { decodeRecord, decodeSummary, encodeRecord } from "./record-codec.ts";
+import { decodeHeader, decodeRecord, encodeRecord } from "./record-codec.ts";
 
 const account = AccountKey.random();
 const to = AccountKey.random().defaultSubaddress;
@@ -69,13 +69,16 @@ test.each<[Partial<Version1>, object, boolean]>([
   [{ isSent: true, paidIn: 7n }, { kind: "paid", blockIndex: 7n }, false],
 ])("a version 1 record with %o is converted", async (fields, state, isOpen) => {
   const bytes = await stored(fields);
-  const record = decodeRecord(account, bytes);
+  const { summary: record, embedded = [] } = decodeRecord(account, bytes);
   expect(record).toMatchObject({ id: "order-1", terms, state, attempts: [{ isExposed: true }] });
-  expect(decodeSummary(bytes).isOpen).toBe(isOpen);
-  expect(decodeRecord(account, encodeRecord(record))).toEqual(record);
+  expect(decodeHeader(bytes).isOpen).toBe(isOpen);
+  const attempts = embedded.map(({ built: _, ...attempt }) => attempt);
+  expect(decodeRecord(account, encodeRecord(record))).toEqual({
+    summary: { ...record, attempts, allAttempts: attempts },
+  });
 });
 
 test("a record of a later release is rejected", async () => {
-  const bytes = await stored({ version: 3 });
+  const bytes = await stored({ version: 4 });
   expect(() => decodeRecord(account, bytes)).toThrow(expect.objectContaining({ code: "StoreTooNew" }));
 });

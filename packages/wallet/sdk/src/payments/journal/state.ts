@@ -11,8 +11,9 @@ import {
   spentByAnother,
 } from "../errors.ts";
 import type { RecordedOutput } from "../outputs.ts";
-import { canonicalTerms, keyImageInId, type NamedTerms, type PaymentTerms } from "../terms.ts";
-import type { Attempt, AttemptFailure } from "./attempt.ts";
+import { canonicalTerms, type NamedTerms, type PaymentTerms } from "../terms.ts";
+import type { Attempt, AttemptFailure, AttemptSummary } from "./attempt.ts";
+import { recordAttempts } from "./attempt-history.ts";
 
 /**
  * The reason why a payment can never be included in a block. `outputTaken` means that another transaction used the
@@ -39,16 +40,29 @@ export type PaymentState =
   | { readonly kind: "abandoned" }
   | { readonly kind: "undecided" }
   | { readonly kind: "void"; readonly reason: VoidReason }
-  | { readonly kind: "paid"; readonly blockIndex: BlockIndex; readonly outputs: readonly RecordedOutput[] };
+  | {
+      readonly kind: "paid";
+      readonly blockIndex: BlockIndex;
+      readonly outputs: readonly RecordedOutput[];
+      /** The public key of the lock, if the transaction was built elsewhere. */
+      readonly lock?: Uint8Array | undefined;
+    };
 
-/** Everything that the journal stores about one payment. */
-export interface PaymentRecord extends NamedTerms {
+/** A payment together with the transactions of its current attempts. */
+export interface PaymentRecord extends PaymentSummary {
+  readonly attempts: readonly Attempt[];
+}
+
+/** Everything that the journal stores about one payment, except for its transactions. */
+export interface PaymentSummary extends NamedTerms {
   readonly state: PaymentState;
   /**
    * The transactions built for this payment, oldest first. Failed ones are dropped when a new one is added. A paid
    * record keeps only the confirmed transaction.
    */
-  readonly attempts: readonly Attempt[];
+  readonly attempts: readonly AttemptSummary[];
+  /** The current attempts and those that were dropped from `attempts`, oldest first. */
+  readonly allAttempts: readonly AttemptSummary[];
   /**
    * The first lock generation that may still be free. A generation numbers one of the payment's possible lock outputs
    * (see lock.ts). Undefined if the payment has no lock.
@@ -75,6 +89,7 @@ export interface Verdict {
     readonly outputs: readonly RecordedOutput[];
     /** The id of the confirmed attempt, or undefined if the transaction was built elsewhere. */
     readonly attemptId: string | undefined;
+    readonly lock?: Uint8Array;
   };
   /** The failure reason of each failed attempt, keyed by attempt id. */
   readonly failures: ReadonlyMap<string, AttemptFailure>;
@@ -135,13 +150,19 @@ export type PaymentEvent =
       readonly canRebuild: boolean;
     };
 
-export function newRecord({ id, terms }: NamedTerms, createdAt: bigint): PaymentRecord {
+export function newRecord(
+  { id, terms, keyImage, hasGeneratedId }: NamedTerms,
+  createdAt: bigint,
+): PaymentRecord {
   const state = { kind: "new" } as const;
   return {
     id,
     terms,
+    keyImage,
+    hasGeneratedId,
     state,
     attempts: [],
+    allAttempts: [],
     generation: undefined,
     hasCollided: false,
     createdAt,
@@ -159,7 +180,11 @@ export function newRecord({ id, terms }: NamedTerms, createdAt: bigint): Payment
 export function transition(record: PaymentRecord, event: PaymentEvent): PaymentRecord {
   if ("terms" in event && event.terms !== undefined) requireSameTerms(record, event.terms);
   const changes = changesOf(record, event);
-  return changes === undefined ? record : { ...record, ...changes, revision: record.revision + 1 };
+  if (changes === undefined) return record;
+  const { attempts = record.attempts } = changes;
+  const wasPending = record.state.kind === "pending";
+  const allAttempts = recordAttempts(record.allAttempts, record.attempts, attempts, wasPending);
+  return { ...record, ...changes, allAttempts, revision: record.revision + 1 };
 }
 
 type Changes = Partial<PaymentRecord> | undefined;
@@ -191,6 +216,7 @@ function changesOf(record: PaymentRecord, event: PaymentEvent): Changes {
         ...event.attempt,
         changeSubaddress: record.terms.changeSubaddress,
         isSignedOffline: true,
+        unsignedId: event.unsignedId,
       };
       return { state: { kind: "prepared" }, attempts: [...attempts.slice(0, -1), signed] };
     }
@@ -265,13 +291,13 @@ function observe(
 ): Changes {
   const { paid, failures, key } = verdict;
   if (paid !== undefined) {
-    const { blockIndex, outputs, attemptId } = paid;
+    const { blockIndex, outputs, attemptId, lock } = paid;
     const attempts = record.attempts.filter(({ id }) => id === attemptId);
     // Use the change subaddress of the transaction that landed, because a retry may have specified a different
     // subaddress.
     const landed = attempts[0] && { ...record.terms, changeSubaddress: attempts[0].changeSubaddress };
     return {
-      state: { kind: "paid", blockIndex, outputs },
+      state: { kind: "paid", blockIndex, outputs, lock },
       attempts,
       terms: landed ?? terms,
     };
@@ -307,7 +333,7 @@ function observe(
 /** Checks that a record has these terms. @throws SdkError `IdempotencyKeyReused` if its terms differ. */
 export function requireSameTerms(record: PaymentRecord, terms: PaymentTerms): void {
   // The SDK derives a swap's id from the offer's input, and a maker may offer that input again at a different price.
-  const isReplaceable = record.state.kind === "void" && keyImageInId(record) !== undefined;
+  const isReplaceable = record.state.kind === "void" && record.keyImage !== undefined;
   if (!isReplaceable && canonicalTerms(record.terms) !== canonicalTerms(terms)) {
     throw record.state.kind === "paid" ? keyReused() : keyStoredWithOtherTerms();
   }
@@ -337,7 +363,7 @@ export function liveAttempts(record: PaymentRecord): readonly Attempt[] {
 /**
  * Returns the confirmed transaction's outputs. If the payment is not paid, returns the newest transaction's outputs.
  */
-export function outputsOf({ state, attempts }: PaymentRecord): readonly RecordedOutput[] {
+export function outputsOf({ state, attempts }: PaymentSummary): readonly RecordedOutput[] {
   return state.kind === "paid" ? state.outputs : (attempts.at(-1)?.outputs ?? []);
 }
 

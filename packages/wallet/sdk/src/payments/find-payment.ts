@@ -1,0 +1,56 @@
+import { hexToBytes } from "@mobilecoin-ts/crypto";
+import { receiptCodec, TransactionError, type Tx, txHash, txPrefixHash } from "@mobilecoin-ts/transaction";
+import { WireError } from "@mobilecoin-ts/wire";
+import { SdkError } from "../error.ts";
+import type { Journal } from "./journal/journal.ts";
+import { compareMatches, type KeyMatch } from "./journal/payment-keys-index.ts";
+import { MAX_RECEIPT_LENGTH } from "./receipts.ts";
+
+/** Identifies a payment by part of one of its transactions. Hashes and keys are 32 bytes or 64 hex digits. */
+export type PaymentQuery =
+  | { readonly tx: Tx }
+  /** A transaction hash or an attempt id. */
+  | { readonly txHash: Uint8Array | string }
+  /** A serialized receipt. It is not verified. */
+  | { readonly receipt: Uint8Array }
+  | { readonly outputPublicKey: Uint8Array | string }
+  | { readonly keyImage: Uint8Array | string };
+
+/** Returns the best match for a query. @throws SdkError `InvalidPayment` if the query is malformed. */
+export async function findMatch(journal: Journal, query: PaymentQuery): Promise<KeyMatch | undefined> {
+  return (await journal.findByKeys(readKeys(query))).flat().sort(compareMatches)[0];
+}
+
+function readKeys(query: PaymentQuery): readonly Uint8Array[] {
+  if (typeof query === "object" && query !== null && Object.keys(query).length === 1) {
+    // An attempt that was exported for signing is known by its prefix hash.
+    if ("tx" in query && query.tx?.prefix) return [txHash(query.tx), txPrefixHash(query.tx.prefix)];
+    if ("receipt" in query && query.receipt instanceof Uint8Array) return [readReceiptKey(query.receipt)];
+    if ("txHash" in query) return [readKey(query.txHash, "txHash")];
+    if ("outputPublicKey" in query) return [readKey(query.outputPublicKey, "outputPublicKey")];
+    if ("keyImage" in query) return [readKey(query.keyImage, "keyImage")];
+  }
+  throw new SdkError(
+    "InvalidPayment",
+    "expected a query with exactly one of tx, txHash, receipt (bytes), outputPublicKey and keyImage",
+  );
+}
+
+function readKey(key: unknown, name: string): Uint8Array {
+  if (key instanceof Uint8Array && key.length === 32) return key;
+  if (typeof key === "string" && /^[0-9a-f]{64}$/i.test(key)) return hexToBytes(key.toLowerCase());
+  throw new SdkError("InvalidPayment", `expected ${name} to be 32 bytes or 64 hex digits`);
+}
+
+function readReceiptKey(bytes: Uint8Array): Uint8Array {
+  try {
+    return receiptCodec.decode(bytes, { form: "wire", maxBytes: MAX_RECEIPT_LENGTH }).publicKey;
+  } catch (cause) {
+    if (!(cause instanceof WireError || cause instanceof TransactionError)) throw cause;
+    throw new SdkError(
+      "InvalidPayment",
+      "the receipt cannot be decoded; pass the `bytes` of a payment's receipt",
+      { cause },
+    );
+  }
+}
