@@ -42,7 +42,8 @@ export interface SdkErrorData {
   readonly UnknownToken: ErrorData;
   /**
    * The account does not have enough spendable funds. `available` is the total value of the outputs available to the
-   * payment, and `required` is the amount plus the fee. All amounts are in smallest units of `tokenId`.
+   * payment, and `required` is the amount plus the fee. All amounts are in smallest units of `tokenId`. `blocksBehind` is
+   * set if the wallet was behind the network, so that more funds may appear.
    * @remedy Pay less, or receive funds first. `maxSpendable` returns the largest possible amount.
    * @retryable no
    */
@@ -52,6 +53,7 @@ export interface SdkErrorData {
     readonly fee: bigint;
     readonly required: bigint;
     readonly available: bigint;
+    readonly blocksBehind?: bigint;
   };
   /**
    * The account has enough funds, but they are spread over more outputs than one transaction can spend. The account
@@ -64,6 +66,7 @@ export interface SdkErrorData {
     readonly merges: number;
     readonly mergeAmount: bigint;
     readonly mergeFee: bigint;
+    readonly blocksBehind?: bigint;
   };
   /**
    * The network's fee is higher than `maxFee`.
@@ -71,6 +74,14 @@ export interface SdkErrorData {
    * @retryable no
    */
   readonly FeeTooHigh: ErrorData;
+  /**
+   * The transaction would spend an output that is reserved for an open offer, a gift or another payment. This call did
+   * not send it.
+   * @remedy Pay or prepare again with the same idempotency key and other inputs, plan the merge again, or cancel the
+   * offer or gift.
+   * @retryable no
+   */
+  readonly OutputReserved: ErrorData;
   /**
    * The idempotency key was used for a payment with different payees or amounts.
    * @remedy Use a new key for each payment. If the stored payment is not `paid`, first make sure that no other device
@@ -126,11 +137,16 @@ export interface SdkErrorData {
   readonly NotEnoughMixins: ErrorData;
   /**
    * No consensus node could be reached, or its response was lost. `taken` is `no` if the node definitely did not
-   * process the request.
+   * process the request. If `blocksBehind` is set, a payment lacks funds, but the wallet's ledger is behind the network and may
+   * be missing this very payment.
    * @remedy Retry later.
    * @retryable unless the node denied access or may have processed the request
    */
-  readonly NodeUnavailable: { readonly code: string; readonly taken: "no" | "unknown" };
+  readonly NodeUnavailable: {
+    readonly code: string;
+    readonly taken: "no" | "unknown";
+    readonly blocksBehind?: bigint;
+  };
   /**
    * Fog is unreachable, is behind the network, or returned an invalid response. Quotes, payments, merges and offers
    * also throw this error instead of `InsufficientFunds` if Fog's lag may explain the shortfall.

@@ -34,11 +34,10 @@ export function spentByAnother(): SdkError {
   );
 }
 
-export function fogBehind(): SdkError {
+export function outputReserved(): SdkError {
   return new SdkError(
-    "FogUnavailable",
-    "Fog is behind the network, so the account's latest payments and change may be missing; wait a moment, and retry a payment only with the same idempotency key",
-    { retryable: true },
+    "OutputReserved",
+    "an input is reserved for an offer, a gift or another payment; build the payment again with the same idempotency key and other inputs",
   );
 }
 

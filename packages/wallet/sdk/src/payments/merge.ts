@@ -90,8 +90,11 @@ function planMerge(core: PaymentContext, goal: MergeGoal, feeLimit: AmountInput 
   const { outputs = MAX_INPUTS } = goal;
   const { drafter, planner } = core.pipeline;
   return drafter.exclusively(async (): Promise<MergePlan | undefined> => {
+    const { blockCount } = core.source.outputs;
     const free = planner.available(tokenId);
+    const unused = new Set(planner.listUnused(tokenId));
     const network = await stateForRings(core.network);
+    planner.consensusHeight = network.blockCount;
     const fee = minimumFeeOf(network, tokenId);
     const limit = mostInputs(network.txOutCount);
     const maxOutputs = Math.min(outputs, limit);
@@ -100,19 +103,20 @@ function planMerge(core: PaymentContext, goal: MergeGoal, feeLimit: AmountInput 
       .sort((a, b) => (a.amount.value > b.amount.value ? -1 : 1));
     const target = amount + fee;
     if (sumOf(largest.slice(0, maxOutputs)) >= target) return undefined;
-    const values = largest.map(({ amount: { value } }) => value);
-    const merging = mergingFor(values, target, fee, limit, maxOutputs);
-    if (merging === undefined) {
-      const error = insufficientFunds(
-        "the balance does not cover the amount and the fees for merging",
-        { tokenId, amount, fee },
-        values,
-      );
-      throw planner.explainShortfall(error, { terms: { tokenId, amount } });
+    const listValues = (group: readonly WalletTxOut[]) => group.map(({ amount: { value } }) => value);
+    for (const group of [largest.filter((output) => unused.has(output)), largest]) {
+      const merging = mergingFor(listValues(group), target, fee, limit, maxOutputs);
+      if (merging === undefined) continue;
+      requireAcceptableFee(fee, { maxFee });
+      const inputs = group.slice(0, limit);
+      return { stepsLeft: merging.merges, inputs, tokenId, amount: sumOf(inputs), fee };
     }
-    requireAcceptableFee(fee, { maxFee });
-    const inputs = largest.slice(0, limit);
-    return { stepsLeft: merging.merges, inputs, tokenId, amount: sumOf(inputs), fee };
+    const error = insufficientFunds(
+      "the balance does not cover the amount and the fees for merging",
+      { tokenId, amount, fee },
+      listValues(largest),
+    );
+    throw planner.explainShortfall(error, { terms: { tokenId, amount } }, blockCount);
   });
 }
 

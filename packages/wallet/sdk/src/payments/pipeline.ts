@@ -6,7 +6,14 @@ import type { WalletRecords } from "../store/wallet-records.ts";
 import type { SyncOptions } from "../sync/account-source.ts";
 import type { AccountSync } from "../sync/account-sync.ts";
 import { isGeneratedKey } from "./arguments.ts";
-import { discarded, keyReused, outcomeUnknown, rejected, rejectedWithoutKey } from "./errors.ts";
+import {
+  discarded,
+  keyReused,
+  outcomeUnknown,
+  outputReserved,
+  rejected,
+  rejectedWithoutKey,
+} from "./errors.ts";
 import { LedgerReader } from "./evidence/ledger-reader.ts";
 import { Settler } from "./evidence/settler.ts";
 import { hasRequestedMemos, type Intent } from "./intent.ts";
@@ -35,6 +42,7 @@ export interface PipelineOptions extends BuildContext {
   readonly earmarks?: Earmarks;
   readonly clock: Clock;
   readonly tombstoneDistance: bigint | undefined;
+  readonly knownBlockCount?: (() => bigint) | undefined;
   readonly softReservations?: boolean | undefined;
 }
 
@@ -119,6 +127,8 @@ export class Pipeline {
     for (;;) {
       const known = await this.#known(intent, waiting.signal);
       if (known.state.kind === "paid") return known;
+      // A prepared transaction is reused only if no process has offered its inputs since.
+      if (known.state.kind === "prepared") await this.#options.earmarks?.refresh();
       await this.reload();
       const submission = this.tracker.submission(intent.id, intent);
       this.tracker.resume();
@@ -143,7 +153,8 @@ export class Pipeline {
    */
   async submit(id: string, waiting: WaitOptions): Promise<PaymentRecord> {
     // Another process may have recorded a rejection, which this submission must not erase.
-    if (this.tracker.find(id) === undefined) await this.journal.find(id);
+    const stored = this.tracker.find(id) === undefined ? await this.journal.find(id) : undefined;
+    if (stored !== undefined && (await this.planner.spendsOffered(stored))) throw outputReserved();
     const running = this.tracker.find(id);
     const submission = running ?? this.tracker.submission(id, "submit");
     await this.tracker.accepted(submission, waiting);
@@ -249,7 +260,8 @@ export class Pipeline {
       return (
         (intent.fee !== undefined && intent.fee !== built?.fee) ||
         intent.terms.changeSubaddress !== record.terms.changeSubaddress ||
-        !hasRequestedMemos(record, intent, account)
+        !hasRequestedMemos(record, intent, account) ||
+        this.planner.spendsOffered(record)
       );
     }
     // A submission cannot rebuild a transaction that was signed offline.

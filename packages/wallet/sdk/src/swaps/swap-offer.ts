@@ -33,12 +33,13 @@ export interface OfferTerms {
  * is returned to the account as change.
  */
 export async function signOffer(
-  { account: keys, network, random }: PaymentContext,
+  { account: keys, network, random, pipeline }: PaymentContext,
   free: readonly WalletTxOut[],
   { give, want, payTo, minFill, tombstoneDistance }: OfferTerms,
 ): Promise<SignedContingentInput> {
   const account = requireSpendKey(keys);
   const state = await stateForRings(network);
+  pipeline.planner.consensusHeight = state.blockCount;
   const output = free
     .filter(({ amount }) => amount.value >= give.value)
     .reduce<WalletTxOut | undefined>(

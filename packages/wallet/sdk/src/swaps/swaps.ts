@@ -14,7 +14,7 @@ import { TOMBSTONE_DISTANCE } from "../payments/pipeline.ts";
 import type { FeeLimit, WaitOptions } from "../payments/prepared-payment.ts";
 import type { GiftsAndOffers } from "./earmarks.ts";
 import { acceptanceIntent, legacyIdOf, shortByRing } from "./swap-acceptance.ts";
-import { signOffer } from "./swap-offer.ts";
+import { type OfferTerms, signOffer } from "./swap-offer.ts";
 import { offerStateOf } from "./swap-state.ts";
 import { readOffer, type SwapTerms, termsOf } from "./swap-terms.ts";
 
@@ -111,17 +111,29 @@ export class Swaps {
     }
     const { pipeline } = this.#core;
     await pipeline.resume();
-    return pipeline.drafter.exclusively(async () => {
-      const free = pipeline.planner.available(give.tokenId);
-      const terms = { give, want, payTo, minFill, tombstoneDistance };
+    return pipeline.drafter.exclusively(() =>
+      this.#createOffer({ give, want, payTo, minFill, tombstoneDistance }),
+    );
+  }
+
+  async #createOffer(terms: OfferTerms): Promise<SwapOffer> {
+    const { pipeline, source } = this.#core;
+    const { planner } = pipeline;
+    const { tokenId, value: amount } = terms.give;
+    for (;;) {
+      const { blockCount } = source.outputs;
+      const unused = planner.listUnused(tokenId).filter((output) => output.amount.value >= amount);
+      const free = unused.length > 0 ? unused : planner.available(tokenId);
       const offer = await signOffer(this.#core, free, terms).catch((error: unknown) => {
-        throw pipeline.planner.explainShortfall(error, {
-          terms: { tokenId: give.tokenId, amount: give.value },
-        });
+        throw planner.explainShortfall(error, { terms: { tokenId, amount } }, blockCount);
       });
+      // A submission or another process may have reserved the output during signing.
+      await Promise.all([pipeline.reload(), this.#earmarks.refresh()]);
+      const output = source.outputs.findUnspent(sciKeyImage(offer));
+      if (output === undefined || planner.isReserved(output)) continue;
       await this.#earmarks.add(offer);
       return offerOf(offer);
-    });
+    }
   }
 
   /**

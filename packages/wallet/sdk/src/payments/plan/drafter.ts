@@ -25,6 +25,7 @@ import { type BuildContext, buildUnsigned, listHintedAddresses, signedPayment } 
 import type { PaymentInput } from "./inputs.ts";
 import type { LockChoice } from "./lock-layout.ts";
 import type { Earmarks, PaymentPlan, Planner } from "./planner.ts";
+import { isShortfall } from "./shortfall.ts";
 
 export interface DrafterOptions extends BuildContext {
   readonly sync: AccountSync;
@@ -160,7 +161,7 @@ export class Drafter {
   async #draft(job: Job, reads: PaymentReads): Promise<Draft> {
     const { planner, sync } = this.#options;
     const { intent, request, signal } = job;
-    for (;;) {
+    for (let hasResynced = false; ; ) {
       signal?.throwIfAborted();
       const { blockCount } = sync.source.outputs;
       const { record, choice } = await this.#checkKey(intent);
@@ -181,7 +182,11 @@ export class Drafter {
         const latest =
           sync.source.outputs.blockCount === blockCount ? record : (await this.#checkKey(intent)).record;
         if (latest.state.kind === "paid") return { record: latest };
-        throw planner.explainShortfall(error, intent);
+        if (hasResynced || !isShortfall(error) || blockCount >= planner.networkBlockCount)
+          throw planner.explainShortfall(error, intent, blockCount);
+        // The missing blocks may have arrived just after the sync.
+        hasResynced = true;
+        await this.refresh(signal);
       }
     }
   }
@@ -239,6 +244,8 @@ export class Drafter {
     await journal.refresh((id) => journal.open.has(id));
     const selected = intent.inputs === undefined ? plan.inputs.filter((input) => !fixed.includes(input)) : [];
     if (planner.pendingHolderOf(selected, intent.id) !== undefined) return undefined;
+    await this.#options.earmarks?.refresh();
+    if (planner.breaksEarmark(plan.inputs, intent.terms)) return undefined;
     await this.distrustIfInherited(journal.open.get(intent.id) ?? record);
     signal?.throwIfAborted();
     job.isStoring = true;
@@ -304,6 +311,5 @@ function isWanted(record: PaymentRecord, request: DraftRequest): boolean {
 }
 
 function isAboutFunds(error: unknown): boolean {
-  const codes: readonly string[] = ["InsufficientFunds", "WouldNeedDefragmentation", "SpentByAnotherPayment"];
-  return error instanceof SdkError && codes.includes(error.code);
+  return isShortfall(error) || (error instanceof SdkError && error.is("SpentByAnotherPayment"));
 }

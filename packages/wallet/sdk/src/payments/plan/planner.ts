@@ -2,6 +2,7 @@ import type { RandomBytes } from "@mobilecoin-ts/curve";
 import { sciKeyImage } from "@mobilecoin-ts/transaction";
 import { formatTokenAmount } from "../../amounts.ts";
 import { SdkError } from "../../error.ts";
+import { isGift } from "../../gifts/gift.ts";
 import type {
   NetworkState,
   PaymentAccess,
@@ -10,9 +11,11 @@ import type {
 } from "../../network/ledger-access.ts";
 import type { UnverifiedTxOut, WalletTxOut } from "../../sync/wallet-tx-out.ts";
 import { requireFitsOutput } from "../arguments.ts";
-import { fogBehind, insufficientFunds, spentByAnother } from "../errors.ts";
+import { insufficientFunds, outputReserved, spentByAnother } from "../errors.ts";
 import type { LedgerReader } from "../evidence/ledger-reader.ts";
 import type { Intent } from "../intent.ts";
+import { spentKeyImages } from "../journal/attempt.ts";
+import { liveAttempts, type PaymentRecord } from "../journal/state.ts";
 import { isRandomKey } from "../random-key.ts";
 import { chooseInputs } from "./coin-selection.ts";
 import type { PaymentInput } from "./inputs.ts";
@@ -20,6 +23,7 @@ import { sumOf } from "./inputs.ts";
 import { randomBelow } from "./mixins.ts";
 import type { Reservations } from "./reservations.ts";
 import { stateForRings } from "./rings.ts";
+import { classifyShortfall, isShortfall } from "./shortfall.ts";
 
 /** Everything that determines a transaction, apart from its output keys and randomness. */
 export interface PaymentPlan {
@@ -33,8 +37,7 @@ export interface PaymentPlan {
 }
 
 /**
- * Tracks the outputs that are reserved for a gift or an offer. Only an intent that specifies these outputs explicitly
- * can spend them.
+ * Tracks the outputs that are reserved for a gift or an offer. Only a claim or a cancellation can spend them.
  */
 export interface Earmarks {
   has(output: WalletTxOut): boolean;
@@ -49,6 +52,7 @@ export interface PlannerOptions {
   readonly earmarks: Earmarks | undefined;
   readonly random: RandomBytes;
   readonly tombstoneDistance: bigint;
+  readonly knownBlockCount?: (() => bigint) | undefined;
 }
 
 export interface PlanOptions {
@@ -77,6 +81,9 @@ type Need = Partial<Pick<Intent, "id" | "hasGeneratedId" | "inputs" | "isSelecta
   readonly terms: Pick<Intent["terms"], "tokenId" | "amount">;
 };
 
+/** The purposes that end a gift or an offer by spending its output. */
+const SWEEPS: readonly Intent["terms"]["purpose"][] = ["claimGift", "cancelGift", "cancelSwap"];
+
 /** Selects the fee and the inputs of a payment from the account's synced state. */
 export class Planner {
   /** The block count that consensus last reported. Fog may lag behind this count without reporting any lag. */
@@ -99,6 +106,45 @@ export class Planner {
     return this.#options.ledger.owned.spendable(tokenId).filter((output) => !this.isReserved(output, id));
   }
 
+  /** Returns the available outputs that no open payment uses. Offers and merges try these first. */
+  listUnused(tokenId: bigint): readonly WalletTxOut[] {
+    return this.#options.reservations.filterUnused(this.available(tokenId));
+  }
+
+  /** Returns whether spending these inputs would cancel an offer or a gift, although that is not the purpose. */
+  breaksEarmark(inputs: readonly PaymentInput[], { purpose }: Intent["terms"]): boolean {
+    const { ledger, earmarks } = this.#options;
+    if (SWEEPS.includes(purpose)) return false;
+    return inputs.some((input) => {
+      const output = "keyImage" in input ? ledger.owned.findUnspent(input.keyImage) : undefined;
+      return output !== undefined && earmarks?.has(output) === true;
+    });
+  }
+
+  /**
+   * Returns whether a stored transaction that is not pending spends an output that any process has offered since.
+   *
+   * @param attemptId The transaction to check. Defaults to the newest one.
+   */
+  async spendsOffered(record: PaymentRecord, attemptId = record.attempts.at(-1)?.id): Promise<boolean> {
+    const {
+      ledger: { owned },
+      earmarks,
+    } = this.#options;
+    if (record.state.kind === "pending" || record.state.kind === "paid") return false;
+    const attempt = liveAttempts(record).find(({ id }) => id === attemptId);
+    if (attempt === undefined) return false;
+    await earmarks?.refresh();
+    const inputs = spentKeyImages(attempt.built, owned).flatMap(
+      (keyImage) => owned.findUnspent(keyImage) ?? [],
+    );
+    // A gift is reserved from its creation, so an adopted transaction that spends one does so deliberately.
+    return this.breaksEarmark(
+      inputs.filter((input) => !isGift(input)),
+      record.terms,
+    );
+  }
+
   /** Returns the id of another pending payment that has reserved one of these outputs. */
   pendingHolderOf(inputs: readonly PaymentInput[], id: string | undefined): string | undefined {
     const holders = inputs.map((input) => this.#options.reservations.holderOf(input));
@@ -114,20 +160,28 @@ export class Planner {
   }
 
   /**
-   * Returns `FogUnavailable` if `error` reports a lack of funds that Fog's lag may explain, and otherwise `error`. The
-   * missing blocks may hold another payment's change, or an earlier attempt with the caller's idempotency key.
+   * Returns the error to report for a failed coin selection. See `classifyShortfall`.
+   *
+   * @param synced The block count before coin selection. A sync that finishes later must not make the error look final.
    */
-  explainShortfall(error: unknown, need: Need): unknown {
-    const isShort =
-      error instanceof SdkError && (error.is("InsufficientFunds") || error.is("WouldNeedDefragmentation"));
-    if (!isShort || need.inputs !== undefined || this.blockerOf(need) !== undefined) return error;
+  explainShortfall(error: unknown, need: Need, synced: bigint): unknown {
+    if (!isShortfall(error) || need.inputs !== undefined) return error;
     const { owned } = this.#options.ledger;
-    const usesFog = owned.coverage.kind === "fogOnly" || owned.coverage.kind === "recovered";
-    const isBehind = usesFog && owned.blockCount < this.consensusHeight;
-    const mayBePaid = isBehind && need.hasGeneratedId === false && error.code === "InsufficientFunds";
+    const isBlocked = this.blockerOf(need) !== undefined;
     const spendable = new Set(owned.spendable(need.terms.tokenId));
-    const awaitsChange = this.#coveringOutputs(need).some((output) => !spendable.has(output));
-    return mayBePaid || awaitsChange ? fogBehind() : error;
+    return classifyShortfall(error, {
+      synced,
+      network: this.networkBlockCount,
+      usesFog: owned.coverage.kind === "fogOnly" || owned.coverage.kind === "recovered",
+      mayBeRetry: !isBlocked && need.hasGeneratedId === false,
+      awaitsChange: !isBlocked && this.#coveringOutputs(need).some((output) => !spendable.has(output)),
+    });
+  }
+
+  /** The number of blocks that the network has, according to consensus or the application. */
+  get networkBlockCount(): bigint {
+    const known = this.#options.knownBlockCount?.() ?? 0n;
+    return known > this.consensusHeight ? known : this.consensusHeight;
   }
 
   /**
@@ -157,7 +211,7 @@ export class Planner {
    * Returns the plan for an intent.
    *
    * @throws SdkError `UnknownToken`, `FeeTooHigh`, `InsufficientFunds`, `WouldNeedDefragmentation`,
-   * `SpentByAnotherPayment`.
+   * `SpentByAnotherPayment`, `OutputReserved`.
    */
   async plan(intent: Intent, options: PlanOptions = {}): Promise<PaymentPlan> {
     const { fixed = [], isContested = false, tombstoneDistance = this.#options.tombstoneDistance } = options;
@@ -170,7 +224,7 @@ export class Planner {
     const fee = intent.fee ?? minimumFeeOf(network, taken?.tokenId ?? tokenId);
     requireAcceptableFee(fee, intent);
     if (purpose === "fundGift") requireClaimable(terms, network);
-    const isSweep = purpose === "claimGift" || purpose === "cancelGift" || purpose === "cancelSwap";
+    const isSweep = SWEEPS.includes(purpose);
     // Sweeps and merges pay the fee out of their amount, and swaps pay it out of the token that they receive.
     const amount = isSweep ? 0n : purpose === "merge" ? terms.amount - fee : terms.amount;
     const cost = { tokenId, amount, fee: taken === undefined ? fee : 0n };
@@ -185,6 +239,7 @@ export class Planner {
             otherInputs: taken === undefined ? 0 : 1,
           })
         : [...named, ...fixed.filter((input) => !named.some((one) => one.globalIndex === input.globalIndex))];
+    this.#requireUnreserved(inputs, intent);
     const change = sumOf(inputs) - cost.amount - cost.fee;
     if (change < 0n) {
       const values = inputs.map((input) => input.amount.value);
@@ -228,6 +283,14 @@ export class Planner {
       free: isContested ? shuffled(free, random) : free,
       fallbacks: [freeUnverified, held.map(({ output }) => output)].filter((group) => group.length > 0),
     };
+  }
+
+  #requireUnreserved(inputs: readonly PaymentInput[], { terms }: Intent): void {
+    if (this.breaksEarmark(inputs, terms)) throw outputReserved();
+    if (terms.purpose !== "merge") return;
+    // A merge's inputs were selected before its approval. It waits for pending payments, but not for an offline signer.
+    const holders = inputs.flatMap((input) => this.#options.reservations.holderOf(input) ?? []);
+    if (holders.some(({ state }) => state.kind !== "pending")) throw outputReserved();
   }
 
   async #requireUnspent(inputs: readonly PaymentInput[], { taken }: Intent): Promise<void> {

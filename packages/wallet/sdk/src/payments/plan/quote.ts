@@ -23,18 +23,19 @@ export interface Quote {
  *
  * @throws SdkError The same errors as `Wallet.prepare`, except `WouldNeedDefragmentation`.
  */
-export async function quoteOf({ drafter, planner }: Pipeline, intent: Intent): Promise<Quote> {
+export async function quoteOf({ drafter, planner, ledger }: Pipeline, intent: Intent): Promise<Quote> {
   const { tokenId, amount } = intent.terms;
   const quote = (fee: bigint, merges: number): Quote => {
     return { tokenId, amount, fee, merges, total: amount + fee * BigInt(merges + 1) };
   };
+  // A quote needs no Fog keys, so the payee's Fog operator does not learn of it.
+  const reads = planner.prefetch(intent, { addresses: [] });
+  await drafter.refresh();
+  const { blockCount } = ledger.owned;
   try {
-    // A quote needs no Fog keys, so the payee's Fog operator does not learn of it.
-    const reads = planner.prefetch(intent, { addresses: [] });
-    await drafter.refresh();
     return quote((await planner.plan(intent, { reads })).fee, 0);
   } catch (cause) {
-    const error = planner.explainShortfall(cause, intent);
+    const error = planner.explainShortfall(cause, intent, blockCount);
     if (!(error instanceof SdkError && error.is("WouldNeedDefragmentation"))) throw error;
     return quote(error.data.mergeFee, error.data.merges);
   }

@@ -1,6 +1,7 @@
 import { bytesToHex } from "@mobilecoin-ts/crypto";
 import type { BlockCount } from "@mobilecoin-ts/transaction";
 import type { OwnedOutputs } from "../../sync/owned-outputs.ts";
+import type { WalletTxOut } from "../../sync/wallet-tx-out.ts";
 import { spentKeyImages } from "../journal/attempt.ts";
 import type { Journal } from "../journal/journal.ts";
 import { liveAttempts, type PaymentRecord } from "../journal/state.ts";
@@ -72,6 +73,16 @@ export class Reservations {
     const { soft } = this.#current;
     const signed = "keyImage" in input ? soft.get(input.keyImage) : undefined;
     return signed ?? ("txOut" in input ? soft.get(input.txOut.publicKey) : undefined);
+  }
+
+  /** Returns the outputs that are not inputs of any open payment, whether or not that payment reserves them. */
+  filterUnused(outputs: readonly WalletTxOut[]): readonly WalletTxOut[] {
+    const used = new HolderIndex();
+    for (const record of this.#journal.open.values()) {
+      for (const { built } of liveAttempts(record))
+        for (const keyImage of spentKeyImages(built, this.#outputs)) used.add(keyImage, record);
+    }
+    return outputs.filter(({ keyImage }) => used.get(keyImage) === undefined);
   }
 
   get #current(): Holders {

@@ -1,0 +1,42 @@
+/**
+ * Decides whether an account is short of funds or only lagging. A shortfall is final only if coin selection saw every
+ * block that the network is known to have. Otherwise, the error has `data.blocksBehind`.
+ */
+import { SdkError } from "../../error.ts";
+
+interface ShortfallFacts {
+  /** The number of blocks that coin selection saw. */
+  readonly synced: bigint;
+  /** The number of blocks that the network is known to have. */
+  readonly network: bigint;
+  readonly usesFog: boolean;
+  /** Whether the caller supplied the idempotency key, so that a missing block may contain this very payment. */
+  readonly mayBeRetry: boolean;
+  /** Whether the payment needs the change of outputs that Fog reports as spent in a missing block. */
+  readonly awaitsChange: boolean;
+}
+
+export function isShortfall(error: unknown): error is SdkError {
+  return error instanceof SdkError && (error.is("InsufficientFunds") || error.is("WouldNeedDefragmentation"));
+}
+
+/**
+ * Returns the error to report for a shortfall. If the account's own payments in the missing blocks may explain it, the
+ * result is a retryable error that claims nothing about the funds.
+ */
+export function classifyShortfall(error: SdkError, facts: ShortfallFacts): SdkError {
+  const { synced, network, usesFog, mayBeRetry, awaitsChange } = facts;
+  if (synced >= network && !awaitsChange) return error;
+  // If change is missing, so is its block, even if the queried node does not have that block either.
+  const blocksBehind = network > synced ? network - synced : 1n;
+  const progress = `the wallet has synced only ${synced} of ${synced + blocksBehind} blocks`;
+  if (!awaitsChange && !(mayBeRetry && error.code === "InsufficientFunds"))
+    return new SdkError(error.code, `${error.message} (${progress})`, {
+      data: { ...error.data, blocksBehind },
+    });
+  return new SdkError(
+    usesFog ? "FogUnavailable" : "NodeUnavailable",
+    `${usesFog ? "Fog" : "the ledger"} is behind the network (${progress}), so the account's latest payments and change may be missing; wait a moment, and retry a payment only with the same idempotency key`,
+    { retryable: true, data: { blocksBehind } },
+  );
+}

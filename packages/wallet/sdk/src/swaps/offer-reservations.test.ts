@@ -1,0 +1,85 @@
+import { AccountKey } from "@mobilecoin-ts/account";
+import { expect, onTestFinished, test, vi } from "vitest";
+import { memoryStore } from "../store/memory-store.ts";
+import { ledgerOfStrangers, MOB, QUICKLY } from "../testing/people.ts";
+import { openWallet } from "../wallet/open-wallet.ts";
+
+const account = AccountKey.random();
+const invoice = { to: AccountKey.random().defaultSubaddress, amount: MOB };
+const price = { value: 9_000_000n, tokenId: 1n };
+const RESERVED = { code: "OutputReserved", retryable: false };
+
+/** Opens two wallets on one store, as two processes would. */
+async function open(values: readonly bigint[], softReservations = false) {
+  const network = ledgerOfStrangers();
+  const fund = (value: bigint) => network.fund(account.defaultSubaddress, [value * MOB]);
+  values.forEach(fund);
+  const options = { account, network, store: memoryStore(), softReservations };
+  const [payer, maker] = [await openWallet(options), await openWallet(options)];
+  for (const wallet of [payer, maker]) onTestFinished(() => wallet.close());
+  return { network, fund, payer, maker, offer: () => maker.swaps.offer(MOB, price) };
+}
+
+test("explicit inputs and a planned merge cannot spend an offered output", async () => {
+  const { network, payer, offer } = await open([3n, 2n]);
+  const inputs = [network.newest.publicKey];
+  const { value: step } = await payer.merge({ amount: 4n * MOB, outputs: 1 }).next();
+  await offer();
+  await expect(step?.approve()).rejects.toMatchObject(RESERVED);
+  for (const method of ["pay", "prepare", "prepareUnsigned", "quote"] as const)
+    await expect(payer[method](invoice, { inputs })).rejects.toMatchObject(RESERVED);
+  expect(network.proposed).toEqual([]);
+});
+
+test("a planned merge cannot spend the input of a later unsigned payment", async () => {
+  const { payer } = await open([3n, 2n]);
+  const { value: step } = await payer.merge({ amount: 4n * MOB, outputs: 1 }).next();
+  await payer.prepareUnsigned(invoice);
+  await expect(step?.approve()).rejects.toMatchObject(RESERVED);
+});
+
+test.each([false, true])(
+  "offers and merges avoid prepared inputs (soft reservations: %s)",
+  async (isSoft) => {
+    const { payer, maker, offer } = await open([2n, 3n, 4n], isSoft);
+    const payment = await payer.prepare(invoice);
+    const { value: step } = await maker.merge({ amount: 5n * MOB, outputs: 1 }).next();
+    expect(step?.amount).toBe(7n * MOB);
+    const made = await offer();
+    await (await payer.submit(payment)).confirmed(QUICKLY);
+    expect(await maker.swaps.list()).toEqual([made]);
+  },
+);
+
+test.each(["pay", "prepare"] as const)(
+  "%s replaces a prepared transaction whose input was offered",
+  async (method) => {
+    const { fund, payer, maker, offer } = await open([2n]);
+    const key = { idempotencyKey: "invoice" };
+    const payment = await payer.prepare(invoice, key);
+    const made = await offer();
+    await expect(maker.submit(payment)).rejects.toMatchObject(RESERVED);
+    fund(3n);
+    await (await payer.submit(await payer[method](invoice, key))).confirmed(QUICKLY);
+    expect(await maker.swaps.list()).toEqual([made]);
+  },
+);
+
+test("a payment selects again if another process offers its input during the build", async () => {
+  const { payer, maker, offer } = await open([2n, 3n]);
+  const authorize = vi.fn(async () => {}).mockImplementationOnce(async () => void (await offer()));
+  await (await payer.pay(invoice, { authorize })).confirmed(QUICKLY);
+  expect(await maker.swaps.list()).toHaveLength(1);
+});
+
+test("an offer selects again if another process sends its input during signing", async () => {
+  const { network, payer, maker, offer } = await open([2n, 3n]);
+  network.fate = "forgotten";
+  vi.spyOn(network, "provenTxOuts").mockImplementationOnce(async (indexes) => {
+    await payer.pay(invoice);
+    return network.provenTxOuts(indexes);
+  });
+  const made = await offer();
+  expect(await maker.swaps.list()).toEqual([made]);
+  expect(maker.snapshot.balance().spendable).toBe(0n);
+});
