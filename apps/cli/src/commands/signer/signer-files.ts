@@ -76,7 +76,8 @@ export async function writeKeyImages(
   );
   const { request, formatResponse } = readSyncRequest(readJsonFile(options.input), options.input);
   await using keys = await keyHolderOf(terminal, options);
-  if (!equalBytes(request.accountId, signerAccountId(keys.viewKeys.defaultSubaddress))) {
+  const accountId = request.signerAccountId ?? request.accountId;
+  if (!equalBytes(accountId, signerAccountId(keys.viewKeys.defaultSubaddress))) {
     if (options.ledgerDevice === true) {
       throw new CliError(
         `the request is for account ${bytesToHex(request.accountId)}, which is not the Ledger device's account ${options.account}`,
@@ -85,9 +86,15 @@ export async function writeKeyImages(
         },
       );
     }
-    rejectIfSibling(request.accountId, options);
-    // This is only a warning, because a Fog account's id also depends on its Fog settings, which the signer does not
-    // know.
+    rejectIfSibling(accountId, options);
+    if (request.signerAccountId !== undefined) {
+      throw new CliError(
+        `the request is for account ${bytesToHex(request.accountId)}, which is not account ${options.account} of ${options.secretFile}`,
+        { advice: "nothing was written; check --secret-file and --account" },
+      );
+    }
+    // Other wallets may choose any id, and a Fog account's id depends on settings that the signer does not know. The
+    // response names the signer's account, so that the wallet can reject it.
     terminal.err.write(
       `Warning: the request is for account ${bytesToHex(request.accountId)}, which either uses Fog or does not belong to this signer. ` +
         "Key images from the wrong account make spent funds look unspent. Check --secret-file and --account before you import them.\n",

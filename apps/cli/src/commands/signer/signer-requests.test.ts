@@ -99,6 +99,26 @@ test("a JSON-RPC response is signed into the request that submits it, before any
   await expectPaid(await post(await runSigner("sign-tx", await build(MOB))));
 });
 
+test("key images from another account's secrets are rejected by the signer, or else by the service", async () => {
+  const { result } = await call("create_view_only_account_sync_request", { account_id: accountId });
+  await signer("create", "--output", path("stranger"));
+  const respond = (request: object) => {
+    writeFileSync(path("request"), JSON.stringify(request));
+    return signer("-a", path("stranger"), "sync-txos", "--input", path("request"), "--output", path("other"));
+  };
+  await expect(respond(result)).rejects.toThrow("which is not account 0 of");
+  await respond({ txo_sync_request: result.txo_sync_request });
+  const { error } = await call("sync_view_only_account", load("other"));
+  expect(JSON.stringify(error)).toContain("another account's signer");
+});
+
+test("the signer recognizes its account under an id that depends on Fog settings", async () => {
+  const { result } = await call("create_view_only_account_sync_request", { account_id: accountId });
+  const account_id = "ab".repeat(32);
+  const params = await runSigner("sync-txos", { ...result, txo_sync_request: { account_id, txos: [] } });
+  expect(params).toEqual({ account_id, synced_txos: [] });
+});
+
 test("a sync request yields the request that imports the key images", async () => {
   const request = await call("create_view_only_account_sync_request", { account_id: accountId });
   const params = await runSigner("sync-txos", request.result);

@@ -5,6 +5,7 @@ import {
   mnemonicEntropy,
   mnemonicFromEntropy,
 } from "@mobilecoin-ts/account";
+import { bytesToHex, equalBytes } from "@mobilecoin-ts/crypto";
 import { type RandomBytes, systemRandom } from "@mobilecoin-ts/curve";
 import { outputSecretsOf, signTx } from "../builder/unsigned-tx.ts";
 import { TransactionError } from "../error.ts";
@@ -13,6 +14,7 @@ import type { OutputSecret, SignableInputRing } from "../tx/input-ring.ts";
 import { LocalRingSigner } from "../tx/ring-signer.ts";
 import type { Tx } from "../tx/tx.ts";
 import { decodeKey, recoverOnetimePrivateKey, recoverSharedSecret } from "../tx-out/onetime-keys.ts";
+import { signerAccountId } from "./account-id.ts";
 import type {
   AccountInfo,
   OutputDisclosure,
@@ -58,11 +60,23 @@ export function signerAccountInfo(secrets: SignerSecrets, accountIndex = 0): Acc
  * Computes the key images of the requested outputs. It does not check that an output belongs to the stated subaddress.
  * A wrong subaddress produces a key image that will never appear in the ledger.
  *
- * @throws TransactionError `InvalidField` (area `offlineSigner`) if a public key is not a valid point.
+ * @throws TransactionError `InvalidField` (area `offlineSigner`) if a public key is not a valid point, or if the
+ * request's `signerAccountId` is that of another account.
  */
 export function syncTxos(account: AccountKey, request: TxoSyncRequest): TxoSyncResponse {
+  const ownId = signerAccountId(account.viewAccountKey().defaultSubaddress);
+  const isOwn = equalBytes(request.signerAccountId ?? request.accountId, ownId);
+  if (!isOwn && request.signerAccountId !== undefined) {
+    throw new TransactionError(
+      "offlineSigner",
+      "InvalidField",
+      `the request is for account ${bytesToHex(request.signerAccountId)}, but the signer holds ${bytesToHex(ownId)}; use the secrets of the wallet's account`,
+      { data: { field: "signer_account_id" } },
+    );
+  }
   return {
     accountId: request.accountId,
+    ...(!isOwn && { signerAccountId: ownId }),
     txos: request.txos.map(({ subaddress, txOutPublicKey }, index): SyncedTxo => {
       const sharedSecret = recoverSharedSecret(account.viewPrivateKey, requestedKey(txOutPublicKey, index));
       const spendKey = account.subaddressSpendPrivateKey(subaddress);

@@ -51,11 +51,18 @@ export interface SyncedTxo {
 export interface TxoSyncRequest {
   /** A 32-byte id chosen by the wallet. The signer copies it to the response. */
   readonly accountId: Uint8Array;
+  /**
+   * The `signerAccountId` of the account's default address without Fog, which a signer can derive from its keys alone.
+   * If it is set, the signer of any other account rejects the request. Other implementations ignore it.
+   */
+  readonly signerAccountId?: Uint8Array | undefined;
   readonly txos: readonly UnsyncedTxo[];
 }
 
 export interface TxoSyncResponse {
   readonly accountId: Uint8Array;
+  /** The signer's own account id, if it could not verify the request. The wallet of any other account rejects it. */
+  readonly signerAccountId?: Uint8Array | undefined;
   readonly txos: readonly SyncedTxo[];
 }
 
@@ -124,6 +131,14 @@ function file<T>(shape: Shape<T>): SignerFile<T> {
   };
 }
 
+/** Returns a file type that omits absent fields, because the reference's files do not have them. */
+function syncFile<T>({ read, write }: Shape<T>): SignerFile<T> {
+  return file({
+    read,
+    write: (value) => new Map([...mapOf(write(value))].filter(([, one]) => one !== null)),
+  });
+}
+
 const syncedTxoJson: Shape<SyncedTxo> = struct<SyncedTxo>({
   txOutPublicKey: ["tx_out_public_key", hexBytes(32)],
   keyImage: ["key_image", hexBytes(32)],
@@ -141,9 +156,10 @@ export const accountInfoFile: SignerFile<AccountInfo> = file(
   }),
 );
 
-export const txoSyncRequestFile: SignerFile<TxoSyncRequest> = file(
+export const txoSyncRequestFile: SignerFile<TxoSyncRequest> = syncFile(
   struct<TxoSyncRequest>({
     accountId: ["account_id", hexBytes(32)],
+    signerAccountId: ["signer_account_id", optional(hexBytes(32))],
     txos: [
       "txos",
       list(
@@ -156,9 +172,10 @@ export const txoSyncRequestFile: SignerFile<TxoSyncRequest> = file(
   }),
 );
 
-export const txoSyncResponseFile: SignerFile<TxoSyncResponse> = file(
+export const txoSyncResponseFile: SignerFile<TxoSyncResponse> = syncFile(
   struct<TxoSyncResponse>({
     accountId: ["account_id", hexBytes(32)],
+    signerAccountId: ["signer_account_id", optional(hexBytes(32))],
     txos: ["txos", list(syncedTxoJson)],
   }),
 );

@@ -29,13 +29,18 @@ import { type AccountKeys, viewKeyOf } from "./account-keys.ts";
 
 /** Returns the file that requests the key images of these outputs. */
 export function keyImageRequestOf(keys: AccountKeys, outputs: readonly UnverifiedTxOut[]): string {
-  return txoSyncRequestFile.format({ accountId: accountIdOf(keys), txos: keyImageQueriesFor(outputs) });
+  const accountId = accountIdOf(keys);
+  return txoSyncRequestFile.format({
+    accountId,
+    signerAccountId: accountId,
+    txos: keyImageQueriesFor(outputs),
+  });
 }
 
 /**
  * Returns the key images in a signer's response.
  *
- * @throws SdkError `ForeignAnswer` if the response is for another account's outputs.
+ * @throws SdkError `ForeignAnswer` if the response is for another account's outputs, or from another account's signer.
  */
 export async function readKeyImages(
   keys: AccountKeys,
@@ -45,6 +50,12 @@ export async function readKeyImages(
   const response = reading(() => txoSyncResponseFile.parse(file));
   await outputs.load(response.txos.map(({ txOutPublicKey }) => txOutPublicKey));
   return reading(() => {
+    if (response.signerAccountId && !equalBytes(response.signerAccountId, accountIdOf(keys))) {
+      throw new SdkError(
+        "ForeignAnswer",
+        "the key images are from another account's signer; repeat the request with this account's secrets",
+      );
+    }
     const requested = response.txos.filter(
       ({ txOutPublicKey }) => outputs.received(txOutPublicKey) !== undefined,
     );

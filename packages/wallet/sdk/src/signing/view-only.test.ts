@@ -39,9 +39,11 @@ beforeEach(() => {
 const open = (options: Partial<OpenWalletOptions> = {}) =>
   openWallet({ account: viewKeys, network: ledger, store, ...options });
 
-/** An offline signer, which communicates only through files. */
-const answerKeyImages = (request: string, account = alice) =>
-  txoSyncResponseFile.format(syncTxos(account, txoSyncRequestFile.parse(request)));
+/** An offline signer, which communicates only through files. Like full-service's, it ignores `signer_account_id`. */
+const answerKeyImages = (request: string, account = alice) => {
+  const { accountId, txos } = txoSyncRequestFile.parse(request);
+  return txoSyncResponseFile.format({ accountId, txos: syncTxos(account, { accountId, txos }).txos });
+};
 const answerSigned = (request: string) =>
   txSignResponseFile.format(signTransaction(alice, txSignRequestFile.parse(request)));
 
@@ -211,6 +213,14 @@ describe("an offline signer", () => {
     for (const txo of keyImages.txos)
       await second.acceptKeyImages(txoSyncResponseFile.format({ ...keyImages, txos: [txo] }));
     expect(second.snapshot.balance()).toEqual({ total: 6n * MOB, spendable: 0n, unverified: 0n });
+  });
+
+  test("of another account rejects the request, and the wallet rejects its response", async () => {
+    await using wallet = await open();
+    const request = txoSyncRequestFile.parse((await wallet.keyImageRequest())!);
+    expect(() => syncTxos(bob, request)).toThrow("but the signer holds");
+    const response = txoSyncResponseFile.format(syncTxos(bob, { ...request, signerAccountId: undefined }));
+    await expect(wallet.acceptKeyImages(response)).rejects.toThrow("another account's signer");
   });
 
   test("cannot contradict key images that the wallet has accepted", async () => {

@@ -322,8 +322,13 @@ export interface ServiceAccount {
    * is empty.
    */
   unsyncedTxos(): readonly UnsyncedTxo[];
-  /** Imports key images, which determine whether outputs are spent. @throws SdkError `ForeignAnswer` */
-  acceptKeyImages(txos: readonly SyncedTxo[]): Promise<void>;
+  /**
+   * Imports key images, which determine whether outputs are spent.
+   *
+   * @param signerAccountId The account that computed them, if the signer's response names it.
+   * @throws SdkError `ForeignAnswer`
+   */
+  acceptKeyImages(txos: readonly SyncedTxo[], signerAccountId?: Uint8Array): Promise<void>;
   /**
    * Requests the missing key images from the connected Ledger device. If none are missing, the device is not used.
    *

@@ -106,11 +106,11 @@ function accountForKey(account: ServiceAccount, payments: PaymentService, key: A
       if (!hasPayoutRules(key)) return secrets;
       return { name: secrets.name, accountKey: undefined, viewAccountKey: secrets.viewAccountKey };
     },
-    async acceptKeyImages(txos) {
+    async acceptKeyImages(txos, signerAccountId) {
       // A supplied key image cannot be verified. An incorrect key image would make a payment appear to have failed, and
       // the payment's amount would then no longer count against the limit.
       requireUnrestricted(key, "supply key images");
-      await account.acceptKeyImages(txos);
+      await account.acceptKeyImages(txos, signerAccountId);
     },
 
     isTracked: (index) => account.isTracked(index),

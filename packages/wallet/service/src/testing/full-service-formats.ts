@@ -228,6 +228,8 @@ export const FULL_SERVICE_RESULTS: Readonly<Record<string, Fact>> = {
     }),
   }),
   create_view_only_account_sync_request: members({
+    // This member is an extension, like `sync_status`.
+    signer_account_id: "hex32",
     txo_sync_request: members({
       account_id: "hex32",
       txos: listOf(members({ subaddress: "decimal", tx_out_public_key: "hex32" })),

@@ -301,10 +301,10 @@ export class ManagedAccount implements ServiceAccount {
     return this.#keyImageImports;
   }
 
-  async acceptKeyImages(txos: readonly SyncedTxo[]): Promise<void> {
+  async acceptKeyImages(txos: readonly SyncedTxo[], signerAccountId?: Uint8Array): Promise<void> {
     const accountId = accountIdOf(this.secrets().viewAccountKey.defaultSubaddress);
     await this.#opened.wallet.acceptKeyImages(
-      txoSyncResponseFile.format({ accountId: hexToBytes(accountId), txos }),
+      txoSyncResponseFile.format({ accountId: hexToBytes(accountId), signerAccountId, txos }),
     );
     this.#keyImageImports++;
   }

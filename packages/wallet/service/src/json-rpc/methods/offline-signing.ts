@@ -1,4 +1,5 @@
 import type { UnsyncedTxo } from "@mobilecoin-ts/transaction/offline";
+import { accountIdOf } from "../../engine/accounts/txo-id.ts";
 import { WalletServiceError } from "../../engine/error.ts";
 import { RpcError } from "../error.ts";
 import { method } from "../method.ts";
@@ -60,10 +61,14 @@ export const offlineSigningMethods = [
   method("create_view_only_account_sync_request", {
     summary: "Lists the outputs of a view-only account that need key images from the signer.",
     params: { accountId: take.code },
-    result: { txoSyncRequest: syncRequestModel },
+    result: { txoSyncRequest: syncRequestModel, signerAccountId: text },
     run({ engine }, { accountId }) {
-      const txos = engine.account(accountId).unsyncedTxos();
-      return { txoSyncRequest: { accountId, txos } };
+      const account = engine.account(accountId);
+      return {
+        txoSyncRequest: { accountId, txos: account.unsyncedTxos() },
+        // A Fog account's id depends on its Fog settings, which a signer does not know.
+        signerAccountId: accountIdOf(account.secrets().viewAccountKey.defaultSubaddress),
+      };
     },
   }),
   method("sync_view_only_account", {
@@ -71,11 +76,12 @@ export const offlineSigningMethods = [
       "Imports key images from synced_txos or the connected Ledger device, which reveal a view-only account's spent outputs.",
     params: {
       accountId: take.code,
+      signerAccountId: take.optional(take.bytes32),
       syncedTxos: take.optional(
         take.listOf(take.object({ txOutPublicKey: take.bytes32, keyImage: take.bytes32 })),
       ),
     },
-    async run({ engine }, { accountId, syncedTxos }) {
+    async run({ engine }, { accountId, syncedTxos, signerAccountId }) {
       const account = engine.account(accountId);
       if (account.kind === "full") {
         throw new WalletServiceError(
@@ -85,7 +91,7 @@ export const offlineSigningMethods = [
       }
       await (syncedTxos === undefined
         ? account.syncWithHardwareWallet()
-        : account.acceptKeyImages(syncedTxos));
+        : account.acceptKeyImages(syncedTxos, signerAccountId));
       return {};
     },
   }),
