@@ -1,5 +1,6 @@
 import type { Scalar } from "@mobilecoin-ts/curve";
 import { abortable } from "@mobilecoin-ts/runtime";
+import type { SyncedTxo } from "@mobilecoin-ts/transaction/offline";
 import { missingBlock } from "../network/call-failure.ts";
 import type { LedgerAccess, LedgerHeights } from "../network/ledger-access.ts";
 import { checkedBlocks } from "../scan/checked-blocks.ts";
@@ -42,6 +43,7 @@ export class LedgerSource implements AccountSource {
     await abortable(this.#requireSameLedger(), signal);
     const { blockCount } = heights;
     this.#blockCount = blockCount;
+    if (blockCount >= this.outputs.blockCount) await this.outputs.completeKeyImageLog(this.#ledger, signal);
     if (blockCount <= this.outputs.blockCount) return;
     using checker = this.#checkerFor(heights);
     const scan = checkedBlocks(this.#ledger.blocks(this.outputs.blockCount, blockCount), checker);
@@ -73,6 +75,13 @@ export class LedgerSource implements AccountSource {
       }
     }
     this.#isLedgerChecked = true;
+  }
+
+  async verify(txos: readonly SyncedTxo[], signal: AbortSignal | undefined): Promise<void> {
+    const missing = await this.outputs.completeKeyImageLog(this.#ledger, signal);
+    if (missing !== undefined) throw missingBlock("NodeUnavailable", missing);
+    await this.outputs.load(txos.map(({ keyImage }) => keyImage));
+    this.outputs.verify(txos);
   }
 
   #checkerFor({ txOutCount, highestTokenId }: LedgerHeights): OutputChecker {

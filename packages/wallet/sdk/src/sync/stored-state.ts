@@ -45,6 +45,11 @@ export interface StoredState extends StoredOutputs {
    * untracked or whose key image is unknown.
    */
   readonly keyImages: readonly LoggedBlock[];
+  /**
+   * The first block whose key images are missing from `keyImages` because it came from Fog, or 0 if none are missing.
+   * Releases before 0.4 did not store it.
+   */
+  readonly firstUnlogged?: bigint | undefined;
   /** The state of the Fog client; undefined for a wallet that reads blocks. */
   readonly fog: Uint8Array | undefined;
   /** The block count up to which recovery scan results are included in this state. Only Fog wallets use it. */
@@ -86,6 +91,7 @@ interface Head
     | "blockCount"
     | "txOutCount"
     | "firstBlock"
+    | "firstUnlogged"
     | "firstPublicKey"
     | "tokenIds"
     | "recoveredBlockCount"
@@ -141,6 +147,7 @@ const headFields: FieldsOf<Head> = {
   scannedBlockCount: f.uint64(20),
   verifiedCount: f.uint64(21),
   archived: f.repeated(22, summaryCodec),
+  firstUnlogged: f.uint64(23, { optional: true }),
 };
 
 const output = f.message(1, outputCodec);

@@ -2,6 +2,7 @@ import { AccountKey, type ViewAccountKey } from "@mobilecoin-ts/account";
 import { bytesToHex, equalBytes, hexToBytes } from "@mobilecoin-ts/crypto";
 import { type BlockCount, scanTxOuts } from "@mobilecoin-ts/transaction";
 import type { SyncedTxo } from "@mobilecoin-ts/transaction/offline";
+import type { LedgerAccess } from "../network/ledger-access.ts";
 import type { ScannedBlock } from "../network/scanned-block.ts";
 import { type CheckedOutputs, checkOutputs, KEY_LENGTH, type OpenedOutput } from "../scan/check-outputs.ts";
 import { scannableOutputs } from "../scan/scannable-outputs.ts";
@@ -51,6 +52,7 @@ export class WalletState extends OwnedOutputs {
    * unknown. The wallet uses it to check later whether such outputs were spent.
    */
   readonly #keyImages: KeyImageLog;
+  #firstUnlogged: bigint;
   readonly #firstBlock: bigint;
   #blockCount: BlockCount;
   #txOutCount: bigint;
@@ -77,11 +79,14 @@ export class WalletState extends OwnedOutputs {
     const view = viewKeyOf(account);
     const decoded = stored === undefined ? undefined : decodeStoredState(view, stored);
     // Restart the scan if the stored state came from a Fog wallet or starts after `firstBlock`, because it may be
-    // missing outputs.
+    // missing outputs. Also restart if the spend key would verify outputs whose spends were not logged.
     const start = firstBlock ?? 0n;
     const known =
       decoded === undefined ||
       decoded.fog !== undefined ||
+      (account instanceof AccountKey &&
+        decoded.unverified.length > 0 &&
+        (decoded.firstUnlogged ?? 0n) > 0n) ||
       (firstBlock !== undefined && start < startOf(decoded, start))
         ? { ...EMPTY_STATE, blockCount: start, firstBlock: start, subaddresses: decoded?.subaddresses ?? [] }
         : decoded;
@@ -91,6 +96,7 @@ export class WalletState extends OwnedOutputs {
     this.#encoder = new StateEncoder(view, known);
     this.#subaddresses = new SubaddressBook(view, gapLimit, known.subaddresses);
     this.#keyImages = new KeyImageLog(known.keyImages);
+    this.#firstUnlogged = known.firstUnlogged ?? inferFirstUnlogged(known);
     this.#blockCount = known.blockCount;
     this.#txOutCount = known.txOutCount;
     this.#verifiedCount = known.verifiedCount;
@@ -149,6 +155,7 @@ export class WalletState extends OwnedOutputs {
       unverified: this.#unverified.found,
       verifiedCount: this.#verifiedCount,
       keyImages: this.#keyImages.blocks,
+      firstUnlogged: this.#firstUnlogged,
     });
   }
 
@@ -191,12 +198,41 @@ export class WalletState extends OwnedOutputs {
     }
     const known = checked ?? checkOutputs(this.#view.viewPrivateKey, scannableOutputs([block]));
     this.#findOutputs(block, known);
-    const spending = { spentIn: block.index, spentAt: block.signedAt };
-    for (const keyImage of block.keyImages) this.#spend(keyImage, spending);
-    if (this.#isWaiting) this.#keyImages.add(block);
+    this.#applyKeyImages(block);
     if (block.index === 0n) this.#firstPublicKey = block.outputs[0]?.publicKey ?? this.#firstPublicKey;
     this.#blockCount += 1n;
     this.#txOutCount = block.firstTxOutIndex + BigInt(known.count);
+  }
+
+  /** @internal Applies a block from Fog, which lists only the key images that the account already knows. */
+  applyFromFog(block: ScannedBlock): void {
+    this.apply(block);
+    this.#firstUnlogged = this.#isWaiting ? this.#firstUnlogged || block.index : 0n;
+  }
+
+  /**
+   * @internal Reads the key images that `applyFromFog` could not log. Returns the first block that is still missing,
+   * if the ledger is behind.
+   */
+  async completeKeyImageLog(
+    ledger: Pick<LedgerAccess, "blocks">,
+    signal?: AbortSignal,
+  ): Promise<bigint | undefined> {
+    if (this.#firstUnlogged === 0n) return undefined;
+    for await (const block of ledger.blocks(this.#firstUnlogged, this.#blockCount)) {
+      signal?.throwIfAborted();
+      this.#applyKeyImages(block);
+      this.#firstUnlogged = block.index + 1n;
+    }
+    if (this.#firstUnlogged < this.#blockCount) return this.#firstUnlogged;
+    this.#firstUnlogged = 0n;
+    return undefined;
+  }
+
+  #applyKeyImages(block: ScannedBlock): void {
+    const spending = { spentIn: block.index, spentAt: block.signedAt };
+    for (const keyImage of block.keyImages) this.#spend(keyImage, spending);
+    if (this.#isWaiting) this.#keyImages.add(block);
   }
 
   #findOutputs(block: ScannedBlock, { opened, spendPublicKeys }: CheckedOutputs): void {
@@ -315,6 +351,16 @@ export class WalletState extends OwnedOutputs {
     const output = this.findUnspent(keyImage);
     if (output !== undefined) this.put({ ...output, ...spending });
   }
+}
+
+/**
+ * Infers `firstUnlogged` for a state from an older release. A block that pays the account has key images unless it
+ * mints, so if none were logged for it, the block probably came from Fog. A wrong guess only rereads some blocks.
+ */
+function inferFirstUnlogged({ unclaimed, unverified, keyImages }: StoredState): bigint {
+  const logged = new Set(keyImages.map(({ spending }) => spending.spentIn));
+  const blocks = [...unclaimed, ...unverified.map(({ found }) => found)].map(({ blockIndex }) => blockIndex);
+  return blocks.every((block) => logged.has(block)) ? 0n : blocks.sort((a, b) => Number(a - b))[0]! + 1n;
 }
 
 /**

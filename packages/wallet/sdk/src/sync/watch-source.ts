@@ -43,7 +43,7 @@ export class WatchSource implements AccountSource {
           const keyImages = [...spent].flatMap(([keyImage, { spentIn }]) =>
             spentIn === block.index ? [hexToBytes(keyImage)] : [],
           );
-          this.outputs.apply({ ...block, keyImages });
+          this.outputs.applyFromFog({ ...block, keyImages });
         }
         onProgress?.({ blocks: this.outputs.blockCount, of });
       }
