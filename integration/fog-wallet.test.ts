@@ -3,9 +3,17 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { Writable } from "node:stream";
-import { clientResponderId, Devnet, governorKeyFile, nodeLedgerFolder } from "@mobilecoin-ts/devnet";
+import {
+  clientResponderId,
+  Devnet,
+  devnetFogAccount,
+  governorKeyFile,
+  nodeLedgerFolder,
+} from "@mobilecoin-ts/devnet";
+import { httpTransport, localNetwork, openWallet } from "@mobilecoin-ts/sdk";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { runWords } from "../apps/cli/src/program.ts";
+import { RoundTripCounter } from "./fog/round-trip-counter.ts";
 import { startMobilecoin } from "./mobilecoin.ts";
 import { ScrapedMetrics } from "./operators/scraped-metrics.ts";
 
@@ -176,6 +184,24 @@ describe("accounts with Fog", () => {
     const repeated = await again.call("build_and_submit_transaction", withdrawal);
     expect(repeated.transaction_log.id).toBe(transaction_log.id);
     await stop(second);
+  });
+
+  test("open, prepare and submit in four, four and two round trips", async () => {
+    const counter = new RoundTripCounter();
+    const network = await localNetwork({ url: `${devnet.plan.services?.app}/network.json` });
+    const account = devnetFogAccount(1, network.fog!);
+    await using wallet = await openWallet({
+      account,
+      network,
+      connect: { transport: (uri) => counter.wrap(httpTransport(uri)) },
+    });
+    expect((await counter.count(() => wallet.sync())).trips).toHaveLength(4);
+    // This command returns once Fog has the new block.
+    await runInDataDir("send", "--from", "fog-1", "--to", "devnet-1", "--amount", "1");
+    const prepared = await counter.count(() => wallet.prepare({ to: wallet.address, amount: 1n }));
+    expect(prepared.trips).toHaveLength(4);
+    expect((await counter.count(() => wallet.submit(prepared.result))).trips).toHaveLength(2);
+    await prepared.result.confirmed();
   });
 
   test("fall back to the full ledger while Fog is not running", async () => {

@@ -13,16 +13,20 @@ export interface FogServices {
   /** The `Query` method of Fog view. */
   readonly queryView: EnclaveCall;
   readonly fogLedger: LedgerClient;
+  /** Opens the session for key image queries. If it is set, the first sync attests both Fog services concurrently. */
+  readonly attestLedger?: (options: CallOptions) => Promise<unknown>;
 }
 
 /** Returns clients for Fog view and Fog ledger. Attested sessions open on first use and are reestablished if lost. */
 export function connectFog(view: FogEndpoint, ledger: FogEndpoint): FogServices {
+  const checkKeyImages = keyImageCheck(ledger);
   return {
+    attestLedger: checkKeyImages.attest,
     queryView: viewQuery(view),
     // Use separate sessions, because servers may track sessions per service.
     fogLedger: new LedgerClient({
       ...ledger,
-      checkKeyImages: keyImageCheck(ledger),
+      checkKeyImages,
       getOutputs: outputQuery(ledger),
     }),
   };

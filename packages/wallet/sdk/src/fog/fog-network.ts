@@ -43,8 +43,6 @@ const PREFETCH_LIFETIME_MS = 10_000;
 const PREFETCH_BLOCKS = 3n;
 
 export interface FogNetworkOptions extends FogServices {
-  /** Opens the session for key image queries. If it is set, the first sync attests both Fog services concurrently. */
-  readonly attestLedger?: (options: CallOptions) => Promise<unknown>;
   /** The consensus connection used to propose transactions. */
   readonly consensus: Pick<ConsensusConnection, "propose" | "lastBlockInfo">;
   /** The source of Fog keys for payments, including the key of the account's own Fog service. */
