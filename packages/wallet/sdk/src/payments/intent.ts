@@ -31,6 +31,8 @@ export interface Intent extends NamedTerms {
   readonly maxFee?: bigint | undefined;
   /** Returns the exact outputs to spend. It is called after a sync. */
   readonly inputs?: (() => readonly PaymentInput[]) | undefined;
+  /** The public keys that `inputs` looks up, which must be loaded first. */
+  readonly inputKeys?: readonly Uint8Array[] | undefined;
   /** Returns whether coin selection may use an output. */
   readonly isSelectable?: ((output: UnverifiedTxOut) => boolean) | undefined;
   /** Whether coin selection may fall back to outputs whose key images are unknown. */

@@ -137,6 +137,7 @@ export function payIntent(
     fee: readValue(options.fee, tokenId, "fee"),
     maxFee: readValue(options.maxFee, tokenId, "maxFee"),
     tombstoneBlock: optionalU64(options.tombstoneBlock, "tombstoneBlock"),
+    inputKeys: inputs,
     inputs: inputs && (() => resolveInputs(inputs.map(find), tokenId)),
     isSelectable: ({ subaddressIndex, amount: { value } }) =>
       (from === undefined || subaddressIndex === from) &&

@@ -81,7 +81,7 @@ export class KeyEvidence {
       const isLocated = publicKey === requested && (probes || probesLegacyLock);
       const blockIndex = isLocated
         ? await this.#ledger.locate(publicKey)
-        : this.#ledger.owned.blockOf(publicKey);
+        : await this.#ledger.findOwn(publicKey);
       if (publicKey === requested) isLegacyLockFree = blockIndex === undefined;
       const finding = blockIndex === undefined ? undefined : await this.#examine(publicKey, blockIndex);
       if (typeof finding === "string") key ??= finding;
@@ -92,8 +92,11 @@ export class KeyEvidence {
     // later lock generation.
     for (let generation = 0; ; generation++) {
       const publicKey = this.#keys.lockPublicKey(generation);
-      let blockIndex = this.#ledger.owned.blockOf(publicKey);
-      if (blockIndex === undefined && (probes || generation < known || this.#hasLaterLock(generation))) {
+      let blockIndex = await this.#ledger.findOwn(publicKey);
+      if (
+        blockIndex === undefined &&
+        (probes || generation < known || (await this.#hasLaterLock(generation)))
+      ) {
         blockIndex = await this.#ledger.locate(publicKey);
       }
       if (blockIndex === undefined) return { skipped, isLegacyLockFree, ...(key && { key }) };
@@ -113,8 +116,9 @@ export class KeyEvidence {
     return listLegacyLocks(this.#keys, this.#ledger.owned.changeSpendKeys());
   }
 
-  #hasLaterLock(generation: number): boolean {
+  async #hasLaterLock(generation: number): Promise<boolean> {
     const later = Array.from({ length: LOOKAHEAD }, (_, i) => this.#keys.lockPublicKey(generation + 1 + i));
+    await this.#ledger.owned.load(later);
     return later.some((publicKey) => this.#ledger.owned.blockOf(publicKey) !== undefined);
   }
 
@@ -122,7 +126,7 @@ export class KeyEvidence {
     const contents = await this.#ledger.contentsOf(blockIndex);
     const txOut = await contents(publicKey);
     const { owned, isRemote } = this.#ledger;
-    const isVisible = owned.blockOf(publicKey) !== undefined;
+    const isVisible = (await this.#ledger.findOwn(publicKey)) !== undefined;
     const opened = txOut && openOutput(txOut, this.#account.viewPrivateKey);
     if (txOut === undefined || (isVisible && opened === undefined))
       throw this.#ledger.inconsistent(blockIndex);
@@ -139,6 +143,7 @@ export class KeyEvidence {
     const hasLockFormat = hasRoomForStamp || memo?.kind === "giftCodeFunding";
     if (!dependsOnKey(this.#payment.terms) || !hasLockFormat) return thirdParty;
 
+    await owned.load([blockIndex]);
     // The legs are missing. Either the account used this key for other terms, or a view-key holder forged the lock.
     if (stamp?.hasSameTerms) {
       // A Fog operator could hide the legs and inputs of a genuine payment, which would make its lock look like a

@@ -217,6 +217,7 @@ export class Planner {
     const { fixed = [], isContested = false, tombstoneDistance = this.#options.tombstoneDistance } = options;
     const { terms, taken } = intent;
     const { tokenId, purpose } = terms;
+    await this.#options.ledger.owned.load(intent.inputKeys ?? []);
     const named = intent.inputs?.();
     await this.#requireUnspent(named ?? [], intent);
     const network = await stateForRings(options.reads ?? this.#options.network);
