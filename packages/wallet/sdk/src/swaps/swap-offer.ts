@@ -50,12 +50,14 @@ export async function signOffer(
     throw noSingleOutput(free, give, minimumFeeOf(state, give.tokenId), state.txOutCount);
   const reserved = reservedSubaddresses(account);
   const tombstoneBlock = state.blockCount + tombstoneDistance;
-  const { rings } = await ringsOf([output], undefined, state, network, random);
   const recipients = [payTo, account.defaultSubaddress];
+  // Fetch the keys first, so that retries after a failure do not show Fog ledger several rings for the same input.
+  const fogResolver = await fogKeysFor(recipients, network, state.blockCount, tombstoneBlock);
+  const { rings } = await ringsOf([output], undefined, state, network, random);
   const builder = new SignedContingentInputBuilder({
     blockVersion: blockVersion(state.blockVersion),
     credentials: credentialsOf(account, output, rings[0]!),
-    fogResolver: await fogKeysFor(recipients, network, state.blockCount, tombstoneBlock),
+    fogResolver,
     random,
   });
   if (minFill === undefined) builder.addRequiredOutput(want, payTo);
