@@ -106,7 +106,7 @@ export const MUTATIONS: readonly Mutation<Property>[] = [
   ]),
   mutation("lag-is-insufficient-funds", "unavailable", [
     "engine/payments/account-payments.ts",
-    "if (scanned >= network) throw error;",
+    "throw toNotSynced(error) ?? error;",
     "throw error;",
   ]),
 

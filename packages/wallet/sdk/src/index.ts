@@ -1,5 +1,6 @@
 export type { Clock } from "@mobilecoin-ts/runtime";
-export { formatTokenAmount, parseTokenAmount } from "./amounts.ts";
+export type { Amount } from "@mobilecoin-ts/transaction";
+export { formatAmount, formatTokenAmount, parseAmount, parseTokenAmount } from "./amounts.ts";
 export { SdkError, type SdkErrorCode, type SdkErrorData, type ServiceFailure } from "./error.ts";
 export type { Gift } from "./gifts/gift.ts";
 export type { ClaimOptions, GiftOptions, GiftStatus, Gifts } from "./gifts/gifts.ts";
@@ -67,6 +68,7 @@ export type { PaymentRequestOptions, RequestedPayment } from "./payments/payment
 export { chooseMixins } from "./payments/plan/mixins.ts";
 export type { MaxSpendable, Quote } from "./payments/plan/quote.ts";
 export type {
+  FeeLimit,
   PaymentOptions,
   PreparedPayment,
   SubmittedPayment,

@@ -68,6 +68,11 @@ export interface OpenWalletOptions {
    */
   readonly spendsUnverified?: boolean;
   /**
+   * Returns the network's block count, if the application monitors it. A shortage of funds is then reported with
+   * `data.blocksBehind` even if the node that the wallet queries is itself behind.
+   */
+  readonly knownBlockCount?: () => bigint;
+  /**
    * An external signer, which is used instead of the account's spend key. It lets a view-only account send payments.
    */
   readonly signer?: TransactionSigner;
@@ -125,6 +130,7 @@ export async function openWalletWith(options: OpenWalletOptions, events: EventHu
     access: connection ?? (network as FogAccess | LedgerAccess),
     tombstoneDistance: options.tombstoneDistance,
     softReservations: options.softReservations || options.spendsUnverified,
+    knownBlockCount: options.knownBlockCount,
     spendsUnverified: options.spendsUnverified,
     paging: history === "paged" ? { chunkSize: options.historyChunkSize } : undefined,
     damaged,

@@ -35,6 +35,7 @@ export interface OpenedWalletOptions {
   readonly random: RandomBytes;
   readonly clock: Clock;
   readonly tombstoneDistance: bigint | undefined;
+  readonly knownBlockCount?: (() => bigint) | undefined;
   readonly softReservations?: boolean | undefined;
   readonly spendsUnverified?: boolean | undefined;
   /** The kinds of records that were found damaged and are being rebuilt. */

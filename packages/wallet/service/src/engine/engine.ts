@@ -296,6 +296,12 @@ export interface ServiceAccount {
    * @throws SdkError `InvalidGift`, `GiftUnavailable`, and any error from `pay`.
    */
   claimGift(code: string, options?: ClaimOptions): Promise<TransactionLog>;
+  /**
+   * Syncs the account for a caller that selects the inputs of this order itself.
+   *
+   * @throws WalletServiceError `NotSynced` if the funds may be insufficient only because the account is behind.
+   */
+  syncFunds(order: ServiceOrder): Promise<void>;
   /** Stores a transaction that was built outside the engine, and returns its log. Pass the log's id to `submit`. */
   register(transaction: FinishedTransaction): Promise<TransactionLog>;
   /**

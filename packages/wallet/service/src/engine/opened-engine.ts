@@ -390,15 +390,11 @@ export class OpenedEngine implements WalletEngine {
   #context(): ManagedAccountContext {
     const { records, openWallet, hardwareWallet } = this.#options;
     return {
-      openWallet,
+      openWallet: (options) => openWallet({ ...options, knownBlockCount: () => this.heights.network }),
       hardwareWallet,
       logs: this.#logs,
       ledger: this.ledger,
       heights: () => this.heights,
-      currentHeights: async () => {
-        await this.networkState().catch((error) => this.#reportFailure(error));
-        return this.heights;
-      },
       requireChain: () => this.#requireChain(),
       fees: () => this.#state?.minimumFees ?? new Map(),
       publicKeyOf: (txoId) => this.#publicKeyOf(txoId),

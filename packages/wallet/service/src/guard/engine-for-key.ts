@@ -98,6 +98,7 @@ function accountForKey(account: ServiceAccount, payments: PaymentService, key: A
     pay: (order, options) => payments.pay(key, id, order, options),
     register: (transaction) => payments.register(key, id, transaction),
     submit: (logId, options) => payments.submit(key, id, logId, options),
+    syncFunds: (order) => account.syncFunds(order),
     claimGift: (code, options) => payments.claimGift(key, id, code, options),
     describe: (logId) => payments.describe(key, id, logId),
     secrets() {

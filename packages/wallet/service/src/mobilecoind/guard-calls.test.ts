@@ -115,3 +115,22 @@ test("a retry with tx_private_key after a rejection is logged and counted once",
   await vi.waitFor(() => expect(engine.transactionLogs()).toMatchObject([{ status: "succeeded" }]), 5_000);
   expect(engine.accounts[0]?.balances().get(0n)?.secreted).toBe(MOB);
 });
+
+test.each([0, 32])(
+  "a shortfall is not final while the ledger lags (tx_private_key of %i bytes)",
+  async (length) => {
+    const { client, network, sender } = await openDaemon();
+    const txPrivateKey = new Uint8Array(length).fill(1);
+    const order = {
+      ...sender,
+      outlayList: outlays(30n * MOB).map((outlay) => ({ ...outlay, txPrivateKey })),
+    };
+    await expect(client.sendPayment(order)).rejects.toThrow("InsufficientFunds");
+    const state = await network.networkState();
+    Object.assign(network, {
+      heights: async () => state,
+      networkState: async () => ({ ...state, blockCount: state.blockCount + 3n }),
+    });
+    await expect(client.sendPayment(order)).rejects.toThrow("retry when it has caught up");
+  },
+);

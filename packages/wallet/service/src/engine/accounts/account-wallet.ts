@@ -17,7 +17,10 @@ import { AccountTxos, type OwnTxo } from "./account-txos.ts";
 /** The dependencies that all accounts of an engine share. */
 export interface AccountContext {
   readonly openWallet: (
-    options: Pick<OpenWalletOptions, "account" | "firstBlock" | "readsAnew" | "signer" | "subaddresses">,
+    options: Pick<
+      OpenWalletOptions,
+      "account" | "firstBlock" | "knownBlockCount" | "readsAnew" | "signer" | "subaddresses"
+    >,
   ) => Promise<OpenWallet>;
   readonly hardwareWallet: HardwareWallet;
   readonly logs: TransactionLogs;

@@ -256,6 +256,10 @@ export class ManagedAccount implements ServiceAccount {
     return this.#payments.pay(order, options);
   }
 
+  syncFunds(order: ServiceOrder): Promise<void> {
+    return this.#payments.syncFunds(order);
+  }
+
   claimGift(code: string, options?: ClaimOptions): Promise<TransactionLog> {
     return this.#payments.claimGift(code, options);
   }

@@ -9,7 +9,6 @@ import { receivedTxo } from "../accounts/txo-views.ts";
 import type {
   BuiltTransaction,
   ClaimOptions,
-  EngineHeights,
   FinishedTransaction,
   Outflow,
   ServiceAccount,
@@ -21,25 +20,23 @@ import { WalletServiceError } from "../error.ts";
 import { builtOutputsOf, loggedInputOf, loggedOutputOf, spentBy, txOutsOf } from "../logs/log-of-payment.ts";
 import type { LogRecord } from "../logs/log-record.ts";
 import { required, transactionLogOf } from "../logs/transaction-logs.ts";
-import { notSynced } from "./not-synced.ts";
+import { toNotSynced } from "./not-synced.ts";
 import { type Movement, openOwnOutput, outflowOf, type Spender } from "./outflow.ts";
 import { generatedKey, isKeyOfClaim, isKeyOfTransaction, keyOfTransaction } from "./payment-ids.ts";
 
-/** The error codes that may no longer occur once the account has scanned more blocks. */
+/** The error codes that may no longer occur once the account has more key images. */
 const FUNDS_ERRORS: ReadonlySet<string> = new Set(["InsufficientFunds", "WouldNeedDefragmentation"]);
 
 /** The account members that the payment methods need. */
 interface PayingAccount
   extends Omit<Spender, "otherSubaddresses">,
-    Pick<ServiceAccount, "kind" | "isTracked" | "lookAt" | "nextBlockIndex" | "requiresSpendSubaddress">,
+    Pick<ServiceAccount, "kind" | "isTracked" | "lookAt" | "requiresSpendSubaddress">,
     Pick<ServiceAccount, "isManagedByHardwareWallet" | "syncWithHardwareWallet"> {
   readonly opened: AccountWallet;
   readonly keyImageImports: number;
 }
 
 export interface PaymentsContext extends AccountContext {
-  /** Queries the current heights from the network. If the network is unreachable, returns the last known heights. */
-  readonly currentHeights: () => Promise<EngineHeights>;
   /** Returns the public key of the output with this id. @throws WalletServiceError `TxoNotFound` */
   readonly publicKeyOf: (txoId: string) => Uint8Array;
 }
@@ -81,6 +78,15 @@ export class AccountPayments {
     return this.#signed(idempotencyKey, comment, (wallet) =>
       wallet.pay(payees, { ...options, ...(signal && { signal }) }),
     );
+  }
+
+  async syncFunds(order: ServiceOrder): Promise<void> {
+    const { payees, options } = await this.#walletOrder(order);
+    await this.#account.opened.wallet.quote(payees, options).catch((error: unknown) => {
+      const failure = toNotSynced(error) ?? error;
+      // The caller's own coin selection reports every final error.
+      if (!(failure instanceof SdkError) || failure.retryable) throw failure;
+    });
   }
 
   async submit(logId: string, { comment, signal }: SubmitOptions = {}): Promise<TransactionLog> {
@@ -291,18 +297,10 @@ export class AccountPayments {
    * network.
    */
   async #logged(...step: Parameters<AccountWallet["logOf"]>): Promise<TransactionLog> {
-    for (let isRetry = false; ; isRetry = true) {
-      // Coin selection sees at least this many blocks. Read the count first, so that a sync that finishes after coin
-      // selection cannot make an insufficient funds error look final.
-      const scanned = this.#account.nextBlockIndex;
-      try {
-        return transactionLogOf(await this.#account.opened.logOf(...step));
-      } catch (error) {
-        if (!isAboutFunds(error)) throw error;
-        const { network } = await this.#context.currentHeights();
-        if (scanned >= network) throw error;
-        if (isRetry) throw notSynced(scanned, network, error);
-      }
+    try {
+      return transactionLogOf(await this.#account.opened.logOf(...step));
+    } catch (error) {
+      throw toNotSynced(error) ?? error;
     }
   }
 

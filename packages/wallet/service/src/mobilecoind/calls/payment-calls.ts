@@ -3,9 +3,8 @@ import { addressesEqual, addressOfPrintable } from "@mobilecoin-ts/account";
 import { equalBytes } from "@mobilecoin-ts/crypto";
 import { TaskQueue } from "@mobilecoin-ts/runtime";
 import type { SendPaymentRequest } from "@mobilecoin-ts/wire/gen/mobilecoind_api_pb";
-import type { OrderMemo, TransactionLog, WalletEngine } from "../../engine/engine.ts";
+import type { OrderMemo, ServiceOrder, TransactionLog, WalletEngine } from "../../engine/engine.ts";
 import { findTxo } from "../../engine/find-txo.ts";
-import { notSynced } from "../../engine/payments/not-synced.ts";
 import { submitTransaction } from "../../engine/payments/submit-transaction.ts";
 import { buildFromSome } from "../building/build-proposal.ts";
 import { networkTerms } from "../building/network-terms.ts";
@@ -86,8 +85,13 @@ async function pay(
   outlays: readonly Outlay[],
   memo: OrderMemo,
 ): Promise<TxProposal> {
+  const log = await engine.account(monitor.accountId).pay(createOrder(options, outlays, memo));
+  return proposalOf(engine, log, outlays);
+}
+
+function createOrder(options: PaymentOptions, outlays: readonly Outlay[], memo: OrderMemo): ServiceOrder {
   const { fee, tokenId, tombstone, maxInputUtxoValue, overrideChangeSubaddress } = options;
-  const log = await engine.account(monitor.accountId).pay({
+  return {
     payees: outlays.map(({ receiver, amount }) => ({ to: receiver, amount })),
     spendSubaddress: options.senderSubaddress,
     ...(overrideChangeSubaddress ? { changeSubaddress: options.changeSubaddress } : {}),
@@ -95,8 +99,7 @@ async function pay(
     ...(tombstone === 0n ? {} : { tombstoneBlock: tombstone }),
     ...(maxInputUtxoValue === 0n ? {} : { maxSpendableValue: maxInputUtxoValue }),
     memo,
-  });
-  return proposalOf(engine, log, outlays);
+  };
 }
 
 /**
@@ -112,25 +115,29 @@ async function payOnce(
   memo: OrderMemo,
 ): Promise<TxProposal> {
   const { tokenId, senderSubaddress: subaddressIndex, maxInputUtxoValue } = options;
-  const scanned = open.monitors.accountOf(monitor).nextBlockIndex;
-  const utxos = unspentOutputs(open.engine, monitor, { subaddressIndex, tokenId })
-    .filter(({ status, amount }) => {
-      return status === "unspent" && (maxInputUtxoValue === 0n || amount.value <= maxInputUtxoValue);
-    })
-    .map((txo) => unspentTxOutOf(txo, open.attempts.of(txo)));
+  const listUtxos = () =>
+    unspentOutputs(open.engine, monitor, { subaddressIndex, tokenId })
+      .filter(({ status, amount }) => {
+        return status === "unspent" && (maxInputUtxoValue === 0n || amount.value <= maxInputUtxoValue);
+      })
+      .map((txo) => unspentTxOutOf(txo, open.attempts.of(txo)));
   const account = open.monitors.keyOf(monitor);
   const order = {
     account,
     outlays,
     feeTokenId: tokenId,
-    terms: await networkTerms(open.engine, tokenId, options.fee, options.tombstone),
     changeSubaddress: options.overrideChangeSubaddress ? options.changeSubaddress : subaddressIndex,
-    memoBuilder: memoBuilderOf(memo, account),
   };
-  const proposal = await buildFromSome(open.engine, order, utxos).catch((error: unknown) => {
-    const { blockCount } = order.terms.network;
+  const build = async () => {
+    const utxos = listUtxos();
+    const terms = await networkTerms(open.engine, tokenId, options.fee, options.tombstone);
+    return buildFromSome(open.engine, { ...order, terms, memoBuilder: memoBuilderOf(memo, account) }, utxos);
+  };
+  const proposal = await build().catch(async (error: unknown) => {
     const lacksFunds = error instanceof ConnectError && error.rawMessage.startsWith("InsufficientFunds");
-    throw lacksFunds && scanned < blockCount ? notSynced(scanned, blockCount, error) : error;
+    if (!lacksFunds) throw error;
+    await open.monitors.accountOf(monitor).syncFunds(createOrder(options, outlays, memo));
+    return build();
   });
   for (const { txOutIndex } of proposal.outlays) {
     const { publicKey } = proposal.tx.prefix.outputs[txOutIndex]!;
