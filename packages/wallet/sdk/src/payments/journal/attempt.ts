@@ -99,7 +99,10 @@ export function prefixOf(built: BuiltTransaction): TxPrefix {
  * Returns the key images that a transaction spends. If the transaction is unsigned, its key images are looked up in
  * `outputs`.
  */
-export function spentKeyImages(built: BuiltTransaction, outputs: OwnedOutputs): readonly Uint8Array[] {
+export function spentKeyImages(
+  built: BuiltTransaction,
+  outputs: Pick<OwnedOutputs, "findByPublicKey">,
+): readonly Uint8Array[] {
   if ("tx" in built) return keyImagesOf(built.tx.signature);
   return built.inputs.flatMap((publicKey) => outputs.findByPublicKey(publicKey)?.keyImage ?? []);
 }

@@ -2,7 +2,7 @@ import { bytesToHex } from "@mobilecoin-ts/crypto";
 import type { BlockCount } from "@mobilecoin-ts/transaction";
 import type { OwnedOutputs } from "../../sync/owned-outputs.ts";
 import type { WalletTxOut } from "../../sync/wallet-tx-out.ts";
-import { spentKeyImages } from "../journal/attempt.ts";
+import { type BuiltTransaction, spentKeyImages } from "../journal/attempt.ts";
 import type { Journal } from "../journal/journal.ts";
 import { liveAttempts, type PaymentRecord } from "../journal/state.ts";
 import type { PaymentInput } from "./inputs.ts";
@@ -80,9 +80,14 @@ export class Reservations {
     const used = new HolderIndex();
     for (const record of this.#journal.open.values()) {
       for (const { built } of liveAttempts(record))
-        for (const keyImage of spentKeyImages(built, this.#outputs)) used.add(keyImage, record);
+        for (const keyImage of this.#listKeyImages(built)) used.add(keyImage, record);
     }
     return outputs.filter(({ keyImage }) => used.get(keyImage) === undefined);
+  }
+
+  /** Returns a transaction's key images without reading the history. Inputs that are already spent may be omitted. */
+  #listKeyImages(built: BuiltTransaction): readonly Uint8Array[] {
+    return spentKeyImages(built, { findByPublicKey: (key) => this.#outputs.findUnspentByPublicKey(key) });
   }
 
   get #current(): Holders {
@@ -103,7 +108,7 @@ export class Reservations {
       if (!isSoft && kind !== "pending" && kind !== "unsigned" && !isSigned) continue;
       for (const { built } of liveAttempts(record)) {
         if (built.tombstoneBlock <= blockCount) continue;
-        const keys = isSoft && "unsigned" in built ? built.inputs : spentKeyImages(built, this.#outputs);
+        const keys = isSoft && "unsigned" in built ? built.inputs : this.#listKeyImages(built);
         for (const key of keys) (isSoft ? soft : exclusive).add(key, record);
       }
     }
