@@ -4,6 +4,14 @@ export { formatAmount, formatTokenAmount, parseAmount, parseTokenAmount } from "
 export { SdkError, type SdkErrorCode, type SdkErrorData, type ServiceFailure } from "./error.ts";
 export type { Gift } from "./gifts/gift.ts";
 export type { ClaimOptions, GiftOptions, GiftStatus, Gifts } from "./gifts/gifts.ts";
+export type {
+  HistoryCounterparty,
+  HistoryEntry,
+  HistoryKind,
+  HistoryOptions,
+  HistoryOrigin,
+  HistoryPage,
+} from "./history/entry.ts";
 export {
   type ConnectOptions,
   connectNetwork,

@@ -92,6 +92,7 @@ export function restartableMethods(supervisor: Supervisor): Methods {
       inspect: repeated(({ gifts }) => gifts.inspect),
       list: repeated(({ gifts }) => gifts.list),
     },
+    history: repeated((methods) => methods.history),
     keyImageRequest: repeated((methods) => methods.keyImageRequest),
     lookAt: saved((methods) => methods.lookAt),
     maxSpendable: repeated((methods) => methods.maxSpendable),

@@ -10,6 +10,7 @@ import type { Earmarks } from "../payments/plan/planner.ts";
 import type { WalletRecords } from "../store/wallet-records.ts";
 import type { AccountSource } from "../sync/account-source.ts";
 import type { WalletTxOut } from "../sync/wallet-tx-out.ts";
+import { hasExpired, OfferLog } from "./offer-log.ts";
 
 /** The record kind for the single record that lists the account's offers. */
 const OFFERS = "offers";
@@ -30,6 +31,7 @@ const offersCodec = message<{ readonly offers: Offers }>("Offers", {
  * accidentally cancel the gift or offer.
  */
 export class GiftsAndOffers implements Earmarks {
+  readonly log: OfferLog;
   readonly #records: WalletRecords;
   readonly #source: AccountSource;
   readonly #onChange: () => void;
@@ -41,6 +43,7 @@ export class GiftsAndOffers implements Earmarks {
 
   /** @param onChange Called when an offer is added or removed. */
   constructor(records: WalletRecords, source: AccountSource, onChange: () => void) {
+    this.log = new OfferLog(records, (keyImage) => this.#offers.get(keyImage) ?? []);
     this.#records = records;
     this.#source = source;
     this.#onChange = onChange;
@@ -85,6 +88,15 @@ export class GiftsAndOffers implements Earmarks {
   }
 
   async #store(added: Offers): Promise<void> {
+    const { outputs } = this.#source;
+    // Earlier releases did not log their offers, so log the closed ones before they leave the list.
+    const closed = [...this.#offers.values()].flat().filter((offer) => !this.#isOpen(offer));
+    for (const offer of [...closed, ...added]) {
+      await this.log.add(
+        offer,
+        outputs.findUnspent(sciKeyImage(offer)) === undefined ? 0n : outputs.blockCount,
+      );
+    }
     let offers: Offers = [];
     await this.#records.update(OFFERS, "", (bytes) => {
       const stored = bytes === undefined ? this.offers : offersCodec.decode(bytes).offers;
@@ -103,9 +115,7 @@ export class GiftsAndOffers implements Earmarks {
 
   #isOpen(offer: SignedContingentInput): boolean {
     const { outputs } = this.#source;
-    const tombstoneBlock = offer.txIn.inputRules?.maxTombstoneBlock ?? 0n;
-    const isExpired = tombstoneBlock !== 0n && tombstoneBlock <= outputs.blockCount;
     // An offer that another process has just stored counts as open until the next `load`.
-    return !isExpired && !outputs.history.isKnownSpent(sciKeyImage(offer));
+    return !hasExpired(offer, outputs.blockCount) && !outputs.history.isKnownSpent(sciKeyImage(offer));
   }
 }

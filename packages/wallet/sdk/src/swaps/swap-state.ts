@@ -69,7 +69,10 @@ export async function offerStateOf(
 }
 
 /** Returns whether these outputs pay what the offer requires, by the same rules that consensus applies. */
-function satisfiesRules({ txIn: { inputRules } }: SignedContingentInput, outputs: readonly TxOut[]): boolean {
+export function satisfiesRules(
+  { txIn: { inputRules } }: SignedContingentInput,
+  outputs: readonly TxOut[],
+): boolean {
   try {
     if (inputRules !== undefined) verifyInputRules(inputRules, { outputs, tombstoneBlock: 0n });
     return true;

@@ -1,3 +1,5 @@
+import type { HistoryOptions, HistoryPage } from "../history/entry.ts";
+import { readHistory } from "../history/history.ts";
 import { findMatch, type PaymentQuery } from "../payments/find-payment.ts";
 import type { Payment, PaymentAttempt } from "../payments/payment.ts";
 import type { PreparedPayment } from "../payments/prepared-payment.ts";
@@ -89,6 +91,23 @@ export abstract class JournalMethods extends AccountMethods {
     }
     const { records, next } = await this.#core.pipeline.journal.list(after, limit);
     return { payments: records.map((record) => this.#core.toPayment(record)), cursor: next };
+  }
+
+  /**
+   * Returns a page of the account's history as of the last sync, newest first. It lists only events in the ledger. For open
+   * and failed payments, see `openPayments` and `payments`.
+   *
+   * @throws RangeError if `limit` or a cursor is invalid, or if both cursors are set. Network errors are possible only if a
+   * block must be downloaded to verify that an offer was taken.
+   * @example
+   * ```ts
+   * const { entries, cursor } = await wallet.history({ limit: 20 });
+   * for (const { kind, amount, paymentId } of entries) console.log(kind, formatAmount(amount), paymentId);
+   * if (cursor !== undefined) console.log(await wallet.history({ before: cursor }));
+   * ```
+   */
+  history(options: HistoryOptions = {}): Promise<HistoryPage> {
+    return readHistory(this.#core.context, this.#core.earmarks.log, options);
   }
 
   /**

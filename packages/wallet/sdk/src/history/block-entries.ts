@@ -1,0 +1,89 @@
+/**
+ * Joins one block with the journal. Each output that the account received or spent is explained exactly once, so the entries
+ * add up to the balance. Stored payments and offers take their own outputs first, by key image and public key. Memos explain
+ * only the rest, so a stored payment can neither hide another device's spend nor make a forged memo look funded.
+ */
+import type { PaymentContext } from "../payments/context.ts";
+import type { PaymentSummary } from "../payments/journal/state.ts";
+import type { OfferLog } from "../swaps/offer-log.ts";
+import type { AccountBlock } from "../sync/account-blocks.ts";
+import type { MemoReader } from "../sync/activity.ts";
+import { type Explanation, type Flows, includesKey, subtractFlows } from "./block-flows.ts";
+import type { HistoryEntry } from "./entry.ts";
+import { readMemoEntries } from "./memo-entries.ts";
+import { explainOffer } from "./offer-entries.ts";
+import { explainPayment, listPayees } from "./payment-entries.ts";
+
+/** A stored payment, with the block's keys that led to it. */
+interface Candidate {
+  readonly record: PaymentSummary;
+  readonly keys: Uint8Array[];
+}
+
+/** Returns a block's entries, ordered by id. The ledger does not order the transactions of a block. */
+export async function readBlockEntries(
+  context: PaymentContext,
+  offerLog: OfferLog,
+  memos: MemoReader,
+  block: AccountBlock,
+): Promise<HistoryEntry[]> {
+  const candidates = await findCandidates(context, block);
+  const entries: HistoryEntry[] = [];
+  let rest: Flows = block;
+  const add = (explanation: Explanation | undefined) => {
+    if (explanation === undefined) return;
+    entries.push(explanation.entry);
+    rest = subtractFlows(rest, explanation.flows);
+  };
+  for (const { record } of candidates) add(explainPayment(memos, rest, record));
+  for (const input of rest.spent) add(await explainOffer(context, offerLog, rest, input));
+  const external = readMemoEntries(memos, rest);
+  for (const candidate of candidates) linkPaidKey(memos, block, candidate, external);
+  return [...entries, ...external].sort((a, b) => (a.id < b.id ? -1 : 1));
+}
+
+/** Returns the payments that share a key with a block. Paid payments come first, and originals precede adopted copies. */
+async function findCandidates(
+  { pipeline }: PaymentContext,
+  { received, spent, locks }: AccountBlock,
+): Promise<readonly Candidate[]> {
+  const keys = [
+    ...received.map(({ txOut }) => txOut.publicKey),
+    ...spent.map(({ keyImage }) => keyImage),
+    ...locks.map(({ publicKey }) => publicKey),
+  ];
+  const candidates = new Map<string, Candidate>();
+  for (const [i, matches] of (await pipeline.journal.findByKeys(keys)).entries()) {
+    for (const { record } of matches) {
+      candidates.set(record.id, { record, keys: [...(candidates.get(record.id)?.keys ?? []), keys[i]!] });
+    }
+  }
+  const rank = ({ record }: Candidate) =>
+    (record.state.kind === "paid" ? 0 : 2) + Number(record.terms.purpose === "adopted");
+  return [...candidates.values()].sort((a, b) => rank(a) - rank(b));
+}
+
+/** If another device paid a stored payment in this block, adds the payment's id and payees to its entry in `entries`. */
+function linkPaidKey(
+  memos: MemoReader,
+  block: AccountBlock,
+  { record: { id, state, attempts, terms }, keys }: Candidate,
+  entries: HistoryEntry[],
+): void {
+  if (state.kind !== "paid" || state.blockIndex !== block.blockIndex || attempts.length > 0) return;
+  const spends = entries.filter(({ origin, kind }) => origin === "otherDevice" || kind === "giftReceived");
+  let entry = spends.find(({ outputKeys }) => outputKeys.some((key) => includesKey(keys, key)));
+  // A dedicated lock identifies the block, but nothing links it to its change. That is enough only if there is a single
+  // spend, and its memo does not contradict the terms.
+  const only = spends.length === 1 ? spends[0] : undefined;
+  if (only?.amount.value === terms.amount && only.amount.tokenId === terms.tokenId) entry ??= only;
+  if (entry === undefined || entry.paymentId !== undefined) return;
+  const legKeys = state.outputs.map(({ publicKey }) => publicKey);
+  const payees = listPayees(memos, block, state.outputs);
+  entries[entries.indexOf(entry)] = {
+    ...entry,
+    paymentId: id,
+    counterparties: payees.length > 0 ? payees : entry.counterparties,
+    outputKeys: [...legKeys, ...entry.outputKeys.filter((key) => !includesKey(legKeys, key))],
+  };
+}

@@ -1,0 +1,60 @@
+import { abortable } from "@mobilecoin-ts/runtime";
+import type { PaymentContext } from "../payments/context.ts";
+import type { OfferLog } from "../swaps/offer-log.ts";
+import { MemoReader } from "../sync/activity.ts";
+import { readBlockEntries } from "./block-entries.ts";
+import type { HistoryEntry, HistoryOptions, HistoryPage } from "./entry.ts";
+
+/** The maximum number of blocks that are held in memory while a page is read. */
+const BLOCKS_PER_READ = 128;
+
+/** Implements `OpenWallet.history`. A cursor is a position, so it stays valid even if its entry no longer exists. */
+export async function readHistory(
+  context: PaymentContext,
+  offerLog: OfferLog,
+  { before, after, limit = 100, contacts = new Map(), signal }: HistoryOptions,
+): Promise<HistoryPage> {
+  if (!Number.isSafeInteger(limit) || limit < 1)
+    throw new RangeError(`expected limit to be a positive integer, got ${limit}`);
+  if (before !== undefined && after !== undefined)
+    throw new RangeError("expected either before or after, got both");
+  const cursor = before ?? after;
+  const cursorBlock = cursor === undefined ? undefined : parseCursor(cursor);
+  const oldestFirst = after !== undefined;
+  const { outputs } = context.source;
+  let [from, to]: [bigint, bigint] = [0n, outputs.blockCount];
+  if (cursorBlock !== undefined && oldestFirst) from = cursorBlock;
+  else if (cursorBlock !== undefined && cursorBlock < to) to = cursorBlock + 1n;
+  const isPastCursor = ({ id, blockIndex }: HistoryEntry) =>
+    cursor === undefined || blockIndex !== cursorBlock || (oldestFirst ? id > cursor : id < cursor);
+
+  const memos = new MemoReader(context.account, contacts, outputs.unverified);
+  const found: HistoryEntry[] = [];
+  // One extra entry shows whether there is another page. The cursor's own block may contribute none.
+  for (let hasBlocks = true; hasBlocks && found.length <= limit; ) {
+    const wanted = Math.min(limit + 2, BLOCKS_PER_READ);
+    const blocks = await outputs.readBlocks({ from, to, limit: wanted, oldestFirst });
+    hasBlocks = blocks.length === wanted;
+    for (const block of blocks) {
+      if (found.length > limit) break;
+      signal?.throwIfAborted();
+      const entries = await abortable(readBlockEntries(context, offerLog, memos, block), signal);
+      for (const entry of oldestFirst ? entries : entries.reverse())
+        if (isPastCursor(entry)) found.push(entry);
+      if (oldestFirst) from = block.blockIndex + 1n;
+      else to = block.blockIndex;
+    }
+  }
+  const entries = found.slice(0, limit);
+  return {
+    cursor: found.length > limit ? entries.at(-1)?.id : undefined,
+    entries: oldestFirst ? entries.reverse() : entries,
+  };
+}
+
+function parseCursor(cursor: string): bigint {
+  const blockIndex = /^(0|[1-9]\d{0,19})-[\da-f]{1,64}$/.exec(cursor)?.[1];
+  if (blockIndex === undefined)
+    throw new RangeError("invalid history cursor: pass the id of an entry, or the cursor of a page");
+  return BigInt(blockIndex);
+}

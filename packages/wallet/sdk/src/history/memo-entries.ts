@@ -1,0 +1,69 @@
+import { burnAddress, shortAddressHash } from "@mobilecoin-ts/account";
+import { equalBytes } from "@mobilecoin-ts/crypto";
+import { isGift } from "../gifts/gift.ts";
+import type { MemoReader, MemoReading } from "../sync/activity.ts";
+import type { UnverifiedTxOut } from "../sync/wallet-tx-out.ts";
+import { type Flows, locateEntry } from "./block-flows.ts";
+import type { HistoryEntry, HistoryKind } from "./entry.ts";
+
+const GIFT_KINDS = {
+  funded: "giftFunded",
+  claimed: "giftClaimed",
+  cancelled: "giftCancelled",
+  received: "giftReceived",
+} as const;
+
+/** Explains flows from their memos alone, as a wallet without a store would. */
+export function readMemoEntries(memos: MemoReader, flows: Flows): HistoryEntry[] {
+  const { blockIndex, time, received, spent } = flows;
+  const tokenIds = new Set([...received, ...spent].map(({ amount }) => amount.tokenId));
+  return [...tokenIds].flatMap((tokenId) => {
+    const hasToken = ({ amount }: UnverifiedTxOut) => amount.tokenId === tokenId;
+    const turnover = {
+      blockIndex,
+      time,
+      tokenId,
+      received: received.filter(hasToken),
+      spent: spent.filter(hasToken),
+    };
+    return memos
+      .read(turnover, new Set(turnover.spent.filter(isGift)))
+      .map((reading) => toEntry(flows, reading));
+  });
+}
+
+function toEntry(flows: Flows, reading: MemoReading): HistoryEntry {
+  const { entry, source, created } = reading;
+  const { tokenId, counterparty } = entry;
+  const kind = classify(reading);
+  const sent = entry.kind === "sent" ? entry : undefined;
+  const isOwnSpend = sent !== undefined && kind !== "giftClaimed";
+  const stated = isOwnSpend && source !== undefined ? sent : undefined;
+  const change = sent === undefined ? entry.amount : -sent.amount - sent.fee;
+  const isSweep = kind === "merge" || kind === "giftCancelled" || kind === "selfTransfer";
+  return {
+    ...locateEntry(flows, source?.txOut.publicKey ?? tokenId),
+    kind,
+    origin: isOwnSpend ? "otherDevice" : "thirdParty",
+    amount: { value: isSweep && source ? source.amount.value : (entry.gift?.value ?? entry.amount), tokenId },
+    fee: stated && { value: stated.fee, tokenId },
+    balanceChanges: change === 0n ? [] : [{ value: change, tokenId }],
+    counterparties: counterparty === undefined ? [] : [counterparty],
+    payeeCount: stated?.recipients,
+    subaddressIndex: entry.kind === "received" ? entry.subaddressIndex : undefined,
+    paymentRequestId: entry.paymentRequestId,
+    outputKeys: created.map(({ txOut }) => txOut.publicKey),
+  };
+}
+
+let burnHash: Uint8Array | undefined;
+
+function classify({ entry, source }: MemoReading): HistoryKind {
+  if (entry.gift !== undefined) return GIFT_KINDS[entry.gift.event];
+  if (entry.kind === "received") return "received";
+  if (source?.memo?.kind === "defragmentation") return "merge";
+  if (entry.recipients === 0 && entry.amount === 0n) return "selfTransfer";
+  burnHash ??= shortAddressHash(burnAddress());
+  const payee = entry.recipients === 1 ? entry.counterparty : undefined;
+  return payee !== undefined && equalBytes(payee.addressHash, burnHash) ? "burn" : "sent";
+}

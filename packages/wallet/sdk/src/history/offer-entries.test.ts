@@ -1,0 +1,128 @@
+import { AccountKey } from "@mobilecoin-ts/account";
+import { sciKeyImage, signedContingentInputCodec } from "@mobilecoin-ts/transaction";
+import { beforeEach, expect, onTestFinished, test, vi } from "vitest";
+import { openOutput } from "../payments/outputs.ts";
+import { requiredOutputsOf } from "../payments/plan/inputs.ts";
+import { memoryStore } from "../store/memory-store.ts";
+import type { Store } from "../store/store.ts";
+import { OfferLog } from "../swaps/offer-log.ts";
+import type { SwapOffer } from "../swaps/swaps.ts";
+import { readCheckedHistory, toMob } from "../testing/history.ts";
+import { MemoryFogNetwork } from "../testing/memory-fog-network.ts";
+import { FEE, MOB, walletOf } from "../testing/people.ts";
+import { openWallet } from "../wallet/open-wallet.ts";
+
+const bob = AccountKey.random();
+const give = toMob(3n * MOB);
+const want = { value: 9_000_000n, tokenId: 1n };
+
+let network: MemoryFogNetwork;
+let alice: AccountKey;
+let store: Store;
+
+beforeEach(async () => {
+  network = await MemoryFogNetwork.create();
+  alice = AccountKey.fromRootEntropy(
+    new Uint8Array(32).fill(3),
+    network.reports.fogAt("insecure-fog://localhost"),
+  );
+  network.fund(AccountKey.random().defaultSubaddress, Array<bigint>(25).fill(1n));
+  network.fund(alice.defaultSubaddress, [5n * MOB]);
+  store = memoryStore();
+});
+
+const openMaker = () => openWallet({ account: alice, network: network.fog, store });
+
+/** Accepts an offer, and returns the taker's history. */
+async function take(offer: SwapOffer, options: { readonly fill?: bigint } = {}) {
+  network.fund(bob.defaultSubaddress, [20_000_000n], 1n);
+  await using taker = await walletOf(bob, network);
+  await taker.swaps.accept(offer, options);
+  return await readCheckedHistory(taker);
+}
+
+/** Appends the outputs that a taker would create for the maker, in the given tokens. */
+function spendOffered({ bytes }: SwapOffer, tokenIds: readonly bigint[]) {
+  const offer = signedContingentInputCodec.decode(bytes);
+  const outputs = requiredOutputsOf(offer).filter((txOut) =>
+    tokenIds.includes(openOutput(txOut, alice.viewPrivateKey)!.amount.tokenId),
+  );
+  network.append(outputs, [sciKeyImage(offer)]);
+}
+
+test("a swap is one entry for each party, and the maker requests no block from Fog", async () => {
+  await using maker = await openMaker();
+  expect(await take(await maker.swaps.offer(give, want))).toMatchObject([
+    { kind: "swap", origin: "thisStore", amount: want, proceeds: toMob(give.value - FEE), fee: toMob(FEE) },
+    { kind: "received" },
+  ]);
+  expect(await maker.swaps.list()).toEqual([]);
+  await using reopened = await openMaker();
+  const requests = vi.spyOn(network.ledgerService.client, "blocks");
+  expect(await readCheckedHistory(reopened)).toMatchObject([
+    {
+      kind: "swap",
+      origin: "thisStore",
+      amount: give,
+      proceeds: want,
+      balanceChanges: [toMob(-give.value), want],
+    },
+    { kind: "received" },
+  ]);
+  expect(requests).not.toHaveBeenCalled();
+});
+
+test("a partial fill that pays another account is verified from its block, once", async () => {
+  await using maker = await openMaker();
+  const payTo = AccountKey.random().defaultSubaddress;
+  await take(await maker.swaps.offer(give, want, { payTo, partial: { minFill: 1n } }), { fill: MOB });
+  const requests = vi.spyOn(network.ledgerService.client, "blocks");
+  const entries = await readCheckedHistory(maker);
+  expect(entries[0]).toMatchObject({
+    kind: "swap",
+    amount: toMob(MOB),
+    proceeds: { value: 3_000_000n, tokenId: 1n },
+    balanceChanges: [toMob(-MOB)],
+  });
+  await using reopened = await openMaker();
+  expect(await readCheckedHistory(reopened)).toEqual(entries);
+  expect(requests).toHaveBeenCalledOnce();
+});
+
+test("a spend that returns an offer's change without its price is another device's payment", async () => {
+  await using maker = await openMaker();
+  spendOffered(await maker.swaps.offer(give, want), [0n]);
+  expect((await readCheckedHistory(maker))[0]).toMatchObject({
+    kind: "sent",
+    origin: "otherDevice",
+    amount: give,
+  });
+});
+
+test("a spend at the price of an expired offer is another device's payment", async () => {
+  await using maker = await openMaker();
+  const offer = await maker.swaps.offer(give, want, { tombstoneDistance: 1n });
+  network.fund(bob.defaultSubaddress, [1n]);
+  spendOffered(offer, [0n, 1n]);
+  expect((await readCheckedHistory(maker)).map(({ origin }) => origin)).toContain("otherDevice");
+});
+
+test("a cancelled offer costs only the fee", async () => {
+  await using maker = await openMaker();
+  await maker.swaps.cancel(await maker.swaps.offer(give, want));
+  expect((await readCheckedHistory(maker))[0]).toMatchObject({
+    kind: "swapCancelled",
+    balanceChanges: [toMob(-FEE)],
+  });
+});
+
+test("an offer that an earlier release listed without logging it is a swap, also after it is closed", async () => {
+  await using maker = await openMaker();
+  const logging = vi.spyOn(OfferLog.prototype, "add").mockResolvedValueOnce();
+  onTestFinished(() => logging.mockRestore());
+  spendOffered(await maker.swaps.offer(give, want), [0n, 1n]);
+  const entries = await readCheckedHistory(maker);
+  expect(entries[0]?.kind).toBe("swap");
+  expect(await maker.swaps.list()).toEqual([]);
+  expect(await readCheckedHistory(maker)).toEqual(entries);
+});

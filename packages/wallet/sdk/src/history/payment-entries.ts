@@ -1,0 +1,163 @@
+import { shortAddressHash } from "@mobilecoin-ts/account";
+import { equalBytes } from "@mobilecoin-ts/crypto";
+import type { AttemptSummary } from "../payments/journal/attempt.ts";
+import { isOpen, type PaymentSummary } from "../payments/journal/state.ts";
+import type { PaymentOutput } from "../payments/outputs.ts";
+import { type MemoReader, returnMemoOf } from "../sync/activity.ts";
+import { type Explanation, type Flows, locateEntry, selectFlows, sumFlows } from "./block-flows.ts";
+import type { HistoryCounterparty, HistoryEntry } from "./entry.ts";
+import { readMemoEntries } from "./memo-entries.ts";
+
+const KINDS = {
+  pay: "sent",
+  merge: "merge",
+  fundGift: "giftFunded",
+  claimGift: "giftReceived",
+  cancelGift: "giftCancelled",
+  swap: "swap",
+  cancelSwap: "swapCancelled",
+} as const;
+
+type Description = Omit<HistoryEntry, "origin" | "outputKeys">;
+
+/** Returns the entry for a stored payment, or undefined if none of its transactions is part of `block`. */
+export function explainPayment(
+  memos: MemoReader,
+  block: Flows,
+  record: PaymentSummary,
+): Explanation | undefined {
+  const { state, terms } = record;
+  const isPaid = state.kind === "paid" && state.blockIndex === block.blockIndex;
+  if (!isPaid && !isOpen(record)) return undefined;
+  for (const attempt of record.attempts.toReversed()) {
+    const outputKeys = attempt.outputs.map(({ publicKey }) => publicKey);
+    const flows = selectFlows(block, [...attempt.keyImages, ...attempt.inputs], outputKeys);
+    if (flows.received.length + flows.spent.length === 0) continue;
+    // A swap or a claim has one input that belongs to another account.
+    const ownInputs =
+      Math.max(attempt.keyImages.length, attempt.inputs.length) -
+      Number(terms.purpose === "swap" || terms.purpose === "claimGift");
+    const lacksInputs = flows.spent.length < ownInputs;
+    const isUnverified = lacksInputs && memos.mayHaveSpentMore(block.blockIndex, attempt.feeTokenId);
+    if (!isPaid && ((lacksInputs && !isUnverified) || !mayHaveLanded(flows, attempt))) continue;
+    const description =
+      terms.purpose === "adopted"
+        ? describeAdopted(memos, flows, attempt)
+        : describeBuilt(memos, flows, attempt, { ...terms, purpose: terms.purpose }, isUnverified);
+    const origin = isPaid ? "thisStore" : "unsettled";
+    return {
+      flows,
+      entry: { ...description, origin, paymentId: record.id, attemptId: attempt.id, outputKeys },
+    };
+  }
+  return undefined;
+}
+
+/**
+ * Returns whether the account received everything that a live attempt returns to it. Spent inputs are not enough, because
+ * another device's transaction can spend the same ones.
+ */
+function mayHaveLanded(flows: Flows, { outputs, failure, tombstoneBlock }: AttemptSummary): boolean {
+  if (failure !== undefined || tombstoneBlock <= flows.blockIndex) return false;
+  if (flows.received.length + flows.locks.length === 0) return false;
+  return outputs.every((output) => {
+    if (output.amount === undefined || output.role === "lock" || isPayee(output)) return true;
+    // Change of value 0 can be recorded as a lock.
+    if (
+      output.amount.value === 0n &&
+      flows.locks.some(({ publicKey }) => equalBytes(publicKey, output.publicKey))
+    )
+      return true;
+    const found = findReceived(flows, output)?.amount;
+    return found?.value === output.amount.value && found.tokenId === output.amount.tokenId;
+  });
+}
+
+/** @param isUnverified Whether the transaction has inputs that the wallet cannot recognize as spent. */
+function describeBuilt(
+  memos: MemoReader,
+  flows: Flows,
+  { outputs, fee: feeValue, feeTokenId }: AttemptSummary,
+  { purpose, tokenId, amount: value }: PaymentSummary["terms"] & { readonly purpose: keyof typeof KINDS },
+  isUnverified: boolean,
+): Description {
+  const fee = { value: feeValue, tokenId: feeTokenId };
+  // Every payment has at least one leg, and the legs come first.
+  const leg = outputs[0]!;
+  const addsFee = purpose === "pay" || purpose === "fundGift";
+  // This is the output whose memo describes the payment, so the id is the same without the store.
+  const anchor = (addsFee && outputs.find(({ role }) => role === "change")) || leg;
+  const change = findReceived(flows, anchor);
+  const memo = change && (change.memo ?? returnMemoOf(change));
+  const payees = listPayees(memos, flows, outputs);
+  let kind: HistoryEntry["kind"] = KINDS[purpose];
+  if (kind === "sent" && outputs.every(({ role }) => role !== "payee")) kind = "burn";
+  if (kind === "sent" && payees.every(({ subaddressIndex }) => subaddressIndex !== undefined))
+    kind = "selfTransfer";
+  // A transaction's inputs add up to its outputs and its fee.
+  const spent =
+    isUnverified && addsFee
+      ? [{ amount: fee }, ...outputs.flatMap(({ amount }) => (amount ? { amount } : []))]
+      : flows.spent;
+  return {
+    ...locateEntry(flows, anchor.publicKey),
+    kind,
+    amount: { value: addsFee || kind === "swap" ? value : value - feeValue, tokenId },
+    proceeds: kind === "swap" ? leg.amount : undefined,
+    fee,
+    balanceChanges: sumFlows({ received: flows.received, spent }),
+    counterparties: payees,
+    payeeCount: payees.length,
+    subaddressIndex: kind === "giftReceived" ? change?.subaddressIndex : undefined,
+    paymentRequestId: memo !== undefined && "paymentRequestId" in memo ? memo.paymentRequestId : undefined,
+  };
+}
+
+/** Describes a transaction whose terms the journal does not know, from its memo or else from its effect on the balance. */
+function describeAdopted(memos: MemoReader, flows: Flows, attempt: AttemptSummary): Description {
+  const entries = readMemoEntries(memos, flows);
+  const balanceChanges = sumFlows({
+    received: entries.flatMap((entry) => entry.balanceChanges.map((amount) => ({ amount }))),
+    spent: [],
+  });
+  const stated = entries.find(({ fee }) => fee !== undefined);
+  if (stated !== undefined) return { ...stated, balanceChanges };
+  const loss = balanceChanges.find(({ value }) => value < 0n);
+  const gain = balanceChanges.find(({ value }) => value > 0n);
+  const tokenId = loss?.tokenId ?? attempt.feeTokenId;
+  const unnamed = {
+    ...locateEntry(flows, attempt.outputs[0]?.publicKey ?? tokenId),
+    counterparties: [],
+    balanceChanges,
+  };
+  if (loss === undefined && gain !== undefined) {
+    return entries.length === 1 ? entries[0]! : { ...unnamed, kind: "received", amount: gain };
+  }
+  // If another account supplied an input, the ledger does not show who paid the fee.
+  const paysFee = flows.spent.length === attempt.keyImages.length && tokenId === attempt.feeTokenId;
+  const fee = paysFee ? { value: attempt.fee, tokenId } : undefined;
+  const amount = { value: loss === undefined ? 0n : -loss.value - (fee?.value ?? 0n), tokenId };
+  return { ...unnamed, kind: gain === undefined ? "sent" : "swap", amount, proceeds: gain, fee };
+}
+
+/** Returns a counterparty for each payee among a payment's outputs. */
+export function listPayees(
+  memos: MemoReader,
+  flows: Flows,
+  outputs: readonly PaymentOutput[],
+): readonly HistoryCounterparty[] {
+  return outputs.flatMap((output) => {
+    const { recipient: address, amount } = output;
+    if (address === undefined || !isPayee(output)) return [];
+    const subaddressIndex = findReceived(flows, output)?.subaddressIndex;
+    return { ...memos.identify(shortAddressHash(address)), address, amount, subaddressIndex };
+  });
+}
+
+function isPayee({ role }: PaymentOutput): boolean {
+  return role === "payee" || role === "burn";
+}
+
+function findReceived({ received }: Flows, { publicKey }: PaymentOutput) {
+  return received.find(({ txOut }) => equalBytes(txOut.publicKey, publicKey));
+}
