@@ -41,7 +41,7 @@ export const MUTATIONS: readonly Mutation<Property>[] = [
     edits: [
       {
         file: `${SDK}/payments/pipeline.ts`,
-        find: "requireSameTerms({ ...known, terms: concurrent.terms }, intent.terms);",
+        find: "if (concurrent !== undefined) requireSameTerms(newRecord(concurrent, 0n), intent.terms);",
         replace: "",
       },
       { file: `${SDK}/payments/pipeline.ts`, find: "requireSameTerms(record, intent.terms);", replace: "" },
@@ -192,8 +192,8 @@ export const MUTATIONS: readonly Mutation<Property>[] = [
     violates: "paidTwice",
     edits: [
       {
-        file: `${SDK}/payments/submit/submission.ts`,
-        find: "this.intent?.hasGeneratedId === true && this.#rejection !== undefined",
+        file: `${SDK}/payments/submit/reducer.ts`,
+        find: "intent?.hasGeneratedId === true && rejection !== undefined",
         replace: "false",
       },
     ],

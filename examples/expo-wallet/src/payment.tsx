@@ -6,6 +6,7 @@ import { type Payment, useAddressCode } from "./use-wallet";
 export const STATUSES: Record<Payment["status"]["state"], { title: string; meaning: string }> = {
   prepared: { title: "Not sent", meaning: "Check the details. A payment cannot be reversed." },
   unsigned: { title: "Not signed", meaning: "This payment needs a signature." },
+  waiting: { title: "Waiting", meaning: "It is sent after an earlier payment confirms. Keep the app open." },
   underWay: { title: "Pending", meaning: "Do not send it again. It resumes if you close the app." },
   refused: { title: "Not confirmed", meaning: "The network rejected it. Sending it again cannot pay twice." },
   abandoned: {

@@ -85,10 +85,15 @@ export async function withWallet<T>(
       wallet.close().catch((error: unknown) => {
         terminal.err.write(`warning: the wallet state was not saved: ${reasonOf(error)}\n`);
       });
-    // A payment is stored before it is sent, so a payment that is not in the store cannot complete.
+    // A payment is stored before it is sent, so nothing was sent if it is missing or was interrupted while waiting.
     const explainStop = async (wallet: OpenWallet, error: unknown) => {
       if (sending === undefined || !signal.aborted || error !== signal.reason) return error;
-      const isStored = await wallet.payment(sending.idempotencyKey).then(Boolean, () => true);
+      const isStored = await wallet.payment(sending.idempotencyKey).then(
+        (payment) =>
+          payment !== undefined &&
+          !(payment.status.state === "void" && payment.status.reason === "interrupted"),
+        () => true,
+      );
       return isStored
         ? error
         : new CliError("stopped", { advice: "this command sent nothing", exitCode: INTERRUPTED });
@@ -153,8 +158,12 @@ function reportUnverified({ snapshot }: OpenWallet, reason: unknown, terminal: T
 
 function reportPending({ id, status, amount, tokenId }: Payment, terminal: Terminal): void {
   if (status.state === "refused") return;
+  const progress =
+    status.state === "waiting"
+      ? "is waiting for change, and is sent only while its command is running"
+      : "is pending and may still complete";
   terminal.err.write(
-    `note: an earlier payment of ${formatTokenAmount(amount, tokenId)} is pending and may still complete; ` +
+    `note: an earlier payment of ${formatTokenAmount(amount, tokenId)} ${progress}; ` +
       `to finish it, rerun the original send command with ${idempotencyKeyFlag(id)}\n`,
   );
 }

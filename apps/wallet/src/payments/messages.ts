@@ -17,6 +17,7 @@ export const messages = defineMessages("payments", {
     adopted: "Payment",
   },
   titles: {
+    waiting: "Waiting for an earlier payment",
     sending: "Sending",
     notSent: "Not sent",
     pending: "Pending",
@@ -29,6 +30,8 @@ export const messages = defineMessages("payments", {
     unsigned: "Waiting for a signature",
   },
   details: {
+    waiting:
+      "This payment will be sent after your earlier payment is confirmed. Keep the wallet open until then.",
     sending: "Keep this page open for a moment.",
     notSent: "No funds have left your account. This payment won’t be sent unless you choose to send it.",
     pending: "Waiting for the network to confirm. This usually takes a few seconds.",
@@ -47,6 +50,7 @@ export const messages = defineMessages("payments", {
   failures: {
     expired: "This payment expired before it was confirmed. No funds left your account.",
     inputSpent: "The funds for this payment were used elsewhere first, so it wasn’t sent.",
+    interrupted: "This payment stopped before it was sent. No funds left your account.",
     discarded: "You canceled this payment. No funds left your account.",
     outputTaken: "This payment conflicted with another transaction. No funds left your account.",
     keyReused: "This payment conflicted with an earlier one. No funds left your account.",

@@ -11,8 +11,17 @@ import { type Status, statusOf } from "./status.ts";
 import "./payment-status.css";
 
 const ICONS: Readonly<Record<Status, IconName>> = {
-  ...{ sending: "clock", pending: "clock", delayed: "clock", unsigned: "clock", confirmed: "check" },
-  ...{ notSent: "warning", rejected: "warning", unknown: "warning", failed: "warning", canceled: "close" },
+  sending: "clock",
+  waiting: "clock",
+  pending: "clock",
+  delayed: "clock",
+  unsigned: "clock",
+  confirmed: "check",
+  notSent: "warning",
+  rejected: "warning",
+  unknown: "warning",
+  failed: "warning",
+  canceled: "close",
 };
 
 export interface PaymentStatusProps {
@@ -29,8 +38,11 @@ export function PaymentStatus({ payment, isReviewed = false }: PaymentStatusProp
   const status = statusOf(payment, attempt, view.value.syncStatus, now);
   const { tombstoneBlock } = payment;
   const canExpire = tombstoneBlock !== undefined && ["delayed", "rejected", "canceled"].includes(status);
+  const isInterrupted = payment.status.state === "void" && payment.status.reason === "interrupted";
   const reason =
-    attempt?.error !== undefined && status === "notSent" ? failureReasonOf(attempt.error) : undefined;
+    attempt?.error !== undefined && (status === "notSent" || isInterrupted)
+      ? failureReasonOf(attempt.error)
+      : undefined;
   // A payment that the user canceled did not fail.
   const shown =
     payment.status.state === "void" && payment.status.reason === "discarded" ? "canceled" : status;
@@ -83,6 +95,16 @@ function Actions({
         {messages.tryAgain}
       </Button>
     );
+  const cancelButton = (
+    <Button
+      kind="quiet"
+      full={isReviewed}
+      onClick={() => void payments.cancel(id).catch(() => toast(messages.cancelFailed))}
+    >
+      {messages.cancel}
+    </Button>
+  );
+  if (status === "waiting") return cancelButton;
   if (status === "notSent") {
     return (
       <div class={isReviewed ? "stack stack-close" : "button-row"}>
@@ -93,13 +115,7 @@ function Actions({
         ) : (
           <LinkButton to={statusPath(id)}>{messages.review}</LinkButton>
         )}
-        <Button
-          kind="quiet"
-          full={isReviewed}
-          onClick={() => void payments.cancel(id).catch(() => toast(messages.cancelFailed))}
-        >
-          {messages.cancel}
-        </Button>
+        {cancelButton}
         {gate.prompt}
       </div>
     );

@@ -3,6 +3,8 @@ import type { PagePayment, SendAttempt, SyncStatus } from "../session/session.ts
 /** The status that the user sees. Each one is a promise that the journal backs. */
 export type Status =
   | "sending"
+  /** The payment needs the change of an earlier payment, and can still be canceled. */
+  | "waiting"
   /** No funds have moved, and the wallet sends the payment only if the user asks again. */
   | "notSent"
   | "pending"
@@ -32,6 +34,7 @@ export function statusOf(
     const isSlow = now - (attempt?.startedAt ?? createdAt.getTime()) > DELAYED_MS;
     return isSlow || syncStatus.state === "offline" ? "delayed" : "pending";
   }
+  if (status.state === "waiting") return "waiting";
   if (attempt?.isRunning) return "sending";
   const statuses = {
     prepared: "notSent",

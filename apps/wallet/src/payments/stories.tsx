@@ -64,6 +64,7 @@ const outbox = () => {
 export const stories = {
   "payments/sending": page({ state: "prepared" }, { isRunning: true }),
   "payments/not-sent": page({ state: "prepared" }, { error: new SdkError("NodeUnavailable", "offline") }),
+  "payments/waiting": page({ state: "waiting" }),
   "payments/pending": page({ state: "underWay" }),
   "payments/delayed": page({ state: "underWay" }, { startedAt: 0 }),
   "payments/rejected": page({ state: "refused", result: "TxFeeError" }),

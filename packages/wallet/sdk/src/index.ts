@@ -79,6 +79,7 @@ export type {
   FeeLimit,
   PaymentOptions,
   PreparedPayment,
+  SubmitOptions,
   SubmittedPayment,
   WaitOptions,
 } from "./payments/prepared-payment.ts";

@@ -474,6 +474,7 @@ export const pay: Pick<
       adopted: "Zahlung",
     },
     titles: {
+      waiting: "Wartet auf eine frühere Zahlung",
       sending: "Wird gesendet",
       notSent: "Nicht gesendet",
       pending: "Ausstehend",
@@ -486,6 +487,8 @@ export const pay: Pick<
       unsigned: "Wartet auf Signatur",
     },
     details: {
+      waiting:
+        "Diese Zahlung wird gesendet, sobald deine frühere Zahlung bestätigt ist. Lass die Wallet bis dahin geöffnet.",
       sending: "Lass diese Seite noch kurz geöffnet.",
       notSent:
         "Von deinem Konto wurde nichts abgebucht. Diese Zahlung wird nur gesendet, wenn du sie selbst absendest.",
@@ -507,6 +510,8 @@ export const pay: Pick<
         "Diese Zahlung ist abgelaufen, bevor sie bestätigt wurde. Von deinem Konto wurde nichts abgebucht.",
       inputSpent:
         "Das Guthaben für diese Zahlung wurde vorher anderweitig verwendet. Sie wurde deshalb nicht gesendet.",
+      interrupted:
+        "Diese Zahlung wurde vor dem Senden unterbrochen. Von deinem Konto wurde nichts abgebucht.",
       discarded: "Du hast diese Zahlung storniert. Von deinem Konto wurde nichts abgebucht.",
       outputTaken:
         "Bei dieser Zahlung gab es einen Konflikt mit einer anderen Transaktion. Von deinem Konto wurde nichts abgebucht.",

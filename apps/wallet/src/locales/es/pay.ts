@@ -469,6 +469,7 @@ export const pay: Pick<
       adopted: "Pago",
     },
     titles: {
+      waiting: "Esperando un pago anterior",
       sending: "Enviando",
       notSent: "No enviado",
       pending: "Pendiente",
@@ -481,6 +482,8 @@ export const pay: Pick<
       unsigned: "Pendiente de firma",
     },
     details: {
+      waiting:
+        "Este pago se enviará cuando se confirme tu pago anterior. Mantén esta página abierta hasta entonces.",
       sending: "Mantén esta página abierta un momento.",
       notSent: "No han salido fondos de tu cuenta. Este pago no se enviará a menos que tú decidas enviarlo.",
       pending: "Esperando la confirmación de la red. Suele tardar unos segundos.",
@@ -499,6 +502,7 @@ export const pay: Pick<
     failures: {
       expired: "Este pago venció antes de confirmarse. No salieron fondos de tu cuenta.",
       inputSpent: "Los fondos de este pago se usaron antes en otra operación, así que no se envió.",
+      interrupted: "Este pago se interrumpió antes de enviarse. No salieron fondos de tu cuenta.",
       discarded: "Cancelaste este pago. No salieron fondos de tu cuenta.",
       outputTaken: "Este pago entró en conflicto con otra transacción. No salieron fondos de tu cuenta.",
       keyReused: "Este pago entró en conflicto con uno anterior. No salieron fondos de tu cuenta.",

@@ -479,6 +479,7 @@ export const pay: Pick<
       adopted: "Paiement",
     },
     titles: {
+      waiting: "En attente d’un paiement précédent",
       sending: "Envoi en cours",
       notSent: "Non envoyé",
       pending: "En attente",
@@ -491,6 +492,8 @@ export const pay: Pick<
       unsigned: "En attente de signature",
     },
     details: {
+      waiting:
+        "Ce paiement sera envoyé après la confirmation du précédent. Gardez le portefeuille ouvert d’ici là.",
       sending: "Gardez cette page ouverte quelques instants.",
       notSent: "Votre compte n’a pas été débité. Ce paiement ne sera envoyé que si vous le décidez.",
       pending: "En attente de confirmation par le réseau. Cela prend généralement quelques secondes.",
@@ -510,6 +513,7 @@ export const pay: Pick<
       expired: "Ce paiement a expiré avant d’être confirmé. Votre compte n’a pas été débité.",
       inputSpent:
         "Les fonds prévus pour ce paiement ont été utilisés ailleurs entre-temps. Il n’a donc pas été envoyé.",
+      interrupted: "Ce paiement a été interrompu avant son envoi. Votre compte n’a pas été débité.",
       discarded: "Vous avez annulé ce paiement. Votre compte n’a pas été débité.",
       outputTaken:
         "Ce paiement était en conflit avec une autre transaction. Votre compte n’a pas été débité.",

@@ -446,6 +446,7 @@ export const pay: Pick<
       adopted: "Pagamento",
     },
     titles: {
+      waiting: "Aguardando um pagamento anterior",
       sending: "Enviando",
       notSent: "Não enviado",
       pending: "Pendente",
@@ -458,6 +459,8 @@ export const pay: Pick<
       unsigned: "Aguardando assinatura",
     },
     details: {
+      waiting:
+        "Este pagamento será enviado quando o anterior for confirmado. Mantenha a carteira aberta até lá.",
       sending: "Mantenha esta página aberta por alguns instantes.",
       notSent: "Nenhum valor saiu da sua conta. Este pagamento só será enviado se você decidir enviá-lo.",
       pending: "Aguardando a confirmação da rede. Isso costuma levar alguns segundos.",
@@ -477,6 +480,7 @@ export const pay: Pick<
       expired: "Este pagamento expirou antes de ser confirmado. Nenhum valor saiu da sua conta.",
       inputSpent:
         "O dinheiro deste pagamento foi usado antes em outra transação, por isso o pagamento não foi enviado.",
+      interrupted: "Este pagamento foi interrompido antes do envio. Nenhum valor saiu da sua conta.",
       discarded: "Você cancelou este pagamento. Nenhum valor saiu da sua conta.",
       outputTaken: "Este pagamento entrou em conflito com outra transação. Nenhum valor saiu da sua conta.",
       keyReused: "Este pagamento entrou em conflito com um anterior. Nenhum valor saiu da sua conta.",

@@ -22,6 +22,8 @@ import { messages } from "./messages.ts";
 import "./gifts.css";
 import "../actions.css";
 
+const IN_PROGRESS = ["waiting", "underWay"];
+
 const ICONS: Readonly<Record<ListedGift["state"], IconName>> = {
   claimable: "gift",
   claimed: "check",
@@ -69,10 +71,12 @@ export function GiftListPage({ gifts, funding, interrupted, failure, onDismiss }
               <Row
                 key={id}
                 to={fundingPath(id)}
-                leading={<RowIcon name={status.state === "underWay" ? "clock" : "warning"} />}
+                leading={<RowIcon name={IN_PROGRESS.includes(status.state) ? "clock" : "warning"} />}
                 title={detail || messages.gift}
                 trailing={money(amount, tokenId)}
-                trailingDetail={status.state === "underWay" ? messages.pending : messages.needsAttention}
+                trailingDetail={
+                  IN_PROGRESS.includes(status.state) ? messages.pending : messages.needsAttention
+                }
               />
             ))}
             {gifts?.map((gift) => (

@@ -58,6 +58,21 @@ export function discarded(): SdkError {
   return new SdkError("UnknownPayment", message, { retryable: true });
 }
 
+export function interrupted(): SdkError {
+  const message =
+    "the payment was interrupted while it was waiting for change; to send it, pay again with the same idempotency key";
+  return new SdkError("UnknownPayment", message, { retryable: true });
+}
+
+export function notSendable(
+  reason = "another call is already sending this payment with a different transaction",
+): SdkError {
+  return new SdkError(
+    "InvalidPayment",
+    `this call submitted nothing, because ${reason}; check the payment's status, and retry only with the same idempotency key`,
+  );
+}
+
 export function keyReused(): SdkError {
   return new SdkError(
     "IdempotencyKeyReused",

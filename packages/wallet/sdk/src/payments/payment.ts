@@ -18,6 +18,11 @@ import type { PaymentTerms } from "./terms.ts";
  * idempotency key.
  */
 export type PaymentStatus =
+  /**
+   * A call to `pay` is waiting for the change of another payment, and then builds the transaction. `discard` cancels the
+   * payment. It becomes `void` if that call or its process ends first.
+   */
+  | { readonly state: "waiting" }
   /** The transaction is stored and has not been submitted. */
   | { readonly state: "prepared" }
   /** The transaction is stored and needs a signature: see `signingRequest`. */

@@ -9,6 +9,7 @@ import { isGeneratedKey } from "./arguments.ts";
 import {
   discarded,
   keyReused,
+  notSendable,
   outcomeUnknown,
   outputReserved,
   rejected,
@@ -19,13 +20,21 @@ import { Settler } from "./evidence/settler.ts";
 import { hasRequestedMemos, type Intent } from "./intent.ts";
 import { externalAttempt } from "./journal/attempt.ts";
 import { Journal } from "./journal/journal.ts";
-import { failureOf, needsTransaction, type PaymentRecord, requireSameTerms } from "./journal/state.ts";
+import {
+  failureOf,
+  needsTransaction,
+  newRecord,
+  type PaymentRecord,
+  requireSameTerms,
+  requireSendable,
+} from "./journal/state.ts";
 import { type BuildContext, hasOutdatedFees } from "./plan/build.ts";
 import { Drafter } from "./plan/drafter.ts";
 import { type Earmarks, Planner, requireAcceptableFee } from "./plan/planner.ts";
 import { Reservations } from "./plan/reservations.ts";
-import type { PreparedPayment, WaitOptions } from "./prepared-payment.ts";
-import type { Submission } from "./submit/submission.ts";
+import type { PreparedPayment, SubmitOptions, WaitOptions } from "./prepared-payment.ts";
+import { hasOtherOptions, requestsReplacement } from "./submit/replacement.ts";
+import type { SubmissionState } from "./submit/submission-state.ts";
 import { Tracker } from "./submit/tracker.ts";
 import type { NamedTerms } from "./terms.ts";
 
@@ -85,8 +94,9 @@ export class Pipeline {
   }
 
   /** Loads the open payments that earlier or concurrent processes have stored. */
-  reload(): Promise<void> {
-    return this.journal.refresh((id) => this.tracker.find(id) !== undefined);
+  async reload(): Promise<void> {
+    await this.journal.refresh((id) => this.tracker.find(id) !== undefined);
+    await this.tracker.leases.expire();
   }
 
   /** Loads the open payments like `reload`, and then starts tracking those that are pending. */
@@ -103,16 +113,17 @@ export class Pipeline {
     if (unsigned === undefined) this.#requireSigner();
     const known = await this.#known(intent, undefined);
     requireSameTerms(
-      { ...known, terms: this.tracker.find(intent.id)?.intent?.terms ?? known.terms },
+      { ...known, terms: this.tracker.find(intent.id)?.state.intent?.terms ?? known.terms },
       intent.terms,
     );
     const isOutdated = await this.#isOutdated(known, intent, unsigned !== undefined);
     const isUnsent = known.state.kind === "prepared" || known.state.kind === "unsigned";
     if (isUnsent && !isOutdated) requireAcceptableFee(known.attempts.at(-1)?.built.fee ?? 0n, intent);
     const outdatedId = isOutdated ? known.attempts.at(-1)?.id : undefined;
-    if (!needsTransaction(known, outdatedId)) return known;
+    const outdated = { outdatedId, replacesPending: known.state.kind === "pending" };
+    if (!needsTransaction(known, outdated)) return known;
     await this.resume();
-    const request = { type: "prepared", outdatedId, ...(unsigned && { unsigned }) } as const;
+    const request = { type: "prepared", ...outdated, ...(unsigned && { unsigned }) } as const;
     const draft = await this.drafter.draft(intent, request, this.tracker.closing);
     if ("blocker" in draft) throw new Error("a prepared payment must not wait for another payment");
     return draft.record;
@@ -120,30 +131,37 @@ export class Pipeline {
 
   /**
    * Sends a payment, or resumes an existing payment with the same id. Resolves when a node has accepted the payment or
-   * it is in the ledger.
+   * it is in the ledger. A pending transaction is replaced if the intent has another fee, inputs or tombstone block.
    */
   async pay(intent: Intent, waiting: WaitOptions): Promise<PaymentRecord> {
     this.#requireSigner();
-    for (;;) {
+    for (let hasReplaced = false; ; ) {
       const known = await this.#known(intent, waiting.signal);
       if (known.state.kind === "paid") return known;
       // A prepared transaction is reused only if no process has offered its inputs since.
       if (known.state.kind === "prepared") await this.#options.earmarks?.refresh();
       await this.reload();
-      const submission = this.tracker.submission(intent.id, intent);
+      if (!hasReplaced && requestsReplacement(intent, known)) {
+        hasReplaced = true;
+        await this.tracker.replace(intent, waiting);
+      }
+      const submission = this.tracker.submission(intent.id, { intent });
       this.tracker.resume();
       // A concurrent call may be using the key without having stored anything yet.
-      const concurrent = submission.record ?? submission.intent ?? known;
-      requireSameTerms({ ...known, terms: concurrent.terms }, intent.terms);
-      if (!this.tracker.hasWaiters(submission)) submission.retryWith(intent);
-      await this.tracker.accepted(submission, waiting);
-      // A stored transaction that turns out to be stale does not satisfy this request.
-      const isStale = !submission.hasBuilt && submission.failure === undefined && submission.hasEnded;
-      if (!isStale || submission.record?.state.kind === "paid") {
-        const record = outcomeOf(submission);
-        requireSameTerms(record, intent.terms);
-        return record;
-      }
+      const concurrent = submission.state.record ?? submission.state.intent;
+      if (concurrent !== undefined) requireSameTerms(newRecord(concurrent, 0n), intent.terms);
+      await this.tracker.accepted(submission, waiting, intent);
+      const { state } = submission;
+      // A stored transaction that turns out to be stale does not satisfy this request. A payment that has waited is
+      // never started again, because it may have been discarded.
+      const isStale =
+        submission.hasEnded && !state.hasBuilt && state.failure === undefined && state.ticket === undefined;
+      if (isStale && state.record?.state.kind !== "paid") continue;
+      const record = outcomeOf(state);
+      requireSameTerms(record, intent.terms);
+      // A concurrent call may have built the transaction with its own options.
+      const isBuiltForCall = hasReplaced || (state.intent === intent && state.builds.network !== undefined);
+      if (isBuiltForCall || !requestsReplacement(intent, record)) return record;
     }
   }
 
@@ -151,26 +169,42 @@ export class Pipeline {
    * Proposes a payment's stored transaction unchanged. Resolves when a node has accepted the transaction or the payment
    * is in the ledger.
    */
-  async submit(id: string, waiting: WaitOptions): Promise<PaymentRecord> {
+  async submit(id: string, waiting: SubmitOptions): Promise<PaymentRecord> {
+    const { attempt: attemptId } = waiting;
     // Another process may have recorded a rejection, which this submission must not erase.
-    const stored = this.tracker.find(id) === undefined ? await this.journal.find(id) : undefined;
-    if (stored !== undefined && (await this.planner.spendsOffered(stored))) throw outputReserved();
+    const mustRead = this.tracker.find(id) === undefined || attemptId !== undefined;
+    const stored = mustRead ? await this.journal.read(id) : this.journal.open.get(id);
+    if (stored !== undefined && (await this.planner.spendsOffered(stored, attemptId))) throw outputReserved();
+    if (stored?.state.kind === "waiting") throw notSendable("the payment is still waiting for change");
     const running = this.tracker.find(id);
-    const submission = running ?? this.tracker.submission(id, "submit");
-    await this.tracker.accepted(submission, waiting);
+    if (attemptId !== undefined && stored !== undefined) {
+      if (stored.state.kind === "paid") return stored;
+      requireSendable(stored, attemptId);
+      const isStarting = running !== undefined && stored.state.kind !== "pending";
+      if (isStarting && running.state.attemptId !== attemptId) throw notSendable();
+    }
+    const started = running ?? this.tracker.submission(id, { attemptId });
+    await this.tracker.accepted(started, waiting);
+    const submission = started.state;
     if (submission.record?.state.kind === "undecided") {
       // Unlike the other outcomes, `undecided` depends on how much of the ledger the wallet has scanned.
       const { record } = await this.settler.settle(submission.record, {
         canRebuild: false,
         isThorough: true,
       });
-      return outcomeOf({ record, failure: undefined });
+      return outcomeOf({ record });
     }
     // Another process may have withdrawn the payment while this process was only tracking it.
     const wasWithdrawn = submission.failure === undefined && submission.record?.state.kind === "prepared";
     if (running !== undefined && wasWithdrawn) return this.submit(id, waiting);
     const { record } = submission;
     if (record?.state.kind === "refused" && isGeneratedKey(id)) throw rejectedWithoutKey(record.state.result);
+    if (
+      attemptId !== undefined &&
+      record?.state.kind === "pending" &&
+      record.attempts.at(-1)?.id !== attemptId
+    )
+      throw outcomeUnknown("a concurrent call to pay has replaced this attempt");
     return outcomeOf(submission);
   }
 
@@ -258,7 +292,7 @@ export class Pipeline {
     const { built, isSignedOffline } = record.attempts.at(-1) ?? {};
     if (kind === "prepared" || kind === "unsigned") {
       return (
-        (intent.fee !== undefined && intent.fee !== built?.fee) ||
+        hasOtherOptions(intent, record) ||
         intent.terms.changeSubaddress !== record.terms.changeSubaddress ||
         !hasRequestedMemos(record, intent, account) ||
         this.planner.spendsOffered(record)
@@ -281,11 +315,21 @@ function hasOutcome(record: PaymentRecord): boolean {
 /**
  * Returns a submission's record if the payment is pending or paid. Otherwise, throws the submission's error.
  */
-export function outcomeOf({ record, failure }: Pick<Submission, "record" | "failure">): PaymentRecord {
+export function outcomeOf({
+  record,
+  failure,
+  ticket,
+  isOriginator,
+}: Partial<SubmissionState>): PaymentRecord {
   if (record?.state.kind === "paid") return record;
   if (failure !== undefined || record === undefined) throw failure?.error;
   const { state } = record;
   if (state.kind === "pending") return record;
+  // The call that has taken over may still send the payment, so the error must not invite a new one.
+  const isTakenOver =
+    ticket !== undefined && !isOriginator && !hasOutcome(record) && state.kind !== "abandoned";
+  if (isTakenOver || state.kind === "waiting")
+    throw outcomeUnknown("another call has taken over the payment");
   if (state.kind === "refused") throw rejected(state.result);
   if (state.kind === "abandoned" && record.attempts.at(-1)?.failure !== undefined) {
     throw outcomeUnknown("the newest transaction failed, but an earlier one can still land");

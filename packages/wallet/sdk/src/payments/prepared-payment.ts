@@ -49,6 +49,11 @@ export interface SubmittedPayment extends PreparedPayment {
   readonly confirmed: (options?: WaitOptions) => Promise<bigint>;
 }
 
+export interface SubmitOptions extends WaitOptions {
+  /** The id of the attempt to send, from `Payment.attempts`. Defaults to the payment's newest transaction. */
+  readonly attempt?: string;
+}
+
 export interface WaitOptions {
   readonly signal?: AbortSignal;
   /** The interval at which the ledger is polled, in milliseconds. */

@@ -7,7 +7,7 @@ import type { Payee, PayOptions } from "../payments/payee.ts";
 import type { Payment } from "../payments/payment.ts";
 import { minimumFeeOf } from "../payments/plan/planner.ts";
 import { type MaxSpendable, maxSpendableOf, type Quote, quoteOf } from "../payments/plan/quote.ts";
-import type { FeeLimit, WaitOptions } from "../payments/prepared-payment.ts";
+import type { FeeLimit, SubmitOptions, WaitOptions } from "../payments/prepared-payment.ts";
 import { Swaps } from "../swaps/swaps.ts";
 import { OfflineMethods } from "./offline-methods.ts";
 import { type OpenedWalletOptions, WalletCore } from "./wallet-core.ts";
@@ -39,6 +39,7 @@ export class OpenWallet extends OfflineMethods implements AsyncDisposable {
   /**
    * Sends a payment, and resolves when a node has accepted it or it is in the ledger. Call `payment.confirmed()` to
    * wait until it is in a block. A payment is made at most once per idempotency key, even across processes and devices.
+   * A retry that specifies a different `fee`, `inputs` or `tombstoneBlock` replaces a pending transaction.
    *
    * @throws SdkError `InvalidPayment`, `IdempotencyKeyReused`, `IdempotencyKeyContested`, `FeeTooHigh`, and the same
    * errors as `Wallet.send`.
@@ -115,7 +116,8 @@ export class OpenWallet extends OfflineMethods implements AsyncDisposable {
 
   /**
    * Builds and stores a payment without submitting it, so that it can be reviewed before `submit`. A repeated call with
-   * the same key returns the stored transaction, unless the call requests a different fee, change subaddress or memo.
+   * the same key returns the stored transaction, unless the call requests a different fee, inputs, tombstone
+   * block, change subaddress or memo. A payment that is waiting or pending is returned unchanged.
    * Throws the same errors as `pay`, or an `AbortError` if the wallet is closed before the payment is stored.
    *
    * @example
@@ -130,7 +132,7 @@ export class OpenWallet extends OfflineMethods implements AsyncDisposable {
   }
 
   /**
-   * Discards a payment that was prepared but not submitted, and releases its inputs. The payment normally becomes
+   * Discards a payment that is prepared or waiting for change, and releases its inputs. The payment normally becomes
    * `void` immediately. It becomes `abandoned` instead in two cases:
    *
    * - Its transaction has left the wallet through `transaction`, `signingRequest`, a watcher, an external signer or a
@@ -150,8 +152,11 @@ export class OpenWallet extends OfflineMethods implements AsyncDisposable {
   }
 
   /**
-   * Submits a prepared payment. The call is idempotent. Throws the same errors as `pay`.
+   * Submits a prepared payment. The call is idempotent, and never builds a transaction. With `attempt`, it sends
+   * exactly that transaction. If the payment is already paid, it sends nothing and returns the payment.
    *
+   * @throws SdkError `InvalidPayment` if the payment is waiting for change, if `attempt` is unknown, unsigned or has
+   * failed, or if another attempt is pending. Otherwise, throws the same errors as `pay`.
    * @example
    * ```ts
    * await wallet.prepare({ to: recipient, amount: parseTokenAmount("12.5") }, { idempotencyKey: "order-42" });
@@ -160,7 +165,7 @@ export class OpenWallet extends OfflineMethods implements AsyncDisposable {
    * await payment.confirmed();
    * ```
    */
-  async submit(payment: Payment | string, options: WaitOptions = {}): Promise<Payment> {
+  async submit(payment: Payment | string, options: SubmitOptions = {}): Promise<Payment> {
     return this.#core.toPayment(await this.#core.pipeline.submit(idOf(payment), options));
   }
 

@@ -170,10 +170,10 @@ export class Wallet {
     // payment's outcome.
     if (
       submission === undefined ||
-      (submission.intent === undefined && submission.record?.state.kind !== "paid")
+      (submission.state.intent === undefined && submission.state.record?.state.kind !== "paid")
     ) {
       const { id } = await this.#pipeline.adopt(bytesToHex(payment.txHash), payment, false);
-      submission = this.#pipeline.tracker.submission(id, "submit");
+      submission = this.#pipeline.tracker.submission(id, {});
       this.#submitted.set(payment.tx, submission);
     }
     return this.#accepted(submission, options);
@@ -186,7 +186,7 @@ export class Wallet {
    */
   async send(payment: PaymentOptions, options: WaitOptions = {}): Promise<SubmittedPayment> {
     const intent = this.#intentOf(payment);
-    return this.#accepted(this.#pipeline.tracker.submission(intent.id, intent), options);
+    return this.#accepted(this.#pipeline.tracker.submission(intent.id, { intent }), options);
   }
 
   #intentOf({ to, amount, tokenId: token, fee, maxFee, paymentRequestId }: PaymentOptions): Intent {
@@ -206,7 +206,7 @@ export class Wallet {
     const { tracker } = this.#pipeline;
     // A rebuild replaces the transaction, and a paid record keeps only the one that landed.
     const transaction = () => {
-      const built = outcomeOf(submission).attempts.at(-1)?.built;
+      const built = outcomeOf(submission.state).attempts.at(-1)?.built;
       if (built === undefined || !("tx" in built))
         throw new Error("a submitted payment must have a signed transaction");
       this.#submitted.set(built.tx, submission);
@@ -218,7 +218,7 @@ export class Wallet {
       confirmed: async (waiting = {}) => {
         await tracker.ended(submission, waiting);
         Object.assign(payment, transaction());
-        return blockIndexOf(outcomeOf(submission));
+        return blockIndexOf(outcomeOf(submission.state));
       },
     };
     return payment;

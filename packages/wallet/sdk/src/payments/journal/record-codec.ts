@@ -23,7 +23,7 @@ import { isOpen, type PaymentState, type PaymentSummary } from "./state.ts";
 /** The current record version. Older records are converted when they are read. */
 const VERSION = 3;
 
-const VOID_REASONS = [...FAILURES, "discarded", "keyReused"] as const;
+const VOID_REASONS = [...FAILURES, "discarded", "keyReused", "interrupted"] as const;
 const PLAIN_STATES = ["unsigned", "prepared", "abandoned", "undecided"] as const;
 
 interface StoredAttempt
@@ -49,6 +49,8 @@ interface StoredRecord {
   readonly state: string;
   readonly revision: number;
   readonly sender: string | undefined;
+  readonly ticket: string;
+  readonly leaseEnd: bigint;
   readonly paidOutputs: readonly StoredOutput[];
   readonly generation: bigint | undefined;
   readonly hasCollided: boolean;
@@ -80,6 +82,8 @@ const recordCodec = message<StoredRecord>("PaymentRecord", {
   state: f.string(11),
   revision: f.uint32(12),
   sender: f.string(14, { optional: true }),
+  leaseEnd: f.uint64(30),
+  ticket: f.string(31),
   paidOutputs: f.repeated(15, outputCodec),
   generation: f.uint64(16, { optional: true }),
   hasCollided: f.bool(17),
@@ -111,6 +115,8 @@ export function encodeRecord(record: PaymentSummary): Uint8Array {
     state: state.kind,
     generation: generation === undefined ? undefined : BigInt(generation),
     sender: "sender" in state ? state.sender : undefined,
+    ticket: state.kind === "waiting" ? state.ticket : "",
+    leaseEnd: state.kind === "waiting" ? state.leaseEnd : 0n,
     refusal: state.kind === "refused" ? state.result : undefined,
     voidReason: state.kind === "void" ? state.reason : "",
     paidIn: state.kind === "paid" ? state.blockIndex : undefined,
@@ -181,6 +187,7 @@ function readState(stored: StoredRecord): PaymentState {
     };
   if (voidReason !== "") return { kind: "void", reason: requireOneOf(VOID_REASONS, voidReason) };
   if (refusal !== undefined) return { kind: "refused", result: refusal };
+  if (state === "waiting") return { kind: state, ticket: stored.ticket, leaseEnd: stored.leaseEnd };
   return state === "pending" ? { kind: state, sender } : { kind: requireOneOf(PLAIN_STATES, state) };
 }
 

@@ -4,9 +4,11 @@ import { SdkError } from "../../error.ts";
 import {
   discarded,
   expired,
+  interrupted,
   keyContested,
   keyReused,
   keyStoredWithOtherTerms,
+  notSendable,
   outputTaken,
   spentByAnother,
 } from "../errors.ts";
@@ -18,13 +20,19 @@ import { recordAttempts } from "./attempt-history.ts";
 /**
  * The reason why a payment can never be included in a block. `outputTaken` means that another transaction used the
  * public key of one of the payment's outputs. `keyReused` means that the idempotency key was used for a payment with
- * different terms.
+ * different terms. `interrupted` means that the call to `pay` or its process ended while the payment was waiting for
+ * change.
  */
-export type VoidReason = "expired" | "inputSpent" | "discarded" | "outputTaken" | "keyReused";
+export type VoidReason = "expired" | "inputSpent" | "discarded" | "outputTaken" | "keyReused" | "interrupted";
 
 export type PaymentState =
   /** Nothing is stored yet. */
   | { readonly kind: "new" }
+  /**
+   * A call to `pay` is waiting for another payment's change. `ticket` identifies this wait, so that a build which
+   * finishes after the wait has ended is not stored. For `leaseEnd`, see submit/leases.ts.
+   */
+  | { readonly kind: "waiting"; readonly ticket: string; readonly leaseEnd: bigint }
   | { readonly kind: "unsigned" }
   | { readonly kind: "prepared" }
   /**
@@ -113,11 +121,29 @@ interface NewAttempt {
   readonly generation: number | undefined;
 }
 
+/** Identifies the stored transaction that a call to `prepare` replaces. */
+export interface Outdated {
+  /** The id of an attempt that has to be replaced if it is still the newest attempt. */
+  readonly outdatedId?: string | undefined;
+  /** Whether to replace that attempt even if the payment is pending, because no node can accept it. */
+  readonly replacesPending?: boolean;
+}
+
 export type PaymentEvent =
-  /** A caller requested that a transaction be built but not proposed yet. For `outdatedId`, see `needsTransaction`. */
-  | ({ readonly type: "prepared"; readonly outdatedId?: string | undefined } & NewAttempt)
-  /** A caller requested the payment, and its transaction is about to be proposed. */
-  | ({ readonly type: "started"; readonly sender: string } & NewAttempt)
+  /** A caller requested the payment, which needs the change of a pending payment. */
+  | {
+      readonly type: "queued";
+      readonly terms: PaymentTerms;
+      readonly ticket: string;
+      readonly leaseEnd: bigint;
+    }
+  | { readonly type: "renewed"; readonly ticket: string; readonly leaseEnd: bigint }
+  /** A wait ended without a transaction. With `leaseEnd`, the event applies only if that lease was not renewed. */
+  | { readonly type: "interrupted"; readonly ticket: string; readonly leaseEnd?: bigint }
+  /** A caller requested that a transaction be built but not proposed yet. */
+  | ({ readonly type: "prepared" } & Outdated & NewAttempt)
+  /** A caller requested the payment, and its transaction is about to be proposed. It has a `ticket` if it waited. */
+  | ({ readonly type: "started"; readonly sender: string; readonly ticket?: string | undefined } & NewAttempt)
   /**
    * A submission replaced a pending payment's transaction. Unlike `started`, this event never reopens a void payment.
    */
@@ -127,8 +153,13 @@ export type PaymentEvent =
   | { readonly type: "signed"; readonly unsignedId: string; readonly attempt: Attempt }
   /** The newest transaction is about to be handed to the caller. */
   | { readonly type: "exported" }
-  /** A caller requested that the stored transaction be proposed. */
-  | { readonly type: "submitted"; readonly sender: string; readonly terms?: PaymentTerms }
+  /** A caller requested that a stored transaction be proposed: `attemptId`, or by default the newest. */
+  | {
+      readonly type: "submitted";
+      readonly sender: string;
+      readonly terms?: PaymentTerms;
+      readonly attemptId?: string | undefined;
+    }
   /** A submission is about to propose a payment that another submission started. */
   | { readonly type: "joined"; readonly sender: string }
   /** No node accepted this submission's proposals. If a node was reached, `result` is its rejection code. */
@@ -175,7 +206,7 @@ export function newRecord(
  * nothing.
  *
  * @throws SdkError `IdempotencyKeyReused` if the event has different terms. `InvalidPayment` if the event discards a
- * payment that was submitted.
+ * payment that was submitted, or submits an attempt that cannot be sent.
  */
 export function transition(record: PaymentRecord, event: PaymentEvent): PaymentRecord {
   if ("terms" in event && event.terms !== undefined) requireSameTerms(record, event.terms);
@@ -193,8 +224,23 @@ function changesOf(record: PaymentRecord, event: PaymentEvent): Changes {
   const { state, attempts } = record;
   if (state.kind === "paid" && event.type !== "discarded") return undefined;
   switch (event.type) {
+    case "queued": {
+      if (state.kind === "pending" || state.kind === "waiting") return undefined;
+      const { terms, ticket, leaseEnd } = event;
+      const earlier = liveAttempts(record).filter(({ isExposed }) => isExposed);
+      return { terms, state: { kind: "waiting", ticket, leaseEnd }, attempts: earlier };
+    }
+    case "renewed": {
+      const { ticket, leaseEnd } = event;
+      return holdsTicket(record, ticket) ? { state: { kind: "waiting", ticket, leaseEnd } } : undefined;
+    }
+    case "interrupted":
+      if (state.kind !== "waiting" || state.ticket !== event.ticket) return undefined;
+      return (event.leaseEnd ?? state.leaseEnd) === state.leaseEnd
+        ? discard(record, "interrupted")
+        : undefined;
     case "prepared": {
-      if (!needsTransaction(record, event.outdatedId)) return undefined;
+      if (!needsTransaction(record, event)) return undefined;
       return withAttempt(record, event, { kind: "tx" in event.attempt.built ? "prepared" : "unsigned" });
     }
     case "rebuilt":
@@ -202,6 +248,7 @@ function changesOf(record: PaymentRecord, event: PaymentEvent): Changes {
         ? withAttempt(record, event, pendingFor(record, event.sender))
         : undefined;
     case "started":
+      if (event.ticket !== undefined && !holdsTicket(record, event.ticket)) return undefined;
       return withAttempt(record, event, pendingFor(record, event.sender));
     case "adopted": {
       if (state.kind !== "new") return undefined;
@@ -225,6 +272,7 @@ function changesOf(record: PaymentRecord, event: PaymentEvent): Changes {
         ? undefined
         : { attempts: exposed(attempts) };
     case "submitted":
+      if (event.attemptId !== undefined) return submitAttempt(record, event.attemptId, event.sender);
       if (state.kind === "prepared" || state.kind === "refused") {
         return { state: { kind: "pending", sender: event.sender } };
       }
@@ -241,7 +289,7 @@ function changesOf(record: PaymentRecord, event: PaymentEvent): Changes {
       return { state: { kind: "refused", result: event.result }, attempts: exposed(attempts) };
     }
     case "discarded":
-      return discard(record);
+      return discard(record, "discarded");
     case "observed":
       return observe(record, event);
   }
@@ -274,15 +322,42 @@ function joined(state: PaymentState, sender: string): Changes {
   return { state: { kind: "pending", sender: undefined } };
 }
 
-function discard(record: PaymentRecord): Changes {
+/** Makes an attempt the newest, because only the newest is proposed. All live attempts conflict with each other. */
+function submitAttempt(record: PaymentRecord, attemptId: string, sender: string): Changes {
+  const attempt = requireSendable(record, attemptId);
+  if (record.state.kind === "pending") return joined(record.state, sender);
+  return {
+    state: { kind: "pending", sender },
+    terms: { ...record.terms, changeSubaddress: attempt.changeSubaddress },
+    attempts: [...record.attempts.filter((other) => other !== attempt), attempt],
+  };
+}
+
+/** Returns an attempt of an unpaid payment. @throws SdkError `InvalidPayment` if it cannot be submitted. */
+export function requireSendable(record: PaymentRecord, attemptId: string): Attempt {
+  const attempt = liveAttempts(record).find(({ id }) => id === attemptId);
+  if (attempt === undefined)
+    throw notSendable("the attempt has failed, was deleted or belongs to another payment");
+  if (!("tx" in attempt.built)) throw notSendable("the attempt is not signed");
+  const { kind } = record.state;
+  if (kind === "waiting" || (kind === "pending" && attempt !== record.attempts.at(-1))) throw notSendable();
+  return attempt;
+}
+
+/** Returns whether a payment is still in the wait that `ticket` identifies. */
+export function holdsTicket({ state }: PaymentRecord, ticket: string): boolean {
+  return state.kind === "waiting" && state.ticket === ticket;
+}
+
+function discard(record: PaymentRecord, reason: "discarded" | "interrupted"): Changes {
   const { kind } = record.state;
   if (kind === "pending" || kind === "refused" || kind === "paid") {
     throw new SdkError("InvalidPayment", "cannot discard this payment: it may already have been submitted");
   }
-  if (kind !== "prepared" && kind !== "unsigned") return undefined;
+  if (kind !== "prepared" && kind !== "unsigned" && kind !== "waiting") return undefined;
   if (liveAttempts(record).some(({ isExposed }) => isExposed)) return { state: { kind: "abandoned" } };
   // The payment becomes void because the only copy of its transaction is deleted here.
-  return { state: { kind: "void", reason: "discarded" }, attempts: [] };
+  return { state: { kind: "void", reason }, attempts: [] };
 }
 
 function observe(
@@ -320,7 +395,7 @@ function observe(
   const progress = attempts.every((attempt, i) => attempt === record.attempts[i]) ? undefined : changes;
   // Only the newest attempt is ever proposed.
   const newest = reasons.at(-1);
-  if (newest === undefined) return progress;
+  if (newest === undefined || record.state.kind === "waiting") return progress;
   const isRepairable = newest !== "expired" && key === undefined && canRebuild;
   if (isRepairable && record.state.kind === "pending") return progress;
   if (reasons.includes(undefined)) {
@@ -334,7 +409,10 @@ function observe(
 export function requireSameTerms(record: PaymentRecord, terms: PaymentTerms): void {
   // The SDK derives a swap's id from the offer's input, and a maker may offer that input again at a different price.
   const isReplaceable = record.state.kind === "void" && record.keyImage !== undefined;
-  if (!isReplaceable && canonicalTerms(record.terms) !== canonicalTerms(terms)) {
+  // A payment that failed before it had a transaction leaves its key unused, whether or not it had to wait first.
+  const isUnused =
+    record.state.kind === "void" && record.state.reason === "interrupted" && record.generation === undefined;
+  if (!isReplaceable && !isUnused && canonicalTerms(record.terms) !== canonicalTerms(terms)) {
     throw record.state.kind === "paid" ? keyReused() : keyStoredWithOtherTerms();
   }
 }
@@ -347,11 +425,13 @@ export function isOpen({ state: { kind } }: Pick<PaymentRecord, "state">): boole
 /**
  * Returns true if preparing the payment must build a new transaction, and false if the stored transaction can be
  * reused.
- *
- * @param outdatedId The id of an attempt that has to be replaced if it is still the newest attempt.
  */
-export function needsTransaction({ state: { kind }, attempts }: PaymentRecord, outdatedId?: string): boolean {
-  if (kind !== "prepared" && kind !== "unsigned" && kind !== "pending") return kind !== "paid";
+export function needsTransaction(
+  { state: { kind }, attempts }: PaymentRecord,
+  { outdatedId, replacesPending }: Outdated,
+): boolean {
+  if (kind === "paid" || kind === "waiting" || (kind === "pending" && !replacesPending)) return false;
+  if (kind !== "prepared" && kind !== "unsigned" && kind !== "pending") return true;
   return outdatedId !== undefined && outdatedId === attempts.at(-1)?.id;
 }
 
@@ -371,7 +451,9 @@ export function outputsOf({ state, attempts }: PaymentSummary): readonly Recorde
 export function failureOf({ state }: PaymentRecord): SdkError | undefined {
   if (state.kind === "undecided") return keyContested();
   if (state.kind !== "void") return undefined;
-  return { expired, inputSpent: spentByAnother, outputTaken, keyReused, discarded }[state.reason]();
+  return { expired, inputSpent: spentByAnother, outputTaken, keyReused, discarded, interrupted }[
+    state.reason
+  ]();
 }
 
 function exposed(attempts: readonly Attempt[]): readonly Attempt[] {

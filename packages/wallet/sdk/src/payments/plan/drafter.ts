@@ -12,9 +12,11 @@ import type { Intent } from "../intent.ts";
 import { type Attempt, newAttempt, spentKeyImages } from "../journal/attempt.ts";
 import type { Journal } from "../journal/journal.ts";
 import {
+  holdsTicket,
   isOpen,
   liveAttempts,
   needsTransaction,
+  type Outdated,
   type PaymentRecord,
   requireSameTerms,
 } from "../journal/state.ts";
@@ -37,12 +39,8 @@ export interface DrafterOptions extends BuildContext {
 
 /** Specifies which journal event to apply when a new transaction is stored. */
 export type DraftRequest =
-  | {
-      readonly type: "prepared";
-      readonly unsigned?: { readonly tombstoneDistance: bigint };
-      readonly outdatedId?: string | undefined;
-    }
-  | { readonly type: "started" | "rebuilt"; readonly sender: string };
+  | ({ readonly type: "prepared"; readonly unsigned?: { readonly tombstoneDistance: bigint } } & Outdated)
+  | { readonly type: "started" | "rebuilt"; readonly sender: string; readonly ticket?: string | undefined };
 
 export type Draft =
   /**
@@ -166,6 +164,8 @@ export class Drafter {
       const { blockCount } = sync.source.outputs;
       const { record, choice } = await this.#checkKey(intent);
       if (!isWanted(record, request)) return { record };
+      const earlierInputs = record.attempts.flatMap(({ inputs, keyImages }) => [...inputs, ...keyImages]);
+      await sync.source.outputs.load([...(intent.inputKeys ?? []), ...earlierInputs]);
       // Two payments that both hold inputs must not wait for each other.
       const mayWait =
         request.type === "started" || (request.type === "rebuilt" && liveAttempts(record).length === 0);
@@ -306,8 +306,9 @@ function requireRequested(tx: Tx, { unsigned }: UnsignedPayment, inputs: readonl
 }
 
 function isWanted(record: PaymentRecord, request: DraftRequest): boolean {
-  if (request.type === "prepared") return needsTransaction(record, request.outdatedId);
-  return request.type === "started" ? record.state.kind !== "paid" : record.state.kind === "pending";
+  if (request.type === "prepared") return needsTransaction(record, request);
+  if (request.type === "rebuilt") return record.state.kind === "pending";
+  return request.ticket === undefined ? record.state.kind !== "paid" : holdsTicket(record, request.ticket);
 }
 
 function isAboutFunds(error: unknown): boolean {

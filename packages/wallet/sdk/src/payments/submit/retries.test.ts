@@ -65,13 +65,17 @@ test("a payment that waits for change does not submit what another process prepa
   ledger.fate = "forgotten";
   await using wallet = await walletOf(shop, ledger, store);
   await wallet.pay(invoice, QUICKLY);
-  const waiting = expect(wallet.pay(invoice, key)).rejects.toMatchObject({ code: "IdempotencyKeyReused" });
   await using other = await walletOf(shop, ledger, store);
-  await other.prepare({ ...invoice, amount: 1n }, key);
+  // The other process takes the key just before the waiting payment is stored.
+  vi.spyOn(ledger, "networkState").mockImplementationOnce(async () => {
+    await other.prepare({ ...invoice, amount: 1n }, key);
+    return ledger.networkState();
+  });
+  await expect(wallet.pay(invoice, key)).rejects.toMatchObject({ code: "IdempotencyKeyReused" });
   await wallet.payment("order-1");
   ledger.fate = "appended";
   await ledger.propose(ledger.proposed[0]!);
-  await waiting;
+  await wallet.sync();
   expect((await other.payment("order-1"))?.status).toEqual({ state: "prepared" });
 });
 

@@ -155,6 +155,9 @@ export class AccountWallet {
     const blockCount = max(heights().network, this.blockCount);
     return this.#notes.run(async () => {
       const known = logs.ofPayment(this.owner.id, payment.id);
+      // A log describes a transaction, and a payment that waits for change gets one only when the wait succeeds.
+      const { state } = payment.status;
+      if (built === undefined && (state === "waiting" || (state === "void" && known === undefined))) return;
       const read = async () => {
         const log = await logOfPayment({ ...this.owner, txos: this.txos, ledger }, payment, built);
         const isLost = log.status === "failed" && known !== undefined;
@@ -216,6 +219,12 @@ export class AccountWallet {
     if (comment !== undefined) this.#comments.set(idempotencyKey, comment);
     try {
       const payment = await make(this.wallet);
+      if (payment.status.state === "waiting") {
+        throw new WalletServiceError(
+          "InvalidArgument",
+          "an earlier request with this idempotency key is waiting for change and may still be sent; repeat that request to get its result",
+        );
+      }
       return await this.#logged(payment);
     } finally {
       await this.#notes.run(async () => {});

@@ -181,6 +181,8 @@ function statusOf({ status }: Payment): TransactionStatus {
     case "prepared":
     case "refused":
     case "abandoned":
+    // A waiting payment has a log only for an earlier transaction, which the wallet is not sending.
+    case "waiting":
       return "signed";
     case "underWay":
     case "undecided":

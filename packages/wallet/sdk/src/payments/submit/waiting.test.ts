@@ -1,0 +1,178 @@
+import { AccountKey } from "@mobilecoin-ts/account";
+import { type Clock, systemClock, wallClock } from "@mobilecoin-ts/runtime";
+import { afterEach, beforeEach, expect, test, vi } from "vitest";
+import { memoryStore } from "../../store/memory-store.ts";
+import type { Store } from "../../store/store.ts";
+import type { MemoryLedger } from "../../testing/memory-ledger.ts";
+import { FEE, ledgerOfStrangers, MOB, QUICKLY } from "../../testing/people.ts";
+import { openWallet } from "../../wallet/open-wallet.ts";
+
+const shop = AccountKey.random();
+const invoice = { to: AccountKey.random().defaultSubaddress, amount: MOB };
+const key = { idempotencyKey: "order-2", ...QUICKLY };
+const interrupted = { state: "void", reason: "interrupted" };
+/** Polls without delay, and never reaches the time to propose a transaction again. */
+const clock: Clock = { now: () => 0, sleep: (_, signal) => systemClock.sleep(2, signal) };
+
+let ledger: MemoryLedger;
+let store: Store;
+let wallet: Awaited<ReturnType<typeof open>>;
+
+const open = (from = store) => openWallet({ account: shop, network: ledger, store: from, clock });
+const readStatus = async (from = wallet) => (await from.payment("order-2"))?.status;
+const countTransactions = () =>
+  new Set(ledger.proposed.map(({ prefix }) => String(prefix.outputs.map((out) => out.publicKey)))).size;
+
+beforeEach(async () => {
+  ledger = ledgerOfStrangers();
+  ledger.fund(shop.defaultSubaddress, [5n * MOB]);
+  ledger.fate = "forgotten";
+  store = memoryStore();
+  wallet = await open();
+  await wallet.pay(invoice, { idempotencyKey: "order-1" });
+});
+
+afterEach(async () => {
+  vi.restoreAllMocks();
+  await wallet.close();
+});
+
+/** Starts a payment, and returns once it is waiting. `result` is the call's payment or error. */
+async function startWaiting(options: Parameters<typeof wallet.pay>[1] = key, amount = MOB) {
+  const stored = Promise.withResolvers<string>();
+  wallet.onPayment(({ id, status }) => status.state === "waiting" && stored.resolve(id));
+  const result = wallet.pay({ ...invoice, amount }, options).catch((error: unknown) => error);
+  return { id: await stored.promise, result };
+}
+
+async function releaseChange(): Promise<void> {
+  ledger.fate = "appended";
+  await ledger.propose(ledger.proposed[0]!);
+}
+
+/** Returns the store as a killed process would have left it. */
+async function kill(): Promise<Store> {
+  const copy = memoryStore();
+  for (const name of await store.names("")) {
+    const record = await store.get(name);
+    await copy.update(name, () => record);
+  }
+  await wallet.close();
+  return copy;
+}
+
+test("a waiting payment is listed in every process, and prepare and submit leave it waiting", async () => {
+  const { result } = await startWaiting();
+  await using other = await open();
+  const listed = (await other.payments()).payments.map(({ id, status }) => `${id} ${status.state}`);
+  expect(listed.sort()).toEqual(["order-1 underWay", "order-2 waiting"]);
+  expect((await other.prepare(invoice, { ...key, fee: 2n * FEE })).status).toEqual({ state: "waiting" });
+  await expect(wallet.submit("order-2")).rejects.toMatchObject({ code: "InvalidPayment" });
+  await releaseChange();
+  expect(await result).toMatchObject({ id: "order-2", fee: FEE });
+});
+
+test("another process cancels a waiting payment", async () => {
+  const { result } = await startWaiting();
+  await using other = await open();
+  expect((await other.discard("order-2")).status).toEqual({ state: "void", reason: "discarded" });
+  expect(await result).toMatchObject({ code: "UnknownPayment" });
+  expect(countTransactions()).toBe(1);
+});
+
+test("a payment that is discarded while its transaction is being built is not sent", async () => {
+  await using other = await open();
+  const { result } = await startWaiting({
+    ...key,
+    authorize: async () => void (await other.discard("order-2")),
+  });
+  await releaseChange();
+  expect(await result).toMatchObject({ code: "UnknownPayment" });
+  expect(await readStatus()).toEqual({ state: "void", reason: "discarded" });
+  expect(countTransactions()).toBe(1);
+});
+
+test("aborting the call or closing the wallet ends the wait", async () => {
+  const stop = new AbortController();
+  const { result } = await startWaiting({ ...key, signal: stop.signal });
+  stop.abort();
+  expect(await result).toBe(stop.signal.reason);
+  expect(await readStatus()).toEqual(interrupted);
+  await startWaiting();
+  await wallet.close();
+  await using reopened = await open();
+  expect(await readStatus(reopened)).toEqual(interrupted);
+});
+
+test("a payment that the change does not cover becomes void, and leaves its key unused", async () => {
+  const { result } = await startWaiting(key, 4n * MOB);
+  await releaseChange();
+  expect(await result).toMatchObject({ code: "InsufficientFunds" });
+  expect(await readStatus()).toEqual(interrupted);
+  expect((await wallet.pay(invoice, key)).amount).toBe(MOB);
+});
+
+test("the payment of a killed process is not sent, and becomes void when its lease ends", async () => {
+  await startWaiting();
+  await using restarted = await open(await kill());
+  await releaseChange();
+  await restarted.sync();
+  const payment = await restarted.payment("order-2");
+  expect(payment?.status).toEqual({ state: "waiting" });
+  vi.spyOn(wallClock, "now").mockReturnValue(Date.now() + 60_000);
+  await expect(payment?.confirmed()).rejects.toMatchObject({ retryable: true });
+  expect(payment?.status).toEqual(interrupted);
+  expect(countTransactions()).toBe(1);
+});
+
+test("a running process renews its lease", async () => {
+  await startWaiting();
+  const now = vi.spyOn(wallClock, "now").mockReturnValue(Date.now() + 40_000);
+  await vi.waitFor(() => expect(now.mock.calls.length).toBeGreaterThan(3));
+  const copy = await kill();
+  now.mockReturnValue(wallClock.now() + 40_000);
+  await using other = await open(copy);
+  expect(await readStatus(other)).toEqual({ state: "waiting" });
+});
+
+test("a retry resumes the payment of a killed process, subject to its own authorization", async () => {
+  await startWaiting();
+  await using restarted = await open(await kill());
+  await releaseChange();
+  const authorize = () => Promise.reject(new Error("over the limit"));
+  await expect(restarted.pay(invoice, { ...key, authorize })).rejects.toThrow("over the limit");
+  expect(await (await restarted.pay(invoice, key)).confirmed()).toBe(3n);
+});
+
+test.each([
+  [false, "first limit"],
+  [true, "second limit"],
+])(
+  "a joined payment is authorized by the oldest call that still waits (first aborted: %s)",
+  async (aborts, message) => {
+    const stop = new AbortController();
+    const deny = (reason: string) => () => Promise.reject(new Error(reason));
+    const { result } = await startWaiting({ ...key, signal: stop.signal, authorize: deny("first limit") });
+    const networkState = vi.spyOn(ledger, "networkState");
+    const retry = expect(wallet.pay(invoice, { ...key, authorize: deny("second limit") })).rejects.toThrow(
+      message,
+    );
+    await vi.waitFor(() => expect(networkState).toHaveBeenCalled());
+    if (aborts) stop.abort();
+    await releaseChange();
+    await Promise.all([result, retry]);
+    expect(countTransactions()).toBe(1);
+  },
+);
+
+test("a payment without a key reports no failure if a retry by its id has sent it", async () => {
+  await using other = await open();
+  const authorize = async (): Promise<void> => {
+    await other.pay(invoice, { idempotencyKey: id });
+    throw new Error("the signer is busy");
+  };
+  const { id, result } = await startWaiting({ authorize });
+  await releaseChange();
+  expect(await result).toMatchObject({ id, amount: MOB });
+  expect(countTransactions()).toBe(2);
+});
