@@ -40,6 +40,8 @@ export type {
   NetworkState,
   NetworkStateOptions,
   PaymentAccess,
+  PaymentReads,
+  PrefetchOptions,
   ProposeOptions,
   ProposeOutcome,
   ProvenTxOut,
