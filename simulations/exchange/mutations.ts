@@ -149,7 +149,7 @@ export const MUTATIONS: readonly Mutation<Property>[] = [
       "options.nextSubaddressIndex, !isNew)",
       "options.nextSubaddressIndex, false)",
     ],
-    ["../../sdk/src/sync/wallet-state.ts", "start < startOf(decoded, start)", "false"],
+    ["../../sdk/src/sync/wallet-state.ts", "start < findScanStart(decoded, start)", "false"],
   ),
   // A cursor stops working if a restored feed lists the deposits in a different order.
   mutation("restore-breaks-cursor", "wrongFeed", [

@@ -5,6 +5,7 @@ import {
   signedContingentInputCodec,
 } from "@mobilecoin-ts/transaction";
 import { f, message } from "@mobilecoin-ts/wire";
+import { readLegacyOffers } from "../compat/swaps.ts";
 import { isGift } from "../gifts/gift.ts";
 import type { Earmarks } from "../payments/plan/planner.ts";
 import type { WalletRecords } from "../store/wallet-records.ts";
@@ -14,11 +15,6 @@ import { hasExpired, OfferLog } from "./offer-log.ts";
 
 /** The record kind for the single record that lists the account's offers. */
 const OFFERS = "offers";
-/**
- * The record kind that release 0.2 used for offers. It stored one record per offer, and these records can only be
- * found by listing the whole store.
- */
-const LEGACY_OFFER = "offer";
 
 type Offers = readonly SignedContingentInput[];
 
@@ -66,11 +62,8 @@ export class GiftsAndOffers implements Earmarks {
    */
   async load(): Promise<boolean> {
     const bytes = await this.#records.get(OFFERS, "");
-    const offers: SignedContingentInput[] = bytes === undefined ? [] : [...offersCodec.decode(bytes).offers];
-    if (bytes === undefined) {
-      for await (const legacy of this.#records.each(LEGACY_OFFER))
-        offers.push(signedContingentInputCodec.decode(legacy));
-    }
+    const offers =
+      bytes === undefined ? await readLegacyOffers(this.#records) : offersCodec.decode(bytes).offers;
     await this.#source.outputs.load(offers.map(sciKeyImage));
     this.#remember(offers);
     return bytes === undefined || this.offers.length < offers.length;

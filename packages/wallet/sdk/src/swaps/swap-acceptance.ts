@@ -1,10 +1,10 @@
 import { bytesToHex } from "@mobilecoin-ts/crypto";
 import { EmptyMemoBuilder, type SignedContingentInput, sciKeyImage } from "@mobilecoin-ts/transaction";
+import { deriveLegacySwapId } from "../compat/swaps.ts";
 import { SdkError } from "../error.ts";
 import type { PaymentContext } from "../payments/context.ts";
 import type { Intent } from "../payments/intent.ts";
 import { requiredOutputsOf, sumOf } from "../payments/plan/inputs.ts";
-import { idOfSpending } from "../payments/terms.ts";
 import type { WalletTxOut } from "../sync/wallet-tx-out.ts";
 import type { SwapTerms } from "./swap-terms.ts";
 
@@ -20,7 +20,7 @@ export function acceptanceIntent(
   return {
     // The id includes a required output's public key, because a maker can offer the same output several times with
     // different payees.
-    id: `${legacyIdOf(offer, gives.value)} ${bytesToHex(requiredOutputsOf(offer)[0]?.publicKey ?? new Uint8Array(0))}`,
+    id: `${deriveLegacySwapId(offer, gives.value)} ${bytesToHex(requiredOutputsOf(offer)[0]?.publicKey ?? new Uint8Array(0))}`,
     keyImage: sciKeyImage(offer),
     terms: { purpose: "swap", tokenId: wants.tokenId, amount: wants.value, recipients: [], detail },
     taken: { offer, change, tokenId },
@@ -28,11 +28,6 @@ export function acceptanceIntent(
     // Use empty memos, because no memo type can describe a payment that involves two tokens.
     memoBuilder: () => new EmptyMemoBuilder(),
   };
-}
-
-/** Returns the payment id that release 0.2 used when accepting an offer. */
-export function legacyIdOf(offer: SignedContingentInput, received: bigint): string {
-  return `${idOfSpending("swap", sciKeyImage(offer))} ${received}`;
 }
 
 /**

@@ -5,6 +5,7 @@ import {
   sciKeyImage,
   signedContingentInputCodec,
 } from "@mobilecoin-ts/transaction";
+import { deriveLegacySwapId } from "../compat/swaps.ts";
 import { SdkError } from "../error.ts";
 import { type AmountInput, positiveAmount, readValue, requireFitsOutput } from "../payments/arguments.ts";
 import type { PaymentContext } from "../payments/context.ts";
@@ -13,7 +14,7 @@ import type { Payment } from "../payments/payment.ts";
 import { TOMBSTONE_DISTANCE } from "../payments/pipeline.ts";
 import type { FeeLimit, WaitOptions } from "../payments/prepared-payment.ts";
 import type { GiftsAndOffers } from "./earmarks.ts";
-import { acceptanceIntent, legacyIdOf, shortByRing } from "./swap-acceptance.ts";
+import { acceptanceIntent, shortByRing } from "./swap-acceptance.ts";
 import { type OfferTerms, signOffer } from "./swap-offer.ts";
 import { offerStateOf } from "./swap-state.ts";
 import { readOffer, type SwapTerms, termsOf } from "./swap-terms.ts";
@@ -225,7 +226,7 @@ export class Swaps {
         if (!isSpent) throw error;
         return offerStateOf(this.#core, taken, terms).then((now) =>
           now === "taken"
-            ? pay({ ...intent, id: legacyIdOf(taken, terms.gives.value) }, waiting)
+            ? pay({ ...intent, id: deriveLegacySwapId(taken, terms.gives.value) }, waiting)
             : Promise.reject(error),
         );
       });

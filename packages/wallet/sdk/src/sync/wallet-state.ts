@@ -2,6 +2,7 @@ import { AccountKey, type ViewAccountKey } from "@mobilecoin-ts/account";
 import { bytesToHex, equalBytes, hexToBytes } from "@mobilecoin-ts/crypto";
 import { type BlockCount, scanTxOuts } from "@mobilecoin-ts/transaction";
 import type { SyncedTxo } from "@mobilecoin-ts/transaction/offline";
+import { findScanStart } from "../compat/account-state.ts";
 import type { LedgerAccess } from "../network/ledger-access.ts";
 import type { ScannedBlock } from "../network/scanned-block.ts";
 import { type CheckedOutputs, checkOutputs, KEY_LENGTH, type OpenedOutput } from "../scan/check-outputs.ts";
@@ -87,7 +88,7 @@ export class WalletState extends OwnedOutputs {
       (account instanceof AccountKey &&
         decoded.unverified.length > 0 &&
         (decoded.firstUnlogged ?? 0n) > 0n) ||
-      (firstBlock !== undefined && start < startOf(decoded, start))
+      (firstBlock !== undefined && start < findScanStart(decoded, start))
         ? { ...EMPTY_STATE, blockCount: start, firstBlock: start, subaddresses: decoded?.subaddresses ?? [] }
         : decoded;
     super(view, known);
@@ -101,7 +102,7 @@ export class WalletState extends OwnedOutputs {
     this.#txOutCount = known.txOutCount;
     this.#verifiedCount = known.verifiedCount;
     this.#firstPublicKey = known.firstPublicKey;
-    this.#firstBlock = startOf(known, start);
+    this.#firstBlock = findScanStart(known, start);
     for (const output of known.unclaimed) this.#addUnclaimed(output);
     // If the spend key is now available, the stored unverified outputs are verified immediately. In a state saved by
     // release 0.2, those outputs include locks.
@@ -361,23 +362,4 @@ function inferFirstUnlogged({ unclaimed, unverified, keyImages }: StoredState): 
   const logged = new Set(keyImages.map(({ spending }) => spending.spentIn));
   const blocks = [...unclaimed, ...unverified.map(({ found }) => found)].map(({ blockIndex }) => blockIndex);
   return blocks.every((block) => logged.has(block)) ? 0n : blocks.sort((a, b) => Number(a - b))[0]! + 1n;
-}
-
-/**
- * Returns the block at which a state's scan started. Release 0.2 did not store this value, so it is inferred for
- * that release's states. The first rule that applies is used:
- *
- * - If the scan included block 0, the result is 0.
- * - If `firstBlock` is nonzero, the result is `firstBlock`.
- * - Otherwise, the result is the earliest block that the state is known to include.
- */
-function startOf(state: StoredState, firstBlock: bigint): bigint {
-  if (state.firstBlock !== undefined) return state.firstBlock;
-  if (state.firstPublicKey.length > 0) return 0n;
-  if (firstBlock > 0n) return firstBlock;
-  let first: bigint = state.blockCount;
-  for (const { blockIndex } of [...state.outputs, ...state.unverified.map(({ found }) => found)]) {
-    if (blockIndex < first) first = blockIndex;
-  }
-  return first;
 }

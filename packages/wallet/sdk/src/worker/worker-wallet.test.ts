@@ -56,6 +56,8 @@ test("a page uses a worker wallet like a local one", async () => {
   const payment = await wallet.submit(prepared);
   expect(await payment.confirmed(quickly)).toBe(2n);
   expect((await wallet.payment("order-42"))?.status).toEqual({ state: "paid", blockIndex: 2n });
+  const found = await wallet.findPayment({ tx: ledger.proposed[0]! });
+  expect([found?.payment.id, found?.attempt?.state]).toEqual(["order-42", "paid"]);
 
   const { snapshot } = wallet;
   expect([snapshot.blockCount, snapshot.balance().total]).toEqual([3n, 5n * MOB - (payment.fee ?? 0n)]);

@@ -80,7 +80,7 @@ export class JournalStore {
       for (const attemptId of listStoredIds(separated)) stored.add(attemptId);
       if (after !== before && after.state.kind !== "new") {
         if (before === undefined || (isOpen(after) && !isOpen(before))) {
-          await this.index.add(id, after.revision, bytes === NOTHING);
+          await this.index.add(id, after.revision, before === undefined);
         }
         for (const attempt of [...(before?.attempts ?? []), ...after.attempts]) {
           if (stored.has(attempt.id) || !kept.includes(attempt.id)) continue;

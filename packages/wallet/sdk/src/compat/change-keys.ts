@@ -1,7 +1,7 @@
 import { CHANGE_SUBADDRESS } from "@mobilecoin-ts/account";
 import { bytesToHex, hexToBytes } from "@mobilecoin-ts/crypto";
-import { hasPaymentTag, isUnusedMemo } from "./lock-output.ts";
-import { readMemo } from "./wallet-tx-out.ts";
+import { hasPaymentTag, isUnusedMemo } from "../sync/lock-output.ts";
+import { readMemo } from "../sync/wallet-tx-out.ts";
 
 /**
  * The maximum number of keys to add for outputs with the "unused" memo type. Such an output may be change, but any
