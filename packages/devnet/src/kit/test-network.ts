@@ -1,5 +1,5 @@
 import { type AccountKey, encodePrintable, type PublicAddress } from "@mobilecoin-ts/account";
-import { localNetwork, type Network } from "@mobilecoin-ts/sdk";
+import { type AmountInput, localNetwork, type Network } from "@mobilecoin-ts/sdk";
 import { commandDevnet, devnetStatus } from "../command-devnet.ts";
 import { DevnetError } from "../error.ts";
 import { DEVNET_FOG_ACCOUNT_COUNT, devnetFogAccount } from "../fog/fog-accounts.ts";
@@ -64,12 +64,25 @@ export class TestNetwork implements AsyncDisposable {
   /**
    * Pays an address or a printable code. Returns the block index once a syncing wallet can find the funds.
    *
-   * @param amount The amount in the token's smallest unit. Defaults to 1000 MOB.
+   * @param amount An amount from `parseAmount`, or smallest units of `tokenId`. Defaults to 1000 MOB.
+   * @throws RangeError if `amount` and `tokenId` specify different tokens.
    * @throws DevnetError `NodeRefused` with the reason.
    */
-  async fund(to: PublicAddress | string, amount = DEFAULT_AMOUNT, tokenId = 0n): Promise<bigint> {
+  async fund(
+    to: PublicAddress | string,
+    amount: AmountInput = DEFAULT_AMOUNT,
+    tokenId?: bigint,
+  ): Promise<bigint> {
+    if (typeof amount === "object") {
+      if (amount.tokenId === (tokenId ?? amount.tokenId)) return this.fund(to, amount.value, amount.tokenId);
+      throw new RangeError(
+        `the amount is in token ${amount.tokenId}, but tokenId is ${tokenId}; specify only one`,
+      );
+    }
     const code = typeof to === "string" ? to : encodePrintable({ kind: "publicAddress", address: to });
-    return this.#block(await commandDevnet(this.#dataDir, { command: "pay", to: code, amount, tokenId }));
+    return this.#block(
+      await commandDevnet(this.#dataDir, { command: "pay", to: code, amount, tokenId: tokenId ?? 0n }),
+    );
   }
 
   /** Creates a block without affecting any test account. Returns its index once wallets can see it. */

@@ -35,6 +35,7 @@ test("a payment request is paid only in its own token", async () => {
   }
   expect(await wallet.quote({ to: inEusd })).toMatchObject({ amount: eusd.value, tokenId: 1n });
   expect(await wallet.quote({ to: inEusd, amount: 5n })).toMatchObject({ amount: 5n, tokenId: 1n });
+  expect(wallet.snapshot.amounts(1n).spendable).toEqual({ value: 2n * MOB, tokenId: 1n });
   expect(() => wallet.paymentRequest({ amount: mob, tokenId: 1n })).toThrow("token");
 });
 

@@ -18,7 +18,7 @@ export function restartableMethods(supervisor: Supervisor): Methods {
   const saved = <Args extends unknown[], Result>(pick: Select<(...args: Args) => Promise<Result>>) =>
     repeated((methods) => async (...args: Args) => {
       const result = await pick(methods)(...args);
-      await methods.store();
+      await methods.save();
       return result;
     });
 
@@ -69,7 +69,7 @@ export function restartableMethods(supervisor: Supervisor): Methods {
     acceptSigned: repeated((methods) => methods.acceptSigned),
     addressAt: saved((methods) => methods.addressAt),
     adopt: copying((id, ...rest) => sending(id, (methods) => methods.adopt(id, ...rest))),
-    answerSignerRequest: repeated((methods) => methods.answerSignerRequest),
+    answerSignerRequest: repeated((methods) => methods.fulfillSignerRequest),
     catchUp: repeated((methods) => methods.catchUp),
     close: async () => {
       const instance = await supervisor.running?.catch(() => undefined);
@@ -78,6 +78,7 @@ export function restartableMethods(supervisor: Supervisor): Methods {
     discard: repeated((methods) => methods.discard),
     encodePrintable: repeated((methods) => methods.encodePrintable),
     findPayment: repeated((methods) => methods.findPayment),
+    fulfillSignerRequest: repeated((methods) => methods.fulfillSignerRequest),
     gifts: {
       cancel: once(({ gifts }) => gifts.cancel),
       claim: once(({ gifts }) => gifts.claim),
@@ -94,7 +95,7 @@ export function restartableMethods(supervisor: Supervisor): Methods {
     },
     history: repeated((methods) => methods.history),
     keyImageRequest: repeated((methods) => methods.keyImageRequest),
-    lookAt: saved((methods) => methods.lookAt),
+    lookAt: saved((methods) => methods.trackSubaddresses),
     maxSpendable: repeated((methods) => methods.maxSpendable),
     merge: once((methods) => methods.merge),
     pay: copying(async (to, options) => {
@@ -116,7 +117,8 @@ export function restartableMethods(supervisor: Supervisor): Methods {
     readSignerRequest: repeated((methods) => methods.readSignerRequest),
     recover: repeated((methods) => methods.recover),
     resume: repeated((methods) => methods.resume),
-    store: repeated((methods) => methods.store),
+    save: repeated((methods) => methods.save),
+    store: repeated((methods) => methods.save),
     submit: (payment, options) => {
       const id = typeof payment === "string" ? payment : payment.id;
       return sending(id, (methods) => methods.submit(id, options), options?.signal);
@@ -130,6 +132,7 @@ export function restartableMethods(supervisor: Supervisor): Methods {
       reserve: repeated(({ swaps }) => swaps.reserve),
     },
     sync: repeated((methods) => methods.sync),
+    trackSubaddresses: saved((methods) => methods.trackSubaddresses),
     transaction: repeated((methods) => methods.transaction),
     verifyReceipt: repeated((methods) => methods.verifyReceipt),
     viewKeysFile: repeated((methods) => methods.viewKeysFile),

@@ -1,10 +1,10 @@
 import type { PublicAddress } from "@mobilecoin-ts/account";
-import type { BlockCount } from "@mobilecoin-ts/transaction";
+import type { Amount, BlockCount } from "@mobilecoin-ts/transaction";
 import type { AccountKeys } from "../signing/account-keys.ts";
 import type { AccountSource, ServiceHeights } from "./account-source.ts";
 import { type ActivityEntry, activityOf } from "./activity.ts";
 import type { Coverage } from "./coverage.ts";
-import { NO_BALANCE } from "./no-balance.ts";
+import { attachToken, NO_BALANCE } from "./no-balance.ts";
 import type { UnverifiedTxOut, WalletTxOut } from "./wallet-tx-out.ts";
 
 /** The maximum number of blocks that a snapshot can fall behind before it is reported as lagging. */
@@ -115,15 +115,22 @@ export class Snapshot {
 
   /**
    * Returns the balance of a token, which is zero if the account has never received it. `tokenId` defaults to 0 (MOB).
-   *
-   * @example
-   * ```ts
-   * const { total, spendable } = snapshot.balance();
-   * console.log(`${formatTokenAmount(spendable)} of ${formatTokenAmount(total)} available`);
-   * ```
    */
   balance(tokenId = 0n): Balance {
     return this.balances.get(tokenId) ?? NO_BALANCE;
+  }
+
+  /**
+   * Returns the balance like `balance`, but as amounts with their token, for `formatAmount` or a payment.
+   *
+   * @example
+   * ```ts
+   * const { total, spendable } = snapshot.amounts();
+   * console.log(`${formatAmount(spendable)} of ${formatAmount(total)} available`);
+   * ```
+   */
+  amounts(tokenId = 0n): Readonly<Record<keyof Balance, Amount>> {
+    return attachToken(this.balance(tokenId), tokenId);
   }
 
   /**

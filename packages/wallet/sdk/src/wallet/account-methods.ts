@@ -40,15 +40,20 @@ export abstract class AccountMethods {
    * ```
    */
   addressAt(index: bigint): PublicAddress {
-    this.lookAt(index);
+    this.trackSubaddresses(index);
     return this.#core.options.account.subaddress(index);
   }
 
   /**
    * Tracks these subaddresses from now on, and finds earlier payments to them. Throws the same errors as `addressAt`.
    */
-  lookAt(subaddresses: Subaddresses): void {
+  trackSubaddresses(subaddresses: Subaddresses): void {
     this.#core.trackSubaddresses(subaddresses);
+  }
+
+  /** @deprecated Use `trackSubaddresses`. */
+  lookAt(subaddresses: Subaddresses): void {
+    this.trackSubaddresses(subaddresses);
   }
 
   /** The account's state as of the last sync. */
@@ -199,7 +204,12 @@ export abstract class AccountMethods {
    * Saves the synced state immediately. The wallet also saves the state automatically, every ten seconds while it
    * changes and when the wallet is closed. Payments are always saved before they are submitted.
    */
-  store(): Promise<void> {
+  save(): Promise<void> {
     return this.#core.sync.save();
+  }
+
+  /** @deprecated Use `save`. */
+  store(): Promise<void> {
+    return this.save();
   }
 }

@@ -109,7 +109,12 @@ export abstract class OfflineMethods extends JournalMethods {
    * Fulfills a view-only wallet's request by signing its transaction or computing its key images, and returns the
    * response file. Throws the same errors as `readSignerRequest`.
    */
-  answerSignerRequest(file: string): string {
+  fulfillSignerRequest(file: string): string {
     return answerSignerRequest(this.#core.options.account, file, this.#core.options.random);
+  }
+
+  /** @deprecated Use `fulfillSignerRequest`. */
+  answerSignerRequest(file: string): string {
+    return this.fulfillSignerRequest(file);
   }
 }

@@ -40,6 +40,8 @@ export interface OpenWalletOptions {
    * Discards the stored sync state, rescans, and binds the store to the current ledger. Stored payments are kept, so do
    * not use this option to move a store to another network.
    */
+  readonly rescan?: boolean;
+  /** @deprecated Use `rescan`. */
   readonly readsAnew?: boolean;
   /**
    * Where the wallet holds its spent outputs. With `"full"`, the default, they are in memory. With `"paged"`, they are
@@ -126,7 +128,8 @@ export async function openWalletWith(options: OpenWalletOptions, events: EventHu
   const own = account instanceof AccountKey ? localSigner(account, random) : undefined;
   return restoreWallet({
     ...{ account, signer: options.signer ?? own, records, events, random, clock, subaddresses, gapLimit },
-    ...{ firstBlock: options.firstBlock ?? firstBlockOf(options.account), readsAnew: options.readsAnew },
+    firstBlock: options.firstBlock ?? firstBlockOf(options.account),
+    rescan: options.rescan ?? options.readsAnew,
     access: connection ?? (network as FogAccess | LedgerAccess),
     tombstoneDistance: options.tombstoneDistance,
     softReservations: options.softReservations || options.spendsUnverified,

@@ -33,7 +33,7 @@ export async function restoreWallet(options: RestoreOptions): Promise<OpenWallet
     loadIssued(records, recordIdOf(false)),
   ]);
   // Release 0.2 stored a Fog wallet's state under the empty id.
-  const stored = options.readsAnew
+  const stored = options.rescan
     ? undefined
     : (own ?? (isOverFog ? await records.get(ACCOUNT_STATE, "") : undefined));
   const source = await openStored({ ...options, issued: { overFog, overLedger } }, stored);

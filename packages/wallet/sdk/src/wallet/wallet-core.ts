@@ -30,7 +30,7 @@ export interface OpenedWalletOptions {
   readonly source: AccountSource;
   readonly records: WalletRecords;
   /** Whether the stored sync state was discarded. Payments and issued subaddresses are kept. */
-  readonly readsAnew?: boolean | undefined;
+  readonly rescan?: boolean | undefined;
   readonly events: EventHub;
   readonly random: RandomBytes;
   readonly clock: Clock;
@@ -59,7 +59,7 @@ export class WalletCore {
     const binding = new LedgerBinding({
       records,
       network: access,
-      rebinds: options.readsAnew === true,
+      rebinds: options.rescan === true,
       landmark: () =>
         ringMemberOf(
           [...this.pipeline.journal.open.values()].filter(({ terms }) => terms.purpose !== "adopted"),

@@ -1,5 +1,6 @@
 import type { PublicAddress } from "@mobilecoin-ts/account";
-import { NO_BALANCE } from "../sync/no-balance.ts";
+import type { Amount } from "@mobilecoin-ts/transaction";
+import { attachToken, NO_BALANCE } from "../sync/no-balance.ts";
 import type { Balance, Freshness, Snapshot } from "../sync/snapshot.ts";
 import type { PageTxOut, ReceivedSnapshot } from "./sent-snapshot.ts";
 
@@ -30,6 +31,11 @@ export class PageSnapshot {
   /** Returns the balance of a token. See `Snapshot.balance`. */
   balance(tokenId = 0n): Balance {
     return this.balances.get(tokenId) ?? NO_BALANCE;
+  }
+
+  /** Returns the balance as amounts with their token. See `Snapshot.amounts`. */
+  amounts(tokenId = 0n): Readonly<Record<keyof Balance, Amount>> {
+    return attachToken(this.balance(tokenId), tokenId);
   }
 
   /** The account's unspent outputs. See `Snapshot.unspent`. */
