@@ -5,12 +5,12 @@
  */
 import {
   createIdempotencyKey,
-  formatTokenAmount,
+  formatAmount,
   LOCAL_NETWORK,
   openWallet,
   type PageSnapshot,
   type PageWallet,
-  parseTokenAmount,
+  parseAmount,
 } from "mobilecoin-ts/sdk/worker";
 
 /** To use real funds, import `mainnet` and pass it as the network instead. */
@@ -82,12 +82,13 @@ async function use(wallet: PageWallet): Promise<void> {
   };
   find("pay").addEventListener("input", renewKey);
   on("pay", "submit", async () => {
-    const amount = amountInput.value === "" ? {} : { amount: parseTokenAmount(amountInput.value) };
+    // The field is in MOB (token 0), so the wallet rejects this amount for a request in another token.
+    const amount = amountInput.value === "" ? {} : { amount: parseAmount(amountInput.value, 0n) };
     const payment = await wallet.pay({ to: inputs.to.value, ...amount }, { idempotencyKey });
     renewKey();
     inputs.to.value = "";
     amountInput.value = "";
-    return `Sent ${formatTokenAmount(payment.amount)}.`;
+    return `Sent ${formatAmount(payment)}.`;
   });
 
   // Only local networks have a faucet.
@@ -113,16 +114,16 @@ async function follow(wallet: PageWallet): Promise<void> {
 }
 
 async function show(snapshot: PageSnapshot): Promise<void> {
-  const { total, spendable } = snapshot.balance();
-  const waiting = total - spendable;
-  find("balance").textContent = formatTokenAmount(total);
+  const { total, spendable } = snapshot.amounts();
+  const waiting = { ...total, value: total.value - spendable.value };
+  find("balance").textContent = formatAmount(total);
   find("state").textContent =
-    waiting > 0n ? `${formatTokenAmount(waiting)} reserved for pending payments` : "";
+    waiting.value > 0n ? `${formatAmount(waiting)} reserved for pending payments` : "";
   const lines = (await snapshot.activity()).toReversed().map(({ kind, amount, tokenId, time }) => {
     const line = document.createElement("li");
     const when = document.createElement("small");
     when.textContent = time === undefined ? "" : new Date(Number(time) * 1000).toLocaleString();
-    line.append(`${kind === "received" ? "+" : "−"}${formatTokenAmount(amount, tokenId)}`, when);
+    line.append(`${kind === "received" ? "+" : "−"}${formatAmount({ amount, tokenId })}`, when);
     return line;
   });
   find("activity").replaceChildren(...lines);

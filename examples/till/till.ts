@@ -2,13 +2,14 @@
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { AccountError, generateMnemonic } from "mobilecoin-ts/account";
 import {
-  formatTokenAmount,
+  type Amount,
+  formatAmount,
   localNetwork,
   mainnet,
   type Network,
   type OpenWallet,
   openWallet,
-  parseTokenAmount,
+  parseAmount,
   SdkError,
   testnet,
 } from "mobilecoin-ts/sdk";
@@ -44,19 +45,22 @@ function accountWords(): string {
   return readFileSync(WORDS_FILE, "utf8").trim();
 }
 
-async function charge(till: OpenWallet, amount: bigint, note: string): Promise<void> {
+async function charge(till: OpenWallet, amount: Amount, note: string): Promise<void> {
+  const { tokenId } = amount;
   const request = till.paymentRequest({ amount, note });
-  console.log(`Pay ${formatTokenAmount(amount)} for ${note} to:\n${request.uri}`);
+  console.log(`Pay ${formatAmount(amount)} for ${note} to:\n${request.uri}`);
   for await (const event of till.events({ pollInterval: 1_000 })) {
     if (event.type === "unreachable") console.error("Cannot reach the network. Retrying.");
     if (event.type !== "snapshot") continue;
     // A customer may pay in several installments, or in a different token.
     const payments = event.snapshot.paidRequests().get(request.id) ?? [];
     const paid = payments
-      .filter((entry) => entry.kind === "received" && entry.subaddressIndex === 0n && entry.tokenId === 0n)
+      .filter(
+        (entry) => entry.kind === "received" && entry.subaddressIndex === 0n && entry.tokenId === tokenId,
+      )
       .reduce((sum, entry) => sum + entry.amount, 0n);
-    if (paid > 0n) console.log(`${formatTokenAmount(paid)} paid`);
-    if (paid >= amount) return;
+    if (paid > 0n) console.log(`${formatAmount({ value: paid, tokenId })} paid`);
+    if (paid >= amount.value) return;
   }
 }
 
@@ -64,9 +68,9 @@ async function showTakings(till: OpenWallet): Promise<void> {
   const snapshot = await till.sync();
   for (const { kind, time, amount, tokenId } of snapshot.activity()) {
     const day = time === undefined ? "" : new Date(Number(time) * 1000).toLocaleDateString();
-    console.log(`${day}  ${kind === "received" ? "in " : "out"}  ${formatTokenAmount(amount, tokenId)}`);
+    console.log(`${day}  ${kind === "received" ? "in " : "out"}  ${formatAmount({ amount, tokenId })}`);
   }
-  console.log(`Balance: ${formatTokenAmount(snapshot.balance().total)}`);
+  console.log(`Balance: ${formatAmount(snapshot.amounts().total)}`);
 }
 
 async function payWages(till: OpenWallet, csv: string): Promise<void> {
@@ -74,10 +78,10 @@ async function payWages(till: OpenWallet, csv: string): Promise<void> {
     const [id = "", to = "", amount = ""] = line.split(",").map((field) => field.trim());
     try {
       const payment = await till.pay(
-        { to, amount: parseTokenAmount(amount) },
+        { to, amount: parseAmount(amount, 0n) },
         { idempotencyKey: `wages ${id}` },
       );
-      console.log(`${id}: ${formatTokenAmount(payment.amount)} in block ${await payment.confirmed()}`);
+      console.log(`${id}: ${formatAmount(payment)} in block ${await payment.confirmed()}`);
     } catch (error) {
       if (!(error instanceof SdkError || error instanceof AccountError)) throw error;
       console.log(`${id}: NOT PAID, ${error.message}`);
@@ -88,7 +92,7 @@ async function payWages(till: OpenWallet, csv: string): Promise<void> {
 
 const [command, first = "", ...others] = process.argv.slice(2);
 const commands: Record<string, (till: OpenWallet) => Promise<void>> = {
-  charge: (till) => charge(till, parseTokenAmount(first), others.join(" ")),
+  charge: (till) => charge(till, parseAmount(first, 0n), others.join(" ")),
   takings: showTakings,
   "pay-wages": (till) => payWages(till, readFileSync(first, "utf8")),
 };

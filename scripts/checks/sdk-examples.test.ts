@@ -15,6 +15,8 @@ const snapshot: import("@mobilecoin-ts/sdk").Snapshot;
 const recipient: import("@mobilecoin-ts/account").PublicAddress;
 const mnemonic: string, giftCode: string;
 const offerBytes: Uint8Array, receiptBytes: Uint8Array;
+const parseAmount: typeof import("@mobilecoin-ts/sdk").parseAmount;
+const formatAmount: typeof import("@mobilecoin-ts/sdk").formatAmount;
 const parseTokenAmount: typeof import("@mobilecoin-ts/sdk").parseTokenAmount;
 const formatTokenAmount: typeof import("@mobilecoin-ts/sdk").formatTokenAmount;
 const readFile: typeof import("node:fs/promises").readFile;

@@ -1,4 +1,4 @@
-import { formatTokenAmount, type NativeWallet } from "mobilecoin-ts/sdk/react-native";
+import { formatAmount, type NativeWallet } from "mobilecoin-ts/sdk/react-native";
 import { useState } from "react";
 import { getTestFunds } from "./devnet";
 import { PaymentDetails, STATUSES } from "./payment";
@@ -27,7 +27,7 @@ export function Home({ wallet }: { wallet: NativeWallet }) {
       await getTestFunds(await wallet.encodePrintable({ kind: "publicAddress", address: wallet.address }));
       await wallet.sync();
     });
-  const { total, spendable } = snapshot.balance();
+  const { total, spendable } = snapshot.amounts();
   const isSynced = snapshot.blockCount > 0n;
   const unfinished = [...payments.values()].filter(({ status }) => status.state !== "paid");
 
@@ -42,8 +42,8 @@ export function Home({ wallet }: { wallet: NativeWallet }) {
         </>
       }
     >
-      {isSynced ? <Balance>{formatTokenAmount(total)}</Balance> : <Note>Syncing…</Note>}
-      {spendable < total && <Note>{formatTokenAmount(spendable)} available to send</Note>}
+      {isSynced ? <Balance>{formatAmount(total)}</Balance> : <Note>Syncing…</Note>}
+      {spendable.value < total.value && <Note>{formatAmount(spendable)} available to send</Note>}
       {isOffline && <Note tone="amber">Offline. The balance may be out of date. Retrying.</Note>}
       {snapshot.freshness.isLagging && <Note tone="amber">Catching up. Recent payments may be missing.</Note>}
       <Problem error={error ?? faucet.error} />
@@ -52,7 +52,7 @@ export function Home({ wallet }: { wallet: NativeWallet }) {
         <Row
           key={payment.id}
           label={STATUSES[payment.status.state].title}
-          value={formatTokenAmount(payment.amount, payment.tokenId)}
+          value={formatAmount(payment)}
           tone="amber"
           onPress={() => setPage(payment)}
         />
@@ -74,7 +74,7 @@ function History({ entries }: { entries: Activity }) {
       key={index}
       label={kind === "received" ? "Received" : "Sent"}
       detail={time === undefined ? `Block ${blockIndex}` : new Date(Number(time) * 1000).toLocaleString()}
-      value={`${kind === "received" ? "+" : "−"}${formatTokenAmount(amount, tokenId)}`}
+      value={`${kind === "received" ? "+" : "−"}${formatAmount({ amount, tokenId })}`}
       tone={kind === "received" ? "green" : "ink"}
     />
   ));

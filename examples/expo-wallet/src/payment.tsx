@@ -1,4 +1,4 @@
-import { formatTokenAmount, type NativeWallet } from "mobilecoin-ts/sdk/react-native";
+import { formatAmount, type NativeWallet } from "mobilecoin-ts/sdk/react-native";
 import { Button, Note, Problem, Row, Screen, useAction } from "./ui";
 import { type Payment, useAddressCode } from "./use-wallet";
 
@@ -50,9 +50,9 @@ export function PaymentDetails({ wallet, payment, onBack }: PaymentProps) {
     >
       <Note>{meaning}</Note>
       <Row label="To" value={recipient ? `${recipient.slice(0, 8)}…${recipient.slice(-8)}` : ""} />
-      <Row label="Amount" value={formatTokenAmount(amount, tokenId)} />
-      <Row label="Fee" value={formatTokenAmount(fee, tokenId)} />
-      <Row label="Total" value={formatTokenAmount(amount + fee, tokenId)} />
+      <Row label="Amount" value={formatAmount({ amount, tokenId })} />
+      <Row label="Fee" value={formatAmount({ value: fee, tokenId })} />
+      <Row label="Total" value={formatAmount({ value: amount + fee, tokenId })} />
       {canSend && <Problem error={error} />}
     </Screen>
   );

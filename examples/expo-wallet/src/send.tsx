@@ -1,8 +1,8 @@
 import {
   createIdempotencyKey,
-  formatTokenAmount,
+  formatAmount,
   type NativeWallet,
-  parseTokenAmount,
+  parseAmount,
   SdkError,
 } from "mobilecoin-ts/sdk/react-native";
 import { useState } from "react";
@@ -29,7 +29,7 @@ export function Send({ wallet, onPrepared, onBack }: SendProps) {
       if (code.kind !== "publicAddress")
         throw new Error("Enter an address. This app does not accept payment requests or gifts.");
       // Decimal keyboards have a comma instead of a point in many regions.
-      const payee = { to: code.address, amount: parseTokenAmount(amount.replace(",", ".")) };
+      const payee = { to: code.address, amount: parseAmount(amount.replace(",", "."), 0n) };
       onPrepared(await wallet.prepare(payee, { idempotencyKey: createIdempotencyKey() }));
     });
 
@@ -58,6 +58,6 @@ export function Send({ wallet, onPrepared, onBack }: SendProps) {
 /** The SDK's messages are written for developers. Use an error's code and data to write your own. */
 function explain(error: unknown): unknown {
   if (!(error instanceof SdkError && error.is("InsufficientFunds"))) return error;
-  const { required, available } = error.data;
-  return `You need ${formatTokenAmount(required)} with the fee, but ${formatTokenAmount(available)} is available.`;
+  const { required, available, tokenId } = error.data;
+  return `You need ${formatAmount({ value: required, tokenId })} with the fee, but ${formatAmount({ value: available, tokenId })} is available.`;
 }

@@ -111,7 +111,7 @@ export class AccountTracker {
   /** Persists the wallet's state so that it survives the page closing. */
   async store(): Promise<void> {
     // Anything that cannot be stored is fetched again next time.
-    await this.#options.wallet.store().catch(() => {});
+    await this.#options.wallet.save().catch(() => {});
   }
 
   /** Triggers an immediate sync, for example when the device comes back online. */

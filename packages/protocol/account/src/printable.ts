@@ -74,7 +74,7 @@ export function decodePrintable(code: string): Printable {
  * import { readPrintable } from "mobilecoin-ts/account";
  *
  * const content = readPrintable(await readFile("payee.txt", "utf8"));
- * if (content.kind === "publicAddress") await wallet.pay({ to: content.address, amount: parseTokenAmount("1") });
+ * if (content.kind === "publicAddress") await wallet.pay({ to: content.address, amount: parseAmount("1 MOB") });
  * ```
  */
 export function readPrintable(text: string): Printable {

@@ -377,13 +377,13 @@ export type SdkErrorCode = keyof SdkErrorData;
  *
  * @example
  * ```ts
- * import { formatTokenAmount, parseTokenAmount, SdkError } from "mobilecoin-ts/sdk";
+ * import { formatAmount, parseAmount, SdkError } from "mobilecoin-ts/sdk";
  *
  * try {
- *   await wallet.pay({ to: recipient, amount: parseTokenAmount("500") }, { idempotencyKey: "order-42" });
+ *   await wallet.pay({ to: recipient, amount: parseAmount("500 MOB") }, { idempotencyKey: "order-42" });
  * } catch (error) {
  *   if (!(error instanceof SdkError && error.is("InsufficientFunds"))) throw error;
- *   console.log(`Only ${formatTokenAmount(error.data.available)} is available`);
+ *   console.log(`Only ${formatAmount({ value: error.data.available, tokenId: error.data.tokenId })} is available`);
  * }
  * ```
  */

@@ -48,7 +48,7 @@ export function SignRequest() {
     }
   };
   const respond = async () => {
-    saveFile("signer-response.json", await wallet.answerSignerRequest(text));
+    saveFile("signer-response.json", await wallet.fulfillSignerRequest(text));
     setDone(true);
   };
   const isLarge =

@@ -74,7 +74,7 @@ export class Gifts {
    * wallet without Fog funded this gift and `recover` has not run since. TransactionError if the note is too long.
    * @example
    * ```ts
-   * const gift = await wallet.gifts.create(parseTokenAmount("5"), {
+   * const gift = await wallet.gifts.create(parseAmount("5 MOB"), {
    *   note: "Ann's birthday",
    *   idempotencyKey: "birthday-ann-2027",
    * });
@@ -131,7 +131,7 @@ export class Gifts {
    * @example
    * ```ts
    * for (const { value, tokenId, note, state } of await wallet.gifts.list()) {
-   *   console.log(formatTokenAmount(value, tokenId), note, state);
+   *   console.log(formatAmount({ value, tokenId }), note, state);
    * }
    * ```
    */
@@ -152,7 +152,7 @@ export class Gifts {
    * @example
    * ```ts
    * const status = await wallet.gifts.inspect(giftCode);
-   * if (status.state === "claimable") console.log(formatTokenAmount(status.value, status.tokenId));
+   * if (status.state === "claimable") console.log(formatAmount(status));
    * ```
    */
   async inspect(code: string): Promise<GiftStatus> {

@@ -63,7 +63,7 @@ test("equal payments in one block keep their identities, on every device and aft
   });
   expect((await readSpends(other)).map(({ id }) => id)).toEqual(entries.map(({ id }) => id));
   await wallet.close();
-  for (const options of [{}, { history: "paged" }, { readsAnew: true }] as const) {
+  for (const options of [{}, { history: "paged" }, { rescan: true }] as const) {
     await using reopened = await openWallet({ account: alice, network: ledger, store, ...options });
     expect(await readSpends(reopened)).toEqual(entries);
   }
@@ -84,7 +84,7 @@ test("while the journal lags, an own payment is unsettled, and a stuck one hides
   expect(unsettled).toMatchObject({ origin: "unsettled", paymentId: own.payment.id });
   expect([external?.origin, external?.paymentId]).toEqual(["otherDevice", undefined]);
   full.mockRestore();
-  await wallet.store();
+  await wallet.save();
   expect(await readSpends(wallet)).toEqual([{ ...unsettled, origin: "thisStore" }, external]);
 });
 

@@ -95,7 +95,7 @@ test("a view-only wallet reports the same entries before and after it has key im
     spendsUnverified: true,
   });
   const unsigned = await wallet.prepareUnsigned(toBob);
-  const { tx } = txSignResponseFile.parse(signer.answerSignerRequest(await unsigned.signingRequest()));
+  const { tx } = txSignResponseFile.parse(signer.fulfillSignerRequest(await unsigned.signingRequest()));
   await ledger.propose(tx);
   await signer.pay(toBob);
   expect((await wallet.sync()).unverified).toHaveLength(3);
@@ -105,7 +105,7 @@ test("a view-only wallet reports the same entries before and after it has key im
     ["sent", "thisStore", MOB, FEE],
     ["received", "thirdParty", 9n * MOB, undefined],
   ]);
-  await wallet.acceptKeyImages(signer.answerSignerRequest((await wallet.keyImageRequest())!));
+  await wallet.acceptKeyImages(signer.fulfillSignerRequest((await wallet.keyImageRequest())!));
   expect(await readCheckedHistory(wallet)).toEqual(entries);
 });
 

@@ -85,7 +85,7 @@ test("a payment that another device made is found by its outputs, without an att
 test("an attempt that is signed offline stays one attempt, and is found before and after acceptSigned", async () => {
   await using wallet = await walletOf(shop, ledger);
   const payment = await wallet.prepareUnsigned(invoice, key);
-  const response = wallet.answerSignerRequest(await payment.signingRequest());
+  const response = wallet.fulfillSignerRequest(await payment.signingRequest());
   const { tx } = txSignResponseFile.parse(response);
   expect((await wallet.findPayment({ tx }))?.attempt).toMatchObject({ txHash: undefined, keyImages: [] });
   const { attempts } = await wallet.acceptSigned(response);

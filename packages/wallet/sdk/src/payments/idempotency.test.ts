@@ -90,9 +90,9 @@ test("a prepared payment is void once another device has used its key for other 
 test("a view-only wallet shares its locks with the wallet that has the spend key", async () => {
   await using signer = await walletOf(shop, ledger);
   await using watcher = await openWallet({ network: ledger, account: parseViewKeys(signer.viewKeysFile()) });
-  await watcher.acceptKeyImages(signer.answerSignerRequest((await watcher.keyImageRequest())!));
+  await watcher.acceptKeyImages(signer.fulfillSignerRequest((await watcher.keyImageRequest())!));
   const unsigned = await watcher.prepareUnsigned(toAnn, key);
-  const signed = await watcher.acceptSigned(signer.answerSignerRequest(await unsigned.signingRequest()));
+  const signed = await watcher.acceptSigned(signer.fulfillSignerRequest(await unsigned.signingRequest()));
   await (await watcher.submit(signed)).confirmed(QUICKLY);
   expect((await payFromNewDevice([toAnn])).status).toEqual({ state: "paid", blockIndex: 2n });
   await expect(payFromNewDevice([toBen])).rejects.toMatchObject(reused);

@@ -144,13 +144,13 @@ test("a watcher receives the current state and then each change", async () => {
   expect((await wallet.sync()).balance().total).toBe(total() + 1n);
 });
 
-test("blocks before firstBlock are skipped, and readsAnew rescans", async () => {
+test("blocks before firstBlock are skipped, until a rescan", async () => {
   const options = { account: alice, network: ledger, store: memoryStore(), subaddresses: customers };
   {
     await using wallet = await openWallet({ ...options, firstBlock: 2n });
     expect((await wallet.sync()).balance().total).toBe(3n * MOB);
   }
-  await using wallet = await openWallet({ ...options, readsAnew: true });
+  await using wallet = await openWallet({ ...options, rescan: true });
   expect(wallet.blockCount).toBe(0n);
   expect((await wallet.sync()).balance().total).toBe(6n * MOB);
 });

@@ -81,9 +81,9 @@ test("a payment keeps two outputs if a third party takes its output keys", async
 test("an offline signer signs two outputs if the change goes to another subaddress", async () => {
   await using signer = await walletOf(shop, ledger);
   await using watcher = await openWallet({ network: ledger, account: parseViewKeys(signer.viewKeysFile()) });
-  await watcher.acceptKeyImages(signer.answerSignerRequest((await watcher.keyImageRequest())!));
+  await watcher.acceptKeyImages(signer.fulfillSignerRequest((await watcher.keyImageRequest())!));
   const unsigned = await watcher.prepareUnsigned(toAnn, { ...key, changeTo: 7n });
-  const signed = await watcher.acceptSigned(signer.answerSignerRequest(await unsigned.signingRequest()));
+  const signed = await watcher.acceptSigned(signer.fulfillSignerRequest(await unsigned.signingRequest()));
   await (await watcher.submit(signed)).confirmed(QUICKLY);
   expect((await payFromNewDevice(toAnn, key)).status).toEqual(paid);
   expect(countOutputs()).toEqual([2]);

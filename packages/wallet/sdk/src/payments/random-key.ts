@@ -11,7 +11,7 @@
  * ```ts
  * const idempotencyKey = createIdempotencyKey();
  * await writeFile("order-42.key", idempotencyKey);
- * await wallet.pay({ to: recipient, amount: parseTokenAmount("12.5") }, { idempotencyKey });
+ * await wallet.pay({ to: recipient, amount: parseAmount("12.5 MOB") }, { idempotencyKey });
  * ```
  */
 export function createIdempotencyKey(): string {

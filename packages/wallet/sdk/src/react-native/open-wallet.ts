@@ -46,10 +46,10 @@ const THIS_PLATFORM: Platform = {
  * @throws SdkError `WorkerUnavailable` if no engine starts, or any error that the SDK's `openWallet` throws.
  * @example
  * ```ts
- * import { formatTokenAmount, openWallet, testnet } from "mobilecoin-ts/sdk/react-native";
+ * import { formatAmount, openWallet, testnet } from "mobilecoin-ts/sdk/react-native";
  *
  * const wallet = await openWallet({ network: testnet, account: mnemonic, store: "wallet" });
- * console.log(wallet.engine.kind, formatTokenAmount((await wallet.sync()).balance().total));
+ * console.log(wallet.engine.kind, formatAmount((await wallet.sync()).amounts().total));
  * ```
  */
 export function openWallet(options: NativeWalletOptions): Promise<NativeWallet> {

@@ -97,7 +97,7 @@ export function readSignerRequest(keys: AccountKeys, file: string): SignerReques
   });
 }
 
-/** Implements `OpenWallet.answerSignerRequest`. */
+/** Implements `OpenWallet.fulfillSignerRequest`. */
 export function answerSignerRequest(keys: AccountKeys, file: string, random: RandomBytes): string {
   const account = requireSpendKey(keys);
   const parsed = parse(keys, file);

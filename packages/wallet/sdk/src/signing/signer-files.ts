@@ -136,7 +136,7 @@ function requireKnownKeyImages(signed: readonly SyncedTxo[], outputs: OwnedOutpu
     throw new SdkError(
       "ForeignAnswer",
       "the response contradicts key images that the wallet accepted earlier, so one of them came from another account's signer and the " +
-        "balance may be wrong; open the wallet with readsAnew or an empty store, and request the key images again",
+        "balance may be wrong; open the wallet with the rescan option or an empty store, and request the key images again",
     );
   }
 }

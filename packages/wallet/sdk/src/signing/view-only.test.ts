@@ -130,7 +130,7 @@ describe("a connected signer", () => {
     const first = await open({ signer: reachable() });
     await first.pay(toBob);
     await first.close();
-    await using second = await open({ signer: reachable(), readsAnew: true });
+    await using second = await open({ signer: reachable(), rescan: true });
     expect((await second.sync()).balance()).toEqual({ total: 6n * MOB, spendable: 3n * MOB, unverified: 0n });
   });
 
@@ -208,7 +208,7 @@ describe("an offline signer", () => {
     await first.prepareUnsigned({ ...toBob, amount: 4n * MOB });
     await first.close();
 
-    await using second = await open({ readsAnew: true });
+    await using second = await open({ rescan: true });
     await second.sync();
     for (const txo of keyImages.txos)
       await second.acceptKeyImages(txoSyncResponseFile.format({ ...keyImages, txos: [txo] }));
@@ -296,7 +296,7 @@ describe("an offline signer", () => {
 
     const keyImageRequest = await watching.keyImageRequest();
     expect(signing.readSignerRequest(keyImageRequest!)).toEqual({ kind: "keyImages", outputs: 2 });
-    await watching.acceptKeyImages(signing.answerSignerRequest(keyImageRequest!));
+    await watching.acceptKeyImages(signing.fulfillSignerRequest(keyImageRequest!));
 
     const payment = await watching.prepareUnsigned(toBob);
     const request = await payment.signingRequest();
@@ -310,7 +310,7 @@ describe("an offline signer", () => {
         fee: { value: FEE, tokenId: 0n },
       },
     });
-    await watching.submit(await watching.acceptSigned(signing.answerSignerRequest(request)));
+    await watching.submit(await watching.acceptSigned(signing.fulfillSignerRequest(request)));
     await payment.confirmed();
     expect(await bobSees()).toEqual([[MOB, undefined]]);
 

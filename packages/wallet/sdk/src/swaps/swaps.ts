@@ -71,7 +71,7 @@ export class Swaps {
    * @example
    * ```ts
    * for (const { terms } of await wallet.swaps.list()) {
-   *   console.log(`Offering ${formatTokenAmount(terms.gives.value, terms.gives.tokenId)}`);
+   *   console.log(`Offering ${formatAmount(terms.gives)}`);
    * }
    * ```
    */
@@ -90,7 +90,7 @@ export class Swaps {
    * @example
    * ```ts
    * // Offer 100 MOB for 25 eUSD.
-   * const offer = await wallet.swaps.offer(parseTokenAmount("100"), { value: 25_000_000n, tokenId: 1n });
+   * const offer = await wallet.swaps.offer(parseAmount("100 MOB"), parseAmount("25 eUSD"));
    * await writeFile("offer.bin", offer.bytes);
    * ```
    */

@@ -103,7 +103,7 @@ test("an aborted recovery shows nothing, and continues after a restart", async (
   {
     await using wallet = await open();
     await wallet.sync();
-    await wallet.store();
+    await wallet.save();
     const stop = new AbortController();
     const recovery = wallet.recover({
       signal: stop.signal,

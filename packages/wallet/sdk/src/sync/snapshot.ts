@@ -140,7 +140,7 @@ export class Snapshot {
    * @example
    * ```ts
    * for (const [index, balances] of snapshot.balancesBySubaddress()) {
-   *   console.log(index, formatTokenAmount(balances.get(0n)?.total ?? 0n));
+   *   console.log(index, formatAmount({ value: balances.get(0n)?.total ?? 0n, tokenId: 0n }));
    * }
    * ```
    */
@@ -164,7 +164,7 @@ export class Snapshot {
    * ```ts
    * const contacts = new Map([["Ann", recipient]]);
    * for (const { kind, amount, tokenId, counterparty } of snapshot.activity(contacts)) {
-   *   console.log(kind, formatTokenAmount(amount, tokenId), counterparty?.contact ?? "unknown");
+   *   console.log(kind, formatAmount({ amount, tokenId }), counterparty?.contact ?? "unknown");
    * }
    * ```
    */
@@ -179,12 +179,12 @@ export class Snapshot {
    * @throws SdkError `HistoryPaged` if the wallet was opened with `history: "paged"`.
    * @example
    * ```ts
-   * const amount = parseTokenAmount("3.5");
+   * const amount = parseAmount("3.5 MOB");
    * const request = wallet.paymentRequest({ amount });
    * // After the customer has paid:
    * const entries = (await wallet.sync()).paidRequests().get(request.id) ?? [];
    * const isPaid = entries.some(
-   *   (entry) => entry.kind === "received" && entry.subaddressIndex === 0n && entry.tokenId === 0n && entry.amount >= amount,
+   *   (entry) => entry.kind === "received" && entry.subaddressIndex === 0n && entry.tokenId === amount.tokenId && entry.amount >= amount.value,
    * );
    * ```
    */

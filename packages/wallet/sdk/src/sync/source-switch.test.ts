@@ -22,7 +22,7 @@ test.each([
     const options = { account: account.viewAccountKey(), store: memoryStore(), history };
     const overFog = await openWallet({ ...options, network: ledger.fog });
     expect((await overFog.sync()).balance().unverified).toBe(12n);
-    const file = owner.answerSignerRequest((await overFog.keyImageRequest())!);
+    const file = owner.fulfillSignerRequest((await overFog.keyImageRequest())!);
     await overFog.close();
 
     await using wallet = await openWallet({

@@ -34,12 +34,12 @@ test("a view-only wallet watches a Fog account and pays through an offline signe
   await (await keys.pay({ to: bob.defaultSubaddress, amount: MOB })).confirmed({ pollInterval: 1 });
   await watching.sync();
   const request = await watching.keyImageRequest();
-  const known = await watching.acceptKeyImages(keys.answerSignerRequest(request!));
+  const known = await watching.acceptKeyImages(keys.fulfillSignerRequest(request!));
   const { total } = (await keys.sync()).balance();
   expect(known.balance()).toEqual({ total, spendable: total, unverified: 0n });
 
   const payment = await watching.prepareUnsigned({ to: bob.defaultSubaddress, amount: MOB });
-  const response = keys.answerSignerRequest(await payment.signingRequest());
+  const response = keys.fulfillSignerRequest(await payment.signingRequest());
   await (await watching.submit(await watching.acceptSigned(response))).confirmed({ pollInterval: 1 });
   await watching.close();
 

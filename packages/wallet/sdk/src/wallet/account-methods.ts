@@ -92,7 +92,7 @@ export abstract class AccountMethods {
    * @example
    * ```ts
    * const snapshot = await wallet.sync({ signal: AbortSignal.timeout(30_000) });
-   * console.log(formatTokenAmount(snapshot.balance().spendable));
+   * console.log(formatAmount(snapshot.amounts().spendable));
    * ```
    */
   async sync(options: SyncOptions = {}): Promise<Snapshot> {
@@ -140,7 +140,7 @@ export abstract class AccountMethods {
    * @example
    * ```ts
    * for await (const event of wallet.events({ pollInterval: 2_000 })) {
-   *   if (event.type === "snapshot") console.log(formatTokenAmount(event.snapshot.balance().total));
+   *   if (event.type === "snapshot") console.log(formatAmount(event.snapshot.amounts().total));
    *   if (event.type === "payment") console.log(event.payment.id, event.payment.status.state);
    * }
    * ```
@@ -192,7 +192,7 @@ export abstract class AccountMethods {
    *
    * @example
    * ```ts
-   * const request = wallet.paymentRequest({ amount: parseTokenAmount("3.5"), note: "Two coffees" });
+   * const request = wallet.paymentRequest({ amount: parseAmount("3.5 MOB"), note: "Two coffees" });
    * console.log(request.uri); // Show this as a QR code, and save request.id with the order.
    * ```
    */

@@ -38,7 +38,7 @@ export abstract class OfflineMethods extends JournalMethods {
    * errors as `pay`.
    * @example
    * ```ts
-   * const payment = await wallet.prepareUnsigned({ to: recipient, amount: parseTokenAmount("900") });
+   * const payment = await wallet.prepareUnsigned({ to: recipient, amount: parseAmount("900 MOB") });
    * await writeFile("unsigned.json", await payment.signingRequest());
    * ```
    */

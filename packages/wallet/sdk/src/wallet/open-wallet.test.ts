@@ -76,7 +76,7 @@ describe("an open wallet", () => {
     await wallet.sync();
     ledger.fund(alice.defaultSubaddress, [MOB]);
     await wallet.sync();
-    await wallet.store();
+    await wallet.save();
     await using next = await open();
     expect(next.snapshot.balance().total).toBe(7n * MOB);
   });

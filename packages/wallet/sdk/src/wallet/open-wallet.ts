@@ -90,12 +90,12 @@ export interface OpenWalletOptions {
  * network does not serve blocks. Also throws the same errors as the store and `connectNetwork`.
  * @example
  * ```ts
- * import { formatTokenAmount, openWallet, testnet } from "mobilecoin-ts/sdk";
+ * import { formatAmount, openWallet, testnet } from "mobilecoin-ts/sdk";
  * import { fileStore } from "mobilecoin-ts/sdk/files";
  *
  * await using wallet = await openWallet({ network: testnet, account: mnemonic, store: fileStore("./wallet") });
  * const snapshot = await wallet.sync();
- * console.log(formatTokenAmount(snapshot.balance().total));
+ * console.log(formatAmount(snapshot.amounts().total));
  * ```
  */
 export function openWallet(options: OpenWalletOptions): Promise<OpenWallet> {

@@ -46,7 +46,7 @@ export class OpenWallet extends OfflineMethods implements AsyncDisposable {
    * @example
    * ```ts
    * const payment = await wallet.pay(
-   *   { to: recipient, amount: parseTokenAmount("12.5") },
+   *   { to: recipient, amount: parseAmount("12.5 MOB") },
    *   { idempotencyKey: "order-42" },
    * );
    * await payment.confirmed();
@@ -61,8 +61,8 @@ export class OpenWallet extends OfflineMethods implements AsyncDisposable {
    *
    * @example
    * ```ts
-   * const { fee } = await wallet.quote({ to: recipient, amount: parseTokenAmount("12.5") });
-   * console.log(`Network fee: ${formatTokenAmount(fee)}`);
+   * const { fee, tokenId } = await wallet.quote({ to: recipient, amount: parseAmount("12.5 MOB") });
+   * console.log(`Network fee: ${formatAmount({ value: fee, tokenId })}`);
    * ```
    */
   async quote(to: Payee | readonly Payee[], options: PayOptions = {}): Promise<Quote> {
@@ -79,7 +79,7 @@ export class OpenWallet extends OfflineMethods implements AsyncDisposable {
    * @example
    * ```ts
    * const { atOnce } = await wallet.maxSpendable();
-   * await wallet.pay({ to: recipient, amount: atOnce }, { idempotencyKey: "sweep-2027-01" });
+   * await wallet.pay({ to: recipient, amount: { value: atOnce, tokenId: 0n } }, { idempotencyKey: "sweep-2027-01" });
    * ```
    */
   async maxSpendable(tokenId = 0n): Promise<MaxSpendable> {
@@ -100,8 +100,8 @@ export class OpenWallet extends OfflineMethods implements AsyncDisposable {
    * from `pay`.
    * @example
    * ```ts
-   * for await (const step of wallet.merge({ amount: parseTokenAmount("500") })) {
-   *   console.log(`Merging ${step.outputs} outputs for ${formatTokenAmount(step.fee)}`);
+   * for await (const step of wallet.merge({ amount: parseAmount("500 MOB") })) {
+   *   console.log(`Merging ${step.outputs} outputs for ${formatAmount({ value: step.fee, tokenId: step.tokenId })}`);
    *   await step.approve();
    * }
    * ```
@@ -122,8 +122,8 @@ export class OpenWallet extends OfflineMethods implements AsyncDisposable {
    *
    * @example
    * ```ts
-   * const payment = await wallet.prepare({ to: recipient, amount: parseTokenAmount("12.5") });
-   * if (confirm(`Send ${formatTokenAmount(payment.amount)}?`)) await wallet.submit(payment);
+   * const payment = await wallet.prepare({ to: recipient, amount: parseAmount("12.5 MOB") });
+   * if (confirm(`Send ${formatAmount(payment)}?`)) await wallet.submit(payment);
    * else await wallet.discard(payment);
    * ```
    */
@@ -159,7 +159,7 @@ export class OpenWallet extends OfflineMethods implements AsyncDisposable {
    * failed, or if another attempt is pending. Otherwise, throws the same errors as `pay`.
    * @example
    * ```ts
-   * await wallet.prepare({ to: recipient, amount: parseTokenAmount("12.5") }, { idempotencyKey: "order-42" });
+   * await wallet.prepare({ to: recipient, amount: parseAmount("12.5 MOB") }, { idempotencyKey: "order-42" });
    * // After the user approves, even in another process:
    * const payment = await wallet.submit("order-42");
    * await payment.confirmed();

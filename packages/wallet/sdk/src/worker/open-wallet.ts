@@ -12,12 +12,12 @@ import { closed, walletBehind } from "./wallet-behind.ts";
  * @throws SdkError `WorkerUnavailable`, or any error that the SDK's `openWallet` throws in the worker.
  * @example
  * ```ts
- * import { formatTokenAmount, openWallet, testnet } from "mobilecoin-ts/sdk/worker";
+ * import { formatAmount, openWallet, testnet } from "mobilecoin-ts/sdk/worker";
  *
  * // `store` is the name of an IndexedDB database.
  * const wallet = await openWallet({ network: testnet, account: mnemonic, store: "wallet" });
  * const snapshot = await wallet.sync();
- * document.title = formatTokenAmount(snapshot.balance().total);
+ * document.title = formatAmount(snapshot.amounts().total);
  * ```
  */
 export async function openWallet({

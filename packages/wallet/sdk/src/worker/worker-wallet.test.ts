@@ -133,11 +133,11 @@ test("a page signs for a view-only wallet of the same account", async () => {
     network: ledger,
   });
   const keyImageRequest = await watching.keyImageRequest();
-  await watching.acceptKeyImages(await wallet.answerSignerRequest(keyImageRequest!));
+  await watching.acceptKeyImages(await wallet.fulfillSignerRequest(keyImageRequest!));
   const payment = await watching.prepareUnsigned(invoice);
   const request = await payment.signingRequest();
   expect(await wallet.readSignerRequest(request)).toMatchObject({ kind: "payment" });
-  const signed = await watching.acceptSigned(await wallet.answerSignerRequest(request));
+  const signed = await watching.acceptSigned(await wallet.fulfillSignerRequest(request));
   expect(signed.status.state).toBe("prepared");
   await watching.close();
 });
@@ -148,7 +148,7 @@ test("acceptKeyImages returns a snapshot whose balance is available synchronousl
   serveWallets({ network: ledger, account: parseViewKeys(await signing.viewKeysFile()) }, port2);
   port2.start();
   await using watching = await open({ worker: port1 });
-  const response = await signing.answerSignerRequest((await watching.keyImageRequest())!);
+  const response = await signing.fulfillSignerRequest((await watching.keyImageRequest())!);
   expect((await watching.acceptKeyImages(response)).balance().total).toBe(6n * MOB);
   port1.close();
 });

@@ -300,7 +300,7 @@ function requireRequested(tx: Tx, { unsigned }: UnsignedPayment, inputs: readonl
   if (inputs.some((input) => "keyImage" in input && !isSigned(input.keyImage))) {
     throw new SdkError(
       "ForeignAnswer",
-      "the signer's transaction does not spend the stored key images, which may be from another account's signer; it was not submitted. Open the wallet with `readsAnew` to request them again",
+      "the signer's transaction does not spend the stored key images, which may be from another account's signer; it was not submitted. Open the wallet with `rescan` to request them again",
     );
   }
 }

@@ -115,7 +115,7 @@ test("a concurrent retry does not override the fee limit of the caller that is w
 test("a payment that was signed offline keeps its inputs until it is submitted", async () => {
   await using wallet = await walletOf(shop, ledger, store);
   const request = await (await wallet.prepareUnsigned(invoice, key)).signingRequest();
-  await wallet.acceptSigned(wallet.answerSignerRequest(request));
+  await wallet.acceptSigned(wallet.fulfillSignerRequest(request));
   await using restarted = await walletOf(shop, ledger, store);
   expect((await restarted.sync()).balance().spendable).toBe(0n);
 });
