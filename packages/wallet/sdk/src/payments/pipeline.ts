@@ -223,7 +223,7 @@ export class Pipeline {
       detail: "",
     } as const;
     const record = await this.journal.apply({ id, terms }, { type: "adopted", attempt, isSent });
-    if (!record.attempts.some((known) => known.id === attempt.id)) throw keyReused();
+    if (!record.allAttempts.some((known) => known.id === attempt.id)) throw keyReused();
     this.tracker.resume();
     return record;
   }

@@ -115,6 +115,7 @@ export function restartableMethods(supervisor: Supervisor): Methods {
     quote: repeated((methods) => methods.quote),
     readCode: repeated((methods) => methods.readCode),
     readSignerRequest: repeated((methods) => methods.readSignerRequest),
+    reconcile: repeated((methods) => methods.reconcile),
     recover: repeated((methods) => methods.recover),
     resume: repeated((methods) => methods.resume),
     save: repeated((methods) => methods.save),

@@ -71,6 +71,28 @@ export abstract class JournalMethods extends AccountMethods {
   }
 
   /**
+   * Checks a `void` or `undecided` payment against the blocks that the wallet has synced, and returns the payment. It
+   * becomes `paid` if an equivalent transaction has paid its payees since, such as a retry on another device or one
+   * that a restored store does not contain. Nothing is sent. `sync` checks open payments automatically.
+   *
+   * @throws SdkError `UnknownPayment`, and any error from `sync`.
+   * @example
+   * ```ts
+   * await wallet.sync();
+   * console.log((await wallet.reconcile("order-42")).status.state);
+   * ```
+   */
+  async reconcile(id: string): Promise<Payment> {
+    const { journal, settler } = this.#core.pipeline;
+    const record = await journal.read(id);
+    const hasFailed = record.state.kind === "void" || record.state.kind === "undecided";
+    // Another process may reopen the payment meanwhile, and must remain able to rebuild it.
+    return this.#core.toPayment(
+      hasFailed ? (await settler.settle(record, { canRebuild: true })).record : record,
+    );
+  }
+
+  /**
    * Reads a page of the payment journal, which lists every payment, gift, swap and merge that was made through this
    * store. A payment is appended to the list when it ends or is first read, so resuming from a saved cursor never skips
    * a payment. A listed payment's status can still change: see `onPayment`.

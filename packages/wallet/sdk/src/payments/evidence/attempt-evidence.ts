@@ -47,10 +47,28 @@ export async function examineAttempt(
 }
 
 /**
+ * Returns whether the block that confirms a transaction contains this very build of it. If the change is the lock, the
+ * outputs of two builds with the same inputs and fee differ only in their Fog hints.
+ */
+export async function isExactBuild(
+  ledger: LedgerReader,
+  { built }: Attempt,
+  blockIndex: BlockIndex,
+): Promise<boolean> {
+  const contents = await ledger.contentsOf(blockIndex);
+  for (const { publicKey, eFogHint } of prefixOf(built).outputs) {
+    const hint = (await contents(publicKey))?.eFogHint;
+    // A custom block source may omit the hints.
+    if (hint?.length && !equalBytes(hint, eFogHint)) return false;
+  }
+  return true;
+}
+
+/**
  * Returns whether two outputs are the same. Fog hints are not compared, because they differ between builds and do not
  * affect who can spend the output.
  */
-function isSameOutput(found: TxOut | undefined, expected: TxOut): boolean {
+export function isSameOutput(found: TxOut | undefined, expected: TxOut): boolean {
   if (found === undefined) return false;
   return (
     equalBytes(found.targetKey, expected.targetKey) &&

@@ -1,10 +1,11 @@
 import { MAX_OUTPUTS } from "@mobilecoin-ts/transaction";
 import type { AccountKeys } from "../../signing/account-keys.ts";
 import type { AccountSync } from "../../sync/account-sync.ts";
-import { type AttemptFailure, spentKeyImages } from "../journal/attempt.ts";
+import { type AttemptFailure, prefixOf, spentKeyImages } from "../journal/attempt.ts";
 import type { Journal } from "../journal/journal.ts";
 import { isOpen, liveAttempts, type PaymentRecord, transition, type Verdict } from "../journal/state.ts";
-import { examineAttempt } from "./attempt-evidence.ts";
+import { examineAttempt, isExactBuild } from "./attempt-evidence.ts";
+import { findEquivalentPayment } from "./equivalent-evidence.ts";
 import { KeyEvidence } from "./key-evidence.ts";
 import type { LedgerReader } from "./ledger-reader.ts";
 
@@ -94,6 +95,7 @@ export class Settler {
     { probes = false, isThorough = false }: SettleOptions,
   ): Promise<Verdict> {
     const failures = new Map<string, AttemptFailure>();
+    let equivalent: Verdict["paid"];
     for (const attempt of liveAttempts(record)) {
       // Look up the output keys of an expired transaction on the network. If the transaction expired because one of
       // those keys was already used, every retry would expire too unless the collision is detected.
@@ -101,12 +103,18 @@ export class Settler {
         record.state.kind === "pending" && attempt.built.tombstoneBlock <= this.#ledger.owned.blockCount;
       const outcome = await examineAttempt(this.#ledger, attempt, probes || hasExpired);
       if (typeof outcome === "bigint") {
-        return { failures, paid: { blockIndex: outcome, outputs: attempt.outputs, attemptId: attempt.id } };
-      }
-      if (outcome !== undefined) failures.set(attempt.id, outcome);
+        const paid = { blockIndex: outcome, outputs: attempt.outputs, attemptId: attempt.id };
+        if (await isExactBuild(this.#ledger, attempt, outcome)) return { failures, paid };
+        const outputs = attempt.outputs.filter(({ role }) => role !== "change" && role !== "lock");
+        equivalent = { blockIndex: outcome, outputs, attemptId: undefined };
+      } else if (outcome !== undefined) failures.set(attempt.id, outcome);
     }
     const { generation } = record;
     const isUnaffected = liveAttempts(record).length > 0 && failures.size === 0;
+    const adopted = record.terms.purpose === "adopted" ? record.attempts[0] : undefined;
+    if (adopted !== undefined && !isUnaffected)
+      equivalent ??= await findEquivalentPayment(this.#account, this.#ledger, prefixOf(adopted.built));
+    if (equivalent !== undefined) return { failures, paid: equivalent };
     // An attempt fails as soon as any output takes its lock, so the idempotency key needs to be checked only after an
     // attempt has failed.
     if (generation === undefined || (isUnaffected && !isThorough)) return { failures };

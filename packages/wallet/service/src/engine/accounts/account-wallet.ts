@@ -7,9 +7,8 @@ import { AccountDeposits } from "../deposits/account-deposits.ts";
 import type { EngineHeights, TransactionLog } from "../engine.ts";
 import type { HardwareWallet } from "../hardware-wallet.ts";
 import type { LedgerReads } from "../ledger-reads.ts";
-import { blockOfEquivalentPayment } from "../logs/equivalent-payment.ts";
 import { type BuiltPayment, inputKeysOf, inputsToLog, logOfPayment } from "../logs/log-of-payment.ts";
-import type { LogRecord } from "../logs/log-record.ts";
+import { isDuplicate, type LogRecord } from "../logs/log-record.ts";
 import { type TransactionLogs, transactionLogOf } from "../logs/transaction-logs.ts";
 import type { AccountKeys } from "../store/account-record.ts";
 import { AccountTxos, type OwnTxo } from "./account-txos.ts";
@@ -159,12 +158,8 @@ export class AccountWallet {
       const { state } = payment.status;
       if (built === undefined && (state === "waiting" || (state === "void" && known === undefined))) return;
       const read = async () => {
-        const log = await logOfPayment({ ...this.owner, txos: this.txos, ledger }, payment, built);
-        const isLost = log.status === "failed" && known !== undefined;
-        const finalizedBlockIndex = isLost ? await blockOfEquivalentPayment(ledger, known) : undefined;
-        if (finalizedBlockIndex === undefined) return { ...log, inputs: inputsToLog(log, known, built) };
-        // The payees were paid by a different transaction, so this log's inputs and change do not apply.
-        return { ...log, status: "succeeded", finalizedBlockIndex, inputs: [], change: [] };
+        const log = await logOfPayment({ ...this.owner, txos: this.txos, ledger }, payment, built, known);
+        return { ...log, inputs: inputsToLog(log, known, built) };
       };
       const now = await read().catch((error: unknown) => {
         this.#outdated.add(payment.id);
@@ -241,17 +236,19 @@ export class AccountWallet {
   }
 
   /**
-   * Rechecks the logs of failed payments. A log is marked as outdated if a retry did in fact pay its payees. This can
-   * happen if the retry was sent after this store was backed up.
+   * Rechecks the logs of failed payments. The wallet reports a payment as paid if a retry did in fact pay its payees.
+   * This can happen if the retry was sent after this store was backed up.
    */
   async #recheckFailures(): Promise<void> {
-    const { logs, ledger } = this.#context;
+    const { logs } = this.#context;
     this.#hasUnexplainedSpend = false;
     try {
       for (const log of logs.all) {
         if (log.accountId !== this.owner.id || log.status !== "failed") continue;
-        if ((await blockOfEquivalentPayment(ledger, log)) !== undefined)
-          this.#outdated.add(log.idempotencyKey);
+        // A migrated log may have no payment.
+        if ((await this.wallet.payment(log.idempotencyKey)) === undefined) continue;
+        const { id, status } = await this.wallet.reconcile(log.idempotencyKey);
+        if (status.state === "paid" && !isDuplicate(log)) this.#outdated.add(id);
       }
     } catch (error) {
       this.#hasUnexplainedSpend = this.#needsSync = true;

@@ -15,7 +15,7 @@ import { type AddressOwner, addressOf } from "../accounts/assigned-addresses.ts"
 import { txoIdOf } from "../accounts/txo-id.ts";
 import type { BuiltOutput, TransactionStatus } from "../engine.ts";
 import type { LedgerReads } from "../ledger-reads.ts";
-import type { LogOutput, LogRecord } from "./log-record.ts";
+import { isDuplicate, type LogOutput, type LogRecord } from "./log-record.ts";
 
 export type BuiltPayment = PreparedPayment | UnsignedPayment;
 
@@ -122,9 +122,23 @@ export async function logOfPayment(
   account: PayingAccount,
   payment: Payment,
   built: BuiltPayment | undefined,
+  previous: LogRecord | undefined,
 ): Promise<Omit<LogRecord, "submittedBlockIndex" | "comment">> {
+  const { status } = payment;
+  if (
+    payment.purpose === "adopted" &&
+    status.state === "paid" &&
+    built === undefined &&
+    previous !== undefined
+  ) {
+    // An equivalent transaction paid the payees. Only one of the logs that share those outputs reports the payment.
+    return isDuplicate(previous)
+      ? { ...previous, status: "failed" }
+      : { ...previous, status: "succeeded", finalizedBlockIndex: status.blockIndex };
+  }
   const paid = await payment.outputs();
-  const txOuts = built === undefined ? await outputsInLedger(account.ledger, payment) : txOutsOf(built);
+  const txOuts =
+    built === undefined ? await outputsInLedger(account.ledger, payment, previous) : txOutsOf(built);
   const { outputs, change } = builtOutputsOf(account, payment, paid, txOuts);
   const names = paid.map(({ publicKey }) => publicKey).sort(compareBytes);
   return {
@@ -154,9 +168,13 @@ export async function logOfPayment(
 async function outputsInLedger(
   ledger: LedgerReads,
   { status, transactionOutputs }: Payment,
+  previous: LogRecord | undefined,
 ): Promise<readonly TxOut[]> {
   if (status.state !== "paid") return [];
-  const { outputs } = await ledger.block(status.blockIndex);
+  // A service over Fog reads no blocks, so it knows only the outputs that an earlier build also had.
+  const outputs = ledger.isOverFog
+    ? (previous?.outputs ?? []).map(({ txOut }) => txOut)
+    : (await ledger.block(status.blockIndex)).outputs;
   return outputs.filter((txOut) =>
     transactionOutputs.some(({ publicKey }) => equalBytes(publicKey, txOut.publicKey)),
   );

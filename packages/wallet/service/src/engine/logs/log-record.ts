@@ -1,6 +1,7 @@
 import { type PublicAddress, publicAddressCodec } from "@mobilecoin-ts/account";
 import { type TxOut, txOutCodec } from "@mobilecoin-ts/transaction";
 import { type Codec, f, message } from "@mobilecoin-ts/wire";
+import { hashInKey, isKeyOfTransaction } from "../payments/payment-ids.ts";
 
 /** The stored record of a transaction that an account has built. */
 export interface LogRecord {
@@ -66,3 +67,8 @@ export const logRecordCodec: Codec<LogRecord> = message("TransactionLog", {
   comment: f.string(14),
   isSubmittedElsewhere: f.bool(15, { optional: true }),
 });
+
+/** Returns whether a log uses its transaction hash as its id, because another log has the same payee outputs. */
+export function isDuplicate({ id, idempotencyKey }: LogRecord): boolean {
+  return isKeyOfTransaction(idempotencyKey) && id === hashInKey(idempotencyKey);
+}

@@ -3,7 +3,7 @@ import type { LogFilter, LoggedOutput, TransactionLog, TransactionStatus } from 
 import { WalletServiceError } from "../error.ts";
 import { hashInKey, isKeyOfClaim, isKeyOfTransaction } from "../payments/payment-ids.ts";
 import { type EngineRecords, PagedTable } from "../store/paged-table.ts";
-import { type LogOutput, type LogRecord, logRecordCodec } from "./log-record.ts";
+import { isDuplicate, type LogOutput, type LogRecord, logRecordCodec } from "./log-record.ts";
 
 /** An output that one of the service's accounts has created. */
 export interface CreatedOutput {
@@ -194,7 +194,7 @@ export class TransactionLogs {
   #index(log: LogRecord, position: number): void {
     this.#byId.set(log.id, position);
     if (log.status === "pending") this.#pending.add(position);
-    if (isKeyOfTransaction(log.idempotencyKey) && log.id === hashInKey(log.idempotencyKey)) {
+    if (isDuplicate(log)) {
       const outputs = outputKeysOf(log).join();
       this.#duplicates.set(outputs, (this.#duplicates.get(outputs) ?? new Set<number>()).add(position));
     }

@@ -106,8 +106,7 @@ export class AccountPayments {
         { data: { id: logId } },
       );
     }
-    // The SDK considers the payment void if the same payee outputs were created by a transaction that is missing from
-    // this store. In that case, return the successful log.
+    // Release 0.3 corrected only the log if an equivalent transaction paid the payees, and left the payment void.
     if (
       status === "succeeded" &&
       (await this.#account.opened.wallet.payment(idempotencyKey))?.status.state === "void"

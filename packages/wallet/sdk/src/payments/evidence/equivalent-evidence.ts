@@ -1,0 +1,64 @@
+/**
+ * Determines whether an equivalent transaction paid the payees of an adopted one. Two builds of a payment have the same
+ * payee outputs if they share an idempotency key or transaction private keys, so one can fail although its payees were
+ * paid. Payments that the wallet built are recognized by their locks instead (see key-evidence.ts).
+ */
+import { CHANGE_SUBADDRESS } from "@mobilecoin-ts/account";
+import { Point } from "@mobilecoin-ts/curve";
+import {
+  decryptMemo,
+  memoAuthentication,
+  recoverSubaddressSpendKey,
+  type TxOut,
+  type TxPrefix,
+} from "@mobilecoin-ts/transaction";
+import { type AccountKeys, viewKeyOf } from "../../signing/account-keys.ts";
+import { hasPaymentTag } from "../../sync/lock-output.ts";
+import { readMemo } from "../../sync/wallet-tx-out.ts";
+import type { Verdict } from "../journal/state.ts";
+import { openOutput, otherOutput, type RecordedOutput } from "../outputs.ts";
+import { isSameOutput } from "./attempt-evidence.ts";
+import type { LedgerReader } from "./ledger-reader.ts";
+
+/**
+ * Returns the synced block that contains all of a transaction's payee outputs, or undefined if there is none. If the
+ * wallet uses Fog, the server learns the public key of one of those outputs.
+ */
+export async function findEquivalentPayment(
+  account: AccountKeys,
+  ledger: LedgerReader,
+  { inputs, outputs }: TxPrefix,
+): Promise<Verdict["paid"]> {
+  // Every taker of an offer creates the same outputs for its maker.
+  if (inputs.some(({ inputRules }) => inputRules !== undefined)) return undefined;
+  const roles = outputs.map((txOut) => inferRole(account, txOut));
+  const anchor = outputs[roles.indexOf("payee")] ?? outputs[roles.indexOf("payeeOrChange")];
+  const blockIndex = anchor && (await ledger.locate(anchor.publicKey));
+  if (blockIndex === undefined) return undefined;
+  const contents = await ledger.contentsOf(blockIndex);
+  // Only the change may be missing, and a transaction has one change output.
+  let mayLackChange = roles.includes("payee") && !roles.includes("change");
+  const paid: RecordedOutput[] = [];
+  for (const [i, txOut] of outputs.entries()) {
+    if (roles[i] === "change" || roles[i] === "lock") continue;
+    if (isSameOutput(await contents(txOut.publicKey), txOut))
+      paid.push(otherOutput("unknown", txOut.publicKey));
+    else if (roles[i] === "payeeOrChange" && mayLackChange) mayLackChange = false;
+    else return undefined;
+  }
+  return { blockIndex, outputs: paid, attemptId: undefined };
+}
+
+/** Returns an output's purpose, as far as its subaddress and memo show it. */
+function inferRole(account: AccountKeys, txOut: TxOut): "payee" | "change" | "payeeOrChange" | "lock" {
+  const opened = openOutput(txOut, account.viewPrivateKey);
+  if (opened === undefined) return "payee";
+  const payload = decryptMemo(txOut.eMemo, opened.sharedSecret);
+  const kind = readMemo(payload, CHANGE_SUBADDRESS)?.kind;
+  if (kind !== "unused") return kind && memoAuthentication(kind) === "changeSubaddress" ? "change" : "payee";
+  if (hasPaymentTag(payload)) return opened.amount.value === 0n ? "lock" : "change";
+  const spendKey = recoverSubaddressSpendKey(opened.sharedSecret, Point.decode(txOut.targetKey));
+  return spendKey.equals(viewKeyOf(account).subaddressSpendPublicKey(CHANGE_SUBADDRESS))
+    ? "change"
+    : "payeeOrChange";
+}
