@@ -15,7 +15,7 @@ import type { PaymentTerms } from "./terms.ts";
 
 /**
  * The status of a payment. `paid` is final. `void` is also final, unless the caller retries the payment with the same
- * idempotency key.
+ * idempotency key, or `OpenWallet.reconcile` finds such a retry in the ledger.
  */
 export type PaymentStatus =
   /**

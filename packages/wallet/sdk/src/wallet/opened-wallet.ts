@@ -172,7 +172,8 @@ export class OpenWallet extends OfflineMethods implements AsyncDisposable {
   /**
    * Adds a transaction that was built elsewhere for this account to the payment journal. Once it is submitted, the
    * wallet reserves its inputs. The wallet keeps proposing it until it is confirmed or can never be confirmed. Adopting
-   * the same transaction again under the same id has no effect.
+   * the same transaction again under the same id has no effect. If another transaction creates the same payee outputs,
+   * the payment is `paid` and has no `txHash`.
    *
    * @param isSent Whether the transaction may already have been submitted. If it is false, call `submit` to send the
    * transaction.
