@@ -1,6 +1,7 @@
 import type { Cast } from "./actors/cast.ts";
 import { isGift } from "./actors/invoices.ts";
 import { payAndConfirm } from "./actors/payments.ts";
+import { recordEntries, recordLookups } from "./actors/read-entries.ts";
 import { recover } from "./actors/recovery.ts";
 import { KEY_ERROR_CODES, type Session } from "./actors/session.ts";
 import type { TransferIntent } from "./oracle/intent.ts";
@@ -58,7 +59,7 @@ export async function runFinalPhase(cast: Cast): Promise<void> {
   }
 }
 
-/** Syncs until every payment in the store has a final status, and records those statuses and the balances. */
+/** Syncs until every payment in the store has a final status, and records those statuses, the balances and the history. */
 async function awaitEnds(session: Session): Promise<void> {
   const { wallet, world } = session;
   const { requests, keysByPaymentId } = world.history;
@@ -75,7 +76,10 @@ async function awaitEnds(session: Session): Promise<void> {
       const state = (await session.lookUp(id))?.status.state;
       if (state === undefined || ["paid", "void", "undecided"].includes(state)) pending.delete(id);
     }
-    if (pending.size === 0) return session.recordSnapshot();
+    if (pending.size === 0) {
+      await recordEntries(session, true);
+      return recordLookups(session);
+    }
     if (world.clock.now() > deadline)
       return session.fail("neverEnds", `"${[...pending].join('", "')}" never ends`);
     await world.clock.sleep(pause);

@@ -1,3 +1,4 @@
+import { discardWaiting, payEqualAmounts, submitOneAttempt } from "./actors/attempts.ts";
 import type { Cast } from "./actors/cast.ts";
 import { exchangeGift } from "./actors/gifts.ts";
 import type { Invoices } from "./actors/invoices.ts";
@@ -13,6 +14,7 @@ import {
   prepare,
 } from "./actors/payments.ts";
 import type { Program } from "./actors/program.ts";
+import { recordEntries } from "./actors/read-entries.ts";
 import { recover } from "./actors/recovery.ts";
 import type { Session } from "./actors/session.ts";
 import { acceptOffer, makeOffer } from "./actors/swaps.ts";
@@ -50,6 +52,7 @@ function operationsOf(cast: Cast): Action[] {
     program.run(async (session) => {
       await operation(session, cast.invoices);
       session.recordSnapshot();
+      if (random.once(4)) await recordEntries(session, false);
     });
   const bySigner = (operation: Operation) => () => run(cast.pickSigner(), operation);
   const watcher = cast.programs.find(({ device }) => device.custody === "offlineSigner");
@@ -67,6 +70,9 @@ function operationsOf(cast: Cast): Action[] {
     adopt: [bySigner(adopt)],
     simpleWallet: [bySigner(payWithSimpleWallet)],
     keyless: [bySigner(payWithoutKey)],
+    equalAmounts: [() => payEqualAmounts(cast)],
+    exactAttempt: [bySigner(submitOneAttempt)],
+    waiting: [() => discardWaiting(cast)],
     gifts: [() => exchangeGift(cast)],
     swaps: [() => (random.once(3) ? makeOffer(cast) : acceptOffer(cast))],
     offline: [() => watcher && run(watcher, payOffline)],

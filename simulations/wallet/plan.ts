@@ -38,6 +38,12 @@ const FEATURE_ODDS = {
   simpleWallet: 40,
   keyless: 8,
   randomKeys: 3,
+  equalAmounts: 8,
+  exactAttempt: 12,
+  waiting: 10,
+  paged: 3,
+  softReservations: 4,
+  spendsUnverified: 3,
 };
 
 export type Feature = keyof typeof FEATURE_ODDS;
@@ -72,7 +78,10 @@ export function planOf(seed: number): Plan {
     faults: [...new Set(faults)],
     funds: [
       ...(has("nonFogFunds") ? NON_FOG_COINS : []),
-      ...MAIN_COINS.slice(0, has("merges", "swaps") ? 3 : 1 + random.below(3)),
+      ...MAIN_COINS.slice(
+        0,
+        has("merges", "swaps", "equalAmounts") ? 3 : has("waiting") ? 1 : 1 + random.below(3),
+      ),
       ...(has("secondToken", "swaps") ? SECOND_TOKEN_COINS.slice(random.below(2)) : []),
       ...(has("payOptions") && random.once(2) ? SAVINGS_COINS : []),
       ...(has("gifts", "swaps") ? PARTNER_COINS : []),

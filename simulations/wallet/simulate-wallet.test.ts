@@ -11,9 +11,16 @@ test("a sample of seeds violates no property, and each seed is reproducible", as
   const failures = runs.filter(({ violations }) => violations.length > 0);
   expect(failures.map((run) => `seed ${run.seed} ${describeRun(run)}`).join("\n")).toBe("");
 
-  const missing = ["landed", "voidReports", "keyErrors", "forgeries", "crashes", "faults"].filter((name) =>
-    runs.every(({ counts }) => !counts[name]),
-  );
+  const missing = [
+    "landed",
+    "voidReports",
+    "keyErrors",
+    "forgeries",
+    "crashes",
+    "entries",
+    "lookups",
+    "faults",
+  ].filter((name) => runs.every(({ counts }) => !counts[name]));
   expect(missing).toEqual([]);
 
   for (const run of runs.slice(0, 4)) expect(await simulateWallet(run.seed)).toEqual(run);

@@ -15,6 +15,7 @@ export async function payOffline(session: Session, invoices: Invoices): Promise<
   if (isGift(intent) || intent.terms.legs.length > 3) return;
   await using signer = await openHelperWallet(world, world.account);
   await session.attempt("exchanging key images", async () => {
+    if (world.plan.features.has("spendsUnverified") && random.once(2)) return;
     const request = await wallet.keyImageRequest();
     if (request !== undefined) await wallet.acceptKeyImages(signer.answerSignerRequest(request));
   });

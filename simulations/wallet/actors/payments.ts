@@ -119,6 +119,7 @@ export async function payWithSimpleWallet(session: Session, invoices: Invoices):
   const { bytes: random, plan } = world;
   const account = "blocks" in access ? ACCOUNT : world.account;
   const intent = invoices.create("simple", [world.random.pick(PAYEES)]);
+  world.history.unjournaled.push(intent);
   const { holder, value: amount, tokenId } = intent.terms.legs[0]!;
   const payment = { to: holder.address, amount, tokenId };
   const { tombstoneDistance } = plan;

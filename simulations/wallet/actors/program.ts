@@ -98,7 +98,11 @@ export class Program {
     const world = this.#world;
     const { store, custody, usesFog } = this.device;
     const fog = usesFog ? world.fog : undefined;
-    world.log(this.name, `opens store ${store.name} (${custody}, ${usesFog ? "Fog" : "no Fog"})`);
+    // The mode is chosen at each start, because one store must open in both.
+    const isPaged = world.plan.features.has("paged") && !world.random.once(4);
+    const paging = isPaged ? { chunkSize: 1 + world.random.below(2) } : undefined;
+    const mode = `${custody}, ${usesFog ? "Fog" : "no Fog"}${isPaged ? ", paged" : ""}`;
+    world.log(this.name, `opens store ${store.name} (${mode})`);
     const clock: Clock = {
       now: () => world.clock.now(),
       sleep: (ms, signal) => process.step(() => world.clock.sleep(ms, signal)),
@@ -112,6 +116,9 @@ export class Program {
       clock,
       records: store.open(storeAccessFrom(world, process)),
       subaddresses: world.plan.features.has("payOptions") ? [SAVINGS_INDEX] : [],
+      softReservations: world.plan.features.has("softReservations"),
+      spendsUnverified: world.plan.features.has("spendsUnverified") && custody !== "spendKey",
+      paging,
     });
     return new Session({ world, wallet, access, clock, custody, name: this.name, store: store.name });
   }

@@ -1,6 +1,6 @@
 import { CodedError } from "@mobilecoin-ts/runtime";
 import type { Clock, FogAccess, LedgerAccess, OpenWallet, Payment, Snapshot } from "@mobilecoin-ts/sdk";
-import type { Exposure, Property } from "../oracle/history.ts";
+import type { BalanceReport, Exposure, Property } from "../oracle/history.ts";
 import { describeIntent, type Intent } from "../oracle/intent.ts";
 import type { World } from "../world/world.ts";
 
@@ -137,18 +137,20 @@ export class Session {
     return value;
   }
 
-  /** Records the balances of a snapshot. */
-  recordSnapshot(snapshot: Snapshot = this.wallet.snapshot): void {
+  /** Records and returns the balances of a snapshot. */
+  recordSnapshot(snapshot: Snapshot = this.wallet.snapshot): BalanceReport {
     const indices = (outputs: readonly { globalIndex: bigint }[]) =>
       new Set(outputs.map((one) => one.globalIndex));
-    this.world.history.balances.push({
+    const report = {
       by: this.parts.name,
       blockCount: snapshot.blockCount,
       totals: new Map([...snapshot.balances].map(([tokenId, { total }]) => [tokenId, total])),
-      verified: indices(snapshot.outputs),
+      verified: indices(snapshot.unspent),
       unverified: indices(snapshot.unverified),
       fullyScanned: fullyScannedIn(snapshot),
-    });
+    };
+    this.world.history.balances.push(report);
+    return report;
   }
 
   /**
@@ -165,8 +167,7 @@ export class Session {
   }
 
   #intentsOf(id: string): Intent[] {
-    const { history } = this.world;
-    return history.intentsOf(history.keysByPaymentId.get(id) ?? id, this.parts.store);
+    return this.world.history.intentsOfPayment(id, this.parts.store);
   }
 
   #record({ id, status, txHash }: Payment, intents: readonly Intent[], exposed: readonly Exposure[]): void {

@@ -26,7 +26,11 @@ export function* checkPaid(history: History, { transactions }: LedgerFacts): Ite
  * Returns whether a block spends a gift and contains exact copies of all outputs of the account's claim. Blocks do not
  * link inputs to outputs, so such a block contains everything that the claim itself would have added.
  */
-function isCopiedClaim({ terms }: Intent, block: readonly LandedTx[], { exposures }: History): boolean {
+export function isCopiedClaim(
+  { terms }: Intent,
+  block: readonly LandedTx[],
+  { exposures }: History,
+): boolean {
   if (terms.kind !== "collect" || !block.some(({ keyImages }) => keyImages.includes(terms.keyImage)))
     return false;
   const landed = block.flatMap(({ tx }) => tx.prefix.outputs);
@@ -72,5 +76,13 @@ export function* checkVoid({ voids }: History, { transactions }: LedgerFacts): I
       const message = `${by} reported ${describeAny(intents)} as void, but it landed in block ${landed.blockIndex}`;
       yield { property: "falseVoid", message };
     }
+  }
+}
+
+/** Checks that no transaction left a wallet for a payment that was discarded while it waited for change. */
+export function* checkCancelled({ cancelled, exposures }: History): Iterable<Violation> {
+  for (const { key, terms } of cancelled) {
+    if (exposures.some(({ prefix }) => paysExactly(prefix, terms.legs)))
+      yield { property: "falseVoid", message: `"${key}" was discarded while it waited, but it was sent` };
   }
 }

@@ -1,12 +1,15 @@
 import { bytesToHex } from "@mobilecoin-ts/crypto";
+import type { HistoryEntry, PaymentAttempt } from "@mobilecoin-ts/sdk";
 import {
   keyImagesOf,
   type Tx,
   type TxOut,
   type TxPrefix,
   type TxSummaryReport,
+  txHash,
+  txPrefixHash,
 } from "@mobilecoin-ts/transaction";
-import type { Intent } from "./intent.ts";
+import { type Intent, paysExactly, type TransferIntent } from "./intent.ts";
 import { fingerprintOf } from "./read-ledger.ts";
 
 export type Property =
@@ -25,6 +28,9 @@ export type Property =
   | "wrongBalance"
   | "hiddenFunds"
   | "wrongSummary"
+  | "wrongEntry"
+  | "wrongLookup"
+  | "wrongAttempt"
   | "unexpectedError";
 
 export interface Violation {
@@ -38,6 +44,7 @@ export interface Exposure {
   readonly prefix: TxPrefix;
   readonly fingerprint: string;
   readonly isSigned: boolean;
+  readonly signed: Tx | undefined;
   /** The key images, in hex. Empty if the transaction is unsigned. */
   readonly keyImages: readonly string[];
 }
@@ -90,11 +97,35 @@ export interface BalanceReport {
   readonly blockCount: bigint;
   /** The balances, keyed by token ID. */
   readonly totals: ReadonlyMap<bigint, bigint>;
-  /** The global indices of the spent and unspent outputs that the totals are based on. */
+  /** The global indices of the outputs that the totals are based on. */
   readonly verified: ReadonlySet<bigint>;
   readonly unverified: ReadonlySet<bigint>;
   /** The number of blocks for which the wallet claims to know all outputs, including outputs that Fog cannot find. */
   readonly fullyScanned: bigint;
+}
+
+/** All entries of `wallet.history`, with the balance at the time. */
+export interface Listing {
+  readonly store: string;
+  readonly balance: BalanceReport;
+  readonly entries: readonly HistoryEntry[];
+  /** Whether every payment in the store had a final status. */
+  readonly isSettled: boolean;
+}
+
+/** A result of `wallet.findPayment`, after every payment in the store has ended. */
+export interface LookupReport {
+  readonly by: string;
+  readonly store: string;
+  /** The transaction's name in the trace. */
+  readonly name: string;
+  readonly exposure: Exposure;
+  readonly kind: "hash" | "key image" | "output";
+  /** The key image or the output's public key, in hex. */
+  readonly key: string;
+  readonly found:
+    | { readonly id: string; readonly state: string; readonly attempt: PaymentAttempt | undefined }
+    | undefined;
 }
 
 export interface SummaryReport {
@@ -122,11 +153,18 @@ export class History {
   readonly balances: BalanceReport[] = [];
   readonly summaries: SummaryReport[] = [];
   readonly forgeries: Forgery[] = [];
+  readonly listings: Listing[] = [];
+  readonly lookups: LookupReport[] = [];
+  /** The payments that were discarded while they waited for change, and were not requested again. */
+  readonly cancelled: TransferIntent[] = [];
+  /** The payments of the `Wallet` class, which does not use its program's store. */
+  readonly unjournaled: TransferIntent[] = [];
   /** Maps each wallet-generated payment ID to the key of its intent. */
   readonly keysByPaymentId = new Map<string, string>();
   /** Violations that are evident without reading the ledger. */
   readonly violations: Violation[] = [];
   crashes = 0;
+  readonly #attemptIds = new Map<Exposure, string>();
 
   /**
    * Returns the distinct intents that were requested with `key`. If `store` is set, only requests through that store
@@ -139,6 +177,26 @@ export class History {
     return [...new Set(matching.map(({ intent }) => intent))];
   }
 
+  /** Returns the intents that were requested through `store` for the payment with this ID. */
+  intentsOfPayment(id: string | undefined, store: string): Intent[] {
+    return id === undefined ? [] : this.intentsOf(this.keysByPaymentId.get(id) ?? id, store);
+  }
+
+  /** Returns whether the wallet that built a transaction recorded it in its program's store. */
+  isJournaled(prefix: TxPrefix): boolean {
+    return !this.unjournaled.some(({ terms }) => paysExactly(prefix, terms.legs));
+  }
+
+  /** Returns the transaction with this attempt ID, if it has left a wallet. */
+  findExposure(attemptId: string | undefined): Exposure | undefined {
+    return this.exposures.find((one) => {
+      const id =
+        this.#attemptIds.get(one) ?? bytesToHex(one.signed ? txHash(one.signed) : txPrefixHash(one.prefix));
+      this.#attemptIds.set(one, id);
+      return id === attemptId;
+    });
+  }
+
   /** Records an exposure. Returns false if it was already recorded. */
   addExposure(store: string, prefix: TxPrefix, signed: Tx | undefined): boolean {
     const isSigned = signed !== undefined;
@@ -147,7 +205,7 @@ export class History {
     const isKnown = this.exposures.some(
       (one) => one.fingerprint === fingerprint && one.store === store && one.isSigned === isSigned,
     );
-    if (!isKnown) this.exposures.push({ store, prefix, fingerprint, isSigned, keyImages });
+    if (!isKnown) this.exposures.push({ store, prefix, fingerprint, isSigned, signed, keyImages });
     return !isKnown;
   }
 }

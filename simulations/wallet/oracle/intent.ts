@@ -74,7 +74,8 @@ export function sumOf(amounts: readonly Amount[], tokenId: bigint): bigint {
   return amounts.reduce((sum, amount) => (amount.tokenId === tokenId ? sum + amount.value : sum), 0n);
 }
 
-function gainOf({ tx, spent }: LandedTx, tokenId: bigint): bigint {
+/** Returns the amount by which a transaction changed the account's balance of a token. */
+export function gainOf({ tx, spent }: LandedTx, tokenId: bigint): bigint {
   const received = tx.prefix.outputs.flatMap((txOut) => openOutput(txOut) ?? []);
   const own = received.filter(({ holder }) => isOwn(holder));
   return sumOf(own, tokenId) - sumOf(spent, tokenId);

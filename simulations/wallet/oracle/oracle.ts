@@ -1,7 +1,9 @@
 import type { Block } from "../world/ledger.ts";
 import { checkBalances } from "./check-balances.ts";
+import { checkEntries } from "./check-entries.ts";
 import { checkKeyErrors } from "./check-key-errors.ts";
-import { checkPaid, checkSpending, checkVoid } from "./check-payments.ts";
+import { checkLookups } from "./check-lookups.ts";
+import { checkCancelled, checkPaid, checkSpending, checkVoid } from "./check-payments.ts";
 import { checkOutputCounts, checkPrivacy } from "./check-privacy.ts";
 import { checkSummaries } from "./check-summaries.ts";
 import type { History, Violation } from "./history.ts";
@@ -14,11 +16,14 @@ export function findViolations(history: History, blocks: readonly Block[]): Viol
     ...checkSpending(history, facts),
     ...checkPaid(history, facts),
     ...checkVoid(history, facts),
+    ...checkCancelled(history),
     ...checkKeyErrors(history, facts),
     ...checkBalances(history, facts),
     ...checkPrivacy(history),
     ...checkOutputCounts(history, facts),
     ...checkSummaries(history),
+    ...checkEntries(history, facts),
+    ...checkLookups(history, facts),
     ...history.violations,
   ];
   return all.filter((one, i) => all.findIndex(({ property }) => property === one.property) === i);

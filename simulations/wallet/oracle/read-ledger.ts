@@ -122,6 +122,23 @@ export function fingerprintOf({ inputs, outputs, fee, tombstoneBlock }: TxPrefix
   return `${fee} ${tombstoneBlock} ${Buffer.concat(parts).toString("latin1")}`;
 }
 
+/** Returns the public keys of outputs, in hex. */
+export function listOutputKeys(outputs: readonly Pick<TxOut, "publicKey">[]): string[] {
+  return outputs.map(({ publicKey }) => bytesToHex(publicKey));
+}
+
+/** Returns whether a transaction has the output keys of a landed one and, if it is signed, also its key images. */
+export function hasSameKeys(
+  { prefix, keyImages }: { readonly prefix: TxPrefix; readonly keyImages: readonly string[] },
+  landed: LandedTx,
+): boolean {
+  return (
+    keyImages.every((keyImage) => landed.keyImages.includes(keyImage)) &&
+    prefix.fee === landed.tx.prefix.fee &&
+    listOutputKeys(prefix.outputs).join() === listOutputKeys(landed.tx.prefix.outputs).join()
+  );
+}
+
 export function describeLeg({ holder, value, tokenId }: Leg): string {
   return `${value}${tokenId === 0n ? "" : `/token ${tokenId}`} to ${holder.name}`;
 }

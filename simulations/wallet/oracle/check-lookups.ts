@@ -1,0 +1,42 @@
+import { bytesToHex } from "@mobilecoin-ts/crypto";
+import type { History, LookupReport, Violation } from "./history.ts";
+import { paysExactly } from "./intent.ts";
+import { hasSameKeys, type LedgerFacts, listOutputKeys } from "./read-ledger.ts";
+
+/** Checks that `findPayment` resolves every transaction of a store to its payment, and prefers the one that landed. */
+export function* checkLookups(history: History, facts: LedgerFacts): Iterable<Violation> {
+  for (const report of history.lookups) {
+    const problem = findProblem(history, facts, report);
+    if (problem === undefined) continue;
+    const message = `${report.by} looked up ${report.name} by its ${report.kind} and found ${problem}`;
+    yield { property: "wrongLookup", message };
+  }
+}
+
+function findProblem(
+  history: History,
+  { transactions }: LedgerFacts,
+  report: LookupReport,
+): string | undefined {
+  const { store, exposure, kind, key, found } = report;
+  const isStored = exposure.store === store && history.isJournaled(exposure.prefix);
+  if (found === undefined) return isStored ? "nothing" : undefined;
+  const { id, state, attempt } = found;
+  const hasLanded = transactions.some((landed) => hasSameKeys(exposure, landed));
+  if (isStored && hasLanded && state !== "paid") return `"${id}", which is ${state}, although it landed`;
+  if (attempt === undefined)
+    return state === "paid" && kind === "output" ? undefined : `"${id}" without an attempt`;
+  if (kind !== "hash") {
+    const keys = [...attempt.keyImages.map((one) => bytesToHex(one)), ...listOutputKeys(attempt.outputs)];
+    return keys.includes(key) ? undefined : `an attempt of "${id}" without that key`;
+  }
+  if (history.findExposure(attempt.id)?.fingerprint !== exposure.fingerprint)
+    return `another attempt of "${id}"`;
+  const transfers = history
+    .intentsOfPayment(id, store)
+    .flatMap(({ terms }) => (terms.kind === "transfer" ? terms : []));
+  if (transfers.length === 0) return undefined;
+  if (!transfers.some(({ legs }) => paysExactly(exposure.prefix, legs)))
+    return `"${id}", which has other terms`;
+  return attempt.state === "paid" && !hasLanded ? "a paid attempt that did not land" : undefined;
+}
