@@ -166,6 +166,16 @@ test.each<Mode>(["Fog", "a ledger"])("a store cannot be used with another ledger
   expect((await session(mode)).balance().total).toBe(MOB - FEE);
 });
 
+test("a store cannot be used with a fork of its ledger", async () => {
+  const origin = network.newest;
+  network.fund(account.defaultSubaddress, [MOB]);
+  await session("a ledger");
+  network = await MemoryFogNetwork.create();
+  network.append([origin]);
+  network.fund(account.defaultSubaddress, [1n]);
+  await expect(session("a ledger")).rejects.toMatchObject({ code: "StoredState" });
+});
+
 test("key images that one view-only wallet accepted survive another on the same store", async () => {
   network.fund(account.defaultSubaddress, [7n]);
   await using signer = await open("a ledger", { store: memoryStore() });

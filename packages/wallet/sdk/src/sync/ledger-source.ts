@@ -40,7 +40,7 @@ export class LedgerSource implements AccountSource {
 
   async sync({ signal, onProgress }: SyncOptions): Promise<void> {
     const heights = await abortable(this.#ledger.heights?.() ?? this.#ledger.networkState(), signal);
-    await abortable(this.#requireSameLedger(), signal);
+    await abortable(this.#requireSameLedger(heights), signal);
     const { blockCount } = heights;
     this.#blockCount = blockCount;
     if (blockCount >= this.outputs.blockCount) await this.outputs.completeKeyImageLog(this.#ledger, signal);
@@ -65,13 +65,21 @@ export class LedgerSource implements AccountSource {
 
   /**
    * Checks that the state was synced from this ledger. This is needed for a state that has no `LedgerBinding`, such as
-   * the result of `Wallet.store()`.
+   * the result of `Wallet.store()`, and for a fork that has the same origin block.
    */
-  async #requireSameLedger(): Promise<void> {
+  async #requireSameLedger({ blockCount }: LedgerHeights): Promise<void> {
     if (this.#isLedgerChecked) return;
     if (this.outputs.blockCount > 0n) {
       for await (const first of this.#ledger.blocks(0n, 1n)) {
         if (this.outputs.isOfOtherThan(first)) throw otherLedger();
+      }
+    }
+    const scanned = this.outputs.blockCount;
+    // A ledger that is still catching up is compared again at the next sync.
+    if (scanned > blockCount) return;
+    if (scanned > 1n) {
+      for await (const newest of this.#ledger.blocks(scanned - 1n, scanned)) {
+        if (this.outputs.isOfOtherThan(newest)) throw otherLedger();
       }
     }
     this.#isLedgerChecked = true;

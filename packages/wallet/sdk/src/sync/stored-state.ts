@@ -34,6 +34,8 @@ export interface StoredState extends StoredOutputs {
   readonly firstBlock: BlockIndex | undefined;
   /** The public key of the ledger's first output, 32 bytes; empty if block 0 was not read. */
   readonly firstPublicKey: Uint8Array;
+  /** The public key of the first output in the newest scanned block. Empty if there is none, and before release 0.4. */
+  readonly newestPublicKey: Uint8Array;
   /** The tracked subaddresses. */
   readonly subaddresses: readonly IndexRange[];
   /** The outputs whose key images are unknown because the wallet does not have the spend key. */
@@ -61,6 +63,7 @@ export interface StoredState extends StoredOutputs {
 }
 
 export const EMPTY_STATE: StoredState = {
+  newestPublicKey: new Uint8Array(0),
   ...{ blockCount: 0n, txOutCount: 0n, firstBlock: undefined, firstPublicKey: new Uint8Array(0) },
   ...{ subaddresses: [], outputs: [], unclaimed: [], unverified: [], keyImages: [], tokenIds: [] },
   ...{ history: NO_HISTORY, changeKeys: { keys: [], withUnusedMemo: 0 } },
@@ -93,6 +96,7 @@ interface Head
     | "firstBlock"
     | "firstUnlogged"
     | "firstPublicKey"
+    | "newestPublicKey"
     | "tokenIds"
     | "recoveredBlockCount"
     | "scannedBlockCount"
@@ -148,6 +152,7 @@ const headFields: FieldsOf<Head> = {
   verifiedCount: f.uint64(21),
   archived: f.repeated(22, summaryCodec),
   firstUnlogged: f.uint64(23, { optional: true }),
+  newestPublicKey: f.bytes(25),
 };
 
 const output = f.message(1, outputCodec);

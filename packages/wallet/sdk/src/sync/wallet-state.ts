@@ -60,6 +60,8 @@ export class WalletState extends OwnedOutputs {
   #verifiedCount: bigint;
   /** The ledger's identifier: the 32-byte public key of its first output. Empty if block 0 was not read. */
   #firstPublicKey: Uint8Array;
+  /** The newest applied block, which distinguishes chains that share block 0. Its outputs may be decoded lazily. */
+  #newest: { readonly outputs: readonly { readonly publicKey: Uint8Array }[] };
 
   /**
    * @param subaddresses The subaddresses to track, in addition to the change and gift code subaddresses and those
@@ -102,6 +104,7 @@ export class WalletState extends OwnedOutputs {
     this.#txOutCount = known.txOutCount;
     this.#verifiedCount = known.verifiedCount;
     this.#firstPublicKey = known.firstPublicKey;
+    this.#newest = { outputs: [{ publicKey: known.newestPublicKey }] };
     this.#firstBlock = findScanStart(known, start);
     for (const output of known.unclaimed) this.#addUnclaimed(output);
     // If the spend key is now available, the stored unverified outputs are verified immediately. In a state saved by
@@ -152,6 +155,7 @@ export class WalletState extends OwnedOutputs {
       txOutCount: this.#txOutCount,
       firstBlock: this.#firstBlock,
       firstPublicKey: this.#firstPublicKey,
+      newestPublicKey: this.#newestPublicKey,
       subaddresses: this.#subaddresses.ranges,
       unverified: this.#unverified.found,
       verifiedCount: this.#verifiedCount,
@@ -161,13 +165,17 @@ export class WalletState extends OwnedOutputs {
   }
 
   /**
-   * Returns whether this state was synced from a different ledger. The argument is the first block of the ledger to
-   * compare with.
+   * Returns whether this state was synced from a different ledger. The argument is block 0 or block `blockCount - 1` of
+   * the ledger to compare with.
    */
-  isOfOtherThan({ outputs }: ScannedBlock): boolean {
+  isOfOtherThan({ index, outputs }: ScannedBlock): boolean {
     const [first] = outputs;
-    const known = this.#firstPublicKey;
+    const known = index === 0n ? this.#firstPublicKey : this.#newestPublicKey;
     return known.length > 0 && first !== undefined && !equalBytes(known, first.publicKey);
+  }
+
+  get #newestPublicKey(): Uint8Array {
+    return this.#newest.outputs[0]?.publicKey ?? new Uint8Array(0);
   }
 
   /**
@@ -201,6 +209,7 @@ export class WalletState extends OwnedOutputs {
     this.#findOutputs(block, known);
     this.#applyKeyImages(block);
     if (block.index === 0n) this.#firstPublicKey = block.outputs[0]?.publicKey ?? this.#firstPublicKey;
+    this.#newest = block;
     this.#blockCount += 1n;
     this.#txOutCount = block.firstTxOutIndex + BigInt(known.count);
   }
