@@ -1,7 +1,7 @@
 import { bytesToHex } from "@mobilecoin-ts/crypto";
 import type { History, LookupReport, Violation } from "./history.ts";
 import { paysExactly } from "./intent.ts";
-import { hasSameKeys, type LedgerFacts, listOutputKeys } from "./read-ledger.ts";
+import { fingerprintOf, hasSameKeys, type LedgerFacts, listOutputKeys } from "./read-ledger.ts";
 
 /** Checks that `findPayment` resolves every transaction of a store to its payment, and prefers the one that landed. */
 export function* checkLookups(history: History, facts: LedgerFacts): Iterable<Violation> {
@@ -30,8 +30,12 @@ function findProblem(
     const keys = [...attempt.keyImages.map((one) => bytesToHex(one)), ...listOutputKeys(attempt.outputs)];
     return keys.includes(key) ? undefined : `an attempt of "${id}" without that key`;
   }
-  if (history.findExposure(attempt.id)?.fingerprint !== exposure.fingerprint)
-    return `another attempt of "${id}"`;
+  // A wallet adds the fee map digest to an offline signer's transaction, which changes its hash.
+  const isOffline = history.summaries.some(({ prefix }) => fingerprintOf(prefix) === exposure.fingerprint);
+  const isSame = isOffline
+    ? listOutputKeys(attempt.outputs).sort().join() === listOutputKeys(exposure.prefix.outputs).sort().join()
+    : history.findExposure(attempt.id)?.fingerprint === exposure.fingerprint;
+  if (!isSame) return `another attempt of "${id}"`;
   const transfers = history
     .intentsOfPayment(id, store)
     .flatMap(({ terms }) => (terms.kind === "transfer" ? terms : []));
