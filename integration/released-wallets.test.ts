@@ -66,6 +66,9 @@ describeReleases(
           expect(payment.status.state).toBe("paid");
           const [output] = await payment.outputs();
           expect(devnet.store.txOutIndexByPublicKey(output!.publicKey)).toBeDefined();
+          const found = await wallet.findPayment({ outputPublicKey: output!.publicKey });
+          expect(found?.payment.id).toBe(idempotencyKey);
+          expect(found?.attempt?.state).toBe(how === "its store" ? "paid" : undefined);
           expect((await wallet.sync()).balance().total).toBe(BigInt(balance));
           expect([wallet.rebuilt, devnet.store.blockCount()]).toEqual([[], blockCount]);
           await wallet.close();
