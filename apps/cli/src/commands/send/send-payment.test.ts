@@ -64,6 +64,7 @@ describe("mobilecoin send", () => {
     expect((await send("1")).out).toMatch(
       /^Paid 1 MOB, fee 0.0004 MOB: in block 3\.\nTransaction [0-9a-f]{64}\n$/,
     );
+    expect(ledger.proposed.map(({ prefix }) => prefix.outputs.length)).toEqual([2, 2]);
   });
 
   test("does not reuse the state of a ledger that was reset", async () => {

@@ -27,6 +27,13 @@ describe("a wallet with a Ledger device", () => {
     expect(received).toMatchObject({ amount: MOB, counterparty: { contact: "Alice" } });
   });
 
+  test("pays with two outputs under the default key, with change to another subaddress", async () => {
+    const { ledger, wallet } = await deviceWallet();
+    await (await wallet.pay(toBob, { changeTo: 5n })).confirmed();
+    expect(ledger.proposed[0]?.prefix.outputs).toHaveLength(2);
+    expect((await wallet.sync()).balancesBySubaddress().get(5n)?.get(0n)?.spendable).toBe(9n * MOB - FEE);
+  });
+
   test("merges 16 inputs after one approval, and reports its progress", async () => {
     const { ledger, device, wallet, statuses } = await deviceWallet(Array<bigint>(17).fill(MOB));
     for await (const step of wallet.merge({ amount: 16n * MOB + MOB / 2n })) await step.approve();

@@ -1,7 +1,7 @@
-import { AccountKey, burnAddress } from "@mobilecoin-ts/account";
+import { AccountKey, burnAddress, GIFT_CODE_SUBADDRESS } from "@mobilecoin-ts/account";
 import { beforeEach, describe, expect, test } from "vitest";
 import { parseViewKeys } from "../signing/view-keys.ts";
-import { squatter, transactionOf } from "../testing/forgery.ts";
+import { legacyKey, outputTo, squatter, transactionOf } from "../testing/forgery.ts";
 import type { MemoryLedger } from "../testing/memory-ledger.ts";
 import { FEE, ledgerOfStrangers, MOB, QUICKLY, walletOf } from "../testing/people.ts";
 import { openWallet } from "../wallet/open-wallet.ts";
@@ -105,4 +105,15 @@ test("a merge has two outputs", async () => {
   await using wallet = await walletOf(shop, ledger);
   for await (const step of wallet.merge({ amount: 60n * MOB, outputs: 1 }, QUICKLY)) await step.approve();
   expect(countOutputs()).toEqual([2]);
+});
+
+test("a third party cannot block a gift by taking its output key", async () => {
+  await using wallet = await walletOf(shop, ledger);
+  const { viewPublicKey, spendPublicKey } = shop.subaddress(GIFT_CODE_SUBADDRESS);
+  const giftKey = legacyKey(shop, key.idempotencyKey, "output", viewPublicKey, spendPublicKey, ` 0 ${MOB} 0`);
+  ledger.append([squatter(outputTo(shop.subaddress(GIFT_CODE_SUBADDRESS), MOB, giftKey))]);
+  const { code } = await wallet.gifts.create(MOB, key);
+  await using other = await walletOf(shop, ledger);
+  expect((await other.gifts.create(MOB, key)).code).toBe(code);
+  expect(countOutputs().at(-1)).toBe(3);
 });

@@ -4,7 +4,7 @@ import { keyImagesOf, txHash } from "@mobilecoin-ts/transaction";
 import { beforeEach, describe, expect, test } from "vitest";
 import { squatter, transactionOf } from "../../testing/forgery.ts";
 import { MemoryFogNetwork } from "../../testing/memory-fog-network.ts";
-import { FEE, MOB, QUICKLY } from "../../testing/people.ts";
+import { FEE, ledgerOfStrangers, MOB, QUICKLY, walletOf } from "../../testing/people.ts";
 import { openWallet } from "../../wallet/open-wallet.ts";
 import type { Payee, PayOptions } from "../payee.ts";
 import { createIdempotencyKey } from "../random-key.ts";
@@ -95,4 +95,22 @@ test("of several builds with the same inputs, keys and amounts, only the one tha
   const second = await wallet.pay(toAnn, random);
   await Promise.all([second.confirmed(QUICKLY), elsewhere.confirmed(QUICKLY)]);
   expect([second.txHash, elsewhere.txHash]).toEqual([bytesToHex(txHash(network.proposed[0]!)), undefined]);
+});
+
+test("an adopted swap is void if another taker pays the maker", async () => {
+  const ledger = ledgerOfStrangers();
+  await using maker = await walletOf(AccountKey.random(), ledger);
+  ledger.fund(maker.address, [100_000n], 1n);
+  const offer = await maker.swaps.offer({ value: 100_000n, tokenId: 1n }, { value: MOB, tokenId: 0n });
+  const account = AccountKey.random();
+  ledger.fund(account.defaultSubaddress, [5n * MOB]);
+  await using taker = await walletOf(account, ledger);
+  ledger.fate = "forgotten";
+  const { tx } = await transactionOf(taker, (await taker.swaps.accept(offer)).id);
+  await using wallet = await walletOf(account, ledger);
+  await wallet.adopt("swap", tx, { isSent: false });
+  const at = tx.prefix.inputs.findIndex(({ inputRules }) => inputRules !== undefined);
+  ledger.append(tx.prefix.inputs[at]!.inputRules!.requiredOutputs, [keyImagesOf(tx.signature)[at]!]);
+  await wallet.sync();
+  expect((await wallet.payment("swap"))?.status).toEqual({ state: "void", reason: "inputSpent" });
 });
