@@ -17,7 +17,7 @@ export async function payOffline(session: Session, invoices: Invoices): Promise<
   await session.attempt("exchanging key images", async () => {
     if (world.plan.features.has("spendsUnverified") && random.once(2)) return;
     const request = await wallet.keyImageRequest();
-    if (request !== undefined) await wallet.acceptKeyImages(signer.answerSignerRequest(request));
+    if (request !== undefined) await wallet.acceptKeyImages(signer.fulfillSignerRequest(request));
   });
   const options = { ...invoices.optionsFor(intent), tombstoneDistance: 2n * world.plan.tombstoneDistance };
   const { value: payment } = await session.start(intent, `prepareUnsigned${describeOptions(options)}`, () =>
@@ -36,7 +36,7 @@ export async function payOffline(session: Session, invoices: Invoices): Promise<
   if (random.once(4)) await session.start(intent, "discard", () => wallet.discard(payment));
   if (random.once(4)) return;
   await world.sleepUpTo(3);
-  const response = signer.answerSignerRequest(request);
+  const response = signer.fulfillSignerRequest(request);
   world.expose(session.parts.store, prefix, txSignResponseFile.parse(response).tx);
   const { value: signed } = await session.start(intent, "acceptSigned", () => wallet.acceptSigned(response));
   if (signed !== undefined) await session.complete(intent, "submit", () => wallet.submit(signed));

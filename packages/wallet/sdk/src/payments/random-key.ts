@@ -9,6 +9,8 @@
  *
  * @example
  * ```ts
+ * import { createIdempotencyKey } from "mobilecoin-ts/sdk";
+ *
  * const idempotencyKey = createIdempotencyKey();
  * await writeFile("order-42.key", idempotencyKey);
  * await wallet.pay({ to: recipient, amount: parseAmount("12.5 MOB") }, { idempotencyKey });

@@ -111,7 +111,7 @@ test("a recovery survives another tab and a session over a ledger", async () => 
   await session("a ledger");
   const snapshot = await session("Fog");
   expect([snapshot.coverage.kind, snapshot.balance().total]).toEqual(["recovered", 9n]);
-  await session("Fog", undefined, { readsAnew: true });
+  await session("Fog", undefined, { rescan: true });
   expect((await session("Fog")).coverage.kind).toBe("fogOnly");
 });
 
@@ -139,7 +139,7 @@ test("Fog is queried for subaddresses on which a recovery found funds", async ()
 });
 
 test("subaddresses beyond the Fog limit that a ledger wallet issued are left to recovery", async () => {
-  await session("a ledger", (wallet) => wallet.lookAt({ from: 0n, to: 3000n }));
+  await session("a ledger", (wallet) => wallet.trackSubaddresses({ from: 0n, to: 3000n }));
   network.fund(account.subaddress(999n), [1n]);
   network.fund(account.subaddress(2999n), [2n]);
   await using wallet = await open("Fog");
@@ -184,7 +184,7 @@ test("key images that one view-only wallet accepted survive another on the same 
     await using watcher = await open("a ledger", viewOnly);
     await watcher.sync();
     const accept = async (wallet: OpenWallet) =>
-      wallet.acceptKeyImages(signer.answerSignerRequest((await wallet.keyImageRequest())!));
+      wallet.acceptKeyImages(signer.fulfillSignerRequest((await wallet.keyImageRequest())!));
     await session("a ledger", accept, viewOnly);
     network.append([]);
     await watcher.sync();
