@@ -24,6 +24,7 @@ interface Page {
 
 const guides = [
   guide("recipes", ["network", "shop", "customer"], "await shop.close();\nawait customer.close();\n"),
+  guide("history", ["wallet"], ""),
   guide(
     "react-native",
     ["phrase", "wallet", "address"],
@@ -61,7 +62,7 @@ function guide(name: string, shared: readonly string[], cleanup: string, setup =
  * The pages for app developers, where comments show an example's output. On other pages, comments are only
  * explanations.
  */
-const EXACT = ["recipes", "ledger-device", "react-native", "sdk", "devnet"];
+const EXACT = ["recipes", "history", "ledger-device", "react-native", "sdk", "devnet"];
 
 function promisedOutput(example: string): string[] {
   return [...example.matchAll(/console\.log\(.*\/\/ (.+)$/gm)].map((match) => match[1]!);

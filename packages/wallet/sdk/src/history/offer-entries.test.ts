@@ -107,6 +107,16 @@ test("a spend at the price of an expired offer is another device's payment", asy
   expect((await readCheckedHistory(maker)).map(({ origin }) => origin)).toContain("otherDevice");
 });
 
+test("a maker without its store restores the swap from the offer", async () => {
+  await using maker = await openMaker();
+  const offer = await maker.swaps.offer(give, want);
+  spendOffered(offer, [0n, 1n]);
+  await using restored = await openWallet({ account: alice, network: network.fog, history: "paged" });
+  expect(await readCheckedHistory(restored)).toHaveLength(3);
+  await restored.swaps.reserve(offer);
+  expect(await readCheckedHistory(restored)).toEqual(await readCheckedHistory(maker));
+});
+
 test("a cancelled offer costs only the fee", async () => {
   await using maker = await openMaker();
   await maker.swaps.cancel(await maker.swaps.offer(give, want));
