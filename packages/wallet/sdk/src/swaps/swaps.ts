@@ -139,7 +139,8 @@ export class Swaps {
 
   /**
    * Adds one of the account's offers to this wallet's store, so that payments do not spend its funds and `list` returns
-   * it. Use this after restoring a wallet without its store. It has no effect if the offer is already stored or closed.
+   * it. Use this after restoring a wallet without its store. If the offer was already taken, `history` then lists it
+   * as a swap. The call is idempotent.
    *
    * @throws SdkError `InvalidOffer`, and any error from `OpenWallet.sync`.
    * @example
