@@ -83,16 +83,26 @@ test("a new and a reopened view-only wallet sync in four round trips", async () 
 });
 
 test.each([
-  ["a generated key", {}, server, [REPORTS]],
-  ["an explicit key", { idempotencyKey: "invoice" }, server, [REPORTS]],
-  ["a payee at another Fog operator", {}, otherOperator, [REPORTS, REPORTS]],
-])("with %s, prepare takes four round trips and submit takes two", async (_, options, operator, reports) => {
+  ["a generated key", {}],
+  ["an explicit key", { idempotencyKey: "invoice" }],
+])("with %s, prepare takes four round trips and submit takes two", async (_, options) => {
   await using wallet = (await openAndSync(createAccount(0))).result;
   memory.fund(wallet.address, [2n * MOB]);
-  const to = createAccount(0, operator).defaultSubaddress;
+  const to = createAccount(0).defaultSubaddress;
   const prepared = await counter.count(() => wallet.prepare({ to, amount: MOB }, options));
-  expect(prepared.trips).toEqual([[NODE, VIEW], [VIEW, ...reports], [KEY_IMAGES], [OUTPUTS]]);
+  expect(prepared.trips).toEqual([[NODE, VIEW], [VIEW, REPORTS], [KEY_IMAGES], [OUTPUTS]]);
   expect((await counter.count(() => wallet.submit(prepared.result))).trips).toEqual(SUBMIT);
+});
+
+test("another Fog operator is contacted only once the payment is known to be funded", async () => {
+  await using wallet = (await openAndSync(createAccount(0))).result;
+  const invoice = { to: createAccount(0, otherOperator).defaultSubaddress, amount: MOB };
+  const unfunded = await counter.count(() => wallet.prepare(invoice).catch((error: unknown) => error));
+  expect(unfunded.result).toMatchObject({ code: "InsufficientFunds" });
+  expect(unfunded.trips.flat()).not.toContain(REPORTS);
+  memory.fund(wallet.address, [2n * MOB]);
+  const { trips } = await counter.count(() => wallet.prepare(invoice));
+  expect(trips).toEqual([[NODE, VIEW], [VIEW], [KEY_IMAGES], [REPORTS, REPORTS], [OUTPUTS]]);
 });
 
 test("without new blocks, a quote takes two round trips and pay takes five", async () => {

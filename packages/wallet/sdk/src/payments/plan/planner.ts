@@ -9,6 +9,7 @@ import type {
   PaymentReads,
   PrefetchOptions,
 } from "../../network/ledger-access.ts";
+import type { AccountKeys } from "../../signing/account-keys.ts";
 import type { UnverifiedTxOut, WalletTxOut } from "../../sync/wallet-tx-out.ts";
 import { requireFitsOutput } from "../arguments.ts";
 import { insufficientFunds, outputReserved, spentByAnother } from "../errors.ts";
@@ -46,6 +47,7 @@ export interface Earmarks {
 }
 
 export interface PlannerOptions {
+  readonly account: AccountKeys;
   readonly network: PaymentAccess;
   readonly ledger: LedgerReader;
   readonly reservations: Reservations;
@@ -201,8 +203,12 @@ export class Planner {
     intent: Intent,
     options: Omit<PrefetchOptions, "chooseTombstone"> & Pick<PlanOptions, "tombstoneDistance">,
   ): PaymentReads {
-    const { network } = this.#options;
-    const { addresses, signal, tombstoneDistance = this.#options.tombstoneDistance } = options;
+    const { account, network } = this.#options;
+    const { signal, tombstoneDistance = this.#options.tombstoneDistance } = options;
+    // Another Fog operator must not learn of a payment that turns out to lack funds or to be paid already.
+    const knownUrls = ["", account.defaultSubaddress.fogReportUrl];
+    const isPrivate = options.addresses.every(({ fogReportUrl }) => knownUrls.includes(fogReportUrl));
+    const addresses = isPrivate ? options.addresses : [];
     const chooseTombstone = (blockCount: bigint) => intent.tombstoneBlock ?? blockCount + tombstoneDistance;
     return network.prefetch?.({ addresses, chooseTombstone, signal }) ?? network;
   }
