@@ -47,6 +47,7 @@ test("a wallet in a WebView prepares and submits a valid payment", async () => {
   expect(wallet.engine.kind).toBe("webview");
   const prepared = await wallet.prepare(invoice);
   expect(prepared.createdAt).toBeInstanceOf(Date);
+  await expect(wallet.submit(prepared, { attempt: "00" })).rejects.toMatchObject({ code: "InvalidPayment" });
   expect(await (await wallet.submit(prepared)).confirmed()).toBe(1n);
   ledger.validates = false;
   expect((await wallet.findPayment({ tx: ledger.proposed[0]! }))?.attempt?.id).toBe(prepared.txHash);

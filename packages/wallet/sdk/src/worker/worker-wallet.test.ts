@@ -53,6 +53,7 @@ test("a page uses a worker wallet like a local one", async () => {
 
   const prepared = await wallet.prepare(invoice, { idempotencyKey: "order-42" });
   expect(wallet.openPayments.map(({ id }) => id)).toEqual(["order-42"]);
+  await expect(wallet.submit(prepared, { attempt: "00" })).rejects.toMatchObject({ code: "InvalidPayment" });
   const payment = await wallet.submit(prepared);
   expect(await payment.confirmed(quickly)).toBe(2n);
   expect((await wallet.payment("order-42"))?.status).toEqual({ state: "paid", blockIndex: 2n });

@@ -110,6 +110,25 @@ describe("daily limits", () => {
     await expect(account.pay(order(MOB, { idempotencyKey: "1", fee: mob(MOB) }))).resolves.toBeDefined();
   });
 
+  test("apply to a replacement and to a payment that waits for change, and build displaces neither", async () => {
+    network.fate = "forgotten";
+    const service = await openService();
+    const account = await service.restricted({ dailyLimits: limit(26n * MOB), maxFees: limit(9n * MOB) });
+    const builder = await service.restricted({ scopes: ["read", "build"] });
+    const pending = await account.pay(order(25n * MOB, { idempotencyKey: "1" }));
+    const costly = order(25n * MOB, { idempotencyKey: "1", fee: mob(2n * MOB) });
+    await expect(account.pay(costly)).rejects.toMatchObject({ code: "OutcomeUnknown", cause: exceeded });
+    expect((await builder.build(costly)).log).toEqual(pending);
+
+    const next = order(2n * MOB, { idempotencyKey: "2" });
+    const calls = Promise.allSettled([account.pay(next), account.pay(next)]);
+    await vi.waitFor(() => expect(builder.build(next)).rejects.toThrow("is waiting for change"));
+    network.fate = "appended";
+    await network.propose(network.proposed[0]!);
+    expect(await calls).toMatchObject([{ reason: exceeded }, { reason: exceeded }]);
+    expect(service.engine.transactionLogs().map(({ id }) => id)).toEqual([pending.id]);
+  });
+
   test("count payments that a restored backup does not know of", async () => {
     const store = memoryStore();
     const original = await openService(store);

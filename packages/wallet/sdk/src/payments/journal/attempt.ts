@@ -44,6 +44,8 @@ export interface AttemptSummary {
    * submitted.
    */
   readonly isSignedOffline?: boolean;
+  /** The tombstone block that the caller specified. The transaction expires earlier if a Fog key does. */
+  readonly requestedTombstone?: bigint | undefined;
 }
 
 /** An attempt together with its transaction. */

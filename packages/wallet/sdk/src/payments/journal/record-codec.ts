@@ -30,7 +30,14 @@ interface StoredAttempt
   extends StoredAttemptFacts,
     Pick<
       AttemptSummary,
-      "id" | "isSigned" | "fee" | "feeTokenId" | "tombstoneBlock" | "isDeleted" | "unsignedId"
+      | "id"
+      | "isSigned"
+      | "fee"
+      | "feeTokenId"
+      | "tombstoneBlock"
+      | "isDeleted"
+      | "unsignedId"
+      | "requestedTombstone"
     > {
   /** The key images, or the inputs' public keys if the attempt is unsigned, concatenated. */
   readonly spends: Uint8Array;
@@ -100,6 +107,7 @@ const recordCodec = message<StoredRecord>("PaymentRecord", {
       position: f.uint32(12),
       isDeleted: f.bool(13),
       unsignedId: f.string(14, { optional: true }),
+      requestedTombstone: f.uint64(30, { optional: true }),
     }),
   ),
   keyImage: f.bytes(19),

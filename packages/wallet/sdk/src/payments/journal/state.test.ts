@@ -23,6 +23,9 @@ beforeAll(async () => {
 
 const step = fc.record({
   type: fc.constantFrom(
+    "queued",
+    "renewed",
+    "interrupted",
     "prepared",
     "started",
     "rebuilt",
@@ -63,8 +66,9 @@ test("whatever two processes do, a payment is void only if no transaction that l
           record.attempts.filter(({ id }) => (failed >> Number(id)) & 1).map(({ id }) => [id, failure]),
         );
         const attempt = { ...template, id: String(i) };
-        const event: PaymentEvent = {
-          type,
+        const fields = {
+          leaseEnd: 0n,
+          attemptId: record.attempts[failed % 4]?.id,
           sender,
           terms,
           attempt,
@@ -73,6 +77,8 @@ test("whatever two processes do, a payment is void only if no transaction that l
           verdict: { failures },
           canRebuild: flag,
         };
+        const hasWaited = type !== "started" || flag;
+        const event: PaymentEvent = hasWaited ? { ...fields, type, ticket: sender } : { ...fields, type };
         const before = record;
         try {
           record = transition(record, event);
@@ -84,7 +90,7 @@ test("whatever two processes do, a payment is void only if no transaction that l
           exposedIds.add(newest.id);
         if (record.state.kind === "void") expect([...exposedIds]).toEqual([]);
         if (before.state.kind === "void" && record !== before)
-          expect(["prepared", "started"]).toContain(type);
+          expect(hasWaited ? ["prepared", "queued"] : ["started"]).toContain(type);
       }
     }),
     { numRuns: 2000 },

@@ -263,6 +263,7 @@ function changesOf(record: PaymentRecord, event: PaymentEvent): Changes {
         ...event.attempt,
         changeSubaddress: record.terms.changeSubaddress,
         isSignedOffline: true,
+        requestedTombstone: attempts.at(-1)?.requestedTombstone,
         unsignedId: event.unsignedId,
       };
       return { state: { kind: "prepared" }, attempts: [...attempts.slice(0, -1), signed] };

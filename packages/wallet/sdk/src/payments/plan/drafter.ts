@@ -40,7 +40,13 @@ export interface DrafterOptions extends BuildContext {
 /** Specifies which journal event to apply when a new transaction is stored. */
 export type DraftRequest =
   | ({ readonly type: "prepared"; readonly unsigned?: { readonly tombstoneDistance: bigint } } & Outdated)
-  | { readonly type: "started" | "rebuilt"; readonly sender: string; readonly ticket?: string | undefined };
+  | {
+      readonly type: "started" | "rebuilt";
+      readonly sender: string;
+      readonly ticket?: string | undefined;
+      /** Throws if the plan must not be built. */
+      readonly checkPlan?: (plan: PaymentPlan) => void;
+    };
 
 export type Draft =
   /**
@@ -232,6 +238,7 @@ export class Drafter {
     const isContested = request.type === "rebuilt" && liveAttempts(record).length === 0;
     const expiry = request.type === "rebuilt" ? record.attempts.at(-1)?.built.tombstoneBlock : undefined;
     const plan = await planner.plan(intent, { fixed, isContested, expiry, reads, ...unsigned });
+    if (request.type !== "prepared") request.checkPlan?.(plan);
     const { payment, outputs } = await buildUnsigned(this.#options, plan, choice, reads, signal);
     await intent.authorize?.(payment, outputs);
     const attempt =
@@ -249,7 +256,12 @@ export class Drafter {
     await this.distrustIfInherited(journal.open.get(intent.id) ?? record);
     signal?.throwIfAborted();
     job.isStoring = true;
-    const event = { ...request, terms: intent.terms, attempt, generation: choice?.skipped.length };
+    const event = {
+      ...request,
+      terms: intent.terms,
+      attempt: { ...attempt, requestedTombstone: intent.tombstoneBlock },
+      generation: choice?.skipped.length,
+    };
     const stored = await journal.apply(intent, event);
     if (journal.open.get(intent.id)?.attempts.at(-1)?.id === attempt.id)
       this.#built.set(intent.id, attempt.id);

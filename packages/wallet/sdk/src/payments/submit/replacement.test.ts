@@ -3,8 +3,10 @@ import { bytesToHex } from "@mobilecoin-ts/crypto";
 import { txHash } from "@mobilecoin-ts/transaction";
 import { afterEach, beforeEach, expect, test } from "vitest";
 import { memoryStore } from "../../store/memory-store.ts";
+import { MemoryFogNetwork } from "../../testing/memory-fog-network.ts";
 import type { MemoryLedger } from "../../testing/memory-ledger.ts";
 import { FEE, ledgerOfStrangers, MOB, QUICKLY, walletOf } from "../../testing/people.ts";
+import { openWallet } from "../../wallet/open-wallet.ts";
 
 const shop = AccountKey.random();
 const invoice = { to: AccountKey.random().defaultSubaddress, amount: MOB };
@@ -61,10 +63,34 @@ test("a replacement that is denied or rejected leaves the payment pending, with 
   const denied = wallet.pay(invoice, { ...key, fee: MOB, authorize: () => Promise.reject(cause) });
   await expect(denied).rejects.toMatchObject({ code: "OutcomeUnknown", cause });
   expect(listProposed()).toEqual([first.txHash]);
-  const rejected = wallet.pay(invoice, { ...key, fee: 1n });
+  ledger.fate = "rejected";
+  const rejected = wallet.pay(invoice, { ...key, fee: 2n * FEE });
   await expect(rejected).rejects.toMatchObject({ code: "OutcomeUnknown", cause: { code: "Rejected" } });
   expect((await wallet.payment(id))?.status).toEqual({ state: "underWay" });
-  expect((await wallet.pay(invoice, key)).fee).toBe(FEE);
+  ledger.fate = "appended";
+  expect(await (await wallet.pay(invoice, key)).confirmed(QUICKLY)).toBe(2n);
+});
+
+test("options that no node can accept do not displace a pending transaction", async () => {
+  const { txHash } = await wallet.pay(invoice, key);
+  for (const options of [{ fee: FEE - 1n }, { tombstoneBlock: 2n }, { tombstoneBlock: 20_163n }]) {
+    const error = { code: "OutcomeUnknown", cause: { code: "InvalidPayment" } };
+    await expect(wallet.pay(invoice, { ...key, ...options })).rejects.toMatchObject(error);
+  }
+  expect(await wallet.payment(id)).toMatchObject({ txHash, status: { state: "underWay" } });
+});
+
+test("a repeated call keeps a transaction whose tombstone block was limited by a Fog key", async () => {
+  const network = await MemoryFogNetwork.create();
+  const payer = AccountKey.random(undefined, network.reports.fogAt("insecure-fog://localhost"));
+  network.fund(invoice.to, Array<bigint>(11).fill(1n));
+  network.fund(payer.defaultSubaddress, [2n * MOB]);
+  await network.publishKey(30n);
+  await using fogWallet = await openWallet({ account: payer, network: network.fog });
+  const prepare = () => fogWallet.prepareUnsigned(invoice, { ...key, tombstoneBlock: 90n });
+  const request = await (await prepare()).signingRequest();
+  const { txHash } = await fogWallet.acceptSigned(fogWallet.answerSignerRequest(request));
+  expect(await prepare()).toMatchObject({ txHash, tombstoneBlock: 30n });
 });
 
 test("prepare does not displace a payment that is pending, or is submitted during the build", async () => {

@@ -1,14 +1,17 @@
 import { equalBytes } from "@mobilecoin-ts/crypto";
-import { keyImagesOf } from "@mobilecoin-ts/transaction";
+import { keyImagesOf, MAX_TOMBSTONE_BLOCKS } from "@mobilecoin-ts/transaction";
+import { SdkError } from "../../error.ts";
 import type { Intent } from "../intent.ts";
 import type { PaymentRecord } from "../journal/state.ts";
+import { minimumFeeOf, type PaymentPlan } from "../plan/planner.ts";
 
 /** Returns whether an intent specifies a fee, inputs or a tombstone block that the newest transaction does not have. */
 export function hasOtherOptions(intent: Intent, { attempts }: PaymentRecord): boolean {
-  const built = attempts.at(-1)?.built;
+  const { built, requestedTombstone } = attempts.at(-1) ?? {};
   if (built === undefined) return false;
   const { fee = built.fee, tombstoneBlock = built.tombstoneBlock } = intent;
-  if (fee !== built.fee || tombstoneBlock !== built.tombstoneBlock) return true;
+  if (fee !== built.fee) return true;
+  if (tombstoneBlock !== built.tombstoneBlock && tombstoneBlock !== requestedTombstone) return true;
   if (intent.inputs === undefined) return false;
   const spent = "tx" in built ? keyImagesOf(built.tx.signature) : built.inputs;
   const isSpent = (key: Uint8Array) => spent.some((other) => equalBytes(other, key));
@@ -26,6 +29,24 @@ export function hasOtherOptions(intent: Intent, { attempts }: PaymentRecord): bo
     // An input is unknown or not in memory. The build syncs and loads it first, and then throws this error if it still applies.
     return true;
   }
+}
+
+/**
+ * Checks that nodes can accept a replacement, because the wallet stops proposing the transaction that it replaces.
+ *
+ * @throws SdkError `InvalidPayment`.
+ */
+export function requireViable({ intent, fee, tombstoneBlock, network }: PaymentPlan): void {
+  const minimum = minimumFeeOf(network, (intent.taken ?? intent.terms).tokenId);
+  if (fee < minimum)
+    throw new SdkError("InvalidPayment", `expected a fee of at least ${minimum}, got ${fee}`);
+  const first = network.blockCount + 1n;
+  const last = network.blockCount + MAX_TOMBSTONE_BLOCKS;
+  if (tombstoneBlock < first || tombstoneBlock > last)
+    throw new SdkError(
+      "InvalidPayment",
+      `expected a tombstone block from ${first} to ${last}, got ${tombstoneBlock}`,
+    );
 }
 
 /** Returns whether a retry has to replace the transaction that a pending payment is proposing. */

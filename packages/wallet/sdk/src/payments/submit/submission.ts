@@ -13,7 +13,7 @@ import type { Effect, SubmissionEvent } from "./effects.ts";
 import { nextLeaseEnd } from "./leases.ts";
 import { propose } from "./proposal.ts";
 import { type Decision, reduce } from "./reducer.ts";
-import { hasOtherOptions, requestsReplacement } from "./replacement.ts";
+import { hasOtherOptions, requestsReplacement, requireViable } from "./replacement.ts";
 import {
   canRebuild,
   createState,
@@ -93,7 +93,9 @@ export class Submission {
   replace(intent: Intent, signal: AbortSignal): Promise<void> {
     return this.#steps.run(async () => {
       if (!requestsReplacement(intent, this.#context.journal.open.get(this.id))) return;
-      this.#dispatch({ type: "replaced", intent, draft: await this.#draft(intent, "rebuilt", signal) });
+      const request = { type: "rebuilt", sender: this.#state.sender, checkPlan: requireViable } as const;
+      const draft = await this.#context.drafter.draft(intent, request, signal);
+      this.#dispatch({ type: "replaced", intent, draft });
     });
   }
 

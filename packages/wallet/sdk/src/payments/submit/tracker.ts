@@ -1,6 +1,6 @@
 import { bytesToHex } from "@mobilecoin-ts/crypto";
 import type { RandomBytes } from "@mobilecoin-ts/curve";
-import { abortable, pause } from "@mobilecoin-ts/runtime";
+import { abortable, CodedError, pause } from "@mobilecoin-ts/runtime";
 import { outcomeUnknown } from "../errors.ts";
 import type { Intent } from "../intent.ts";
 import type { WaitOptions } from "../prepared-payment.ts";
@@ -81,8 +81,9 @@ export class Tracker {
     if (!this.#waiters.has(submission)) this.#track(submission);
     await abortable(replaced, signal).catch((error: unknown) => {
       options.signal?.throwIfAborted();
+      const reason = error instanceof CodedError ? ` (${error.code})` : "";
       throw outcomeUnknown(
-        "the pending transaction could not be replaced with the new options, and can still land",
+        `the pending transaction could not be replaced${reason} and can still land`,
         error,
       );
     });

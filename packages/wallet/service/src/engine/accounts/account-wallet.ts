@@ -5,6 +5,7 @@ import type { OpenWallet, OpenWalletOptions, Payment, Subaddresses } from "@mobi
 import type { BlockCount, Tx } from "@mobilecoin-ts/transaction";
 import { AccountDeposits } from "../deposits/account-deposits.ts";
 import type { EngineHeights, TransactionLog } from "../engine.ts";
+import { WalletServiceError } from "../error.ts";
 import type { HardwareWallet } from "../hardware-wallet.ts";
 import type { LedgerReads } from "../ledger-reads.ts";
 import { type BuiltPayment, inputKeysOf, inputsToLog, logOfPayment } from "../logs/log-of-payment.ts";
