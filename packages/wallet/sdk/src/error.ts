@@ -99,9 +99,9 @@ export interface SdkErrorData {
    */
   readonly IdempotencyKeyContested: ErrorData;
   /**
-   * The store has no payment with this id, or the payment was discarded.
+   * The store has no payment with this id, or the payment was discarded or was interrupted while waiting for change.
    * @remedy Check that the wallet was opened with the store that contains the payment.
-   * @retryable if the payment was discarded and can be sent again
+   * @retryable if the payment was discarded or interrupted and can be sent again
    */
   readonly UnknownPayment: ErrorData;
   /**

@@ -163,7 +163,7 @@ export abstract class JournalMethods extends AccountMethods {
     return this.#core.pipeline.journal.exportTransaction(id, attempt);
   }
 
-  /** The payments that are prepared, unsigned, pending or rejected (state `refused`). */
+  /** The payments that are prepared, unsigned, waiting for change, pending or rejected (state `refused`). */
   get openPayments(): readonly Payment[] {
     return this.#core.feed.openRecords.map((record) => this.#core.toPayment(record));
   }
