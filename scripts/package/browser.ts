@@ -7,6 +7,7 @@ import { dirname, join } from "node:path";
 import { build, type Plugin } from "esbuild";
 import { rolldown } from "rolldown";
 import { DISPOSE_SYMBOLS } from "./dispose-symbols.ts";
+import { dropUnusedConstants } from "./unused-constants.ts";
 import { packWords } from "./word-packing.ts";
 
 /** The module that starts the worker, relative to the root. */
@@ -20,7 +21,13 @@ export async function bundleScript(
   target: string | string[],
   format: "esm" | "iife" = "esm",
 ): Promise<string> {
-  await using bundle = await rolldown({ input: entry, platform: "browser", transform: { target } });
+  await using bundle = await rolldown({
+    input: entry,
+    platform: "browser",
+    transform: { target },
+    plugins: [dropUnusedConstants()],
+    checks: { pluginTimings: false },
+  });
   const { output } = await bundle.generate({
     format,
     minify: true,
