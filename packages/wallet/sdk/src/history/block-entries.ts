@@ -20,14 +20,37 @@ interface Candidate {
   readonly keys: Uint8Array[];
 }
 
-/** Returns a block's entries, ordered by id. The ledger does not order the transactions of a block. */
+/** Returns each block's entries, ordered by id. The ledger does not order the transactions of a block. */
 export async function readBlockEntries(
   context: PaymentContext,
   offerLog: OfferLog,
   memos: MemoReader,
+  blocks: readonly AccountBlock[],
+): Promise<HistoryEntry[][]> {
+  const matches = [...(await context.pipeline.journal.findByKeys(blocks.flatMap(listKeys)))];
+  return Promise.all(
+    blocks.map((block) => {
+      const keys = listKeys(block);
+      return joinBlock(context, offerLog, memos, block, rankCandidates(keys, matches.splice(0, keys.length)));
+    }),
+  );
+}
+
+function listKeys({ received, spent, locks }: AccountBlock): readonly Uint8Array[] {
+  return [
+    ...received.map(({ txOut }) => txOut.publicKey),
+    ...spent.map(({ keyImage }) => keyImage),
+    ...locks.map(({ publicKey }) => publicKey),
+  ];
+}
+
+async function joinBlock(
+  context: PaymentContext,
+  offerLog: OfferLog,
+  memos: MemoReader,
   block: AccountBlock,
+  candidates: readonly Candidate[],
 ): Promise<HistoryEntry[]> {
-  const candidates = await findCandidates(context, block);
   const entries: HistoryEntry[] = [];
   let rest: Flows = block;
   const add = (explanation: Explanation | undefined) => {
@@ -43,17 +66,12 @@ export async function readBlockEntries(
 }
 
 /** Returns the payments that share a key with a block. Paid payments come first, and originals precede adopted copies. */
-async function findCandidates(
-  { pipeline }: PaymentContext,
-  { received, spent, locks }: AccountBlock,
-): Promise<readonly Candidate[]> {
-  const keys = [
-    ...received.map(({ txOut }) => txOut.publicKey),
-    ...spent.map(({ keyImage }) => keyImage),
-    ...locks.map(({ publicKey }) => publicKey),
-  ];
+function rankCandidates(
+  keys: readonly Uint8Array[],
+  matchesByKey: readonly (readonly Pick<Candidate, "record">[])[],
+): readonly Candidate[] {
   const candidates = new Map<string, Candidate>();
-  for (const [i, matches] of (await pipeline.journal.findByKeys(keys)).entries()) {
+  for (const [i, matches] of matchesByKey.entries()) {
     for (const { record } of matches) {
       candidates.set(record.id, { record, keys: [...(candidates.get(record.id)?.keys ?? []), keys[i]!] });
     }

@@ -1,6 +1,7 @@
 import { abortable } from "@mobilecoin-ts/runtime";
 import type { PaymentContext } from "../payments/context.ts";
 import type { OfferLog } from "../swaps/offer-log.ts";
+import type { AccountBlock } from "../sync/account-blocks.ts";
 import { MemoReader } from "../sync/activity.ts";
 import { readBlockEntries } from "./block-entries.ts";
 import type { HistoryEntry, HistoryOptions, HistoryPage } from "./entry.ts";
@@ -35,14 +36,16 @@ export async function readHistory(
     const wanted = Math.min(limit + 2, BLOCKS_PER_READ);
     const blocks = await outputs.readBlocks({ from, to, limit: wanted, oldestFirst });
     hasBlocks = blocks.length === wanted;
-    for (const block of blocks) {
-      if (found.length > limit) break;
+    const last = blocks.at(-1)?.blockIndex ?? 0n;
+    if (oldestFirst) from = last + 1n;
+    else to = last;
+    while (blocks.length > 0 && found.length <= limit) {
       signal?.throwIfAborted();
-      const entries = await abortable(readBlockEntries(context, offerLog, memos, block), signal);
-      for (const entry of oldestFirst ? entries : entries.reverse())
-        if (isPastCursor(entry)) found.push(entry);
-      if (oldestFirst) from = block.blockIndex + 1n;
-      else to = block.blockIndex;
+      const batch = takeBatch(blocks, limit + 1 - found.length);
+      for (const entries of await abortable(readBlockEntries(context, offerLog, memos, batch), signal)) {
+        for (const entry of oldestFirst ? entries : entries.reverse())
+          if (isPastCursor(entry)) found.push(entry);
+      }
     }
   }
   const entries = found.slice(0, limit);
@@ -50,6 +53,14 @@ export async function readHistory(
     cursor: found.length > limit ? entries.at(-1)?.id : undefined,
     entries: oldestFirst ? entries.reverse() : entries,
   };
+}
+
+/** Removes and returns the leading blocks that have about this many entries, so that they share their store reads. */
+function takeBatch(blocks: AccountBlock[], entries: number): readonly AccountBlock[] {
+  let count = 0;
+  for (let left = entries; left > 0 && count < blocks.length; count++)
+    left -= blocks[count]!.received.length || 1;
+  return blocks.splice(0, count);
 }
 
 function parseCursor(cursor: string): bigint {

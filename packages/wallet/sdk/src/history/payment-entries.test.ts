@@ -1,9 +1,8 @@
 import { AccountKey, burnAddress } from "@mobilecoin-ts/account";
-import { fakeFogHint, keyImagesOf } from "@mobilecoin-ts/transaction";
+import { fakeFogHint } from "@mobilecoin-ts/transaction";
 import { txSignResponseFile } from "@mobilecoin-ts/transaction/offline";
-import { beforeEach, expect, test } from "vitest";
+import { beforeEach, expect, test, vi } from "vitest";
 import { parseViewKeys } from "../signing/view-keys.ts";
-import { transactionOf } from "../testing/forgery.ts";
 import { readCheckedHistory, toMob } from "../testing/history.ts";
 import { MemoryFogNetwork } from "../testing/memory-fog-network.ts";
 import type { MemoryLedger } from "../testing/memory-ledger.ts";
@@ -118,11 +117,11 @@ test("change that Fog never finds lowers the balance, but does not alter the amo
   network.fund(bob.defaultSubaddress, Array<bigint>(15).fill(1n));
   network.fund(account.defaultSubaddress, [9n * MOB]);
   await using wallet = await openWallet({ account, network: network.fog });
-  const { tx } = await transactionOf(wallet, (await wallet.prepare(toBob)).id);
-  network.append(
-    tx.prefix.outputs.map((txOut) => ({ ...txOut, eFogHint: fakeFogHint() })),
-    keyImagesOf(tx.signature),
+  const ingest = network.view.append.bind(network.view);
+  vi.spyOn(network.view, "append").mockImplementationOnce((outputs) =>
+    ingest(outputs.map((txOut) => ({ ...txOut, eFogHint: fakeFogHint() }))),
   );
+  await wallet.pay(toBob);
   const [entry] = await readCheckedHistory(wallet);
   expect(entry).toMatchObject({
     origin: "thisStore",
