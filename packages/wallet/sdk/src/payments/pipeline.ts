@@ -5,7 +5,6 @@ import { signerNeeded } from "../signing/account-keys.ts";
 import type { WalletRecords } from "../store/wallet-records.ts";
 import type { SyncOptions } from "../sync/account-source.ts";
 import type { AccountSync } from "../sync/account-sync.ts";
-import { isGeneratedKey } from "./arguments.ts";
 import {
   discarded,
   keyReused,
@@ -198,7 +197,8 @@ export class Pipeline {
     const wasWithdrawn = submission.failure === undefined && submission.record?.state.kind === "prepared";
     if (running !== undefined && wasWithdrawn) return this.submit(id, waiting);
     const { record } = submission;
-    if (record?.state.kind === "refused" && isGeneratedKey(id)) throw rejectedWithoutKey(record.state.result);
+    if (record?.state.kind === "refused" && record.hasGeneratedId)
+      throw rejectedWithoutKey(record.state.result);
     if (
       attemptId !== undefined &&
       record?.state.kind === "pending" &&

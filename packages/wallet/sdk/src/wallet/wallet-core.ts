@@ -1,11 +1,11 @@
 import type { RandomBytes } from "@mobilecoin-ts/curve";
 import { abortable, type Clock } from "@mobilecoin-ts/runtime";
+import { findRingMember } from "../compat/landmark.ts";
 import { SdkError } from "../error.ts";
 import type { PaymentAccess } from "../network/ledger-access.ts";
 import { idempotencyKeyOf } from "../payments/arguments.ts";
 import type { PaymentContext } from "../payments/context.ts";
 import type { Intent } from "../payments/intent.ts";
-import { ringMemberOf } from "../payments/journal/attempt.ts";
 import type { PaymentRecord, PaymentSummary } from "../payments/journal/state.ts";
 import { type Payee, type PayOptions, payIntent } from "../payments/payee.ts";
 import { Payment } from "../payments/payment.ts";
@@ -61,7 +61,7 @@ export class WalletCore {
       network: access,
       rebinds: options.rescan === true,
       landmark: () =>
-        ringMemberOf(
+        findRingMember(
           [...this.pipeline.journal.open.values()].filter(({ terms }) => terms.purpose !== "adopted"),
         ),
     });

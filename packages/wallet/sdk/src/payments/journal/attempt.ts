@@ -1,6 +1,5 @@
 import { bytesToHex } from "@mobilecoin-ts/crypto";
 import { keyImagesOf, type Tx, type TxPrefix, txHash, txPrefixHash } from "@mobilecoin-ts/transaction";
-import type { Landmark } from "../../sync/ledger-binding.ts";
 import type { OwnedOutputs } from "../../sync/owned-outputs.ts";
 import { otherOutput, type RecordedOutput } from "../outputs.ts";
 import type { PreparedPayment } from "../prepared-payment.ts";
@@ -107,19 +106,4 @@ export function spentKeyImages(
 ): readonly Uint8Array[] {
   if ("tx" in built) return keyImagesOf(built.tx.signature);
   return built.inputs.flatMap((publicKey) => outputs.findByPublicKey(publicKey)?.keyImage ?? []);
-}
-
-/**
- * Returns a stored transaction's first ring member, or undefined if there is none. It is safe to request this output
- * from the network again, because the request does not reveal which ring member is the real input.
- */
-export function ringMemberOf(
-  payments: Iterable<{ readonly attempts: readonly Attempt[] }>,
-): Landmark | undefined {
-  for (const { attempts } of payments) {
-    const input = attempts[0] && prefixOf(attempts[0].built).inputs[0];
-    const [txOut, proof] = [input?.ring[0], input?.proofs[0]];
-    if (txOut !== undefined && proof !== undefined) return { index: proof.index, publicKey: txOut.publicKey };
-  }
-  return undefined;
 }
