@@ -69,6 +69,9 @@ test("a page uses a worker wallet like a local one", async () => {
     amount: MOB,
     counterparty: { contact: "Bob" },
   });
+  expect((await wallet.history({ contacts, limit: 1 })).entries).toMatchObject([
+    { paymentId: "order-42", counterparties: [{ contact: "Bob" }] },
+  ]);
   expect((await snapshot.outputs)[0]?.amount).toEqual({ value: 3n * MOB, tokenId: 0n });
 });
 
