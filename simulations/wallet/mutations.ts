@@ -198,4 +198,66 @@ export const MUTATIONS: readonly Mutation<Property>[] = [
       },
     ],
   },
+  {
+    // An entry is attributed to the first payment in its block that has the same amount.
+    name: "history-joins-by-amount",
+    violates: "wrongEntry",
+    edits: [
+      {
+        file: `${SDK}/history/block-entries.ts`,
+        find: "entries.push(explanation.entry);",
+        replace: `{ const { entry } = explanation;
+          const match = candidates.find(({ record }) => record.state.kind === "paid" && record.terms.amount === entry.amount.value);
+          entries.push({ ...entry, paymentId: entry.paymentId && (match?.record.id ?? entry.paymentId) }); }`,
+      },
+    ],
+  },
+  {
+    // A payment that lost its input claims the other device's spend of that input.
+    name: "failed-payment-hides-spend",
+    violates: "wrongEntry",
+    edits: [
+      {
+        file: `${SDK}/history/payment-entries.ts`,
+        find: 'const isPaid = state.kind === "paid"',
+        replace: 'const isPaid = state.kind === "void" || state.kind === "paid"',
+      },
+    ],
+  },
+  {
+    // A key image resolves to a failed payment, although a later payment spent it.
+    name: "lookup-prefers-failed",
+    violates: "wrongLookup",
+    edits: [
+      {
+        file: `${SDK}/payments/journal/payment-keys-index.ts`,
+        find: "rankMatch(a) - rankMatch(b)",
+        replace: "rankMatch(b) - rankMatch(a)",
+      },
+    ],
+  },
+  {
+    // The newest attempt is sent instead of the one that the caller specified.
+    name: "submit-ignores-attempt",
+    violates: "wrongAttempt",
+    edits: [
+      {
+        file: `${SDK}/payments/pipeline.ts`,
+        find: "const { attempt: attemptId } = waiting;",
+        replace: "const attemptId = undefined;",
+      },
+    ],
+  },
+  {
+    // A payment that waits for change does not notice that it was discarded.
+    name: "discarded-waiting-is-sent",
+    violates: "falseVoid",
+    edits: [
+      {
+        file: `${SDK}/payments/journal/state.ts`,
+        find: 'return state.kind === "waiting" && state.ticket === ticket;',
+        replace: 'return state.kind === "void" || (state.kind === "waiting" && state.ticket === ticket);',
+      },
+    ],
+  },
 ];

@@ -7,7 +7,7 @@ import { BURN, GIFT, isOwn, UNTRACKED } from "../world/parties.ts";
 import { isCopiedClaim } from "./check-payments.ts";
 import type { History, Listing, Violation } from "./history.ts";
 import { fulfills, gainOf, sumOf, type Terms } from "./intent.ts";
-import { hasSameKeys, type LandedTx, type LedgerFacts, listOutputKeys, openOutput } from "./read-ledger.ts";
+import { type LandedTx, type LedgerFacts, listOutputKeys, openOutput } from "./read-ledger.ts";
 
 const TOKENS = [0n, 1n];
 
@@ -81,7 +81,7 @@ function* checkBlock(block: ListedBlock): Iterable<string> {
 /** Checks that a transaction that needed the account's spend key is listed, with the right origin. */
 function* checkListed({ history, listing, entries }: ListedBlock, landed: LandedTx): Iterable<string> {
   if (landed.spent.every(({ holder, value }) => holder === GIFT || value === 0n)) return;
-  const sources = history.exposures.filter((exposure) => hasSameKeys(exposure, landed));
+  const sources = history.exposures.filter(({ fingerprint }) => fingerprint === landed.fingerprint);
   const requests = history.requests.filter(
     ({ store, intent }) => store === listing.store && fulfills(landed, intent.terms),
   );
@@ -118,6 +118,9 @@ function* checkEntry(block: ListedBlock, entry: HistoryEntry): Iterable<string> 
   if (keys.some((key) => !created.includes(key))) yield "has an output that is not in the block";
   if (entry.origin === "otherDevice" && block.isVisible && spent.length === 0)
     yield "reports a spend, but the account spent nothing";
+  // If the account also spent in the block, memos alone cannot tell its real change from a forged copy.
+  const isForged = transactions.some(({ tx }) => history.forgeries.some((forgery) => forgery.tx === tx));
+  if (isForged && spent.length > 0 && entry.origin !== "thisStore" && entry.paymentId === undefined) return;
   if (entry.kind === "received" && keys.length > 0) {
     const coins = received.filter(({ txOut }) => keys.includes(bytesToHex(txOut.publicKey)));
     yield* compare("amount", entry.amount.value, sumOf(coins, entry.amount.tokenId));
@@ -165,8 +168,8 @@ function* checkStored(block: ListedBlock, entry: HistoryEntry, landed: LandedTx)
   }
   if (paymentId !== undefined) {
     const attempt = history.findExposure(attemptId);
-    // Two devices can build transactions with the same inputs and outputs, which no block can tell apart.
-    if (attempt !== undefined ? !hasSameKeys(attempt, landed) : attemptId === undefined)
+    const isResigned = attempt === undefined && history.isSignedOffline(landed.fingerprint);
+    if (!isResigned && attempt?.fingerprint !== landed.fingerprint)
       yield "names an attempt that did not land";
     yield* compare("fee", entry.fee?.value, landed.tx.prefix.fee);
   }

@@ -1,7 +1,7 @@
 import { bytesToHex } from "@mobilecoin-ts/crypto";
 import type { History, LookupReport, Violation } from "./history.ts";
 import { paysExactly } from "./intent.ts";
-import { fingerprintOf, hasSameKeys, type LedgerFacts, listOutputKeys } from "./read-ledger.ts";
+import { type LedgerFacts, listOutputKeys } from "./read-ledger.ts";
 
 /** Checks that `findPayment` resolves every transaction of a store to its payment, and prefers the one that landed. */
 export function* checkLookups(history: History, facts: LedgerFacts): Iterable<Violation> {
@@ -19,19 +19,20 @@ function findProblem(
   report: LookupReport,
 ): string | undefined {
   const { store, exposure, kind, key, found } = report;
-  const isStored = exposure.store === store && history.isJournaled(exposure.prefix);
+  const isOffline = history.isSignedOffline(exposure.fingerprint);
+  // The journal has no key images for a transaction whose signature never came back.
+  const isIndexed = !isOffline || kind !== "key image";
+  const isStored = exposure.store === store && history.isJournaled(exposure.prefix) && isIndexed;
   if (found === undefined) return isStored ? "nothing" : undefined;
   const { id, state, attempt } = found;
-  const hasLanded = transactions.some((landed) => hasSameKeys(exposure, landed));
+  const hasLanded = transactions.some(({ fingerprint }) => fingerprint === exposure.fingerprint);
   if (isStored && hasLanded && state !== "paid") return `"${id}", which is ${state}, although it landed`;
   if (attempt === undefined)
-    return state === "paid" && kind === "output" ? undefined : `"${id}" without an attempt`;
+    return state === "paid" && kind !== "hash" ? undefined : `"${id}" without an attempt`;
   if (kind !== "hash") {
     const keys = [...attempt.keyImages.map((one) => bytesToHex(one)), ...listOutputKeys(attempt.outputs)];
     return keys.includes(key) ? undefined : `an attempt of "${id}" without that key`;
   }
-  // A wallet adds the fee map digest to an offline signer's transaction, which changes its hash.
-  const isOffline = history.summaries.some(({ prefix }) => fingerprintOf(prefix) === exposure.fingerprint);
   const isSame = isOffline
     ? listOutputKeys(attempt.outputs).sort().join() === listOutputKeys(exposure.prefix.outputs).sort().join()
     : history.findExposure(attempt.id)?.fingerprint === exposure.fingerprint;

@@ -187,6 +187,11 @@ export class History {
     return !this.unjournaled.some(({ terms }) => paysExactly(prefix, terms.legs));
   }
 
+  /** Returns whether a transaction went to an offline signer. Its hash changes when the wallet adds the fee map digest. */
+  isSignedOffline(fingerprint: string): boolean {
+    return this.exposures.some((one) => one.fingerprint === fingerprint && !one.isSigned);
+  }
+
   /** Returns the transaction with this attempt ID, if it has left a wallet. */
   findExposure(attemptId: string | undefined): Exposure | undefined {
     return this.exposures.find((one) => {

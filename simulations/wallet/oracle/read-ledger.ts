@@ -38,6 +38,7 @@ interface Coin extends OpenedOutput {
 
 export interface LandedTx {
   readonly tx: Tx;
+  readonly fingerprint: string;
   readonly blockIndex: bigint;
   /** The key images, in hex. */
   readonly keyImages: readonly string[];
@@ -98,7 +99,7 @@ export function readLedger(blocks: readonly Block[]): LedgerFacts {
       const keyImages = keyImagesOf(tx.signature).map((keyImage) => bytesToHex(keyImage));
       const spent = coins.filter(({ keyImage }) => keyImage !== undefined && keyImages.includes(keyImage));
       for (const coin of spent) coin.spentIn = blockIndex;
-      transactions.push({ tx, blockIndex, keyImages, spent });
+      transactions.push({ tx, fingerprint: fingerprintOf(tx.prefix), blockIndex, keyImages, spent });
     }
     for (const [i, txOut] of outputs.entries()) {
       const output = openOutput(txOut);
@@ -125,18 +126,6 @@ export function fingerprintOf({ inputs, outputs, fee, tombstoneBlock }: TxPrefix
 /** Returns the public keys of outputs, in hex. */
 export function listOutputKeys(outputs: readonly Pick<TxOut, "publicKey">[]): string[] {
   return outputs.map(({ publicKey }) => bytesToHex(publicKey));
-}
-
-/** Returns whether a transaction has the output keys of a landed one and, if it is signed, also its key images. */
-export function hasSameKeys(
-  { prefix, keyImages }: { readonly prefix: TxPrefix; readonly keyImages: readonly string[] },
-  landed: LandedTx,
-): boolean {
-  return (
-    keyImages.every((keyImage) => landed.keyImages.includes(keyImage)) &&
-    prefix.fee === landed.tx.prefix.fee &&
-    listOutputKeys(prefix.outputs).join() === listOutputKeys(landed.tx.prefix.outputs).join()
-  );
 }
 
 export function describeLeg({ holder, value, tokenId }: Leg): string {
