@@ -22,6 +22,7 @@ export const SECTIONS: readonly Section[] = [
     entries: [
       ["packages/wallet/sdk/README.md", "SDK guide"],
       "docs/sdk/recipes.md",
+      "docs/sdk/large-wallets.md",
       "docs/sdk/round-trips.md",
       "docs/sdk/*.md",
       ["packages/devnet/README.md", "Devnet and test kit"],

@@ -137,6 +137,7 @@ export class Planner {
     const attempt = liveAttempts(record).find(({ id }) => id === attemptId);
     if (attempt === undefined) return false;
     await earmarks?.refresh();
+    await owned.load(attempt.inputs);
     const inputs = spentKeyImages(attempt.built, owned).flatMap(
       (keyImage) => owned.findUnspent(keyImage) ?? [],
     );
