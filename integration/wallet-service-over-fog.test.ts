@@ -1,5 +1,5 @@
 import { AccountKey } from "@mobilecoin-ts/account";
-import { memoryStore } from "@mobilecoin-ts/sdk";
+import { memoryStore, openWallet } from "@mobilecoin-ts/sdk";
 import { openEngine } from "@mobilecoin-ts/wallet-service";
 import { expect, test } from "vitest";
 import { MemoryFogNetwork } from "../packages/wallet/sdk/src/testing/memory-fog-network.ts";
@@ -64,4 +64,27 @@ test("an account with more than 1000 addresses opens over Fog", async () => {
   await overLedger.close();
   await using engine = await open();
   expect(engine.accounts).toMatchObject([{ nextSubaddressIndex: 1001n }]);
+});
+
+test("logs over Fog report the keys that another device paid, including a failed one", async () => {
+  const { network, accountKey, open } = await overFog();
+  const payee = { to: AccountKey.random().defaultSubaddress, amount: { value: 5n, tokenId: 0n } };
+  network.fund(payee.to, Array<bigint>(30).fill(1n));
+  network.fund(accountKey.defaultSubaddress, [10n ** 12n]);
+  await using engine = await open();
+  const account = await engine.importAccount({ accountKey });
+  await expect.poll(() => engine.syncStatus.isSynced, PATIENTLY).toBe(true);
+  const { log } = await account.build({ payees: [payee], idempotencyKey: "failed", tombstoneBlock: 4n });
+  network.fund(payee.to, [1n]);
+  await expect.poll(() => engine.transactionLog(log.id).status, PATIENTLY).toBe("failed");
+
+  await using device = await openWallet({ account: accountKey, network });
+  for (const idempotencyKey of ["failed", "unknown"]) await device.pay(payee, { idempotencyKey });
+  await expect
+    .poll(() => engine.transactionLog(log.id), PATIENTLY)
+    .toMatchObject({ status: "succeeded", finalizedBlockIndex: 4n, outputs: [{ amount: payee.amount }] });
+  expect(await account.pay({ payees: [payee], idempotencyKey: "unknown" })).toMatchObject({
+    status: "succeeded",
+  });
+  expect(network.proposed).toHaveLength(2);
 });
