@@ -1,5 +1,6 @@
 import { AccountKey } from "@mobilecoin-ts/account";
 import { expect, onTestFinished, test, vi } from "vitest";
+import { createIdempotencyKey } from "../payments/random-key.ts";
 import { memoryStore } from "../store/memory-store.ts";
 import { ledgerOfStrangers, MOB, QUICKLY } from "../testing/people.ts";
 import { openWallet } from "../wallet/open-wallet.ts";
@@ -51,19 +52,19 @@ test.each([false, true])(
   },
 );
 
-test.each(["pay", "prepare"] as const)(
-  "%s replaces a prepared transaction whose input was offered",
-  async (method) => {
-    const { fund, payer, maker, offer } = await open([2n]);
-    const key = { idempotencyKey: "invoice" };
-    const payment = await payer.prepare(invoice, key);
-    const made = await offer();
-    await expect(maker.submit(payment)).rejects.toMatchObject(RESERVED);
-    fund(3n);
-    await (await payer.submit(await payer[method](invoice, key))).confirmed(QUICKLY);
-    expect(await maker.swaps.list()).toEqual([made]);
-  },
-);
+test.each([
+  ["pay", "invoice"],
+  ["prepare", createIdempotencyKey()],
+] as const)("%s replaces a prepared transaction whose input was offered", async (method, idempotencyKey) => {
+  const { fund, payer, maker, offer } = await open([2n]);
+  const key = { idempotencyKey };
+  const payment = await payer.prepare(invoice, key);
+  const made = await offer();
+  await expect(maker.submit(payment)).rejects.toMatchObject(RESERVED);
+  fund(3n);
+  await (await payer.submit(await payer[method](invoice, key))).confirmed(QUICKLY);
+  expect(await maker.swaps.list()).toEqual([made]);
+});
 
 test("a payment selects again if another process offers its input during the build", async () => {
   const { payer, maker, offer } = await open([2n, 3n]);
