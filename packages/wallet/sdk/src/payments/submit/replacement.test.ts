@@ -89,7 +89,7 @@ test("a repeated call keeps a transaction whose tombstone block was limited by a
   await using fogWallet = await openWallet({ account: payer, network: network.fog });
   const prepare = () => fogWallet.prepareUnsigned(invoice, { ...key, tombstoneBlock: 90n });
   const request = await (await prepare()).signingRequest();
-  const { txHash } = await fogWallet.acceptSigned(fogWallet.answerSignerRequest(request));
+  const { txHash } = await fogWallet.acceptSigned(fogWallet.fulfillSignerRequest(request));
   expect(await prepare()).toMatchObject({ txHash, tombstoneBlock: 30n });
 });
 

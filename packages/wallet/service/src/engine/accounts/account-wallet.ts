@@ -19,7 +19,7 @@ export interface AccountContext {
   readonly openWallet: (
     options: Pick<
       OpenWalletOptions,
-      "account" | "firstBlock" | "knownBlockCount" | "readsAnew" | "signer" | "subaddresses"
+      "account" | "firstBlock" | "knownBlockCount" | "rescan" | "signer" | "subaddresses"
     >,
   ) => Promise<OpenWallet>;
   readonly hardwareWallet: HardwareWallet;
@@ -108,7 +108,7 @@ export class AccountWallet {
     const account = walletAccountOf(keys, owner.mainAddress);
     const usesDevice = owner.isManagedByHardwareWallet && !(keys instanceof AccountKey);
     const wallet = await context.openWallet({
-      ...{ account, firstBlock, subaddresses, readsAnew: shouldRescan },
+      ...{ account, firstBlock, subaddresses, rescan: shouldRescan },
       ...(usesDevice && { signer: context.hardwareWallet.signerFor(owner.id, keys) }),
     });
     const opened = new AccountWallet(owner, context, wallet);
@@ -131,7 +131,7 @@ export class AccountWallet {
 
   /** Starts tracking these subaddresses. Earlier payments to them are found no later than the next sync. */
   lookAt(subaddresses: Subaddresses): void {
-    this.wallet.lookAt(subaddresses);
+    this.wallet.trackSubaddresses(subaddresses);
     this.#lookups++;
     this.#needsSync = true;
   }
