@@ -27,13 +27,40 @@ export async function readBlockEntries(
   memos: MemoReader,
   blocks: readonly AccountBlock[],
 ): Promise<HistoryEntry[][]> {
-  const matches = [...(await context.pipeline.journal.findByKeys(blocks.flatMap(listKeys)))];
+  const { journal } = context.pipeline;
+  const sole = await findSolePayments(context, blocks);
+  const matches = [
+    ...(await journal.findByKeys(blocks.filter((block) => !sole.has(block)).flatMap(listKeys))),
+  ];
   return Promise.all(
     blocks.map((block) => {
       const keys = listKeys(block);
-      return joinBlock(context, offerLog, memos, block, rankCandidates(keys, matches.splice(0, keys.length)));
+      const record = sole.get(block);
+      const candidates = record
+        ? [{ record, keys: [...keys] }]
+        : rankCandidates(keys, matches.splice(0, keys.length));
+      return joinBlock(context, offerLog, memos, block, candidates);
     }),
   );
+}
+
+/**
+ * Returns the blocks in which one confirmed payment accounts for every key. This is the usual case, and it needs one
+ * index lookup per block instead of one per key.
+ */
+async function findSolePayments({ pipeline }: PaymentContext, blocks: readonly AccountBlock[]) {
+  const spending = blocks.filter(({ spent }) => spent.length > 0);
+  const matches = await pipeline.journal.findByKeys(spending.map(({ spent }) => spent[0]!.keyImage));
+  const sole = new Map<AccountBlock, PaymentSummary>();
+  for (const [i, block] of spending.entries()) {
+    const record = matches[i]?.[0]?.record;
+    if (record?.state.kind !== "paid" || record.state.blockIndex !== block.blockIndex) continue;
+    const attempt = record.attempts.at(-1);
+    if (attempt === undefined || record.terms.purpose === "adopted") continue;
+    const own = [...attempt.keyImages, ...attempt.outputs.map(({ publicKey }) => publicKey)];
+    if (listKeys(block).every((key) => includesKey(own, key))) sole.set(block, record);
+  }
+  return sole;
 }
 
 function listKeys({ received, spent, locks }: AccountBlock): readonly Uint8Array[] {

@@ -18,30 +18,29 @@ const BATCH_SIZE = 4096;
 /** The depth at which nodes stop splitting. Only the values of a single key can fill such a node. */
 const MAX_DEPTH = 8;
 
-interface Entry {
-  /** The key's hash in hex. Each digit selects a child. */
-  readonly hash: string;
-  readonly value: string;
-}
+/** The key's hash in hex, followed by the value in JSON. Each digit of the hash selects a child. */
+type Entry = string;
 
 interface TrieNode {
   /** A random id that all nodes share. A node with another id is left over from before the index was dropped. */
   readonly epoch: string;
   /** The digits of the children that must exist. */
   readonly children: string;
-  readonly entries: readonly Entry[];
+  /** The entries, each preceded by a newline. A lookup searches this text, which is much faster than decoding a list. */
+  readonly entries: string;
   readonly position: number;
 }
 
 const nodeCodec = message<TrieNode>("KeyIndexNode", {
   epoch: f.string(1),
   children: f.string(2),
-  entries: f.repeated(3, message<Entry>("KeyIndexEntry", { hash: f.string(1), value: f.string(2) })),
+  entries: f.string(3),
   position: f.uint32(4),
 });
 
 const hashKey = (key: Uint8Array) => bytesToHex(blake2b256("", key).subarray(0, 16));
-const identify = ({ hash, value }: Entry) => hash + value;
+const splitEntries = (text: string): Entry[] => text.split("\n").slice(1);
+const joinEntries = (entries: Iterable<Entry>) => ["", ...entries].join("\n");
 
 /**
  * Maps each key to a set of values. The owner derives the entries from a numbered sequence of items, such as payments,
@@ -71,7 +70,9 @@ export class KeyIndex {
     const findValues = async (hash: string) => {
       const values = new Set<string>();
       for (let node = root, depth = 0; node !== undefined; depth++) {
-        for (const entry of node.entries) if (entry.hash === hash) values.add(entry.value);
+        for (const rest of node.entries.split(`\n${hash}`).slice(1)) {
+          values.add(String(JSON.parse(rest.split("\n", 1)[0]!)));
+        }
         if (!node.children.includes(hash.charAt(depth))) break;
         const path = hash.slice(0, depth + 1);
         if (!nodes.has(path)) nodes.set(path, this.#read(path));
@@ -99,7 +100,8 @@ export class KeyIndex {
     entries: readonly (readonly [key: Uint8Array, value: string])[],
     covers = { start: 0, end: 0 },
   ): Promise<void> {
-    const remaining = entries.map(([key, value]) => ({ hash: hashKey(key), value }));
+    // Sorting confines each batch to a few subtrees.
+    const remaining = entries.map(([key, value]) => hashKey(key) + JSON.stringify(value)).sort();
     let epoch: string | undefined;
     do {
       const batch = remaining.splice(0, BATCH_SIZE);
@@ -120,10 +122,11 @@ export class KeyIndex {
   }
 
   /** Moves a full node's largest groups of entries to its children, until the rest fits. */
-  async #spill(path: string, { epoch, entries, children }: TrieNode): Promise<void> {
+  async #spill(path: string, { epoch, entries: text, children }: TrieNode): Promise<void> {
+    const entries = splitEntries(text);
     if (entries.length <= NODE_SIZE || path.length === MAX_DEPTH) return;
     const groups = [..."0123456789abcdef"]
-      .map((digit) => ({ digit, group: entries.filter(({ hash }) => hash[path.length] === digit) }))
+      .map((digit) => ({ digit, group: entries.filter((entry) => entry[path.length] === digit) }))
       .sort((a, b) => b.group.length - a.group.length);
     const moved = new Set<string>();
     let digits = "";
@@ -135,12 +138,12 @@ export class KeyIndex {
       });
       if (child?.epoch !== epoch) return this.#dropEpoch(epoch);
       await this.#spill(path + digit, child);
-      for (const entry of group) moved.add(identify(entry));
+      for (const entry of group) moved.add(entry);
       digits += digit;
     }
     await this.#update(path, (node) => {
       if (node?.epoch !== epoch) return node;
-      const kept = node.entries.filter((entry) => !moved.has(identify(entry)));
+      const kept = joinEntries(splitEntries(node.entries).filter((entry) => !moved.has(entry)));
       return { ...node, children: [...new Set(node.children + digits)].join(""), entries: kept };
     });
   }
@@ -165,10 +168,9 @@ export class KeyIndex {
 }
 
 function createNode(epoch: string): TrieNode {
-  return { epoch, children: "", entries: [], position: 0 };
+  return { epoch, children: "", entries: "", position: 0 };
 }
 
 function addEntries(node: TrieNode, added: readonly Entry[]): TrieNode {
-  const entries = new Map([...node.entries, ...added].map((entry) => [identify(entry), entry]));
-  return { ...node, entries: [...entries.values()] };
+  return { ...node, entries: joinEntries(new Set([...splitEntries(node.entries), ...added])) };
 }
