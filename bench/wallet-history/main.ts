@@ -1,114 +1,128 @@
 // Measures how the cost of using a wallet depends on its number of past payments. See bench/README.md.
-import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { setImmediate } from "node:timers/promises";
+import { parseArgs } from "node:util";
+import { setFlagsFromString } from "node:v8";
+import { runInNewContext } from "node:vm";
 import { AccountKey } from "@mobilecoin-ts/account";
-import { hkdfSha512 } from "@mobilecoin-ts/crypto";
-import { openWallet, SealedStore, type Store } from "@mobilecoin-ts/sdk";
+import { type OpenWalletOptions, openWallet } from "@mobilecoin-ts/sdk";
 import { fileStore, lmdbStore } from "@mobilecoin-ts/sdk/files";
-import { ACCOUNT_STATE, recordIdOf } from "../../packages/wallet/sdk/src/sync/account-records.ts";
-import { openSource } from "../../packages/wallet/sdk/src/sync/open-source.ts";
-import { decodeStoredState, StateEncoder } from "../../packages/wallet/sdk/src/sync/stored-state.ts";
 import { MemoryFogNetwork } from "../../packages/wallet/sdk/src/testing/memory-fog-network.ts";
-import { syntheticHistory } from "../../packages/wallet/sdk/src/testing/synthetic-history.ts";
 import { median } from "../median.ts";
+import { copyToDisk, createPastPayments, MOB } from "./past-payments.ts";
 
-const SIZES = [10_000, 100_000] as const;
+const BASELINE = 1000;
 const ROUNDS = 7;
-const MOB = 10n ** 12n;
-const payee = AccountKey.random().defaultSubaddress;
+const MAX_RATIO = 1.5;
+const TOTAL = "open, first page and pay (ms)";
+const MEMORY = "memory held by the wallet (KB)";
+const STORES = [fileStore, lmdbStore];
 
-type Timings = Map<string, number[]>;
-
-/** Creates a wallet with `payments` past payments in `directory`, and returns a function that times one session. */
-async function prepare(
-  overFog: boolean,
-  storeAt: (directory: string) => Store,
-  directory: string,
-  payments: number,
-) {
-  const ledger = await MemoryFogNetwork.create();
-  const account = AccountKey.random().withFog(ledger.reports.fogAt("insecure-fog://127.0.0.1:4"));
-  ledger.fund(payee, new Array(20).fill(MOB));
-  ledger.fund(account.defaultSubaddress, new Array(10).fill(100n * MOB));
-  const store = storeAt(directory);
-  const network = overFog ? ledger.fog : ledger;
-  const open = () => openWallet({ account, network, store });
-  const first = await open();
-  const [template] = (await first.sync()).outputs;
-  await first.close();
-
-  const secret = hkdfSha512({
-    salt: "mobilecoin-ts wallet store",
-    key: account.viewPrivateKey.toBytes(),
-    length: 32,
-  });
-  const records = new SealedStore({ store, secret });
-  const view = account.viewAccountKey();
-  const state = decodeStoredState(view, (await records.get(ACCOUNT_STATE, recordIdOf(overFog)))!);
-  const history = syntheticHistory(template!, payments).stored;
-  await records.replace(
-    ACCOUNT_STATE,
-    recordIdOf(overFog),
-    new StateEncoder(view).piecesOf({ ...state, history }),
-  );
-  await store.close();
-  // Empty files stand in for the journal's records, so that listing the directory costs what it would.
-  if (storeAt === fileStore)
-    for (let i = 0; i < payments; i++) writeFileSync(join(directory, `${i}.record`), "");
-
-  return async (timings: Timings) => {
-    const timed = async <T>(step: string, run: () => T | Promise<T>): Promise<T> => {
-      const start = performance.now();
-      const result = await run();
-      timings.set(step, [...(timings.get(step) ?? []), performance.now() - start]);
-      return result;
-    };
-    await timed("load the account state", async () => {
-      const stored = await new SealedStore({ store, secret }).get(ACCOUNT_STATE, recordIdOf(overFog));
-      return openSource(network, { account, subaddresses: [], gapLimit: undefined, stored });
-    });
-    await store.close();
-    const wallet = await timed("open", open);
-    ledger.fund(account.defaultSubaddress, [MOB]);
-    await timed("sync and balance", async () => (await wallet.sync()).balance());
-    await wallet.store();
-    await timed("pay", async () =>
-      (await wallet.pay({ to: payee, amount: MOB })).confirmed({ pollInterval: 1 }),
-    );
-    ledger.fund(account.defaultSubaddress, [MOB]);
-    await wallet.sync();
-    await timed("save and close", () => wallet.close());
-    await store.close();
-  };
+const { values } = parseArgs({
+  options: { payments: { type: "string", default: "100000" }, full: { type: "boolean", default: false } },
+});
+const payments = Number(values.payments);
+if (!Number.isSafeInteger(payments) || payments <= BASELINE) {
+  throw new RangeError(`expected --payments to be an integer above ${BASELINE}, got ${values.payments}`);
 }
 
-console.log(
-  "| Source | Store | Step | 10,000 payments | 100,000 payments | Ratio |\n|---|---|---|---|---|---|",
-);
-for (const source of ["ledger", "Fog"]) {
-  for (const storeAt of [fileStore, lmdbStore]) {
-    const root = mkdtempSync(join(tmpdir(), "wallet-history-"));
-    try {
-      const wallets = [];
-      for (const size of SIZES) {
-        const timings: Timings = new Map();
-        wallets.push({
-          timings,
-          session: await prepare(source === "Fog", storeAt, join(root, `${size}`), size),
-        });
-      }
+setFlagsFromString("--expose-gc");
+// Discarding unused bytecode would count as memory that the wallet released.
+setFlagsFromString("--no-flush-bytecode");
+const collectGarbage: () => void = runInNewContext("gc");
+
+const payee = AccountKey.random().defaultSubaddress;
+const ledger = await MemoryFogNetwork.create();
+ledger.fund(payee, new Array(20).fill(MOB));
+for (let i = 0; i < payments; i++) ledger.append([]);
+
+/** Returns the size of all reachable objects and buffers, in kilobytes. */
+async function measureMemory(): Promise<number> {
+  for (let i = 0; i < 2; i++) {
+    await setImmediate();
+    collectGarbage();
+  }
+  const { heapUsed, arrayBuffers } = process.memoryUsage();
+  return (heapUsed + arrayBuffers) / 1000;
+}
+
+/** Uses a wallet once, and returns the time of each step and the process's memory before the wallet is closed. */
+async function runSession(options: OpenWalletOptions): Promise<Map<string, number>> {
+  const results = new Map<string, number>();
+  const time = async <T>(step: string, run: () => Promise<T>): Promise<T> => {
+    const start = performance.now();
+    const result = await run();
+    results.set(`${step} (ms)`, performance.now() - start);
+    return result;
+  };
+  const wallet = await time("open", () => openWallet(options));
+  await time("first page", async () => {
+    const { entries } = await wallet.history({ limit: 100 });
+    if (!entries[99]?.paymentId?.startsWith("payment-")) throw new Error("the page lacks the past payments");
+  });
+  await time("pay", async () => {
+    const payment = await wallet.pay({ to: payee, amount: MOB }, { idempotencyKey: crypto.randomUUID() });
+    await payment.confirmed({ pollInterval: 1 });
+  });
+  results.set(
+    TOTAL,
+    [...results.values()].reduce((sum, ms) => sum + ms),
+  );
+  results.set(MEMORY, await measureMemory());
+  await wallet.close();
+  await options.store?.close();
+  return results;
+}
+
+async function prepareStores(root: string, size: number) {
+  const { account, store } = await createPastPayments(ledger, payee, size);
+  const directory = join(root, `${size}-`);
+  for (const storeAt of STORES) await copyToDisk(store, directory + storeAt.name, storeAt === lmdbStore);
+  return { account, directory };
+}
+
+const root = mkdtempSync(join(tmpdir(), "wallet-history-"));
+try {
+  const wallets = [await prepareStores(root, BASELINE), await prepareStores(root, payments)];
+  const history = values.full ? "full" : "paged";
+  console.log(
+    `| Source | Store | Measurement | 1,000 payments | ${payments.toLocaleString("en")} payments | Ratio |`,
+  );
+  console.log("|---|---|---|---|---|---|");
+  for (const [source, network] of [
+    ["ledger", ledger],
+    ["Fog", ledger.fog],
+  ] as const) {
+    for (const storeAt of STORES) {
+      const sessions = wallets.map((): Map<string, number>[] => []);
       // Alternating between the sizes exposes both to the same machine load. The first round warms up.
       for (let round = 0; round <= ROUNDS; round++) {
-        for (const { session, timings } of wallets) await session(round === 0 ? new Map() : timings);
+        for (const [i, { account, directory }] of wallets.entries()) {
+          const results = await runSession({
+            account,
+            network,
+            history,
+            store: storeAt(directory + storeAt.name),
+          });
+          results.set(MEMORY, results.get(MEMORY)! - (await measureMemory()));
+          if (round > 0) sessions[i]!.push(results);
+        }
       }
-      for (const step of wallets[0]!.timings.keys()) {
-        const [small = 0, large = 0] = wallets.map(({ timings }) => median(timings.get(step) ?? []));
-        const cells = `${small.toFixed(1)} ms | ${large.toFixed(1)} ms | ${(large / small).toFixed(1)}`;
-        console.log(`| ${source} | \`${storeAt.name}\` | ${step} | ${cells} |`);
+      for (const name of sessions[0]![0]!.keys()) {
+        const [small = 0, large = 0] = sessions.map((all) =>
+          median(all.map((results) => results.get(name)!)),
+        );
+        const isMissed = !values.full && [TOTAL, MEMORY].includes(name) && large > MAX_RATIO * small;
+        if (isMissed) process.exitCode = 1;
+        const ratio = `${(large / small).toFixed(2)}${isMissed ? ` (above ${MAX_RATIO})` : ""}`;
+        console.log(
+          `| ${source} | \`${storeAt.name}\` | ${name} | ${small.toFixed(1)} | ${large.toFixed(1)} | ${ratio} |`,
+        );
       }
-    } finally {
-      rmSync(root, { recursive: true, force: true });
     }
   }
+} finally {
+  rmSync(root, { recursive: true, force: true });
 }
