@@ -16,6 +16,7 @@ export async function payEqualAmounts(cast: Cast): Promise<void> {
   const first = cast.invoices.create("twin", [PAYEES[0]!]);
   const legs = first.terms.legs.map((leg) => ({ ...leg, holder: PAYEES[1]! }));
   const second: TransferIntent = { key: `${first.key}b`, terms: { kind: "transfer", legs } };
+  cast.world.delayBlock(4);
   await Promise.all(
     [first, second].map((intent) =>
       cast.pickSigner().run((session) => payAndConfirm(session, cast.invoices, intent)),
@@ -67,6 +68,7 @@ export async function discardWaiting(cast: Cast): Promise<void> {
       return;
     }
   };
+  world.delayBlock(world.random.below(5));
   await Promise.all([
     payer.run((session) => Promise.all([ahead, intent].map((one) => payAndConfirm(session, invoices, one)))),
     world.random.pick(payer.device.programs).run(discard),

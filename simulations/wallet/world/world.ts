@@ -37,6 +37,7 @@ export class World {
   readonly blockMs: number;
   /** The lowest block count that any server reports, no matter how far the server lags. */
   settledBlockCount = 1;
+  #nextBlockAt = 0;
   readonly #names = new Map<string, string>();
 
   constructor(seed: number, plan: Plan, clock: Clock) {
@@ -90,7 +91,13 @@ export class World {
     this.fog?.catchUp();
   }
 
+  /** Delays the next block by some block intervals, so that several payments are pending together. */
+  delayBlock(intervals: number): void {
+    this.#nextBlockAt = this.clock.now() + intervals * this.blockMs;
+  }
+
   closeBlock(): void {
+    if (this.clock.now() < this.#nextBlockAt) return;
     const { index, transactions } = this.ledger.closeBlock();
     const names = transactions.map(({ prefix }) => this.nameOf(prefix));
     if (names.length > 0) this.log("ledger", `block ${index}: ${names.join(", ")}`);
