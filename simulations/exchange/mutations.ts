@@ -105,9 +105,9 @@ export const MUTATIONS: readonly Mutation<Property>[] = [
     "const built = await account.describe(id); if (built.tx === undefined) throw viewOnly();",
   ]),
   mutation("lag-is-insufficient-funds", "unavailable", [
-    "engine/payments/account-payments.ts",
-    "throw toNotSynced(error) ?? error;",
-    "throw error;",
+    "../../sdk/src/payments/plan/shortfall.ts",
+    "synced >= network && !awaitsChange",
+    "!awaitsChange",
   ]),
 
   // A view-only account mistakes change for a deposit unless it knows that the inputs were spent.
