@@ -144,7 +144,7 @@ export class SpentHistory {
    * @param isUnspent Returns true for keys that are known not to be in the history, which saves reading the store.
    */
   async load(keys: readonly HistoryKey[], isUnspent: (key: HistoryKey) => boolean): Promise<void> {
-    while (this.isPaged) {
+    while (this.isPaged && !keys.every((key) => this.#loaded.has(formatKey(key)))) {
       const archived = this.#archived;
       const known = keys.map((key) => this.#findLoaded(key));
       const missing = keys.filter((key, i) => !known[i] && !isUnspent(key) && !this.findInMemory(key));

@@ -35,6 +35,14 @@ afterEach(() => channel.port1.close());
 const open = (options: Partial<PageWalletOptions> = {}): Promise<PageWallet> =>
   openWallet({ account: mnemonic, network: mainnet, worker: channel.port1, ...options });
 
+test("a paged worker wallet lists only its unspent outputs", async () => {
+  await using wallet = await open({ history: "paged" });
+  const snapshot = await wallet.sync();
+  const amount = { value: 3n * MOB, tokenId: 0n };
+  expect((await snapshot.unspent).map((output) => output.amount)).toEqual([amount, amount]);
+  await expect(snapshot.outputs).rejects.toMatchObject({ code: "HistoryPaged" });
+});
+
 test("a page uses a worker wallet like a local one", async () => {
   await using wallet = await open();
   expect([wallet.snapshot.blockCount, wallet.rebuilt]).toEqual([0n, []]);

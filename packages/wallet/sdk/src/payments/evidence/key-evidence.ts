@@ -74,10 +74,13 @@ export class KeyEvidence {
     let key: Verdict["key"];
     let isLegacyLockFree = false;
     const requested = legacyLockOf(this.#account, this.#keys, this.#payment.terms);
-    for (const publicKey of [
+    const legacyLocks = [
       ...(requested === undefined ? [] : [requested]),
       ...(isThorough ? this.#otherLegacyLocks() : []),
-    ]) {
+    ];
+    // There can be thousands, so read them from a paged history in one batch.
+    await this.#ledger.owned.load(legacyLocks);
+    for (const publicKey of legacyLocks) {
       const isLocated = publicKey === requested && (probes || probesLegacyLock);
       const blockIndex = isLocated
         ? await this.#ledger.locate(publicKey)
