@@ -32,7 +32,8 @@ export async function createPastPayments(ledger: MemoryFogNetwork, to: PublicAdd
   const store = memoryStore();
   const records = new SealedStore({ store, secret });
   const history = new SpentHistory([]);
-  history.startPaging(new HistoryArchive(records));
+  // A round chunk size leaves no recent entries at either size. Unequal remainders would distort the comparison.
+  history.startPaging(new HistoryArchive(records), 1000);
   const keys: [Uint8Array, string][] = [];
   let input = {
     ...change,
