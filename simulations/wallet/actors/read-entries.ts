@@ -20,6 +20,8 @@ export async function recordEntries(session: Session, isSettled: boolean): Promi
     if (isSettled) session.fail("wrongEntry", "the history cannot be read after faults have stopped");
     return;
   }
+  // The snapshot describes the last finished sync, whereas the history includes the blocks of a running one.
+  if (wallet.blockCount !== balance.blockCount) return;
   if (!isDeepStrictEqual(session.recordSnapshot(), balance)) return;
   for (const { blockIndex, kind, origin, amount, paymentId = "" } of entries)
     session.log(`entry in block ${blockIndex}: ${kind} ${amount.value} ${origin} ${paymentId.slice(0, 40)}`);

@@ -171,7 +171,8 @@ function* checkStored(block: ListedBlock, entry: HistoryEntry, landed: LandedTx)
     const isResigned = attempt === undefined && history.isSignedOffline(landed.fingerprint);
     if (!isResigned && attempt?.fingerprint !== landed.fingerprint)
       yield "names an attempt that did not land";
-    yield* compare("fee", entry.fee?.value, landed.tx.prefix.fee);
+    // If Fog never found the inputs of an adopted transaction, the wallet cannot know that the account paid its fee.
+    if (isVisible || entry.fee !== undefined) yield* compare("fee", entry.fee?.value, landed.tx.prefix.fee);
   }
   if (!isVisible) return;
   for (const tokenId of TOKENS)
