@@ -137,3 +137,60 @@ test.each([0, 4])(
     expect(await readSpends(builder)).toMatchObject([{ ...entry, paymentId: built.payment.id }]);
   },
 );
+
+test("a paid key is not linked to an equal payment because its own transaction was adopted", async () => {
+  await using wallet = await walletOf(alice, ledger);
+  await using other = await walletOf(alice, ledger);
+  const paid = await prepare(other, 0, { idempotencyKey: "order" });
+  await wallet.adopt("copy", paid.tx, { isSent: false });
+  land(paid, await prepare(other, 1));
+  await wallet.pay(toBob, { idempotencyKey: "order" });
+  expect((await readSpends(wallet)).map(({ paymentId }) => paymentId).sort()).toEqual(["copy", undefined]);
+});
+
+test.each(["change", "payee"])(
+  "a paid key whose inputs are unknown is not linked to an equal payment with another %s",
+  async (difference) => {
+    await using wallet = await walletOf(alice, ledger);
+    await using other = await walletOf(alice, ledger);
+    const paid = await prepare(other, 0, { idempotencyKey: "order", memos: "none" });
+    const to = difference === "payee" ? AccountKey.random().defaultSubaddress : bob;
+    const equal = await other.prepare({ to, amount: MOB }, { inputs: [coins[1]!] });
+    const { tx } = await transactionOf(other, equal.id);
+    const visible = [...new Set(["lock", "payee", difference])].flatMap(paid.outputs);
+    ledger.append([...visible, ...tx.prefix.outputs], keyImagesOf(tx.signature));
+    expect((await wallet.pay(toBob, { idempotencyKey: "order" })).status.state).toBe("paid");
+    expect((await readSpends(wallet)).filter(({ paymentId }) => paymentId !== undefined)).toEqual([]);
+  },
+);
+
+test.each([1, 2])(
+  "an entry for %i spends without memos is linked only if it is one transaction",
+  async (count) => {
+    await using wallet = await walletOf(alice, ledger);
+    await using other = await walletOf(alice, ledger);
+    const paid = await prepare(other, 0, { memos: "none" });
+    land(...[paid, await prepare(other, 1, { memos: "none" })].slice(0, count));
+    await wallet.pay(toBob, { idempotencyKey: paid.payment.id });
+    expect((await readSpends(wallet)).map(({ amount, paymentId }) => [amount.value, paymentId])).toEqual([
+      [BigInt(count) * (MOB + FEE), count === 1 ? paid.payment.id : undefined],
+    ]);
+  },
+);
+
+test("another device's change on another subaddress is not income, but an unfunded copy is", async () => {
+  await using wallet = await walletOf(alice, ledger);
+  await using other = await walletOf(alice, ledger);
+  const paid = await prepare(other, 0, { changeTo: 3n });
+  land(paid);
+  await wallet.pay(toBob, { idempotencyKey: paid.payment.id });
+  const { id } = (await readSpends(other))[0]!;
+  expect(await readSpends(wallet)).toMatchObject([
+    { id, kind: "sent", amount: toMob(MOB), fee: toMob(FEE), paymentId: paid.payment.id },
+  ]);
+  const [real, unsent] = [await prepare(other, 1), await prepare(other, 2, { changeTo: 3n })];
+  ledger.append([...unsent.outputs("change"), ...real.tx.prefix.outputs], keyImagesOf(real.tx.signature));
+  expect((await readSpends(wallet)).filter(({ kind }) => kind === "received")).toMatchObject([
+    { subaddressIndex: 3n },
+  ]);
+});

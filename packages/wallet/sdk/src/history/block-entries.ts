@@ -3,6 +3,7 @@
  * add up to the balance. Stored payments and offers take their own outputs first, by key image and public key. Memos explain
  * only the rest, so a stored payment can neither hide another device's spend nor make a forged memo look funded.
  */
+import { CHANGE_SUBADDRESS } from "@mobilecoin-ts/account";
 import type { PaymentContext } from "../payments/context.ts";
 import type { PaymentSummary } from "../payments/journal/state.ts";
 import type { OfferLog } from "../swaps/offer-log.ts";
@@ -88,7 +89,11 @@ async function joinBlock(
   for (const { record } of candidates) add(explainPayment(memos, rest, record));
   for (const input of rest.spent) add(await explainOffer(context, offerLog, rest, input));
   const external = readMemoEntries(memos, rest);
-  for (const candidate of candidates) linkPaidKey(memos, block, candidate, external);
+  for (const candidate of candidates) {
+    // The transaction that paid the key may be explained already, as an adopted payment.
+    if (!entries.some((entry) => hasOutput(entry, candidate.keys)))
+      linkPaidKey(memos, rest, candidate, external);
+  }
   return [...entries, ...external].sort((a, b) => (a.id < b.id ? -1 : 1));
 }
 
@@ -108,23 +113,40 @@ function rankCandidates(
   return [...candidates.values()].sort((a, b) => rank(a) - rank(b));
 }
 
+function hasOutput({ outputKeys }: HistoryEntry, keys: readonly Uint8Array[]): boolean {
+  return outputKeys.some((key) => includesKey(keys, key));
+}
+
 /** If another device paid a stored payment in this block, adds the payment's id and payees to its entry in `entries`. */
 function linkPaidKey(
   memos: MemoReader,
-  block: AccountBlock,
+  block: Flows,
   { record: { id, state, attempts, terms }, keys }: Candidate,
   entries: HistoryEntry[],
 ): void {
   if (state.kind !== "paid" || state.blockIndex !== block.blockIndex || attempts.length > 0) return;
   const spends = entries.filter(({ origin, kind }) => origin === "otherDevice" || kind === "giftReceived");
-  let entry = spends.find(({ outputKeys }) => outputKeys.some((key) => includesKey(keys, key)));
-  // A dedicated lock identifies the block, but nothing links it to its change. That is enough only if there is a single
-  // spend, and its memo does not contradict the terms.
-  const only = spends.length === 1 ? spends[0] : undefined;
-  if (only?.amount.value === terms.amount && only.amount.tokenId === terms.tokenId) entry ??= only;
-  if (entry === undefined || entry.paymentId !== undefined) return;
-  const legKeys = state.outputs.map(({ publicKey }) => publicKey);
   const payees = listPayees(memos, block, state.outputs);
+  const payeeHashes = payees.map(({ addressHash }) => addressHash);
+  // A dedicated lock identifies the block, but nothing links it to its change. That is enough only if the block shows no
+  // other transaction of the account. The terms can rule out that one spend, but they never select among several.
+  const isOnlySpend = (spend: HistoryEntry) =>
+    spends.length === 1 &&
+    block.received.every(
+      ({ subaddressIndex, amount, txOut }) =>
+        subaddressIndex !== CHANGE_SUBADDRESS ||
+        amount.value === 0n ||
+        includesKey([...keys, ...spend.outputKeys], txOut.publicKey),
+    );
+  const fitsTerms = ({ amount, counterparties }: HistoryEntry) =>
+    amount.value === terms.amount &&
+    amount.tokenId === terms.tokenId &&
+    counterparties.every(({ addressHash }) => includesKey(payeeHashes, addressHash));
+  const entry = spends.find((spend) => hasOutput(spend, keys)) ?? spends.filter(isOnlySpend).find(fitsTerms);
+  if (entry === undefined || entry.paymentId !== undefined) return;
+  // Spends without memos share one entry, so a payment's id could make an unrelated spend look legitimate.
+  if (entry.kind === "sent" && entry.fee === undefined && block.spent.length > 1) return;
+  const legKeys = state.outputs.map(({ publicKey }) => publicKey);
   entries[entries.indexOf(entry)] = {
     ...entry,
     paymentId: id,

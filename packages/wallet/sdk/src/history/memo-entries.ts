@@ -13,8 +13,12 @@ const GIFT_KINDS = {
   received: "giftReceived",
 } as const;
 
-/** Explains flows from their memos alone, as a wallet without a store would. */
-export function readMemoEntries(memos: MemoReader, flows: Flows): HistoryEntry[] {
+/**
+ * Explains flows from their memos alone, as a wallet without a store would.
+ *
+ * @param isAdopted Whether the flows are those of one transaction that the caller adopted as the account's own.
+ */
+export function readMemoEntries(memos: MemoReader, flows: Flows, isAdopted = false): HistoryEntry[] {
   const { blockIndex, time, received, spent } = flows;
   const tokenIds = new Set([...received, ...spent].map(({ amount }) => amount.tokenId));
   return [...tokenIds].flatMap((tokenId) => {
@@ -26,9 +30,18 @@ export function readMemoEntries(memos: MemoReader, flows: Flows): HistoryEntry[]
       received: received.filter(hasToken),
       spent: spent.filter(hasToken),
     };
-    return memos
-      .read(turnover, new Set(turnover.spent.filter(isGift)))
-      .map((reading) => toEntry(flows, reading));
+    const read = (trustsAllMemos: boolean) =>
+      memos.read(turnover, new Set(turnover.spent.filter(isGift)), trustsAllMemos);
+    const isComplete = (readings: readonly MemoReading[]) =>
+      readings.every(({ source }) => source !== undefined);
+    const isUnverified = memos.mayHaveSpentMore(blockIndex, tokenId);
+    let readings = read(isAdopted && isUnverified);
+    // Change can go to any subaddress, where anyone can forge its memo. Accept such memos if they explain the inputs exactly.
+    if (!isUnverified && !isComplete(readings)) {
+      const trusting = read(true);
+      if (isComplete(trusting)) readings = trusting;
+    }
+    return readings.map((reading) => toEntry(flows, reading));
   });
 }
 
@@ -62,6 +75,7 @@ function classify({ entry, source }: MemoReading): HistoryKind {
   if (entry.gift !== undefined) return GIFT_KINDS[entry.gift.event];
   if (entry.kind === "received") return "received";
   if (source?.memo?.kind === "defragmentation") return "merge";
+  if (source?.memo?.kind === "giftCodeCancellation") return "giftCancelled";
   if (entry.recipients === 0 && entry.amount === 0n) return "selfTransfer";
   burnHash ??= shortAddressHash(burnAddress());
   const payee = entry.recipients === 1 ? entry.counterparty : undefined;

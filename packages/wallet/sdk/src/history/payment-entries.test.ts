@@ -131,3 +131,17 @@ test("change that Fog never finds lowers the balance, but does not alter the amo
   await wallet.recover();
   expect((await readCheckedHistory(wallet))[0]).toEqual({ ...entry, balanceChanges: [toMob(-MOB - FEE)] });
 });
+
+test("a wallet without key images recognizes an adopted payment's change and a cancelled gift", async () => {
+  await using signer = await walletOf(alice, ledger);
+  await using wallet = await openWallet({ account: parseViewKeys(signer.viewKeysFile()), network: ledger });
+  await signer.pay(toBob, { changeTo: 0n });
+  await wallet.adopt("copy", ledger.proposed[0]!, { isSent: false });
+  await signer.gifts.cancel(await signer.gifts.create(MOB));
+  await wallet.sync();
+  expect((await wallet.history({ limit: 3 })).entries.map(summarize)).toEqual([
+    ["giftCancelled", "otherDevice", MOB - FEE, FEE],
+    ["giftFunded", "otherDevice", MOB, FEE],
+    ["sent", "thisStore", MOB, FEE],
+  ]);
+});

@@ -115,7 +115,7 @@ function describeBuilt(
 
 /** Describes a transaction whose terms the journal does not know, from its memo or else from its effect on the balance. */
 function describeAdopted(memos: MemoReader, flows: Flows, attempt: AttemptSummary): Description {
-  const entries = readMemoEntries(memos, flows);
+  const entries = readMemoEntries(memos, flows, true);
   const balanceChanges = sumFlows({
     received: entries.flatMap((entry) => entry.balanceChanges.map((amount) => ({ amount }))),
     spent: [],

@@ -145,8 +145,13 @@ export class MemoReader {
    * Returns the entries that explain a block's inflows and outflows of one token.
    *
    * @param openGifts The gifts that were funded earlier and have not been claimed or cancelled. The call updates it.
+   * @param trustsAllMemos Whether a destination memo marks change even on a subaddress that spent nothing in the block.
    */
-  read({ received, spent, ...common }: Turnover, openGifts: Set<UnverifiedTxOut>): readonly MemoReading[] {
+  read(
+    { received, spent, ...common }: Turnover,
+    openGifts: Set<UnverifiedTxOut>,
+    trustsAllMemos = false,
+  ): readonly MemoReading[] {
     const mayHaveSpentMore = this.mayHaveSpentMore(common.blockIndex, common.tokenId);
     const spentFrom = new Set(spent.map(({ subaddressIndex }) => subaddressIndex));
     const readings: MemoReading[] = [];
@@ -157,7 +162,7 @@ export class MemoReader {
     let spentElsewhere = unexplained;
     for (const output of received) {
       const { amount, subaddressIndex } = output;
-      const returned = spentFrom.has(subaddressIndex) ? returnMemoOf(output) : undefined;
+      const returned = trustsAllMemos || spentFrom.has(subaddressIndex) ? returnMemoOf(output) : undefined;
       if (!isChange(output) && returned === undefined) {
         const counterparty = this.#readSender(output);
         const entry: ActivityEntry = {
