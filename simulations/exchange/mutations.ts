@@ -105,9 +105,9 @@ export const MUTATIONS: readonly Mutation<Property>[] = [
     "const built = await account.describe(id); if (built.tx === undefined) throw viewOnly();",
   ]),
   mutation("lag-is-insufficient-funds", "unavailable", [
-    "../../sdk/src/payments/plan/shortfall.ts",
-    "synced >= network && !awaitsChange",
-    "!awaitsChange",
+    "../../sdk/src/payments/plan/planner.ts",
+    "known > this.consensusHeight ? known : this.consensusHeight",
+    "0n",
   ]),
 
   // A view-only account mistakes change for a deposit unless it knows that the inputs were spent.
