@@ -90,12 +90,12 @@ export class Pipeline {
   async sync(options: SyncOptions = {}): Promise<void> {
     await this.#options.sync.sync(options);
     await this.settler.settleAll((id) => this.tracker.find(id)?.canRebuild === true);
+    await abortable(this.tracker.leases.expire(), options.signal);
   }
 
   /** Loads the open payments that earlier or concurrent processes have stored. */
   async reload(): Promise<void> {
     await this.journal.refresh((id) => this.tracker.find(id) !== undefined);
-    await this.tracker.leases.expire();
   }
 
   /** Loads the open payments like `reload`, and then starts tracking those that are pending. */
@@ -228,8 +228,9 @@ export class Pipeline {
     return record;
   }
 
-  /** Discards a payment. Throws the same errors as `Journal.apply`. */
+  /** Discards a payment. Throws the same errors as `Journal.apply` and `Leases.settleIfInherited`. */
   async discard(id: string): Promise<PaymentRecord> {
+    await this.tracker.leases.settleIfInherited(await this.journal.read(id));
     await this.drafter.distrustIfInherited(await this.journal.read(id));
     return this.journal.apply(id, { type: "discarded" });
   }

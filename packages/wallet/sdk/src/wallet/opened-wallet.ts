@@ -139,7 +139,8 @@ export class OpenWallet extends OfflineMethods implements AsyncDisposable {
    *   node.
    * - Another wallet instance built it. The store may be a backup, so the transaction may already have been sent.
    *
-   * @throws SdkError `InvalidPayment` if the payment may have been submitted; `UnknownPayment`.
+   * @throws SdkError `InvalidPayment` if the payment may have been submitted; `UnknownPayment`. If the payment is waiting
+   * in another wallet instance, this method syncs first and can throw any error from `sync`.
    * @example
    * ```ts
    * for (const payment of wallet.openPayments) {

@@ -109,7 +109,9 @@ export class Settler {
         equivalent = { blockIndex: outcome, outputs, attemptId: undefined };
       } else if (outcome !== undefined) failures.set(attempt.id, outcome);
     }
-    const { generation } = record;
+    // A payment that has only waited has no lock yet, but its key may have been paid elsewhere or after a backup.
+    const isUnbuilt = record.allAttempts.length === 0 && record.terms.purpose !== "adopted";
+    const generation = record.generation ?? (isUnbuilt ? 0 : undefined);
     const isUnaffected = liveAttempts(record).length > 0 && failures.size === 0;
     const adopted = record.terms.purpose === "adopted" ? record.attempts[0] : undefined;
     if (adopted !== undefined && !isUnaffected)

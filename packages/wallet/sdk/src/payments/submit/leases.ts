@@ -24,12 +24,21 @@ export function nextLeaseEnd(): bigint {
 export class Leases {
   readonly #journal: Journal;
   readonly #isHeld: (id: string) => boolean;
+  readonly #settle: (record: PaymentRecord) => Promise<void>;
   #polling: Promise<void> | undefined;
 
-  /** @param isHeld Returns whether a call in this process is waiting to send a payment. */
-  constructor(journal: Journal, isHeld: (id: string) => boolean) {
+  /**
+   * @param isHeld Returns whether a call in this process is waiting to send a payment.
+   * @param settle Syncs the account and updates a payment from the ledger.
+   */
+  constructor(
+    journal: Journal,
+    isHeld: (id: string) => boolean,
+    settle: (record: PaymentRecord) => Promise<void>,
+  ) {
     this.#journal = journal;
     this.#isHeld = isHeld;
+    this.#settle = settle;
   }
 
   /** Reviews the leases periodically whenever a payment is waiting, until `closing` aborts. */
@@ -51,6 +60,14 @@ export class Leases {
     return this.#reviewAll(this.#waiting.filter(({ id }) => !this.#isHeld(id)));
   }
 
+  /**
+   * Checks another process's waiting payment against the ledger. Call this method before ending the wait, because the
+   * store may be a backup from before the payment was sent. Propagates network and store errors.
+   */
+  async settleIfInherited(record: PaymentRecord): Promise<void> {
+    if (record.state.kind === "waiting" && !this.#isHeld(record.id)) await this.#settle(record);
+  }
+
   /** Resolves when polling has stopped. */
   async stopped(): Promise<void> {
     await this.#polling;
@@ -61,18 +78,20 @@ export class Leases {
   }
 
   async #reviewAll(records: readonly PaymentRecord[]): Promise<void> {
-    // Store errors can be ignored, because the next review repeats the work.
+    // Store and network errors can be ignored, because the next review repeats the work.
     for (const { id } of records) await this.#review(id).catch(() => {});
   }
 
   /** Reads a payment again, and renews or ends its lease if that is due. */
   async #review(id: string): Promise<void> {
-    const { state } = await this.#journal.read(id);
+    const record = await this.#journal.read(id);
+    const { state } = record;
     if (state.kind !== "waiting") return;
     const { ticket, leaseEnd } = state;
     const next = nextLeaseEnd();
     // The age is an absolute value, so that a lease also ends after the clock has been set back.
     const age = next > leaseEnd ? next - leaseEnd : leaseEnd - next;
+    if (age >= LEASE_MS) await this.settleIfInherited(record);
     if (!this.#isHeld(id)) {
       if (age >= LEASE_MS) await this.#journal.apply(id, { type: "interrupted", ticket, leaseEnd });
     } else if (age >= RENEWAL_MS) await this.#journal.apply(id, { type: "renewed", ticket, leaseEnd: next });

@@ -32,7 +32,14 @@ export class Tracker {
 
   constructor(options: TrackerOptions) {
     this.#options = options;
-    this.leases = new Leases(options.journal, (id) => this.find(id)?.state.intent !== undefined);
+    this.leases = new Leases(
+      options.journal,
+      (id) => this.find(id)?.state.intent !== undefined,
+      async (record) => {
+        await options.sync.syncLedger({ signal: this.closing });
+        await abortable(options.settler.settle(record, { canRebuild: true }), this.closing);
+      },
+    );
     if (options.tracksInBackground) this.leases.watch(options.clock, this.closing);
     options.journal.subscribe((record) => {
       const submission = this.#submissions.get(record.id);

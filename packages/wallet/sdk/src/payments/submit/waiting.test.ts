@@ -50,13 +50,18 @@ async function releaseChange(): Promise<void> {
   await ledger.propose(ledger.proposed[0]!);
 }
 
-/** Returns the store as a killed process would have left it. */
-async function kill(): Promise<Store> {
+async function copyStore(): Promise<Store> {
   const copy = memoryStore();
   for (const name of await store.names("")) {
     const record = await store.get(name);
     await copy.update(name, () => record);
   }
+  return copy;
+}
+
+/** Returns the store as a killed process would have left it. */
+async function kill(): Promise<Store> {
+  const copy = await copyStore();
   await wallet.close();
   return copy;
 }
@@ -175,4 +180,38 @@ test("a payment without a key reports no failure if a retry by its id has sent i
   await releaseChange();
   expect(await result).toMatchObject({ id, amount: MOB });
   expect(countTransactions()).toBe(2);
+});
+
+test("a backup of a waiting payment reports that the payment was made after the backup", async () => {
+  const { result } = await startWaiting();
+  const backup = await copyStore();
+  await releaseChange();
+  await result;
+  vi.spyOn(wallClock, "now").mockReturnValue(Date.now() + 3_600_000);
+  const outage = vi.spyOn(ledger, "blocks").mockImplementation(() => {
+    throw new Error("the connection was lost");
+  });
+  await using restored = await open(backup);
+  expect(await readStatus(restored)).toEqual({ state: "waiting" });
+  outage.mockRestore();
+  await vi.waitFor(async () => expect(await readStatus(restored)).toEqual({ state: "paid", blockIndex: 3n }));
+});
+
+test("reconcile finds that another device has paid the key of a discarded wait", async () => {
+  await startWaiting();
+  await wallet.discard("order-2");
+  await releaseChange();
+  await using device = await open(memoryStore());
+  await device.pay(invoice, key);
+  await wallet.sync();
+  expect((await wallet.reconcile("order-2")).status).toEqual({ state: "paid", blockIndex: 3n });
+});
+
+test("a waiting payment in a backup cannot be discarded if it has been paid", async () => {
+  const { result } = await startWaiting();
+  const backup = await copyStore();
+  await releaseChange();
+  await result;
+  await using restored = await openWallet({ account: shop, network: ledger, store: backup });
+  await expect(restored.discard("order-2")).rejects.toMatchObject({ code: "InvalidPayment" });
 });
