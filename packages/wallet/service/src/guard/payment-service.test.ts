@@ -536,3 +536,22 @@ test("a log is not failed while a saved proposal with the same payee output can 
   await restored.paid(log.id);
   expect(restored.engine.transactionLogs()).toMatchObject([{ id: log.id, status: "succeeded" }]);
 });
+
+test("submitting a transaction never sends a later build with the same idempotency key", async () => {
+  const service = await openService();
+  const build = async (fee: bigint) => {
+    const { tx } = await service.account.build(order(MOB, { idempotencyKey: "1", fee: mob(fee) }));
+    return { tx: tx!, payees: [] };
+  };
+  const costly = await build(5n * MOB);
+  const cheap = await build(FEE);
+  await build(MOB);
+  const settings = { dailyLimits: limit(2n * MOB), maxFees: limit(9n * MOB) };
+  const engine = await service.engineOf(await service.newKey(settings));
+  await expect(submitTransaction(engine, costly)).rejects.toMatchObject({ code: "InvalidArgument" });
+  network.fate = "forgotten";
+  const log = await submitTransaction(engine, cheap);
+  expect(log).toMatchObject({ status: "pending", fee: mob(FEE) });
+  expect(await submitTransaction(engine, cheap)).toEqual(log);
+  expect(new Set(network.proposed.map(({ prefix }) => prefix.fee))).toEqual(new Set([FEE]));
+});

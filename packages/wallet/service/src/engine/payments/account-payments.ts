@@ -89,8 +89,8 @@ export class AccountPayments {
     });
   }
 
-  async submit(logId: string, { comment, signal }: SubmitOptions = {}): Promise<TransactionLog> {
-    const { idempotencyKey, status } = this.#log(logId);
+  async submit(logId: string, { comment, signal, tx }: SubmitOptions = {}): Promise<TransactionLog> {
+    const { idempotencyKey, status, fee } = this.#log(logId);
     const shown = () => transactionLogOf(required(this.#context.logs.find(logId), logId));
     // Check the logs first. Another transaction may have created the same payee outputs, or may still create them, and
     // the SDK is not aware of that transaction.
@@ -112,10 +112,30 @@ export class AccountPayments {
       (await this.#account.opened.wallet.payment(idempotencyKey))?.status.state === "void"
     )
       return shown();
+    const attempt =
+      tx && status === "signed" ? await this.#selectAttempt(idempotencyKey, tx, fee) : undefined;
     const log = await this.#logged(idempotencyKey, comment, (wallet) =>
-      wallet.submit(idempotencyKey, signal && { signal }),
+      wallet.submit(idempotencyKey, { ...(signal && { signal }), ...(attempt && { attempt }) }),
     );
     return log.id === logId ? shown() : log;
+  }
+
+  /**
+   * Returns the id of a caller's transaction if it is an open attempt of the payment, or undefined to send the newest.
+   *
+   * @param loggedFee The fee of the newest attempt, against which the API key's limits were checked.
+   * @throws WalletServiceError `InvalidArgument` if the fee to be paid exceeds the caller's fee or the logged fee.
+   */
+  async #selectAttempt(idempotencyKey: string, tx: Tx, loggedFee: bigint): Promise<string | undefined> {
+    const { payment, attempt } = (await this.#account.opened.wallet.findPayment({ tx })) ?? {};
+    const { fee } = tx.prefix;
+    if (payment?.id === idempotencyKey && attempt?.state === "open") {
+      if (fee <= loggedFee) return attempt.id;
+    } else if (loggedFee <= fee) return undefined;
+    throw new WalletServiceError(
+      "InvalidArgument",
+      `nothing was submitted, because the payment was rebuilt with a fee of ${loggedFee} and this transaction has a fee of ${fee}; build it again with the same idempotency_key, and submit the result`,
+    );
   }
 
   async claimGift(code: string, { subaddress = 0n }: ClaimOptions = {}): Promise<TransactionLog> {

@@ -55,7 +55,7 @@ export async function submitTransaction(
   }
   const log = known ?? (await account.register({ tx, payees, origin: "caller" }));
   if (log.status === "built") await account.acceptSigned(log.id, tx);
-  return account.submit(log.id, comment === undefined ? {} : { comment });
+  return account.submit(log.id, comment === undefined ? { tx } : { tx, comment });
 }
 
 /**

@@ -78,6 +78,8 @@ export type OrderMemo =
 export interface SubmitOptions {
   readonly comment?: string;
   readonly signal?: AbortSignal;
+  /** The transaction that `submit` sends if the payment was built more than once. Defaults to the newest. */
+  readonly tx?: Tx;
 }
 
 export interface BuiltTransaction {
