@@ -1,9 +1,9 @@
 import { AccountKey } from "@mobilecoin-ts/account";
 import { equalBytes } from "@mobilecoin-ts/crypto";
-import { keyImagesOf, type MaskedAmount, type Tx, type TxOut } from "@mobilecoin-ts/transaction";
-import { beforeAll, expect, test } from "vitest";
-import { outputTo, transactionOf } from "../../testing/forgery.ts";
-import { ledgerOfStrangers, MOB, walletOf } from "../../testing/people.ts";
+import { keyImagesOf, type MaskedAmount, type TxOut } from "@mobilecoin-ts/transaction";
+import { expect, test } from "vitest";
+import { createTx } from "../../testing/attempts.ts";
+import { outputTo } from "../../testing/forgery.ts";
 import { externalAttempt, preparedPaymentOf } from "../journal/attempt.ts";
 import { examineAttempt } from "./attempt-evidence.ts";
 import type { LedgerReader } from "./ledger-reader.ts";
@@ -13,15 +13,10 @@ const other = outputTo(account.defaultSubaddress, 1n);
 const BLOCK = 5n;
 
 /** A transaction with two inputs. */
-let tx: Tx;
-
-beforeAll(async () => {
-  const ledger = ledgerOfStrangers(22);
-  ledger.fund(account.defaultSubaddress, [MOB, MOB]);
-  await using wallet = await walletOf(account, ledger);
-  await wallet.prepare({ to: account.defaultSubaddress, amount: MOB }, { idempotencyKey: "order" });
-  ({ tx } = await transactionOf(wallet, "order"));
-});
+const tx = createTx(
+  [2n, 3n].map((value) => outputTo(account.defaultSubaddress, value)),
+  [1, 2].map((byte) => new Uint8Array(32).fill(byte)),
+);
 
 /** Deviations from a ledger whose last block, `BLOCK`, contains the transaction. */
 interface Scenario {

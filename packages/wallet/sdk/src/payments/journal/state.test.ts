@@ -1,25 +1,12 @@
-import { AccountKey } from "@mobilecoin-ts/account";
 import fc from "fast-check";
-import { beforeAll, expect, test } from "vitest";
+import { expect, test } from "vitest";
 import { SdkError } from "../../error.ts";
-import { ledgerOfStrangers, MOB } from "../../testing/people.ts";
-import { Wallet } from "../../wallet/wallet.ts";
-import { type Attempt, newAttempt } from "./attempt.ts";
+import { createAttempt } from "../../testing/attempts.ts";
 import { newRecord, type PaymentEvent, type PaymentRecord, transition } from "./state.ts";
 
 const terms = { purpose: "merge", tokenId: 0n, amount: 1n, recipients: [], detail: "" } as const;
 
-let template: Attempt;
-
-beforeAll(async () => {
-  const account = AccountKey.random();
-  const ledger = ledgerOfStrangers();
-  ledger.fund(account.defaultSubaddress, [MOB]);
-  template = newAttempt(
-    await new Wallet({ account, ledger }).prepare({ to: account.defaultSubaddress, amount: 1n }),
-    [],
-  );
-});
+const template = createAttempt("");
 
 const step = fc.record({
   type: fc.constantFrom(

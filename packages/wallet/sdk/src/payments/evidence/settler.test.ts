@@ -1,0 +1,191 @@
+import { systemClock } from "@mobilecoin-ts/runtime";
+import type { TxOut } from "@mobilecoin-ts/transaction";
+import { expect, test, vi } from "vitest";
+import { AccountSync } from "../../sync/account-sync.ts";
+import { createAttempt, createTx, createUnsignedAttempt } from "../../testing/attempts.ts";
+import {
+  changeAddress,
+  createOutput,
+  FEE,
+  openLedger,
+  payee,
+  payer,
+  payTerms,
+  unrelated,
+} from "../../testing/evidence.ts";
+import { Journal } from "../journal/journal.ts";
+import { newRecord, type PaymentRecord } from "../journal/state.ts";
+import { PaymentKeys } from "../lock.ts";
+import { otherOutput } from "../outputs.ts";
+import { type PaymentTerms, payeesOf } from "../terms.ts";
+import { LedgerReader } from "./ledger-reader.ts";
+import { type SettleOptions, Settler } from "./settler.ts";
+
+const order = { id: "key", terms: payTerms };
+const keys = new PaymentKeys(payer, order);
+const variant = new Uint8Array(8);
+const leg = createOutput(payee, 10n, { key: keys.legKeys(payeesOf(payTerms), variant)[0] });
+const createLock = (generation: number) =>
+  createOutput(changeAddress, 0n, { key: keys.lockKey(generation), memo: keys.lockMemo(variant, FEE) });
+const lock = createLock(0);
+const change = createOutput(changeAddress, 88n);
+const all = [leg, change, lock];
+const outputs = [
+  otherOutput("payee", leg.publicKey),
+  otherOutput("change", change.publicKey),
+  otherOutput("lock", lock.publicKey),
+];
+const occupy = ({ publicKey }: TxOut) => ({ ...unrelated, publicKey });
+const adopted = { terms: { ...payTerms, purpose: "adopted" }, hasLock: false } as const;
+const FINAL = { canRebuild: false };
+
+interface Scenario extends Partial<SettleOptions> {
+  readonly id?: string;
+  readonly terms?: PaymentTerms;
+  readonly type?: "started" | "prepared";
+  readonly hasLock?: boolean;
+  readonly tombstoneBlock?: bigint;
+  readonly keyImages?: readonly Uint8Array[];
+  /** Whether block 2 spends the payment's input. */
+  readonly spends?: boolean;
+}
+
+async function openSettler() {
+  const fixture = await openLedger();
+  const { source, remote, input } = fixture;
+  const journal = new Journal(payer, undefined);
+  const sync = new AccountSync({
+    account: payer,
+    source,
+    signer: undefined,
+    records: undefined,
+    clock: systemClock,
+  });
+  const settler = new Settler(payer, new LedgerReader(source, remote), journal, sync);
+  const store = ({
+    id = order.id,
+    terms = payTerms,
+    type = "started",
+    hasLock = true,
+    tombstoneBlock,
+    keyImages = [input.keyImage],
+  }: Scenario = {}) => {
+    const attempt = { ...createAttempt("own", createTx(all, keyImages, tombstoneBlock)), outputs };
+    return journal.apply(
+      { id, terms },
+      { type, terms, attempt, sender: "A", generation: hasLock ? 0 : undefined },
+    );
+  };
+  const settle = async (record: PaymentRecord, options: Partial<SettleOptions> = {}) =>
+    summarize((await settler.settle(record, { ...FINAL, ...options })).record);
+  return { ...fixture, journal, sync, settler, store, settle };
+}
+
+function summarize({ state, attempts, generation }: PaymentRecord): string {
+  if (state.kind === "paid")
+    return `paid by ${attempts[0]?.id ?? "equivalent"}: ${state.outputs.map(({ role }) => role).join(" ")}`;
+  return (
+    (state.kind === "void" ? state.reason : state.kind) + (generation ? `, generation ${generation}` : "")
+  );
+}
+
+// biome-ignore format: one row per line
+test.each<[string, TxOut[], Scenario, string]>([
+  ["the transaction", all, { spends: true }, "paid by own: payee change lock"],
+  ["the transaction without Fog hints", all.map((txOut) => ({ ...txOut, eFogHint: new Uint8Array() })), { spends: true }, "paid by own: payee change lock"],
+  ["a build with another Fog hint", [leg, change, { ...lock, eFogHint: unrelated.eFogHint }], { spends: true }, "paid by equivalent: payee"],
+  ["a build with other inputs", [leg, lock], {}, "paid by equivalent: payee"],
+  ["a lock, for a payment that has none", [leg, lock], { hasLock: false }, "outputTaken"],
+  ["the payee's output of a failed, adopted transaction", [leg], { ...adopted, spends: true }, "paid by equivalent: unknown"],
+  ["the payee's output of a live, adopted transaction", [leg], adopted, "pending"],
+  ["the payee's output without the lock", [leg], { spends: true }, "inputSpent"],
+  ["a spent input, before a rebuild", [leg], { spends: true, canRebuild: true }, "pending"],
+  ["a lock without the payee's output", [lock], {}, "undecided"],
+  ["a taken lock key", [occupy(lock)], {}, "pending"],
+  ["a taken lock key and a spent input", [occupy(lock)], { spends: true }, "inputSpent"],
+  ["a taken lock key and a spent input, with a probe", [occupy(lock)], { spends: true, probes: true }, "inputSpent, generation 1"],
+  ["a taken lock key, with a probe", [occupy(lock)], { probes: true }, "outputTaken, generation 1"],
+  ["a taken lock key, at expiry", [occupy(lock)], { tombstoneBlock: 3n }, "outputTaken, generation 1"],
+  ["a taken lock key, at the expiry of a prepared payment", [occupy(lock)], { tombstoneBlock: 3n, type: "prepared" }, "expired"],
+  ["a later generation, in a quick check", [occupy(lock), createLock(1), leg], {}, "pending"],
+  ["a later generation, in a thorough check", [occupy(lock), createLock(1), leg], { isThorough: true }, "paid by equivalent: payee"],
+])("a block with %s", async (_, block, scenario, expected) => {
+  const { store, settle, appendAndSync, input, sync } = await openSettler();
+  const save = vi.spyOn(sync, "saveIfQuick");
+  const record = await store(scenario);
+  expect(await settle(record)).toBe(record.state.kind);
+  await appendAndSync(block, scenario.spends ? [input.keyImage] : []);
+  expect(await settle(record, scenario)).toBe(expected);
+  expect(save).toHaveBeenCalledTimes(expected.startsWith("paid") ? 1 : 0);
+});
+
+test.each([{ probes: true }, { isThorough: true }])("%j bypasses the cached verdict", async (options) => {
+  const { store, settler, settle, appendAndSync } = await openSettler();
+  const record = await store();
+  await appendAndSync([occupy(lock), createLock(1), leg]);
+  const { verdict } = await settler.settle(record, FINAL);
+  expect((await settler.settle(record, FINAL)).verdict).toBe(verdict);
+  expect(await settle(record, options)).toBe("paid by equivalent: payee");
+});
+
+test("a lagging server's response about another account's input is not cached", async () => {
+  const { store, settle, appendAndSync, remote, input } = await openSettler();
+  const keyImage = new Uint8Array(32);
+  const record = await store({ keyImages: [input.keyImage, keyImage] });
+  await appendAndSync([leg], [keyImage]);
+  vi.spyOn(remote, "spentIn").mockResolvedValueOnce(undefined);
+  expect([await settle(record), await settle(record)]).toEqual(["pending", "inputSpent"]);
+});
+
+test("an unsigned payment fails if its input is spent", async () => {
+  const { journal, settle, appendAndSync, input } = await openSettler();
+  const attempt = createUnsignedAttempt("own", all, [input.txOut.publicKey]);
+  const record = await journal.apply(order, { type: "prepared", terms: payTerms, attempt, generation: 0 });
+  await appendAndSync([leg], [input.keyImage]);
+  expect(await settle(record)).toBe("inputSpent");
+});
+
+test("a paid key is attributed to an attempt that was stored during the check", async () => {
+  const { store, settle, appendAndSync, input } = await openSettler();
+  const unstored = { ...newRecord(order, 0n), generation: 0 };
+  await appendAndSync(all, [input.keyImage]);
+  expect(await settle(unstored)).toBe("paid by equivalent: payee");
+  await store();
+  expect(await settle(unstored)).toBe("paid by own: payee change lock");
+});
+
+test.each([
+  [13, false, false],
+  [14, false, true],
+  [13, true, true],
+])(
+  "with %i payees and hasCollided %s, the legacy lock is looked up: %s",
+  async (length, hasCollided, expected) => {
+    const { settler, appendAndSync } = await openSettler();
+    await appendAndSync([occupy(createOutput(payer.subaddress(5n), 1n, { key: keys.lockKey(0) }))]);
+    const recipients = Array.from({ length }, () => payee);
+    const terms = {
+      ...payTerms,
+      recipients,
+      detail: recipients.map(() => 1).join(" "),
+      changeSubaddress: 5n,
+    };
+    const { verdict } = await settler.settle(
+      { ...newRecord(order, 0n), terms, generation: 0, hasCollided },
+      FINAL,
+    );
+    expect(verdict.isLegacyLockFree).toBe(!expected);
+  },
+);
+
+test("settleAll continues after an error, and then throws it", async () => {
+  const { store, settler, journal, source, appendAndSync, input } = await openSettler();
+  for (const id of ["unreadable", "failed", "rebuildable"]) await store({ id });
+  await appendAndSync([leg], [input.keyImage]);
+  const settleAll = () => settler.settleAll((id) => id === "rebuildable");
+  vi.spyOn(source, "readBlock").mockRejectedValueOnce(new Error("connection lost"));
+  await expect(settleAll()).rejects.toThrow("connection lost");
+  expect([...journal.open.keys()]).toEqual(["unreadable", "rebuildable"]);
+  await settleAll();
+  expect([...journal.open.keys()]).toEqual(["rebuildable"]);
+});
