@@ -79,12 +79,25 @@ function* checkBlock(block: ListedBlock): Iterable<string> {
 }
 
 /** Checks that a transaction that needed the account's spend key is listed, with the right origin. */
-function* checkListed({ history, listing, entries }: ListedBlock, landed: LandedTx): Iterable<string> {
+function* checkListed(
+  { history, listing, entries, transactions }: ListedBlock,
+  landed: LandedTx,
+): Iterable<string> {
   if (landed.spent.every(({ holder, value }) => holder === GIFT || value === 0n)) return;
   const sources = history.exposures.filter(({ fingerprint }) => fingerprint === landed.fingerprint);
   const requests = history.requests.filter(
     ({ store, intent }) => store === listing.store && fulfills(landed, intent.terms),
   );
+  // If an adversary pays for copies of a cancellation's outputs, the block looks as if the cancellation had landed.
+  const isImitated = history.requests.some(
+    ({ store, intent }) =>
+      store === listing.store &&
+      intent.terms.kind === "collect" &&
+      landed.keyImages.includes(intent.terms.keyImage) &&
+      isCopiedClaim(intent, transactions, history) &&
+      !isCopiedClaim(intent, [landed], history),
+  );
+  if (isImitated) return;
   const isOffered = requests.some(({ intent }) => intent.terms.kind === "offer");
   const isLocal =
     sources.some(({ store }) => store === listing.store) && history.isJournaled(landed.tx.prefix);
