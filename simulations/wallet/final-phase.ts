@@ -14,6 +14,8 @@ import { TOP_UP_COINS } from "./world/fixtures.ts";
 const MAX_ATTEMPTS = 5;
 /** The maximum time to wait. It is longer than any transaction's lifetime plus the SDK's longest retry delay. */
 const MAX_WAIT_MS = 30_000;
+/** The maximum time for which a crashed process's payment stays `waiting`: its lease of 60 seconds, plus a margin. */
+const MAX_LEASE_WAIT_MS = 65_000;
 
 /**
  * Checks liveness after all faults have stopped. Each invoice must be either paid or rejected because of its
@@ -68,19 +70,21 @@ async function awaitEnds(session: Session): Promise<void> {
   );
   const chosenIds = [...keysByPaymentId].filter(([, key]) => keys.has(key)).map(([id]) => id);
   const pending = new Set([...keys, ...chosenIds]);
-  const deadline = world.clock.now() + MAX_WAIT_MS;
+  const startedAt = world.clock.now();
   for (let pause = world.blockMs; ; pause *= 2) {
     await session.attempt("sync", () => wallet.sync());
     for (const { id } of wallet.openPayments) pending.add(id);
+    let limit = MAX_LEASE_WAIT_MS;
     for (const id of pending) {
       const state = (await session.lookUp(id))?.status.state;
       if (state === undefined || ["paid", "void", "undecided"].includes(state)) pending.delete(id);
+      else if (state !== "waiting") limit = MAX_WAIT_MS;
     }
     if (pending.size === 0) {
       await recordEntries(session, true);
       return recordLookups(session);
     }
-    if (world.clock.now() > deadline)
+    if (world.clock.now() > startedAt + limit)
       return session.fail("neverEnds", `"${[...pending].join('", "')}" never ends`);
     await world.clock.sleep(pause);
   }
