@@ -4,6 +4,9 @@ import type { Scalar } from "@mobilecoin-ts/curve";
 import { blockVersion, createTxOut, fakeFogHint, formatMemo, type TxOut } from "@mobilecoin-ts/transaction";
 import type { PaymentAccess } from "../network/ledger-access.ts";
 import { OutputLookup } from "../network/output-lookup.ts";
+import { memoryStore } from "../store/memory-store.ts";
+import { SealedStore } from "../store/sealed-store.ts";
+import { HistoryArchive } from "../sync/history-archive.ts";
 import { LedgerSource } from "../sync/ledger-source.ts";
 import { WalletState } from "../sync/wallet-state.ts";
 import { MemoryLedger } from "./memory-ledger.ts";
@@ -60,6 +63,9 @@ export async function openLedger(firstBlock?: bigint) {
   ledger.append([unrelated]);
   ledger.append([funding]);
   const state = new WalletState(payer, [5n], 0n, undefined, firstBlock);
+  const records = new SealedStore({ store: memoryStore(), secret: new Uint8Array(32) });
+  // A paged history throws if a check looks up a key without loading it first.
+  state.history.startPaging(new HistoryArchive(records));
   const source = new LedgerSource(ledger, state, payer.viewPrivateKey);
   await source.sync({});
   const lookup = new OutputLookup(ledger);
@@ -75,5 +81,5 @@ export async function openLedger(firstBlock?: bigint) {
     ledger.append(outputs, keyImages);
     return source.sync({});
   };
-  return { ledger, remote, source, input: state.unspent()[0]!, appendAndSync };
+  return { ledger, records, remote, source, input: state.unspent()[0]!, appendAndSync };
 }

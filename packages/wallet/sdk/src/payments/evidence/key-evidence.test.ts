@@ -147,3 +147,27 @@ test.each<[string, () => TxOut[]]>([
   await expect(evidence.verdict(QUERY)).rejects.toMatchObject({ code: "NodeUnavailable", retryable: true });
   expect((await evidence.verdict(QUERY)).paid).toMatchObject({ blockIndex: 2n, lock: keys.lockPublicKey(0) });
 });
+
+test("a lock is not skipped if the server's block contradicts the probe or the scan", async () => {
+  const { remote, source, appendAndSync } = await openLedger();
+  await appendAndSync([unopenable()]);
+  const block = await source.readBlock(2n);
+  const examine = (txOut: TxOut) => {
+    vi.spyOn(source, "readBlock").mockResolvedValueOnce({ ...block, outputs: [txOut] });
+    return new KeyEvidence(payer, new LedgerReader(source, remote), order).verdict({
+      ...QUERY,
+      probes: true,
+    });
+  };
+  await expect(examine(unrelated)).rejects.toMatchObject({ code: "FogUnavailable" });
+  expect(await examine(lockWithoutMac(other))).toMatchObject({ key: "contested", skipped: [] });
+});
+
+test("a probe does not reveal the 0.2 locks of other subaddresses", async () => {
+  const { remote, source, appendAndSync } = await openLedger();
+  await appendAndSync([createOutput(payer.subaddress(5n), 1n)]);
+  const query = vi.spyOn(remote, "txOutIndex");
+  const evidence = new KeyEvidence(payer, new LedgerReader(source, remote), order);
+  await evidence.verdict({ ...QUERY, probes: true, isThorough: true });
+  expect(query.mock.calls).toEqual([[keys.lockPublicKey(0), 3n]]);
+});

@@ -12,6 +12,10 @@ test("locate finds every output in a synced block, and no later one", async () =
     ledger.append(outputs);
   }
   const reader = new LedgerReader(source, ledger);
+  const read = vi.spyOn(source, "readBlock");
+  await reader.locate(blocks[4]![0]!.publicKey);
+  // The search starts at the newest synced block.
+  expect(read.mock.calls).toEqual([[6n]]);
   const found = await Promise.all(
     [unrelated, ...blocks.flat()].map(({ publicKey }) => reader.locate(publicKey)),
   );

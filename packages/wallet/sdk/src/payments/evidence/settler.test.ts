@@ -38,6 +38,7 @@ const outputs = [
 const occupy = ({ publicKey }: TxOut) => ({ ...unrelated, publicKey });
 const adopted = { terms: { ...payTerms, purpose: "adopted" }, hasLock: false } as const;
 const FINAL = { canRebuild: false };
+const TX_HASH = "00".repeat(32);
 
 interface Scenario extends Partial<SettleOptions> {
   readonly id?: string;
@@ -50,10 +51,10 @@ interface Scenario extends Partial<SettleOptions> {
   readonly spends?: boolean;
 }
 
-async function openSettler() {
+async function openSettler({ hasStore = false } = {}) {
   const fixture = await openLedger();
   const { source, remote, input } = fixture;
-  const journal = new Journal(payer, undefined);
+  const journal = new Journal(payer, hasStore ? fixture.records : undefined);
   const sync = new AccountSync({
     account: payer,
     source,
@@ -70,7 +71,7 @@ async function openSettler() {
     tombstoneBlock,
     keyImages = [input.keyImage],
   }: Scenario = {}) => {
-    const attempt = { ...createAttempt("own", createTx(all, keyImages, tombstoneBlock)), outputs };
+    const attempt = { ...createAttempt(TX_HASH, createTx(all, keyImages, tombstoneBlock)), outputs };
     return journal.apply(
       { id, terms },
       { type, terms, attempt, sender: "A", generation: hasLock ? 0 : undefined },
@@ -83,7 +84,7 @@ async function openSettler() {
 
 function summarize({ state, attempts, generation }: PaymentRecord): string {
   if (state.kind === "paid")
-    return `paid by ${attempts[0]?.id ?? "equivalent"}: ${state.outputs.map(({ role }) => role).join(" ")}`;
+    return `paid by ${attempts[0]?.id === TX_HASH ? "own" : "equivalent"}: ${state.outputs.map(({ role }) => role).join(" ")}`;
   return (
     (state.kind === "void" ? state.reason : state.kind) + (generation ? `, generation ${generation}` : "")
   );
@@ -139,7 +140,7 @@ test("a lagging server's response about another account's input is not cached", 
 
 test("an unsigned payment fails if its input is spent", async () => {
   const { journal, settle, appendAndSync, input } = await openSettler();
-  const attempt = createUnsignedAttempt("own", all, [input.txOut.publicKey]);
+  const attempt = createUnsignedAttempt(TX_HASH, all, [input.txOut.publicKey]);
   const record = await journal.apply(order, { type: "prepared", terms: payTerms, attempt, generation: 0 });
   await appendAndSync([leg], [input.keyImage]);
   expect(await settle(record)).toBe("inputSpent");
@@ -147,7 +148,7 @@ test("an unsigned payment fails if its input is spent", async () => {
 
 test("a paid key is attributed to an attempt that was stored during the check", async () => {
   const { store, settle, appendAndSync, input } = await openSettler();
-  const unstored = { ...newRecord(order, 0n), generation: 0 };
+  const unstored = newRecord(order, 0n);
   await appendAndSync(all, [input.keyImage]);
   expect(await settle(unstored)).toBe("paid by equivalent: payee");
   await store();
@@ -188,4 +189,58 @@ test("settleAll continues after an error, and then throws it", async () => {
   expect([...journal.open.keys()]).toEqual(["unreadable", "rebuildable"]);
   await settleAll();
   expect([...journal.open.keys()]).toEqual(["rebuildable"]);
+});
+
+test("a payment that was discarded during the check is paid if an equivalent build landed", async () => {
+  const { store, settle, journal, appendAndSync, input } = await openSettler({ hasStore: true });
+  const record = await store({ type: "prepared", hasLock: false });
+  await journal.apply(order, { type: "discarded" });
+  await appendAndSync([leg, change, { ...lock, eFogHint: unrelated.eFogHint }], [input.keyImage]);
+  expect(await settle(record)).toBe("paid by equivalent: payee");
+});
+
+test("a transaction is confirmed even if an unsigned one has replaced it", async () => {
+  const { store, settle, journal, appendAndSync, input } = await openSettler();
+  await store();
+  const attempt = createUnsignedAttempt("newer", all, [input.txOut.publicKey]);
+  const record = await journal.apply(order, {
+    type: "prepared",
+    terms: payTerms,
+    attempt,
+    generation: 0,
+    outdatedId: TX_HASH,
+    replacesPending: true,
+  });
+  await appendAndSync(all, [input.keyImage]);
+  expect(await settle(record)).toBe("paid by own: payee change lock");
+});
+
+test("a known lock generation is looked up without a probe, and an adopted payment has no lock", async () => {
+  const { settler, appendAndSync } = await openSettler();
+  await appendAndSync([occupy(lock)]);
+  const findSkipped = async (changes: Partial<PaymentRecord>) =>
+    (await settler.settle({ ...newRecord(order, 0n), ...changes }, FINAL)).verdict.skipped;
+  expect(await findSkipped({ generation: 1 })).toEqual([occupy(lock)]);
+  expect(await findSkipped({ terms: adopted.terms })).toBeUndefined();
+});
+
+test("polling a payment until it is confirmed writes once, and reveals no output key", async () => {
+  const { store, settler, settle, journal, sync, remote, appendAndSync, input } = await openSettler();
+  const pending = await store();
+  const writes = [vi.spyOn(journal, "apply"), vi.spyOn(sync, "saveIfQuick")];
+  const reads = [vi.spyOn(journal, "find"), vi.spyOn(remote, "txOutIndex")];
+  await settle(pending);
+  await appendAndSync(all, [input.keyImage]);
+  const { record } = await settler.settle(pending, FINAL);
+  for (const read of reads) expect(read).not.toHaveBeenCalled();
+  await settle(record);
+  for (const write of writes) expect(write).toHaveBeenCalledOnce();
+});
+
+test("a probe reveals no output key if a spent input identifies the block", async () => {
+  const { store, settle, remote, appendAndSync, input } = await openSettler();
+  const query = vi.spyOn(remote, "txOutIndex");
+  await appendAndSync([leg], [input.keyImage]);
+  expect(await settle(await store({ hasLock: false }), { probes: true })).toBe("inputSpent");
+  expect(query).not.toHaveBeenCalled();
 });

@@ -209,7 +209,7 @@ export function newRecord(
  * payment that was submitted, or submits an attempt that cannot be sent.
  */
 export function transition(record: PaymentRecord, event: PaymentEvent): PaymentRecord {
-  if ("terms" in event && event.terms !== undefined) requireSameTerms(record, event.terms);
+  if ("terms" in event) requireSameTerms(record, event.terms);
   const changes = changesOf(record, event);
   if (changes === undefined) return record;
   const { attempts = record.attempts } = changes;

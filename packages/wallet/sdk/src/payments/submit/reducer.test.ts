@@ -190,6 +190,8 @@ test.each<[string, Partial<SubmissionState>, SubmissionEvent, Partial<Submission
   ["a replacement outlasts a retryable rejection", replacing, { type: "reloaded", setback: { ...setback, error } }, replacing],
   ["a replacement outlasts a lost response", replacing, respond({ kind: "lost", error: permanent }), replacing],
   ["a replacement has no error after the end", { ...replacing, record: voided }, { type: "reloaded", setback }, replacing],
+  ["a replacement ends with an error of any type", replacing, { type: "reloaded", setback: { ...setback, error: null } }, { replacement: { error: expect.objectContaining({ code: "OutcomeUnknown" }) } }],
+  ["a spent input does not cause a probe", { shouldProbe: false, proposals: { ...proposals, collisions: 3 } }, respond({ kind: "inputSpent" }), { shouldProbe: false }],
   ["a rejection is not a replacement's error", {}, { type: "reloaded", setback }, { replacement: undefined }],
   ["a device failure is remembered", {}, failRepair(deviceFailure), deviceFailed],
   ["another failure allows more rebuilds", {}, failRepair(permanent), { builds: { rebuilds: 0 } }],
