@@ -49,6 +49,8 @@ export async function examineAttempt(
 /**
  * Returns whether the block that confirms a transaction contains this very build of it. If the change is the lock, the
  * outputs of two builds with the same inputs and fee differ only in their Fog hints.
+ *
+ * @throws A retryable SdkError if the block no longer appears to contain one of the outputs.
  */
 export async function isExactBuild(
   ledger: LedgerReader,
@@ -57,9 +59,10 @@ export async function isExactBuild(
 ): Promise<boolean> {
   const contents = await ledger.contentsOf(blockIndex);
   for (const { publicKey, eFogHint } of prefixOf(built).outputs) {
-    const hint = (await contents(publicKey))?.eFogHint;
+    const found = await contents(publicKey);
+    if (found === undefined) throw ledger.inconsistent(blockIndex);
     // A custom block source may omit the hints.
-    if (hint?.length && !equalBytes(hint, eFogHint)) return false;
+    if (found.eFogHint?.length && !equalBytes(found.eFogHint, eFogHint)) return false;
   }
   return true;
 }

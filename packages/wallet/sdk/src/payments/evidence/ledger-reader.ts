@@ -71,7 +71,7 @@ export class LedgerReader {
   /** Reads a block. If the wallet uses Fog, the server learns which block was requested. */
   async contentsOf(blockIndex: BlockIndex): Promise<BlockContents> {
     const block = await this.#block(blockIndex);
-    if (block === undefined) return (publicKey) => this.#fetch(publicKey);
+    if (block === undefined) return (publicKey) => this.#fetch(publicKey, blockIndex);
     return async (publicKey) => block.outputs.get(bytesToHex(publicKey));
   }
 
@@ -110,10 +110,12 @@ export class LedgerReader {
     return block;
   }
 
-  async #fetch(publicKey: Uint8Array): Promise<TxOut | undefined> {
+  async #fetch(publicKey: Uint8Array, blockIndex: BlockIndex): Promise<TxOut | undefined> {
     const globalIndex = await this.lookup.txOutIndex(publicKey, this.owned.blockCount);
-    return globalIndex === undefined
-      ? undefined
-      : (await this.#network.provenTxOuts([globalIndex]))[0]?.txOut;
+    if (globalIndex === undefined) return undefined;
+    const [proven] = await this.#network.provenTxOuts([globalIndex]);
+    // The output exists. Reporting it as absent would make a confirmed transaction look failed.
+    if (proven === undefined) throw this.inconsistent(blockIndex);
+    return proven.txOut;
   }
 }

@@ -244,3 +244,21 @@ test("a probe reveals no output key if a spent input identifies the block", asyn
   expect(await settle(await store({ hasLock: false }), { probes: true })).toBe("inputSpent");
   expect(query).not.toHaveBeenCalled();
 });
+
+test.each(["provenTxOuts", "txOutIndex"] as const)(
+  "with a source that cannot read blocks, a contradictory response to %s decides nothing",
+  async (method) => {
+    const { store, settle, source, remote, appendAndSync, input } = await openSettler();
+    Object.assign(source, { readBlock: undefined });
+    const record = await store({ hasLock: false });
+    await appendAndSync([{ ...leg, eFogHint: unrelated.eFogHint }, change, lock], [input.keyImage]);
+    if (method === "provenTxOuts") vi.spyOn(remote, method).mockResolvedValueOnce([]);
+    else {
+      // The server finds all three outputs, and then denies the one that has another Fog hint.
+      const query = vi.spyOn(remote, method);
+      for (const index of [2n, 3n, 4n, undefined]) query.mockResolvedValueOnce(index);
+    }
+    await expect(settle(record)).rejects.toMatchObject({ code: "FogUnavailable", retryable: true });
+    expect(await settle(record)).toBe("paid by equivalent: payee");
+  },
+);
