@@ -96,12 +96,16 @@ describe("mobilecoin send", () => {
 
 describe("wallet stores", () => {
   test("spare later commands from scanning blocks again", async () => {
+    ledger.append([]);
     await balance();
     ledger.fund(payer, [MOB]);
     const blocks = vi.spyOn(ledger, "blocks");
     expect((await balance()).out).toBe("11 MOB\n");
-    // Block 0 is read to identify the ledger.
-    expect(blocks.mock.calls.filter(([, end]) => end > 1n)).toEqual([[2n, 3n]]);
+    // Block 0 and the last synced block are read to identify the chain.
+    expect(blocks.mock.calls.filter(([, end]) => end > 1n)).toEqual([
+      [2n, 3n],
+      [3n, 4n],
+    ]);
   });
 
   test("are removed without other files in their directory", async () => {

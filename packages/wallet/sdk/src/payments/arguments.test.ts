@@ -36,8 +36,8 @@ test.each([5, "5", null, -1n, { value: 5 }, { value: 5n, tokenId: 1 }])(
 
 test("payments, gifts and swaps accept a number of smallest units or a value with its token", async () => {
   await using wallet = (await setUp()).wallet;
-  const amount = { value: 7n, tokenId: 1n };
-  expect(await wallet.pay({ to, amount })).toMatchObject({ amount: 7n, tokenId: 1n });
+  const amount = { value: 7000n, tokenId: 1n };
+  expect(await wallet.pay({ to, amount })).toMatchObject({ amount: 7000n, tokenId: 1n });
   expect(await wallet.gifts.create(amount, QUICKLY)).toMatchObject(amount);
   expect((await wallet.swaps.offer(MOB, amount)).terms.gives).toEqual({ value: MOB, tokenId: 0n });
   await expect(wallet.pay({ to, amount, tokenId: 0n })).rejects.toMatchObject({ code: "InvalidPayment" });

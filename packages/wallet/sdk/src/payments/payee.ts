@@ -210,8 +210,14 @@ function readTarget(text: string): Target {
   if (content.kind === "publicAddress") return { address: content.address };
   if (content.kind === "paymentRequest") {
     const { address, value, tokenId, paymentId } = content.request;
-    // A value or id of 0 means that the request does not specify one.
-    return { address, tokenId, value: value || undefined, paymentId: paymentId || undefined };
+    // A value or id of 0 means that the request does not specify one. Token 0 is also the encoding of no token.
+    const isOpenEnded = value === 0n && tokenId === 0n;
+    return {
+      address,
+      tokenId: isOpenEnded ? undefined : tokenId,
+      value: value || undefined,
+      paymentId: paymentId || undefined,
+    };
   }
   throw new SdkError(
     "InvalidPayment",

@@ -3,7 +3,6 @@ import { bytesToHex, equalBytes, hexToBytes } from "@mobilecoin-ts/crypto";
 import { type BlockCount, scanTxOuts } from "@mobilecoin-ts/transaction";
 import type { SyncedTxo } from "@mobilecoin-ts/transaction/offline";
 import { findScanStart } from "../compat/account-state.ts";
-import type { LedgerAccess } from "../network/ledger-access.ts";
 import type { ScannedBlock } from "../network/scanned-block.ts";
 import { type CheckedOutputs, checkOutputs, KEY_LENGTH, type OpenedOutput } from "../scan/check-outputs.ts";
 import { scannableOutputs } from "../scan/scannable-outputs.ts";
@@ -225,7 +224,7 @@ export class WalletState extends OwnedOutputs {
    * if the ledger is behind.
    */
   async completeKeyImageLog(
-    ledger: Pick<LedgerAccess, "blocks">,
+    ledger: { blocks(start: bigint, end: bigint): AsyncIterable<ScannedBlock> },
     signal?: AbortSignal,
   ): Promise<bigint | undefined> {
     if (this.#firstUnlogged === 0n) return undefined;

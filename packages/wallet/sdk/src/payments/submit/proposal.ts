@@ -3,7 +3,7 @@ import type { Tx } from "@mobilecoin-ts/transaction";
 import { SdkError } from "../../error.ts";
 import type { PaymentAccess, ProposeOptions } from "../../network/ledger-access.ts";
 
-export interface Rejection {
+interface Rejection {
   readonly kind: "rejected";
   readonly result: string;
   readonly message: string;
