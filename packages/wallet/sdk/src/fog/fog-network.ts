@@ -61,11 +61,17 @@ export interface FogNetworkOptions extends FogServices {
  */
 export class FogNetwork implements FogAccess {
   readonly #options: FogNetworkOptions;
-  /** The most recent key image response that a sync received. It includes the ledger's size. */
+  /**
+   * The most recent key image response that a sync received. It includes the ledger's size. A block download clears it,
+   * because a payment check can download many blocks, and an outdated height would shorten the next payment's lifetime.
+   */
   #synced: KeyImageReply | undefined;
   /** The Fog ledger client for syncs, which updates `#synced`. */
   readonly #syncLedger: FogSourceServices["fogLedger"] = {
-    blocks: (...call) => this.#options.fogLedger.blocks(...call),
+    blocks: (...call) => {
+      this.#synced = undefined;
+      return this.#options.fogLedger.blocks(...call);
+    },
     checkKeyImages: async (...call) => {
       this.#synced = await this.#options.fogLedger.checkKeyImages(...call);
       return this.#synced;

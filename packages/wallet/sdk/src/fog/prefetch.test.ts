@@ -105,6 +105,21 @@ test("the fees and Fog keys are requested again after a slow sync", async () => 
   expect(await wallet.prepareUnsigned(invoice)).toMatchObject({ fee: 2n * FEE, tombstoneBlock: 20n });
 });
 
+test("the height is requested again if blocks were downloaded after the sync", async () => {
+  await using wallet = await open();
+  fund();
+  await wallet.prepare(invoice, { idempotencyKey: "first" });
+  const built = await wallet.transaction("first");
+  if (built !== undefined && "tx" in built) await network.propose(built.tx);
+  const { client } = network.ledgerService;
+  vi.spyOn(client, "blocks").mockImplementationOnce((...call) => {
+    for (let block = 0; block < 5; block++) network.fund(invoice.to, [1n]);
+    return client.blocks(...call);
+  });
+  const { tombstoneBlock } = await wallet.prepareUnsigned(invoice, { tombstoneDistance: 3n });
+  expect(tombstoneBlock).toBe((await network.networkState()).blockCount + 3n);
+});
+
 test("the Fog keys are requested again if several blocks arrived during the sync", async () => {
   await using wallet = await open();
   await network.publishKey(5n);
