@@ -94,7 +94,12 @@ async function joinBlock(
     if (!entries.some((entry) => hasOutput(entry, candidate.keys)))
       linkPaidKey(memos, rest, candidate, external);
   }
-  return [...entries, ...external].sort((a, b) => (a.id < b.id ? -1 : 1));
+  for (const entry of external) {
+    // A taken offer has no memo that states a fee.
+    const mayBeOffer = entry.kind === "sent" && entry.fee === undefined && entry.paymentId === undefined;
+    entries.push(mayBeOffer && !offerLog.covers(block.blockIndex) ? { ...entry, origin: "unknown" } : entry);
+  }
+  return entries.sort((a, b) => (a.id < b.id ? -1 : 1));
 }
 
 /** Returns the payments that share a key with a block. Paid payments come first, and originals precede adopted copies. */

@@ -36,8 +36,9 @@ export type HistoryKind =
  * - `thirdParty`: the transaction did not need the account's spend key, as for an incoming payment or a claimed gift.
  * - `unsettled`: the block has the inputs and the change of an open payment in this store, but the wallet has not
  * verified the payees' outputs yet. The next successful sync decides.
+ * - `unknown`: a spend without a memo that release 0.2 or 0.3 synced. It may be an offer that this store made and deleted.
  */
-export type HistoryOrigin = "thisStore" | "otherDevice" | "thirdParty" | "unsettled";
+export type HistoryOrigin = "thisStore" | "otherDevice" | "thirdParty" | "unsettled" | "unknown";
 
 /** The sender or a payee of a history entry. */
 export interface HistoryCounterparty extends Counterparty {
@@ -63,6 +64,8 @@ export interface HistoryEntry {
    * gave. If `fee` is undefined, the amount of a `sent` entry includes the fee.
    */
   readonly amount: Amount;
+  /** Whether the wallet lacks the key images of an adopted transaction's inputs. If so, do not show `kind` or `amount` yet. */
+  readonly isIncomplete?: boolean | undefined;
   /** The amount that a swap returned, after the fee. */
   readonly proceeds?: Amount | undefined;
   /** The fee, if the account paid it and it is known. */

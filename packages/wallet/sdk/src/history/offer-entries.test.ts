@@ -136,3 +136,21 @@ test("an offer that an earlier release listed without logging it is a swap, also
   expect(await maker.swaps.list()).toEqual([]);
   expect(await readCheckedHistory(maker)).toEqual(entries);
 });
+
+test("only a spend that could be an offer that an earlier release deleted has an unknown origin", async () => {
+  const starting = vi.spyOn(OfferLog.prototype, "start").mockResolvedValueOnce();
+  onTestFinished(() => starting.mockRestore());
+  const earlier = await openMaker();
+  await using other = await walletOf(alice, network);
+  const toBob = { to: bob.defaultSubaddress, amount: 1n };
+  await take(await other.swaps.offer(give, want));
+  await other.pay(toBob);
+  await earlier.sync();
+  await earlier.close();
+  await other.pay(toBob, { memos: "none" });
+  for (let opened = 0; opened < 2; opened++) {
+    await using maker = await openMaker();
+    const spends = (await readCheckedHistory(maker)).filter(({ kind }) => kind === "sent");
+    expect(spends.map(({ origin }) => origin)).toEqual(["otherDevice", "otherDevice", "unknown"]);
+  }
+});

@@ -145,3 +145,14 @@ test("a wallet without key images recognizes an adopted payment's change and a c
     ["sent", "thisStore", MOB, FEE],
   ]);
 });
+
+test("an adopted transaction without a memo is incomplete until its inputs are known", async () => {
+  await using signer = await walletOf(alice, ledger);
+  await using wallet = await openWallet({ account: parseViewKeys(signer.viewKeysFile()), network: ledger });
+  await signer.pay(toBob, { memos: "none" });
+  await wallet.adopt("copy", ledger.proposed[0]!, { isSent: false });
+  await wallet.sync();
+  expect((await wallet.history()).entries[0]).toMatchObject({ paymentId: "copy", isIncomplete: true });
+  await wallet.acceptKeyImages(signer.fulfillSignerRequest((await wallet.keyImageRequest())!));
+  expect((await wallet.history()).entries[0]).toMatchObject({ amount: toMob(MOB), isIncomplete: false });
+});

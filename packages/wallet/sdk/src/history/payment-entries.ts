@@ -42,7 +42,7 @@ export function explainPayment(
     if (!isPaid && ((lacksInputs && !isUnverified) || !mayHaveLanded(flows, attempt))) continue;
     const description =
       terms.purpose === "adopted"
-        ? describeAdopted(memos, flows, attempt)
+        ? describeAdopted(memos, flows, attempt, isUnverified)
         : describeBuilt(memos, flows, attempt, { ...terms, purpose: terms.purpose }, isUnverified);
     const origin = isPaid ? "thisStore" : "unsettled";
     return {
@@ -114,7 +114,12 @@ function describeBuilt(
 }
 
 /** Describes a transaction whose terms the journal does not know, from its memo or else from its effect on the balance. */
-function describeAdopted(memos: MemoReader, flows: Flows, attempt: AttemptSummary): Description {
+function describeAdopted(
+  memos: MemoReader,
+  flows: Flows,
+  attempt: AttemptSummary,
+  isIncomplete: boolean,
+): Description {
   const entries = readMemoEntries(memos, flows, true);
   const balanceChanges = sumFlows({
     received: entries.flatMap((entry) => entry.balanceChanges.map((amount) => ({ amount }))),
@@ -129,9 +134,12 @@ function describeAdopted(memos: MemoReader, flows: Flows, attempt: AttemptSummar
     ...locateEntry(flows, attempt.outputs[0]?.publicKey ?? tokenId),
     counterparties: [],
     balanceChanges,
+    isIncomplete,
   };
   if (loss === undefined && gain !== undefined) {
-    return entries.length === 1 ? entries[0]! : { ...unnamed, kind: "received", amount: gain };
+    return entries.length === 1
+      ? { ...entries[0]!, isIncomplete }
+      : { ...unnamed, kind: "received", amount: gain };
   }
   // If another account supplied an input, the ledger does not show who paid the fee.
   const paysFee = flows.spent.length === attempt.keyImages.length && tokenId === attempt.feeTokenId;

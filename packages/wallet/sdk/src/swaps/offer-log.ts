@@ -26,6 +26,9 @@ const codec = message<OfferedOutput>("OfferedOutput", {
   found: f.repeated(3, txOutCodec),
 });
 
+/** The record with an empty id holds the first block from which the log is complete. */
+const startCodec = message<{ readonly firstBlock: bigint }>("OfferLogStart", { firstBlock: f.uint64(1) });
+
 const decode = (bytes: Uint8Array = new Uint8Array(0)) => codec.decode(bytes);
 
 /** Returns whether an offer has expired by the block with this index. */
@@ -38,11 +41,27 @@ export function hasExpired({ txIn }: SignedContingentInput, blockIndex: bigint):
 export class OfferLog {
   readonly #records: WalletRecords;
   readonly #findListed: (keyImage: string) => OfferedOutput["offers"];
+  #firstBlock = 0n;
 
   /** @param findListed Looks up a hex key image in the list of open offers. Earlier releases wrote only that list. */
   constructor(records: WalletRecords, findListed: (keyImage: string) => OfferedOutput["offers"]) {
     this.#records = records;
     this.#findListed = findListed;
+  }
+
+  /** Starts the log at the stored block count, unless it has been started before. Call this before the first sync. */
+  async start(blockCount: bigint): Promise<void> {
+    const initial = startCodec.encode({ firstBlock: blockCount });
+    const stored =
+      (await this.#records.get(OFFERED, "")) ??
+      // A wallet must still open if its store is full or read-only. The next one to open it repeats the write.
+      (await this.#records.update(OFFERED, "", (bytes) => bytes ?? initial).catch(() => undefined));
+    this.#firstBlock = startCodec.decode(stored ?? initial).firstBlock;
+  }
+
+  /** Returns whether the log has every offer that this block may have taken. Releases 0.2 and 0.3 deleted taken offers. */
+  covers(blockIndex: bigint): boolean {
+    return blockIndex >= this.#firstBlock;
   }
 
   /** Returns the offers that this store made for an output. */

@@ -243,7 +243,7 @@ test("a damaged store is reported and rebuilt from the ledger, and nothing is pa
   await before.close();
   for (const name of await store.names("")) await store.update(name, (bytes) => bytes?.fill(7, 40, 60));
   await using after = await open();
-  expect(after.rebuilt).toEqual(["account", "offers", "payment-index", "payment"]);
+  expect(after.rebuilt).toEqual(["account", "offered-output", "offers", "payment-index", "payment"]);
   expect((await after.pay(invoice, order)).status).toEqual({ state: "paid", blockIndex: 2n });
   expect(await paidToBob()).toEqual([MOB]);
 });

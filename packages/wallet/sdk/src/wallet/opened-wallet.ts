@@ -32,6 +32,7 @@ export class OpenWallet extends OfflineMethods implements AsyncDisposable {
 
   /** Resumes tracking the pending payments in the store. `openWallet` calls this. */
   async resume(): Promise<void> {
+    await this.#core.earmarks.log.start(this.blockCount);
     await this.#core.earmarks.load();
     await this.#core.pipeline.resume();
   }

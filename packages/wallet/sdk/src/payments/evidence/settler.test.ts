@@ -1,3 +1,4 @@
+import { equalBytes } from "@mobilecoin-ts/crypto";
 import { systemClock } from "@mobilecoin-ts/runtime";
 import type { TxOut } from "@mobilecoin-ts/transaction";
 import { expect, test, vi } from "vitest";
@@ -262,3 +263,20 @@ test.each(["provenTxOuts", "txOutIndex"] as const)(
     expect(await settle(record)).toBe("paid by equivalent: payee");
   },
 );
+
+test("a transaction that is synced in the middle of a check is not credited to another device", async () => {
+  const { store, settle, source, input, appendAndSync } = await openSettler();
+  const record = await store();
+  const load = source.outputs.load.bind(source.outputs);
+  // The first lookup is for the attempt. A later lookup of the lock is for the idempotency key.
+  let lockLookups = 0;
+  vi.spyOn(source.outputs, "load").mockImplementation(async (wanted) => {
+    if (
+      wanted.some((key) => key instanceof Uint8Array && equalBytes(key, lock.publicKey)) &&
+      ++lockLookups === 2
+    )
+      await appendAndSync(all, [input.keyImage]);
+    return load(wanted);
+  });
+  expect(await settle(record, { isThorough: true })).toBe("paid by own: payee change lock");
+});

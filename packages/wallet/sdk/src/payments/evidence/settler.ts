@@ -77,10 +77,15 @@ export class Settler {
 
   async #cachedVerdict(record: PaymentRecord, options: SettleOptions): Promise<Verdict> {
     const { owned } = this.#ledger;
-    const syncState = `${owned.blockCount} ${owned.revision}`;
+    const { blockCount } = owned;
+    const syncState = `${blockCount} ${owned.revision}`;
     const cached = this.#verdicts.get(record);
     if (cached?.syncState === syncState && !options.probes && !options.isThorough) return cached.verdict;
     const verdict = await this.#verdict(record, options);
+    // A concurrent sync may have found the block after the attempts were examined, and one of them may be in it.
+    const paidIn = verdict.paid?.blockIndex;
+    if (paidIn !== undefined && paidIn >= blockCount && paidIn < owned.blockCount)
+      return this.#cachedVerdict(record, options);
     // A lagging server may change its response about other accounts' key images even if there is no new block.
     await owned.load(liveAttempts(record).flatMap(({ built }) => ("unsigned" in built ? built.inputs : [])));
     const keyImages = liveAttempts(record).flatMap(({ built }) => spentKeyImages(built, owned));
