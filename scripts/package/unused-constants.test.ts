@@ -5,21 +5,29 @@ import { runInNewContext } from "node:vm";
 import { expect, onTestFinished, test } from "vitest";
 import { bundleScript } from "./browser.ts";
 
-test("a bundle drops unused constants, and keeps the side effects of statements and functions", async () => {
+/** Bundles and runs a package's source, and returns the values that it passed to `record`. */
+async function runBundled(source: string): Promise<readonly unknown[]> {
   const directory = mkdtempSync(join(tmpdir(), "unused-constants-"));
   onTestFinished(() => rmSync(directory, { recursive: true }));
   mkdirSync(join(directory, "packages"));
   const entry = join(directory, "packages/main.ts");
-  writeFileSync(
-    entry,
-    `const used = record("€ used"), unused = record(record("unused"));
+  writeFileSync(entry, source);
+  const calls: unknown[] = [];
+  runInNewContext(await bundleScript(entry, "es2022"), { record: (value: unknown) => calls.push(value) });
+  return calls;
+}
+
+test("a bundle drops unused constants, and keeps the side effects of statements and functions", async () => {
+  const source = `const used = record("€ used"), unused = record(record("unused"));
     const arrow = () => { record("arrow"); };
     const object = { method() { record("method"); } };
     arrow();
     object.method();
-    record(used);`,
-  );
-  const calls: unknown[] = [];
-  runInNewContext(await bundleScript(entry, "es2022"), { record: (value: unknown) => calls.push(value) });
-  expect(calls).toEqual(["€ used", "arrow", "method", 1]);
+    record(used);`;
+  expect(await runBundled(source)).toEqual(["€ used", "arrow", "method", 1]);
+});
+
+test("a call in an optional chain still skips the rest of the chain", async () => {
+  const source = `const value = globalThis.missing?.load?.().value; record(value); record(value);`;
+  expect(await runBundled(source)).toEqual([undefined, undefined]);
 });

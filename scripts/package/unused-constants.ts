@@ -37,6 +37,8 @@ export function dropUnusedConstants(): Plugin {
           ArrowFunctionExpression: skip,
           FunctionExpression: skip,
           ClassExpression: skip,
+          // The bundler puts an annotated call in parentheses, which would end an optional chain early.
+          ChainExpression: skip,
           CallExpression({ start }) {
             if (start >= skipUntil) starts.push(start);
           },
