@@ -1,6 +1,7 @@
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { setTimeout } from "node:timers/promises";
 import { fromBinary } from "@bufbuild/protobuf";
 import { Code, ConnectError, createRouterTransport } from "@connectrpc/connect";
 import { AccountKey } from "@mobilecoin-ts/account";
@@ -115,6 +116,34 @@ test.each(Object.entries({ other, fork }))(
 test("a store is served during an outage of the nodes that confirmed it", async () => {
   await using engine = await start(connect(rehearsal, {}), await rehearse());
   expect(engine.deposits()).toHaveLength(2);
+});
+
+test.each(Object.entries({ "another chain": other.slice(0, 1), "no chain": [] }))(
+  "a shorter ledger of %s is not served during an outage, and leaves the store unchanged",
+  async (_, local) => {
+    const store = memoryStore();
+    const network = connect(rehearsal, { chain: rehearsal });
+    await (await openEngine({ network, store, passphrase: "p", scryptCostLog2: 4 })).close();
+    {
+      await using engine = await start(connect(local, {}), store);
+      expectNoFunds(engine, "NotSynced");
+      // Several polls pass in this time.
+      await setTimeout(100);
+      expect(engine.syncStatus.syncedBlockCount).toBe(0n);
+    }
+    await using engine = await start(connect(rehearsal, { chain: rehearsal }), store);
+    await expect.poll(() => engine.syncStatus.isSynced).toBe(true);
+    expect(engine.deposits()).toHaveLength(2);
+  },
+);
+
+test("a ledger that is catching up is served once a node confirms it", async () => {
+  const node: { chain?: Chain } = {};
+  await using engine = await start(connect([origin], node), await rehearse());
+  expectNoFunds(engine, "NotSynced");
+  node.chain = rehearsal;
+  await engine.networkState();
+  await expect.poll(() => engine.deposits()).toHaveLength(2);
 });
 
 test("a store waits for new nodes to confirm it, and its feed then resumes", async () => {

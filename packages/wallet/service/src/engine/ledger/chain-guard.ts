@@ -35,7 +35,10 @@ export class ChainGuard {
   readonly #writes = new TaskQueue();
   /** The landmarks that have not been found in the ledger yet. */
   #landmarks: readonly Landmark[] = [];
-  /** Whether the same nodes confirmed the store's chain in an earlier run. The service then starts during an outage. */
+  /**
+   * Whether the same nodes confirmed the store's chain in an earlier run. A ledger that contains the landmarks is then
+   * served during an outage.
+   */
   #isKnownNetwork = false;
   #storedTxOutCount = 0n;
   #problem: ChainProblem | undefined;
@@ -92,7 +95,7 @@ export class ChainGuard {
     this.#landmarks = this.#landmarks.filter(
       ({ publicKey }) => store.txOutIndexByPublicKey(publicKey) === undefined,
     );
-    if (this.#landmarks.length > 0) return this.#explainMissing(blockCount);
+    if (this.#landmarks.length > 0) return this.#explainMissing(blockCount, isConfirmed);
     if (isConfirmed) await this.#storeCheckpoint(txOutCount);
     if (isConfirmed || this.#isKnownNetwork || blockCount === 0n) return undefined;
     return unconfirmed(
@@ -100,8 +103,11 @@ export class ChainGuard {
     );
   }
 
-  /** Returns the problem of a store with landmarks that the ledger lacks, unless the ledger is only catching up. */
-  #explainMissing(blockCount: bigint): ChainProblem | undefined {
+  /**
+   * Returns the problem of a store with landmarks that the ledger lacks, unless the ledger is only catching up. A shorter
+   * ledger of another chain also lacks them, so the nodes that confirmed the store must confirm the ledger too.
+   */
+  #explainMissing(blockCount: bigint, isConfirmed: boolean): ChainProblem | undefined {
     const absent = this.#landmarks.find(({ blockIndex }) => blockIndex < blockCount);
     if (absent !== undefined)
       return otherStore(`an output that it saw in block ${absent.blockIndex} is not in the ledger`);
@@ -109,7 +115,12 @@ export class ChainGuard {
     const beyond = this.#landmarks.find(({ blockIndex }) => height !== undefined && blockIndex >= height);
     if (beyond !== undefined)
       return otherStore(`it has scanned block ${beyond.blockIndex}, but the network has ${height} blocks`);
-    if (this.#isKnownNetwork) return undefined;
+    if (this.#isKnownNetwork && isConfirmed) return undefined;
+    if (this.#isKnownNetwork) {
+      return unconfirmed(
+        "the local ledger lacks blocks that the wallet database has scanned, and no consensus node has confirmed that it belongs to this network; check --ledger-db, restore the connection to the nodes, or retry when the ledger has caught up",
+      );
+    }
     return unconfirmed(
       "the wallet database cannot be compared with the network until the local ledger has the blocks that it has scanned; retry when the ledger has caught up",
     );
