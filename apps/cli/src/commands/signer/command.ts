@@ -8,7 +8,7 @@ import { allowOptionsBeforeSubcommand } from "../../options/option-guards.ts";
 import { examples } from "../../options/shared-options.ts";
 import { userPath } from "../../options/user-path.ts";
 import { printLine } from "../../terminal/terminal.ts";
-import type { SignerOptions, SignerRequestOptions, SignTxOptions } from "./signer-files.ts";
+import type { SignerOptions, SignTxOptions, SyncTxosOptions } from "./signer-files.ts";
 
 const SECRETS_FILE = "mc_secrets.json";
 const FULL_SERVICE_SECRETS_FILE = "mc_account_secrets.json";
@@ -54,7 +54,11 @@ export function addSignerCommands(program: Command, context: CommandContext): vo
       "--input <file>",
       "JSON file with a view-only wallet's request or the result of create_view_only_account_sync_request",
     )
-    .action(async (options: SignerRequestOptions) => (await files()).writeKeyImages(context, options));
+    .option(
+      "--address <address>",
+      "the account's main address, needed only for a Fog account whose request has no signer_account_id",
+    )
+    .action(async (options: SyncTxosOptions) => (await files()).writeKeyImages(context, options));
 
   withSecrets(signer.command("sign-tx"))
     .description("show the recipients, amounts and fee of a view-only wallet's transaction, then sign it")

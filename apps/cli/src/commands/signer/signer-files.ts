@@ -1,4 +1,5 @@
 import { writeFileSync } from "node:fs";
+import { AccountError, addressOfPrintable, type PublicAddress } from "@mobilecoin-ts/account";
 import { bytesToHex, equalBytes } from "@mobilecoin-ts/crypto";
 import { decodeText, formatJson, mapOf, parseJson } from "@mobilecoin-ts/documents";
 import { readTextFile } from "@mobilecoin-ts/documents/files";
@@ -13,6 +14,7 @@ import {
   signerAccountInfo,
   signerSecretsFile,
   TransactionError,
+  type TxoSyncRequest,
   txoSyncResponseFile,
   txSignResponseFile,
 } from "@mobilecoin-ts/transaction";
@@ -43,8 +45,13 @@ export interface SignerOptions extends DeviceOptions {
   readonly overwrite?: boolean;
 }
 
-export interface SignerRequestOptions extends SignerOptions {
+interface SignerRequestOptions extends SignerOptions {
   readonly input: string;
+}
+
+export interface SyncTxosOptions extends SignerRequestOptions {
+  /** The account's main address, which links a Fog account's id to its keys. */
+  readonly address?: string;
 }
 
 export interface SignTxOptions extends SignerRequestOptions {
@@ -66,41 +73,72 @@ export async function writeAccountInfo({ terminal }: CommandContext, options: Si
   write(accountInfoFile.format(accountInfoOf(keys.viewKeys, accountIndex(options))));
 }
 
-export async function writeKeyImages(
-  { terminal }: CommandContext,
-  options: SignerRequestOptions,
-): Promise<void> {
+export async function writeKeyImages({ terminal }: CommandContext, options: SyncTxosOptions): Promise<void> {
   const write = resultWriter(
     options,
     (json) => isResponseWith(json, ["synced_txos"]) || txoSyncResponseFile.parse(json) !== undefined,
   );
   const { request, formatResponse } = readSyncRequest(readJsonFile(options.input), options.input);
   await using keys = await keyHolderOf(terminal, options);
-  const accountId = request.signerAccountId ?? request.accountId;
-  if (!equalBytes(accountId, signerAccountId(keys.viewKeys.defaultSubaddress))) {
-    if (options.ledgerDevice === true) {
-      throw new CliError(
-        `the request is for account ${bytesToHex(request.accountId)}, which is not the Ledger device's account ${options.account}`,
-        {
-          advice: "nothing was written; connect the device that holds this account, and check --account",
-        },
-      );
-    }
-    rejectIfSibling(accountId, options);
-    if (request.signerAccountId !== undefined) {
-      throw new CliError(
-        `the request is for account ${bytesToHex(request.accountId)}, which is not account ${options.account} of ${options.secretFile}`,
-        { advice: "nothing was written; check --secret-file and --account" },
-      );
-    }
-    // Other wallets may choose any id, and a Fog account's id depends on settings that the signer does not know. The
-    // response names the signer's account, so that the wallet can reject it.
-    terminal.err.write(
-      `Warning: the request is for account ${bytesToHex(request.accountId)}, which either uses Fog or does not belong to this signer. ` +
-        "Key images from the wrong account make spent funds look unspent. Check --secret-file and --account before you import them.\n",
+  const own = keys.viewKeys.defaultSubaddress;
+  requireOwnRequest(request, own, options);
+  write(formatResponse(await keys.syncTxos({ ...request, signerAccountId: signerAccountId(own) })));
+}
+
+/**
+ * Checks that a request is for the signer's account. The outputs in a request do not reveal their owner, and key images
+ * from another account would make spent funds look unspent.
+ *
+ * @throws CliError unless the request's account id derives from the signer's keys.
+ */
+function requireOwnRequest(request: TxoSyncRequest, own: PublicAddress, options: SyncTxosOptions): void {
+  const knownId = request.signerAccountId ?? resolveSignerAccountId(request.accountId, options.address);
+  const accountId = knownId ?? request.accountId;
+  if (equalBytes(accountId, signerAccountId(own))) return;
+  const isDevice = options.ledgerDevice === true;
+  if (!isDevice) rejectIfSibling(accountId, options);
+  const signer = isDevice
+    ? `the Ledger device's account ${options.account}`
+    : `account ${options.account} of ${options.secretFile}`;
+  const fix = isDevice
+    ? "connect the device that holds this account, and check --account"
+    : "check --secret-file and --account";
+  const fixForFog =
+    knownId === undefined ? "; if the account uses Fog, pass its main address with --address" : "";
+  throw new CliError(`the request is for account ${bytesToHex(request.accountId)}, which is not ${signer}`, {
+    advice: `nothing was written; ${fix}${fixForFog}`,
+  });
+}
+
+/**
+ * Returns the id that an account has without its Fog settings, or undefined if no address is specified.
+ *
+ * @throws CliError if `code` is not the main address of the account with `accountId`.
+ */
+function resolveSignerAccountId(accountId: Uint8Array, code: string | undefined): Uint8Array | undefined {
+  if (code === undefined) return undefined;
+  const advice = "nothing was written; pass the main_address that the wallet reports for this account";
+  let address: PublicAddress | undefined;
+  try {
+    address = addressOfPrintable(code);
+  } catch (error) {
+    // A malformed code is reported below, like a code of another kind.
+    if (!(error instanceof AccountError)) throw error;
+  }
+  if (address === undefined) throw new CliError("--address is not a valid address", { advice });
+  const addressId = signerAccountId(address);
+  if (!equalBytes(addressId, accountId)) {
+    throw new CliError(
+      `the request is for account ${bytesToHex(accountId)}, but --address belongs to account ${bytesToHex(addressId)}`,
+      { advice },
     );
   }
-  write(formatResponse(await keys.syncTxos(request)));
+  return signerAccountId({
+    ...address,
+    fogReportUrl: "",
+    fogReportId: "",
+    fogAuthoritySig: new Uint8Array(0),
+  });
 }
 
 /**

@@ -1,4 +1,4 @@
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { PassThrough } from "node:stream";
@@ -99,17 +99,65 @@ test("a JSON-RPC response is signed into the request that submits it, before any
   await expectPaid(await post(await runSigner("sign-tx", await build(MOB))));
 });
 
-test("key images from another account's secrets are rejected by the signer, or else by the service", async () => {
-  const { result } = await call("create_view_only_account_sync_request", { account_id: accountId });
+/** Runs `sync-txos` with the named secrets file, and returns its response. */
+async function syncWith(secrets: string, request: object, ...flags: readonly string[]) {
+  writeFileSync(path("request"), JSON.stringify(request));
+  const files = ["--input", path("request"), "--output", path("synced")];
+  await signer("-a", path(secrets), "sync-txos", ...files, ...flags);
+  return load("synced");
+}
+
+test("another account's secrets are rejected for every form of a sync request", async () => {
+  const response = await call("create_view_only_account_sync_request", { account_id: accountId });
+  const { txo_sync_request } = response.result;
   await signer("create", "--output", path("stranger"));
-  const respond = (request: object) => {
-    writeFileSync(path("request"), JSON.stringify(request));
-    return signer("-a", path("stranger"), "sync-txos", "--input", path("request"), "--output", path("other"));
+  for (const request of [response, response.result, { txo_sync_request }, txo_sync_request])
+    await expect(syncWith("stranger", request)).rejects.toThrow("is not account 0 of");
+  expect(existsSync(path("synced"))).toBe(false);
+  expect((await syncWith("secrets", txo_sync_request)).txos).toHaveLength(txo_sync_request.txos.length);
+});
+
+describe("a view-only Fog account", () => {
+  const fog = { reportUrl: "fog://fog.test", reportId: "", authoritySpki: new Uint8Array(32).fill(1) };
+  const addressIn = (secrets: string) => {
+    const address = AccountKey.fromMnemonic(load(secrets).mnemonic, 0, fog).defaultSubaddress;
+    return encodePrintable({ kind: "publicAddress", address });
   };
-  await expect(respond(result)).rejects.toThrow("which is not account 0 of");
-  await respond({ txo_sync_request: result.txo_sync_request });
-  const { error } = await call("sync_view_only_account", load("other"));
-  expect(JSON.stringify(error)).toContain("another account's signer");
+  let request: { readonly account_id: string };
+
+  beforeAll(async () => {
+    for (const name of ["fog", "fog-stranger"]) await signer("create", "--output", path(name));
+    const { view_private, spend_public } = load("fog").account_info;
+    const imported = await call("import_view_only_account", {
+      view_private_key: view_private,
+      spend_public_key: spend_public,
+      fog_enabled: true,
+      default_public_address: addressIn("fog"),
+    });
+    const params = { account_id: imported.result.account.id };
+    request = (await call("create_view_only_account_sync_request", params)).result.txo_sync_request;
+  });
+
+  test("needs no flag for the service's request, even without the rest of the result", async () => {
+    for (const input of [request, { txo_sync_request: request }]) {
+      expect(await syncWith("fog", input)).toMatchObject({ account_id: request.account_id });
+      await expect(syncWith("fog-stranger", input)).rejects.toThrow("is not account 0 of");
+    }
+  });
+
+  test("needs its address if the request has only the id", async () => {
+    const bare = { account_id: request.account_id, txos: [] };
+    const [own, strange] = [addressIn("fog"), addressIn("fog-stranger")];
+    await expect(syncWith("fog", bare)).rejects.toMatchObject({
+      advice: expect.stringContaining("--address"),
+    });
+    expect(await syncWith("fog", bare, "--address", own)).toEqual(bare);
+    await expect(syncWith("fog-stranger", bare, "--address", own)).rejects.toThrow("is not account 0 of");
+    await expect(syncWith("fog-stranger", bare, "--address", strange)).rejects.toThrow(
+      "--address belongs to",
+    );
+    await expect(syncWith("fog", bare, "--address", "typo")).rejects.toThrow("not a valid address");
+  });
 });
 
 test("the signer recognizes its account under an id that depends on Fog settings", async () => {

@@ -33,8 +33,9 @@ export function readSyncRequest(json: string, name: string): SignerRequest<TxoSy
   if (inner === undefined) {
     return { request: txoSyncRequestFile.parse(json, { name }), formatResponse: txoSyncResponseFile.format };
   }
-  // The wallet service lists `signer_account_id` next to the request, which has exactly full-service's members.
-  const members = new Map(mapOf(inner)).set("signer_account_id", body.get("signer_account_id") ?? null);
+  // The wallet service lists `signer_account_id` next to the request, and for a Fog account also inside it.
+  const id = mapOf(inner).get("signer_account_id") ?? body.get("signer_account_id") ?? null;
+  const members = new Map(mapOf(inner)).set("signer_account_id", id);
   return {
     request: txoSyncRequestFile.parse(formatJson(members), { name: `txo_sync_request in ${name}` }),
     formatResponse(response) {

@@ -5,7 +5,7 @@ import { RpcError } from "../error.ts";
 import { method } from "../method.ts";
 import { unsignedTxProposalModel } from "../models/tx-proposal.ts";
 import * as take from "../values/parameters.ts";
-import { decimal, hex, listOf, model, text } from "../values/results.ts";
+import { decimal, hex, listOf, model, omitIfUndefined, text } from "../values/results.ts";
 import {
   type AccountOrder,
   burnOrder,
@@ -34,11 +34,16 @@ const syncRequestModel = model(
   "TxoSyncRequest",
   {
     accountId: text,
+    signerAccountId: omitIfUndefined(text),
     txos: listOf(
       model("UnsyncedTxo", { subaddress: decimal, txOutPublicKey: hex }, (txo: UnsyncedTxo) => txo),
     ),
   },
-  (request: { readonly accountId: string; readonly txos: readonly UnsyncedTxo[] }) => request,
+  (request: {
+    readonly accountId: string;
+    readonly signerAccountId: string | undefined;
+    readonly txos: readonly UnsyncedTxo[];
+  }) => request,
 );
 
 export const offlineSigningMethods = [
@@ -64,10 +69,16 @@ export const offlineSigningMethods = [
     result: { txoSyncRequest: syncRequestModel, signerAccountId: text },
     run({ engine }, { accountId }) {
       const account = engine.account(accountId);
+      // A Fog account's id depends on its Fog settings, which a signer does not know. Its request includes the signer's
+      // id, because the request may be passed to the signer without the rest of this result.
+      const signerAccountId = accountIdOf(account.secrets().viewAccountKey.defaultSubaddress);
       return {
-        txoSyncRequest: { accountId, txos: account.unsyncedTxos() },
-        // A Fog account's id depends on its Fog settings, which a signer does not know.
-        signerAccountId: accountIdOf(account.secrets().viewAccountKey.defaultSubaddress),
+        txoSyncRequest: {
+          accountId,
+          signerAccountId: signerAccountId === accountId ? undefined : signerAccountId,
+          txos: account.unsyncedTxos(),
+        },
+        signerAccountId,
       };
     },
   }),
