@@ -215,6 +215,11 @@ test("funds are sent with a transfer code, and claimed without a monitor", async
   expect(await balanceOf(customerId, 6n)).toBe(MOB - FEE);
 });
 
+test("a transfer code that is too small to claim is rejected", async () => {
+  const order = { senderMonitorId: shopId, inputList: await utxosOf(shopId), value: FEE };
+  await expect(client.generateTransferCodeTx(order)).rejects.toThrow("too small to claim");
+});
+
 test("tokens are swapped, in full and in part", async () => {
   // Some of these outputs may appear in the offers' rings, and then cannot be spent in the same transaction.
   ledger.fund(shop.defaultSubaddress, Array<bigint>(20).fill(MOB));

@@ -54,6 +54,30 @@ async function fundedGift(wallet: V1Wallet, memo = "tea"): Promise<string> {
   return built.gift_code_b58;
 }
 
+test("a gift must exceed the minimum fee when it is built and when it is first submitted", async () => {
+  await using wallet = await openV1Wallet();
+  const { client, ledger } = wallet;
+  const { account_id } = await wallet.account([5n * MOB]);
+  const order = (value: bigint) => ({ account_id, value_pmob: `${value}`, fee: `${2n * FEE}` });
+  const tooSmall = { code: "InvalidPayment", details: expect.stringContaining("too small to claim") };
+  expect((await client.refusal("build_gift_code", order(FEE))).data).toMatchObject(tooSmall);
+
+  const built = await client.call("build_gift_code", order(FEE + 1n));
+  const submission = { ...built, from_account_id: account_id };
+  const setFee = (fee: bigint) => {
+    ledger.minimumFees = new Map([[0n, fee]]);
+  };
+  setFee(FEE + 1n);
+  expect((await client.refusal("submit_gift_code", submission)).data).toMatchObject(tooSmall);
+  expect(await client.call("get_all_gift_codes")).toEqual({ gift_codes: [] });
+
+  setFee(FEE);
+  const submitted = await client.call("submit_gift_code", submission);
+  await wallet.synced();
+  setFee(FEE + 1n);
+  expect(await client.call("submit_gift_code", submission)).toEqual(submitted);
+});
+
 test("a claim assigns one labelled address, appears only as received, and cannot be repeated once final", async () => {
   await using wallet = await openV1Wallet();
   const { client, ledger } = wallet;

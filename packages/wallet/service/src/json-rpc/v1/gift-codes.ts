@@ -1,5 +1,6 @@
 import { AccountKey, encodePrintable, generateMnemonic, mnemonicEntropy } from "@mobilecoin-ts/account";
 import { submitTransaction } from "../../engine/payments/submit-transaction.ts";
+import { requireClaimableGift } from "../../mobilecoind/building/claimable-gift.ts";
 import { RpcError } from "../error.ts";
 import { method } from "../method.ts";
 import { buildSigned } from "../methods/transactions.ts";
@@ -57,6 +58,7 @@ export const giftCodeMethods = [
       codeFor(new Uint8Array(32));
       const payee = { to: AccountKey.fromMnemonic(mnemonic).defaultSubaddress, amount: inMob(valuePmob) };
       const { account, order } = await orderOfV1(engine, params, [payee]);
+      requireClaimableGift(payee.amount, await engine.networkState());
       const txProposal = await buildSigned({ account, order: { ...order, isGift: true } });
       // The gift is the only payee.
       return { txProposal, giftCodeB58: codeFor(txProposal.outputs[0]!.txOut.publicKey) };
@@ -69,9 +71,14 @@ export const giftCodeMethods = [
     async run({ engine }, { fromAccountId, giftCodeB58: code, txProposal }) {
       const { id: accountId } = engine.account(fromAccountId);
       const payload = readTransferCode(code);
-      const gift = { code, value: openGift(payload, txProposal.tx.prefix.outputs).amount.value };
+      const { amount } = openGift(payload, txProposal.tx.prefix.outputs);
+      const gift = { code, value: amount.value };
+      const store = new GiftStore(engine);
+      // A retry must not fail because the fee has risen since, as the gift may already be funded.
+      const isRetry = (await store.list()).some((stored) => stored.code === code);
+      if (!isRetry) requireClaimableGift(amount, await engine.networkState());
       // Store the code first, because the funds are lost without it.
-      await new GiftStore(engine).add(gift);
+      await store.add(gift);
       await submitTransaction(engine, { ...txProposal, accountId, comment: giftLabel(payload) });
       return { giftCode: gift };
     },

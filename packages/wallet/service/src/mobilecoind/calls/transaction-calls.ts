@@ -20,6 +20,7 @@ import { accountKeyFromApi, addressFromApi, offerToApi } from "../api-messages.t
 import { buildFromSome, buildProposal, type ProposalOrder } from "../building/build-proposal.ts";
 import { buildSwap } from "../building/build-swap.ts";
 import { chooseUtxosToMerge, sumOf } from "../building/choose-utxos.ts";
+import { requireClaimableGift } from "../building/claimable-gift.ts";
 import { networkTerms } from "../building/network-terms.ts";
 import type { Daemon, OpenDaemon } from "../daemon.ts";
 import { failed, invalidArgument } from "../errors.ts";
@@ -58,6 +59,7 @@ export function transactionCalls(daemon: Daemon) {
     const utxos = ownOutputs(open, monitor, request.inputList, tokenId);
     if (outlays.length === 0) throw failed("TxBuild", "Must have at least one destination");
     const terms = await networkTerms(open.engine, tokenId, fee, tombstone);
+    if (isGift) for (const { amount } of outlays) requireClaimableGift(amount, terms.network);
     const order = { account, outlays, feeTokenId: tokenId, terms, changeSubaddress };
     const proposal = await buildFromSome(open.engine, { ...order, memoBuilder: memoBuilder(account) }, utxos);
     await release(payingEngine(context, open.engine), monitor, proposal, { changeSubaddress, memo, isGift });
@@ -179,6 +181,7 @@ export function transactionCalls(daemon: Daemon) {
         tombstoneBlock: request.tombstone || undefined,
         terms: await networkTerms(open.engine, 0n, 0n),
       });
+      // The output is not reserved. Clients can cancel an offer only by spending it, which `swaps.reserve` would prevent.
       return { sci: offerToApi(offer) };
     },
   } satisfies Calls;
