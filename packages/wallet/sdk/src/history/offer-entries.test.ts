@@ -31,7 +31,8 @@ beforeEach(async () => {
   store = memoryStore();
 });
 
-const openMaker = () => openWallet({ account: alice, network: network.fog, store });
+const openMaker = ({ rescan = false } = {}) =>
+  openWallet({ account: alice, network: network.fog, store, rescan });
 
 /** Accepts an offer, and returns the taker's history. */
 async function take(offer: SwapOffer, options: { readonly fill?: bigint } = {}) {
@@ -137,20 +138,23 @@ test("an offer that an earlier release listed without logging it is a swap, also
   expect(await readCheckedHistory(maker)).toEqual(entries);
 });
 
-test("only a spend that could be an offer that an earlier release deleted has an unknown origin", async () => {
-  const starting = vi.spyOn(OfferLog.prototype, "start").mockResolvedValueOnce();
-  onTestFinished(() => starting.mockRestore());
-  const earlier = await openMaker();
-  await using other = await walletOf(alice, network);
-  const toBob = { to: bob.defaultSubaddress, amount: 1n };
-  await take(await other.swaps.offer(give, want));
-  await other.pay(toBob);
-  await earlier.sync();
-  await earlier.close();
-  await other.pay(toBob, { memos: "none" });
-  for (let opened = 0; opened < 2; opened++) {
-    await using maker = await openMaker();
-    const spends = (await readCheckedHistory(maker)).filter(({ kind }) => kind === "sent");
-    expect(spends.map(({ origin }) => origin)).toEqual(["otherDevice", "otherDevice", "unknown"]);
-  }
-});
+test.for([false, true])(
+  "only a spend that may be a deleted offer has an unknown origin (rescan: %s)",
+  async (rescan) => {
+    const starting = vi.spyOn(OfferLog.prototype, "start").mockResolvedValueOnce();
+    onTestFinished(() => starting.mockRestore());
+    const earlier = await openMaker();
+    await using other = await walletOf(alice, network);
+    const toBob = { to: bob.defaultSubaddress, amount: 1n };
+    await take(await other.swaps.offer(give, want));
+    await other.pay(toBob);
+    await earlier.sync();
+    await earlier.close();
+    await other.pay(toBob, { memos: "none" });
+    for (let opened = 0; opened < 2; opened++) {
+      await using maker = await openMaker({ rescan });
+      const spends = (await readCheckedHistory(maker)).filter(({ kind }) => kind === "sent");
+      expect(spends.map(({ origin }) => origin)).toEqual(["otherDevice", "otherDevice", "unknown"]);
+    }
+  },
+);

@@ -51,9 +51,11 @@ test("every attempt resolves to its payment after the wallet is reopened", async
   expect(await find(wallet, { keyImage: expired.keyImages[0]! })).toEqual(["order-1", "paid"]);
   expect(await find(wallet, { receipt: receipt!.bytes })).toEqual(["order-1", "paid"]);
   expect(await find(wallet, { txHash: new Uint8Array(32) })).toBeUndefined();
-  expect(await wallet.transaction("order-1", expired.txHash)).toMatchObject({ tx });
-  expect(await wallet.transaction("order-1", unseen.txHash)).toBeUndefined();
-  await expect(wallet.transaction("order-1", "other")).rejects.toMatchObject({ code: "UnknownPayment" });
+  expect(await wallet.transaction("order-1", { attempt: expired.txHash })).toMatchObject({ tx });
+  expect(await wallet.transaction("order-1", { attempt: unseen.txHash })).toBeUndefined();
+  await expect(wallet.transaction("order-1", { attempt: "other" })).rejects.toMatchObject({
+    code: "UnknownPayment",
+  });
 });
 
 test("a shared key image resolves to the paid payment, and not to a void one or an adopted copy", async () => {

@@ -8,6 +8,7 @@ import {
 } from "@mobilecoin-ts/transaction";
 import { f, message } from "@mobilecoin-ts/wire";
 import type { WalletRecords } from "../store/wallet-records.ts";
+import { readSyncedBlockCount } from "../sync/account-records.ts";
 
 /** The record kind. A record's id is the hex key image of the offered output. */
 const OFFERED = "offered-output";
@@ -51,12 +52,15 @@ export class OfferLog {
 
   /** Starts the log at the stored block count, unless it has been started before. Call this before the first sync. */
   async start(blockCount: bigint): Promise<void> {
-    const initial = startCodec.encode({ firstBlock: blockCount });
-    const stored =
-      (await this.#records.get(OFFERED, "")) ??
+    let stored = await this.#records.get(OFFERED, "");
+    if (stored === undefined) {
+      // The wallet has not loaded the state of an earlier release if it rescans, or has moved between Fog and a ledger.
+      const synced = await readSyncedBlockCount(this.#records);
+      const initial = startCodec.encode({ firstBlock: synced > blockCount ? synced : blockCount });
       // A wallet must still open if its store is full or read-only. The next one to open it repeats the write.
-      (await this.#records.update(OFFERED, "", (bytes) => bytes ?? initial).catch(() => undefined));
-    this.#firstBlock = startCodec.decode(stored ?? initial).firstBlock;
+      stored = await this.#records.update(OFFERED, "", (bytes) => bytes ?? initial).catch(() => initial);
+    }
+    this.#firstBlock = stored ? startCodec.decode(stored).firstBlock : blockCount;
   }
 
   /** Returns whether the log has every offer that this block may have taken. Releases 0.2 and 0.3 deleted taken offers. */

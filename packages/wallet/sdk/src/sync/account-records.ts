@@ -1,7 +1,7 @@
 import { equalBytes } from "@mobilecoin-ts/crypto";
 import type { WalletRecords } from "../store/wallet-records.ts";
 import { type IndexRange, IndexRanges } from "./index-ranges.ts";
-import { decodeRanges, encodeRanges } from "./stored-state.ts";
+import { decodeBlockCount, decodeRanges, encodeRanges } from "./stored-state.ts";
 
 /** The record kind for the account's synced state. */
 export const ACCOUNT_STATE = "account";
@@ -18,6 +18,14 @@ const ISSUED_SUBADDRESSES = "subaddresses";
  */
 export function recordIdOf(isOverFog: boolean): string {
   return isOverFog ? "fog" : "";
+}
+
+/** Returns the highest block count to which a wallet has synced this store, over Fog or over a ledger. */
+export async function readSyncedBlockCount(records: WalletRecords): Promise<bigint> {
+  const states = await Promise.all(
+    [true, false].map((isFog) => records.get(ACCOUNT_STATE, recordIdOf(isFog))),
+  );
+  return states.map((state) => (state ? decodeBlockCount(state) : 0n)).reduce((a, b) => (a > b ? a : b));
 }
 
 export async function loadIssued(records: WalletRecords, id: string): Promise<readonly IndexRange[]> {

@@ -197,6 +197,16 @@ export function decodeRanges(bytes: Uint8Array | undefined): readonly IndexRange
   return bytes === undefined ? [] : rangesCodec.decode(bytes).subaddresses.map(exclusive);
 }
 
+/** Returns the number of blocks that an encoded state covers, or 0 if the state is unusable. */
+export function decodeBlockCount(stored: Uint8Array): bigint {
+  try {
+    return headCodec.decode(stored).blockCount;
+  } catch {
+    // The wallet discards such a state and rescans.
+    return 0n;
+  }
+}
+
 /**
  * Returns whether the stored state is further ahead than the state in `pieces`, and so must not be replaced. A state is
  * further ahead if it covers more blocks or has more key images.

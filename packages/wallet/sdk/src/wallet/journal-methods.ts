@@ -156,11 +156,14 @@ export abstract class JournalMethods extends AccountMethods {
    * Returns the payment's confirmed transaction, or its newest transaction if none has been confirmed. Returns
    * undefined if another device built the transaction or if `discard` deleted it.
    *
-   * @param attempt The id of one of the payment's `attempts`, to return that transaction instead.
+   * @param options `attempt` is the id of one of the payment's `attempts`, to return that transaction instead.
    * @throws SdkError `UnknownPayment` if there is no such payment or attempt.
    */
-  async transaction(id: string, attempt?: string): Promise<PreparedPayment | UnsignedPayment | undefined> {
-    return this.#core.pipeline.journal.exportTransaction(id, attempt);
+  async transaction(
+    id: string,
+    options: { readonly attempt?: string | undefined } = {},
+  ): Promise<PreparedPayment | UnsignedPayment | undefined> {
+    return this.#core.pipeline.journal.exportTransaction(id, options.attempt);
   }
 
   /** The payments that are prepared, unsigned, waiting for change, pending or rejected (state `refused`). */
