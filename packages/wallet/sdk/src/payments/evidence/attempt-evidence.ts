@@ -28,7 +28,7 @@ export async function examineAttempt(
   const { blockCount } = owned;
   const keyImages = spentKeyImages(built, owned);
   const spends = await Promise.all(keyImages.map((keyImage) => ledger.spentIn(keyImage)));
-  const spentIn = spends.find((blockIndex) => blockIndex !== undefined);
+  const spentIn = findEarliest(spends);
   let createdIn: BlockIndex | undefined;
   for (const { publicKey } of txOuts) createdIn ??= owned.blockOf(publicKey);
   if (probes && spentIn === undefined) {
@@ -44,6 +44,11 @@ export async function examineAttempt(
   // A concurrent sync found these outputs after the key images were checked.
   if (blockIndex >= blockCount) return undefined;
   return spentIn === undefined ? "outputTaken" : "inputSpent";
+}
+
+/** Returns the first block that spent an input. Later spends do not change it, so repeated checks read the same block. */
+export function findEarliest(spends: readonly (BlockIndex | undefined)[]): BlockIndex | undefined {
+  return spends.filter((spend) => spend !== undefined).sort((a, b) => Number(a - b))[0];
 }
 
 /**

@@ -1,10 +1,13 @@
 import { AccountKey, CHANGE_SUBADDRESS } from "@mobilecoin-ts/account";
 import { txOutEquals } from "@mobilecoin-ts/transaction";
 import { beforeEach, expect, test, vi } from "vitest";
+import { memoryStore } from "../../store/memory-store.ts";
 import { legacyKey, outputTo, squatter, transactionOf } from "../../testing/forgery.ts";
 import { MemoryFogNetwork } from "../../testing/memory-fog-network.ts";
 import { MOB, QUICKLY, walletOf } from "../../testing/people.ts";
 import { openWallet } from "../../wallet/open-wallet.ts";
+import { createIdempotencyKey } from "../random-key.ts";
+import { KeyEvidence } from "./key-evidence.ts";
 
 const invoice = { to: AccountKey.random().defaultSubaddress, amount: MOB };
 const key = { idempotencyKey: "order-1", ...QUICKLY };
@@ -46,6 +49,40 @@ test("a key that a wallet without Fog paid is not paid again", async () => {
   await desktop.pay(invoice, key);
   await using phone = await openOverFog();
   expect((await phone.pay(invoice, key)).status).toEqual({ state: "paid", blockIndex: 2n });
+});
+
+test.each([
+  ["an explicit", "order-1"],
+  ["a random", createIdempotencyKey()],
+])("a lost payment is paid if a wallet without Fog pays %s key from its input", async (_, idempotencyKey) => {
+  const options = { account: shop, network: network.fog, store: memoryStore() };
+  network.fate = "forgotten";
+  {
+    await using lost = await openWallet(options);
+    await lost.pay(invoice, { idempotencyKey });
+  }
+  network.fate = "appended";
+  await using desktop = await walletOf(new AccountKey(shop), network);
+  await desktop.pay(invoice, { idempotencyKey });
+  const lookup = vi.spyOn(network.ledgerService.client, "findTxOuts");
+  await using phone = await openWallet(options);
+  await phone.sync();
+  expect((await phone.payment(idempotencyKey))?.status).toEqual({ state: "paid", blockIndex: 2n });
+  expect(lookup).not.toHaveBeenCalled();
+});
+
+test("reconcile finds a lock without a Fog hint in the block that made a stored payment void", async () => {
+  await using phone = await openOverFog();
+  await phone.prepare(invoice, key);
+  await using desktop = await walletOf(new AccountKey(shop), network);
+  await desktop.pay(invoice, key);
+  // Earlier releases stored this payment as void, because they did not search the block.
+  vi.spyOn(KeyEvidence.prototype, "verdict").mockResolvedValueOnce({});
+  await phone.sync();
+  expect((await phone.payment("order-1"))?.status).toEqual({ state: "void", reason: "inputSpent" });
+  const lookup = vi.spyOn(network.ledgerService.client, "findTxOuts");
+  expect((await phone.reconcile("order-1")).status).toEqual({ state: "paid", blockIndex: 2n });
+  expect(lookup).not.toHaveBeenCalled();
 });
 
 test("a forged lock blocks a key only until a recovery scan shows that the account spent nothing in its block", async () => {

@@ -57,8 +57,16 @@ export class KeyEvidence {
   readonly #ledger: LedgerReader;
   readonly #payment: NamedTerms;
   readonly #keys: PaymentKeys;
+  readonly #blocks: Iterable<BlockIndex>;
 
-  constructor(account: AccountKeys, ledger: LedgerReader, payment: NamedTerms) {
+  /** @param blocks The blocks to search for locks that syncing cannot find, such as a lock without a Fog hint. */
+  constructor(
+    account: AccountKeys,
+    ledger: LedgerReader,
+    payment: NamedTerms,
+    blocks: Iterable<BlockIndex> = [],
+  ) {
+    this.#blocks = blocks;
     this.#account = account;
     this.#ledger = ledger;
     this.#payment = payment;
@@ -82,9 +90,8 @@ export class KeyEvidence {
     await this.#ledger.owned.load(legacyLocks);
     for (const publicKey of legacyLocks) {
       const isLocated = publicKey === requested && (probes || probesLegacyLock);
-      const blockIndex = isLocated
-        ? await this.#ledger.locate(publicKey)
-        : await this.#ledger.findOwn(publicKey);
+      let blockIndex = await this.#ledger.findOwn(publicKey, this.#blocks);
+      if (isLocated) blockIndex ??= await this.#ledger.locate(publicKey);
       if (publicKey === requested) isLegacyLockFree = blockIndex === undefined;
       const finding = blockIndex === undefined ? undefined : await this.#examine(publicKey, blockIndex);
       if (typeof finding === "string") key ??= finding;
@@ -95,7 +102,7 @@ export class KeyEvidence {
     // later lock generation.
     for (let generation = 0; ; generation++) {
       const publicKey = this.#keys.lockPublicKey(generation);
-      let blockIndex = await this.#ledger.findOwn(publicKey);
+      let blockIndex = await this.#ledger.findOwn(publicKey, this.#blocks);
       if (
         blockIndex === undefined &&
         (probes || generation < known || (await this.#hasLaterLock(generation)))
@@ -122,7 +129,10 @@ export class KeyEvidence {
   async #hasLaterLock(generation: number): Promise<boolean> {
     const later = Array.from({ length: LOOKAHEAD }, (_, i) => this.#keys.lockPublicKey(generation + 1 + i));
     await this.#ledger.owned.load(later);
-    return later.some((publicKey) => this.#ledger.owned.blockOf(publicKey) !== undefined);
+    for (const publicKey of later) {
+      if ((await this.#ledger.findOwn(publicKey, this.#blocks)) !== undefined) return true;
+    }
+    return false;
   }
 
   async #examine(publicKey: Uint8Array, blockIndex: BlockIndex): Promise<Finding> {

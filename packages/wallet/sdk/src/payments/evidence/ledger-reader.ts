@@ -59,9 +59,17 @@ export class LedgerReader {
     return blockIndex !== undefined && blockIndex < this.owned.blockCount ? blockIndex : undefined;
   }
 
-  /** Returns the block index of an output that syncing found, without querying the network. */
-  async findOwn(publicKey: Uint8Array): Promise<BlockIndex | undefined> {
-    return (await this.owned.load([publicKey])).blockOf(publicKey);
+  /**
+   * Returns the block index of an output that syncing found or that is in one of `blocks`. The public key is never sent
+   * to the network.
+   */
+  async findOwn(publicKey: Uint8Array, blocks: Iterable<BlockIndex> = []): Promise<BlockIndex | undefined> {
+    const synced = (await this.owned.load([publicKey])).blockOf(publicKey);
+    if (synced !== undefined) return synced;
+    for (const blockIndex of blocks) {
+      if ((await this.#block(blockIndex))?.outputs.has(bytesToHex(publicKey))) return blockIndex;
+    }
+    return undefined;
   }
 
   async minimumFee(tokenId: bigint): Promise<bigint> {

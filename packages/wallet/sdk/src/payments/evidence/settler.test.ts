@@ -104,7 +104,7 @@ test.each<[string, TxOut[], Scenario, string]>([
   ["a spent input, before a rebuild", [leg], { spends: true, canRebuild: true }, "pending"],
   ["a lock without the payee's output", [lock], {}, "undecided"],
   ["a taken lock key", [occupy(lock)], {}, "pending"],
-  ["a taken lock key and a spent input", [occupy(lock)], { spends: true }, "inputSpent"],
+  ["a taken lock key and a spent input", [occupy(lock)], { spends: true }, "inputSpent, generation 1"],
   ["a taken lock key and a spent input, with a probe", [occupy(lock)], { spends: true, probes: true }, "inputSpent, generation 1"],
   ["a taken lock key, with a probe", [occupy(lock)], { probes: true }, "outputTaken, generation 1"],
   ["a taken lock key, at expiry", [occupy(lock)], { tombstoneBlock: 3n }, "outputTaken, generation 1"],

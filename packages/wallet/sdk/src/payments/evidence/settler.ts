@@ -1,10 +1,10 @@
-import { MAX_OUTPUTS } from "@mobilecoin-ts/transaction";
+import { type BlockIndex, MAX_OUTPUTS } from "@mobilecoin-ts/transaction";
 import type { AccountKeys } from "../../signing/account-keys.ts";
 import type { AccountSync } from "../../sync/account-sync.ts";
 import { type AttemptFailure, prefixOf, spentKeyImages } from "../journal/attempt.ts";
 import type { Journal } from "../journal/journal.ts";
 import { isOpen, liveAttempts, type PaymentRecord, transition, type Verdict } from "../journal/state.ts";
-import { examineAttempt, isExactBuild } from "./attempt-evidence.ts";
+import { examineAttempt, findEarliest, isExactBuild } from "./attempt-evidence.ts";
 import { findEquivalentPayment } from "./equivalent-evidence.ts";
 import { KeyEvidence } from "./key-evidence.ts";
 import type { LedgerReader } from "./ledger-reader.ts";
@@ -125,7 +125,8 @@ export class Settler {
     // An attempt fails as soon as any output takes its lock, so the idempotency key needs to be checked only after an
     // attempt has failed.
     if (generation === undefined || (isUnaffected && !isThorough)) return { failures };
-    const evidence = new KeyEvidence(this.#account, this.#ledger, record);
+    const blocks = await this.#listConflictingBlocks(record, failures);
+    const evidence = new KeyEvidence(this.#account, this.#ledger, record, blocks);
     // The largest batches have no room for a second lock. Consensus cannot detect a used legacy lock for those batches,
     // so the wallet has to look it up.
     const probesLegacyLock = record.hasCollided || record.terms.recipients.length + 3 > MAX_OUTPUTS;
@@ -139,5 +140,21 @@ export class Settler {
         isThorough,
       })),
     };
+  }
+
+  /**
+   * Returns the blocks that made attempts fail by spending an input. Another device may have paid the key there. The
+   * wallet read these blocks to establish the failures, so Fog's operator already knows of them.
+   */
+  async #listConflictingBlocks({ attempts }: PaymentRecord, failures: Verdict["failures"]) {
+    const blocks = new Set<BlockIndex>();
+    for (const { id, built, inputs, failure = failures.get(id) } of attempts) {
+      if (failure !== "inputSpent") continue;
+      const keyImages = spentKeyImages(built, await this.#ledger.owned.load(inputs));
+      const spends = await Promise.all(keyImages.map((keyImage) => this.#ledger.spentIn(keyImage)));
+      const spentIn = findEarliest(spends);
+      if (spentIn !== undefined) blocks.add(spentIn);
+    }
+    return blocks;
   }
 }
