@@ -138,6 +138,22 @@ test.each([0, 4])(
   },
 );
 
+test.each([1, 2])(
+  "an adopted payment that another build paid is linked only to a sole spend (spends: %i)",
+  async (count) => {
+    await using wallet = await walletOf(alice, ledger);
+    await using other = await walletOf(alice, ledger);
+    const saved = await prepare(other, 0, { idempotencyKey: "order" });
+    await wallet.adopt("copy", saved.tx, { isSent: false });
+    land(...[await prepare(other, 1, { idempotencyKey: "order" }), await prepare(other, 2)].slice(0, count));
+    const entries = await readSpends(wallet);
+    expect((await wallet.payment("copy"))?.status.state).toBe("paid");
+    expect(entries.map(({ origin, paymentId }) => [origin, paymentId])).toEqual(
+      Array(count).fill(["otherDevice", count === 1 ? "copy" : undefined]),
+    );
+  },
+);
+
 test("a paid key is not linked to an equal payment because its own transaction was adopted", async () => {
   await using wallet = await walletOf(alice, ledger);
   await using other = await walletOf(alice, ledger);

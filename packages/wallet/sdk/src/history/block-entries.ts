@@ -147,7 +147,14 @@ function linkPaidKey(
     amount.value === terms.amount &&
     amount.tokenId === terms.tokenId &&
     counterparties.every(({ addressHash }) => includesKey(payeeHashes, addressHash));
-  const entry = spends.find((spend) => hasOutput(spend, keys)) ?? spends.filter(isOnlySpend).find(fitsTerms);
+  // An adopted transaction has no terms. Instead, it must share one of the account's outputs, such as its lock.
+  const sharesOutput = () =>
+    [...block.locks, ...block.received.map(({ txOut }) => txOut)].some(({ publicKey }) =>
+      includesKey(keys, publicKey),
+    );
+  const entry =
+    spends.find((spend) => hasOutput(spend, keys)) ??
+    spends.filter(isOnlySpend).find(terms.purpose === "adopted" ? sharesOutput : fitsTerms);
   if (entry === undefined || entry.paymentId !== undefined) return;
   // Spends without memos share one entry, so a payment's id could make an unrelated spend look legitimate.
   if (entry.kind === "sent" && entry.fee === undefined && block.spent.length > 1) return;

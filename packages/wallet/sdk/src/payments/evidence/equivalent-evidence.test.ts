@@ -43,6 +43,16 @@ describe.each(["a ledger", "Fog"])("over %s", (source) => {
     expect((await wallet.adopt("saved", tx, { isSent: true })).status.state).toBe("paid");
   });
 
+  test("an adopted transfer that looks like its change is paid by another build", async () => {
+    await using wallet = await open(source);
+    const options = { memos: "none", changeTo: 5n } as const;
+    const saved = await build([toSavings()], options);
+    const adopted = await wallet.adopt("saved", saved.tx, { isSent: false });
+    await network.propose((await build([toSavings()], { ...options, fee: 2n * FEE })).tx);
+    expect(await adopted.confirmed(QUICKLY)).toBe(2n);
+    expect(adopted.transactionOutputs).toMatchObject([{ publicKey: saved.outputs("payee")[0]?.publicKey }]);
+  });
+
   test("reconcile finds that void payments were paid later", async () => {
     await using wallet = await open(source);
     const { id } = await wallet.prepare(toAnn, { ...key, tombstoneBlock: 3n });
@@ -63,6 +73,7 @@ test.each<[string, () => Payee[], PayOptions]>([
   ["a transfer within the account", () => [toAnn, toSavings()], { changeTo: 5n }],
   ["change that looks like a transfer", () => [toAnn, toSavings()], { memos: "none", changeTo: 5n }],
   ["only a transfer and no memos", () => [toSavings()], { memos: "none" }],
+  ["only a transfer, and change that looks like one", () => [toSavings()], { memos: "none", changeTo: 5n }],
 ])(
   "an adopted transaction with %s is paid only if a block has every payee output",
   async (_, payees, options) => {
@@ -81,6 +92,18 @@ test.each<[string, () => Payee[], PayOptions]>([
     await wallet.sync();
     expect((await wallet.payment("whole"))?.status).toEqual({ state: "paid", blockIndex: 2n });
     expect((await wallet.payment("partial"))?.status).toEqual({ state: "void", reason: "inputSpent" });
+  },
+);
+
+test.each(["payee", "change"])(
+  "a copy of only the %s does not pay an adopted transfer if the account spent nothing",
+  async (role) => {
+    await using wallet = await open();
+    const { tx, outputs } = await build([toSavings()], { memos: "none", changeTo: 5n });
+    await wallet.adopt("saved", tx, { isSent: false });
+    network.append(outputs(role));
+    await wallet.sync();
+    expect((await wallet.payment("saved"))?.status).toEqual({ state: "void", reason: "outputTaken" });
   },
 );
 

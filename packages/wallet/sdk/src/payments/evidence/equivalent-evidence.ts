@@ -22,7 +22,7 @@ import type { LedgerReader } from "./ledger-reader.ts";
 
 /**
  * Returns the synced block that contains all of a transaction's payee outputs, or undefined if there is none. If the
- * wallet uses Fog, the server learns the public key of one of those outputs.
+ * wallet uses Fog, the server learns the public key of one of those outputs, and of the change if it looks like one.
  */
 export async function findEquivalentPayment(
   account: AccountKeys,
@@ -32,21 +32,32 @@ export async function findEquivalentPayment(
   // Every taker of an offer creates the same outputs for its maker.
   if (inputs.some(({ inputRules }) => inputRules !== undefined)) return undefined;
   const roles = outputs.map((txOut) => inferRole(account, txOut));
-  const anchor = outputs[roles.indexOf("payee")] ?? outputs[roles.indexOf("payeeOrChange")];
-  const blockIndex = anchor && (await ledger.locate(anchor.publicKey));
-  if (blockIndex === undefined) return undefined;
-  const contents = await ledger.contentsOf(blockIndex);
-  // Only the change may be missing, and a transaction has one change output.
-  let mayLackChange = roles.includes("payee") && !roles.includes("change");
-  const paid: RecordedOutput[] = [];
-  for (const [i, txOut] of outputs.entries()) {
-    if (roles[i] === "change" || roles[i] === "lock") continue;
-    if (isSameOutput(await contents(txOut.publicKey), txOut))
-      paid.push(otherOutput("unknown", txOut.publicKey));
-    else if (roles[i] === "payeeOrChange" && mayLackChange) mayLackChange = false;
-    else return undefined;
+  const hasPayee = roles.includes("payee");
+  const hasChange = roles.includes("change");
+  // Only the change may be missing, and a transaction has one change output. Of two candidates, one is therefore a payee.
+  const anchors = outputs
+    .filter((_, i) => roles[i] === (hasPayee ? "payee" : "payeeOrChange"))
+    .slice(0, hasPayee || hasChange ? 1 : 2);
+  for (const anchor of anchors) {
+    const blockIndex = await ledger.locate(anchor.publicKey);
+    if (blockIndex === undefined) continue;
+    const contents = await ledger.contentsOf(blockIndex);
+    const paid: RecordedOutput[] = [];
+    const missing: typeof roles = [];
+    for (const [i, txOut] of outputs.entries()) {
+      const role = roles[i]!;
+      if (role === "change" || role === "lock") continue;
+      if (isSameOutput(await contents(txOut.publicKey), txOut))
+        paid.push(otherOutput("unknown", txOut.publicKey));
+      else missing.push(role);
+    }
+    // Without a certain payee, the block could hold a mere copy of the change, unless the account spent in it.
+    const mayLackChange =
+      !hasChange && (hasPayee || (await ledger.owned.load([blockIndex])).maySpendIn(blockIndex));
+    if (mayLackChange && missing[0] === "payeeOrChange") missing.shift();
+    if (paid.length > 0 && missing.length === 0) return { blockIndex, outputs: paid, attemptId: undefined };
   }
-  return { blockIndex, outputs: paid, attemptId: undefined };
+  return undefined;
 }
 
 /** Returns an output's purpose, as far as its subaddress and memo show it. */
