@@ -101,7 +101,7 @@ export interface SdkErrorData {
   /**
    * The store has no payment with this id, or the payment was discarded or was interrupted while waiting for change.
    * @remedy Check that the wallet was opened with the store that contains the payment.
-   * @retryable if the payment was discarded or interrupted and can be sent again
+   * @retryable if the payment was discarded or interrupted and can be sent again, except for a waiting call to `pay` that `discard` cancelled
    */
   readonly UnknownPayment: ErrorData;
   /**

@@ -58,6 +58,13 @@ export function discarded(): SdkError {
   return new SdkError("UnknownPayment", message, { retryable: true });
 }
 
+export function cancelled(): SdkError {
+  return new SdkError(
+    "UnknownPayment",
+    "the payment was discarded while it was waiting for change, and was not sent",
+  );
+}
+
 export function interrupted(): SdkError {
   const message =
     "the payment was interrupted while it was waiting for change; to send it, pay again with the same idempotency key";

@@ -6,6 +6,7 @@ import type { WalletRecords } from "../store/wallet-records.ts";
 import type { SyncOptions } from "../sync/account-source.ts";
 import type { AccountSync } from "../sync/account-sync.ts";
 import {
+  cancelled,
   discarded,
   keyReused,
   notSendable,
@@ -323,6 +324,9 @@ export function outcomeOf({
   isOriginator,
 }: Partial<SubmissionState>): PaymentRecord {
   if (record?.state.kind === "paid") return record;
+  // A retryable error would make the caller send the payment that was just cancelled.
+  if (ticket !== undefined && record?.state.kind === "void" && record.state.reason === "discarded")
+    throw cancelled();
   if (failure !== undefined || record === undefined) throw failure?.error;
   const { state } = record;
   if (state.kind === "pending") return record;

@@ -1,6 +1,7 @@
 import { AccountKey } from "@mobilecoin-ts/account";
 import { type Clock, systemClock, wallClock } from "@mobilecoin-ts/runtime";
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
+import { SdkError } from "../../error.ts";
 import { memoryStore } from "../../store/memory-store.ts";
 import type { Store } from "../../store/store.ts";
 import type { MemoryLedger } from "../../testing/memory-ledger.ts";
@@ -81,7 +82,7 @@ test("another process cancels a waiting payment", async () => {
   const { result } = await startWaiting();
   await using other = await open();
   expect((await other.discard("order-2")).status).toEqual({ state: "void", reason: "discarded" });
-  expect(await result).toMatchObject({ code: "UnknownPayment" });
+  expect(await result).toMatchObject({ code: "UnknownPayment", retryable: false });
   expect(countTransactions()).toBe(1);
 });
 
@@ -92,9 +93,27 @@ test("a payment that is discarded while its transaction is being built is not se
     authorize: async () => void (await other.discard("order-2")),
   });
   await releaseChange();
-  expect(await result).toMatchObject({ code: "UnknownPayment" });
+  expect(await result).toMatchObject({ code: "UnknownPayment", retryable: false });
   expect(await readStatus()).toEqual({ state: "void", reason: "discarded" });
   expect(countTransactions()).toBe(1);
+});
+
+test("a build failure does not invite a retry of a payment that was discarded meanwhile", async () => {
+  await using other = await open();
+  const authorize = async (): Promise<void> => {
+    await other.discard("order-2");
+    throw new SdkError("NodeUnavailable", "the connection was lost", { retryable: true });
+  };
+  const { result } = await startWaiting({ ...key, authorize });
+  await releaseChange();
+  expect(await result).toMatchObject({ code: "UnknownPayment", retryable: false });
+});
+
+test("the error for a discarded prepared payment stays retryable", async () => {
+  await releaseChange();
+  const payment = await wallet.prepare(invoice, key);
+  await wallet.discard(payment);
+  await expect(wallet.submit(payment)).rejects.toMatchObject({ code: "UnknownPayment", retryable: true });
 });
 
 test("aborting the call or closing the wallet ends the wait", async () => {
