@@ -104,12 +104,16 @@ export async function readSignedPayment(
   return reading(() => {
     requireKnownKeyImages(response.txos, outputs);
     const hash = txPrefixHash(response.tx.prefix);
+    let reason = "it belongs to another wallet, or the payment is already confirmed, expired or discarded";
     for (const payment of open) {
       const attempt = payment.attempts.find(({ built }) => equalBytes(txPrefixHash(prefixOf(built)), hash));
       if (attempt === undefined || payment.state.kind === "abandoned") continue;
       const { id: unsignedId, built } = attempt;
       if ("tx" in built) return { payment, event: undefined, newKeyImages: [] };
-      if (payment.state.kind !== "unsigned" || attempt !== payment.attempts.at(-1)) continue;
+      if (payment.state.kind !== "unsigned" || attempt.failure !== undefined) {
+        reason = "another transaction has replaced the one that it signs; check the payment's status";
+        continue;
+      }
       const signed = acceptSignedTx(txSignRequest(built.unsigned, accountIdOf(keys)), response);
       // The signer's file contains a complete transaction, so the attempt counts as exposed.
       const signedAttempt = newAttempt(signedPayment(built, signed, network), attempt.outputs, true);
@@ -118,10 +122,7 @@ export async function readSignedPayment(
       );
       return { payment, event: { type: "signed", unsignedId, attempt: signedAttempt }, newKeyImages };
     }
-    throw new SdkError(
-      "ForeignAnswer",
-      "no payment is waiting for this signature: it belongs to another wallet, or the payment is already confirmed, expired or discarded",
-    );
+    throw new SdkError("ForeignAnswer", `no payment is waiting for this signature: ${reason}`);
   });
 }
 

@@ -258,15 +258,22 @@ function changesOf(record: PaymentRecord, event: PaymentEvent): Changes {
       };
     }
     case "signed": {
-      if (state.kind !== "unsigned" || attempts.at(-1)?.id !== event.unsignedId) return undefined;
+      const unsigned = liveAttempts(record).find(({ id }) => id === event.unsignedId);
+      if (state.kind !== "unsigned" || unsigned === undefined) return undefined;
+      const { id: unsignedId, changeSubaddress, requestedTombstone } = unsigned;
       const signed = {
         ...event.attempt,
-        changeSubaddress: record.terms.changeSubaddress,
+        changeSubaddress,
         isSignedOffline: true,
-        requestedTombstone: attempts.at(-1)?.requestedTombstone,
-        unsignedId: event.unsignedId,
+        requestedTombstone,
+        unsignedId,
       };
-      return { state: { kind: "prepared" }, attempts: [...attempts.slice(0, -1), signed] };
+      // The signed attempt becomes the newest, because only the newest is proposed.
+      return {
+        state: { kind: "prepared" },
+        terms: { ...record.terms, changeSubaddress },
+        attempts: [...attempts.filter((other) => other !== unsigned), signed],
+      };
     }
     case "exported":
       return liveAttempts(record).every(({ isExposed }) => isExposed)
