@@ -42,6 +42,11 @@ export interface Intent extends NamedTerms {
   readonly authorize?:
     | ((built: UnsignedPayment, outputs: readonly PaymentOutput[]) => Promise<void> | undefined)
     | undefined;
+  /**
+   * The tombstone block of the offer being cancelled, or 0 if it never expires. It distinguishes that offer from later
+   * offers of the same output.
+   */
+  readonly offerTombstone?: bigint | undefined;
   /** The offer being accepted, if the payment is a swap. */
   readonly taken?: TakenOffer | undefined;
 }

@@ -11,7 +11,7 @@ import type { Earmarks } from "../payments/plan/planner.ts";
 import type { WalletRecords } from "../store/wallet-records.ts";
 import type { AccountSource } from "../sync/account-source.ts";
 import type { WalletTxOut } from "../sync/wallet-tx-out.ts";
-import { hasExpired, OfferLog } from "./offer-log.ts";
+import { hasExpired, OfferLog, readTombstone } from "./offer-log.ts";
 
 /** The record kind for the single record that lists the account's offers. */
 const OFFERS = "offers";
@@ -50,10 +50,11 @@ export class GiftsAndOffers implements Earmarks {
     return [...this.#offers.values()].flat().filter((offer) => this.#isOpen(offer));
   }
 
-  has(output: WalletTxOut): boolean {
+  has(output: WalletTxOut, cancelled?: bigint): boolean {
     if (isGift(output)) return true;
     if (this.#offers.size === 0) return false;
-    return this.#offers.get(bytesToHex(output.keyImage))?.some((offer) => this.#isOpen(offer)) ?? false;
+    const open = this.#offers.get(bytesToHex(output.keyImage))?.filter((offer) => this.#isOpen(offer)) ?? [];
+    return open.length > 0 && open.every((offer) => readTombstone(offer) !== cancelled);
   }
 
   /**

@@ -31,9 +31,14 @@ const startCodec = message<{ readonly firstBlock: bigint }>("OfferLogStart", { f
 
 const decode = (bytes: Uint8Array = new Uint8Array(0)) => codec.decode(bytes);
 
+/** Returns the index of the block at which an offer expires, or 0 if it never expires. */
+export function readTombstone({ txIn }: SignedContingentInput): bigint {
+  return txIn.inputRules?.maxTombstoneBlock ?? 0n;
+}
+
 /** Returns whether an offer has expired by the block with this index. */
-export function hasExpired({ txIn }: SignedContingentInput, blockIndex: bigint): boolean {
-  const tombstoneBlock = txIn.inputRules?.maxTombstoneBlock ?? 0n;
+export function hasExpired(offer: SignedContingentInput, blockIndex: bigint): boolean {
+  const tombstoneBlock = readTombstone(offer);
   return tombstoneBlock !== 0n && tombstoneBlock <= blockIndex;
 }
 

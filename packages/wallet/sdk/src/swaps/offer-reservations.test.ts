@@ -4,6 +4,7 @@ import { createIdempotencyKey } from "../payments/random-key.ts";
 import { memoryStore } from "../store/memory-store.ts";
 import { ledgerOfStrangers, MOB, QUICKLY } from "../testing/people.ts";
 import { openWallet } from "../wallet/open-wallet.ts";
+import type { SwapOffer } from "./swaps.ts";
 
 const account = AccountKey.random();
 const invoice = { to: AccountKey.random().defaultSubaddress, amount: MOB };
@@ -83,4 +84,23 @@ test("an offer selects again if another process sends its input during signing",
   const made = await offer();
   expect(await maker.swaps.list()).toEqual([made]);
   expect(maker.snapshot.balance().spendable).toBe(0n);
+});
+
+test("a stored cancellation cancels its own offer, but not a later offer of the same output", async () => {
+  const { network, payer, maker, offer } = await open([2n]);
+  const failToCancel = async (made: SwapOffer) => {
+    network.fate = "rejected";
+    await expect(maker.swaps.cancel(made)).rejects.toMatchObject({ code: "Rejected" });
+    network.fate = "appended";
+    return maker.openPayments[0]!.id;
+  };
+  const id = await failToCancel(await maker.swaps.offer(MOB, price, { tombstoneDistance: 2n }));
+  await payer.sync();
+  for (let block = 0; block < 3; block++) network.append([]);
+  const later = await offer();
+  // The payer has not synced since the first offer expired.
+  for (const wallet of [payer, maker]) await expect(wallet.submit(id)).rejects.toMatchObject(RESERVED);
+  expect(await maker.swaps.list()).toEqual([later]);
+  await (await payer.submit(await failToCancel(later))).confirmed(QUICKLY);
+  expect(await maker.swaps.list()).toEqual([]);
 });

@@ -14,6 +14,7 @@ import type { Payment } from "../payments/payment.ts";
 import { TOMBSTONE_DISTANCE } from "../payments/pipeline.ts";
 import type { FeeLimit, WaitOptions } from "../payments/prepared-payment.ts";
 import type { GiftsAndOffers } from "./earmarks.ts";
+import { readTombstone } from "./offer-log.ts";
 import { acceptanceIntent, shortByRing } from "./swap-acceptance.ts";
 import { type OfferTerms, signOffer } from "./swap-offer.ts";
 import { offerStateOf } from "./swap-state.ts";
@@ -262,7 +263,10 @@ export class Swaps {
     const { tombstoneBlock = Number.POSITIVE_INFINITY } = termsOf(withdrawn);
     await this.#earmarks.refresh();
     if (tombstoneBlock <= source.outputs.blockCount && this.#earmarks.has(own)) throw unavailable("expired");
-    const intent = sweepIntent("cancelSwap", own, maxFee, () => historyMemos(account));
+    const intent = {
+      ...sweepIntent("cancelSwap", own, maxFee, () => historyMemos(account)),
+      offerTombstone: readTombstone(withdrawn),
+    };
     return this.#withOfferState(withdrawn, termsOf(withdrawn), () => pay(intent, waiting));
   }
 

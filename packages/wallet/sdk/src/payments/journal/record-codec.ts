@@ -38,6 +38,7 @@ interface StoredAttempt
       | "isDeleted"
       | "unsignedId"
       | "requestedTombstone"
+      | "offerTombstone"
     > {
   /** The key images, or the inputs' public keys if the attempt is unsigned, concatenated. */
   readonly spends: Uint8Array;
@@ -108,6 +109,7 @@ const recordCodec = message<StoredRecord>("PaymentRecord", {
       isDeleted: f.bool(13),
       unsignedId: f.string(14, { optional: true }),
       requestedTombstone: f.uint64(30, { optional: true }),
+      offerTombstone: f.uint64(31, { optional: true }),
     }),
   ),
   keyImage: f.bytes(19),

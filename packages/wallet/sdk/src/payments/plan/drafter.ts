@@ -6,7 +6,7 @@ import type { NetworkState, PaymentReads } from "../../network/ledger-access.ts"
 import { signerNeeded } from "../../signing/account-keys.ts";
 import { isLocal, signerCall } from "../../signing/transaction-signer.ts";
 import type { AccountSync } from "../../sync/account-sync.ts";
-import { keyContested, keyReused } from "../errors.ts";
+import { keyContested, keyReused, outputReserved } from "../errors.ts";
 import type { Settler } from "../evidence/settler.ts";
 import type { Intent } from "../intent.ts";
 import { type Attempt, newAttempt, spentKeyImages } from "../journal/attempt.ts";
@@ -140,7 +140,7 @@ export class Drafter {
    * Builds and stores a new transaction for an intent, unless the ledger or the journal shows that no new transaction
    * is needed.
    *
-   * @throws SdkError `IdempotencyKeyReused`, `IdempotencyKeyContested`, and any planning or build error.
+   * @throws SdkError `IdempotencyKeyReused`, `IdempotencyKeyContested`, `OutputReserved`, and any planning or build error.
    */
   async draft(intent: Intent, request: DraftRequest, signal?: AbortSignal): Promise<Draft> {
     const job: Job = { intent, request, signal, isStoring: false };
@@ -176,7 +176,8 @@ export class Drafter {
       const mayWait =
         request.type === "started" || (request.type === "rebuilt" && liveAttempts(record).length === 0);
       try {
-        const blocker = mayWait ? planner.pendingHolderOf(intent.inputs?.() ?? [], intent.id) : undefined;
+        const blocker = this.#findHolder(job, record, intent.inputs?.() ?? []);
+        if (blocker !== undefined && !mayWait) throw outputReserved();
         const draft = blocker === undefined ? await this.#store(job, record, choice, reads) : { blocker };
         if (draft !== undefined) return draft;
       } catch (error) {
@@ -195,6 +196,17 @@ export class Drafter {
         await this.refresh(signal);
       }
     }
+  }
+
+  /** Returns the id of another pending payment from which a transaction with these inputs would take one. */
+  #findHolder({ intent, request }: Job, record: PaymentRecord, inputs: readonly PaymentInput[]) {
+    // Preparing sends nothing, so the caller may name any input.
+    if (request.type === "prepared" && intent.inputs !== undefined) return undefined;
+    const held = request.type === "rebuilt" ? liveAttempts(record).flatMap(({ keyImages }) => keyImages) : [];
+    const added = inputs.filter(
+      (input) => "keyImage" in input && !held.some((keyImage) => equalBytes(keyImage, input.keyImage)),
+    );
+    return this.#options.planner.pendingHolderOf(added, intent.id);
   }
 
   /**
@@ -249,8 +261,8 @@ export class Drafter {
     // After a crash, the wallet has to find the change even if the payment is no longer open.
     if (intent.terms.changeSubaddress !== undefined) await sync.saveIssued();
     await journal.refresh((id) => journal.open.has(id));
-    const selected = intent.inputs === undefined ? plan.inputs.filter((input) => !fixed.includes(input)) : [];
-    if (planner.pendingHolderOf(selected, intent.id) !== undefined) return undefined;
+    const selected = plan.inputs.filter((input) => !fixed.includes(input));
+    if (this.#findHolder(job, record, selected) !== undefined) return undefined;
     await this.#options.earmarks?.refresh();
     if (planner.breaksEarmark(plan.inputs, intent.terms)) return undefined;
     await this.distrustIfInherited(journal.open.get(intent.id) ?? record);
@@ -259,7 +271,11 @@ export class Drafter {
     const event = {
       ...request,
       terms: intent.terms,
-      attempt: { ...attempt, requestedTombstone: intent.tombstoneBlock },
+      attempt: {
+        ...attempt,
+        requestedTombstone: intent.tombstoneBlock,
+        offerTombstone: intent.offerTombstone,
+      },
       generation: choice?.skipped.length,
     };
     const stored = await journal.apply(intent, event);

@@ -41,7 +41,8 @@ export interface PaymentPlan {
  * Tracks the outputs that are reserved for a gift or an offer. Only a claim or a cancellation can spend them.
  */
 export interface Earmarks {
-  has(output: WalletTxOut): boolean;
+  /** @param cancelled The tombstone block of an offer that the caller is cancelling. If it is open, the result is false. */
+  has(output: WalletTxOut, cancelled?: bigint): boolean;
   /** Loads the gift and offer reservations that other processes have stored. */
   refresh(): Promise<void>;
 }
@@ -136,16 +137,16 @@ export class Planner {
     if (record.state.kind === "pending" || record.state.kind === "paid") return false;
     const attempt = liveAttempts(record).find(({ id }) => id === attemptId);
     if (attempt === undefined) return false;
+    const { offerTombstone } = attempt;
+    // Earlier releases did not record which offer they were cancelling.
+    if (record.terms.purpose === "cancelSwap" && offerTombstone === undefined) return false;
     await earmarks?.refresh();
     await owned.load(attempt.inputs);
     const inputs = spentKeyImages(attempt.built, owned).flatMap(
       (keyImage) => owned.findUnspent(keyImage) ?? [],
     );
     // A gift is reserved from its creation, so an adopted transaction that spends one does so deliberately.
-    return this.breaksEarmark(
-      inputs.filter((input) => !isGift(input)),
-      record.terms,
-    );
+    return inputs.some((input) => !isGift(input) && earmarks?.has(input, offerTombstone));
   }
 
   /** Returns the id of another pending payment that has reserved one of these outputs. */

@@ -7,6 +7,7 @@ import { MemoryFogNetwork } from "../../testing/memory-fog-network.ts";
 import type { MemoryLedger } from "../../testing/memory-ledger.ts";
 import { FEE, ledgerOfStrangers, MOB, QUICKLY, walletOf } from "../../testing/people.ts";
 import { openWallet } from "../../wallet/open-wallet.ts";
+import type { PayOptions } from "../payee.ts";
 
 const shop = AccountKey.random();
 const invoice = { to: AccountKey.random().defaultSubaddress, amount: MOB };
@@ -69,6 +70,46 @@ test("a replacement that is denied or rejected leaves the payment pending, with 
   expect((await wallet.payment(id))?.status).toEqual({ state: "underWay" });
   ledger.fate = "appended";
   expect(await (await wallet.pay(invoice, key)).confirmed(QUICKLY)).toBe(2n);
+});
+
+test.each(["before", "during"])(
+  "a replacement does not take an input that another payment reserved %s the build",
+  async (when) => {
+    await wallet.close();
+    const store = memoryStore();
+    wallet = await walletOf(shop, ledger, store);
+    await using other = await walletOf(shop, ledger, store);
+    const [own, taken] = (await wallet.sync()).outputs.map(({ txOut }) => [txOut.publicKey]);
+    const { txHash } = await wallet.pay(invoice, { ...key, inputs: own! });
+    const reserve = async () => void (await other.pay(invoice, { idempotencyKey: "other", inputs: taken! }));
+    if (when === "before") await reserve();
+    await expect(wallet.pay(invoice, { ...key, inputs: taken!, authorize: reserve })).rejects.toMatchObject({
+      code: "OutcomeUnknown",
+      cause: { code: "OutputReserved" },
+    });
+    expect(await wallet.payment(id)).toMatchObject({ txHash, status: { state: "underWay" } });
+  },
+);
+
+test("a replacement keeps its own input, even if another pending payment spends it too", async () => {
+  const inputs = [(await wallet.sync()).outputs[0]!.txOut.publicKey];
+  await wallet.pay(invoice, { ...key, inputs });
+  await wallet.submit(await wallet.prepare(invoice, { inputs }));
+  expect((await wallet.pay(invoice, { ...key, inputs, fee: 2n * FEE })).fee).toBe(2n * FEE);
+});
+
+test("the signature of an older attempt is accepted while the payment is unsigned", async () => {
+  const sign = async (options: PayOptions) =>
+    wallet.fulfillSignerRequest(
+      await (await wallet.prepareUnsigned(invoice, { ...key, ...options })).signingRequest(),
+    );
+  const [older, newer] = [await sign({ changeTo: 1n }), await sign({ fee: 2n * FEE })];
+  const payment = await wallet.acceptSigned(older);
+  expect(payment).toMatchObject({ status: { state: "prepared" }, fee: FEE, changeSubaddress: 1n });
+  await expect(wallet.acceptSigned(newer)).rejects.toThrow("another transaction has replaced");
+  ledger.fate = "appended";
+  await (await wallet.submit(payment)).confirmed(QUICKLY);
+  expect(listProposed()).toEqual([payment.txHash]);
 });
 
 test("options that no node can accept do not displace a pending transaction", async () => {
