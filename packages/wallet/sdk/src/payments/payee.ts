@@ -24,7 +24,8 @@ export interface Payee {
   readonly to: PublicAddress | string;
   /**
    * The amount to pay, such as `parseAmount("12.5 MOB")`. Defaults to the amount of the payment request. A payment
-   * request can be paid only in its own token.
+   * request can be paid only in its own token. If a request is not in MOB, an amount that differs from the requested one
+   * must specify its token.
    */
   readonly amount?: AmountInput;
   /** The token to pay in. Defaults to the token specified by `amount` or by the payment request, and otherwise to 0. */
@@ -188,6 +189,12 @@ function resolvePayee({ to, amount, tokenId, paymentRequestId }: Payee): Resolve
   const resolved = positiveAmount(amount ?? requested.value, tokenId, requested.tokenId);
   if (resolved.tokenId !== (requested.tokenId ?? resolved.tokenId)) {
     const message = `the payment request is for token ${requested.tokenId}, but the payment is in token ${resolved.tokenId}; pay in the requested token, or ask for a new request`;
+    throw new SdkError("InvalidPayment", message);
+  }
+  // Otherwise, the payee's code would select the token of a number that the caller chose.
+  const isBare = typeof amount === "bigint" && typeof tokenId !== "bigint";
+  if (isBare && resolved.tokenId !== 0n && amount !== (requested.value ?? amount)) {
+    const message = `the payment request is for ${requested.value} smallest units of token ${requested.tokenId}, but the amount is ${amount} and has no token; omit the amount, or specify its token`;
     throw new SdkError("InvalidPayment", message);
   }
   return {

@@ -34,9 +34,23 @@ test("a payment request is paid only in its own token", async () => {
     await expect(wallet.pay(payees, { memos: "none" })).rejects.toMatchObject(WRONG_TOKEN);
   }
   expect(await wallet.quote({ to: inEusd })).toMatchObject({ amount: eusd.value, tokenId: 1n });
-  expect(await wallet.quote({ to: inEusd, amount: 5n })).toMatchObject({ amount: 5n, tokenId: 1n });
   expect(wallet.snapshot.amounts(1n).spendable).toEqual({ value: 2n * MOB, tokenId: 1n });
   expect(() => wallet.paymentRequest({ amount: mob, tokenId: 1n })).toThrow("token");
+});
+
+test("a request cannot select the token of a bare number that differs from its amount", async () => {
+  await using wallet = await walletOf(account, ledger);
+  const inEusd = wallet.paymentRequest({ amount: eusd }).uri;
+  await expect(wallet.pay({ to: inEusd, amount: 5n })).rejects.toMatchObject(WRONG_TOKEN);
+  for (const [payee, amount, tokenId] of [
+    [{ to: inEusd, amount: eusd.value }, eusd.value, 1n],
+    [{ to: inEusd, amount: 5n, tokenId: 1n }, 5n, 1n],
+    [{ to: inEusd, amount: { value: 5n, tokenId: 1n } }, 5n, 1n],
+    [{ to: wallet.paymentRequest({ tokenId: 1n }).uri, amount: 5n }, 5n, 1n],
+    [{ to: wallet.paymentRequest({ amount: mob }).uri, amount: 5n }, 5n, 0n],
+  ] as const) {
+    expect(await wallet.quote(payee)).toMatchObject({ amount, tokenId });
+  }
 });
 
 test("amounts in options must be in the token that they apply to", async () => {
