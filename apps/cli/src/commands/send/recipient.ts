@@ -44,7 +44,8 @@ export function readRecipient(text: string, store: AccountStore): Recipient {
     return {
       address,
       amount: value === 0n ? undefined : value,
-      tokenId,
+      // Token 0 is also the encoding of no token, so it is binding only together with an amount.
+      tokenId: value === 0n && tokenId === 0n ? undefined : tokenId,
       paymentRequestId: paymentId === 0n ? undefined : paymentId,
     };
   }

@@ -67,6 +67,18 @@ describe("mobilecoin send", () => {
     expect(ledger.proposed.map(({ prefix }) => prefix.outputs.length)).toEqual([2, 2]);
   });
 
+  test("accepts --token for a request only if it states neither an amount nor another token", async () => {
+    ledger.fund(payer, [5n * MOB], 1n);
+    const pay = (value: bigint, tokenId: bigint) => {
+      const request = { address: payee, value, tokenId, memo: "", paymentId: 7n };
+      const code = encodePrintable({ kind: "paymentRequest", request });
+      return run("send", "--from", "devnet-0", "--to", code, "--amount", "2", "--token", "1");
+    };
+    await expect(pay(2n * MOB, 0n)).rejects.toThrow("different token");
+    await expect(pay(0n, 2n)).rejects.toThrow("different token");
+    expect((await pay(0n, 0n)).out).toMatch(/^Paid 2 eUSD/);
+  });
+
   test("does not reuse the state of a ledger that was reset", async () => {
     await send("1", ...KEY);
     ledger = newLedger();
