@@ -22,10 +22,13 @@ export function recordIdOf(isOverFog: boolean): string {
 
 /** Returns the highest block count to which a wallet has synced this store, over Fog or over a ledger. */
 export async function readSyncedBlockCount(records: WalletRecords): Promise<bigint> {
-  const states = await Promise.all(
-    [true, false].map((isFog) => records.get(ACCOUNT_STATE, recordIdOf(isFog))),
-  );
-  return states.map((state) => (state ? decodeBlockCount(state) : 0n)).reduce((a, b) => (a > b ? a : b));
+  let highest = 0n;
+  for (const isOverFog of [true, false]) {
+    const state = await records.get(ACCOUNT_STATE, recordIdOf(isOverFog));
+    const blockCount = state === undefined ? 0n : decodeBlockCount(state);
+    if (blockCount > highest) highest = blockCount;
+  }
+  return highest;
 }
 
 export async function loadIssued(records: WalletRecords, id: string): Promise<readonly IndexRange[]> {
