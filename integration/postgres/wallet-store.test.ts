@@ -23,7 +23,8 @@ import {
 import { freePorts } from "../../packages/devnet/src/ports.ts";
 import { acquireLease } from "../../packages/wallet/service/src/database/acquire-lease.ts";
 import { LastWrite } from "../../packages/wallet/service/src/database/last-write.ts";
-import { LeasedStore } from "../../packages/wallet/service/src/database/leased-store.ts";
+import { LeasedConnection } from "../../packages/wallet/service/src/database/postgres.ts";
+import { RecordStore } from "../../packages/wallet/service/src/database/record-store.ts";
 import { WalletDatabase } from "../../packages/wallet/service/src/database/wallet-database.ts";
 import { ledgerOfStrangers } from "../../packages/wallet/service/src/testing/test-engine.ts";
 import { startRelay } from "./relay.ts";
@@ -67,10 +68,11 @@ describe.skipIf(!hasPostgres())("a wallet service store in PostgreSQL", () => {
     const lease = parts.use(
       await acquireLease(database, { durationMs, isStandby: true, lastWrite: new LastWrite(newFolder()) }),
     );
+    const connection = parts.use(await LeasedConnection.open(lease, url, async () => {}));
     const held = parts.move();
     return {
       lease,
-      store: new LeasedStore(lease, async () => {}),
+      store: new RecordStore(connection),
       [Symbol.asyncDispose]: () => held.disposeAsync(),
     };
   }
@@ -113,7 +115,7 @@ describe.skipIf(!hasPostgres())("a wallet service store in PostgreSQL", () => {
       const stale =
         method === "get"
           ? paused.store.get("a")
-          : paused.lease.write("DELETE FROM wallet_service_records USING fence WHERE name = $3", "a");
+          : paused.lease.write((queries) => queries.query("DELETE FROM wallet_service_records"));
       await expect(stale).rejects.toThrow(/lease/);
       expect(paused.lease.lost.reason).toMatchObject({ code: "LeaseLost" });
       await paused[Symbol.asyncDispose]();

@@ -1,2 +1,2 @@
 export { FileLock } from "./file-lock.ts";
-export { writeFileAtomically } from "./write-file-atomically.ts";
+export { syncDirectory, writeFileAtomically } from "./write-file-atomically.ts";

@@ -21,8 +21,13 @@ export async function writeFileAtomically(
     await rm(temporary, { force: true }).catch(() => undefined);
     throw error;
   }
+  await syncDirectory(dirname(path));
+}
+
+/** Makes the renames in a directory durable. @throws The system's error. */
+export async function syncDirectory(path: string): Promise<void> {
   // Windows cannot open directories, but it journals renames automatically.
   if (process.platform === "win32") return;
-  await using directory = await open(dirname(path), "r");
+  await using directory = await open(path, "r");
   await directory.sync();
 }

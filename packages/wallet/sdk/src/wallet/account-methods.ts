@@ -10,10 +10,13 @@ import { proveReserve } from "../swaps/reserve-proof.ts";
 import type { SyncOptions } from "../sync/account-source.ts";
 import type { Snapshot } from "../sync/snapshot.ts";
 import type { Subaddresses } from "../sync/subaddress-book.ts";
+import type { UnverifiedTxOut, WalletTxOut } from "../sync/wallet-tx-out.ts";
 import { type EventOptions, eventStream } from "./event-stream.ts";
 import type { WalletWatcher } from "./payment-feed.ts";
 import type { WalletCore } from "./wallet-core.ts";
 import type { WalletEvent } from "./wallet-events.ts";
+
+const BLOCKS_PER_READ = 2048;
 
 /** The members of `OpenWallet` that sync the account and report its addresses, funds and incoming payments. */
 export abstract class AccountMethods {
@@ -77,6 +80,19 @@ export abstract class AccountMethods {
    */
   watch(watcher: WalletWatcher): () => void {
     return this.#core.feed.watch(watcher);
+  }
+
+  /**
+   * Yields every output that the account has received on a tracked subaddress, spent or not, oldest first. It reads a
+   * paged history in parts. Use it to fill a database that `watch` then keeps current. Throws the store's errors.
+   */
+  async *receivedOutputs(): AsyncGenerator<WalletTxOut | UnverifiedTxOut> {
+    const { outputs } = this.#core.options.source;
+    for (let from: bigint | undefined = 0n; from !== undefined; ) {
+      const blocks = await outputs.readBlocks({ from, limit: BLOCKS_PER_READ, oldestFirst: true });
+      for (const { received } of blocks) yield* received;
+      from = blocks.length < BLOCKS_PER_READ ? undefined : blocks.at(-1)!.blockIndex + 1n;
+    }
   }
 
   /** The kinds of stored records that were found damaged since the wallet was opened. Normally empty. */

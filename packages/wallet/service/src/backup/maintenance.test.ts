@@ -2,13 +2,12 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { AccountKey } from "@mobilecoin-ts/account";
-import { lmdbStore } from "@mobilecoin-ts/sdk/files";
 import type { MemoryLedger } from "@mobilecoin-ts/sdk/testing";
 import { afterEach, beforeEach, expect, test } from "vitest";
+import { openDirectory } from "../run/open-directory.ts";
 import { startWalletService } from "../run/start-wallet-service.ts";
-import { FEE, inStep, ledgerOfStrangers, MOB, testEngine } from "../testing/test-engine.ts";
+import { FEE, inStep, ledgerOfStrangers, MOB } from "../testing/test-engine.ts";
 import { backUpWalletService, changeWalletServicePassphrase, restoreWalletService } from "./maintenance.ts";
-import { storeDirectoryOf } from "./service-directory.ts";
 
 const exchange = AccountKey.random();
 const payees = [{ to: AccountKey.random().defaultSubaddress, amount: { value: MOB, tokenId: 0n } }];
@@ -27,13 +26,13 @@ afterEach(() => rmSync(parent, { recursive: true }));
 const left = (payments: bigint) => 12n * MOB - payments * (MOB + FEE);
 
 async function openOn(directory: string, passphrase = "correct horse") {
-  const store = lmdbStore(storeDirectoryOf(directory));
-  const engine = await testEngine({ network, store, passphrase });
-  const close = async () => {
-    await engine.close();
-    await store.close();
-  };
-  return { engine, [Symbol.asyncDispose]: close };
+  const parts = new AsyncDisposableStack();
+  const engine = await openDirectory(
+    directory,
+    { network, passphrase, pollInterval: 5, scryptCostLog2: 4 },
+    parts,
+  );
+  return { engine, [Symbol.asyncDispose]: () => parts.disposeAsync() };
 }
 
 test("an outdated copy never repeats a payment, even while the original is running", async () => {

@@ -1,11 +1,17 @@
-import { renameSync, rmSync } from "node:fs";
-import { fillLmdbStore, lmdbStore, readLmdbStore } from "@mobilecoin-ts/sdk/files";
-import { fillDatabase, readDatabase } from "../database/database-copy.ts";
+import { existsSync, mkdirSync, renameSync, rmSync } from "node:fs";
+import { syncDirectory } from "@mobilecoin-ts/runtime/files";
+import { lmdbStore, readLmdbStore } from "@mobilecoin-ts/sdk/files";
+import { retireReleasedStore } from "../compat/released-directory.ts";
+import { exportDatabase } from "../database/database-copy.ts";
+import { fillDatabase, readDatabase } from "../database/postgres.ts";
+import { stream } from "../database/program.ts";
+import { RecordStore } from "../database/record-store.ts";
+import { createSqliteFile, SqliteConnection } from "../database/sqlite.ts";
 import { WalletDatabase } from "../database/wallet-database.ts";
 import { WalletServiceError } from "../engine/error.ts";
 import { changePassphrase, KEYRING_NAME, reencryptKeyring } from "../engine/store/keyring.ts";
 import { readBackupFile, writeBackupFile } from "./backup-file.ts";
-import { hasStore, lockDirectory, storeDirectoryOf } from "./service-directory.ts";
+import { databaseFileOf, hasStore, lockDirectory, storeDirectoryOf } from "./service-directory.ts";
 
 /** A service's directory, or the PostgreSQL database that holds its store. Functions throw PostgresError for a database. */
 export type StoreLocation = string | { readonly databaseUrl: string };
@@ -26,7 +32,14 @@ export async function walletServiceExists(location: StoreLocation): Promise<bool
  */
 export async function backUpWalletService(location: StoreLocation, file: string): Promise<number> {
   await requireStore(location);
-  if (typeof location === "string") return writeBackupFile(file, readLmdbStore(storeDirectoryOf(location)));
+  if (typeof location === "string") {
+    using connection = openIfMigrated(location);
+    connection?.freeze();
+    const records = connection
+      ? stream(connection, exportDatabase("sqlite"))
+      : readLmdbStore(storeDirectoryOf(location));
+    return await writeBackupFile(file, records);
+  }
   await using database = new WalletDatabase(location.databaseUrl);
   return await readDatabase(database, (records) => writeBackupFile(file, records));
 }
@@ -56,8 +69,11 @@ async function restoreDirectory(file: string, directory: string): Promise<void> 
   }
   const partial = `${target}.partial`;
   rmSync(partial, { recursive: true, force: true });
-  await fillLmdbStore(partial, readBackupFile(file));
+  mkdirSync(partial, { mode: 0o700 });
+  await createSqliteFile(databaseFileOf(partial), readBackupFile(file));
+  await retireReleasedStore(partial);
   renameSync(partial, target);
+  await syncDirectory(directory);
 }
 
 /**
@@ -81,7 +97,8 @@ export async function changeWalletServicePassphrase(
     );
     return;
   }
-  const store = lmdbStore(storeDirectoryOf(location));
+  using connection = openIfMigrated(location);
+  const store = connection ? new RecordStore(connection) : lmdbStore(storeDirectoryOf(location));
   try {
     await changePassphrase(store, current, next);
   } finally {
@@ -105,6 +122,12 @@ export async function acceptLostWrites(databaseUrl: string): Promise<boolean> {
     ),
   );
   return accepted.length > 0;
+}
+
+/** Opens a directory's database, or returns undefined if the directory still has the store of an older release. */
+function openIfMigrated(directory: string): SqliteConnection | undefined {
+  const path = databaseFileOf(storeDirectoryOf(directory));
+  return existsSync(path) ? new SqliteConnection(path) : undefined;
 }
 
 /** @throws WalletServiceError `FolderEmpty` if the location does not contain a store. */

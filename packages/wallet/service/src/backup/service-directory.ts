@@ -12,6 +12,11 @@ export function storeDirectoryOf(directory: string): string {
   return join(directory, "wallet");
 }
 
+/** Returns the path of the SQLite file inside a store directory. Releases 0.2 and 0.3 did not create it. */
+export function databaseFileOf(storeDirectory: string): string {
+  return join(storeDirectory, "wallet.sqlite");
+}
+
 /** Returns whether a service's directory contains a store. */
 export function hasStore(directory: string): boolean {
   return existsSync(storeDirectoryOf(directory));

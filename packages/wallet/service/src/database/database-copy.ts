@@ -1,71 +1,71 @@
+/** Converts a whole database to a list of records and back. Backups and moves between databases use this form. */
 import type { StoredRecord } from "@mobilecoin-ts/sdk/files";
-import type { PostgresQueries } from "@mobilecoin-ts/service/postgres";
 import { z } from "zod";
-import { WalletServiceError } from "../engine/error.ts";
-import { bytea, type WalletDatabase } from "./wallet-database.ts";
+import { builder, DERIVED_TABLES, qualify, TABLES } from "./builder.ts";
+import { bytea, decodeChanges, encodeChanges, parseRow } from "./change.ts";
+import type { Dialect, Listing, Row, Write } from "./program.ts";
+import { putRecord } from "./record-store.ts";
+import { listTables, readVersion } from "./schema.ts";
+import { BATCH_SIZE } from "./table.ts";
 
-/** The number of records in one statement. */
-const BATCH_SIZE = 200;
+/** The prefix of the records that hold changes to rows. They apply in the order of their names. */
+export const CHANGES_PREFIX = "rows-";
 
-const Records = z.array(z.object({ name: z.string(), bytes: bytea }));
+/** The number of records that are read together. A record can be 1 MB long. */
+const RECORDS_PER_READ = 32;
 
-/** Passes a consistent snapshot of all records to `consume`. The database may be in use. @throws PostgresError */
-export function readDatabase<T>(
-  database: WalletDatabase,
-  consume: (records: AsyncIterable<StoredRecord>) => Promise<T>,
-): Promise<T> {
-  return database.use("read", (session) =>
-    session.transaction(async (transaction) => {
-      // A cursor reads from the snapshot that was current when it was declared.
-      await transaction.query(
-        "DECLARE records NO SCROLL CURSOR FOR SELECT name, bytes FROM wallet_service_records",
-      );
-      return consume(fetchAll(transaction));
-    }),
-  );
+const NamedRecord = z.object({ name: z.string(), bytes: bytea });
+
+export function nameChanges(position: number): string {
+  return CHANGES_PREFIX + String(position).padStart(12, "0");
 }
 
-async function* fetchAll(transaction: PostgresQueries): AsyncGenerator<StoredRecord> {
-  for (;;) {
-    const batch = Records.parse(await transaction.query(`FETCH ${BATCH_SIZE} FROM records`));
-    if (batch.length === 0) return;
-    yield* batch;
+/** Lists all records and rows. The caller provides a consistent snapshot. @throws WalletServiceError `StoreTooNew` */
+export function* exportDatabase(dialect: Dialect): Listing<StoredRecord> {
+  const hasTables = (yield* readVersion(dialect)) > 0;
+  for (let last: string | undefined = ""; last !== undefined; ) {
+    const query = builder.selectFrom(qualify("records")).selectAll().where("name", ">", last);
+    const rows: readonly Row[] = yield query.orderBy("name").limit(RECORDS_PER_READ);
+    const page = rows.map((row) => NamedRecord.parse(row));
+    yield { page };
+    last = page.at(-1)?.name;
+  }
+  if (hasTables) yield* exportRows(dialect, 0);
+}
+
+/** Lists all rows as records of changes, which are numbered from `position`. */
+export function* exportRows(dialect: Dialect, position: number): Listing<StoredRecord> {
+  const existing = yield* listTables(dialect);
+  const isIndexed = DERIVED_TABLES.every((table) => existing.has(qualify(table)));
+  for (const table of TABLES.slice(0, isIndexed ? undefined : -DERIVED_TABLES.length)) {
+    for (let last = { key: "", account: "" }; ; ) {
+      const { key, account } = last;
+      const rows = yield builder
+        .selectFrom(qualify(table))
+        .selectAll()
+        .where((where) => where(where.refTuple("key", "account"), ">", where.tuple(key, account)))
+        .orderBy("key")
+        .orderBy("account")
+        .limit(BATCH_SIZE);
+      const put = rows.map(parseRow);
+      if (put.length === 0) break;
+      yield { page: [{ name: nameChanges(position++), bytes: encodeChanges([{ table, put }]) }] };
+      last = put.at(-1) ?? last;
+    }
   }
 }
 
-/**
- * Writes records to a database that has no wallet, in one transaction.
- *
- * @throws WalletServiceError `FolderTaken`, `StoreTooNew`; PostgresError
- */
-export async function fillDatabase(
-  database: WalletDatabase,
-  records: AsyncIterable<StoredRecord>,
-): Promise<void> {
-  await database.prepare();
-  await database.use("write", (session) =>
-    session.transaction(async (transaction) => {
-      // This fences a service that has taken the lease but has written nothing yet, and blocks others until the commit.
-      await transaction.query("UPDATE wallet_service_lease SET holder = NULL, version = version + 1");
-      if ((await transaction.query("SELECT FROM wallet_service_records LIMIT 1")).length > 0) {
-        throw new WalletServiceError(
-          "FolderTaken",
-          `${database.description} already contains a wallet: restore into a new database`,
-        );
-      }
-      const batch: StoredRecord[] = [];
-      for await (const record of records) {
-        if (batch.push(record) === BATCH_SIZE) await insert(transaction, batch.splice(0));
-      }
-      if (batch.length > 0) await insert(transaction, batch);
-    }),
-  );
+/** Stores exported records in a database that has the current schema. */
+export function* importRecords(records: readonly StoredRecord[]): Write<void> {
+  for (const record of records) {
+    if (!record.name.startsWith(CHANGES_PREFIX)) yield putRecord(record);
+    else for (const change of decodeChanges(record.bytes)) yield change;
+  }
 }
 
-async function insert(transaction: PostgresQueries, records: readonly StoredRecord[]): Promise<void> {
-  const rows = records.map((_, index) => `($${2 * index + 1}, $${2 * index + 2})`);
-  await transaction.query(
-    `INSERT INTO wallet_service_records VALUES ${rows.join(", ")}`,
-    records.flatMap(({ name, bytes }) => [name, bytes]),
-  );
+/** Groups records into the batches that `importRecords` takes. */
+export async function* batchRecords(records: AsyncIterable<StoredRecord>): AsyncGenerator<StoredRecord[]> {
+  const batch: StoredRecord[] = [];
+  for await (const record of records) if (batch.push(record) === BATCH_SIZE) yield batch.splice(0);
+  yield batch;
 }

@@ -2,7 +2,7 @@
  * The lease that lets one service at a time use a database. It is a single row with the holder's random id and a
  * version, which the holder increments with every write and renewal. No step compares clocks on different machines.
  *
- * - Fencing: each statement checks the id and the version atomically. It therefore has no effect once another service
+ * - Fencing: each read and transaction checks the id and the version atomically. It therefore has no effect once another service
  *   holds the lease, or if the database has lost a write that it had confirmed.
  * - Expiry: another service takes the lease after it has seen the same version for the whole duration. The holder stops
  *   after two thirds of that time without a confirmed write, so it does not serve stale data either.
@@ -12,9 +12,15 @@
 
 import { setMaxListeners } from "node:events";
 import { abortable, pause, reasonOf, systemClock, TaskQueue } from "@mobilecoin-ts/runtime";
-import { PostgresError, type PostgresRow } from "@mobilecoin-ts/service/postgres";
+import {
+  PostgresError,
+  type PostgresQueries,
+  type PostgresRow,
+  type PostgresSession,
+} from "@mobilecoin-ts/service/postgres";
 import { WalletServiceError } from "../engine/error.ts";
 import type { LastWrite } from "./last-write.ts";
+import type { Statement } from "./program.ts";
 import type { WalletDatabase } from "./wallet-database.ts";
 
 const RENEWALS_PER_DURATION = 15;
@@ -23,16 +29,29 @@ const RETRY_MS = 250;
 /** The time after which closing gives up on releasing the lease. The lease then expires instead. */
 const RELEASE_TIMEOUT_MS = 2_000;
 
-const RECORD_TERM = `INSERT INTO wallet_service_terms (holder, last_write) SELECT $1, $2 FROM fence
-  ON CONFLICT (holder) DO UPDATE SET last_write = excluded.last_write`;
+/** The time after which the server ends a stalled transaction, whose lock on the lease would block a standby. */
+const MAX_IDLE_TRANSACTION_MS = 5_000;
+
+/** The new version is accepted too, because an attempt whose response was lost may have been applied. */
+const RENEW = `UPDATE wallet_service_lease SET version = $2
+  WHERE holder = $1 AND version IN ($2::bigint - 1, $2) RETURNING 1`;
+
+const START_WRITE = `WITH fence AS (
+    UPDATE wallet_service_lease SET version = $2 WHERE holder = $1 AND version = $2::bigint - 1 RETURNING 1
+  ), term AS (
+    INSERT INTO wallet_service_terms (holder, last_write) SELECT $1, $2 FROM fence
+    ON CONFLICT (holder) DO UPDATE SET last_write = excluded.last_write
+  ) SELECT set_config('idle_in_transaction_session_timeout', $3, true) FROM fence`;
+
+/** This is a write, so that its commit also waits until the earlier one has been replicated. */
+const CONFIRM_WRITE =
+  "UPDATE wallet_service_lease SET version = $2 WHERE holder = $1 AND version = $2 RETURNING 1";
 
 interface Holder {
   readonly id: string;
   readonly durationMs: number;
   readonly lastWrite: LastWrite;
 }
-
-type Value = string | Uint8Array;
 
 /**
  * A held lease, which renews itself. Its statements are retried until they succeed or the lease is lost, so after one
@@ -64,20 +83,39 @@ export class Lease implements AsyncDisposable {
     return this.#lost.signal;
   }
 
-  /** Returns the value of an SQL expression, whose parameters start at `$3`. */
-  async read(expression: string, ...values: Value[]): Promise<unknown> {
-    const text = `SELECT ${expression} AS value FROM wallet_service_lease WHERE holder = $1 AND version >= $2`;
-    const row = await this.#fenced("read", text, [String(this.#confirmed.version), ...values]);
-    return row.value;
+  get hasEnded(): boolean {
+    return this.#ended.aborted;
   }
 
-  /**
-   * Runs a statement, which must be idempotent and must take effect only if the table `fence` has a row. Its parameters
-   * start at `$3`.
-   */
-  async write(statement: string, ...values: Value[]): Promise<void> {
-    const version = await this.#increment(`, term AS (${RECORD_TERM}), change AS (${statement})`, values);
-    this.#holder.lastWrite.position = { holder: this.#holder.id, version };
+  /** Returns the rows of a query, in its order. */
+  async read({ sql, parameters }: Statement): Promise<readonly PostgresRow[]> {
+    const text = `SELECT found.* FROM wallet_service_lease AS lease
+      LEFT JOIN (SELECT row_number() OVER () AS ordinal, * FROM (${sql}) AS query) AS found ON true
+      WHERE lease.holder = $${parameters.length + 1} AND lease.version >= $${parameters.length + 2} ORDER BY ordinal`;
+    const values = [...parameters, this.#holder.id, this.#confirmed.version];
+    const rows = await this.#fenced("read", async (session) => {
+      const found = await session.query(text, values);
+      return found.length > 0 ? found : undefined;
+    });
+    return rows.filter(({ ordinal }) => ordinal !== null).map(({ ordinal, ...row }) => row);
+  }
+
+  /** Runs `work` in a transaction that takes effect exactly once. `work` is repeated if the connection is lost. */
+  async write<T>(work: (queries: PostgresQueries) => Promise<T>): Promise<T> {
+    const { id, durationMs, lastWrite } = this.#holder;
+    const idleTimeout = String(Math.ceil(Math.min(durationMs / 3, MAX_IDLE_TRANSACTION_MS)));
+    let outcome: { readonly result: T } | undefined;
+    const { result } = await this.#increment(async (session, version) => {
+      const committed = await session.transaction(async (queries) => {
+        const isNew = (await queries.query(START_WRITE, [id, version, idleTimeout])).length > 0;
+        if (isNew) outcome = { result: await work(queries) };
+        // An attempt whose response was lost may have been committed.
+        return isNew || (await queries.query(CONFIRM_WRITE, [id, version])).length > 0 ? outcome : undefined;
+      });
+      if (committed !== undefined && !this.hasEnded) lastWrite.position = { holder: id, version };
+      return committed;
+    });
+    return result;
   }
 
   /** Releases the lease, so that a standby need not wait for it to expire. */
@@ -93,42 +131,38 @@ export class Lease implements AsyncDisposable {
     await abortable(release(), AbortSignal.timeout(RELEASE_TIMEOUT_MS)).catch(() => {});
   }
 
-  /** Increments the version and returns it. `changes` contains further members of the statement's `WITH` clause. */
-  #increment(changes = "", values: readonly Value[] = []): Promise<bigint> {
+  /** Runs an attempt that must set the lease's next version, and must return undefined if it is fenced. */
+  #increment<T>(attempt: (session: PostgresSession, version: bigint) => Promise<T | undefined>): Promise<T> {
     return this.#writes.run(async () => {
       const next = { version: this.#confirmed.version + 1n, sentAt: systemClock.now() };
-      // The new version is accepted too, because an attempt whose response was lost may have been applied.
-      const text = `WITH fence AS (
-          UPDATE wallet_service_lease SET version = $2 WHERE holder = $1 AND version IN ($2::bigint - 1, $2) RETURNING 1
-        )${changes} SELECT FROM fence`;
-      await this.#fenced("write", text, [String(next.version), ...values], () => {
+      const result = await this.#fenced("write", (session) => {
         next.sentAt = systemClock.now();
+        return attempt(session, next.version);
       });
       this.#confirmed = next;
-      return next.version;
+      return result;
     });
   }
 
-  async #fenced(
+  /** Repeats an attempt until it has a result. The lease is lost if the result is undefined. */
+  async #fenced<T>(
     purpose: "read" | "write",
-    text: string,
-    values: readonly Value[],
-    onSend = () => {},
-  ): Promise<PostgresRow> {
+    attempt: (session: PostgresSession) => Promise<T | undefined>,
+  ): Promise<T> {
     for (;;) {
       this.#ended.throwIfAborted();
       try {
         const query = this.#database.use(purpose, (session) => {
           this.#ended.throwIfAborted();
-          onSend();
-          return session.query(text, [this.#holder.id, ...values]);
+          return attempt(session);
         });
-        const [row] = await abortable(query, this.#ended);
+        const result = await abortable(query, this.#ended);
         this.#lastFailure = undefined;
-        if (row !== undefined) return row;
+        if (result !== undefined) return result;
         this.#lose("another service has taken over, or the database has lost recent writes");
       } catch (error) {
-        if (error instanceof PostgresError && error.retryable) this.#lastFailure = error;
+        if (!(error instanceof PostgresError)) throw error;
+        if (error.retryable) this.#lastFailure = error;
         else this.#lose(reasonOf(error));
         await pause(systemClock, RETRY_MS, this.#ended);
       }
@@ -139,7 +173,9 @@ export class Lease implements AsyncDisposable {
     while (!this.#ended.aborted) {
       await pause(systemClock, this.#holder.durationMs / RENEWALS_PER_DURATION, this.#ended);
       // A failure is reported through `lost`.
-      await this.#increment().catch(() => {});
+      await this.#increment(
+        async (session, version) => (await session.query(RENEW, [this.#holder.id, version]))[0],
+      ).catch(() => {});
     }
   }
 

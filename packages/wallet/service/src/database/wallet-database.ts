@@ -6,9 +6,12 @@ import {
 } from "@mobilecoin-ts/service/postgres";
 import { z } from "zod";
 import { WalletServiceError } from "../engine/error.ts";
+import { bytea } from "./change.ts";
 
-/** The version of the tables' layout. The records have their own versions, which are the same as in a directory. */
-const FORMAT = 1;
+/** The version of the lease. Release 0.3 accepts only format 1, in which all data is in the table of records. */
+const FORMAT = 2;
+
+export const FENCE_OLDER_RELEASES = `UPDATE wallet_service_lease SET format = ${FORMAT}`;
 
 /** An arbitrary advisory lock key that serializes services that create the tables concurrently. */
 const SCHEMA_LOCK = 0x6d_63_77_73;
@@ -35,9 +38,6 @@ const SCHEMA = [
    )`,
   `INSERT INTO wallet_service_lease (format) VALUES (${FORMAT}) ON CONFLICT DO NOTHING`,
 ];
-
-/** Parses a `bytea` value into a plain array that shares no memory with the driver's buffers. */
-export const bytea = z.instanceof(Uint8Array).transform((bytes) => new Uint8Array(bytes));
 
 /** The PostgreSQL database that holds a wallet service's store. It connects on first use and after a lost connection. */
 export class WalletDatabase implements AsyncDisposable {
@@ -87,7 +87,7 @@ export class WalletDatabase implements AsyncDisposable {
     const [row] = await this.read("SELECT format FROM wallet_service_lease");
     if (row === undefined) return false;
     const { format } = z.object({ format: z.number() }).parse(row);
-    if (format === FORMAT) return true;
+    if (format <= FORMAT) return true;
     throw new WalletServiceError(
       "StoreTooNew",
       `${this.description} was written by a newer version of the service (found format ${format}, expected ${FORMAT}): upgrade the service; nothing was changed`,

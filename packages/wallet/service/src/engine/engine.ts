@@ -8,36 +8,36 @@ import type {
 } from "@mobilecoin-ts/sdk";
 import type { BlockCount, BlockIndex, Tx } from "@mobilecoin-ts/transaction";
 import type { SyncedTxo, UnsyncedTxo } from "@mobilecoin-ts/transaction/offline";
+import type { AccountLists, EngineLists } from "../compat/sync-list-types.ts";
 import type { LedgerReads } from "./ledger-reads.ts";
-import type { Deposit, DepositCursor, UncertainDeposit } from "./types/deposits.ts";
-import type { Page } from "./types/page.ts";
+import type { Deposit, DepositCursor } from "./types/deposits.ts";
 import type {
   BuiltTransaction,
   ClaimOptions,
   FinishedTransaction,
-  LogFilter,
-  Outflow,
   ServiceOrder,
   SubmitOptions,
   TransactionLog,
 } from "./types/payments.ts";
+import type { AssignedAddress, AuditEntries, WalletReads } from "./types/reads.ts";
 import type { SyncStatus } from "./types/sync.ts";
-import type { TokenBalance, Txo, TxoFilter } from "./types/txos.ts";
+import type { TokenBalance, Txo } from "./types/txos.ts";
 
 export type * from "./types/deposits.ts";
 export type * from "./types/page.ts";
 export type * from "./types/payments.ts";
+export type * from "./types/reads.ts";
 export type * from "./types/sync.ts";
 export type * from "./types/txos.ts";
 
 /**
  * The core of the wallet service, on which all its APIs are built. It manages many accounts that share one ledger and
- * one store. Reads are served synchronously from memory, and reflect the most recently scanned blocks. Ids are hex
+ * one database. It holds unspent outputs and open payments in memory, and reads history from its tables. Ids are hex
  * strings with the same values as in full-service. Amounts are in smallest units.
  *
  * Any method can throw a `WalletServiceError`. Payment methods also throw the same `SdkError`s as `OpenWallet.pay`.
  */
-export interface WalletEngine extends AsyncDisposable {
+export interface WalletEngine extends EngineLists, AsyncDisposable {
   readonly heights: EngineHeights;
   /** Whether balances and the deposit feed are current. */
   readonly syncStatus: SyncStatus;
@@ -71,15 +71,9 @@ export interface WalletEngine extends AsyncDisposable {
   takeOver(account: TakenAccount): Promise<ServiceAccount>;
   /** Removes an account with its addresses and transaction logs. Published deposits stay in the feed. */
   removeAccount(id: string): Promise<void>;
-  /** Finds an address among the assigned addresses of all accounts. */
-  findAddress(address: PublicAddress): AssignedAddress | undefined;
 
-  /** Returns the output with this id or public key. @throws WalletServiceError `TxoNotFound` */
-  txo(by: { readonly id: string } | { readonly publicKey: Uint8Array }): Txo;
-  /** Returns the transaction log with this id. @throws WalletServiceError `TransactionLogNotFound` */
-  transactionLog(id: string): TransactionLog;
-  /** Returns the matching logs, most recently submitted first. Unsubmitted logs come last. */
-  transactionLogs(filter?: LogFilter): readonly TransactionLog[];
+  /** The addresses, outputs, transaction logs and deposits of all accounts. */
+  readonly reads: WalletReads;
   /**
    * Returns a log's transaction, or undefined if it is not signed yet.
    *
@@ -98,28 +92,14 @@ export interface WalletEngine extends AsyncDisposable {
    * rest of the store.
    */
   readonly records: Pick<SealedStore, "get" | "update">;
+  /** The entries of the guard's audit log. They are encrypted and backed up like `records`. */
+  readonly audit: AuditEntries;
 
-  /**
-   * Returns the deposits that were not yet delivered as of the cursor `after`. They are in ledger order, except that
-   * deposits found late are appended. See docs/wallet-service/deposits.md for the definition of a deposit.
-   *
-   * @param after The cursor of the last deposit that was processed. Defaults to the start of the feed.
-   * @throws WalletServiceError `UnknownCursor` if deposits would be skipped or repeated. `data.recovery` is `wait` while the
-   * service is catching up, and `redeliver` afterwards.
-   */
-  deposits(after?: DepositCursor, limit?: number): readonly Deposit[];
   /**
    * The cursor at the end of the feed. Resuming from it returns only future deposits. Undefined while the feed is
    * empty.
    */
   readonly lastDepositCursor: DepositCursor | undefined;
-  /**
-   * Returns the outputs that may be either deposits or change, in ledger order. An output that turns out to be a
-   * deposit moves to the deposit feed.
-   *
-   * @throws WalletServiceError `UnknownCursor`
-   */
-  uncertainDeposits(after?: string, limit?: number): readonly UncertainDeposit[];
   readonly uncertainDepositCount: number;
   /** Resolves when there are deposits after the cursor. @throws the signal's reason; WalletServiceError `UnknownCursor`, `Closed` */
   nextDeposit(after?: DepositCursor, signal?: AbortSignal): Promise<void>;
@@ -216,7 +196,7 @@ export interface AccountSecrets {
   readonly viewAccountKey: ViewAccountKey;
 }
 
-export interface ServiceAccount {
+export interface ServiceAccount extends AccountLists {
   readonly id: string;
   readonly name: string;
   readonly kind: "full" | "viewOnly";
@@ -256,19 +236,12 @@ export interface ServiceAccount {
    * @throws WalletServiceError `InvalidArgument` if the index is not a u64.
    */
   addressAt(subaddressIndex: bigint): PublicAddress;
-  /** Returns the assigned address at a subaddress index. @throws WalletServiceError `AddressNotFound` */
-  assignedAddress(subaddressIndex: bigint): AssignedAddress;
-  /** Returns the assigned addresses in index order, with the change address last. */
-  addresses(page?: Page): readonly AssignedAddress[];
 
   /**
    * Returns the balance of every token that the account has ever held, by token id. The cost does not depend on the
    * number of outputs.
    */
   balances(): ReadonlyMap<bigint, TokenBalance>;
-  balancesOf(subaddressIndex: bigint): ReadonlyMap<bigint, TokenBalance>;
-  /** Returns the matching outputs in ledger order. Outputs that are not in a block yet come last. */
-  txos(filter?: TxoFilter): readonly Txo[];
 
   /**
    * Builds and stores a transaction without submitting it. The status of its log is `signed`, or `built` if the
@@ -311,12 +284,6 @@ export interface ServiceAccount {
    */
   describe(logId: string): Promise<BuiltTransaction>;
   /**
-   * Returns the funds that a logged transaction moves out of the account.
-   *
-   * @throws WalletServiceError `TransactionLogNotFound`
-   */
-  outflowOf(logId: string): Outflow;
-  /**
    * Returns whether a received output's sender memo was written by the owner of `address`.
    *
    * @throws WalletServiceError `ViewOnly`
@@ -341,11 +308,4 @@ export interface ServiceAccount {
    * @throws The `Device…` errors of the SDK's `ledgerSigner`; WalletServiceError `DeviceBusy`.
    */
   syncWithHardwareWallet(): Promise<void>;
-}
-
-export interface AssignedAddress {
-  readonly accountId: string;
-  readonly address: PublicAddress;
-  readonly subaddressIndex: bigint;
-  readonly comment: string;
 }

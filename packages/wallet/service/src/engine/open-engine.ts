@@ -9,6 +9,10 @@ import {
 } from "@mobilecoin-ts/sdk";
 import { LedgerConnection, StoreAccess } from "@mobilecoin-ts/sdk/files";
 import type { LedgerTransport } from "@mobilecoin-ts/sdk/ledger-device";
+import { type Logger, silentLogger } from "@mobilecoin-ts/service";
+import { migrateReleasedTables } from "../compat/released-tables.ts";
+import { StoreConnection } from "../compat/store-connection.ts";
+import type { Connection } from "../database/program.ts";
 import type { MergingLimits } from "./accounts/auto-merging.ts";
 import type { WalletEngine } from "./engine.ts";
 import { HardwareWallet } from "./hardware-wallet.ts";
@@ -19,6 +23,7 @@ import type { SignatureSource } from "./ledger-reads.ts";
 import { OpenedEngine } from "./opened-engine.ts";
 import { changePassphrase, openKeyring } from "./store/keyring.ts";
 import { StrictRecords } from "./store/strict-records.ts";
+import { Tables } from "./store/tables.ts";
 
 export interface EngineOptions {
   /**
@@ -60,21 +65,51 @@ export interface EngineOptions {
    */
   readonly shutdown?: AbortSignal;
   readonly clock?: Clock;
+  /** Receives the progress of migrations and of rebuilding tables. */
+  readonly logger?: Logger;
 }
 
 /**
- * Opens the engine from its stored state, resumes pending payments, and starts scanning blocks.
+ * Opens the engine on a caller's store. Its tables are then held in memory, so memory use grows with the history.
  *
+ * @deprecated Use `startWalletService`, whose `engine` keeps its history in SQLite or PostgreSQL.
  * @throws WalletServiceError `WrongPassphrase`, `StoreTooNew`, `StoreDamaged`, and the store's `SdkError`s.
  */
-export async function openEngine(options: EngineOptions): Promise<WalletEngine> {
-  const { store, passphrase, network, tombstoneDistance, signerFor, clock = systemClock } = options;
+export function openEngine(options: EngineOptions): Promise<WalletEngine> {
+  return openEngineOn(() => StoreConnection.open(options.store), options);
+}
+
+/**
+ * Opens the engine from its stored state, resumes pending payments, and starts scanning blocks. Throws the same errors as
+ * `openEngine`.
+ *
+ * @param connect Returns the connection to the tables, once the passphrase has been accepted.
+ */
+export async function openEngineOn(
+  connect: () => Promise<Connection>,
+  options: EngineOptions,
+): Promise<WalletEngine> {
+  const {
+    store,
+    passphrase,
+    network,
+    tombstoneDistance,
+    signerFor,
+    clock = systemClock,
+    logger = silentLogger,
+  } = options;
   const secret = await openKeyring(store, passphrase, options.scryptCostLog2);
   const records = new StrictRecords(store, secret);
+  const [connection, tables] = [await connect(), new Tables(secret)];
+  await migrateReleasedTables({ records, connection, tables, logger });
   const chainGuard = network instanceof LedgerConnection ? new ChainGuard(network, records) : undefined;
   const readable = "openAccount" in network ? network : sharedLedger(network, chainGuard);
   return OpenedEngine.open({
+    store,
+    connection,
+    tables,
     records,
+    logger,
     chainGuard,
     network: readable,
     ledger: new LedgerLookups(
@@ -89,7 +124,10 @@ export async function openEngine(options: EngineOptions): Promise<WalletEngine> 
     openWallet: (account) =>
       openWallet({
         ...account,
-        ...{ network: readable, store, clock, gapLimit: 0n },
+        network: readable,
+        clock,
+        gapLimit: 0n,
+        history: "paged",
         softReservations: true,
         spendsUnverified: true,
         ...(signerFor !== undefined && account.account instanceof AccountKey

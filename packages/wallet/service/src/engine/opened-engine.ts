@@ -1,64 +1,61 @@
-import { setImmediate } from "node:timers/promises";
-import { AccountKey, generateMnemonic, type PublicAddress } from "@mobilecoin-ts/account";
-import { bytesToHex } from "@mobilecoin-ts/crypto";
-import { type Clock, pause, TaskQueue } from "@mobilecoin-ts/runtime";
-import { type FogAccess, type LedgerAccess, type NetworkState, SdkError } from "@mobilecoin-ts/sdk";
-import type { Tx } from "@mobilecoin-ts/transaction";
-import type { AccountContext, AccountWallet } from "./accounts/account-wallet.ts";
+import { AccountKey, generateMnemonic } from "@mobilecoin-ts/account";
+import { TaskQueue } from "@mobilecoin-ts/runtime";
+import type {
+  FogAccess,
+  LedgerAccess,
+  NetworkState,
+  OpenWallet,
+  OpenWalletOptions,
+  Store,
+} from "@mobilecoin-ts/sdk";
+import type { Logger } from "@mobilecoin-ts/service";
+import { type Tx, txCodec } from "@mobilecoin-ts/transaction";
+import { EngineListMethods, type ListSource } from "../compat/sync-lists.ts";
+import { type Connection, read, stream } from "../database/program.ts";
+import { BATCH_SIZE, mapEntries } from "../database/table.ts";
+import type { EngineRecords } from "../records/stored-value.ts";
+import type { AccountContext } from "./accounts/account-wallet.ts";
 import { isInvisibleToFog, requireNewKeys, requireVisibleToFog } from "./accounts/admission.ts";
-import { AssignedAddresses } from "./accounts/assigned-addresses.ts";
 import { AutoMerging, type MergingLimits } from "./accounts/auto-merging.ts";
 import { ManagedAccount, type ManagedAccountContext } from "./accounts/managed-account.ts";
 import { accountIdOf } from "./accounts/txo-id.ts";
-import { TxoIds } from "./accounts/txo-ids.ts";
-import { createdTxo, receivedTxo } from "./accounts/txo-views.ts";
-import { DepositCollector } from "./deposits/deposit-collector.ts";
+import { BlockFollower, type FollowerOptions } from "./block-follower.ts";
 import { DepositFeed } from "./deposits/deposit-feed.ts";
-import type { DepositRecord } from "./deposits/deposit-record.ts";
-import { listUncertain } from "./deposits/uncertain-deposits.ts";
 import type {
   AccountOptions,
-  AssignedAddress,
-  Deposit,
+  AuditEntries,
   DepositCursor,
   EngineEvent,
   EngineHeights,
   ImportedKeys,
-  LogFilter,
   SyncStatus,
   TakenAccount,
-  TransactionLog,
-  Txo,
-  UncertainDeposit,
   WalletEngine,
+  WalletReads,
 } from "./engine.ts";
 import { WalletServiceError } from "./error.ts";
 import type { HardwareWallet } from "./hardware-wallet.ts";
-import { type ChainGuard, type ChainProblem, otherStore } from "./ledger/chain-guard.ts";
 import type { LedgerReads } from "./ledger-reads.ts";
-import type { LogRecord } from "./logs/log-record.ts";
-import { migratedLog } from "./logs/migrated-log.ts";
-import { required, TransactionLogs, transactionLogOf } from "./logs/transaction-logs.ts";
-import {
-  type AccountKeys,
-  type AccountRecord,
-  accountRecordCodec,
-  keysOf,
-  storedKeys,
-} from "./store/account-record.ts";
-import { type EngineRecords, PagedTable } from "./store/paged-table.ts";
-import { SyncMonitor } from "./sync-monitor.ts";
+import { type AccountKeys, type AccountRecord, keysOf, storedKeys } from "./store/account-record.ts";
+import { openAuditEntries } from "./store/audit-entries.ts";
+import type { Tables } from "./store/tables.ts";
+import { removeRows, type Update } from "./views/account-index.ts";
+import { migratedLog } from "./views/migrated-log.ts";
+import { accountNotFound, logNotFound, Queries } from "./views/queries.ts";
+import { createReads, readCurrent } from "./views/reads.ts";
+import { TableWriter } from "./views/table-writer.ts";
+import { hashTotals } from "./views/totals.ts";
 
 /**
  * The number of addresses that full-service assigns to a new account: the main address and the legacy change address.
  */
 const FIRST_ASSIGNED = 2n;
 
-/** The interval between queries of the network's fees and height, in milliseconds. */
-const STATE_INTERVAL_MS = 2_000;
+/** The record kind for the transactions of migrated logs, which no wallet's journal has. */
+const MIGRATED_TRANSACTION = "migrated-transaction";
 
-/** The number of blocks by which a healthy Fog service can lag behind consensus on a busy network. */
-const USUAL_FOG_LAG = 2n;
+/** The number of recent deposits among which the newest one is compared with the ledger. */
+const RECENT_DEPOSITS = 100;
 
 /**
  * How an account was added. A `migrated` account comes from other wallet software, whose database may contain two
@@ -66,106 +63,135 @@ const USUAL_FOG_LAG = 2n;
  */
 type AccountOrigin = "created" | "imported" | "migrated";
 
-export interface OpenedEngineOptions {
+export interface OpenedEngineOptions
+  extends Omit<FollowerOptions, "accounts" | "context" | "feed" | "onSynced" | "emit"> {
+  readonly store: Store;
+  readonly connection: Connection;
+  readonly tables: Tables;
   readonly records: EngineRecords;
-  readonly network: LedgerAccess | FogAccess;
   readonly ledger: LedgerReads;
-  /** The guard of a service that has both a local ledger and a network. */
-  readonly chainGuard: ChainGuard | undefined;
-  readonly openWallet: AccountContext["openWallet"];
+  readonly openWallet: (
+    options: Parameters<AccountContext["openWallet"]>[0] & Pick<Required<OpenWalletOptions>, "store">,
+  ) => Promise<OpenWallet>;
   readonly hardwareWallet: HardwareWallet;
-  readonly clock: Clock;
-  /** The interval between checks for new blocks, in milliseconds. */
-  readonly pollInterval: number;
   readonly merging: MergingLimits;
-  readonly isStalled: () => boolean;
+  readonly logger: Logger;
   readonly changePassphrase: (current: string, next: string) => Promise<void>;
 }
 
 /** The engine implementation that `openEngine` returns. */
-export class OpenedEngine implements WalletEngine {
+export class OpenedEngine extends EngineListMethods implements WalletEngine {
+  readonly reads: WalletReads;
+  readonly audit: AuditEntries;
   readonly #options: OpenedEngineOptions;
-  readonly #table: PagedTable<AccountRecord>;
-  readonly #logs: TransactionLogs;
-  readonly #ids = new TxoIds();
-  /** The accounts, keyed by their position in the account table. */
-  readonly #accounts = new Map<number, ManagedAccount>();
+  readonly #context: ManagedAccountContext;
+  /** The accounts by id, in the order in which they were added. */
+  readonly #accounts = new Map<string, ManagedAccount>();
   readonly #feed: DepositFeed;
-  readonly #collector: DepositCollector;
-  readonly #merging: AutoMerging;
-  readonly #monitor: SyncMonitor;
+  readonly #follower: BlockFollower;
   readonly #listeners = new Set<(event: EngineEvent) => void>();
-  readonly #syncing = new Set<ManagedAccount>();
-  /** The wallets whose last sync found that their stored state is from a different ledger. */
-  readonly #mismatched = new Set<AccountWallet>();
   /** Serializes the addition and removal of accounts. */
   readonly #changes = new TaskQueue();
   readonly #closing = new AbortController();
-  #work: Promise<unknown> = Promise.resolve();
-  #state: NetworkState | undefined;
-  #local = 0n;
-  #publishedBlockCount = 0n;
-  #late: Promise<void> | undefined;
 
   private constructor(
     options: OpenedEngineOptions,
-    table: PagedTable<AccountRecord>,
-    logs: TransactionLogs,
-    deposits: PagedTable<DepositRecord>,
+    audit: AuditEntries,
+    lastCursor: DepositCursor | undefined,
   ) {
-    this.#options = options;
-    this.#table = table;
-    this.#logs = logs;
-    this.#feed = new DepositFeed(deposits, {
-      commentOf: ({ accountId, subaddressIndex }) =>
-        this.accounts.find(({ id }) => id === accountId)?.assigned.commentOf(subaddressIndex) ?? "",
-      isSynced: () => this.syncStatus.isSynced,
+    super();
+    const { connection, tables, store } = options;
+    const accounts = this.#accounts;
+    const onFailure = (error: unknown) => {
+      if (!this.#closing.signal.aborted) this.#emit({ type: "unreachable", error });
+    };
+    const writer = new TableWriter<Update>(connection, onFailure);
+    const feed = new DepositFeed({ connection, tables, writer }, lastCursor, () => this.syncStatus.isSynced);
+    const queries = new Queries({
+      tables,
+      feed,
+      accounts,
+      fees: () => this.#follower.minimumFees,
+      findChainProblem: () => this.#follower.chainProblem,
     });
-    this.#collector = new DepositCollector(this.#feed);
-    this.#monitor = new SyncMonitor(options.clock);
-    this.#merging = new AutoMerging(options.merging, logs);
+    const walletStore: Store = {
+      get: (name) => store.get(name),
+      names: (prefix) => store.names(prefix),
+      // A wallet does not report a change again once it has stored it, so the tables must have it first.
+      update: (name, change) => writer.flush().then(() => store.update(name, change)),
+      close: async () => {},
+    };
+    this.#options = options;
+    this.#context = {
+      ...options,
+      writer,
+      queries,
+      openWallet: (wallet) =>
+        options.openWallet({ ...wallet, store: walletStore, knownBlockCount: () => this.heights.network }),
+      heights: () => this.heights,
+      onLog: (log) => this.#emit({ type: "transactionLog", log: queries.describeLog(log) }),
+      onFailure,
+      save: (account) => this.#save(account),
+    };
+    this.audit = audit;
+    this.reads = createReads(this.#context, queries);
+    this.#feed = feed;
+    const merging = new AutoMerging(options.merging, async function* (id) {
+      await writer.flush();
+      yield* stream(connection, queries.logs.listMerges(id));
+    });
+    this.#follower = new BlockFollower({
+      ...options,
+      accounts,
+      feed,
+      context: this.#context,
+      onSynced: (account) => void merging.run(account, this.#closing.signal).catch(onFailure),
+      emit: (event) => this.#emit(event),
+    });
   }
 
   static async open(options: OpenedEngineOptions): Promise<OpenedEngine> {
-    const { records } = options;
-    const table = await PagedTable.open(records, "accounts", accountRecordCodec);
-    const logs = await TransactionLogs.open(records);
-    const deposits = await DepositFeed.load(records);
-    await options.chainGuard?.start(deposits.rows);
-    const engine = new OpenedEngine(options, table, logs, deposits);
+    const { connection, tables } = options;
+    const recent = await read(connection, tables.deposits.take({}, RECENT_DEPOSITS, "desc"));
+    await options.chainGuard?.start(recent.map(({ value }) => value.record));
+    const engine = new OpenedEngine(
+      options,
+      await openAuditEntries(connection, tables),
+      recent[0]?.value.cursor,
+    );
     try {
-      for (const [position, record] of table.rows.entries()) {
-        if (record !== undefined) await engine.#open(record, position);
-      }
+      for await (const record of stream(
+        connection,
+        tables.accounts.list(
+          {},
+          mapEntries(({ value }) => value),
+        ),
+      ))
+        await engine.#open(record);
     } catch (error) {
-      await engine.close();
+      // The first error is the one to report.
+      await engine.close().catch(() => {});
       throw error;
     }
-    engine.#work = Promise.all([engine.#followNetwork(), engine.#followLedger()]);
+    engine.#follower.start(engine.#closing.signal);
     return engine;
   }
 
+  protected get listSource(): ListSource {
+    return this.#context;
+  }
+
   get heights(): EngineHeights {
-    const network: bigint = this.#monitor.networkBlockCount;
-    const known = network > this.#local ? network : this.#local;
-    if (!this.#isOverFog || this.#accounts.size === 0) return { local: this.#local, network: known };
-    // Over Fog, `#local` is the consensus height. Only the accounts' progress shows how many blocks Fog itself has
-    // served.
-    let served = 0n;
-    for (const { scannedBlockCount } of this.#accounts.values())
-      if (scannedBlockCount > served) served = scannedBlockCount;
-    return { local: served < known ? served : known, network: known };
+    return this.#follower.heights;
   }
 
   get syncStatus(): SyncStatus {
-    const unserved = this.#isOverFog ? this.accounts.filter(isInvisibleToFog) : [];
-    return { ...this.#updateSyncStatus(), unservedAccountIds: unserved.map(({ id }) => id) };
+    const unserved = this.ledger.isOverFog ? this.accounts.filter(isInvisibleToFog) : [];
+    return { ...this.#follower.updateStatus(), unservedAccountIds: unserved.map(({ id }) => id) };
   }
 
-  async networkState(): Promise<NetworkState> {
-    this.#state = await this.#options.network.networkState();
-    this.#monitor.noteResponse(this.#state.blockCount);
-    return this.#state;
+  networkState(): Promise<NetworkState> {
+    return this.#follower.networkState();
   }
 
   get accounts(): readonly ManagedAccount[] {
@@ -173,13 +199,11 @@ export class OpenedEngine implements WalletEngine {
   }
 
   account(id: string): ManagedAccount {
-    const account = this.accounts.find((one) => one.id === id);
-    if (account !== undefined) return account;
-    throw new WalletServiceError("AccountNotFound", "no account has this id", { data: { id } });
+    return this.#accounts.get(id) ?? accountNotFound(id);
   }
 
   async createAccount(options: AccountOptions = {}): Promise<ManagedAccount> {
-    const firstBlockIndex = await this.#readHeight();
+    const firstBlockIndex = await this.#follower.readHeight();
     return this.#add({ mnemonic: generateMnemonic() }, { firstBlockIndex, ...options }, "created");
   }
 
@@ -193,71 +217,47 @@ export class OpenedEngine implements WalletEngine {
   }
 
   async takeOver({ keys, options, comments, transactions }: TakenAccount): Promise<ManagedAccount> {
-    const record = newRecord(keys, options, false);
-    const { mainAddress } = record;
-    const owner = { id: accountIdOf(mainAddress), keys: keysOf(record), mainAddress };
-    if (this.#isOverFog) requireVisibleToFog(owner);
-    const logs: LogRecord[] = [];
-    const open: { readonly log: LogRecord; readonly tx: Tx }[] = [];
-    for (const { log: source, tx } of transactions) {
-      const log = migratedLog(owner, { log: source, tx });
-      logs.push(log);
-      if (log.status === "pending" || log.status === "signed") open.push({ log, tx });
-    }
-    const added = await this.#logs.addNew(logs);
-    const known = this.accounts.find(({ id }) => id === owner.id);
-    const account = known ?? (await this.#add(keys, options, "migrated"));
+    const { writer } = this.#context;
+    const id = accountIdOf(newRecord(keys, options, false).mainAddress);
+    const account = this.#accounts.get(id) ?? (await this.#add(keys, options, "migrated"));
     await account.assigned.takeOver(comments);
-    account.opened.lookAt({ from: 0n, to: account.assigned.next });
-    await account.opened.takeOver(open, known === undefined ? [] : added);
+    const { opened } = account;
+    opened.lookAt({ from: 0n, to: account.assigned.next });
+    for (const { log, tx } of transactions) {
+      const declared = migratedLog(account, { log, tx });
+      opened.index.add({ declared });
+      if (log.status === "pending" || log.status === "signed")
+        await opened.runStep(log.idempotencyKey, undefined, (wallet) =>
+          wallet.adopt(log.idempotencyKey, tx, { isSent: log.status === "pending" }),
+        );
+      else
+        await this.records.update(MIGRATED_TRANSACTION, `${id} ${log.idempotencyKey}`, () =>
+          txCodec.encode(tx),
+        );
+      if (writer.backlog >= BATCH_SIZE) await writer.flush();
+    }
+    await writer.flush();
     return account;
   }
 
   removeAccount(id: string): Promise<void> {
     return this.#changes.run(async () => {
-      const account = this.account(id);
-      const position = this.#positionOf(account);
-      this.#accounts.delete(position);
-      this.#table.set(position, undefined);
-      await this.#table.flush();
-      await account.opened.close();
-      await account.assigned.clear();
-      await this.#logs.remove(id);
+      const { opened } = this.account(id);
+      this.#accounts.delete(id);
+      await opened.close();
+      await this.#erase(id);
     });
   }
 
-  findAddress(address: PublicAddress): AssignedAddress | undefined {
-    for (const { assigned } of this.#accounts.values()) {
-      const index = assigned.indexOf(address.spendPublicKey);
-      if (index !== undefined) return assigned.at(index);
-    }
-    return undefined;
-  }
-
-  txo(by: { readonly id: string } | { readonly publicKey: Uint8Array }): Txo {
-    this.#requireChain();
-    const publicKey = "publicKey" in by ? by.publicKey : this.#publicKeyOf(by.id);
-    const created = this.#logs.made(bytesToHex(publicKey));
-    for (const account of this.#accounts.values()) {
-      const txo = account.opened.txos.find(publicKey);
-      if (txo !== undefined) return receivedTxo(account, txo, created);
-    }
-    if (created !== undefined) return createdTxo(created);
-    throw noTxo(bytesToHex(publicKey));
-  }
-
-  transactionLog(id: string): TransactionLog {
-    return transactionLogOf(required(this.#logs.find(id), id));
-  }
-
-  transactionLogs(filter: LogFilter = {}): readonly TransactionLog[] {
-    return this.#logs.list(filter).map(transactionLogOf);
-  }
-
   async transaction(logId: string): Promise<Tx | undefined> {
-    const { accountId, idempotencyKey } = required(this.#logs.find(logId), logId);
-    const built = await this.account(accountId).opened.wallet.transaction(idempotencyKey);
-    return built !== undefined && "tx" in built ? built.tx : undefined;
+    const { queries } = this.#context;
+    const { accountId, idempotencyKey } =
+      (await readCurrent(this.#context, () => queries.logs.show(logId))) ?? logNotFound(logId);
+    const { wallet } = this.account(accountId).opened;
+    const built = (await wallet.payment(idempotencyKey)) && (await wallet.transaction(idempotencyKey));
+    if (built !== undefined) return "tx" in built ? built.tx : undefined;
+    const migrated = await this.records.get(MIGRATED_TRANSACTION, `${accountId} ${idempotencyKey}`);
+    return migrated && txCodec.decode(migrated);
   }
 
   get ledger(): LedgerReads {
@@ -272,16 +272,8 @@ export class OpenedEngine implements WalletEngine {
     return this.#options.records;
   }
 
-  deposits(after?: DepositCursor, limit?: number): readonly Deposit[] {
-    return this.#chainProblem === undefined ? this.#feed.list(after, limit) : [];
-  }
-
   get lastDepositCursor(): DepositCursor | undefined {
     return this.#feed.lastCursor;
-  }
-
-  uncertainDeposits(after?: string, limit = 100): readonly UncertainDeposit[] {
-    return this.#chainProblem === undefined ? listUncertain(this.accounts, this.#feed, after, limit) : [];
   }
 
   get uncertainDepositCount(): number {
@@ -289,7 +281,7 @@ export class OpenedEngine implements WalletEngine {
   }
 
   async nextDeposit(after?: DepositCursor, signal?: AbortSignal): Promise<void> {
-    while (this.#chainProblem !== undefined) {
+    while (this.#follower.chainProblem !== undefined) {
       if (this.#closing.signal.aborted) throw shuttingDown();
       await this.#options.clock.sleep(this.#options.pollInterval, signal);
     }
@@ -309,218 +301,94 @@ export class OpenedEngine implements WalletEngine {
     if (this.#closing.signal.aborted) return;
     this.#closing.abort();
     this.#feed.close();
-    this.#ids.close();
     await this.#options.hardwareWallet.close();
     await this.#changes.run(async () => {});
-    await Promise.all(this.accounts.map(({ opened }) => opened.close()));
-    await this.#work;
-    await this.#late;
+    const closed = await Promise.allSettled(this.accounts.map(({ opened }) => opened.close()));
+    await this.#follower.stopped();
+    for (const outcome of closed) if (outcome.status === "rejected") throw outcome.reason;
   }
 
   [Symbol.asyncDispose](): Promise<void> {
     return this.close();
   }
 
-  get #isOverFog(): boolean {
-    return "openAccount" in this.#options.network;
-  }
-
-  /** The reason why the stored funds may not be the network's, if there is one. */
-  get #chainProblem(): ChainProblem | undefined {
-    const problem = this.#options.chainGuard?.problem;
-    if (problem !== undefined || this.#mismatched.size === 0) return problem;
-    const account = this.accounts.find(({ opened }) => this.#mismatched.has(opened));
-    return account && otherStore("an account's stored outputs do not match the ledger");
-  }
-
-  #requireChain(): void {
-    const problem = this.#chainProblem;
-    if (problem !== undefined) throw problem;
-  }
-
-  #updateSyncStatus() {
-    const { accounts, heights } = this;
-    const hasBacklog =
-      this.#collector.hasBacklog(accounts) || accounts.some(({ opened }) => opened.needsSync);
-    const problem = this.#chainProblem;
-    const isStalled = problem !== undefined || this.#options.isStalled();
-    const status = this.#monitor.update({ heights, accounts, hasBacklog, isStalled });
-    if (problem?.code !== "LedgerMismatch") return status;
-    return { ...status, state: "ledgerMismatch" as const, mismatch: problem.message };
-  }
-
   #add(imported: ImportedKeys, options: AccountOptions, origin: AccountOrigin): Promise<ManagedAccount> {
     return this.#changes.run(async () => {
       if (this.#closing.signal.aborted) throw shuttingDown();
+      const { connection, tables } = this.#options;
       const isNew = origin === "created";
-      const record = newRecord(imported, options, isNew);
-      const { mainAddress } = record;
-      const owner = { id: accountIdOf(mainAddress), keys: keysOf(record), mainAddress };
+      const value = newRecord(imported, options, isNew);
+      const { mainAddress } = value;
+      const owner = { id: accountIdOf(mainAddress), keys: keysOf(value), mainAddress };
       const others = this.accounts.filter(({ id }) => origin !== "migrated" || id === owner.id);
       requireNewKeys(owner, others);
-      if (this.#isOverFog) requireVisibleToFog(owner);
-      const position = this.#table.add(record);
+      if (this.ledger.isOverFog) requireVisibleToFog(owner);
+      // An interrupted removal of this account may have left rows behind.
+      if (!isNew) await this.#erase(owner.id);
+      // Persist the record before opening the account, because a new account's keys exist nowhere else.
+      await connection.transact(function* () {
+        const seq = yield* tables.accounts.findEnd();
+        yield* tables.accounts.put([{ key: tables.hash("account", owner.id), seq, value }]);
+      });
       try {
-        // Persist the record before opening the account, because a new account's keys exist nowhere else.
-        await this.#table.flush();
         // Rescan unless the account is new. If the account was removed earlier, its synced state is still stored, and
         // that state may start at a later block.
-        return await this.#open(record, position, options.nextSubaddressIndex, !isNew);
+        return await this.#open(value, options.nextSubaddressIndex, !isNew);
       } catch (error) {
-        // Remove the record, because an account that cannot be opened would prevent the service from restarting.
-        this.#table.set(position, undefined);
-        await this.#table.flush();
-        await (await AssignedAddresses.open(this.#options.records, owner)).clear();
+        // An account that cannot be opened would prevent the service from restarting.
+        await this.#erase(owner.id);
         throw error;
       }
     });
   }
 
-  async #open(
-    record: AccountRecord,
-    position: number,
-    next = FIRST_ASSIGNED,
-    rescans = false,
-  ): Promise<ManagedAccount> {
-    const account = await ManagedAccount.open(record, this.#context(), next, rescans);
-    this.#accounts.set(position, account);
+  async #open(record: AccountRecord, next = FIRST_ASSIGNED, rescans = false): Promise<ManagedAccount> {
+    const account = await ManagedAccount.open(record, this.#context, next, rescans);
+    this.#accounts.set(account.id, account);
     return account;
   }
 
-  #context(): ManagedAccountContext {
-    const { records, openWallet, hardwareWallet } = this.#options;
-    return {
-      openWallet: (options) => openWallet({ ...options, knownBlockCount: () => this.heights.network }),
-      hardwareWallet,
-      logs: this.#logs,
-      ledger: this.ledger,
-      heights: () => this.heights,
-      requireChain: () => this.#requireChain(),
-      fees: () => this.#state?.minimumFees ?? new Map(),
-      publicKeyOf: (txoId) => this.#publicKeyOf(txoId),
-      openAddresses: (owner) => AssignedAddresses.open(records, owner),
-      onTxo: (txo) => this.#ids.add(txo),
-      onLog: (log) => this.#emit({ type: "transactionLog", log }),
-      onFailure: (error) => this.#reportFailure(error),
-      save: async (account) => {
-        this.#table.set(this.#positionOf(account), account.record);
-        await this.#table.flush();
-      },
-    };
+  #save(account: ManagedAccount): Promise<void> {
+    const { connection, tables } = this.#options;
+    return connection.transact(function* () {
+      const [stored] = yield* tables.accounts.find({ key: tables.hash("account", account.id) });
+      if (stored === undefined)
+        throw new WalletServiceError("AccountNotFound", "the account was removed", {
+          data: { id: account.id },
+        });
+      yield* tables.accounts.put([{ key: stored.key, seq: stored.seq, value: account.record }]);
+    });
   }
 
-  #positionOf(account: ManagedAccount): number {
-    for (const [position, one] of this.#accounts) if (one === account) return position;
-    throw new WalletServiceError("AccountNotFound", "the account was removed", { data: { id: account.id } });
-  }
-
-  #publicKeyOf(id: string): Uint8Array {
-    const publicKey = this.#ids.find(id) ?? this.#logs.made(id)?.output.txOut.publicKey;
-    if (publicKey === undefined) throw noTxo(id);
-    return publicKey;
+  /** Removes an account's rows. The facts go last, so that the account is either whole or absent after a crash. */
+  async #erase(id: string): Promise<void> {
+    const { connection, tables } = this.#options;
+    const account = tables.hash("account", id);
+    await connection.transact(() => tables.totals.remove(account, [hashTotals(tables, account)]));
+    await removeRows(connection, account, [
+      tables.totals,
+      tables.logs,
+      tables.logNames,
+      tables.outputs,
+      tables.unclassified,
+    ]);
+    await connection.transact(function* () {
+      const stored = yield* tables.accounts.find({ key: account });
+      yield* tables.accounts.remove(
+        "",
+        stored.map(({ key }) => key),
+      );
+    });
+    await removeRows(connection, account, [tables.addresses, tables.payments]);
   }
 
   #emit(event: EngineEvent): void {
     for (const listener of this.#listeners) listener(event);
   }
-
-  #reportFailure(error: unknown): void {
-    if (!this.#closing.signal.aborted) this.#emit({ type: "unreachable", error });
-  }
-
-  /** Polls the network state until the engine closes. */
-  async #followNetwork(): Promise<void> {
-    const { signal } = this.#closing;
-    while (!signal.aborted) {
-      await this.networkState().catch((error) => this.#reportFailure(error));
-      await pause(this.#options.clock, STATE_INTERVAL_MS, signal);
-    }
-  }
-
-  /** Returns the number of blocks that are available to scan. */
-  async #readHeight(): Promise<bigint> {
-    const { network } = this.#options;
-    const known = "heights" in network ? await network.heights?.() : undefined;
-    return (known ?? (await network.networkState())).blockCount + 0n;
-  }
-
-  /** Syncs the accounts as new blocks arrive, until the engine closes. */
-  async #followLedger(): Promise<void> {
-    const { signal } = this.#closing;
-    const { pollInterval, clock } = this.#options;
-    while (!signal.aborted) {
-      try {
-        this.#local = await this.#readHeight();
-        for (const account of this.#accounts.values()) {
-          const { blockCount, needsSync } = account.opened;
-          if (blockCount < this.#local || needsSync || !account.isInStep) void this.#sync(account);
-        }
-        await this.#publishProgress();
-      } catch (error) {
-        this.#reportFailure(error);
-      }
-      this.#updateSyncStatus();
-      await pause(clock, pollInterval, signal);
-    }
-    while (this.#syncing.size > 0) await pause(clock, 1);
-  }
-
-  async #sync(account: ManagedAccount): Promise<void> {
-    if (this.#syncing.has(account)) return;
-    this.#syncing.add(account);
-    const { opened } = account;
-    try {
-      await opened.sync();
-      this.#mismatched.delete(opened);
-      const tolerance = this.#isOverFog ? USUAL_FOG_LAG : 0n;
-      if (account.opened.blockCount + tolerance >= this.#local) await account.markCaughtUp();
-      await this.#publishProgress();
-      this.#merging.run(account, this.#closing.signal).catch((error) => this.#reportFailure(error));
-    } catch (error) {
-      if (error instanceof SdkError && error.is("StoredState")) this.#mismatched.add(opened);
-      this.#reportFailure(error);
-    } finally {
-      this.#syncing.delete(account);
-    }
-  }
-
-  async #publishDeposits(): Promise<void> {
-    const deposits = await this.#collector.collect(this.accounts, this.#publishedBlockCount);
-    for (const deposit of deposits) this.#emit({ type: "deposit", deposit });
-  }
-
-  /** Publishes deposits from earlier blocks in batches, so that they do not delay newer deposits. */
-  async #publishLateDeposits(): Promise<void> {
-    while (this.#collector.hasLate && !this.#closing.signal.aborted) {
-      await this.#publishDeposits().catch((error) => this.#reportFailure(error));
-      await setImmediate();
-    }
-  }
-
-  /** Publishes new deposits, and reports the block count that all synced accounts have reached. */
-  async #publishProgress(): Promise<void> {
-    this.#requireChain();
-    const { accounts } = this;
-    await this.#publishDeposits();
-    this.#late ??= this.#publishLateDeposits().finally(() => {
-      this.#late = undefined;
-    });
-    let blockCount = this.#local;
-    for (const { isInStep, nextBlockIndex } of accounts) {
-      if (isInStep && nextBlockIndex < blockCount) blockCount = nextBlockIndex;
-    }
-    if (blockCount <= this.#publishedBlockCount) return;
-    this.#publishedBlockCount = blockCount;
-    this.#emit({ type: "blocks", blockCount });
-  }
 }
 
 function shuttingDown(): WalletServiceError {
   return new WalletServiceError("Closed", "the wallet service is shutting down");
-}
-
-function noTxo(id: string): WalletServiceError {
-  return new WalletServiceError("TxoNotFound", "no account has an output with this id", { data: { id } });
 }
 
 function newRecord(imported: ImportedKeys, options: AccountOptions, isNew: boolean): AccountRecord {

@@ -1,7 +1,7 @@
 import { EventEmitter, once } from "node:events";
 import type { Clock } from "@mobilecoin-ts/runtime";
+import type { AuditEntries } from "../engine/engine.ts";
 import { Journal, type JournalEntry } from "../records/journal.ts";
-import type { EngineRecords } from "../records/stored-value.ts";
 import type { Approval } from "./approval.ts";
 import { type GuardEntry, guardEntry } from "./guard-entry.ts";
 import type { Payout } from "./payout.ts";
@@ -35,8 +35,8 @@ export class AuditLog {
    *
    * @param clock The source of the current time, in milliseconds since the Unix epoch.
    */
-  static async open(records: EngineRecords, clock: Clock): Promise<AuditLog> {
-    const journal = await Journal.open(records, "audit-log", guardEntry);
+  static async open(entries: AuditEntries, clock: Clock): Promise<AuditLog> {
+    const journal = new Journal(entries, guardEntry);
     const log = new AuditLog(journal, clock);
     const since = clock.now() - MEMORY_MS;
     for (const entry of await journal.readBack(({ at }) => at >= since)) log.#apply(entry);

@@ -4,6 +4,7 @@
  * until it is handled here.
  */
 import type { PaymentAccess } from "@mobilecoin-ts/sdk";
+import { forwardAccountLists, forwardEngineLists } from "../compat/sync-lists.ts";
 import type { ServiceAccount, WalletEngine } from "../engine/engine.ts";
 import { WalletServiceError } from "../engine/error.ts";
 import { type ApiKey, hasPayoutRules, requireUnrestricted } from "./api-key.ts";
@@ -17,6 +18,9 @@ export function engineForKey(engine: WalletEngine, payments: PaymentService, key
     return view;
   };
   return {
+    ...forwardEngineLists(engine),
+    reads: engine.reads,
+    audit: engine.audit,
     get syncStatus() {
       return engine.syncStatus;
     },
@@ -26,7 +30,6 @@ export function engineForKey(engine: WalletEngine, payments: PaymentService, key
     get uncertainDepositCount() {
       return engine.uncertainDepositCount;
     },
-    uncertainDeposits: (after, limit) => engine.uncertainDeposits(after, limit),
     get heights() {
       return engine.heights;
     },
@@ -56,12 +59,7 @@ export function engineForKey(engine: WalletEngine, payments: PaymentService, key
       requireUnrestricted(key, "remove an account");
       await engine.removeAccount(id);
     },
-    findAddress: (address) => engine.findAddress(address),
-    txo: (by) => engine.txo(by),
-    transactionLog: (id) => engine.transactionLog(id),
-    transactionLogs: (filter) => engine.transactionLogs(filter),
     transaction: (logId) => payments.transaction(key, logId),
-    deposits: (...args) => engine.deposits(...args),
     nextDeposit: (...args) => engine.nextDeposit(...args),
     watch: (listener) => engine.watch(listener),
     takeOver: operatorOnly,
@@ -74,6 +72,7 @@ export function engineForKey(engine: WalletEngine, payments: PaymentService, key
 function accountForKey(account: ServiceAccount, payments: PaymentService, key: ApiKey): ServiceAccount {
   const { id, kind, isManagedByHardwareWallet, keyDerivationVersion, mainAddress, hasFog } = account;
   return {
+    ...forwardAccountLists(account),
     ...{ id, kind, isManagedByHardwareWallet, keyDerivationVersion, mainAddress, hasFog },
     get name() {
       return account.name;
@@ -125,12 +124,7 @@ function accountForKey(account: ServiceAccount, payments: PaymentService, key: A
     assignAddress: (comment) => account.assignAddress(comment),
     lookAt: (...args) => account.lookAt(...args),
     addressAt: (index) => account.addressAt(index),
-    assignedAddress: (index) => account.assignedAddress(index),
-    addresses: (page) => account.addresses(page),
     balances: () => account.balances(),
-    balancesOf: (index) => account.balancesOf(index),
-    txos: (filter) => account.txos(filter),
-    outflowOf: (logId) => account.outflowOf(logId),
     isSenderOf: (txo, address) => account.isSenderOf(txo, address),
     acceptSigned: (logId, tx) => account.acceptSigned(logId, tx),
     unsyncedTxos: () => account.unsyncedTxos(),

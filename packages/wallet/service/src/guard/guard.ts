@@ -92,7 +92,7 @@ export class Guard implements Disposable {
     logger = silentLogger,
   }: GuardOptions): Promise<Guard> {
     const keys = await ApiKeys.open(engine.records, clock, apiKey);
-    const log = await AuditLog.open(engine.records, clock);
+    const log = await AuditLog.open(engine.audit, clock);
     const hasLimits = keys.all.some((key) => key.revokedAt === undefined && dependsOnHistory(key));
     const offlineSpending = await OfflineSpending.open({ engine, log, clock, hasLimits });
     const guard = new Guard(engine, keys, log, offlineSpending, clock, logger);

@@ -7,7 +7,7 @@ import {
 } from "@mobilecoin-ts/transaction/memos";
 import type { TransactionMemo } from "@mobilecoin-ts/wire/gen/mobilecoind_api_pb";
 import type { OrderMemo } from "../engine/engine.ts";
-import { isAddressOf } from "../engine/logs/log-of-payment.ts";
+import { isAddressOf } from "../engine/views/payment-view.ts";
 import { invalidArgument } from "./errors.ts";
 import type { Outlay } from "./tx-proposal.ts";
 

@@ -1,19 +1,19 @@
 import { existsSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { hexToBytes } from "@mobilecoin-ts/crypto";
-import { lmdbStore } from "@mobilecoin-ts/sdk/files";
 import { type ListenAddress, type Logger, type MetricsRegistry, silentLogger } from "@mobilecoin-ts/service";
 import type { ServiceUri } from "@mobilecoin-ts/wire";
-import { lockDirectory, storeDirectoryOf } from "../backup/service-directory.ts";
+import { lockDirectory } from "../backup/service-directory.ts";
 import type { WalletEngine } from "../engine/engine.ts";
 import { WalletServiceError } from "../engine/error.ts";
-import { type EngineOptions, openEngine } from "../engine/open-engine.ts";
+import type { EngineOptions } from "../engine/open-engine.ts";
 import { EngineLock } from "../mobilecoind/engine-lock.ts";
 import { Mobilecoind, type MobilecoindOptions } from "../mobilecoind/mobilecoind.ts";
 import { type MobilecoindServerOptions, startMobilecoind } from "../mobilecoind/start-mobilecoind.ts";
 import { startT3Reports, type T3ReportOptions } from "../mobilecoind/t3/t3-reports.ts";
 import { takeOver } from "../takeover/migrate.ts";
 import { readMobilecoind } from "../takeover/mobilecoind/read-mobilecoind.ts";
+import { openDirectory } from "./open-directory.ts";
 
 /**
  * The name of the reference mobilecoind's database file. The next constant names the marker file that indicates that
@@ -57,17 +57,16 @@ export async function startMobilecoindService(
   const { folder, listen, allowedHosts, allowedOrigins, t3, metrics, logger = silentLogger } = options;
   await using parts = new AsyncDisposableStack();
   parts.adopt(lockDirectory(folder), (taken) => taken.close());
-  const store = lmdbStore(storeDirectoryOf(folder));
-  parts.defer(() => store.close());
+  // The engine may open after startup, and must close after the server.
+  const engineParts = parts.use(new AsyncDisposableStack());
   const lock = new EngineLock({
     async open(passphrase) {
       const unmigrated = readUnmigratedDatabase(folder, passphrase);
-      const engine = await openEngine({ ...options, store, passphrase });
+      const engine = await openDirectory(folder, { ...options, passphrase }, engineParts);
       if (unmigrated !== undefined) await finishMigration(engine, unmigrated, folder);
       return engine;
     },
   });
-  parts.defer(() => lock.engine?.[Symbol.asyncDispose]());
   await lock.unlock("").catch((error: unknown) => {
     if (!(error instanceof WalletServiceError && error.code === "WrongPassphrase")) throw error;
     logger.info("the database is locked until a client calls UnlockDb with its password");

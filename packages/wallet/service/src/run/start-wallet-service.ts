@@ -1,13 +1,14 @@
-import { lmdbStore } from "@mobilecoin-ts/sdk/files";
 import { MetricsRegistry, silentLogger } from "@mobilecoin-ts/service";
-import { lockDirectory, storeDirectoryOf, waitForFolder } from "../backup/service-directory.ts";
-import { LeasedStore } from "../database/leased-store.ts";
+import { lockDirectory, waitForFolder } from "../backup/service-directory.ts";
+import { LeasedConnection } from "../database/postgres.ts";
+import { RecordStore } from "../database/record-store.ts";
 import type { WalletEngine } from "../engine/engine.ts";
-import { type EngineOptions, openEngine } from "../engine/open-engine.ts";
+import { type EngineOptions, openEngineOn } from "../engine/open-engine.ts";
 import { known } from "../json-rpc/values/known.ts";
 import { takeOver } from "../takeover/migrate.ts";
 import type { ForeignWallet } from "../takeover/source-wallet.ts";
 import { claimDatabase, type DatabaseOptions } from "./claim-database.ts";
+import { openDirectory } from "./open-directory.ts";
 import { type ServedEngine, type ServeOptions, serveEngine } from "./serve-engine.ts";
 
 export interface WalletServiceOptions
@@ -65,12 +66,16 @@ export async function startWalletService(options: WalletServiceOptions): Promise
   // Clients must see a lost lease as a crash. An error response could be mistaken for a payment that was not made,
   // although the next holder of the lease will resume it.
   const disconnect = async () => served?.disconnect();
-  const store = claimed ? new LeasedStore(claimed.lease, disconnect) : lmdbStore(storeDirectoryOf(folder));
-  parts.defer(() => store.close());
   const shutdown = new AbortController();
   let engine: WalletEngine;
   try {
-    engine = parts.use(await openEngine({ ...options, store, shutdown: shutdown.signal }));
+    const engineOptions = { ...options, shutdown: shutdown.signal };
+    if (claimed && database) {
+      const connection = parts.use(await LeasedConnection.open(claimed.lease, database.url, disconnect));
+      engine = parts.use(
+        await openEngineOn(async () => connection, { ...engineOptions, store: new RecordStore(connection) }),
+      );
+    } else engine = await openDirectory(folder, engineOptions, parts);
     if (options.takesOver !== undefined) await takeOver(engine, options.takesOver);
     const port = await claimed?.freePort();
     served = parts.use(await serveEngine(engine, { ...options, metrics, ...known({ port }) }));

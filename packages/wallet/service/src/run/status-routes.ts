@@ -31,8 +31,9 @@ export function statusPages(
   return {
     "GET /live": routeListener((c) => sendText(c, 200, ""), logger),
     "GET /health": routeListener((c) => {
-      const { mismatch } = engine.syncStatus;
-      const problem = mismatch === undefined ? findProblem() : { cause: "ledgerMismatch", reason: mismatch };
+      const { state, mismatch, storeProblem } = engine.syncStatus;
+      const reason = mismatch ?? storeProblem;
+      const problem = reason === undefined ? findProblem() : { cause: state, reason };
       return problem === undefined ? sendText(c, 200, "") : sendJson(c, 503, `${JSON.stringify(problem)}\n`);
     }, logger),
     "GET /metrics": routeListener(async (c) => sendText(c, 200, await metrics.text()), logger),

@@ -11,6 +11,8 @@ import type {
 } from "../engine/engine.ts";
 import { WalletServiceError } from "../engine/error.ts";
 
+const auditEntries = new WeakMap<Store, string[]>();
+
 const NO_FEE = { value: 0n, tokenId: 0n };
 
 /**
@@ -21,6 +23,7 @@ const NO_FEE = { value: 0n, tokenId: 0n };
 export class ScriptedEngine {
   readonly records: SealedStore;
   readonly account: ServiceAccount;
+  readonly #audit: string[];
   /** The logs of the payments that were built. */
   readonly logs: TransactionLog[] = [];
   /** The error that the next build throws. */
@@ -31,6 +34,8 @@ export class ScriptedEngine {
 
   constructor(store: Store = memoryStore()) {
     this.records = new SealedStore({ store, secret: new Uint8Array(32).fill(7) });
+    this.#audit = auditEntries.get(store) ?? [];
+    auditEntries.set(store, this.#audit);
     const submit = async (id: string) => this.setStatus(id, "pending");
     const build = async (order: ServiceOrder) => ({ log: await this.#build(order) });
     const pay = async (order: ServiceOrder) => submit((await this.#build(order)).id);
@@ -55,7 +60,15 @@ export class ScriptedEngine {
   /** This fake as a `WalletEngine`. */
   get engine(): WalletEngine {
     const { records, account } = this;
+    const entries = this.#audit;
     const engine: Partial<WalletEngine> = {
+      audit: {
+        get length() {
+          return entries.length;
+        },
+        append: async (entry) => entries.push(entry) - 1,
+        read: async (from, limit) => entries.slice(from, from + limit),
+      },
       ...{ records, accounts: [account], account: () => account },
       heights: { local: 0n, network: 0n },
       syncStatus: {

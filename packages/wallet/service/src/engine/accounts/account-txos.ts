@@ -1,118 +1,74 @@
 import { bytesToHex } from "@mobilecoin-ts/crypto";
-import type { AccountOutput } from "@mobilecoin-ts/sdk";
-import type { Amount, BlockIndex } from "@mobilecoin-ts/transaction";
-import type { TokenBalance, TxoFilter, TxoStatus } from "../engine.ts";
+import type { TokenBalance, TxoStatus } from "../engine.ts";
+import type { Totals } from "../store/tables.ts";
+import { type OwnTxo, stateOf } from "../views/own-txo.ts";
 import { type BalanceCategory, BalanceSheet } from "./balance-sheet.ts";
-import { txoIdOf } from "./txo-id.ts";
 
-/** An output that an account received. */
-export class OwnTxo {
-  found: AccountOutput;
-  /** Whether a pending payment spends this output. */
-  isReserved = false;
-  #id: string | undefined;
-
-  /** The output's public key, in hex. */
-  readonly name: string;
-
-  constructor(found: AccountOutput, name: string) {
-    this.found = found;
-    this.name = name;
-  }
-
-  get id(): string {
-    this.#id ??= txoIdOf(this.found.output.txOut);
-    return this.#id;
-  }
-
-  get subaddressIndex(): bigint | undefined {
-    return this.found.state === "unclaimed" ? undefined : this.found.output.subaddressIndex;
-  }
-
-  get spentIn(): BlockIndex | undefined {
-    return this.found.state === "owned" ? this.found.output.spentIn : undefined;
-  }
-
-  get category(): Exclude<BalanceCategory, "secreted"> {
-    const { state } = this.found;
-    if (state === "unclaimed") return "orphaned";
-    if (this.spentIn !== undefined) return "spent";
-    if (this.isReserved) return "pending";
-    return state === "owned" ? "unspent" : "unverified";
-  }
+interface Held {
+  readonly txo: OwnTxo;
+  readonly category: BalanceCategory;
 }
 
-/** A list of outputs in ledger order, with their totals. */
-class TxoList {
-  readonly sheet = new BalanceSheet();
-  readonly #txos: OwnTxo[] = [];
-  #isSorted = true;
-
-  add(txo: OwnTxo): void {
-    const last = this.#txos.at(-1);
-    if (last !== undefined && globalIndexOf(last) > globalIndexOf(txo)) this.#isSorted = false;
-    this.#txos.push(txo);
-  }
-
-  get sorted(): readonly OwnTxo[] {
-    if (!this.#isSorted) this.#txos.sort((a, b) => (globalIndexOf(a) < globalIndexOf(b) ? -1 : 1));
-    this.#isSorted = true;
-    return this.#txos;
-  }
-}
-
-/** All outputs that an account received. Running totals make balance queries independent of the number of outputs. */
+/** An account's outputs that are not known to be spent. Running sums make balances independent of their number. */
 export class AccountTxos {
-  /** The account's outputs, keyed by hex public key. */
-  readonly #txos = new Map<string, OwnTxo>();
+  /** The outputs, keyed by hex public key. */
+  readonly #txos = new Map<string, Held>();
   /** Maps each key image to the public key of its output. Both are in hex. */
   readonly #keyImages = new Map<string, string>();
   /** The hex keys that each pending payment passed to `hold`, by payment id. */
   readonly #reservations = new Map<string, readonly string[]>();
   /** The number of pending payments that hold each hex key. */
   readonly #holders = new Map<string, number>();
-  readonly #all = new TxoList();
-  readonly #bySubaddress = new Map<bigint, TxoList>();
+  readonly #all = new BalanceSheet();
+  readonly #bySubaddress = new Map<bigint, BalanceSheet>();
 
-  /**
-   * Records an output's current state. Returns whether the output is new, and whether its subaddress has just become
-   * known.
-   */
-  put(found: AccountOutput): { readonly txo: OwnTxo; readonly isNew: boolean; readonly isPlaced: boolean } {
-    const publicKey = bytesToHex(found.output.txOut.publicKey);
-    let txo = this.#txos.get(publicKey);
-    const isNew = txo === undefined;
-    const wasPlaced = txo?.subaddressIndex !== undefined;
-    if (txo === undefined) {
-      txo = new OwnTxo(found, publicKey);
-      this.#txos.set(publicKey, txo);
-      this.#all.add(txo);
-    } else {
-      this.#count(txo, "remove");
-      txo.found = found;
+  /** Records an output's current state. */
+  put(txo: OwnTxo): void {
+    const name = bytesToHex(txo.txOut.publicKey);
+    const before = this.#txos.get(name);
+    if (before !== undefined) this.#count(before, "remove");
+    const state = stateOf(txo);
+    if (state === "spent") {
+      this.#txos.delete(name);
+      if (txo.keyImage) this.#keyImages.delete(bytesToHex(txo.keyImage));
+      return;
     }
-    const { subaddressIndex } = txo;
-    const isPlaced = subaddressIndex !== undefined && !wasPlaced;
-    if (isPlaced) this.#listOf(subaddressIndex).add(txo);
-    if (found.state === "owned") this.#keyImages.set(bytesToHex(found.output.keyImage), publicKey);
-    txo.isReserved = this.#isHeld(txo);
-    this.#count(txo, "add");
-    return { txo, isNew, isPlaced };
+    const held = { txo, category: state !== "orphaned" && this.isHeld(txo) ? "pending" : state } as const;
+    this.#txos.set(name, held);
+    if (txo.keyImage) this.#keyImages.set(bytesToHex(txo.keyImage), name);
+    this.#count(held, "add");
   }
 
-  /** Finds an output by its 32-byte public key. */
-  find(publicKey: Uint8Array): OwnTxo | undefined {
-    return this.#txos.get(bytesToHex(publicKey));
+  /** Finds an output by its 32-byte public key or key image. */
+  find(key: Uint8Array): OwnTxo | undefined {
+    return this.#find(bytesToHex(key))?.txo;
   }
 
-  /** Finds an output by its 32-byte key image. */
-  spentBy(keyImage: Uint8Array): OwnTxo | undefined {
-    const publicKey = this.#keyImages.get(bytesToHex(keyImage));
-    return publicKey === undefined ? undefined : this.#txos.get(publicKey);
+  /** Returns the outputs whose key images are unknown and that no payment spends, in ledger order. */
+  get unverified(): readonly OwnTxo[] {
+    const found = [...this.#txos.values()].filter(({ category }) => category === "unverified");
+    return found.map(({ txo }) => txo).sort((a, b) => Number(a.globalIndex - b.globalIndex));
   }
 
-  get all(): Iterable<OwnTxo> {
-    return this.#txos.values();
+  /** The public keys of the outputs that pending payments spend. */
+  get reserved(): readonly Uint8Array[] {
+    const held = Array.from(this.#holders.keys(), (key) => this.#find(key));
+    return held.flatMap((one) => (one?.category === "pending" ? [one.txo.txOut.publicKey] : []));
+  }
+
+  statusOf(txo: OwnTxo): TxoStatus {
+    const state = stateOf(txo);
+    const isReserved =
+      state !== "spent" && this.#txos.get(bytesToHex(txo.txOut.publicKey))?.category === "pending";
+    return isReserved ? "pending" : state;
+  }
+
+  /** Returns whether a pending payment spends an output. */
+  isHeld({ txOut, keyImage }: OwnTxo): boolean {
+    return (
+      this.#holders.size > 0 &&
+      [txOut.publicKey, keyImage].some((key) => key && this.#holders.has(bytesToHex(key)))
+    );
   }
 
   /**
@@ -129,91 +85,50 @@ export class AccountTxos {
     else this.#reservations.delete(payment);
   }
 
+  /**
+   * Returns the balances of the account or of a subaddress. As in full-service, both have every token that the account
+   * has held.
+   */
+  balances(
+    fees: ReadonlyMap<bigint, bigint>,
+    totals: Totals,
+    subaddress?: { readonly index: bigint; readonly totals: Totals },
+  ): ReadonlyMap<bigint, TokenBalance> {
+    const tokenIds = new Set([...this.#all.tokenIds, ...totals.tokens.map(({ tokenId }) => tokenId)]);
+    const sheet = subaddress ? (this.#bySubaddress.get(subaddress.index) ?? new BalanceSheet()) : this.#all;
+    const { tokens } = subaddress?.totals ?? totals;
+    return new Map(
+      [...tokenIds]
+        .sort((a, b) => Number(a - b))
+        .map((id) => [
+          id,
+          sheet.balance(
+            id,
+            fees.get(id),
+            tokens.find(({ tokenId }) => tokenId === id),
+          ),
+        ]),
+    );
+  }
+
+  #find(key: string): Held | undefined {
+    return this.#txos.get(this.#keyImages.get(key) ?? key);
+  }
+
   #changeHolders(key: string, change: 1 | -1): void {
     const holders = (this.#holders.get(key) ?? 0) + change;
     if (holders > 0) this.#holders.set(key, holders);
     else this.#holders.delete(key);
-    const txo = this.#txos.get(this.#keyImages.get(key) ?? key);
-    if (txo === undefined) return;
-    this.#count(txo, "remove");
-    txo.isReserved = this.#isHeld(txo);
-    this.#count(txo, "add");
+    const held = this.#find(key);
+    if (held !== undefined) this.put(held.txo);
   }
 
-  #isHeld({ name, found }: OwnTxo): boolean {
-    if (this.#holders.size === 0) return false;
-    if (this.#holders.has(name)) return true;
-    return found.state === "owned" && this.#holders.has(bytesToHex(found.output.keyImage));
+  #count({ txo: { subaddressIndex, amount }, category }: Held, change: "add" | "remove"): void {
+    this.#all[change](category, amount);
+    if (subaddressIndex === undefined) return;
+    const sheet = this.#bySubaddress.get(subaddressIndex) ?? new BalanceSheet();
+    sheet[change](category, amount);
+    if (sheet.isEmpty) this.#bySubaddress.delete(subaddressIndex);
+    else this.#bySubaddress.set(subaddressIndex, sheet);
   }
-
-  /** Adds an amount to the `secreted` balance (the total paid to others), or subtracts the amount from that balance. */
-  countSecreted(amount: Amount, change: "add" | "remove"): void {
-    this.#all.sheet[change]("secreted", amount);
-  }
-
-  balances(fees: ReadonlyMap<bigint, bigint>, subaddress?: bigint): ReadonlyMap<bigint, TokenBalance> {
-    const { sheet } = this.#all;
-    if (subaddress === undefined) return sheet.balances(fees);
-    // As in full-service, a subaddress's balances include every token that the account has held, even if the balance at
-    // that subaddress is zero.
-    return (this.#bySubaddress.get(subaddress)?.sheet ?? new BalanceSheet()).balances(fees, sheet.tokenIds);
-  }
-
-  /** Yields the matching outputs in ledger order, or in reverse if `newestFirst` is set. */
-  *list(filter: TxoFilter): Generator<OwnTxo> {
-    const { subaddressIndex, minReceivedBlockIndex: min = 0n, maxReceivedBlockIndex: max } = filter;
-    const list = subaddressIndex === undefined ? this.#all : this.#bySubaddress.get(subaddressIndex);
-    const txos = list?.sorted ?? [];
-    const from = partitionPoint(txos, (txo) => txo.found.output.blockIndex >= min);
-    const to =
-      max === undefined ? txos.length : partitionPoint(txos, (txo) => txo.found.output.blockIndex > max);
-    for (let i = 0; i < to - from; i++) {
-      const txo = txos[filter.newestFirst ? to - 1 - i : from + i]!;
-      if (isWanted(txo, filter)) yield txo;
-    }
-  }
-
-  #count(txo: OwnTxo, change: "add" | "remove"): void {
-    const { subaddressIndex, category } = txo;
-    const { amount } = txo.found.output;
-    this.#all.sheet[change](category, amount);
-    if (subaddressIndex !== undefined) this.#listOf(subaddressIndex).sheet[change](category, amount);
-  }
-
-  #listOf(subaddress: bigint): TxoList {
-    let list = this.#bySubaddress.get(subaddress);
-    if (list === undefined) {
-      list = new TxoList();
-      this.#bySubaddress.set(subaddress, list);
-    }
-    return list;
-  }
-}
-
-function globalIndexOf({ found }: OwnTxo): bigint {
-  return found.output.globalIndex;
-}
-
-function isWanted(txo: OwnTxo, { status, tokenId, spentBlockIndex }: TxoFilter): boolean {
-  const category: TxoStatus = txo.category;
-  return (
-    (status === undefined || category === status) &&
-    (tokenId === undefined || txo.found.output.amount.tokenId === tokenId) &&
-    (spentBlockIndex === undefined || txo.spentIn === spentBlockIndex)
-  );
-}
-
-/**
- * Returns the position of the first output that satisfies a predicate. The list must be ordered so that all later
- * outputs satisfy the predicate too.
- */
-function partitionPoint(txos: readonly OwnTxo[], holds: (txo: OwnTxo) => boolean): number {
-  let low = 0;
-  let high = txos.length;
-  while (low < high) {
-    const middle = (low + high) >> 1;
-    if (holds(txos[middle]!)) high = middle;
-    else low = middle + 1;
-  }
-  return low;
 }

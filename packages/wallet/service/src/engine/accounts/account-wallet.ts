@@ -1,21 +1,25 @@
 import { AccountKey, type PublicAddress } from "@mobilecoin-ts/account";
-import { bytesToHex } from "@mobilecoin-ts/crypto";
 import { TaskQueue } from "@mobilecoin-ts/runtime";
 import type { OpenWallet, OpenWalletOptions, Payment, Subaddresses } from "@mobilecoin-ts/sdk";
-import type { BlockCount, Tx } from "@mobilecoin-ts/transaction";
+import type { BlockCount } from "@mobilecoin-ts/transaction";
+import { collect, read, stream } from "../../database/program.ts";
+import { mapEntries } from "../../database/table.ts";
 import { AccountDeposits } from "../deposits/account-deposits.ts";
-import type { EngineHeights, TransactionLog } from "../engine.ts";
-import { WalletServiceError } from "../error.ts";
+import type { EngineHeights } from "../engine.ts";
 import type { HardwareWallet } from "../hardware-wallet.ts";
-import type { LedgerReads } from "../ledger-reads.ts";
-import { type BuiltPayment, inputKeysOf, inputsToLog, logOfPayment } from "../logs/log-of-payment.ts";
-import { isDuplicate, type LogRecord } from "../logs/log-record.ts";
-import { type TransactionLogs, transactionLogOf } from "../logs/transaction-logs.ts";
 import type { AccountKeys } from "../store/account-record.ts";
-import { AccountTxos, type OwnTxo } from "./account-txos.ts";
+import type { Totals } from "../store/tables.ts";
+import { AccountIndex, type Update } from "../views/account-index.ts";
+import { LogIndex } from "../views/log-index.ts";
+import type { LogRecord } from "../views/log-record.ts";
+import { isPlaced, type OwnTxo } from "../views/own-txo.ts";
+import { type BuiltPayment, inputKeysOf, readPaymentSource } from "../views/payment-view.ts";
+import { type RebuildContext, rebuildLogs, rebuildOutputs, removeStaleRows } from "../views/rebuild.ts";
+import { AccountTxos } from "./account-txos.ts";
+import type { AddressOwner, AssignedAddresses } from "./assigned-addresses.ts";
 
 /** The dependencies that all accounts of an engine share. */
-export interface AccountContext {
+export interface AccountContext extends RebuildContext {
   readonly openWallet: (
     options: Pick<
       OpenWalletOptions,
@@ -23,12 +27,8 @@ export interface AccountContext {
     >,
   ) => Promise<OpenWallet>;
   readonly hardwareWallet: HardwareWallet;
-  readonly logs: TransactionLogs;
-  readonly ledger: LedgerReads;
   readonly heights: () => EngineHeights;
-  /** Called for each output that an account receives. */
-  readonly onTxo: (txo: OwnTxo) => void;
-  readonly onLog: (log: TransactionLog) => void;
+  readonly onLog: (log: LogRecord) => void;
   readonly onFailure: (error: unknown) => void;
 }
 
@@ -44,89 +44,116 @@ export interface WalletOwner {
   readonly subaddresses: readonly Subaddresses[];
 }
 
-/** An account's wallet, with the state that is derived from its events: outputs, balances and transaction logs. */
+/** An account as the tables and the deposit feed see it. */
+export interface OpenedAccount extends AddressOwner {
+  readonly assigned: AssignedAddresses;
+  readonly opened: AccountWallet;
+  readonly isInStep: boolean;
+  readonly nextBlockIndex: bigint;
+}
+
+/** An account's SDK wallet. It passes every change that the wallet reports on to the unspent outputs and the tables. */
 export class AccountWallet {
   readonly owner: Pick<WalletOwner, "id" | "keys" | "mainAddress">;
   readonly wallet: OpenWallet;
   readonly txos = new AccountTxos();
+  readonly index: AccountIndex;
   readonly deposits: AccountDeposits;
   readonly #context: AccountContext;
-  readonly #notes = new TaskQueue();
+  readonly #paymentReads = new TaskQueue();
   readonly #syncs = new TaskQueue();
   readonly #closing = new AbortController();
+  /** The updates that wait for a rebuild of the account's rows, which they would otherwise precede. */
+  #deferred: Update[] | undefined = [];
   #needsSync = true;
   /** The wallet's block count when the last `sync` finished. */
   #settledCount: BlockCount | undefined;
-  /**
-   * The number of `lookAt` calls so far. A sync uses this counter to detect whether `lookAt` was called while it was
-   * running.
-   */
+  /** The number of `lookAt` calls so far, by which a sync detects calls that were made while it was running. */
   #lookups = 0;
+  /** Whether the account has been synced with the network since it was opened. Until then, its store may be outdated. */
+  #isCurrent = false;
   /** The comments that callers attached to payments in progress, keyed by idempotency key. */
   readonly #comments = new Map<string, string>();
-  /** The payments whose logs are out of date because the ledger or the journal could not be read. */
-  readonly #outdated = new Set<string>();
-  /**
-   * Whether a transaction that was not submitted from this store may have entered the ledger since the logs of failed
-   * payments were last checked.
-   */
-  #hasUnexplainedSpend = true;
-  /**
-   * The hex public keys of the payee outputs that have already been counted in the `secreted` balance. Several logs can
-   * list the same output.
-   */
-  readonly #secreted = new Set<string>();
+  /** The latest change of each payment that is not in the tables yet, keyed by idempotency key. */
+  readonly #unindexed = new Map<string, { readonly payment: Payment; readonly retry: () => Promise<void> }>();
 
-  private constructor(owner: WalletOwner, context: AccountContext, wallet: OpenWallet) {
+  private constructor(owner: WalletOwner, context: AccountContext, wallet: OpenWallet, totals: Totals) {
     this.owner = owner;
     this.wallet = wallet;
     this.#context = context;
-    this.deposits = new AccountDeposits(owner, this.txos);
-    for (const log of context.logs.all) if (log.accountId === owner.id) this.#count(log);
+    this.deposits = new AccountDeposits(owner);
+    this.index = new AccountIndex(
+      owner,
+      context,
+      {
+        blockCount: () => wallet.blockCount,
+        onOutputs: (txos, arrivals) => this.deposits.note(txos, arrivals),
+        onLog: context.onLog,
+      },
+      totals,
+    );
     wallet.watch({
-      output: (found) => {
-        const previous = this.txos.find(found.output.txOut.publicKey)?.found;
-        const { txo, isNew } = this.txos.put(found);
-        this.deposits.note(txo, previous);
-        this.#hasUnexplainedSpend ||= txo.spentIn !== undefined && !txo.isReserved;
-        if (isNew) context.onTxo(txo);
+      output: ({ output }) => {
+        const txo: OwnTxo = output;
+        this.txos.put(txo);
+        this.#add({ txo, isExternal: txo.spentIn !== undefined && !this.txos.isHeld(txo) });
       },
       payment: (payment, built) => {
         const isPending = payment.status.state === "underWay" && built !== undefined;
         this.txos.hold(payment.id, isPending ? inputKeysOf(built) : []);
-        this.note(payment, built).catch(context.onFailure);
+        this.#indexPayment(payment, built).catch(context.onFailure);
       },
     });
   }
 
-  static async open(
-    owner: WalletOwner,
-    context: AccountContext,
-    shouldRescan = false,
-  ): Promise<AccountWallet> {
+  static async open(owner: WalletOwner, context: AccountContext, rescan = false): Promise<AccountWallet> {
     const { keys, firstBlock, subaddresses } = owner;
-    const account = walletAccountOf(keys, owner.mainAddress);
+    const outputSource = context.ledger.isOverFog ? "fog" : "ledger";
+    const totals = await removeStaleRows(
+      context,
+      context.tables.hash("account", owner.id),
+      rescan ? undefined : outputSource,
+    );
     const usesDevice = owner.isManagedByHardwareWallet && !(keys instanceof AccountKey);
     const wallet = await context.openWallet({
-      ...{ account, firstBlock, subaddresses, rescan: shouldRescan },
+      account: walletAccountOf(keys, owner.mainAddress),
+      firstBlock,
+      subaddresses,
+      rescan,
       ...(usesDevice && { signer: context.hardwareWallet.signerFor(owner.id, keys) }),
     });
-    const opened = new AccountWallet(owner, context, wallet);
-    await opened.#catchUpLogs();
-    return opened;
+    // The wallet does not replay spent outputs, so it must be watched before its first sync can apply a block.
+    const opened = new AccountWallet(owner, context, wallet, totals);
+    try {
+      if (rescan) {
+        // The tables will lack the outputs of the discarded state, so a restart must not load that state.
+        wallet.trackSubaddresses(0n);
+        await wallet.save();
+      }
+      await opened.#startIndexing(outputSource);
+      return opened;
+    } catch (error) {
+      // The first error is the one to report.
+      await wallet.close().catch(() => {});
+      throw error;
+    }
   }
 
+  /** The number of blocks that the account's balances and tables cover. */
   get blockCount(): BlockCount {
-    return this.wallet.blockCount;
+    return this.index.blockCount;
   }
 
-  /**
-   * Whether a sync is needed even if there is no new block. This is the case if there are new subaddresses to look up
-   * through Fog, outdated logs, or unsettled payments.
-   */
+  /** Whether there are new subaddresses to look up through Fog, unindexed changes or unsettled payments. */
   get needsSync(): boolean {
     // Sending a payment also syncs the wallet, but settles only that payment.
-    return this.#needsSync || this.#outdated.size > 0 || this.#settledCount !== this.blockCount;
+    return this.#needsSync || this.#unindexed.size > 0 || this.#settledCount !== this.wallet.blockCount;
+  }
+
+  /** Returns whether a payment's log may be outdated, because of an unindexed change or a restored backup. */
+  mayRevise(idempotencyKey: string): boolean {
+    const state = this.#unindexed.get(idempotencyKey)?.payment.status.state ?? "void";
+    return !this.#isCurrent || state !== "void";
   }
 
   /** Starts tracking these subaddresses. Earlier payments to them are found no later than the next sync. */
@@ -136,175 +163,136 @@ export class AccountWallet {
     this.#needsSync = true;
   }
 
-  /** Scans the new blocks. Throws the same `SdkError`s as `OpenWallet.sync`. */
-  sync(): Promise<void> {
+  /**
+   * Scans the new blocks. Throws the same `SdkError`s as `OpenWallet.sync`.
+   *
+   * @param target The block count at which the account counts as synced with the network.
+   */
+  sync(target: BlockCount): Promise<void> {
     return this.#syncs.run(async () => {
       if (this.#closing.signal.aborted) return;
       const lookups = this.#lookups;
-      this.#settledCount = await this.wallet.catchUp({ signal: this.#closing.signal });
-      this.#needsSync = this.#lookups !== lookups;
-      if (this.#hasUnexplainedSpend) await this.#recheckFailures();
-      for (const id of [...this.#outdated]) await this.#relog(id).catch(this.#context.onFailure);
+      const blockCount = await this.wallet.catchUp({ signal: this.#closing.signal });
+      for (const { retry } of [...this.#unindexed.values()]) await retry().catch(this.#context.onFailure);
+      await this.#context.writer.flush();
+      if (this.index.totals.hasExternalSpend) await this.#reconcileFailures();
+      this.#isCurrent ||= blockCount >= target;
+      this.#settledCount = blockCount;
+      this.#needsSync = this.#lookups !== lookups || !this.#isCurrent;
     });
   }
 
-  /** Logs a payment's current status, and resolves once the log is stored. */
-  note(payment: Payment, built: BuiltPayment | undefined): Promise<void> {
-    const { logs, ledger, heights, onLog } = this.#context;
-    // Read the block count now, because the payment may already be in a block by the time the queued task runs.
-    const blockCount = max(heights().network, this.blockCount);
-    return this.#notes.run(async () => {
-      const known = logs.ofPayment(this.owner.id, payment.id);
-      // A log describes a transaction, and a payment that waits for change gets one only when the wait succeeds.
-      const { state } = payment.status;
-      if (built === undefined && (state === "waiting" || (state === "void" && known === undefined))) return;
-      const read = async () => {
-        const log = await logOfPayment({ ...this.owner, txos: this.txos, ledger }, payment, built, known);
-        return { ...log, inputs: inputsToLog(log, known, built) };
-      };
-      const now = await read().catch((error: unknown) => {
-        this.#outdated.add(payment.id);
-        throw error;
-      });
-      this.#outdated.delete(payment.id);
-      const isSubmitted = now.status === "pending" || now.status === "succeeded";
-      // If other software built the transaction, the payees are recorded only in the existing log.
-      const isBuiltHere = built !== undefined && payment.purpose !== "adopted";
-      const isKnown = known !== undefined && (payment.purpose === "adopted" || now.outputs.length === 0);
-      const { id, inputs, outputs, change } = isKnown && !isBuiltHere ? known : now;
-      // A retry of a failed payment counts as a new submission.
-      const submittedBefore = known?.status === "failed" ? undefined : known?.submittedBlockIndex;
-      const isSubmittedElsewhere =
-        now.status === "succeeded" && (submittedBefore === undefined || known?.isSubmittedElsewhere === true);
-      const log: LogRecord = {
-        ...now,
-        ...{ id, inputs, outputs, change },
-        submittedBlockIndex:
-          submittedBefore ?? (isSubmitted ? (now.finalizedBlockIndex ?? blockCount) : undefined),
-        comment: this.#comments.get(payment.id) ?? known?.comment ?? "",
-        ...(isSubmittedElsewhere && { isSubmittedElsewhere }),
-      };
-      if (known?.status !== "succeeded") this.#count(log);
-      await logs.put(log);
-      onLog(transactionLogOf(log));
-    });
-  }
-
-  /**
-   * Resumes the payments of a migrated account.
-   *
-   * @param logs The logs of transactions that can still enter the ledger.
-   * @param added The logs that are new to this wallet.
-   */
-  async takeOver(
-    logs: readonly { readonly log: LogRecord; readonly tx: Tx }[],
-    added: readonly LogRecord[],
-  ): Promise<void> {
-    for (const log of added) this.#count(log);
-    for (const { log, tx } of logs) {
-      await this.wallet.adopt(log.idempotencyKey, tx, { isSent: log.status === "pending" });
-    }
-  }
-
-  /** Runs a payment, or one step of it, and returns its log with the caller's comment. */
-  async logOf(
+  /** Runs a step of a payment, and resolves with that payment once its log, with the caller's comment, is stored. */
+  async runStep(
     idempotencyKey: string,
     comment: string | undefined,
-    make: (wallet: OpenWallet) => Promise<Payment>,
-  ): Promise<LogRecord> {
+    step: (wallet: OpenWallet) => Promise<Payment>,
+  ) {
     if (comment !== undefined) this.#comments.set(idempotencyKey, comment);
     try {
-      const payment = await make(this.wallet);
-      if (payment.status.state === "waiting") {
-        throw new WalletServiceError(
-          "InvalidArgument",
-          "an earlier request with this idempotency key is waiting for change and may still be sent; repeat that request to get its result",
-        );
-      }
-      return await this.#logged(payment);
+      const payment = await step(this.wallet);
+      await this.#unindexed.get(payment.id)?.retry();
+      return payment;
     } finally {
-      await this.#notes.run(async () => {});
+      await this.#paymentReads.run(async () => {});
       this.#comments.delete(idempotencyKey);
     }
   }
 
-  /** Returns a payment's log once all earlier events have been logged. */
-  async #logged(payment: Payment): Promise<LogRecord> {
-    await this.#notes.run(async () => {});
-    const find = () => this.#context.logs.ofPayment(this.owner.id, payment.id);
-    if (find() === undefined || this.#outdated.has(payment.id)) await this.#relog(payment.id);
-    return find()!;
-  }
-
-  /**
-   * Rechecks the logs of failed payments. The wallet reports a payment as paid if a retry did in fact pay its payees.
-   * This can happen if the retry was sent after this store was backed up.
-   */
-  async #recheckFailures(): Promise<void> {
-    const { logs } = this.#context;
-    this.#hasUnexplainedSpend = false;
-    try {
-      for (const log of logs.all) {
-        if (log.accountId !== this.owner.id || log.status !== "failed") continue;
-        // A migrated log may have no payment.
-        if ((await this.wallet.payment(log.idempotencyKey)) === undefined) continue;
-        const { id, status } = await this.wallet.reconcile(log.idempotencyKey);
-        if (status.state === "paid" && !isDuplicate(log)) this.#outdated.add(id);
-      }
-    } catch (error) {
-      this.#hasUnexplainedSpend = this.#needsSync = true;
-      throw error;
-    }
-  }
-
-  /** Rewrites a payment's log from the journal. */
-  async #relog(id: string): Promise<void> {
-    const payment = await this.wallet.payment(id);
-    if (payment !== undefined) await this.note(payment, await this.wallet.transaction(id));
+  /** Indexes a payment as the journal has it now. */
+  async reindex(idempotencyKey: string): Promise<void> {
+    const payment = await this.wallet.payment(idempotencyKey);
+    if (payment !== undefined)
+      await this.#indexPayment(payment, await this.wallet.transaction(idempotencyKey));
   }
 
   async close(): Promise<void> {
     this.#closing.abort();
     await this.#syncs.run(async () => {});
     await this.wallet.close();
-    await this.#notes.run(async () => {});
+    await this.#paymentReads.run(async () => {});
+    await this.#context.writer.flush();
   }
 
-  /**
-   * Updates the logs that were left out of date because the process exited after storing a payment's outcome but before
-   * logging it.
-   */
-  async #catchUpLogs(): Promise<void> {
-    const open = new Set(this.wallet.openPayments.map(({ id }) => id));
-    for (const { accountId, idempotencyKey, status } of this.#context.logs.all) {
-      const hasEnded = status === "succeeded" || status === "failed";
-      if (accountId !== this.owner.id || hasEnded || open.has(idempotencyKey)) continue;
-      await this.#relog(idempotencyKey).catch((error: unknown) => {
-        if (!this.#outdated.has(idempotencyKey)) throw error;
+  #add(update: Update): void {
+    if (this.#deferred === undefined) this.index.add(update);
+    else this.#deferred.push(update);
+  }
+
+  async #startIndexing(outputSource: string): Promise<void> {
+    const context = this.#context;
+    const { index, wallet } = this;
+    const { totals } = index;
+    const unclassified = context.tables.unclassified.list(
+      { account: index.key },
+      mapEntries(({ value }) => value),
+    );
+    this.deposits.note([], (await read(context.connection, collect(unclassified))).filter(isPlaced));
+    if (totals.outputSource === "") await rebuildOutputs(context, index, wallet);
+    if (!totals.hasLogs) await rebuildLogs(context, index, wallet);
+    for (const update of this.#deferred ?? []) index.add(update);
+    this.#deferred = undefined;
+    if (totals.outputSource === "") index.add({ totals: { outputSource, hasLogs: true } });
+    await this.#paymentReads.run(() => context.writer.flush());
+    // The wallet has replayed its open payments. Others may have ended just before a crash.
+    const open = new Set(wallet.openPayments.map(({ id }) => id));
+    for (const status of ["built", "signed", "pending"]) {
+      for await (const { idempotencyKey } of this.#listLogs(status)) {
+        if (open.has(idempotencyKey)) continue;
+        await this.reindex(idempotencyKey).catch((error: unknown) => {
+          if (!this.#unindexed.has(idempotencyKey)) throw error;
+        });
+      }
+    }
+  }
+
+  /** Passes a change of a payment to the tables, and resolves once it is stored. After a failure, a sync retries it. */
+  #indexPayment(payment: Payment, built: BuiltPayment | undefined): Promise<void> {
+    const { ledger, heights, writer } = this.#context;
+    // Read the block count now, because the payment may already be in a block by the time it is indexed.
+    let blockCount = heights().network;
+    if (this.wallet.blockCount > blockCount) blockCount = this.wallet.blockCount;
+    const comment = this.#comments.get(payment.id);
+    let isQueued = false;
+    const retry = async () => {
+      // The journal is read outside the writer, because the journal's own writes wait for the writer.
+      await this.#paymentReads.run(async () => {
+        if (isQueued || (isRetry && this.#unindexed.get(payment.id) !== change)) return;
+        isRetry = true;
+        this.#add({ source: await readPaymentSource(ledger, payment, built), blockCount, comment });
+        isQueued = true;
       });
-    }
-    await this.#notes.run(async () => {});
+      await writer.flush();
+      if (this.#unindexed.get(payment.id) === change) this.#unindexed.delete(payment.id);
+    };
+    let isRetry = false;
+    const change = { payment, retry };
+    this.#unindexed.set(payment.id, change);
+    return retry();
   }
 
-  #count({ status, outputs }: LogRecord): void {
-    if (status !== "succeeded") return;
-    for (const output of outputs) {
-      const publicKey = bytesToHex(output.txOut.publicKey);
-      if (!output.isOwn && !this.#secreted.has(publicKey)) this.txos.countSecreted(output, "add");
-      this.#secreted.add(publicKey);
+  /** Lets the wallet decide whether another store, such as the original of a restored backup, has paid a failed payment. */
+  async #reconcileFailures(): Promise<void> {
+    const { blockCount } = this.wallet;
+    for await (const { idempotencyKey } of this.#listLogs("failed")) {
+      this.#closing.signal.throwIfAborted();
+      // A migrated log may have no payment.
+      if ((await this.wallet.payment(idempotencyKey)) === undefined) continue;
+      if ((await this.wallet.reconcile(idempotencyKey)).status.state !== "void")
+        await this.reindex(idempotencyKey);
     }
+    if (this.wallet.blockCount === blockCount) this.index.add({ totals: { hasExternalSpend: false } });
+    await this.#context.writer.flush();
+  }
+
+  #listLogs(status: string): AsyncIterable<LogRecord> {
+    const { connection, tables } = this.#context;
+    return stream(connection, new LogIndex(tables).listByStatus(this.owner.id, status));
   }
 }
 
-/**
- * Returns an account in the form that the SDK uses. The address is included because a Fog address cannot be derived
- * from view keys alone.
- */
+/** Returns an account in the SDK's form. The address is included because view keys do not determine a Fog address. */
 function walletAccountOf(keys: AccountKeys, address: PublicAddress): OpenWalletOptions["account"] {
   if (keys instanceof AccountKey || address.fogReportUrl === "") return keys;
   return { viewPrivate: keys.viewPrivateKey.toBytes(), spendPublic: keys.spendPublicKey.encode(), address };
-}
-
-function max(a: bigint, b: bigint): bigint {
-  return a > b ? a : b;
 }

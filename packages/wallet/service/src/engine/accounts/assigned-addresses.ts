@@ -1,31 +1,18 @@
 import { setImmediate } from "node:timers/promises";
 import { AccountKey, CHANGE_SUBADDRESS, type PublicAddress } from "@mobilecoin-ts/account";
-import { bytesToHex } from "@mobilecoin-ts/crypto";
+import { equalBytes } from "@mobilecoin-ts/crypto";
 import { Point } from "@mobilecoin-ts/curve";
-import { type Codec, f, message } from "@mobilecoin-ts/wire";
+import { TaskQueue } from "@mobilecoin-ts/runtime";
+import { type Connection, type Listing, type Read, read } from "../../database/program.ts";
+import { BATCH_SIZE, mapEntries, Window } from "../../database/table.ts";
 import type { AssignedAddress, Page } from "../engine.ts";
 import { WalletServiceError } from "../error.ts";
 import type { AccountKeys } from "../store/account-record.ts";
-import { type EngineRecords, PagedTable } from "../store/paged-table.ts";
+import type { AddressRecord, Tables } from "../store/tables.ts";
 
 /** The comments that full-service puts on the addresses that it assigns automatically. */
 const FIRST_COMMENTS = ["Main", "Legacy Change"];
 const CHANGE_COMMENT = "Change";
-
-/** The number of keys that are derived in one batch. */
-const BATCH_SIZE = 1024;
-
-/** The stored record of an assigned subaddress. The row number is the subaddress index. */
-interface AddressRow {
-  readonly comment: string;
-  /** The subaddress's 32-byte spend public key. */
-  readonly spendPublicKey: Uint8Array;
-}
-
-const addressRowCodec: Codec<AddressRow> = message("Address", {
-  comment: f.string(1),
-  spendPublicKey: f.bytes(2),
-});
 
 /** The account that owns a set of addresses. */
 export interface AddressOwner {
@@ -34,113 +21,137 @@ export interface AddressOwner {
   readonly mainAddress: PublicAddress;
 }
 
-/** An account's assigned subaddresses, which are consecutive from index 0. */
+/** An account's assigned subaddresses, which are consecutive from index 0. A row's sequence number is its index. */
 export class AssignedAddresses {
   readonly #owner: AddressOwner;
-  readonly #table: PagedTable<AddressRow>;
-  /** Subaddress indices, by spend public key in hex. */
-  readonly #indices = new Map<string, bigint>();
+  readonly #connection: Connection;
+  readonly #tables: Tables;
+  readonly #account: string;
+  readonly #writes = new TaskQueue();
+  #next = 0n;
+  #changeKey: Uint8Array | undefined;
 
-  private constructor(owner: AddressOwner, table: PagedTable<AddressRow>) {
+  private constructor(connection: Connection, tables: Tables, owner: AddressOwner) {
     this.#owner = owner;
-    this.#table = table;
-    for (const [index, row] of table.rows.entries()) this.#index(row, index);
-    this.#indices.set(bytesToHex(owner.keys.subaddress(CHANGE_SUBADDRESS).spendPublicKey), CHANGE_SUBADDRESS);
+    this.#connection = connection;
+    this.#tables = tables;
+    this.#account = tables.hash("account", owner.id);
   }
 
-  static async open(records: EngineRecords, owner: AddressOwner): Promise<AssignedAddresses> {
-    const table = await PagedTable.open(records, `addresses of ${owner.id}`, addressRowCodec);
-    return new AssignedAddresses(owner, table);
+  static async open(connection: Connection, tables: Tables, owner: AddressOwner): Promise<AssignedAddresses> {
+    const addresses = new AssignedAddresses(connection, tables, owner);
+    addresses.#next = BigInt(
+      await read(connection, tables.addresses.findEnd({ account: addresses.#account })),
+    );
+    return addresses;
   }
 
   /** The index of the next address to assign. */
   get next(): bigint {
-    return BigInt(this.#table.length);
+    return this.#next;
   }
 
   /** Assigns the next address, and returns it once it is stored. */
-  async assign(comment: string): Promise<AssignedAddress> {
-    const index = this.#add(comment, this.#spendPublicKeys(this.next, 1)[0]!);
-    await this.#table.flush();
-    return this.at(index);
+  assign(comment: string): Promise<AssignedAddress> {
+    return this.#writes.run(async () => {
+      await this.#append([comment]);
+      return this.#describe(this.#next - 1n, comment);
+    });
   }
 
   /** Assigns every unassigned address whose index is below `end`. */
-  async assignBefore(end: bigint): Promise<void> {
-    while (this.next < end) {
-      const count = Math.min(Number(end - this.next), BATCH_SIZE);
-      for (const key of this.#spendPublicKeys(this.next, count)) {
-        this.#add(FIRST_COMMENTS[this.#table.length] ?? "", key);
+  assignBefore(end: bigint): Promise<void> {
+    return this.#writes.run(async () => {
+      while (this.#next < end) {
+        const length = Math.min(Number(end - this.#next), BATCH_SIZE);
+        await this.#append(Array.from({ length }, (_, i) => FIRST_COMMENTS[Number(this.#next) + i] ?? ""));
+        await setImmediate();
       }
-      await setImmediate();
-    }
-    await this.#table.flush();
+    });
   }
 
-  /**
-   * Assigns all addresses up to the highest index in `comments`. The comments are applied only to addresses that do not
-   * have a comment yet.
-   */
+  /** Assigns all addresses up to the highest index in `comments`, and comments those that have no comment yet. */
   async takeOver(comments: ReadonlyMap<bigint, string>): Promise<void> {
-    let end = 0n;
-    for (const index of comments.keys()) if (index >= end) end = index + 1n;
-    await this.assignBefore(end);
-    for (const [index, comment] of comments) {
-      const row = this.#table.rows[Number(index)];
-      if (row?.comment === "" && comment !== "") this.#table.set(Number(index), { ...row, comment });
+    const indices = [...comments.keys()];
+    await this.assignBefore(indices.reduce((end, index) => (index < end ? end : index + 1n), 0n));
+    const { addresses } = this.#tables;
+    const account = this.#account;
+    while (indices.length > 0) {
+      const seq = indices.splice(0, BATCH_SIZE).map(Number);
+      await this.#connection.transact(function* () {
+        const blank = (yield* addresses.find({ account, seq })).filter(({ value }) => value.comment === "");
+        yield* addresses.put(
+          blank.map((one) => ({
+            ...one,
+            value: { ...one.value, comment: comments.get(BigInt(one.seq)) ?? "" },
+          })),
+        );
+      });
     }
-    await this.#table.flush();
   }
 
   /** Returns the assigned address at an index. @throws WalletServiceError `AddressNotFound` */
-  at(index: bigint): AssignedAddress {
-    const row = index < this.next ? this.#table.rows[Number(index)] : undefined;
-    if (index !== CHANGE_SUBADDRESS && row === undefined) {
-      throw new WalletServiceError("AddressNotFound", `the account has not assigned subaddress ${index}`, {
-        data: { index },
-      });
-    }
-    const owner = this.#owner;
-    return {
-      accountId: owner.id,
-      subaddressIndex: index,
-      comment: row?.comment ?? CHANGE_COMMENT,
-      // Derived lazily, because an account may have a very large number of addresses.
-      get address() {
-        return addressOf(owner, index);
-      },
-    };
+  *at(index: bigint): Read<AssignedAddress> {
+    const comment =
+      index === CHANGE_SUBADDRESS ? CHANGE_COMMENT : (yield* this.readComments([index])).get(index);
+    if (comment !== undefined) return this.#describe(index, comment);
+    throw new WalletServiceError("AddressNotFound", `the account has not assigned subaddress ${index}`, {
+      data: { index },
+    });
   }
 
-  commentOf(index: bigint): string {
-    return (index < this.next && this.#table.rows[Number(index)]?.comment) || "";
+  /** Returns the comments of those subaddresses that are assigned, by index. */
+  *readComments(indices: readonly bigint[]): Read<ReadonlyMap<bigint, string>> {
+    const seq = [...new Set(indices)].filter((index) => index < this.#next).map(Number);
+    const found = yield* this.#tables.addresses.find({ account: this.#account, seq });
+    return new Map(found.map(({ seq, value }) => [BigInt(seq), value.comment]));
   }
 
-  list({ offset = 0, limit = Number.POSITIVE_INFINITY }: Page = {}): readonly AssignedAddress[] {
-    const end = Math.min(offset + limit, this.#table.length + 1);
-    return Array.from({ length: Math.max(end - offset, 0) }, (_, i) =>
-      this.at(offset + i < this.#table.length ? BigInt(offset + i) : CHANGE_SUBADDRESS),
+  /** Lists the addresses in index order, with the change address last. */
+  *list(page?: Page): Listing<AssignedAddress> {
+    const window = new Window(page);
+    const describe = mapEntries<AddressRecord, AssignedAddress>(({ seq, value }) =>
+      this.#describe(BigInt(seq), value.comment),
     );
+    yield* this.#tables.addresses.list({ account: this.#account }, describe, window);
+    yield { page: window.take([this.#describe(CHANGE_SUBADDRESS, CHANGE_COMMENT)]) };
   }
 
   /** Returns the index of the address with this 32-byte spend public key. */
-  indexOf(spendPublicKey: Uint8Array): bigint | undefined {
-    return this.#indices.get(bytesToHex(spendPublicKey));
+  *indexOf(spendPublicKey: Uint8Array): Read<bigint | undefined> {
+    if (this.isChange(spendPublicKey)) return CHANGE_SUBADDRESS;
+    const found = yield* findAddressRows(this.#tables, spendPublicKey);
+    const own = found.find(({ account }) => account === this.#account);
+    return own && BigInt(own.seq);
   }
 
-  clear(): Promise<void> {
-    return this.#table.clear();
+  isChange(spendPublicKey: Uint8Array): boolean {
+    this.#changeKey ??= this.#spendPublicKeys(CHANGE_SUBADDRESS, 1)[0]!;
+    return equalBytes(this.#changeKey, spendPublicKey);
   }
 
-  #add(comment: string, spendPublicKey: Uint8Array): bigint {
-    const row = { comment, spendPublicKey };
-    const position = this.#table.add(row);
-    this.#index(row, position);
-    return BigInt(position);
+  async #append(comments: readonly string[]): Promise<void> {
+    const entries = this.#spendPublicKeys(this.#next, comments.length).map((spendPublicKey, i) =>
+      toAddressEntry(this.#tables, this.#account, Number(this.#next) + i, {
+        comment: comments[i] ?? "",
+        spendPublicKey,
+      }),
+    );
+    await this.#connection.transact(() => this.#tables.addresses.put(entries));
+    this.#next += BigInt(entries.length);
   }
 
-  #index(row: AddressRow | undefined, position: number): void {
-    if (row !== undefined) this.#indices.set(bytesToHex(row.spendPublicKey), BigInt(position));
+  #describe(subaddressIndex: bigint, comment: string): AssignedAddress {
+    const owner = this.#owner;
+    return {
+      accountId: owner.id,
+      subaddressIndex,
+      comment,
+      // Derived lazily, because an account may have a very large number of addresses.
+      get address() {
+        return addressOf(owner, subaddressIndex);
+      },
+    };
   }
 
   #spendPublicKeys(from: bigint, count: number): readonly Uint8Array[] {
@@ -155,4 +166,13 @@ export class AssignedAddresses {
 /** Returns an account's subaddress at an index, whether or not that subaddress is assigned. */
 export function addressOf({ keys, mainAddress }: AddressOwner, index: bigint): PublicAddress {
   return index === 0n ? mainAddress : keys.subaddress(index);
+}
+
+/** Finds an assigned address in all accounts by its 32-byte spend public key. */
+export function findAddressRows(tables: Tables, spendPublicKey: Uint8Array) {
+  return tables.addresses.find({ key: tables.hash("address", spendPublicKey) });
+}
+
+export function toAddressEntry(tables: Tables, account: string, seq: number, value: AddressRecord) {
+  return { key: tables.hash("address", value.spendPublicKey), account, seq, value };
 }

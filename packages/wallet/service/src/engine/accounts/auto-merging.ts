@@ -1,12 +1,9 @@
 import { SdkError } from "@mobilecoin-ts/sdk";
 import type { ServiceAccount } from "../engine.ts";
-import type { TransactionLogs } from "../logs/transaction-logs.ts";
+import type { LogRecord } from "../views/log-record.ts";
 import type { ManagedAccount } from "./managed-account.ts";
 
 const DAY_MS = 24 * 60 * 60 * 1_000;
-
-/** The id prefix of the payments that a wallet makes to merge outputs. */
-const MERGE_ID = "merge ";
 
 /**
  * The limits on automatic merging. Small outputs are merged in advance so that a large payment does not have to wait
@@ -25,12 +22,13 @@ export type MergingLimits = ReadonlyMap<bigint, MergingLimit>;
 /** Merges the outputs that accounts have received, within the operator's limits. */
 export class AutoMerging {
   readonly #limits: MergingLimits;
-  readonly #logs: TransactionLogs;
+  readonly #listMerges: (accountId: string) => AsyncIterable<LogRecord>;
   readonly #busy = new Set<string>();
 
-  constructor(limits: MergingLimits, logs: TransactionLogs) {
+  /** @param listMerges Lists an account's merges, most recently submitted first. */
+  constructor(limits: MergingLimits, listMerges: (accountId: string) => AsyncIterable<LogRecord>) {
     this.#limits = limits;
-    this.#logs = logs;
+    this.#listMerges = listMerges;
   }
 
   /** Merges an account's outputs if that is needed. Throws the same errors as `OpenWallet.pay`. */
@@ -53,7 +51,7 @@ export class AutoMerging {
     const goal = { tokenId, amount: limit.payable };
     try {
       for await (const step of account.opened.wallet.merge(goal, { signal })) {
-        if (this.#feesOfDay(account, tokenId) + step.fee > limit.dailyFees) return;
+        if ((await this.#feesOfDay(account, tokenId)) + step.fee > limit.dailyFees) return;
         await step.approve();
       }
     } catch (error) {
@@ -62,12 +60,12 @@ export class AutoMerging {
     }
   }
 
-  #feesOfDay({ id }: ServiceAccount, tokenId: bigint): bigint {
+  async #feesOfDay({ id }: ServiceAccount, tokenId: bigint): Promise<bigint> {
     const since = BigInt(Date.now() - DAY_MS);
     let fees = 0n;
-    for (const log of this.#logs.list({ accountId: id })) {
-      const isMerge = log.idempotencyKey.startsWith(MERGE_ID) && log.status !== "failed";
-      if (isMerge && log.createdAt > since && log.feeTokenId === tokenId) fees += log.fee;
+    for await (const log of this.#listMerges(id)) {
+      if (log.createdAt <= since) break;
+      if (log.status !== "failed" && log.feeTokenId === tokenId) fees += log.fee;
     }
     return fees;
   }

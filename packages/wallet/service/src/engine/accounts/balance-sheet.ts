@@ -2,8 +2,8 @@ import { type Amount, MAX_INPUTS } from "@mobilecoin-ts/transaction";
 import type { TokenBalance } from "../engine.ts";
 import { SortedValues } from "./sorted-values.ts";
 
-/** The balance category that an output counts towards. */
-export type BalanceCategory = Exclude<keyof TokenBalance, "maxSpendable">;
+/** The balance category of an output that is not known to be spent. */
+export type BalanceCategory = Exclude<keyof TokenBalance, "maxSpendable" | "spent" | "secreted">;
 
 interface TokenSums {
   readonly sums: Record<BalanceCategory, bigint>;
@@ -14,9 +14,15 @@ interface TokenSums {
 /** Running totals by token. They are updated with each output, so a query does not have to sum the outputs. */
 export class BalanceSheet {
   readonly #tokens = new Map<bigint, TokenSums>();
+  #count = 0;
+
+  get isEmpty(): boolean {
+    return this.#count === 0;
+  }
 
   add(category: BalanceCategory, { value, tokenId }: Amount): void {
     const { sums, spendable } = this.#sumsOf(tokenId);
+    this.#count++;
     sums[category] += value;
     if (isSpendable(category)) spendable.add(value);
   }
@@ -24,27 +30,30 @@ export class BalanceSheet {
   /** Reverses an earlier `add`. */
   remove(category: BalanceCategory, { value, tokenId }: Amount): void {
     const { sums, spendable } = this.#sumsOf(tokenId);
+    this.#count--;
     sums[category] -= value;
     if (isSpendable(category)) spendable.remove(value);
   }
 
-  /** The ids of all tokens that were ever added to this balance sheet, in ascending order. */
-  get tokenIds(): readonly bigint[] {
-    return [...this.#tokens.keys()].sort((a, b) => Number(a - b));
+  /** The ids of all tokens that were ever added to this balance sheet. */
+  get tokenIds(): Iterable<bigint> {
+    return this.#tokens.keys();
   }
 
-  /** Returns the balances by token id. `fees` holds the transaction fee of each token; a missing fee counts as 0. */
-  balances(fees: ReadonlyMap<bigint, bigint>, tokenIds = this.tokenIds): ReadonlyMap<bigint, TokenBalance> {
-    const balances = new Map<bigint, TokenBalance>();
-    for (const tokenId of tokenIds) {
-      const { sums, spendable } = this.#tokens.get(tokenId) ?? emptySums();
-      const { unverified, unspent, pending, spent, secreted, orphaned } = sums;
-      const payable = spendable.largest(MAX_INPUTS) - (fees.get(tokenId) ?? 0n);
-      const maxSpendable = payable > 0n ? payable : 0n;
-      // Listing the fields is faster than spreading `sums`.
-      balances.set(tokenId, { unverified, unspent, pending, spent, secreted, orphaned, maxSpendable });
-    }
-    return balances;
+  /** Returns a token's balance, given its transaction fee and the sums over its history. */
+  balance(tokenId: bigint, fee = 0n, { spent, secreted } = { spent: 0n, secreted: 0n }): TokenBalance {
+    const { sums, spendable } = this.#tokens.get(tokenId) ?? emptySums();
+    const { unverified, unspent, pending, orphaned } = sums;
+    const payable = spendable.largest(MAX_INPUTS) - fee;
+    return {
+      unverified,
+      unspent,
+      pending,
+      spent,
+      secreted,
+      orphaned,
+      maxSpendable: payable > 0n ? payable : 0n,
+    };
   }
 
   #sumsOf(tokenId: bigint): TokenSums {
@@ -58,7 +67,7 @@ export class BalanceSheet {
 }
 
 function emptySums(): TokenSums {
-  const sums = { unverified: 0n, unspent: 0n, pending: 0n, spent: 0n, secreted: 0n, orphaned: 0n };
+  const sums = { unverified: 0n, unspent: 0n, pending: 0n, orphaned: 0n };
   return { sums, spendable: new SortedValues() };
 }
 

@@ -5,28 +5,25 @@ import type { Subaddresses } from "@mobilecoin-ts/sdk";
 import type { BlockIndex, Tx } from "@mobilecoin-ts/transaction";
 import { decryptMemo, validateSenderMemo } from "@mobilecoin-ts/transaction/memos";
 import { type SyncedTxo, txoSyncResponseFile, type UnsyncedTxo } from "@mobilecoin-ts/transaction/offline";
+import { AccountListMethods, type ListSource } from "../../compat/sync-lists.ts";
 import type {
   AccountSecrets,
   AssignedAddress,
   BuiltTransaction,
   ClaimOptions,
   FinishedTransaction,
-  Outflow,
-  Page,
   ServiceAccount,
   ServiceOrder,
   SubmitOptions,
   TokenBalance,
   TransactionLog,
   Txo,
-  TxoFilter,
 } from "../engine.ts";
 import { WalletServiceError } from "../error.ts";
 import { AccountPayments, type PaymentsContext } from "../payments/account-payments.ts";
 import { type AccountKeys, type AccountRecord, keysOf } from "../store/account-record.ts";
 import { AccountWallet } from "./account-wallet.ts";
-import { type AssignedAddresses, addressOf } from "./assigned-addresses.ts";
-import { listTxos } from "./list-txos.ts";
+import { AssignedAddresses, addressOf } from "./assigned-addresses.ts";
 import { accountIdOf } from "./txo-id.ts";
 
 const U64_LIMIT = 1n << 64n;
@@ -38,21 +35,12 @@ const MAX_FOG_RANGE = 1000n;
 const KEY_IMAGE_BATCH = 256;
 
 export interface ManagedAccountContext extends PaymentsContext {
-  /** Returns the transaction fee for each token, keyed by token id. */
-  readonly fees: () => ReadonlyMap<bigint, bigint>;
-  /** Throws `LedgerMismatch` or `NotSynced` if the stored funds may not be the network's. */
-  readonly requireChain: () => void;
-  readonly openAddresses: (owner: {
-    readonly id: string;
-    readonly keys: AccountKeys;
-    readonly mainAddress: PublicAddress;
-  }) => Promise<AssignedAddresses>;
   /** Persists an account's current record. */
   readonly save: (account: ManagedAccount) => Promise<void>;
 }
 
 /** An account that the wallet service manages. */
-export class ManagedAccount implements ServiceAccount {
+export class ManagedAccount extends AccountListMethods implements ServiceAccount {
   readonly id: string;
   readonly keys: AccountKeys;
   readonly mainAddress: PublicAddress;
@@ -72,6 +60,7 @@ export class ManagedAccount implements ServiceAccount {
     assigned: AssignedAddresses,
     opened: AccountWallet,
   ) {
+    super();
     this.#record = record;
     this.#context = context;
     this.#payments = new AccountPayments(this, context);
@@ -96,10 +85,14 @@ export class ManagedAccount implements ServiceAccount {
   ): Promise<ManagedAccount> {
     const { mainAddress } = record;
     const owner = { id: accountIdOf(mainAddress), keys: keysOf(record), mainAddress };
-    const assigned = await context.openAddresses(owner);
+    const assigned = await AssignedAddresses.open(context.connection, context.tables, owner);
     await assigned.assignBefore(nextSubaddressIndex);
     const opened = await AccountWallet.open(walletOwner(record, owner, assigned), context, rescans);
     return new ManagedAccount(record, context, assigned, opened);
+  }
+
+  protected get listSource(): ListSource {
+    return this.#context;
   }
 
   get record(): AccountRecord {
@@ -194,6 +187,7 @@ export class ManagedAccount implements ServiceAccount {
   async assignAddress(comment = ""): Promise<AssignedAddress> {
     const assigned = await this.assigned.assign(comment);
     this.#opened.lookAt(assigned.subaddressIndex);
+    await this.#context.writer.flush();
     return assigned;
   }
 
@@ -204,6 +198,7 @@ export class ManagedAccount implements ServiceAccount {
       if (firstBlockIndex < this.firstBlockIndex) return this.#rescan({ lookedAt, firstBlockIndex });
       this.#opened.lookAt(subaddresses);
       if (lookedAt !== this.#record.lookedAt) await this.#change({ lookedAt });
+      await this.#context.writer.flush();
     });
   }
 
@@ -217,27 +212,8 @@ export class ManagedAccount implements ServiceAccount {
     return addressOf(this, subaddressIndex);
   }
 
-  assignedAddress(subaddressIndex: bigint): AssignedAddress {
-    return this.assigned.at(subaddressIndex);
-  }
-
-  addresses(page?: Page): readonly AssignedAddress[] {
-    return this.assigned.list(page);
-  }
-
   balances(): ReadonlyMap<bigint, TokenBalance> {
-    this.#context.requireChain();
-    return this.#opened.txos.balances(this.#context.fees());
-  }
-
-  balancesOf(subaddressIndex: bigint): ReadonlyMap<bigint, TokenBalance> {
-    this.#context.requireChain();
-    return this.#opened.txos.balances(this.#context.fees(), subaddressIndex);
-  }
-
-  txos(filter: TxoFilter = {}): readonly Txo[] {
-    this.#context.requireChain();
-    return listTxos(this, this.#opened.txos, this.#context.logs, filter);
+    return this.#context.queries.balances(this.id);
   }
 
   build(order: ServiceOrder): Promise<BuiltTransaction> {
@@ -272,10 +248,6 @@ export class ManagedAccount implements ServiceAccount {
     return this.#payments.describe(logId);
   }
 
-  outflowOf(logId: string): Outflow {
-    return this.#payments.outflowOf(logId);
-  }
-
   isSenderOf({ txOut, subaddressIndex, sharedSecret }: Txo, address: PublicAddress): boolean {
     if (!(this.keys instanceof AccountKey)) {
       throw new WalletServiceError(
@@ -294,8 +266,8 @@ export class ManagedAccount implements ServiceAccount {
   }
 
   unsyncedTxos(): readonly UnsyncedTxo[] {
-    return [...this.#opened.txos.list({ status: "unverified" })].map((txo) => ({
-      txOutPublicKey: txo.found.output.txOut.publicKey,
+    return this.#opened.txos.unverified.map((txo) => ({
+      txOutPublicKey: txo.txOut.publicKey,
       subaddress: txo.subaddressIndex ?? 0n,
     }));
   }

@@ -1,56 +1,38 @@
-import {
-  AccountKey,
-  CHANGE_SUBADDRESS,
-  FIRST_RESERVED_SUBADDRESS,
-  shortAddressHash,
-} from "@mobilecoin-ts/account";
-import { LruMap } from "@mobilecoin-ts/runtime";
-import type { AccountOutput, UnverifiedTxOut } from "@mobilecoin-ts/sdk";
+import { AccountKey, shortAddressHash } from "@mobilecoin-ts/account";
+import { bytesToHex } from "@mobilecoin-ts/crypto";
 import { type BlockIndex, validateSenderMemo } from "@mobilecoin-ts/transaction";
-import type { AccountTxos, OwnTxo } from "../accounts/account-txos.ts";
+import { collect, type Read } from "../../database/program.ts";
 import { type AddressOwner, addressOf } from "../accounts/assigned-addresses.ts";
-import type { UncertaintyReason } from "../engine.ts";
-import { BlockClassifier } from "./block-classifier.ts";
-import { type DepositRecord, depositRecordOf } from "./deposit-record.ts";
+import type { TxoFilter, UncertaintyReason } from "../engine.ts";
+import type { OutputIndex } from "../views/output-index.ts";
+import { isPlaced, type OwnTxo, type PlacedTxo } from "../views/own-txo.ts";
+import { BlockClassifier, type Verdict } from "./block-classifier.ts";
 import { UnknownFunds } from "./unknown-funds.ts";
-
-const MAX_CACHED_ADDRESS_HASHES = 10_000;
 
 export interface DepositOwner extends AddressOwner {
   /** Whether the account may have received funds before its first block. */
   readonly hasUnscannedPast: boolean;
 }
 
-/**
- * Tracks which of an account's outputs still need to be classified, along with the information needed to classify them.
- * This state is not persisted.
- */
+/** Tracks which of an account's outputs need to be classified. It sees the same state as the table of outputs. */
 export class AccountDeposits {
   readonly #owner: DepositOwner;
-  readonly #txos: AccountTxos;
-  #arrivals: OwnTxo[] = [];
-  /** The account's spent outputs, grouped by the block in which they were spent. */
-  readonly #spends = new Map<BlockIndex, OwnTxo[]>();
-  /** The totals of outputs whose key images are unknown, keyed by `fundsKey`. */
+  #arrivals: PlacedTxo[] = [];
+  /** The outputs whose key images are unknown, keyed by hex public key. */
+  readonly #unknown = new Map<string, OwnTxo>();
+  /** The totals of those outputs, keyed by token and by state or subaddress. */
   readonly #unknownFunds = new Map<string, UnknownFunds>();
-  readonly #uncertain = new Map<OwnTxo, UncertaintyReason>();
+  readonly #uncertain = new Map<PlacedTxo, UncertaintyReason>();
   /** The outputs whose classification is uncertain, excluding those that are already queued for reclassification. */
-  readonly #parked = new Set<OwnTxo>();
+  readonly #parked = new Set<PlacedTxo>();
   #hasNewFacts = false;
-  readonly #addressHashes = new LruMap<Uint8Array>(MAX_CACHED_ADDRESS_HASHES);
-  /**
-   * The classifiers for the most recently used block, keyed by token id. Caching one block is enough because outputs
-   * are classified in ledger order.
-   */
-  #block: { readonly index: BlockIndex; readonly classifiers: Map<bigint, BlockClassifier> } | undefined;
 
-  constructor(owner: DepositOwner, txos: AccountTxos) {
+  constructor(owner: DepositOwner) {
     this.#owner = owner;
-    this.#txos = txos;
   }
 
   /** The outputs that may be either deposits or change. */
-  get uncertain(): ReadonlyMap<OwnTxo, UncertaintyReason> {
+  get uncertain(): ReadonlyMap<PlacedTxo, UncertaintyReason> {
     return this.#uncertain;
   }
 
@@ -58,31 +40,24 @@ export class AccountDeposits {
     return this.#arrivals.length > 0 || (this.#hasNewFacts && this.#parked.size > 0);
   }
 
-  /** Records an output's new state. `previous` is undefined if the output is new. */
-  note(txo: OwnTxo, previous: AccountOutput | undefined): void {
-    const { found, spentIn } = txo;
-    this.#block = undefined;
-    if (previous?.state !== found.state) {
-      if (previous !== undefined) for (const funds of this.#fundsOf(previous)) funds.invalidate();
-      for (const funds of this.#fundsOf(found)) funds.add(txo);
-      // An ordinary new block cannot change a classification, but a previously unknown output can.
-      if (previous !== undefined || spentIn !== undefined) this.#hasNewFacts = true;
+  /** Records the new state of outputs, and queues those that have to be classified. */
+  note(txos: readonly OwnTxo[], arrivals: readonly PlacedTxo[]): void {
+    for (const txo of txos) {
+      const name = bytesToHex(txo.txOut.publicKey);
+      const before = this.#unknown.get(name);
+      if (before !== undefined) this.#count(before, "remove");
+      if (txo.keyImage === undefined) this.#count(txo, "add");
+      if (txo.keyImage === undefined) this.#unknown.set(name, txo);
+      else this.#unknown.delete(name);
+      // An ordinary new block cannot change a classification, but news about an earlier block can.
+      this.#hasNewFacts ||=
+        before !== undefined || (txo.spentIn !== undefined && this.#isUncertainIn(txo.spentIn));
     }
-    const wasSpent = previous?.state === "owned" && previous.output.spentIn !== undefined;
-    if (spentIn !== undefined && !wasSpent) {
-      const spends = this.#spends.get(spentIn);
-      if (spends === undefined) this.#spends.set(spentIn, [txo]);
-      else spends.push(txo);
-    }
-    const wasPlaced = previous !== undefined && previous.state !== "unclaimed";
-    if (!wasPlaced && found.state !== "unclaimed" && mayBeDeposit(found.output)) this.#arrivals.push(txo);
+    for (const txo of arrivals) this.#arrivals.push(txo);
   }
 
-  /**
-   * Returns the outputs that have arrived since the last call. Outputs with an uncertain classification are also
-   * returned if new information may resolve them.
-   */
-  takeArrivals(): readonly OwnTxo[] {
+  /** Returns the outputs that have arrived since the last call, and the uncertain ones if new facts may resolve them. */
+  takeArrivals(): readonly PlacedTxo[] {
     const arrivals = this.#hasNewFacts ? [...this.#arrivals, ...this.#parked] : this.#arrivals;
     if (this.#hasNewFacts) this.#parked.clear();
     this.#arrivals = [];
@@ -90,84 +65,60 @@ export class AccountDeposits {
     return arrivals;
   }
 
-  /** Classifies an output from a fully scanned block. If the output is a deposit, returns its deposit record. */
-  classify(txo: OwnTxo): DepositRecord | undefined {
-    if (txo.found.state === "unclaimed") return undefined;
-    const { output } = txo.found;
-    const classifier = this.#classifierOf(output);
-    const verdict = classifier.classify(output);
+  /** Records the result of classifying an output. */
+  record(txo: PlacedTxo, verdict: Verdict): void {
     if (verdict === "deposit" || verdict === "internal") this.#uncertain.delete(txo);
     else {
       this.#uncertain.set(txo, verdict);
       this.#parked.add(txo);
     }
-    if (verdict !== "deposit") return undefined;
-    return depositRecordOf(this.#owner.id, txo, classifier.isOwnTransfer(output));
   }
 
-  #classifierOf({ blockIndex, amount: { tokenId } }: UnverifiedTxOut): BlockClassifier {
-    if (this.#block?.index !== blockIndex) this.#block = { index: blockIndex, classifiers: new Map() };
-    const cached = this.#block.classifiers.get(tokenId);
-    if (cached !== undefined) return cached;
-    const ofToken = (txos: Iterable<OwnTxo>) =>
-      [...txos].flatMap(({ found }) =>
-        found.state !== "unclaimed" && found.output.amount.tokenId === tokenId ? [found.output] : [],
+  /** Returns the classifier for one token in a fully scanned block. */
+  *readClassifier(index: OutputIndex, blockIndex: BlockIndex, tokenId: bigint): Read<BlockClassifier> {
+    const list = (filter: TxoFilter) =>
+      collect(
+        index.list(filter, [], function* (txos) {
+          yield* [];
+          return txos.filter(isPlaced).filter(({ amount }) => amount.tokenId === tokenId);
+        }),
       );
-    const before = (scope: FundsScope) =>
-      this.#unknownFunds.get(fundsKey(tokenId, scope))?.before(blockIndex) ?? 0n;
-    const classifier = new BlockClassifier({
-      inputs: ofToken(this.#spends.get(blockIndex) ?? []),
-      outputs: () =>
-        ofToken(this.#txos.list({ minReceivedBlockIndex: blockIndex, maxReceivedBlockIndex: blockIndex })),
+    const inputs = yield* list({ spentBlockIndex: blockIndex });
+    const inBlock = { minReceivedBlockIndex: blockIndex, maxReceivedBlockIndex: blockIndex };
+    const outputs = inputs.length === 0 ? [] : yield* list(inBlock);
+    const before = (scope: string | bigint) =>
+      this.#unknownFunds.get(`${tokenId} ${scope}`)?.before(blockIndex) ?? 0n;
+    return new BlockClassifier({
+      inputs,
+      outputs: () => outputs,
       unverified: (subaddressIndex) => before(subaddressIndex ?? "unverified"),
-      orphaned: before("unclaimed"),
+      orphaned: before("orphaned"),
       hasUnscannedPast: this.#owner.hasUnscannedPast,
-      addressHash: (subaddressIndex) => this.#addressHash(subaddressIndex),
+      addressHash: (subaddressIndex) => shortAddressHash(addressOf(this.#owner, subaddressIndex)),
       isSelfAuthenticated: (output) => this.#isSelfAuthenticated(output),
     });
-    this.#block.classifiers.set(tokenId, classifier);
-    return classifier;
   }
 
-  /** Returns the `UnknownFunds` totals that include an output, given the output's state. */
-  #fundsOf({ state, output }: AccountOutput): readonly UnknownFunds[] {
-    if (state === "owned") return [];
-    const scopes: FundsScope[] = state === "unclaimed" ? [state] : [state, output.subaddressIndex];
-    return scopes.map((scope) => {
-      const key = fundsKey(output.amount.tokenId, scope);
-      const funds = this.#unknownFunds.get(key) ?? new UnknownFunds(state);
-      this.#unknownFunds.set(key, funds);
-      return funds;
-    });
+  #isUncertainIn(block: BlockIndex): boolean {
+    for (const { blockIndex } of this.#parked) if (blockIndex === block) return true;
+    return false;
   }
 
-  #addressHash(subaddressIndex: bigint): Uint8Array {
-    const key = String(subaddressIndex);
-    const hash = this.#addressHashes.get(key) ?? shortAddressHash(addressOf(this.#owner, subaddressIndex));
-    this.#addressHashes.set(key, hash);
-    return hash;
+  #count(txo: OwnTxo, change: "add" | "remove"): void {
+    for (const scope of isPlaced(txo) ? ["unverified", txo.subaddressIndex] : ["orphaned"]) {
+      const key = `${txo.amount.tokenId} ${scope}`;
+      const funds = this.#unknownFunds.get(key) ?? new UnknownFunds();
+      funds[change](txo);
+      if (funds.isEmpty) this.#unknownFunds.delete(key);
+      else this.#unknownFunds.set(key, funds);
+    }
   }
 
-  #isSelfAuthenticated({ memoPayload, subaddressIndex, txOut }: UnverifiedTxOut): boolean | undefined {
+  #isSelfAuthenticated({ memoPayload, subaddressIndex, txOut }: PlacedTxo): boolean | undefined {
     const { keys } = this.#owner;
     if (!(keys instanceof AccountKey)) return undefined;
     const address = addressOf(this.#owner, subaddressIndex);
     const viewPrivateKey = keys.subaddressViewPrivateKey(subaddressIndex);
     return validateSenderMemo(memoPayload, address, viewPrivateKey, txOut.publicKey);
   }
-}
-
-/**
- * Selects a group of outputs: all unverified ones, all unclaimed ones, or the unverified ones at a subaddress index.
- */
-type FundsScope = "unverified" | "unclaimed" | bigint;
-
-function fundsKey(tokenId: bigint, scope: FundsScope): string {
-  return `${tokenId} ${scope}`;
-}
-
-/** Returns whether an output may be a deposit. This keeps ordinary change out of the classification queue. */
-function mayBeDeposit({ subaddressIndex, memo }: UnverifiedTxOut): boolean {
-  if (subaddressIndex === CHANGE_SUBADDRESS) return memo?.kind === "giftCodeSender";
-  return subaddressIndex < FIRST_RESERVED_SUBADDRESS;
 }

@@ -9,9 +9,9 @@ import {
   GIFT_CODE_SUBADDRESS,
 } from "@mobilecoin-ts/account";
 import { equalBytes } from "@mobilecoin-ts/crypto";
-import type { UnverifiedTxOut } from "@mobilecoin-ts/sdk";
 import { MAX_INPUTS, type Memo, parseMemo, TransactionError } from "@mobilecoin-ts/transaction";
 import type { UncertaintyReason } from "../engine.ts";
+import type { PlacedTxo } from "../views/own-txo.ts";
 
 /**
  * The subaddress index for legacy change. Older wallets send the change from every payment either to this subaddress or
@@ -27,9 +27,9 @@ export type Verdict = "deposit" | "internal" | UncertaintyReason;
  */
 export interface BlockFacts {
   /** The account's outputs that are known to have been spent in the block. */
-  readonly inputs: readonly UnverifiedTxOut[];
+  readonly inputs: readonly PlacedTxo[];
   /** Lists the outputs that the account received in the block. */
-  readonly outputs: () => readonly UnverifiedTxOut[];
+  readonly outputs: () => readonly PlacedTxo[];
   /**
    * Returns the total value of earlier outputs whose key images are still unknown. If `subaddressIndex` is set, only
    * the outputs of that subaddress count.
@@ -45,7 +45,7 @@ export interface BlockFacts {
    * Returns whether an output's sender memo was written by the same address that received the output. Returns undefined
    * if the account has only view keys.
    */
-  readonly isSelfAuthenticated: (output: UnverifiedTxOut) => boolean | undefined;
+  readonly isSelfAuthenticated: (output: PlacedTxo) => boolean | undefined;
 }
 
 interface ReadOutput {
@@ -89,7 +89,7 @@ export class BlockClassifier {
     this.#unknown = facts.unverified() + facts.orphaned;
   }
 
-  classify(output: UnverifiedTxOut): Verdict {
+  classify(output: PlacedTxo): Verdict {
     const read = readOutput(output);
     const { subaddressIndex, value, memo } = read;
     if (value === 0n) return "internal";
@@ -106,7 +106,7 @@ export class BlockClassifier {
   }
 
   /** Returns whether a deposit appears to come from one of the account's own transactions. */
-  isOwnTransfer(output: UnverifiedTxOut): boolean {
+  isOwnTransfer(output: PlacedTxo): boolean {
     if (output.subaddressIndex === CHANGE_SUBADDRESS) return true;
     if (output.amount.value >= this.#spent) return false;
     const read = readOutput(output);
@@ -247,11 +247,17 @@ export class BlockClassifier {
   }
 }
 
+/** Returns whether an output may be a deposit. This keeps ordinary change out of the classification queue. */
+export function mayBeDeposit({ subaddressIndex, memo }: PlacedTxo): boolean {
+  if (subaddressIndex === CHANGE_SUBADDRESS) return memo?.kind === "giftCodeSender";
+  return subaddressIndex < FIRST_RESERVED_SUBADDRESS;
+}
+
 /**
  * Extracts the fields that classification needs. Parses the raw memo, because the wallet hides change memos that are
  * not on the change subaddress.
  */
-function readOutput({ subaddressIndex, amount: { value }, memo, memoPayload }: UnverifiedTxOut): ReadOutput {
+function readOutput({ subaddressIndex, amount: { value }, memo, memoPayload }: PlacedTxo): ReadOutput {
   try {
     return { subaddressIndex, value, memo: memo ?? parseMemo(memoPayload) };
   } catch (error) {

@@ -45,7 +45,7 @@ const weightBytes = new DataView(new ArrayBuffer(16));
  * Returns a deposit's weight, which is the value that it adds to a digest. The weight is the first 16 bytes of the
  * deposit's public key.
  */
-export function weightOf({ publicKey }: DepositRecord): bigint {
+export function weightOf({ publicKey }: Pick<DepositRecord, "publicKey">): bigint {
   // Copy byte by byte, because reading `publicKey.buffer` would make V8 move each small array into a separate native
   // allocation.
   for (let i = 0; i < 16; i++) weightBytes.setUint8(i, publicKey[i]!);

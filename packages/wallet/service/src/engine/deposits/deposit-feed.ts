@@ -1,87 +1,119 @@
-import { bytesToHex } from "@mobilecoin-ts/crypto";
+import { setImmediate } from "node:timers/promises";
 import { abortable } from "@mobilecoin-ts/runtime";
-import type { Deposit, DepositCursor } from "../engine.ts";
+import type { BlockCount } from "@mobilecoin-ts/transaction";
+import { type Read, read, type Write } from "../../database/program.ts";
+import type { AccountWallet, OpenedAccount } from "../accounts/account-wallet.ts";
+import type { DepositCursor } from "../engine.ts";
 import { WalletServiceError } from "../error.ts";
-import { type EngineRecords, PagedTable } from "../store/paged-table.ts";
-import { type DepositRecord, depositOf, depositRecordCodec } from "./deposit-record.ts";
+import type { StoredDeposit } from "../store/tables.ts";
+import type { IndexContext } from "../views/account-index.ts";
+import { hashDeposit } from "../views/output-index.ts";
+import type { PlacedTxo } from "../views/own-txo.ts";
+import type { BlockClassifier, Verdict } from "./block-classifier.ts";
+import { type DepositRecord, depositRecordOf } from "./deposit-record.ts";
 import { FeedOrder } from "./feed-order.ts";
 
-const DEFAULT_LIMIT = 100;
-
-export interface FeedContext {
-  /** Returns the comment on a deposit's subaddress, or an empty string if there is no comment. */
-  readonly commentOf: (record: DepositRecord) => string;
-  /** Returns whether the feed has every deposit that the service can currently find. */
-  readonly isSynced: () => boolean;
+interface Arrival {
+  /** The account's wallet. A rescan replaces it, and reports all outputs again. */
+  readonly opened: AccountWallet;
+  readonly txo: PlacedTxo;
 }
 
-/** An append-only list of deposits in the order in which they were found. Each is stored before it is published. */
+/** The number of outputs that are classified in one transaction. */
+const BATCH_SIZE = 128;
+
+/** Classifies the outputs that accounts receive, and appends the deposits to the feed in ledger order. */
 export class DepositFeed {
-  readonly #table: PagedTable<DepositRecord>;
-  readonly #context: FeedContext;
-  readonly #published: FeedOrder;
-  /** The hex public keys of all deposits in the table. */
-  readonly #known = new Set<string>();
+  readonly #context: IndexContext;
+  readonly #order: FeedOrder;
+  /** The outputs that are held back because at least one synced account has not scanned their block yet. */
+  #waiting: readonly Arrival[] = [];
+  /** Outputs from blocks that the feed has already passed, for example after an import. The next one is at the end. */
+  #late: Arrival[] = [];
+  #lastCursor: DepositCursor | undefined;
   #wait = Promise.withResolvers<void>();
   #isClosed = false;
 
-  constructor(table: PagedTable<DepositRecord>, context: FeedContext) {
-    this.#table = table;
+  /** @param isSynced Returns whether the feed has every deposit that the service can currently find. */
+  constructor(context: IndexContext, lastCursor: DepositCursor | undefined, isSynced: () => boolean) {
     this.#context = context;
-    this.#published = new FeedOrder(context.isSynced);
-    for (const row of table.rows) if (row !== undefined) this.#known.add(bytesToHex(row.publicKey));
-    this.#publish(table.length);
-  }
-
-  /** Loads the table of stored deposits to pass to the constructor. */
-  static load(records: EngineRecords): Promise<PagedTable<DepositRecord>> {
-    return PagedTable.open(records, "deposits", depositRecordCodec);
+    this.#lastCursor = lastCursor;
+    this.#order = new FeedOrder(context.tables, isSynced);
   }
 
   get lastCursor(): DepositCursor | undefined {
-    return this.#published.lastCursor;
+    return this.#lastCursor;
   }
 
-  /** Whether some deposits are not stored yet, for example because a write failed. */
-  get hasUnpublished(): boolean {
-    return this.#table.length > this.#published.length;
+  /** Whether outputs from earlier blocks are still queued. If so, `collect` should be called again immediately. */
+  get hasLate(): boolean {
+    return this.#late.length > 0;
   }
 
-  /** Returns whether the feed contains the output with this hex public key. */
-  has(publicKey: string): boolean {
-    return this.#known.has(publicKey);
+  /** Returns whether any received output has yet to be classified and stored. */
+  hasBacklog(accounts: readonly OpenedAccount[]): boolean {
+    return (
+      this.hasLate || this.#waiting.length > 0 || accounts.some(({ opened }) => opened.deposits.hasArrivals)
+    );
   }
 
-  /** Appends the deposits that are new, and returns them once they are stored. Calls must not overlap. */
-  async add(deposits: readonly DepositRecord[]): Promise<readonly Deposit[]> {
-    for (const deposit of deposits) {
-      const publicKey = bytesToHex(deposit.publicKey);
-      if (this.#known.has(publicKey)) continue;
-      this.#known.add(publicKey);
-      this.#table.add(deposit);
-    }
-    if (!this.hasUnpublished) return [];
-    const { length } = this.#table;
-    await this.#table.flush();
-    const before = this.lastCursor;
-    this.#publish(length);
-    this.#wake();
-    return this.list(before, length);
-  }
-
-  /** Implements `WalletEngine.deposits`. */
-  list(after: DepositCursor | undefined, limit = DEFAULT_LIMIT): readonly Deposit[] {
-    return this.#published
-      .read(after, limit)
-      .map(({ record, cursor }) => depositOf(record, cursor, this.#context.commentOf(record)));
+  read(after: DepositCursor | undefined, limit: number): Read<readonly StoredDeposit[]> {
+    return this.#order.read(after, limit);
   }
 
   /** Implements `WalletEngine.nextDeposit`. */
   async next(after: DepositCursor | undefined, signal?: AbortSignal): Promise<void> {
-    while (this.#published.read(after, 1).length === 0) {
+    for (;;) {
+      const { promise } = this.#wait;
       if (this.#isClosed) throw new WalletServiceError("Closed", "the wallet service is shutting down");
-      await abortable(this.#wait.promise, signal);
+      if ((await read(this.#context.connection, this.read(after, 1))).length > 0) return;
+      await abortable(promise, signal);
     }
+  }
+
+  /**
+   * Appends to the feed the deposits from blocks that all synced accounts have scanned, along with a batch of deposits
+   * that were found late. Returns the new deposits.
+   *
+   * @param passed The number of blocks that the feed has already processed.
+   */
+  collect(accounts: readonly OpenedAccount[], passed: BlockCount): Promise<readonly StoredDeposit[]> {
+    return this.#context.writer.afterFlush(async () => {
+      if (!this.hasBacklog(accounts)) return [];
+      const wallets = new Set(accounts.map(({ opened }) => opened));
+      const arrivals = [...wallets].flatMap((opened) =>
+        opened.deposits.takeArrivals().map((txo) => ({ opened, txo })),
+      );
+      const isCurrent = ({ opened }: Arrival) => wallets.has(opened);
+      const isLate = ({ txo }: Arrival) => txo.blockIndex < passed;
+      const late = arrivals.filter(isLate);
+      if (late.length > 0)
+        this.#late = [...this.#late, ...late].filter(isCurrent).sort(inLedgerOrder).reverse();
+      this.#waiting = [...this.#waiting, ...arrivals.filter((one) => !isLate(one))]
+        .filter(isCurrent)
+        .sort(inLedgerOrder);
+
+      let end = 1n << 64n;
+      for (const { isInStep, nextBlockIndex } of accounts)
+        if (isInStep && nextBlockIndex < end) end = nextBlockIndex;
+      const isDue = ({ opened, txo }: Arrival) => txo.blockIndex < end && txo.blockIndex < opened.blockCount;
+      const next = this.#late.slice(-BATCH_SIZE);
+      const added = [...(await this.#publish(next.toReversed().filter(isCurrent)))];
+      this.#late.length -= next.length;
+      const due = this.#waiting.filter(isDue);
+      const done = new Set<Arrival>();
+      try {
+        for (let start = 0; start < due.length; start += BATCH_SIZE) {
+          const batch = due.slice(start, start + BATCH_SIZE);
+          added.push(...(await this.#publish(batch)));
+          for (const arrival of batch) done.add(arrival);
+          if (start + BATCH_SIZE < due.length) await setImmediate();
+        }
+      } finally {
+        this.#waiting = this.#waiting.filter((arrival) => !done.has(arrival));
+      }
+      return added;
+    });
   }
 
   close(): void {
@@ -89,16 +121,45 @@ export class DepositFeed {
     this.#wake();
   }
 
-  #publish(length: number): void {
-    for (const row of this.#table.rows.slice(this.#published.length, length)) {
-      if (row === undefined) {
-        throw new WalletServiceError(
-          "StoreDamaged",
-          "a deposit is missing from the stored feed: restore the store from a backup",
-        );
-      }
-      this.#published.append(row);
+  async #publish(arrivals: readonly Arrival[]): Promise<readonly StoredDeposit[]> {
+    if (arrivals.length === 0) return [];
+    const { verdicts, added } = await this.#context.connection.transact(() => this.#classify(arrivals));
+    for (const [{ opened, txo }, verdict] of verdicts) opened.deposits.record(txo, verdict);
+    this.#lastCursor = added.at(-1)?.cursor ?? this.#lastCursor;
+    if (added.length > 0) this.#wake();
+    return added;
+  }
+
+  *#classify(
+    arrivals: readonly Arrival[],
+  ): Write<{ verdicts: Map<Arrival, Verdict>; added: readonly StoredDeposit[] }> {
+    const { tables } = this.#context;
+    const hash = ({ txo }: Arrival) => hashDeposit(tables, txo.txOut.publicKey);
+    // An account that shares its keys with another one may find the same deposit.
+    const published = new Set(
+      (yield* tables.deposits.find({ key: arrivals.map(hash) })).map(({ key }) => key),
+    );
+    const classifiers = new Map<string, BlockClassifier>();
+    const verdicts = new Map<Arrival, Verdict>();
+    const records: DepositRecord[] = [];
+    const decided: Arrival[] = [];
+    for (const arrival of arrivals) {
+      const { opened, txo } = arrival;
+      const { blockIndex, amount } = txo;
+      const name = `${opened.owner.id} ${blockIndex} ${amount.tokenId}`;
+      const classifier =
+        classifiers.get(name) ??
+        (yield* opened.deposits.readClassifier(opened.index.outputs, blockIndex, amount.tokenId));
+      classifiers.set(name, classifier);
+      const verdict = published.has(hash(arrival)) ? "deposit" : classifier.classify(txo);
+      verdicts.set(arrival, verdict);
+      if (verdict === "deposit")
+        records.push(depositRecordOf(opened.owner.id, txo, classifier.isOwnTransfer(txo)));
+      if (verdict === "deposit" || verdict === "internal") decided.push(arrival);
     }
+    for (const [account, own] of Map.groupBy(decided, ({ opened }) => opened.index.key))
+      yield* tables.unclassified.remove(account, own.map(hash));
+    return { verdicts, added: yield* this.#order.append(records) };
   }
 
   #wake(): void {
@@ -106,4 +167,8 @@ export class DepositFeed {
     this.#wait = Promise.withResolvers();
     resolve();
   }
+}
+
+function inLedgerOrder(a: Arrival, b: Arrival): number {
+  return Number(a.txo.globalIndex - b.txo.globalIndex);
 }

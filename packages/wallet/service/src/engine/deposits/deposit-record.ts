@@ -1,8 +1,9 @@
 import { type Codec, f, message } from "@mobilecoin-ts/wire";
-import type { OwnTxo } from "../accounts/account-txos.ts";
+import { txoIdOf } from "../accounts/txo-id.ts";
 import type { Deposit, DepositCursor } from "../engine.ts";
+import type { PlacedTxo } from "../views/own-txo.ts";
 
-/** A stored deposit. Its row number is its position in the feed. */
+/** A stored deposit. */
 export interface DepositRecord {
   readonly accountId: string;
   readonly txoId: string;
@@ -35,13 +36,13 @@ export const depositRecordCodec: Codec<DepositRecord> = message("Deposit", {
   isOwnTransfer: f.bool(10),
 });
 
-export function depositRecordOf(accountId: string, txo: OwnTxo, isOwnTransfer = false): DepositRecord {
-  const { txOut, amount, blockIndex, receivedAt, globalIndex } = txo.found.output;
+export function depositRecordOf(accountId: string, txo: PlacedTxo, isOwnTransfer = false): DepositRecord {
+  const { txOut, amount, blockIndex, receivedAt, globalIndex } = txo;
   return {
     accountId,
-    txoId: txo.id,
+    txoId: txoIdOf(txOut),
     publicKey: txOut.publicKey,
-    subaddressIndex: txo.subaddressIndex ?? 0n,
+    subaddressIndex: txo.subaddressIndex,
     value: amount.value,
     tokenId: amount.tokenId,
     blockIndex,

@@ -1,6 +1,10 @@
 import { createHash } from "node:crypto";
 import { bytesToHex } from "@mobilecoin-ts/crypto";
-import { expect, test } from "vitest";
+import { expect, onTestFinished, test } from "vitest";
+import { runSync, type Write } from "../../database/program.ts";
+import { migrate } from "../../database/schema.ts";
+import { SqliteConnection } from "../../database/sqlite.ts";
+import { Tables } from "../store/tables.ts";
 import type { DepositRecord } from "./deposit-record.ts";
 import { FeedOrder } from "./feed-order.ts";
 
@@ -15,13 +19,23 @@ function deposit(n: number, changes: Partial<DepositRecord> = {}): DepositRecord
   };
 }
 
-function feedOf(deposits: readonly (number | DepositRecord)[], isSynced = true): FeedOrder {
-  const feed = new FeedOrder(() => isSynced);
-  for (const one of deposits) feed.append(typeof one === "number" ? deposit(one) : one);
-  return feed;
+const tables = new Tables(new Uint8Array(32));
+
+function feedOf(deposits: readonly (number | DepositRecord)[], isSynced = true) {
+  const connection = new SqliteConnection();
+  onTestFinished(() => connection[Symbol.dispose]());
+  const run = <T>(program: Write<T>) => runSync(program, (step) => connection.execute(step));
+  const order = new FeedOrder(tables, () => isSynced);
+  run(migrate("sqlite"));
+  const entries = run(order.append(deposits.map((one) => (typeof one === "number" ? deposit(one) : one))));
+  return {
+    lastCursor: entries.at(-1)?.cursor,
+    append: (record: DepositRecord) => run(order.append([record])),
+    read: (after: string | undefined, limit: number) => run(order.read(after, limit)),
+  };
 }
 
-const read = (feed: FeedOrder, after: string | undefined) =>
+const read = (feed: ReturnType<typeof feedOf>, after: string | undefined) =>
   feed.read(after, 1000).map(({ record }) => Number(record.txoId));
 const cursorAfter = (deposits: readonly number[]) => feedOf(deposits).lastCursor;
 const legacyCursor = (position: number, n: number) =>

@@ -1,6 +1,10 @@
 import { LruMap } from "@mobilecoin-ts/runtime";
+import { collect, type Read, type Write } from "../../database/program.ts";
+import { BATCH_SIZE, mapEntries } from "../../database/table.ts";
 import type { DepositCursor } from "../engine.ts";
 import { WalletServiceError } from "../error.ts";
+import type { StoredDeposit, Tables } from "../store/tables.ts";
+import { hashDeposit } from "../views/output-index.ts";
 import {
   type Detour,
   formatCursor,
@@ -11,10 +15,7 @@ import {
   weightOf,
 } from "./cursor.ts";
 import type { DepositRecord } from "./deposit-record.ts";
-import { hasKeyPrefix, lengthsToTry, reorder } from "./reorder.ts";
-
-/** The number of rows between cached digests of the feed. */
-const CHECKPOINT_INTERVAL = 32;
+import { type FeedRow, hasKeyPrefix, lengthsToTry, reorder } from "./reorder.ts";
 
 /**
  * The maximum number of cursor positions to cache. The cache is for cursors issued by feeds that order the deposits
@@ -30,20 +31,13 @@ interface FeedPosition extends ReceivedSet {
   readonly detour?: Detour & { readonly order: readonly number[] };
 }
 
-export interface FeedEntry {
-  readonly record: DepositRecord;
-  readonly cursor: DepositCursor;
-}
-
 /**
  * The sequence of published deposits. It issues cursors, and can resume from a cursor issued by any deposit feed that
- * is based on the same ledger.
+ * is based on the same ledger. Resuming reads one row, unless that feed had another order.
  */
 export class FeedOrder {
+  readonly #tables: Tables;
   readonly #isSynced: () => boolean;
-  readonly #rows: DepositRecord[] = [];
-  readonly #checkpoints: bigint[] = [0n];
-  #digest = 0n;
   /**
    * Maps each cursor to its position. If the search for a cursor's position failed, the value is instead the feed's
    * length at the time of that search.
@@ -51,23 +45,25 @@ export class FeedOrder {
   readonly #positions = new LruMap<FeedPosition | number>(MAX_CACHED_POSITIONS);
 
   /** @param isSynced Returns whether the feed has every deposit that the service can currently find. */
-  constructor(isSynced: () => boolean) {
+  constructor(tables: Tables, isSynced: () => boolean) {
+    this.#tables = tables;
     this.#isSynced = isSynced;
   }
 
-  get length(): number {
-    return this.#rows.length;
-  }
-
-  /** The cursor that a reader holds after receiving every deposit, or undefined if the feed is empty. */
-  get lastCursor(): DepositCursor | undefined {
-    return this.length === 0 ? undefined : formatCursor({ count: this.length, digest: this.#digest });
-  }
-
-  append(record: DepositRecord): void {
-    this.#rows.push(record);
-    this.#digest = toDigest(this.#digest + weightOf(record));
-    if (this.length % CHECKPOINT_INTERVAL === 0) this.#checkpoints.push(this.#digest);
+  /** Appends the deposits that are not in the feed yet, and returns their entries. */
+  *append(records: readonly DepositRecord[]): Write<readonly StoredDeposit[]> {
+    const { deposits } = this.#tables;
+    const added = new Map(records.map((record) => [hashDeposit(this.#tables, record.publicKey), record]));
+    for (const { key } of yield* deposits.find({ key: [...added.keys()] })) added.delete(key);
+    if (added.size === 0) return [];
+    const [last] = yield* deposits.take({}, 1, "desc");
+    let position = readPosition(last?.value);
+    const entries = Array.from(added, ([key, record]) => {
+      position = advance(position, record);
+      return { key, seq: position.count - 1, value: { record, cursor: formatCursor(position) } };
+    });
+    yield* deposits.put(entries);
+    return entries.map(({ value }) => value);
   }
 
   /**
@@ -75,27 +71,34 @@ export class FeedOrder {
    *
    * @throws WalletServiceError `UnknownCursor`
    */
-  read(after: DepositCursor | undefined, limit: number): readonly FeedEntry[] {
-    const start = after === undefined ? { count: 0, digest: 0n } : this.#positionOf(after);
-    const { detour }: FeedPosition = start;
-    let { count, digest } = start;
-    const entries: FeedEntry[] = [];
-    while (count < this.length && entries.length < limit) {
-      const record = this.#rows[detour?.order[count] ?? count]!;
-      count++;
-      digest = toDigest(digest + weightOf(record));
-      // At the end of a detour, the reader has received the same deposits as a reader that followed the feed's own
-      // order.
-      const remaining = detour !== undefined && count < detour.length ? detour : undefined;
-      entries.push({ record, cursor: formatCursor({ count, digest }, remaining) });
+  *read(after: DepositCursor | undefined, limit: number): Read<readonly StoredDeposit[]> {
+    const start: FeedPosition =
+      after === undefined ? readPosition(undefined) : yield* this.#positionOf(after);
+    const { detour } = start;
+    let position: ReceivedSet = start;
+    const entries: StoredDeposit[] = [];
+    for (let isAtEnd = false; !isAtEnd && entries.length < limit; ) {
+      const { count } = position;
+      const length = Math.min(limit - entries.length, BATCH_SIZE);
+      const seq = Array.from({ length }, (_, i) => detour?.order[count + i] ?? count + i);
+      const found = new Map(
+        (yield* this.#tables.deposits.find({ seq })).map((one) => [one.seq, one.value.record]),
+      );
+      for (const record of seq.flatMap((one) => found.get(one) ?? [])) {
+        position = advance(position, record);
+        // At the end of a detour, the reader has received the same deposits as one that followed the feed's own order.
+        const remaining = detour !== undefined && position.count < detour.length ? detour : undefined;
+        entries.push({ record, cursor: formatCursor(position, remaining) });
+      }
+      isAtEnd = found.size < length;
     }
     const last = entries.at(-1);
-    if (last !== undefined && detour !== undefined && count < detour.length)
-      this.#positions.set(last.cursor, { count, digest, detour });
+    if (last !== undefined && detour !== undefined && position.count < detour.length)
+      this.#positions.set(last.cursor, { ...position, detour });
     return entries;
   }
 
-  #positionOf(cursor: DepositCursor): FeedPosition {
+  *#positionOf(cursor: DepositCursor): Read<FeedPosition> {
     const parsed = parseCursor(cursor);
     if (parsed === undefined) {
       throw new WalletServiceError(
@@ -104,52 +107,67 @@ export class FeedOrder {
       );
     }
     const { mark, detour } = parsed;
-    const own = this.#inOwnOrder(mark);
+    // The feed can grow during the reads, so the error describes the state before them.
+    const isSynced = this.#isSynced();
+    const own = yield* this.#inOwnOrder(mark);
     if (own !== undefined) return own;
     const cached = this.#positions.get(cursor);
     if (typeof cached === "object") return cached;
+    const length = yield* this.#tables.deposits.findEnd();
     // A count that matches by chance would resolve a legacy cursor to the wrong position, so legacy cursors are
     // resolved only when the feed is complete.
-    if (cached !== this.length && ("digest" in mark || this.#isSynced())) {
-      const position = (detour && this.#onDetour(mark, detour)) ?? this.#search(mark);
-      this.#positions.set(cursor, position ?? this.length);
+    if (cached !== length && mark.count <= length && ("digest" in mark || isSynced)) {
+      const position = yield* this.#search(mark, detour);
+      this.#positions.set(cursor, position ?? length);
       if (position !== undefined) return position;
     }
-    throw cannotResume(mark.count, this.length, this.#isSynced());
+    throw cannotResume(mark.count, length, isSynced);
   }
 
-  #inOwnOrder(mark: Mark): FeedPosition | undefined {
-    const { count } = mark;
-    const last = this.#rows[count - 1];
+  *#inOwnOrder(mark: Mark): Read<FeedPosition | undefined> {
+    const [last] = yield* this.#tables.deposits.find({ seq: mark.count - 1 });
     if (last === undefined) return undefined;
-    const checkpoint = Math.floor(count / CHECKPOINT_INTERVAL);
-    const rest = this.#rows.slice(checkpoint * CHECKPOINT_INTERVAL, count);
-    const digest = toDigest(this.#checkpoints[checkpoint]! + totalWeight(rest));
+    const { record } = last.value;
+    const position = readPosition(last.value);
     const isMatch =
-      "digest" in mark ? mark.digest === digest : last.globalIndex === undefined && hasKeyPrefix(last, mark);
-    return isMatch ? { count, digest } : undefined;
+      "digest" in mark
+        ? mark.digest === position.digest
+        : record.globalIndex === undefined && hasKeyPrefix(record, mark);
+    return isMatch ? position : undefined;
   }
 
-  #search(mark: Mark): FeedPosition | undefined {
-    for (const length of lengthsToTry(this.#rows)) {
-      const position = this.#onDetour(mark, { origin: mark, length });
-      if (position !== undefined) return position;
+  *#search(mark: Mark, known: Detour | undefined): Read<FeedPosition | undefined> {
+    const compact = mapEntries<StoredDeposit, FeedRow>(({ value }) => {
+      const { publicKey, blockIndex, globalIndex, isOwnTransfer } = value.record;
+      return { publicKey: publicKey.slice(), blockIndex, globalIndex, isOwnTransfer };
+    });
+    const rows = yield* collect(this.#tables.deposits.list({}, compact));
+    const { count } = mark;
+    const detours = lengthsToTry(rows).map((length) => ({ origin: mark, length }));
+    for (const { origin, length } of known && "digest" in mark ? [known, ...detours] : detours) {
+      const order =
+        length > rows.length || count > length ? undefined : reorder(rows.slice(0, length), origin);
+      if (order === undefined) continue;
+      const digest = toDigest(totalWeight(order.slice(0, count).map((position) => rows[position]!)));
+      if ("digest" in mark && mark.digest !== digest) continue;
+      return (
+        (yield* this.#inOwnOrder({ count, digest })) ?? { count, digest, detour: { origin, length, order } }
+      );
     }
     return undefined;
   }
-
-  #onDetour(mark: Mark, { origin, length }: Detour): FeedPosition | undefined {
-    const { count } = mark;
-    if (length > this.length || count > length || (mark !== origin && !("digest" in mark))) return undefined;
-    const order = reorder(this.#rows.slice(0, length), origin);
-    if (order === undefined) return undefined;
-    const digest = toDigest(totalWeight(order.slice(0, count).map((position) => this.#rows[position]!)));
-    if ("digest" in mark && mark.digest !== digest) return undefined;
-    return this.#inOwnOrder({ count, digest }) ?? { count, digest, detour: { origin, length, order } };
-  }
 }
 
-function totalWeight(records: readonly DepositRecord[]): bigint {
+function readPosition(last: StoredDeposit | undefined): ReceivedSet {
+  const mark = last && parseCursor(last.cursor)?.mark;
+  return mark !== undefined && "digest" in mark ? mark : { count: 0, digest: 0n };
+}
+
+function advance({ count, digest }: ReceivedSet, record: DepositRecord): ReceivedSet {
+  return { count: count + 1, digest: toDigest(digest + weightOf(record)) };
+}
+
+function totalWeight(records: readonly FeedRow[]): bigint {
   return records.reduce((sum, record) => sum + weightOf(record), 0n);
 }
 

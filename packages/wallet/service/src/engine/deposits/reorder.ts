@@ -6,6 +6,9 @@ import { bytesToHex } from "@mobilecoin-ts/crypto";
 import { type LegacyMark, type Mark, type ReceivedSet, toDigest, weightOf } from "./cursor.ts";
 import type { DepositRecord } from "./deposit-record.ts";
 
+/** The fields of a deposit that determine which cursors cover it. */
+export type FeedRow = Pick<DepositRecord, "publicKey" | "blockIndex" | "globalIndex" | "isOwnTransfer">;
+
 /** The maximum number of earlier feed states to search. Each search takes linear time. */
 const MAX_EARLIER_STATES = 4;
 
@@ -13,7 +16,7 @@ const MAX_EARLIER_STATES = 4;
  * Returns the positions of `rows` in a new order: the deposits that `mark` identifies come first, and the remaining
  * deposits keep their relative order. Returns undefined if the identified deposits cannot be determined from the rows.
  */
-export function reorder(rows: readonly DepositRecord[], mark: Mark): readonly number[] | undefined {
+export function reorder(rows: readonly FeedRow[], mark: Mark): readonly number[] | undefined {
   if (mark.count > rows.length) return undefined;
   const positions = rows.map((_, position) => position);
   const sorted = positions.toSorted((a, b) => compareInLedger(rows[a]!, rows[b]!));
@@ -30,7 +33,7 @@ export function reorder(rows: readonly DepositRecord[], mark: Mark): readonly nu
  * Returns the feed lengths at which to try `reorder`. The current length comes first, followed by the lengths that the
  * feed had just before its most recent late deposits were appended.
  */
-export function lengthsToTry(rows: readonly DepositRecord[]): readonly number[] {
+export function lengthsToTry(rows: readonly FeedRow[]): readonly number[] {
   const lengths = [rows.length];
   for (let i = rows.length - 1; i > 0 && lengths.length <= MAX_EARLIER_STATES; i--) {
     if (compareInLedger(rows[i - 1]!, rows[i]!) > 0) lengths.push(i);
@@ -38,7 +41,7 @@ export function lengthsToTry(rows: readonly DepositRecord[]): readonly number[] 
   return lengths;
 }
 
-export function hasKeyPrefix({ publicKey }: DepositRecord, { keyPrefix }: LegacyMark): boolean {
+export function hasKeyPrefix({ publicKey }: FeedRow, { keyPrefix }: LegacyMark): boolean {
   return bytesToHex(publicKey.subarray(0, 8)) === keyPrefix;
 }
 
@@ -46,7 +49,7 @@ export function hasKeyPrefix({ publicKey }: DepositRecord, { keyPrefix }: Legacy
  * Tries to match a cursor whose reader has received all deposits up to some point in the ledger, with at most two
  * exceptions.
  */
-function findSet(rows: readonly DepositRecord[], sorted: readonly number[], { count, digest }: ReceivedSet) {
+function findSet(rows: readonly FeedRow[], sorted: readonly number[], { count, digest }: ReceivedSet) {
   const positions = sorted.slice(0, count + 2);
   const weights = positions.map((position) => weightOf(rows[position]!));
   const surplusOf = (end: number) => toDigest(weights.slice(0, end).reduce((a, b) => a + b, -digest));
@@ -69,11 +72,7 @@ function findSet(rows: readonly DepositRecord[], sorted: readonly number[], { co
  * Tries to match a cursor whose reader has received all deposits between two points in the ledger. This happens if the
  * reader's service started scanning at a later block.
  */
-function findRange(
-  rows: readonly DepositRecord[],
-  sorted: readonly number[],
-  { count, digest }: ReceivedSet,
-) {
+function findRange(rows: readonly FeedRow[], sorted: readonly number[], { count, digest }: ReceivedSet) {
   const weightAt = (i: number) => (i < 0 ? 0n : weightOf(rows[sorted[i]!]!));
   let sum = 0n;
   for (let end = 1; end <= sorted.length; end++) {
@@ -88,7 +87,7 @@ function findRange(
  * accepted if its count matches the deposits in the ledger without those transfers. A count that includes the transfers
  * is rejected, because the difference could also be caused by deposits that are missing from this feed.
  */
-function findLegacy(rows: readonly DepositRecord[], sorted: readonly number[], mark: LegacyMark) {
+function findLegacy(rows: readonly FeedRow[], sorted: readonly number[], mark: LegacyMark) {
   const last = sorted.findIndex((position) => hasKeyPrefix(rows[position]!, mark));
   const all = sorted.slice(0, last + 1);
   const listed = all.filter((position, i) => i === last || !rows[position]!.isOwnTransfer);
@@ -99,6 +98,6 @@ function findLegacy(rows: readonly DepositRecord[], sorted: readonly number[], m
  * Compares deposits by their position in the ledger. Records from release 0.2 have no global index, so they keep
  * their existing order within a block.
  */
-function compareInLedger(a: DepositRecord, b: DepositRecord): number {
+function compareInLedger(a: FeedRow, b: FeedRow): number {
   return Number(a.blockIndex - b.blockIndex) || Number((a.globalIndex ?? -1n) - (b.globalIndex ?? -1n));
 }

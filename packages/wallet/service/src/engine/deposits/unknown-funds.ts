@@ -1,59 +1,45 @@
 import type { BlockIndex } from "@mobilecoin-ts/transaction";
-import type { OwnTxo } from "../accounts/account-txos.ts";
+import type { OwnTxo } from "../views/own-txo.ts";
 
-/** Totals the outputs whose key images are unknown. Any such output may have been spent in any later block. */
+/** Totals outputs whose key images are unknown. Any such output may have been spent in any later block. */
 export class UnknownFunds {
-  readonly #state: "unverified" | "unclaimed";
-  /** The outputs, which are in ledger order unless `#isStale` is set. */
-  #txos: OwnTxo[] = [];
-  /** The running totals of `#txos`. */
-  #totals: bigint[] = [];
-  #isStale = false;
+  readonly #txos = new Set<OwnTxo>();
+  /** The running total after each output, in ledger order. Undefined if it must be recomputed. */
+  #totals: { readonly blockIndex: BlockIndex; readonly total: bigint }[] | undefined = [];
 
-  /** @param state The output state to total. An output is included for as long as it is in this state. */
-  constructor(state: "unverified" | "unclaimed") {
-    this.#state = state;
+  get isEmpty(): boolean {
+    return this.#txos.size === 0;
   }
 
   add(txo: OwnTxo): void {
-    const last = this.#txos.at(-1);
-    if (last !== undefined && blockOf(last) > blockOf(txo)) this.#isStale = true;
-    this.#txos.push(txo);
+    this.#txos.add(txo);
+    if ((this.#totals?.at(-1)?.blockIndex ?? 0n) > txo.blockIndex) this.#totals = undefined;
     this.#addTotal(txo);
   }
 
-  /** Records that an output is no longer in the state that this instance totals. */
-  invalidate(): void {
-    this.#isStale = true;
+  remove(txo: OwnTxo): void {
+    this.#txos.delete(txo);
+    this.#totals = undefined;
   }
 
   /** Returns the total value of the outputs that were received before the block at `blockIndex`. */
   before(blockIndex: BlockIndex): bigint {
-    if (this.#isStale) this.#rebuild();
+    if (this.#totals === undefined) {
+      this.#totals = [];
+      for (const txo of [...this.#txos].sort((a, b) => Number(a.blockIndex - b.blockIndex)))
+        this.#addTotal(txo);
+    }
     let low = 0;
-    let high = this.#txos.length;
+    let high = this.#totals.length;
     while (low < high) {
       const middle = (low + high) >> 1;
-      if (blockOf(this.#txos[middle]!) < blockIndex) low = middle + 1;
+      if (this.#totals[middle]!.blockIndex < blockIndex) low = middle + 1;
       else high = middle;
     }
-    return this.#totals[low - 1] ?? 0n;
+    return this.#totals[low - 1]?.total ?? 0n;
   }
 
-  #rebuild(): void {
-    this.#txos = this.#txos
-      .filter(({ found }) => found.state === this.#state)
-      .sort((a, b) => Number(blockOf(a) - blockOf(b)));
-    this.#totals = [];
-    for (const txo of this.#txos) this.#addTotal(txo);
-    this.#isStale = false;
+  #addTotal({ blockIndex, amount }: OwnTxo): void {
+    this.#totals?.push({ blockIndex, total: (this.#totals.at(-1)?.total ?? 0n) + amount.value });
   }
-
-  #addTotal({ found }: OwnTxo): void {
-    this.#totals.push((this.#totals.at(-1) ?? 0n) + found.output.amount.value);
-  }
-}
-
-function blockOf({ found }: OwnTxo): BlockIndex {
-  return found.output.blockIndex;
 }

@@ -8,8 +8,8 @@ import { TaskQueue } from "@mobilecoin-ts/runtime";
 import { type LedgerHeights, SdkError } from "@mobilecoin-ts/sdk";
 import type { LedgerConnection } from "@mobilecoin-ts/sdk/files";
 import { z } from "zod";
+import type { EngineRecords } from "../../records/stored-value.ts";
 import { WalletServiceError } from "../error.ts";
-import type { EngineRecords } from "../store/paged-table.ts";
 
 const CHECKPOINT = "chain";
 

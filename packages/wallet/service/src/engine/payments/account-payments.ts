@@ -1,27 +1,35 @@
-import { bytesToHex, compareBytes, equalBytes } from "@mobilecoin-ts/crypto";
-import { type PaymentOutput, SdkError, type UnsignedPayment } from "@mobilecoin-ts/sdk";
-import { keyImagesOf, type Tx, type TxPrefix, txHash } from "@mobilecoin-ts/transaction";
+import { bytesToHex, equalBytes } from "@mobilecoin-ts/crypto";
+import {
+  type OpenWallet,
+  type Payment,
+  type PaymentOutput,
+  SdkError,
+  type UnsignedPayment,
+} from "@mobilecoin-ts/sdk";
+import { keyImagesOf, type Tx, type TxOut, type TxPrefix, txHash } from "@mobilecoin-ts/transaction";
 import { txSignRequestFile, txSignResponseFile } from "@mobilecoin-ts/transaction/offline";
-import type { OwnTxo } from "../accounts/account-txos.ts";
+import type { Read } from "../../database/program.ts";
 import type { AccountContext, AccountWallet } from "../accounts/account-wallet.ts";
 import { walletOrderOf } from "../accounts/order-options.ts";
-import { receivedTxo } from "../accounts/txo-views.ts";
 import type {
   BuiltTransaction,
   ClaimOptions,
   FinishedTransaction,
-  Outflow,
   ServiceAccount,
   ServiceOrder,
   SubmitOptions,
   TransactionLog,
+  Txo,
 } from "../engine.ts";
 import { WalletServiceError } from "../error.ts";
-import { builtOutputsOf, loggedInputOf, loggedOutputOf, spentBy, txOutsOf } from "../logs/log-of-payment.ts";
-import type { LogRecord } from "../logs/log-record.ts";
-import { required, transactionLogOf } from "../logs/transaction-logs.ts";
+import type { LogRecord } from "../views/log-record.ts";
+import type { OwnTxo } from "../views/own-txo.ts";
+import { builtOutputsOf, loggedInputOf, loggedOutputOf, nameLog, txOutsOf } from "../views/payment-view.ts";
+import { logNotFound, type Queries } from "../views/queries.ts";
+import { readCurrent } from "../views/reads.ts";
+import { receivedTxo } from "../views/txo-views.ts";
 import { toNotSynced } from "./not-synced.ts";
-import { type Movement, openOwnOutput, outflowOf, type Spender } from "./outflow.ts";
+import { findOwnOutputs, type Movement, readOutflow, type Spender } from "./outflow.ts";
 import { generatedKey, isKeyOfClaim, isKeyOfTransaction, keyOfTransaction } from "./payment-ids.ts";
 
 /** The error codes that may no longer occur once the account has more key images. */
@@ -29,7 +37,7 @@ const FUNDS_ERRORS: ReadonlySet<string> = new Set(["InsufficientFunds", "WouldNe
 
 /** The account members that the payment methods need. */
 interface PayingAccount
-  extends Omit<Spender, "otherSubaddresses">,
+  extends Spender,
     Pick<ServiceAccount, "kind" | "isTracked" | "lookAt" | "requiresSpendSubaddress">,
     Pick<ServiceAccount, "isManagedByHardwareWallet" | "syncWithHardwareWallet"> {
   readonly opened: AccountWallet;
@@ -37,9 +45,15 @@ interface PayingAccount
 }
 
 export interface PaymentsContext extends AccountContext {
-  /** Returns the public key of the output with this id. @throws WalletServiceError `TxoNotFound` */
-  readonly publicKeyOf: (txoId: string) => Uint8Array;
+  readonly queries: Queries;
 }
+
+/** A payment's idempotency key, the caller's comment, and the call to the wallet. */
+type Step = [
+  idempotencyKey: string,
+  comment: string | undefined,
+  run: (wallet: OpenWallet) => Promise<Payment>,
+];
 
 /** Implements the payment methods of `ServiceAccount` using the SDK's payment pipeline. */
 export class AccountPayments {
@@ -90,15 +104,15 @@ export class AccountPayments {
   }
 
   async submit(logId: string, { comment, signal, tx }: SubmitOptions = {}): Promise<TransactionLog> {
-    const { idempotencyKey, status, fee } = this.#log(logId);
-    const shown = () => transactionLogOf(required(this.#context.logs.find(logId), logId));
-    // Check the logs first. Another transaction may have created the same payee outputs, or may still create them, and
-    // the SDK is not aware of that transaction.
+    const { idempotencyKey, status, fee } = await this.#log(logId);
+    const show = () => this.#read((queries) => queries.transactionLog(logId));
+    // Another transaction may have created the same payee outputs, or may still create them.
+    const shown = await show();
     const isSettled =
       status === "failed"
-        ? shown().status !== "failed"
-        : isKeyOfTransaction(idempotencyKey) && shown().status === "succeeded";
-    if (isSettled) return shown();
+        ? shown.status !== "failed"
+        : isKeyOfTransaction(idempotencyKey) && shown.status === "succeeded";
+    if (isSettled) return shown;
     if (status === "failed") {
       throw new WalletServiceError(
         "TransactionFailed",
@@ -111,13 +125,13 @@ export class AccountPayments {
       status === "succeeded" &&
       (await this.#account.opened.wallet.payment(idempotencyKey))?.status.state === "void"
     )
-      return shown();
+      return shown;
     const attempt =
       tx && status === "signed" ? await this.#selectAttempt(idempotencyKey, tx, fee) : undefined;
     const log = await this.#logged(idempotencyKey, comment, (wallet) =>
       wallet.submit(idempotencyKey, { ...(signal && { signal }), ...(attempt && { attempt }) }),
     );
-    return log.id === logId ? shown() : log;
+    return log.id === logId ? show() : log;
   }
 
   /**
@@ -145,7 +159,7 @@ export class AccountPayments {
   }
 
   async acceptSigned(logId: string, tx: Tx): Promise<TransactionLog> {
-    const { idempotencyKey } = this.#log(logId);
+    const { idempotencyKey } = await this.#log(logId);
     const { wallet } = this.#account.opened;
     const payment = await wallet.payment(idempotencyKey);
     const built = await wallet.transaction(idempotencyKey);
@@ -169,44 +183,49 @@ export class AccountPayments {
   async register(finished: FinishedTransaction): Promise<TransactionLog> {
     const { tx, payees, changeSubaddress, authorize } = finished;
     const { id: accountId, opened } = this.#account;
-    const { logs } = this.#context;
     const idempotencyKey = keyOfTransaction(tx);
-    const inputs = spentBy(opened.txos, { tx });
-    const spender = this.#spender(inputs, changeSubaddress);
-    const movement = movementOf(spender, tx.prefix, inputs, payees);
-    await authorize?.(outflowOf(spender, movement));
+    const inputs = await this.#findInputs({ tx });
+    const { outflow, own } = await this.#read(() =>
+      this.#readMovement(tx.prefix, inputs, payees, changeSubaddress),
+    );
+    await authorize?.(outflow);
     // Transactions built with the same caller-supplied `tx_private_key` share an output key, but each transaction needs
     // its own log.
-    const [first] = payees.map(({ txOut }) => txOut.publicKey).sort(compareBytes);
-    const isTaken = first === undefined || logs.find(bytesToHex(first)) !== undefined;
-    await logs.addNew([
-      {
-        ...{ id: bytesToHex(isTaken ? txHash(tx) : first), accountId, idempotencyKey, status: "signed" },
-        inputs: inputs.map(loggedInputOf),
-        outputs: payees.map((payee) =>
-          loggedOutputOf(payee, openOwnOutput(spender, payee.txOut) !== undefined),
-        ),
-        change: movement.ownOutputs.map((output) => loggedOutputOf(output, true)),
-        ...{
-          fee: tx.prefix.fee,
-          feeTokenId: tx.prefix.feeTokenId,
-          tombstoneBlockIndex: tx.prefix.tombstoneBlock,
-        },
-        ...{ submittedBlockIndex: undefined, finalizedBlockIndex: undefined },
-        ...{ createdAt: BigInt(Date.now()), comment: "" },
-      },
-    ]);
+    const usualId = nameLog(payees.map(({ txOut }) => txOut));
+    const isTaken =
+      usualId === undefined || (await this.#read(({ logs }) => logs.findById(usualId))) !== undefined;
+    const hash = bytesToHex(txHash(tx));
+    const isOwn = (payee: Movement["payees"][number]) =>
+      own.some(({ txOut }) => isSameOutput(txOut, payee.txOut));
+    const declared: LogRecord = {
+      id: isTaken ? hash : usualId,
+      otherIds: isTaken ? [] : [hash],
+      accountId,
+      idempotencyKey,
+      status: "signed",
+      inputs: inputs.map(loggedInputOf),
+      outputs: payees.map((payee) => loggedOutputOf(payee, isOwn(payee))),
+      change: excludePayees(own, payees).map((output) => loggedOutputOf(output, true)),
+      fee: tx.prefix.fee,
+      feeTokenId: tx.prefix.feeTokenId,
+      tombstoneBlockIndex: tx.prefix.tombstoneBlock,
+      submittedBlockIndex: undefined,
+      finalizedBlockIndex: undefined,
+      createdAt: BigInt(Date.now()),
+      comment: "",
+    };
+    opened.index.add({ declared });
     return this.#logged(idempotencyKey, undefined, (wallet) =>
       wallet.adopt(idempotencyKey, tx, { isSent: false }),
     );
   }
 
   async describe(logId: string): Promise<BuiltTransaction> {
-    const { idempotencyKey } = this.#log(logId);
+    const { idempotencyKey } = await this.#log(logId);
     const { wallet, txos, owner } = this.#account.opened;
     const built = await wallet.transaction(idempotencyKey);
     const payment = await wallet.payment(idempotencyKey);
-    const log = transactionLogOf(required(this.#context.logs.ofPayment(owner.id, idempotencyKey), logId));
+    const log = (await this.#findLog(idempotencyKey)) ?? logNotFound(logId);
     if (payment === undefined || built === undefined) {
       return { log, tx: undefined, unsigned: undefined, inputs: [], outputs: [], change: [] };
     }
@@ -214,22 +233,9 @@ export class AccountPayments {
       log,
       tx: "tx" in built ? built.tx : undefined,
       unsigned: "unsigned" in built ? built.unsigned : undefined,
-      inputs: spentBy(txos, built).map((txo) => receivedTxo(owner, txo, undefined)),
+      inputs: (await this.#findInputs(built)).map((txo) => receivedTxo(owner, txo, txos.statusOf(txo))),
       ...builtOutputsOf(owner, payment, await payment.outputs(), txOutsOf(built)),
     };
-  }
-
-  outflowOf(logId: string): Outflow {
-    const { inputs, outputs, change, fee, feeTokenId } = this.#log(logId);
-    const spent = inputs.flatMap(({ txoId }) => this.#find(txoId) ?? []);
-    return outflowOf(this.#spender(spent), {
-      ...{ inputs, change, fee: { value: fee, tokenId: feeTokenId } },
-      payees: outputs.map(({ txOut, recipient, value, tokenId }) => ({
-        txOut,
-        recipient,
-        amount: { value, tokenId },
-      })),
-    });
   }
 
   /**
@@ -256,43 +262,51 @@ export class AccountPayments {
         "this form of idempotency key is reserved for the service; choose another",
       );
     }
-    const { payees, options } = walletOrderOf(order, idempotencyKey, this.#context.publicKeyOf);
-    const isOtherSubaddress = (txoId: string) => this.#find(txoId)?.subaddressIndex !== spendSubaddress;
+    const inputs = new Map<string, Txo>();
+    for (const id of order.inputs ?? []) inputs.set(id, await this.#read((queries) => queries.txo({ id })));
+    const { payees, options } = walletOrderOf(order, idempotencyKey, (id) => inputs.get(id)!.txOut.publicKey);
+    const isOtherSubaddress = (txoId: string) => inputs.get(txoId)?.subaddressIndex !== spendSubaddress;
     const stray = spendSubaddress === undefined ? undefined : order.inputs?.find(isOtherSubaddress);
     if (stray !== undefined) {
       throw new WalletServiceError("InvalidArgument", `input ${stray} does not belong to spend_subaddress`);
     }
     for (const index of [spendSubaddress, changeSubaddress]) await this.#track(index);
-    const check = (built: UnsignedPayment, outputs: readonly PaymentOutput[]) =>
-      authorize?.(this.#outflowOfUnsigned(built, outputs, changeSubaddress));
+    const check = async (built: UnsignedPayment, outputs: readonly PaymentOutput[]) => {
+      const { txPrefix } = built.unsigned;
+      const paid = outputs.flatMap(({ publicKey, recipient, amount }) => {
+        const txOut = txPrefix.outputs.find((one) => equalBytes(one.publicKey, publicKey));
+        return txOut && recipient && amount ? [{ txOut, recipient, amount }] : [];
+      });
+      const spent = await this.#findInputs(built);
+      await authorize?.(
+        (await this.#read(() => this.#readMovement(txPrefix, spent, paid, changeSubaddress))).outflow,
+      );
+    };
     return { payees, options: { ...options, ...(authorize && { authorize: check }) }, idempotencyKey };
   }
 
-  #outflowOfUnsigned(
-    built: UnsignedPayment,
-    outputs: readonly PaymentOutput[],
+  /** Returns the funds that a transaction moves out of the account, and its outputs that the account can spend. */
+  *#readMovement(
+    prefix: TxPrefix,
+    inputs: readonly OwnTxo[],
+    payees: Movement["payees"],
     changeSubaddress?: bigint,
-  ): Outflow {
-    const { txPrefix } = built.unsigned;
-    const inputs = spentBy(this.#account.opened.txos, built);
-    const payees = outputs.flatMap(({ publicKey, recipient, amount }) => {
-      const txOut = txPrefix.outputs.find((one) => equalBytes(one.publicKey, publicKey));
-      return txOut && recipient && amount ? [{ txOut, recipient, amount }] : [];
+  ) {
+    const used = [changeSubaddress, ...inputs.map(({ subaddressIndex }) => subaddressIndex)];
+    const own = yield* findOwnOutputs(this.#account, used, prefix.outputs);
+    const outflow = yield* readOutflow(this.#account, used, {
+      payees,
+      inputs: inputs.map(({ amount }) => amount),
+      change: excludePayees(own, payees).map(({ amount }) => amount),
+      fee: { value: prefix.fee, tokenId: prefix.feeTokenId },
     });
-    const spender = this.#spender(inputs, changeSubaddress);
-    return outflowOf(spender, movementOf(spender, txPrefix, inputs, payees));
+    return { outflow, own };
   }
 
-  #spender(inputs: readonly OwnTxo[], changeSubaddress?: bigint): Spender {
-    const { id, keys, mainAddress, assigned } = this.#account;
-    const used = [changeSubaddress, ...inputs.map(({ subaddressIndex }) => subaddressIndex)];
-    return {
-      id,
-      keys,
-      mainAddress,
-      assigned,
-      otherSubaddresses: used.filter((index) => index !== undefined),
-    };
+  async #findInputs(built: { readonly tx: Tx } | UnsignedPayment): Promise<readonly OwnTxo[]> {
+    // A failed write must fail the call, because an input that the tables lack would not count against limits.
+    await this.#context.writer.flush();
+    return this.#read(() => this.#account.opened.index.findInputs(built));
   }
 
   /** Starts tracking a subaddress if it is not tracked yet, so that a rescan also finds its outputs. */
@@ -300,13 +314,16 @@ export class AccountPayments {
     if (index !== undefined && !this.#account.isTracked(index)) await this.#account.lookAt(index);
   }
 
-  #find(txoId: string): OwnTxo | undefined {
-    return this.#account.opened.txos.find(this.#context.publicKeyOf(txoId));
+  #read<T>(start: (queries: Queries) => Read<T>): Promise<T> {
+    return readCurrent(this.#context, () => start(this.#context.queries));
   }
 
-  #log(logId: string): LogRecord {
-    const log = this.#context.logs.stored(logId);
-    return required(log?.accountId === this.#account.id ? log : undefined, logId);
+  #log(logId: string): Promise<LogRecord> {
+    return this.#read((queries) => queries.ownLog(this.#account.id, logId));
+  }
+
+  #findLog(idempotencyKey: string): Promise<TransactionLog | undefined> {
+    return this.#read((queries) => queries.findPaymentLog(this.#account.id, idempotencyKey));
   }
 
   /**
@@ -315,23 +332,33 @@ export class AccountPayments {
    * @throws WalletServiceError `NotSynced` if the funds may be insufficient only because the account is behind the
    * network.
    */
-  async #logged(...step: Parameters<AccountWallet["logOf"]>): Promise<TransactionLog> {
-    try {
-      return transactionLogOf(await this.#account.opened.logOf(...step));
-    } catch (error) {
+  async #logged(...step: Step): Promise<TransactionLog> {
+    const { opened } = this.#account;
+    const { id, status } = await opened.runStep(...step).catch((error: unknown) => {
       throw toNotSynced(error) ?? error;
+    });
+    if (status.state === "waiting") {
+      throw new WalletServiceError(
+        "InvalidArgument",
+        "an earlier request with this idempotency key is waiting for change and may still be sent; repeat that request to get its result",
+      );
     }
+    const log = await this.#findLog(id);
+    if (log !== undefined) return log;
+    // The journal outlives the logs of an account that was removed and imported again.
+    await opened.reindex(id);
+    return (await this.#findLog(id)) ?? logNotFound(id);
   }
 
   /**
    * Works like `#logged`, for a step that signs. A hardware wallet account can spend only outputs whose key images are
    * known, so this method requests the missing ones from the device first.
    */
-  async #signed(...step: Parameters<AccountWallet["logOf"]>): Promise<TransactionLog> {
+  async #signed(...step: Step): Promise<TransactionLog> {
     const account = this.#account;
     if (!account.isManagedByHardwareWallet) return this.#logged(...step);
     // Repeating a payment that was already built must work without the device.
-    const known = this.#context.logs.ofPayment(account.id, step[0]);
+    const known = await this.#findLog(step[0]);
     if (known === undefined || known.status === "failed") await account.syncWithHardwareWallet();
     for (;;) {
       const imports = account.keyImageImports;
@@ -365,18 +392,13 @@ function viewOnly(): WalletServiceError {
   );
 }
 
-function movementOf(
-  spender: Spender,
-  prefix: TxPrefix,
-  inputs: readonly OwnTxo[],
+function excludePayees<Output extends { readonly txOut: TxOut }>(
+  outputs: readonly Output[],
   payees: Movement["payees"],
 ) {
-  const ownOutputs = prefix.outputs
-    .filter(({ publicKey }) => !payees.some(({ txOut }) => equalBytes(txOut.publicKey, publicKey)))
-    .flatMap((txOut) => openOwnOutput(spender, txOut) ?? []);
-  return {
-    ...{ payees, ownOutputs, change: ownOutputs.map(({ amount }) => amount) },
-    inputs: inputs.map(({ found }) => found.output.amount),
-    fee: { value: prefix.fee, tokenId: prefix.feeTokenId },
-  };
+  return outputs.filter(({ txOut }) => !payees.some((payee) => isSameOutput(payee.txOut, txOut)));
+}
+
+function isSameOutput(a: TxOut, b: TxOut): boolean {
+  return equalBytes(a.publicKey, b.publicKey);
 }

@@ -27,8 +27,3 @@ export function keyOfClaim(keyImage: Uint8Array): string {
 export function isKeyOfClaim(key: string): boolean {
   return /^claimGift [0-9a-f]{64}$/.test(key);
 }
-
-/** Extracts the transaction hash, in hex, from a key that `keyOfTransaction` returned. */
-export function hashInKey(key: string): string {
-  return key.slice(-64);
-}

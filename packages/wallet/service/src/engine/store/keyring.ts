@@ -1,5 +1,5 @@
 import { type ScryptOptions, scrypt } from "node:crypto";
-import { aesGcm, concat } from "@mobilecoin-ts/crypto";
+import { aesGcm, concat, equalBytes } from "@mobilecoin-ts/crypto";
 import { systemRandom } from "@mobilecoin-ts/curve";
 import type { Store } from "@mobilecoin-ts/sdk";
 import { type Codec, f, message, WireError } from "@mobilecoin-ts/wire";
@@ -8,7 +8,8 @@ import { WalletServiceError } from "../error.ts";
 /** The name of the keyring record, which is the only record that is not sealed. */
 export const KEYRING_NAME = "keyring";
 
-const VERSION = 1;
+/** Version 2 has the same fields as version 1. It fences out releases 0.2 and 0.3, which cannot read the tables. */
+const VERSION = 2;
 const KEY_LENGTH = 32;
 const SALT_LENGTH = 32;
 const NONCE_LENGTH = 12;
@@ -41,8 +42,17 @@ const keyringCodec: Codec<Keyring> = message("Keyring", {
   sealedKey: f.bytes(4),
 });
 
+/** A keyring record without a key. It only makes older releases reject the store. */
+export const FENCE_KEYRING: Uint8Array = keyringCodec.encode({
+  version: VERSION,
+  salt: new Uint8Array(0),
+  costLog2: 0,
+  sealedKey: new Uint8Array(0),
+});
+
 /**
- * Returns the 32-byte key that seals the engine's records. Generates one if the store is empty.
+ * Returns the 32-byte key that seals the engine's records. Generates one if the store is empty. If the passphrase is
+ * correct, older releases cannot open the store afterwards.
  *
  * @throws WalletServiceError `WrongPassphrase`, `StoreTooNew`, `StoreDamaged`, and the store's `SdkError`s.
  */
@@ -52,8 +62,14 @@ export async function openKeyring(
   costLog2 = COST_LOG2,
 ): Promise<Uint8Array> {
   const stored = await store.get(KEYRING_NAME);
-  if (stored !== undefined) return unlockKeyring(stored, passphrase);
-  const fresh = await sealed(systemRandom(KEY_LENGTH), passphrase, costLog2);
+  if (stored !== undefined) {
+    const keyring = readKeyring(stored);
+    const key = await unsealed(keyring, passphrase);
+    if (keyring.version < VERSION)
+      await store.update(KEYRING_NAME, () => keyringCodec.encode({ ...keyring, version: VERSION }));
+    return key;
+  }
+  const fresh = await sealed(systemRandom(KEY_LENGTH), passphrase, { version: VERSION, costLog2 });
   // Another process may have initialized the empty store in the meantime.
   const kept = await store.update(KEYRING_NAME, (current) => current ?? fresh);
   return unlockKeyring(kept ?? fresh, passphrase);
@@ -82,10 +98,16 @@ export async function reencryptKeyring(
 ): Promise<Uint8Array> {
   if (record === undefined) throw damaged();
   const keyring = readKeyring(record);
-  return sealed(await unsealed(keyring, current), next, keyring.costLog2);
+  return sealed(await unsealed(keyring, current), next, keyring);
 }
 
 function readKeyring(bytes: Uint8Array): Keyring {
+  if (equalBytes(bytes, FENCE_KEYRING)) {
+    throw new WalletServiceError(
+      "StoreDamaged",
+      "this wallet has moved to the file wallet.sqlite: open its directory with the wallet service, or restore it from a backup if that file is missing",
+    );
+  }
   let keyring: Keyring;
   try {
     keyring = keyringCodec.decode(bytes);
@@ -93,7 +115,7 @@ function readKeyring(bytes: Uint8Array): Keyring {
     if (!(cause instanceof WireError)) throw cause;
     throw damaged(cause);
   }
-  if (keyring.version !== VERSION) {
+  if (keyring.version > VERSION) {
     throw new WalletServiceError(
       "StoreTooNew",
       `the store's key was written by a newer version of the service (found format ${keyring.version}, expected ${VERSION}): upgrade the service; nothing was changed`,
@@ -113,12 +135,16 @@ function damaged(cause?: unknown): WalletServiceError {
   );
 }
 
-async function sealed(key: Uint8Array, passphrase: string, costLog2: number): Promise<Uint8Array> {
+async function sealed(
+  key: Uint8Array,
+  passphrase: string,
+  { version, costLog2 }: Pick<Keyring, "version" | "costLog2">,
+): Promise<Uint8Array> {
   const salt = systemRandom(SALT_LENGTH);
   const nonce = systemRandom(NONCE_LENGTH);
   const passphraseKey = await keyOf(passphrase, salt, costLog2);
   const sealedKey = concat(nonce, aesGcm.encrypt(passphraseKey, nonce, salt, key));
-  return keyringCodec.encode({ version: VERSION, salt, costLog2, sealedKey });
+  return keyringCodec.encode({ version, salt, costLog2, sealedKey });
 }
 
 async function unsealed({ salt, costLog2, sealedKey }: Keyring, passphrase: string): Promise<Uint8Array> {

@@ -1,6 +1,6 @@
 import { SealedStore, type Store } from "@mobilecoin-ts/sdk";
+import type { EngineRecords } from "../../records/stored-value.ts";
 import { WalletServiceError } from "../error.ts";
-import type { EngineRecords } from "./paged-table.ts";
 
 /** Matches the name of a damaged record that `SealedStore` has quarantined, and captures the record's original name. */
 const QUARANTINED_NAME = /^damaged-(.+)-[0-9a-f]{16}$/;

@@ -11,6 +11,8 @@ export type SyncState =
   | "ledgerBehind"
   /** The local ledger or the wallet database belongs to a different chain than the network. No funds are reported. */
   | "ledgerMismatch"
+  /** The service cannot write to its database, for example because the disk is full. */
+  | "storeUnavailable"
   /** The blocks are available, but an account or the deposit feed has not processed all of them. */
   | "scanning";
 
@@ -19,6 +21,8 @@ export interface SyncStatus {
   readonly state: SyncState;
   /** A description of the difference and its fix, if `state` is `ledgerMismatch`. */
   readonly mismatch?: string;
+  /** A description of the problem, if `state` is `storeUnavailable`. */
+  readonly storeProblem?: string;
   /** Whether `state` is `synced`. This is false for a moment after every new block. */
   readonly isSynced: boolean;
   /**

@@ -52,7 +52,17 @@ export function knownBlocks({ heights: { network, local }, accounts, syncStatus 
 const syncStatusModel = model(
   "SyncStatus",
   {
-    state: plain(z.enum(["synced", "starting", "unreachable", "ledgerBehind", "ledgerMismatch", "scanning"])),
+    state: plain(
+      z.enum([
+        "synced",
+        "starting",
+        "unreachable",
+        "ledgerBehind",
+        "ledgerMismatch",
+        "storeUnavailable",
+        "scanning",
+      ]),
+    ),
     blocksBehind: decimal,
     lagSeconds: decimal,
   },

@@ -1,39 +1,39 @@
 import { Point } from "@mobilecoin-ts/curve";
 import { type Memo, parseMemo, recoverSharedSecret, TransactionError } from "@mobilecoin-ts/transaction";
+import type { AddressOwner } from "../accounts/assigned-addresses.ts";
+import { txoIdOf } from "../accounts/txo-id.ts";
 import type { Txo, TxoStatus } from "../engine.ts";
-import type { CreatedOutput } from "../logs/transaction-logs.ts";
-import type { AccountKeys } from "../store/account-record.ts";
-import type { OwnTxo } from "./account-txos.ts";
+import type { CreatedOutput } from "./log-index.ts";
+import type { OwnTxo } from "./own-txo.ts";
 
-/**
- * Describes an output that an account received. The id and the shared secret are expensive, so they are computed
- * lazily.
- */
+/** Describes an output that an account received. The id and the shared secret are expensive, so they are lazy. */
 export function receivedTxo(
-  { id: accountId, keys }: { readonly id: string; readonly keys: AccountKeys },
+  { id: accountId, keys }: AddressOwner,
   txo: OwnTxo,
-  created: CreatedOutput | undefined,
+  status: TxoStatus,
+  created?: CreatedOutput,
 ): Txo {
-  const { state, output } = txo.found;
-  const { txOut, amount, blockIndex, receivedAt } = output;
+  const { txOut, amount, memoPayload } = txo;
+  let id: string | undefined;
   return {
     get id() {
-      return txo.id;
+      id ??= txoIdOf(txOut);
+      return id;
     },
-    status: txo.category,
+    status,
     amount: { value: amount.value, tokenId: amount.tokenId },
     txOut,
     accountId,
     subaddressIndex: txo.subaddressIndex,
-    keyImage: state === "owned" ? output.keyImage : undefined,
-    receivedBlockIndex: blockIndex,
+    keyImage: txo.keyImage,
+    receivedBlockIndex: txo.blockIndex,
     spentBlockIndex: txo.spentIn,
-    receivedAt,
+    receivedAt: txo.receivedAt,
     confirmationNumber: created?.output.confirmationNumber,
     get sharedSecret() {
       return recoverSharedSecret(keys.viewPrivateKey, Point.decode(txOut.publicKey));
     },
-    memo: state === "unclaimed" ? undefined : (output.memo ?? (created && ownMemo(output.memoPayload))),
+    memo: txo.memo ?? (created && memoPayload && ownMemo(memoPayload)),
   };
 }
 

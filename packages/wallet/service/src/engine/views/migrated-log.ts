@@ -2,8 +2,8 @@ import { bytesToHex } from "@mobilecoin-ts/crypto";
 import type { AddressOwner } from "../accounts/assigned-addresses.ts";
 import type { LoggedOutput, TakenTransaction } from "../engine.ts";
 import { WalletServiceError } from "../error.ts";
-import { isAddressOf } from "./log-of-payment.ts";
 import type { LogOutput, LogRecord } from "./log-record.ts";
+import { isAddressOf } from "./payment-view.ts";
 
 /** Converts a migrated transaction to a log record. @throws WalletServiceError `InvalidArgument` */
 export function migratedLog(owner: AddressOwner, { log, tx }: TakenTransaction): LogRecord {
@@ -22,6 +22,7 @@ export function migratedLog(owner: AddressOwner, { log, tx }: TakenTransaction):
   const { fee, createdAt, inputs, outputs, change, ...rest } = log;
   return {
     ...rest,
+    otherIds: [],
     accountId: owner.id,
     inputs: inputs.map(({ txoId, amount }) => ({ txoId, ...amount })),
     outputs: outputs.map(stored),

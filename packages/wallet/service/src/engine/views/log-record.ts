@@ -1,11 +1,13 @@
 import { type PublicAddress, publicAddressCodec } from "@mobilecoin-ts/account";
 import { type TxOut, txOutCodec } from "@mobilecoin-ts/transaction";
 import { type Codec, f, message } from "@mobilecoin-ts/wire";
-import { hashInKey, isKeyOfTransaction } from "../payments/payment-ids.ts";
+import type { LoggedOutput, TransactionLog, TransactionStatus } from "../engine.ts";
 
-/** The stored record of a transaction that an account has built. */
+/** The stored form of a transaction log. */
 export interface LogRecord {
   readonly id: string;
+  /** The ids of the payment's earlier transactions. */
+  readonly otherIds: readonly string[];
   readonly accountId: string;
   readonly idempotencyKey: string;
   /** The log's status, which is a `TransactionStatus` value. */
@@ -23,6 +25,9 @@ export interface LogRecord {
   readonly comment: string;
   /** See `TransactionLog.isSubmittedElsewhere`. */
   readonly isSubmittedElsewhere?: boolean | undefined;
+  readonly isMerge?: boolean | undefined;
+  /** Whether an equivalent transaction paid the payees, instead of one of this payment's own. */
+  readonly isPaidByOther?: boolean | undefined;
 }
 
 interface LogInput {
@@ -66,9 +71,33 @@ export const logRecordCodec: Codec<LogRecord> = message("TransactionLog", {
   createdAt: f.uint64(13),
   comment: f.string(14),
   isSubmittedElsewhere: f.bool(15, { optional: true }),
+  otherIds: f.repeatedStrings(16),
+  isMerge: f.bool(17, { optional: true }),
+  isPaidByOther: f.bool(18, { optional: true }),
 });
 
-/** Returns whether a log uses its transaction hash as its id, because another log has the same payee outputs. */
-export function isDuplicate({ id, idempotencyKey }: LogRecord): boolean {
-  return isKeyOfTransaction(idempotencyKey) && id === hashInKey(idempotencyKey);
+/** Converts a stored log to the form that the APIs use. */
+export function transactionLogOf(log: LogRecord): TransactionLog {
+  const { fee, feeTokenId, createdAt, status, inputs, otherIds, isMerge, isPaidByOther, ...rest } = log;
+  // Gift claims and merges pay only the account itself. Clients expect every log to have an output, so the change is
+  // listed as the output.
+  const [outputs, change] = log.outputs.length > 0 ? [log.outputs, log.change] : [log.change, []];
+  const values = new Map<bigint, bigint>();
+  for (const { tokenId, value } of outputs) values.set(tokenId, (values.get(tokenId) ?? 0n) + value);
+  return {
+    ...rest,
+    // The cast is safe because only this service writes the status.
+    status: status as TransactionStatus,
+    inputs: inputs.map(({ txoId, value, tokenId }) => ({ txoId, amount: { value, tokenId } })),
+    outputs: outputs.map(toLoggedOutput),
+    change: change.map(toLoggedOutput),
+    fee: { value: fee, tokenId: feeTokenId },
+    values,
+    createdAt: Number(createdAt),
+  };
+}
+
+function toLoggedOutput(output: LogOutput): LoggedOutput {
+  const { txoId, value, tokenId, txOut, recipient, confirmationNumber } = output;
+  return { txoId, amount: { value, tokenId }, publicKey: txOut.publicKey, recipient, confirmationNumber };
 }

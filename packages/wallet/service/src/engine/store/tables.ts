@@ -1,0 +1,128 @@
+/** The content of each table. See docs/stored-data.md for the index columns. */
+import { type Codec, f, message } from "@mobilecoin-ts/wire";
+import { RowCipher } from "../../database/row-cipher.ts";
+import { Table } from "../../database/table.ts";
+import { type DepositRecord, depositRecordCodec } from "../deposits/deposit-record.ts";
+import { type LogRecord, logRecordCodec } from "../views/log-record.ts";
+import { type OwnTxo, ownTxoCodec } from "../views/own-txo.ts";
+import { type AccountRecord, accountRecordCodec } from "./account-record.ts";
+
+export interface AddressRecord {
+  readonly comment: string;
+  /** The subaddress's 32-byte spend public key. */
+  readonly spendPublicKey: Uint8Array;
+}
+
+export const addressRecordCodec: Codec<AddressRecord> = message("Address", {
+  comment: f.string(1),
+  spendPublicKey: f.bytes(2),
+});
+
+/** The facts about a payment that its wallet's journal does not have. */
+export interface PaymentFacts
+  extends Pick<LogRecord, "idempotencyKey" | "comment" | "submittedBlockIndex" | "isSubmittedElsewhere"> {
+  /** The description of a transaction that was built elsewhere, or the log that was migrated from another store. */
+  readonly declared?: LogRecord | undefined;
+}
+
+const paymentFactsCodec: Codec<PaymentFacts> = message("Payment", {
+  idempotencyKey: f.string(1),
+  comment: f.string(2),
+  submittedBlockIndex: f.uint64(3, { optional: true }),
+  isSubmittedElsewhere: f.bool(4, { optional: true }),
+  declared: f.message(5, logRecordCodec, { optional: true }),
+});
+
+export interface StoredDeposit {
+  readonly record: DepositRecord;
+  /** The cursor of a reader that has received this deposit and all earlier ones. */
+  readonly cursor: string;
+}
+
+const storedDepositCodec: Codec<StoredDeposit> = message("FeedEntry", {
+  record: f.message(1, depositRecordCodec),
+  cursor: f.string(2),
+});
+
+export interface IndexedLog {
+  readonly log: LogRecord;
+  /** The position of the payment in the table of payments. */
+  readonly number: bigint;
+  /** The id under which lists show the log. It is undefined if they omit it. */
+  readonly listedId: string | undefined;
+}
+
+const indexedLogCodec: Codec<IndexedLog> = message("IndexedLog", {
+  log: f.message(1, logRecordCodec),
+  number: f.uint64(2),
+  listedId: f.string(3, { optional: true }),
+});
+
+/** The sums over the history of an account or a subaddress. The other fields apply only to an account. */
+export interface Totals {
+  readonly tokens: readonly { readonly tokenId: bigint; readonly spent: bigint; readonly secreted: bigint }[];
+  /** The source of the account's indexed outputs, `ledger` or `fog`. It is empty until all of them are indexed. */
+  readonly outputSource: string;
+  /** Whether all of the account's payments have a log. */
+  readonly hasLogs: boolean;
+  /** Whether another store has spent from the account since its failed payments were last compared with the ledger. */
+  readonly hasExternalSpend: boolean;
+}
+
+export const NO_TOTALS: Totals = { tokens: [], outputSource: "", hasLogs: false, hasExternalSpend: true };
+
+const totalsCodec: Codec<Totals> = message("Totals", {
+  tokens: f.repeated(
+    1,
+    message("TokenTotals", { tokenId: f.uint64(1), spent: f.uint64(2), secreted: f.uint64(3) }),
+  ),
+  outputSource: f.string(2),
+  hasLogs: f.bool(3),
+  hasExternalSpend: f.bool(4),
+});
+
+const textCodec = {
+  encode: (text: string) => new TextEncoder().encode(text),
+  decode: (bytes: Uint8Array) => new TextDecoder().decode(bytes),
+};
+
+export class Tables {
+  readonly cipher: RowCipher;
+  readonly accounts: Table<AccountRecord>;
+  readonly addresses: Table<AddressRecord>;
+  readonly payments: Table<PaymentFacts>;
+  readonly deposits: Table<StoredDeposit>;
+  /** The entries of the audit log, as JSON. */
+  readonly audit: Table<string>;
+  readonly totals: Table<Totals>;
+  readonly outputs: Table<OwnTxo>;
+  /** The outputs that may be deposits, and are not in the feed. */
+  readonly unclassified: Table<OwnTxo>;
+  readonly logs: Table<IndexedLog>;
+  /** Maps each id and output of a log to the key of its row. */
+  readonly logNames: Table<string>;
+
+  /** @param secret The store's 32-byte master key. */
+  constructor(secret: Uint8Array) {
+    const cipher = new RowCipher(secret);
+    this.cipher = cipher;
+    this.accounts = new Table("accounts", accountRecordCodec, cipher);
+    this.addresses = new Table("addresses", addressRecordCodec, cipher);
+    this.payments = new Table("payments", paymentFactsCodec, cipher);
+    this.deposits = new Table("deposits", storedDepositCodec, cipher);
+    this.audit = new Table("audit", textCodec, cipher);
+    this.totals = new Table("totals", totalsCodec, cipher);
+    this.outputs = new Table("outputs", ownTxoCodec, cipher);
+    this.unclassified = new Table("unclassified", ownTxoCodec, cipher);
+    this.logs = new Table("logs", indexedLogCodec, cipher);
+    this.logNames = new Table("log_names", textCodec, cipher);
+  }
+
+  /** Returns the keyed hash of an index value. Each kind has its own hashes, so that columns cannot be matched up. */
+  hash(kind: string, ...values: readonly (string | bigint | number | Uint8Array)[]): string {
+    return this.cipher.hash(
+      kind,
+      ...values.map((value) => (value instanceof Uint8Array ? Buffer.from(value).toString("hex") : value)),
+    );
+  }
+}

@@ -1,0 +1,77 @@
+import type { PublicAddress } from "@mobilecoin-ts/account";
+import type { Deposit, DepositCursor, UncertainDeposit } from "./deposits.ts";
+import type { Page } from "./page.ts";
+import type { LogFilter, Outflow, TransactionLog } from "./payments.ts";
+import type { TokenBalance, Txo, TxoFilter } from "./txos.ts";
+
+export interface AssignedAddress {
+  readonly accountId: string;
+  readonly address: PublicAddress;
+  readonly subaddressIndex: bigint;
+  readonly comment: string;
+}
+
+/** Identifies an output by full-service's id or by its 32-byte public key. */
+export type TxoKey = { readonly id: string } | { readonly publicKey: Uint8Array };
+
+/**
+ * Reads addresses and history from the service's tables. A list holds one batch in memory at a time, and is not a
+ * snapshot: an entry that changes during the iteration may be seen in either state. A method that takes an account id
+ * throws WalletServiceError `AccountNotFound` if it needs that account.
+ */
+export interface WalletReads {
+  /** Returns the assigned address at a subaddress index. @throws WalletServiceError `AddressNotFound` */
+  address(accountId: string, subaddressIndex: bigint): Promise<AssignedAddress>;
+  /** Lists an account's assigned addresses in index order, with the change address last. */
+  addresses(accountId: string, page?: Page): AsyncIterable<AssignedAddress>;
+  /** Finds an address among the assigned addresses of all accounts. */
+  findAddress(address: PublicAddress): Promise<AssignedAddress | undefined>;
+  /** Returns a subaddress's balance of every token that its account has ever held, by token id. */
+  balancesOf(accountId: string, subaddressIndex: bigint): Promise<ReadonlyMap<bigint, TokenBalance>>;
+
+  /** Returns an output that an account received or created. @throws WalletServiceError `TxoNotFound` */
+  txo(by: TxoKey): Promise<Txo>;
+  findTxo(by: TxoKey): Promise<Txo | undefined>;
+  /** Lists an account's matching outputs in ledger order. Outputs that are not in a block yet come last. */
+  txos(accountId: string, filter?: TxoFilter): AsyncIterable<Txo>;
+
+  /**
+   * Returns the log with this id. The id of any of a payment's transactions resolves to the payment's current status.
+   *
+   * @throws WalletServiceError `TransactionLogNotFound`
+   */
+  transactionLog(id: string): Promise<TransactionLog>;
+  findTransactionLog(id: string): Promise<TransactionLog | undefined>;
+  findPaymentLog(accountId: string, idempotencyKey: string): Promise<TransactionLog | undefined>;
+  /** Lists the matching logs, most recently submitted first. Unsubmitted logs come last. */
+  transactionLogs(filter?: LogFilter): AsyncIterable<TransactionLog>;
+  /** Returns the funds that a logged transaction moves out of its account. Throws the same errors as `transactionLog`. */
+  outflow(accountId: string, logId: string): Promise<Outflow>;
+
+  /**
+   * Returns the deposits that were not yet delivered as of the cursor `after`. They are in ledger order, except that
+   * deposits found late are appended. See docs/wallet-service/deposits.md for the definition of a deposit.
+   *
+   * @param after The cursor of the last deposit that was processed. Defaults to the start of the feed.
+   * @param limit Defaults to 100.
+   * @throws WalletServiceError `UnknownCursor` if deposits would be skipped or repeated. `data.recovery` is `wait` while the
+   * service is catching up, and `redeliver` afterwards.
+   */
+  deposits(after?: DepositCursor, limit?: number): Promise<readonly Deposit[]>;
+  /**
+   * Returns the outputs that may be either deposits or change, in ledger order. An output that turns out to be a
+   * deposit moves to the deposit feed.
+   *
+   * @throws WalletServiceError `UnknownCursor`
+   */
+  uncertainDeposits(after?: string, limit?: number): Promise<readonly UncertainDeposit[]>;
+}
+
+/** An append-only list of strings in the service's tables. */
+export interface AuditEntries {
+  readonly length: number;
+  /** Appends an entry, and returns its zero-based position once it is durable. */
+  append(entry: string): Promise<number>;
+  /** Returns up to `limit` entries in order, starting at a position. */
+  read(from: number, limit: number): Promise<readonly string[]>;
+}

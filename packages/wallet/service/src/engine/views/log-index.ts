@@ -1,0 +1,242 @@
+/**
+ * The table of logs, which indexes the wallets' journals for the APIs. A row is written whenever a wallet reports a change
+ * of its payment, and is computed from that payment and its stored facts.
+ *
+ * Transactions that share a caller-supplied `tx_private_key` are separate payments with the same payee outputs. At most
+ * one of them lands, so the APIs show them as one log: that of the payment that has progressed furthest.
+ */
+import { bytesToHex, equalBytes } from "@mobilecoin-ts/crypto";
+import type { Amount } from "@mobilecoin-ts/transaction";
+import type { Listing, Read, Write } from "../../database/program.ts";
+import { type FoundEntry, mapEntries, type Where, Window } from "../../database/table.ts";
+import type { LogFilter } from "../engine.ts";
+import { isKeyOfClaim, isKeyOfTransaction } from "../payments/payment-ids.ts";
+import type { IndexedLog, PaymentFacts, Tables } from "../store/tables.ts";
+import type { LogOutput, LogRecord } from "./log-record.ts";
+import { nameLog } from "./payment-view.ts";
+
+/** An output that one of the service's accounts has created. */
+export interface CreatedOutput {
+  readonly log: LogRecord;
+  readonly output: LogOutput;
+}
+
+/** A payment's stored facts, its position among all payments, and its log if it has one. */
+export interface StoredPayment {
+  readonly facts: PaymentFacts;
+  readonly number: number;
+  readonly entry: FoundEntry<IndexedLog> | undefined;
+}
+
+/** The statuses in ascending order of progress. */
+const PROGRESS: readonly string[] = ["failed", "built", "signed", "pending", "succeeded"];
+
+/** Submitted logs have positive sequence numbers, in order of submission. Others start here, in order of creation. */
+const FIRST_UNSUBMITTED = -(2 ** 52);
+
+export class LogIndex {
+  readonly #tables: Tables;
+
+  constructor(tables: Tables) {
+    this.#tables = tables;
+  }
+
+  *findPayment(accountId: string, idempotencyKey: string): Read<StoredPayment | undefined> {
+    const key = this.#hashPayment(accountId, idempotencyKey);
+    const [stored] = yield* this.#tables.payments.find({ key });
+    const [entry] = stored ? yield* this.#tables.logs.find({ key }) : [];
+    return stored && { facts: stored.value, number: stored.seq, entry };
+  }
+
+  /** Stores a payment's facts, and returns its position. `stored` is the result of `findPayment`. */
+  *putFacts(accountId: string, value: PaymentFacts, stored: StoredPayment | undefined): Write<number> {
+    const { payments } = this.#tables;
+    const key = this.#hashPayment(accountId, value.idempotencyKey);
+    const seq = stored?.number ?? (yield* payments.findEnd());
+    yield* payments.put([{ key, account: this.#hashAccount(accountId), seq, value }]);
+    return seq;
+  }
+
+  /** Stores a log, and returns the amounts that it adds to the account's `secreted` balance. */
+  *put(log: LogRecord, number: number, before: FoundEntry<IndexedLog> | undefined): Write<readonly Amount[]> {
+    const { logs, logNames } = this.#tables;
+    const key = this.#hashPayment(log.accountId, log.idempotencyKey);
+    const account = this.#hashAccount(log.accountId);
+    const related = (yield* this.#findNamed(listPayees(log))).filter((entry) => entry.key !== key);
+    const twins = related.filter(({ value }) => hasSamePayees(value.log, log));
+    const value = { log, number: BigInt(number), listedId: undefined };
+    const leader = findLeader([value, ...twins.map((twin) => twin.value)]);
+    const toEntry = (key: string, account: string, seq: number, member: IndexedLog) => {
+      const { id, idempotencyKey, status, isMerge, outputs } = member.log;
+      // Clients show every listed log as money sent. As in full-service, a gift claim appears only as a received output.
+      const isListed = member === leader && !isKeyOfClaim(idempotencyKey);
+      const sharedId = twins.length > 0 ? nameLog(outputs.map(({ txOut }) => txOut)) : undefined;
+      const hashes = {
+        state: this.#tables.hash("status", status),
+        listed: isListed ? this.#tables.hash("listed") : null,
+        merges: isMerge ? this.#tables.hash("merges", account) : null,
+      };
+      return {
+        key,
+        account,
+        seq,
+        hashes,
+        value: { ...member, listedId: isListed ? (sharedId ?? id) : undefined },
+      };
+    };
+    // Placing a row can renumber others, so it follows the update of known rows.
+    yield* logs.put(twins.map((twin) => toEntry(twin.key, twin.account, twin.seq, twin.value)));
+    let seq = before !== undefined && rankOf(before.value) === rankOf(value) ? before.seq : undefined;
+    if (log.submittedBlockIndex === undefined) seq = FIRST_UNSUBMITTED + number;
+    seq ??= (yield* logs.place({}, [rankOf(value)], rankOf))[0] ?? 0;
+    yield* logs.put([toEntry(key, account, seq, value)]);
+
+    const known = before === undefined ? [] : listNames(before.value.log);
+    yield* logNames.put(
+      listNames(log)
+        .filter((name) => !known.includes(name))
+        .map((name) => this.#hashName(name))
+        .map((name) => ({
+          key: this.#tables.hash("log name", name, key),
+          account,
+          hashes: { name },
+          value: key,
+        })),
+    );
+
+    if (log.status !== "succeeded" || before?.value.log.status === "succeeded") return [];
+    const counted = related.flatMap(({ value: { log: other } }) =>
+      other.accountId === log.accountId && other.status === "succeeded" ? other.outputs : [],
+    );
+    return log.outputs.filter(({ isOwn, txoId }) => !isOwn && !counted.some((one) => one.txoId === txoId));
+  }
+
+  /** Returns the log of the payment that has this id, or had it with an earlier transaction. */
+  *findById(id: string): Read<LogRecord | undefined> {
+    const logs = (yield* this.#findNamed([id])).map(({ value }) => value.log);
+    const matches = logs.filter((log) => log.id === id || log.otherIds.includes(id));
+    // A payment that the SDK built can recreate the output, so it takes precedence over a registered transaction.
+    return matches.find(({ idempotencyKey }) => !isKeyOfTransaction(idempotencyKey)) ?? matches[0];
+  }
+
+  /** Returns the log to show for an id. It belongs to another payment if that one has the same payee outputs. */
+  *show(id: string): Read<LogRecord | undefined> {
+    const log = yield* this.findById(id);
+    if (log === undefined) return undefined;
+    const related = (yield* this.#findNamed(listPayees(log))).map(({ value }) => value);
+    const twins = related.filter((other) => hasSamePayees(other.log, log));
+    const leader = twins.length > 1 ? findLeader(twins) : undefined;
+    return { ...(leader?.log ?? log), id: leader?.listedId ?? id };
+  }
+
+  /** Finds created outputs. Each name is an output's id, or its public key in hex. */
+  *findCreated(names: readonly string[]): Read<ReadonlyMap<string, CreatedOutput>> {
+    const created = new Map<string, CreatedOutput>();
+    const found = (yield* this.#findNamed(names)).map(({ value }) => value);
+    for (const { log } of found.sort(compareProgress).reverse()) {
+      for (const output of [...log.outputs, ...log.change])
+        for (const name of nameOutput(output)) created.set(name, { log, output });
+    }
+    return created;
+  }
+
+  /** Lists logs, most recently submitted first. Unsubmitted logs come last. */
+  *list<Item>(
+    filter: LogFilter,
+    convert: (logs: readonly LogRecord[]) => Read<readonly Item[]>,
+    window = new Window(filter),
+  ): Listing<Item> {
+    const { logs } = this.#tables;
+    const { accountId, status, minBlockIndex: min, maxBlockIndex: max } = filter;
+    const findLastBefore = (block: bigint) =>
+      logs.search({}, ({ log }) => (log.submittedBlockIndex ?? 0n) < block);
+    const where: Where = {
+      ...this.#select(accountId, status),
+      listed: this.#tables.hash("listed"),
+      after: min === undefined && max === undefined ? undefined : yield* findLastBefore(min ?? 0n),
+      before: max === undefined ? undefined : (yield* findLastBefore(max + 1n)) + 1,
+    };
+    const show = ({ value }: FoundEntry<IndexedLog>) => ({
+      ...value.log,
+      id: value.listedId ?? value.log.id,
+    });
+    yield* logs.list(where, (entries) => convert(entries.map(show)), window, "desc");
+  }
+
+  /** Lists an account's logs that have a status, including those that `list` omits. */
+  listByStatus(accountId: string, status: string): Listing<LogRecord> {
+    return this.#tables.logs.list(
+      this.#select(accountId, status),
+      mapEntries(({ value }) => value.log),
+    );
+  }
+
+  /** Lists an account's merges, most recently submitted first. */
+  listMerges(accountId: string): Listing<LogRecord> {
+    const where = { merges: this.#tables.hash("merges", this.#hashAccount(accountId)) };
+    return this.#tables.logs.list(
+      where,
+      mapEntries(({ value }) => value.log),
+      new Window(),
+      "desc",
+    );
+  }
+
+  #select(accountId: string | undefined, status: string | undefined): Where {
+    return {
+      account: accountId === undefined ? undefined : this.#hashAccount(accountId),
+      state: status && this.#tables.hash("status", status),
+    };
+  }
+
+  *#findNamed(names: readonly string[]): Read<FoundEntry<IndexedLog>[]> {
+    const links = yield* this.#tables.logNames.find({ name: names.map((name) => this.#hashName(name)) });
+    const found = yield* this.#tables.logs.find({ key: [...new Set(links.map(({ value }) => value))] });
+    return found.sort((a, b) => Number(a.value.number - b.value.number));
+  }
+
+  #hashName(name: string): string {
+    return this.#tables.hash("log name", name);
+  }
+
+  #hashAccount(accountId: string): string {
+    return this.#tables.hash("account", accountId);
+  }
+
+  #hashPayment(accountId: string, idempotencyKey: string): string {
+    return this.#tables.hash("payment", accountId, idempotencyKey);
+  }
+}
+
+function rankOf({ log, number }: IndexedLog): bigint {
+  return ((log.submittedBlockIndex ?? -1n) << 64n) + number;
+}
+
+function findLeader(members: readonly IndexedLog[]): IndexedLog | undefined {
+  return members.toSorted(compareProgress)[0];
+}
+
+/** Orders logs from the furthest progress to the least. Of equally paid ones, the one that has the transaction is first. */
+function compareProgress(a: IndexedLog, b: IndexedLog): number {
+  const score = ({ log }: IndexedLog) =>
+    2 * PROGRESS.indexOf(log.status) - Number(log.isPaidByOther === true);
+  return score(b) - score(a) || Number(a.number - b.number);
+}
+
+function hasSamePayees({ outputs: a }: LogRecord, { outputs: b }: LogRecord): boolean {
+  const isInB = ({ txOut }: LogOutput) =>
+    b.some((other) => equalBytes(other.txOut.publicKey, txOut.publicKey));
+  return a.length === b.length && a.every(isInB);
+}
+
+function listPayees({ outputs }: LogRecord): readonly string[] {
+  return outputs.map(({ txOut }) => bytesToHex(txOut.publicKey));
+}
+
+function listNames({ id, otherIds, outputs, change }: LogRecord): readonly string[] {
+  return [...new Set([id, ...otherIds, ...[...outputs, ...change].flatMap(nameOutput)])];
+}
+
+function nameOutput({ txoId, txOut }: LogOutput): readonly string[] {
+  return [txoId, bytesToHex(txOut.publicKey)];
+}

@@ -1,0 +1,190 @@
+/** Describes a payment in the SDK's journal as one of full-service's transaction logs. */
+import { CHANGE_SUBADDRESS, type PublicAddress } from "@mobilecoin-ts/account";
+import { blake2b256, bytesToHex, compareBytes, equalBytes, utf8 } from "@mobilecoin-ts/crypto";
+import { Point } from "@mobilecoin-ts/curve";
+import type {
+  PaidOutput,
+  Payment,
+  PaymentStatus,
+  PreparedPayment,
+  UnsignedPayment,
+} from "@mobilecoin-ts/sdk";
+import {
+  confirmationNumber,
+  keyImagesOf,
+  recoverAmount,
+  recoverSharedSecret,
+  TransactionError,
+  type TxOut,
+} from "@mobilecoin-ts/transaction";
+import { type AddressOwner, addressOf } from "../accounts/assigned-addresses.ts";
+import { txoIdOf } from "../accounts/txo-id.ts";
+import type { BuiltOutput, TransactionStatus } from "../engine.ts";
+import type { LedgerReads } from "../ledger-reads.ts";
+import type { PaymentFacts } from "../store/tables.ts";
+import type { LogOutput, LogRecord } from "./log-record.ts";
+import type { OwnTxo } from "./own-txo.ts";
+
+export type BuiltPayment = PreparedPayment | UnsignedPayment;
+
+/** Only `void` maps to `failed`, because in every other state a transaction can still land or be built. */
+const STATUSES: Record<PaymentStatus["state"], TransactionStatus> = {
+  unsigned: "built",
+  prepared: "signed",
+  refused: "signed",
+  abandoned: "signed",
+  waiting: "pending",
+  underWay: "pending",
+  undecided: "pending",
+  paid: "succeeded",
+  void: "failed",
+};
+
+/** A payment with everything that its log needs from the journal and the ledger. */
+export interface PaymentSource {
+  readonly payment: Payment;
+  readonly built: BuiltPayment | undefined;
+  readonly paid: readonly PaidOutput[];
+  /** The outputs of the transaction, or undefined if they are unknown. */
+  readonly txOuts: readonly TxOut[] | undefined;
+}
+
+export async function readPaymentSource(
+  ledger: LedgerReads,
+  payment: Payment,
+  built: BuiltPayment | undefined,
+): Promise<PaymentSource> {
+  const { status, purpose } = payment;
+  const paid = await payment.outputs();
+  // Another store built the transaction that paid the key. A service over Fog reads no blocks.
+  const isInLedger = !built && status.state === "paid" && purpose !== "adopted" && !ledger.isOverFog;
+  const txOuts = isInLedger ? (await ledger.block(status.blockIndex)).outputs : built && txOutsOf(built);
+  return { payment, built, paid, txOuts };
+}
+
+/**
+ * Returns a payment's log.
+ *
+ * @param spent The account's outputs that the transaction is known to spend.
+ * @param earlier The payment's last log, or else its declared one. It supplies the details that the journal lacks.
+ */
+export function describePayment(
+  owner: AddressOwner,
+  { payment, built, paid, txOuts }: PaymentSource,
+  spent: readonly OwnTxo[],
+  earlier: LogRecord | undefined,
+): Omit<LogRecord, Exclude<keyof PaymentFacts, "idempotencyKey">> {
+  const { status, attempts, transactionOutputs } = payment;
+  const candidates = txOuts ?? earlier?.outputs.map(({ txOut }) => txOut) ?? [];
+  const own = candidates.filter((txOut) =>
+    transactionOutputs.some((one) => equalBytes(one.publicKey, txOut.publicKey)),
+  );
+  const { outputs, change } = builtOutputsOf(owner, payment, paid, own);
+  const described = {
+    id:
+      nameLog(paid) ??
+      bytesToHex(built?.outputPublicKey ?? own[0]?.publicKey ?? blake2b256("", utf8(payment.id))),
+    inputs: spent.map(loggedInputOf),
+    outputs: outputs.map((output) => loggedOutputOf(output, isAddressOf(owner, output.recipient))),
+    change: change.map((output) => loggedOutputOf(output, true)),
+    fee: payment.fee ?? 0n,
+    feeTokenId: payment.tokenId,
+    tombstoneBlockIndex: payment.tombstoneBlock,
+  };
+  const isUndescribed = payment.purpose === "adopted" || (built === undefined && outputs.length === 0);
+  const details = isUndescribed && earlier ? earlier : described;
+  // After a rescan, a view-only account cannot identify the inputs until it has their key images again.
+  const hasLostInputs =
+    built !== undefined &&
+    spent.length < inputKeysOf(built).length &&
+    earlier?.tombstoneBlockIndex === built.tombstoneBlock &&
+    described.inputs.every(({ txoId }) => earlier.inputs.some((input) => input.txoId === txoId));
+  const attemptIds = attempts.flatMap(
+    (one) => nameLog(one.outputs.filter(({ recipient }) => recipient)) ?? [],
+  );
+  const ids = new Set([...attemptIds, ...(earlier ? [earlier.id, ...earlier.otherIds] : [])]);
+  ids.delete(details.id);
+  return {
+    ...details,
+    otherIds: [...ids].sort(),
+    accountId: owner.id,
+    idempotencyKey: payment.id,
+    status: STATUSES[status.state],
+    inputs: hasLostInputs ? earlier.inputs : details.inputs,
+    finalizedBlockIndex: status.state === "paid" ? status.blockIndex : undefined,
+    createdAt: earlier?.createdAt ?? BigInt(payment.createdAt.getTime()),
+    isMerge: payment.purpose === "merge",
+    isPaidByOther: status.state === "paid" && built === undefined,
+  };
+}
+
+/** Returns full-service's id for a transaction with these payee outputs, which is the lowest public key in hex. */
+export function nameLog(payees: readonly { readonly publicKey: Uint8Array }[]): string | undefined {
+  const [lowest] = payees.map(({ publicKey }) => publicKey).sort(compareBytes);
+  return lowest && bytesToHex(lowest);
+}
+
+/** Returns the key images of a transaction's inputs, or their public keys if the transaction is unsigned. */
+export function inputKeysOf(built: Pick<PreparedPayment, "tx"> | UnsignedPayment): readonly Uint8Array[] {
+  return "tx" in built ? keyImagesOf(built.tx.signature) : built.inputs;
+}
+
+export function txOutsOf(built: BuiltPayment): readonly TxOut[] {
+  return ("tx" in built ? built.tx.prefix : built.unsigned.txPrefix).outputs;
+}
+
+/** Returns a payment's outputs to payees, in their order, and its change. Locks and other parties' outputs are omitted. */
+export function builtOutputsOf(
+  account: AddressOwner,
+  payment: Payment,
+  paid: readonly PaidOutput[],
+  txOuts: readonly TxOut[],
+): Record<"outputs" | "change", readonly BuiltOutput[]> {
+  const others = [...paid, ...payment.transactionOutputs.filter(({ role }) => role === "lock")];
+  const recipient = addressOf(account, payment.changeSubaddress ?? CHANGE_SUBADDRESS);
+  return {
+    outputs: paid.flatMap(({ publicKey, value, tokenId, ...secrets }) => {
+      const txOut = txOuts.find((one) => equalBytes(one.publicKey, publicKey));
+      return txOut ? { ...secrets, txOut, amount: { value, tokenId } } : [];
+    }),
+    change: txOuts.flatMap((txOut) => {
+      const isOther = others.some(({ publicKey }) => equalBytes(publicKey, txOut.publicKey));
+      const own = isOther ? undefined : openWithViewKey(account, txOut);
+      return own ? { txOut, recipient, ...own } : [];
+    }),
+  };
+}
+
+/** Decrypts an output with the account's view key. Returns undefined if the output was created for a different key. */
+export function openWithViewKey({ keys }: AddressOwner, { maskedAmount, publicKey }: TxOut) {
+  if (maskedAmount === undefined) return undefined;
+  const sharedSecret = recoverSharedSecret(keys.viewPrivateKey, Point.decode(publicKey));
+  try {
+    const { value, tokenId } = recoverAmount(maskedAmount, sharedSecret);
+    return { amount: { value, tokenId }, sharedSecret, confirmationNumber: confirmationNumber(sharedSecret) };
+  } catch (error) {
+    if (error instanceof TransactionError) return undefined;
+    throw error;
+  }
+}
+
+export function loggedInputOf({ txOut, amount: { value, tokenId } }: OwnTxo): LogRecord["inputs"][number] {
+  return { txoId: txoIdOf(txOut), value, tokenId };
+}
+
+export function loggedOutputOf(
+  { txOut, amount, recipient, confirmationNumber }: Omit<BuiltOutput, "sharedSecret">,
+  isOwn: boolean,
+): LogOutput {
+  return { txoId: txoIdOf(txOut), txOut, ...amount, recipient, confirmationNumber, isOwn };
+}
+
+/**
+ * Returns whether the account's view key can decrypt payments to an address. Lookalike addresses, whose outputs the
+ * account can decrypt but not spend, also pass this test. Spending limits therefore use `findOwnOutputs` instead.
+ */
+export function isAddressOf({ keys }: Pick<AddressOwner, "keys">, address: PublicAddress): boolean {
+  const spendPublicKey = Point.tryDecode(address.spendPublicKey);
+  if (spendPublicKey === undefined) return false;
+  return equalBytes(spendPublicKey.multiply(keys.viewPrivateKey).encode(), address.viewPublicKey);
+}

@@ -1,0 +1,302 @@
+/** The reads that the APIs make, as programs over the tables and the accounts' unspent outputs. */
+import { CHANGE_SUBADDRESS, type PublicAddress } from "@mobilecoin-ts/account";
+import { bytesToHex, equalBytes } from "@mobilecoin-ts/crypto";
+import type { Listing, Read } from "../../database/program.ts";
+import { BATCH_SIZE, Window } from "../../database/table.ts";
+import type { OpenedAccount } from "../accounts/account-wallet.ts";
+import { findAddressRows } from "../accounts/assigned-addresses.ts";
+import type { DepositFeed } from "../deposits/deposit-feed.ts";
+import { depositOf, depositRecordOf } from "../deposits/deposit-record.ts";
+import type {
+  AssignedAddress,
+  Deposit,
+  DepositCursor,
+  LogFilter,
+  Outflow,
+  Page,
+  TokenBalance,
+  TransactionLog,
+  Txo,
+  TxoFilter,
+  TxoKey,
+  UncertainDeposit,
+} from "../engine.ts";
+import { WalletServiceError } from "../error.ts";
+import { readOutflow } from "../payments/outflow.ts";
+import type { StoredDeposit, Tables } from "../store/tables.ts";
+import { LogIndex } from "./log-index.ts";
+import { type LogRecord, transactionLogOf } from "./log-record.ts";
+import { findOutput } from "./output-index.ts";
+import type { OwnTxo } from "./own-txo.ts";
+import { readTotals } from "./totals.ts";
+import { createdTxo, receivedTxo } from "./txo-views.ts";
+
+const DEFAULT_DEPOSIT_LIMIT = 100;
+
+/** The format of a cursor for uncertain deposits. The number is the output's position in the ledger. */
+const UNCERTAIN_CURSOR = /^uncertain-(\d{1,20})$/;
+
+export interface QueryContext {
+  readonly tables: Tables;
+  readonly feed: DepositFeed;
+  /** The accounts by id, in the order in which they were added. */
+  readonly accounts: ReadonlyMap<string, OpenedAccount>;
+  /** Returns the transaction fee for each token, keyed by token id. */
+  readonly fees: () => ReadonlyMap<bigint, bigint>;
+  /** Returns the reason why the stored funds may not be the network's, if there is one. */
+  readonly findChainProblem: () => Error | undefined;
+}
+
+/** Implements `WalletReads`. */
+export class Queries {
+  readonly logs: LogIndex;
+  readonly #context: QueryContext;
+
+  constructor(context: QueryContext) {
+    this.logs = new LogIndex(context.tables);
+    this.#context = context;
+  }
+
+  account(id: string): OpenedAccount {
+    return this.#context.accounts.get(id) ?? accountNotFound(id);
+  }
+
+  address(accountId: string, subaddressIndex: bigint): Read<AssignedAddress> {
+    return this.account(accountId).assigned.at(subaddressIndex);
+  }
+
+  addresses(accountId: string, page?: Page): Listing<AssignedAddress> {
+    return this.account(accountId).assigned.list(page);
+  }
+
+  *findAddress({ spendPublicKey }: PublicAddress): Read<AssignedAddress | undefined> {
+    const found = this.#findOwner(yield* findAddressRows(this.#context.tables, spendPublicKey));
+    if (found !== undefined) return yield* found.owner.assigned.at(BigInt(found.entry.seq));
+    const owner = [...this.#context.accounts.values()].find(({ assigned }) =>
+      assigned.isChange(spendPublicKey),
+    );
+    return owner && (yield* owner.assigned.at(CHANGE_SUBADDRESS));
+  }
+
+  balances(accountId: string): ReadonlyMap<bigint, TokenBalance> {
+    this.#requireChain();
+    const { txos, index } = this.account(accountId).opened;
+    return txos.balances(this.#context.fees(), index.totals);
+  }
+
+  *balancesOf(accountId: string, subaddressIndex: bigint): Read<ReadonlyMap<bigint, TokenBalance>> {
+    this.#requireChain();
+    const { txos, index } = this.account(accountId).opened;
+    const totals = yield* readTotals(this.#context.tables, index.key, subaddressIndex);
+    return txos.balances(this.#context.fees(), index.totals, { index: subaddressIndex, totals });
+  }
+
+  *findTxo(by: TxoKey): Read<Txo | undefined> {
+    this.#requireChain();
+    const found = this.#findOwner(yield* findOutput(this.#context.tables, by));
+    if (found !== undefined) return (yield* this.#describeReceived(found.owner, [found.entry.value]))[0];
+    const name = "id" in by ? by.id : bytesToHex(by.publicKey);
+    const created = (yield* this.logs.findCreated([name])).get(name);
+    return created && ("publicKey" in by || created.output.txoId === name) ? createdTxo(created) : undefined;
+  }
+
+  *txo(by: TxoKey): Read<Txo> {
+    const txo = yield* this.findTxo(by);
+    if (txo !== undefined) return txo;
+    const id = "id" in by ? by.id : bytesToHex(by.publicKey);
+    throw new WalletServiceError("TxoNotFound", "no account has an output with this id", { data: { id } });
+  }
+
+  *txos(accountId: string, filter: TxoFilter = {}): Listing<Txo> {
+    this.#requireChain();
+    const account = this.account(accountId);
+    const { txos, index } = account.opened;
+    const { status, tokenId } = filter;
+    const window = new Window(filter);
+    yield* index.outputs.list(
+      filter,
+      txos.reserved,
+      (found) => this.#describeReceived(account, found),
+      window,
+    );
+
+    const { subaddressIndex, minReceivedBlockIndex, maxReceivedBlockIndex, spentBlockIndex } = filter;
+    const isPositional = [
+      subaddressIndex,
+      minReceivedBlockIndex,
+      maxReceivedBlockIndex,
+      spentBlockIndex,
+    ].some((value) => value !== undefined);
+    if (filter.receivedOnly || isPositional) return;
+    for (const logStatus of listLogStatuses(status)) {
+      if (window.limit === 0) return;
+      const logWindow = new Window();
+      function* describeCreated(logs: readonly LogRecord[]): Read<readonly Txo[]> {
+        const created = logs.flatMap((log) =>
+          (status === "secreted" ? log.outputs : [...log.outputs, ...log.change])
+            .filter((output) => output.tokenId === (tokenId ?? output.tokenId))
+            .map((output) => createdTxo({ log, output })),
+        );
+        const received = yield* index.outputs.find(created.map(({ txOut }) => txOut.publicKey));
+        const isReceived = ({ txOut }: Txo) =>
+          received.some((own) => equalBytes(own.txOut.publicKey, txOut.publicKey));
+        const page = window.take(created.filter((txo) => !isReceived(txo)));
+        if (window.limit === 0) logWindow.limit = 0;
+        return page;
+      }
+      yield* this.logs.list(
+        { accountId, ...(logStatus && { status: logStatus }) },
+        describeCreated,
+        logWindow,
+      );
+    }
+  }
+
+  *findTransactionLog(id: string): Read<TransactionLog | undefined> {
+    const log = yield* this.logs.show(id);
+    return log && this.describeLog(log);
+  }
+
+  *transactionLog(id: string): Read<TransactionLog> {
+    return (yield* this.findTransactionLog(id)) ?? logNotFound(id);
+  }
+
+  *findPaymentLog(accountId: string, idempotencyKey: string): Read<TransactionLog | undefined> {
+    const log = (yield* this.logs.findPayment(accountId, idempotencyKey))?.entry?.value.log;
+    return log && this.describeLog(log);
+  }
+
+  *transactionLogs(filter: LogFilter = {}): Listing<TransactionLog> {
+    const { accountId, idempotencyKey, status, minBlockIndex: min, maxBlockIndex: max } = filter;
+    const matches = (log: TransactionLog | undefined): log is TransactionLog =>
+      log !== undefined && log.status === (status ?? log.status);
+    if (idempotencyKey === undefined) {
+      const describe = (logs: readonly LogRecord[]) =>
+        logs.map((log) => this.describeLog(log)).filter(matches);
+      return yield* this.logs.list(filter, function* (logs) {
+        yield* [];
+        return describe(logs);
+      });
+    }
+    const window = new Window(filter);
+    const isInRange = ({ submittedBlockIndex: block }: TransactionLog) =>
+      block === undefined
+        ? min === undefined && max === undefined
+        : (min ?? block) <= block && block <= (max ?? block);
+    for (const id of accountId === undefined ? this.#context.accounts.keys() : [accountId]) {
+      const log = yield* this.findPaymentLog(id, idempotencyKey);
+      if (matches(log) && isInRange(log)) yield { page: window.take([log]) };
+    }
+  }
+
+  /** Returns a log of this account. @throws WalletServiceError `TransactionLogNotFound` */
+  *ownLog(accountId: string, logId: string): Read<LogRecord> {
+    const log = yield* this.logs.findById(logId);
+    return log?.accountId === accountId ? log : logNotFound(logId);
+  }
+
+  *outflow(accountId: string, logId: string): Read<Outflow> {
+    const { inputs, outputs, change, fee, feeTokenId } = yield* this.ownLog(accountId, logId);
+    const used: (bigint | undefined)[] = [];
+    for (const { txoId: id } of inputs) used.push((yield* this.txo({ id })).subaddressIndex);
+    const payees = outputs.map(({ txOut, recipient, value, tokenId }) => ({
+      txOut,
+      recipient,
+      amount: { value, tokenId },
+    }));
+    return yield* readOutflow(this.account(accountId), used, {
+      inputs,
+      payees,
+      change,
+      fee: { value: fee, tokenId: feeTokenId },
+    });
+  }
+
+  /** Converts a stored log. A failure is reported only while the account's wallet can vouch for it. */
+  describeLog(log: LogRecord): TransactionLog {
+    const wallet = this.#context.accounts.get(log.accountId)?.opened;
+    const isUnconfirmed = log.status === "failed" && wallet?.mayRevise(log.idempotencyKey) === true;
+    return transactionLogOf(isUnconfirmed ? { ...log, status: "pending" } : log);
+  }
+
+  *deposits(after?: DepositCursor, limit = DEFAULT_DEPOSIT_LIMIT): Read<readonly Deposit[]> {
+    if (this.#context.findChainProblem() !== undefined) return [];
+    return yield* this.describeDeposits(yield* this.#context.feed.read(after, limit));
+  }
+
+  *uncertainDeposits(after?: string, limit = DEFAULT_DEPOSIT_LIMIT): Read<readonly UncertainDeposit[]> {
+    if (this.#context.findChainProblem() !== undefined) return [];
+    const position = after === undefined ? "-1" : UNCERTAIN_CURSOR.exec(after)?.[1];
+    if (position === undefined) {
+      throw new WalletServiceError(
+        "UnknownCursor",
+        "invalid cursor: pass the `cursor` of an uncertain deposit, or omit it to start at the first one",
+      );
+    }
+    const page = [...this.#context.accounts.values()]
+      .flatMap(({ id, opened }) =>
+        Array.from(opened.deposits.uncertain, ([txo, reason]) => ({ id, txo, reason })),
+      )
+      .filter(({ txo }) => txo.globalIndex > BigInt(position))
+      .sort((a, b) => Number(a.txo.globalIndex - b.txo.globalIndex))
+      .slice(0, limit);
+    const deposits = yield* this.describeDeposits(
+      page.map(({ id, txo }) => ({
+        record: depositRecordOf(id, txo),
+        cursor: `uncertain-${txo.globalIndex}`,
+      })),
+    );
+    return deposits.map((deposit, i) => ({ ...deposit, reason: page[i]!.reason }));
+  }
+
+  /** Adds the comments of their subaddresses to deposits. */
+  *describeDeposits(entries: readonly StoredDeposit[]): Read<readonly Deposit[]> {
+    const comments = new Map<StoredDeposit, string | undefined>();
+    for (const [accountId, own] of Map.groupBy(entries, ({ record }) => record.accountId)) {
+      const assigned = this.#context.accounts.get(accountId)?.assigned;
+      while (assigned !== undefined && own.length > 0) {
+        const batch = own.splice(0, BATCH_SIZE);
+        const found = yield* assigned.readComments(batch.map(({ record }) => record.subaddressIndex));
+        for (const entry of batch) comments.set(entry, found.get(entry.record.subaddressIndex));
+      }
+    }
+    return entries.map((entry) => depositOf(entry.record, entry.cursor, comments.get(entry) ?? ""));
+  }
+
+  *#describeReceived(account: OpenedAccount, txos: readonly OwnTxo[]): Read<readonly Txo[]> {
+    const names = txos.map(({ txOut }) => bytesToHex(txOut.publicKey));
+    const created = yield* this.logs.findCreated(names);
+    return txos.map((txo, i) =>
+      receivedTxo(account, txo, account.opened.txos.statusOf(txo), created.get(names[i]!)),
+    );
+  }
+
+  /** Returns the row of the account that was added first. Migrated accounts can share their keys. */
+  #findOwner<Entry extends { readonly account: string }>(entries: readonly Entry[]) {
+    for (const owner of entries.length > 0 ? this.#context.accounts.values() : []) {
+      const entry = entries.find(({ account }) => account === owner.opened.index.key);
+      if (entry !== undefined) return { owner, entry };
+    }
+    return undefined;
+  }
+
+  #requireChain(): void {
+    const problem = this.#context.findChainProblem();
+    if (problem !== undefined) throw problem;
+  }
+}
+
+/** Returns the statuses of the logs whose created outputs have this status. Undefined stands for all of them. */
+function listLogStatuses(status: TxoFilter["status"]): readonly LogFilter["status"][] {
+  if (status === undefined || status === "pending") return [status];
+  if (status === "secreted") return ["succeeded"];
+  return status === "created" ? ["signed", "built", "failed"] : [];
+}
+
+export function logNotFound(id: string): never {
+  throw new WalletServiceError("TransactionLogNotFound", "no transaction log has this id", { data: { id } });
+}
+
+export function accountNotFound(id: string): never {
+  throw new WalletServiceError("AccountNotFound", "no account has this id", { data: { id } });
+}

@@ -1,0 +1,39 @@
+import { type Listing, type Read, read, stream } from "../../database/program.ts";
+import type { WalletReads } from "../engine.ts";
+import type { IndexContext } from "./account-index.ts";
+import type { Queries } from "./queries.ts";
+
+/** Runs a read after the changes that wallets have reported. If the database cannot be written, it sees the earlier state. */
+export async function readCurrent<T>({ connection, writer }: IndexContext, start: () => Read<T>): Promise<T> {
+  await writer.flush().catch(() => {});
+  return read(connection, start());
+}
+
+export function createReads(context: IndexContext, queries: Queries): WalletReads {
+  const one =
+    <Args extends unknown[], T>(query: (...args: Args) => Read<T>) =>
+    (...args: Args) =>
+      readCurrent(context, () => query.apply(queries, args));
+  const many = <Args extends unknown[], T>(query: (...args: Args) => Listing<T>) =>
+    async function* (...args: Args) {
+      // As in `readCurrent`, a failed write must not prevent reads.
+      await context.writer.flush().catch(() => {});
+      yield* stream(context.connection, query.apply(queries, args));
+    };
+  return {
+    address: one(queries.address),
+    addresses: many(queries.addresses),
+    findAddress: one(queries.findAddress),
+    balancesOf: one(queries.balancesOf),
+    txo: one(queries.txo),
+    findTxo: one(queries.findTxo),
+    txos: many(queries.txos),
+    transactionLog: one(queries.transactionLog),
+    findTransactionLog: one(queries.findTransactionLog),
+    findPaymentLog: one(queries.findPaymentLog),
+    transactionLogs: many(queries.transactionLogs),
+    outflow: one(queries.outflow),
+    deposits: one(queries.deposits),
+    uncertainDeposits: one(queries.uncertainDeposits),
+  };
+}
