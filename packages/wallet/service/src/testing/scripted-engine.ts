@@ -8,6 +8,7 @@ import type {
   TransactionLog,
   TransactionStatus,
   WalletEngine,
+  WalletReads,
 } from "../engine/engine.ts";
 import { WalletServiceError } from "../engine/error.ts";
 
@@ -61,7 +62,15 @@ export class ScriptedEngine {
   get engine(): WalletEngine {
     const { records, account } = this;
     const entries = this.#audit;
+    const reads: Partial<WalletReads> = {
+      transactionLog: async (id) => this.#log(id),
+      findPaymentLog: async (_, key) => this.logs.findLast((log) => log.idempotencyKey === key),
+      outflow: async (_, id) => account.outflowOf(id),
+      deposits: async (after, limit) => this.#depositsAfter(after).slice(0, limit),
+      uncertainDeposits: async () => [],
+    };
     const engine: Partial<WalletEngine> = {
+      reads: reads as WalletReads,
       audit: {
         get length() {
           return entries.length;
