@@ -21,6 +21,10 @@ import { addWebhookCommands } from "./webhooks.ts";
 
 type MergingLimits = NonNullable<WalletServiceOptions["merge"]>;
 
+type PoolSizes = NonNullable<WalletServiceOptions["outputPool"]>;
+
+const MAX_POOL_OUTPUTS = 1_000n;
+
 const MOBILECOIND_URI = "insecure-mobilecoind://127.0.0.1:4444/";
 
 const networkOf = (parsed: WalletServiceOptions) =>
@@ -162,6 +166,11 @@ export function addWalletServiceCommand(program: Command, { terminal }: CommandC
       "merge small outputs, within a daily fee budget, until the given amount can be paid in one transaction; values are in smallest units (for example, 0:500000000000000:8000000000)",
       mergingLimit,
     )
+    .option(
+      "--output-pool <token:count:value...>",
+      "split outputs until each account has this many of at least this value, so that concurrent payments can share a block; the value is in smallest units (for example, 0:64:100000000000000)",
+      parsePoolSize,
+    )
     .addOption(deviceEmulatorOption())
     .addOption(logOption())
     .addHelpText(
@@ -209,4 +218,16 @@ function mergingLimit(text: string, before: MergingLimits = new Map()): MergingL
   }
   const [tokenId = 0n, payable = 0n, dailyFees = 0n] = text.split(":").map(BigInt);
   return new Map([...before, [tokenId, { payable, dailyFees }]]);
+}
+
+function parsePoolSize(text: string, before: PoolSizes = new Map()): PoolSizes {
+  const [tokenId = 0n, outputs = 0n, minValue = 0n] = /^\d{1,20}:\d{1,20}:\d{1,20}$/.test(text)
+    ? text.split(":").map(BigInt)
+    : [];
+  if (outputs < 2n || outputs > MAX_POOL_OUTPUTS || minValue === 0n) {
+    throw new InvalidArgumentError(
+      `Expected a token id, a count from 2 to ${MAX_POOL_OUTPUTS} and a value above 0, separated by colons.`,
+    );
+  }
+  return new Map([...before, [tokenId, { outputs: Number(outputs), minValue }]]);
 }

@@ -48,6 +48,7 @@ export interface WalletServiceOptions
   readonly t3Uri?: ServiceUri;
   readonly t3ApiKey?: string;
   readonly merge?: NonNullable<EngineOptions["merging"]>;
+  readonly outputPool?: NonNullable<EngineOptions["pool"]>;
   readonly mobilecoind: boolean;
   readonly mobilecoindListenUri: ServiceUri;
   readonly mobilecoindJsonPort: number;
@@ -143,6 +144,7 @@ async function serve(
           ...(deviceEmulator && { connectLedgerDevice: () => connectEmulator(deviceEmulator) }),
           ...(apiKey && { apiKey }),
           ...(options.merge && { merging: options.merge }),
+          ...(options.outputPool && { pool: options.outputPool }),
           ...(depositsWebhookUrl && { depositsWebhookUrl }),
           ...(options.mobilecoind && {
             mobilecoind: options.mobilecoindListenUri,

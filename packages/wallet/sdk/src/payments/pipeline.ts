@@ -52,6 +52,7 @@ export interface PipelineOptions extends BuildContext {
   readonly clock: Clock;
   readonly tombstoneDistance: bigint | undefined;
   readonly knownBlockCount?: (() => bigint) | undefined;
+  readonly targetOutputCount?: number | undefined;
   readonly softReservations?: boolean | undefined;
 }
 

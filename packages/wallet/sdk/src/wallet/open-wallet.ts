@@ -75,6 +75,11 @@ export interface OpenWalletOptions {
    */
   readonly knownBlockCount?: () => bigint;
   /**
+   * The number of unspent outputs per token above which payments also spend the smallest ones. Defaults to 16. Raise it if
+   * more payments than that need to be pending concurrently.
+   */
+  readonly targetOutputCount?: number;
+  /**
    * An external signer, which is used instead of the account's spend key. It lets a view-only account send payments.
    */
   readonly signer?: TransactionSigner;
@@ -134,6 +139,7 @@ export async function openWalletWith(options: OpenWalletOptions, events: EventHu
     tombstoneDistance: options.tombstoneDistance,
     softReservations: options.softReservations || options.spendsUnverified,
     knownBlockCount: options.knownBlockCount,
+    targetOutputCount: options.targetOutputCount,
     spendsUnverified: options.spendsUnverified,
     paging: history === "paged" ? { chunkSize: options.historyChunkSize } : undefined,
     damaged,

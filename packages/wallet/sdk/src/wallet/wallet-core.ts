@@ -36,6 +36,7 @@ export interface OpenedWalletOptions {
   readonly clock: Clock;
   readonly tombstoneDistance: bigint | undefined;
   readonly knownBlockCount?: (() => bigint) | undefined;
+  readonly targetOutputCount?: number | undefined;
   readonly softReservations?: boolean | undefined;
   readonly spendsUnverified?: boolean | undefined;
   /** The kinds of records that were found damaged and are being rebuilt. */

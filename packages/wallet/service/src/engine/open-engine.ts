@@ -10,10 +10,12 @@ import {
 import { LedgerConnection, StoreAccess } from "@mobilecoin-ts/sdk/files";
 import type { LedgerTransport } from "@mobilecoin-ts/sdk/ledger-device";
 import { type Logger, silentLogger } from "@mobilecoin-ts/service";
+import { MAX_INPUTS } from "@mobilecoin-ts/transaction";
 import { migrateReleasedTables } from "../compat/released-tables.ts";
 import { StoreConnection } from "../compat/store-connection.ts";
 import type { Connection } from "../database/program.ts";
 import type { MergingLimits } from "./accounts/auto-merging.ts";
+import type { PoolSizes } from "./accounts/output-pool.ts";
 import type { WalletEngine } from "./engine.ts";
 import { HardwareWallet } from "./hardware-wallet.ts";
 import { ChainGuard } from "./ledger/chain-guard.ts";
@@ -50,6 +52,11 @@ export interface EngineOptions {
    * is disabled by default.
    */
   readonly merging?: MergingLimits;
+  /**
+   * The number of spendable outputs to maintain in each account, keyed by token id, so that concurrent payments can share a
+   * block. By default, outputs are never split.
+   */
+  readonly pool?: PoolSizes;
   /** The base-2 logarithm of the scrypt cost for a new store. Defaults to 17. */
   readonly scryptCostLog2?: number;
   /**
@@ -102,6 +109,8 @@ export async function openEngineOn(
   const records = new StrictRecords(store, secret);
   const [connection, tables] = [await connect(), new Tables(secret)];
   await migrateReleasedTables({ records, connection, tables, logger });
+  const pool: PoolSizes = options.pool ?? new Map();
+  const targetOutputCount = Math.max(MAX_INPUTS, ...Array.from(pool.values(), ({ outputs }) => outputs));
   const chainGuard = network instanceof LedgerConnection ? new ChainGuard(network, records) : undefined;
   const readable = "openAccount" in network ? network : sharedLedger(network, chainGuard);
   return OpenedEngine.open({
@@ -128,6 +137,7 @@ export async function openEngineOn(
         clock,
         gapLimit: 0n,
         history: "paged",
+        targetOutputCount,
         softReservations: true,
         spendsUnverified: true,
         ...(signerFor !== undefined && account.account instanceof AccountKey
@@ -136,6 +146,7 @@ export async function openEngineOn(
         ...(tombstoneDistance === undefined ? {} : { tombstoneDistance }),
       }),
     isStalled: () => options.syncStall?.() !== undefined,
+    pool,
     merging: options.merging ?? new Map(),
     changePassphrase: (current, next) => changePassphrase(store, current, next),
   });

@@ -18,6 +18,7 @@ import type { AccountContext } from "./accounts/account-wallet.ts";
 import { isInvisibleToFog, requireNewKeys, requireVisibleToFog } from "./accounts/admission.ts";
 import { AutoMerging, type MergingLimits } from "./accounts/auto-merging.ts";
 import { ManagedAccount, type ManagedAccountContext } from "./accounts/managed-account.ts";
+import { OutputPool, type PoolSizes } from "./accounts/output-pool.ts";
 import { accountIdOf } from "./accounts/txo-id.ts";
 import { BlockFollower, type FollowerOptions } from "./block-follower.ts";
 import { DepositFeed } from "./deposits/deposit-feed.ts";
@@ -75,6 +76,7 @@ export interface OpenedEngineOptions
   ) => Promise<OpenWallet>;
   readonly hardwareWallet: HardwareWallet;
   readonly merging: MergingLimits;
+  readonly pool: PoolSizes;
   readonly logger: Logger;
   readonly changePassphrase: (current: string, next: string) => Promise<void>;
 }
@@ -121,6 +123,8 @@ export class OpenedEngine extends EngineListMethods implements WalletEngine {
       update: (name, change) => writer.flush().then(() => store.update(name, change)),
       close: async () => {},
     };
+    const pool = new OutputPool(options.pool, () => this.#follower.minimumFees);
+    const { signal } = this.#closing;
     this.#options = options;
     this.#context = {
       ...options,
@@ -131,6 +135,7 @@ export class OpenedEngine extends EngineListMethods implements WalletEngine {
       heights: () => this.heights,
       onLog: (log) => this.#emit({ type: "transactionLog", log: queries.describeLog(log) }),
       onFailure,
+      refillPool: (id) => pool.refill(this.account(id), signal, true).catch(onFailure),
       save: (account) => this.#save(account),
     };
     this.audit = audit;
@@ -145,7 +150,8 @@ export class OpenedEngine extends EngineListMethods implements WalletEngine {
       accounts,
       feed,
       context: this.#context,
-      onSynced: (account) => void merging.run(account, this.#closing.signal).catch(onFailure),
+      onSynced: (account) =>
+        void Promise.all([merging.run(account, signal), pool.refill(account, signal)]).catch(onFailure),
       emit: (event) => this.#emit(event),
     });
   }

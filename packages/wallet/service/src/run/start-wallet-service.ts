@@ -14,7 +14,7 @@ import { type ServedEngine, type ServeOptions, serveEngine } from "./serve-engin
 export interface WalletServiceOptions
   extends Pick<
       EngineOptions,
-      "passphrase" | "network" | "watcher" | "merging" | "scryptCostLog2" | "connectLedgerDevice"
+      "passphrase" | "network" | "watcher" | "merging" | "pool" | "scryptCostLog2" | "connectLedgerDevice"
     >,
     ServeOptions {
   /** The data directory, which is created if necessary. */

@@ -7,7 +7,7 @@ import type { PaymentInput } from "./inputs.ts";
 import { sumOf } from "./inputs.ts";
 
 /**
- * The target number of unspent outputs per token. It equals the input limit of a transaction, so the whole balance can
+ * The default target number of unspent outputs per token. It equals the input limit of a transaction, so the whole balance can
  * be sent in one transaction, and payments can still run concurrently. If the account has more outputs than this,
  * payments consolidate the smallest ones.
  */
@@ -49,6 +49,7 @@ export interface InputChoiceOptions {
   readonly locks?: number;
   /** The number of outputs in the ledger. Rings cannot share members, so a small ledger limits the number of inputs. */
   readonly txOutCount: bigint;
+  readonly targetOutputCount?: number | undefined;
 }
 
 /**
@@ -119,7 +120,14 @@ export function chooseInputs(options: InputChoiceOptions): readonly PaymentInput
 function consolidationInputs(
   candidates: readonly UnverifiedTxOut[],
   chosen: readonly PaymentInput[],
-  { amount, fee, otherInputs = 0, locks = 0, txOutCount }: InputChoiceOptions,
+  {
+    amount,
+    fee,
+    otherInputs = 0,
+    locks = 0,
+    txOutCount,
+    targetOutputCount = TARGET_OUTPUT_COUNT,
+  }: InputChoiceOptions,
 ): readonly UnverifiedTxOut[] {
   const others = candidates.filter((output) => !chosen.includes(output));
   const outputCount = 2 + locks;
@@ -128,7 +136,7 @@ function consolidationInputs(
   const maxCount =
     Math.min(room, MAX_INPUTS, Number(txOutCount / BigInt(2 * RING_SIZE)) + otherInputs) - otherInputs;
   // Add 1, because the payment's change becomes another unspent output.
-  const count = Math.min(maxCount - chosen.length, others.length + 1 - TARGET_OUTPUT_COUNT);
+  const count = Math.min(maxCount - chosen.length, others.length + 1 - targetOutputCount);
   if (count <= 0) return [];
   let change = sumOf(chosen) - amount - fee;
   return smallest(others, count).filter((output) => {

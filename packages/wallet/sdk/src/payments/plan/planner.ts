@@ -56,6 +56,7 @@ export interface PlannerOptions {
   readonly random: RandomBytes;
   readonly tombstoneDistance: bigint;
   readonly knownBlockCount?: (() => bigint) | undefined;
+  readonly targetOutputCount?: number | undefined;
 }
 
 export interface PlanOptions {
@@ -246,6 +247,7 @@ export class Planner {
             locks:
               intent.isUnkeyed || isRandomKey(intent.id) ? 0 : terms.changeSubaddress === undefined ? 1 : 2,
             otherInputs: taken === undefined ? 0 : 1,
+            targetOutputCount: this.#options.targetOutputCount,
           })
         : [...named, ...fixed.filter((input) => !named.some((one) => one.globalIndex === input.globalIndex))];
     this.#requireUnreserved(inputs, intent);

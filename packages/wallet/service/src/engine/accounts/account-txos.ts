@@ -56,6 +56,18 @@ export class AccountTxos {
     return held.flatMap((one) => (one?.category === "pending" ? [one.txo.txOut.publicKey] : []));
   }
 
+  /** Returns up to `limit` unspent or reserved outputs of a token that are worth at least `minValue`. */
+  listSpendable(tokenId: bigint, minValue: bigint, limit: number): readonly OwnTxo[] {
+    const matches = ({ keyImage, amount }: OwnTxo) =>
+      keyImage && amount.tokenId === tokenId && amount.value >= minValue;
+    return this.#txos
+      .values()
+      .map(({ txo }) => txo)
+      .filter(matches)
+      .take(limit)
+      .toArray();
+  }
+
   statusOf(txo: OwnTxo): TxoStatus {
     const state = stateOf(txo);
     const isReserved =

@@ -46,6 +46,8 @@ interface PayingAccount
 
 export interface PaymentsContext extends AccountContext {
   readonly queries: Queries;
+  /** Splits an account's outputs if its pool is short. It never throws. */
+  readonly refillPool: (accountId: string) => Promise<void>;
 }
 
 /** A payment's idempotency key, the caller's comment, and the call to the wallet. */
@@ -89,6 +91,7 @@ export class AccountPayments {
   ): Promise<TransactionLog> {
     if (!canSign(this.#account)) throw viewOnly();
     const { payees, options, idempotencyKey } = await this.#walletOrder(order);
+    if (order.inputs === undefined) await this.#context.refillPool(this.#account.id);
     return this.#signed(idempotencyKey, comment, (wallet) =>
       wallet.pay(payees, { ...options, ...(signal && { signal }) }),
     );
