@@ -14,8 +14,8 @@ const REASONS: Readonly<Record<UncertaintyReason, string>> = {
 export function depositSource(engine: WalletEngine): FeedSource {
   return {
     name: "deposit",
-    read: (after, limit) =>
-      engine.deposits(after, limit).map((deposit) => ({
+    read: async (after, limit) =>
+      (await engine.reads.deposits(after, limit)).map((deposit) => ({
         id: `deposit_${deposit.txoId}`,
         cursor: deposit.cursor,
         json: JSON.stringify(depositModel(deposit)),
@@ -32,8 +32,8 @@ export function accountSource(engine: WalletEngine): FeedSource {
   return {
     ...depositSource(engine),
     name: "account",
-    read(after) {
-      const deposits = engine.deposits(after, MAX_DEPOSITS_PER_MESSAGE);
+    async read(after) {
+      const deposits = await engine.reads.deposits(after, MAX_DEPOSITS_PER_MESSAGE);
       const last = deposits.at(-1);
       if (last === undefined) return [];
       const accounts = [...new Set(deposits.map(({ accountId }) => accountId))];
@@ -43,10 +43,11 @@ export function accountSource(engine: WalletEngine): FeedSource {
 }
 
 /** Returns a page of the outputs that may be either deposits or change. @throws WalletServiceError `UnknownCursor` */
-export function uncertainDepositsPage(engine: WalletEngine, after: string | undefined, limit: number) {
-  const deposits = engine
-    .uncertainDeposits(after, limit)
-    .map((deposit) => ({ ...depositModel(deposit), reason: REASONS[deposit.reason] }));
+export async function uncertainDepositsPage(engine: WalletEngine, after: string | undefined, limit: number) {
+  const deposits = (await engine.reads.uncertainDeposits(after, limit)).map((deposit) => ({
+    ...depositModel(deposit),
+    reason: REASONS[deposit.reason],
+  }));
   return { deposits, cursor: deposits.at(-1)?.cursor ?? after ?? null };
 }
 

@@ -17,7 +17,7 @@ export interface FeedSource {
    *
    * @throws WalletServiceError `UnknownCursor`
    */
-  read(after: string | undefined, limit: number): readonly FeedItem[];
+  read(after: string | undefined, limit: number): Promise<readonly FeedItem[]> | readonly FeedItem[];
   /** Returns the cursor at the current end of the feed, or undefined if the feed is empty. */
   last(): string | undefined;
   /**
@@ -52,7 +52,7 @@ export async function* follow(
 ): AsyncGenerator<FeedItem> {
   for (let cursor = after; ; ) {
     signal.throwIfAborted();
-    const items = source.read(cursor, PAGE);
+    const items = await source.read(cursor, PAGE);
     if (items.length === 0) await source.next(cursor, signal);
     for (const item of items) {
       yield item;

@@ -57,12 +57,12 @@ export class Feeds {
   #route(source: FeedSource): GuardedRoute {
     return async ({ env: { incoming, outgoing } }, { call }) => {
       if (incoming.headers.accept?.includes("text/event-stream")) {
-        await sendEvents(outgoing, this.#followerOf(source, incoming, call));
+        await sendEvents(outgoing, await this.#followerOf(source, incoming, call));
         return RESPONSE_SENT;
       }
       const query = queryOf(incoming, feedQuery);
-      const after = startingCursor(source, query.after, query.redeliver);
-      const items = source.read(after, query.limit);
+      const after = await startingCursor(source, query.after, query.redeliver);
+      const items = await source.read(after, query.limit);
       const cursor = JSON.stringify(items.at(-1)?.cursor ?? after ?? null);
       return `{"${source.name}s":[${items.map(({ json }) => json).join()}],"cursor":${cursor}}`;
     };
@@ -73,7 +73,7 @@ export class Feeds {
     return async (request, socket, head) => {
       socket.on("error", () => socket.destroy());
       try {
-        const follower = this.#followerOf(source, request, (await authorize(request)).call);
+        const follower = await this.#followerOf(source, request, (await authorize(request)).call);
         this.#sockets.handleUpgrade(request, socket, head, (client) => void sendMessages(client, follower));
       } catch (error) {
         const { status, body } = pageError(error, this.#logger);
@@ -83,13 +83,13 @@ export class Feeds {
   }
 
   /** Creates the `Follower` for a streaming request. @throws WalletServiceError `UnknownCursor` */
-  #followerOf(source: FeedSource, request: IncomingMessage, call: GuardedCall): Follower {
+  async #followerOf(source: FeedSource, request: IncomingMessage, call: GuardedCall): Promise<Follower> {
     // A reconnecting EventSource requests its original URL, and reports the last event that it received in this header.
     const lastEventId = request.headers["last-event-id"];
     const query = queryOf(request, feedQuery);
     const cursor = typeof lastEventId === "string" && lastEventId !== "" ? lastEventId : query.after;
     // Validate the cursor before the stream starts, while it is still possible to send an error response.
-    const after = startingCursor(source, cursor, query.redeliver);
+    const after = await startingCursor(source, cursor, query.redeliver);
     return { source, after, signal: this.#closing.signal, isAllowed: () => this.#guard.isStillAllowed(call) };
   }
 }

@@ -9,13 +9,13 @@ import type { FeedSource } from "./feed-source.ts";
  * @throws WalletServiceError `UnknownCursor`. With `redeliver`, this is thrown only if the cursor is malformed or the
  * service is still catching up.
  */
-export function startingCursor(
+export async function startingCursor(
   source: FeedSource,
   after: string | undefined,
   redeliver: boolean,
-): string | undefined {
+): Promise<string | undefined> {
   try {
-    source.read(after, 1);
+    await source.read(after, 1);
     return after;
   } catch (error) {
     if (redeliver && error instanceof WalletServiceError && error.data.recovery === "redeliver")

@@ -6,9 +6,9 @@ import { pageQuery } from "./feeds.ts";
 /** Returns the route that lists outputs that may be either deposits or change. It has no stream and no webhook. */
 export function uncertainDepositRoutes(engine: WalletEngine): GuardedRoutes {
   return {
-    "GET /deposits/uncertain": (c) => {
+    "GET /deposits/uncertain": async (c) => {
       const { after, limit } = queryOf(c.env.incoming, pageQuery);
-      return JSON.stringify(uncertainDepositsPage(engine, after, limit));
+      return JSON.stringify(await uncertainDepositsPage(engine, after, limit));
     },
   };
 }

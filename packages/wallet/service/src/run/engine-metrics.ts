@@ -1,5 +1,5 @@
 import type { Logger, MetricsRegistry } from "@mobilecoin-ts/service";
-import type { EngineEvent, WalletEngine } from "../engine/engine.ts";
+import type { EngineEvent, TransactionLog, WalletEngine } from "../engine/engine.ts";
 
 const PREFIX = "wallet_service";
 
@@ -10,7 +10,13 @@ const PREFIX = "wallet_service";
 export function observeEngine(engine: WalletEngine, metrics: MetricsRegistry, logger: Logger): () => void {
   const gauge = (name: string, help: string, value: () => number) =>
     metrics.gauge({ name: `${PREFIX}_${name}`, help, collect: (one) => one.set(value()) });
-  const pending = new Set(engine.transactionLogs({ status: "pending" }).map(({ id }) => id));
+  const pending = new Set<string>();
+  const loaded = (async () => {
+    for await (const log of engine.reads.transactionLogs({ status: "pending" }))
+      pending.add(namePayment(log));
+  })().catch((err: unknown) =>
+    logger.warn({ err }, "cannot count the payments that were pending at startup"),
+  );
   gauge("network_blocks", "Number of blocks on the network", () => Number(engine.heights.network));
   gauge("local_blocks", "Number of blocks that are available to this service", () =>
     Number(engine.heights.local),
@@ -63,6 +69,11 @@ export function observeEngine(engine: WalletEngine, metrics: MetricsRegistry, lo
     name: `${PREFIX}_network_failures_total`,
     help: "Failed requests to the ledger or to nodes",
   });
+  const noteLog = (log: TransactionLog): void => {
+    if (log.status === "pending") pending.add(namePayment(log));
+    // Count only transitions out of `pending`, because logs also change for other reasons.
+    else if (pending.delete(namePayment(log))) payments.inc({ outcome: log.status });
+  };
   let isReachable = true;
   let wasMismatched = false;
   const note = (event: EngineEvent): void => {
@@ -79,12 +90,12 @@ export function observeEngine(engine: WalletEngine, metrics: MetricsRegistry, lo
     } else if (event.type === "blocks") {
       if (!isReachable) logger.info("the network is reachable again");
       isReachable = true;
-    } else {
-      const { id, status } = event.log;
-      if (status === "pending") pending.add(id);
-      // Count only transitions out of `pending`, because logs also change for other reasons.
-      else if (pending.delete(id)) payments.inc({ outcome: status });
-    }
+    } else void loaded.then(() => noteLog(event.log));
   };
   return engine.watch(note);
+}
+
+/** Returns a payment's identity. A log id is not suitable, because it can change if the payment is rebuilt. */
+function namePayment({ accountId, idempotencyKey }: TransactionLog): string {
+  return `${accountId} ${idempotencyKey}`;
 }

@@ -105,15 +105,15 @@ test("a cursor resumes on a service that learns of an address late, and redelive
   await using restored = await testEngine({ network });
   const account = await restored.importAccount({ accountKey: exchange }, { nextSubaddressIndex: 3n });
   const source = depositSource(restored);
-  expect(() => startingCursor(source, cursor, true)).toThrow(expect.objectContaining({ retryable: true }));
+  await expect(startingCursor(source, cursor, true)).rejects.toMatchObject({ retryable: true });
   await synced(restored, network);
-  expect(() => startingCursor(source, cursor, false)).toThrow(/assign the missing addresses/);
-  expect(startingCursor(source, cursor, true)).toBeUndefined();
-  expect(source.read(undefined, 1)).toEqual(depositSource(first).read(undefined, 1));
+  await expect(startingCursor(source, cursor, false)).rejects.toThrow(/assign the missing addresses/);
+  expect(await startingCursor(source, cursor, true)).toBeUndefined();
+  expect(await source.read(undefined, 1)).toEqual(await depositSource(first).read(undefined, 1));
 
   await account.assignAddress();
   await synced(restored, network);
-  expect(startingCursor(source, cursor, true)).toBe(cursor);
+  expect(await startingCursor(source, cursor, true)).toBe(cursor);
   await readOn(restored, 4);
   expect(seen).toEqual([1n, 2n, 3n, 4n]);
   expect(restored.deposits(cursor)).toEqual([]);

@@ -32,8 +32,11 @@ export interface WalletReads {
   /** Returns an output that an account received or created. @throws WalletServiceError `TxoNotFound` */
   txo(by: TxoKey): Promise<Txo>;
   findTxo(by: TxoKey): Promise<Txo | undefined>;
-  /** Lists an account's matching outputs in ledger order. Outputs that are not in a block yet come last. */
-  txos(accountId: string, filter?: TxoFilter): AsyncIterable<Txo>;
+  /**
+   * Lists the matching outputs of an account, or of all accounts if `accountId` is undefined. Received outputs are in
+   * ledger order, and are followed by those that were only created.
+   */
+  txos(accountId: string | undefined, filter?: TxoFilter): AsyncIterable<Txo>;
 
   /**
    * Returns the log with this id. The id of any of a payment's transactions resolves to the payment's current status.

@@ -1,6 +1,6 @@
 /** The reads that the APIs make, as programs over the tables and the accounts' unspent outputs. */
 import { CHANGE_SUBADDRESS, type PublicAddress } from "@mobilecoin-ts/account";
-import { bytesToHex, equalBytes } from "@mobilecoin-ts/crypto";
+import { bytesToHex } from "@mobilecoin-ts/crypto";
 import type { Listing, Read } from "../../database/program.ts";
 import { BATCH_SIZE, Window } from "../../database/table.ts";
 import type { OpenedAccount } from "../accounts/account-wallet.ts";
@@ -27,7 +27,7 @@ import type { StoredDeposit, Tables } from "../store/tables.ts";
 import { LogIndex } from "./log-index.ts";
 import { type LogRecord, transactionLogOf } from "./log-record.ts";
 import { findOutput } from "./output-index.ts";
-import type { OwnTxo } from "./own-txo.ts";
+import { type AccountTxo, listReceived } from "./received-outputs.ts";
 import { readTotals } from "./totals.ts";
 import { createdTxo, receivedTxo } from "./txo-views.ts";
 
@@ -94,7 +94,8 @@ export class Queries {
   *findTxo(by: TxoKey): Read<Txo | undefined> {
     this.#requireChain();
     const found = this.#findOwner(yield* findOutput(this.#context.tables, by));
-    if (found !== undefined) return (yield* this.#describeReceived(found.owner, [found.entry.value]))[0];
+    if (found !== undefined)
+      return (yield* this.#describeReceived([{ account: found.owner, txo: found.entry.value }]))[0];
     const name = "id" in by ? by.id : bytesToHex(by.publicKey);
     const created = (yield* this.logs.findCreated([name])).get(name);
     return created && ("publicKey" in by || created.output.txoId === name) ? createdTxo(created) : undefined;
@@ -107,18 +108,14 @@ export class Queries {
     throw new WalletServiceError("TxoNotFound", "no account has an output with this id", { data: { id } });
   }
 
-  *txos(accountId: string, filter: TxoFilter = {}): Listing<Txo> {
+  *txos(accountId: string | undefined, filter: TxoFilter = {}): Listing<Txo> {
     this.#requireChain();
-    const account = this.account(accountId);
-    const { txos, index } = account.opened;
+    const { tables } = this.#context;
+    const accounts =
+      accountId === undefined ? [...this.#context.accounts.values()] : [this.account(accountId)];
     const { status, tokenId } = filter;
     const window = new Window(filter);
-    yield* index.outputs.list(
-      filter,
-      txos.reserved,
-      (found) => this.#describeReceived(account, found),
-      window,
-    );
+    yield* listReceived(accounts, filter, (found) => this.#describeReceived(found), window);
 
     const { subaddressIndex, minReceivedBlockIndex, maxReceivedBlockIndex, spentBlockIndex } = filter;
     const isPositional = [
@@ -128,27 +125,33 @@ export class Queries {
       spentBlockIndex,
     ].some((value) => value !== undefined);
     if (filter.receivedOnly || isPositional) return;
-    for (const logStatus of listLogStatuses(status)) {
-      if (window.limit === 0) return;
-      const logWindow = new Window();
-      function* describeCreated(logs: readonly LogRecord[]): Read<readonly Txo[]> {
-        const created = logs.flatMap((log) =>
-          (status === "secreted" ? log.outputs : [...log.outputs, ...log.change])
-            .filter((output) => output.tokenId === (tokenId ?? output.tokenId))
-            .map((output) => createdTxo({ log, output })),
+    // An unfiltered list of all accounts already has the outputs that one account has paid to another.
+    const isComplete = accountId === undefined && status === undefined;
+    for (const { id, opened } of accounts) {
+      for (const logStatus of listLogStatuses(status)) {
+        if (window.limit === 0) return;
+        const logWindow = new Window();
+        function* describeCreated(logs: readonly LogRecord[]): Read<readonly Txo[]> {
+          const created = logs.flatMap((log) =>
+            (status === "secreted" ? log.outputs : [...log.outputs, ...log.change])
+              .filter((output) => output.tokenId === (tokenId ?? output.tokenId))
+              .map((output) => createdTxo({ log, output })),
+          );
+          const hashKey = ({ txOut }: Txo) => tables.hash("output", txOut.publicKey);
+          const rows = yield* tables.outputs.find({ key: created.map(hashKey) });
+          const received = new Set(
+            rows.filter(({ account }) => isComplete || account === opened.index.key).map(({ key }) => key),
+          );
+          const page = window.take(created.filter((txo) => !received.has(hashKey(txo))));
+          if (window.limit === 0) logWindow.limit = 0;
+          return page;
+        }
+        yield* this.logs.list(
+          { accountId: id, ...(logStatus && { status: logStatus }) },
+          describeCreated,
+          logWindow,
         );
-        const received = yield* index.outputs.find(created.map(({ txOut }) => txOut.publicKey));
-        const isReceived = ({ txOut }: Txo) =>
-          received.some((own) => equalBytes(own.txOut.publicKey, txOut.publicKey));
-        const page = window.take(created.filter((txo) => !isReceived(txo)));
-        if (window.limit === 0) logWindow.limit = 0;
-        return page;
       }
-      yield* this.logs.list(
-        { accountId, ...(logStatus && { status: logStatus }) },
-        describeCreated,
-        logWindow,
-      );
     }
   }
 
@@ -263,10 +266,10 @@ export class Queries {
     return entries.map((entry) => depositOf(entry.record, entry.cursor, comments.get(entry) ?? ""));
   }
 
-  *#describeReceived(account: OpenedAccount, txos: readonly OwnTxo[]): Read<readonly Txo[]> {
-    const names = txos.map(({ txOut }) => bytesToHex(txOut.publicKey));
+  *#describeReceived(found: readonly AccountTxo[]): Read<readonly Txo[]> {
+    const names = found.map(({ txo }) => bytesToHex(txo.txOut.publicKey));
     const created = yield* this.logs.findCreated(names);
-    return txos.map((txo, i) =>
+    return found.map(({ account, txo }, i) =>
       receivedTxo(account, txo, account.opened.txos.statusOf(txo), created.get(names[i]!)),
     );
   }

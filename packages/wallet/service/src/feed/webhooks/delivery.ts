@@ -60,7 +60,7 @@ export class Delivery {
         continue;
       }
       try {
-        const [item] = source.read(cursor, 1);
+        const [item] = await source.read(cursor, 1);
         if (item === undefined) await source.next(cursor, signal);
         else await this.#deliver(item, signal);
       } catch (error) {

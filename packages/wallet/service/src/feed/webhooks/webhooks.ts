@@ -85,7 +85,7 @@ export class Webhooks implements AsyncDisposable {
     requireUrl(target);
     const source = this.#options.sources[target.topic];
     const cursor =
-      after === undefined ? source.last() : startingCursor(source, after || undefined, redeliver);
+      after === undefined ? source.last() : await startingCursor(source, after || undefined, redeliver);
     const secret = newWebhookSecret();
     const id = randomBytes(6).toString("hex");
     const webhook = { ...target, id, createdAt: this.#options.clock.now(), secret };

@@ -116,7 +116,7 @@ export const blueprintMethods = [
     result: { transactionLog: nullable(transactionLogModel) },
     async run({ engine }, { txBlueprintProposal }) {
       const publicKeys = txBlueprintProposal.payloadTxoContexts.map(({ txOutPublicKey }) => txOutPublicKey);
-      const log = engine.transactionLog(logIdOf(publicKeys));
+      const log = await engine.reads.transactionLog(logIdOf(publicKeys));
       return { transactionLog: await engine.account(log.accountId).submit(log.id) };
     },
   }),

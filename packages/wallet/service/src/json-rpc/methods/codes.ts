@@ -14,11 +14,11 @@ const requestParameters = {
 };
 
 /** Returns the printable code of a payment request. @throws WalletServiceError `AccountNotFound`, `AddressNotFound` */
-export function paymentRequestCode(
+export async function paymentRequestCode(
   engine: WalletEngine,
   { accountId, subaddressIndex, amount, memo }: take.ValuesOf<typeof requestParameters>,
-): string {
-  const { address } = engine.account(accountId).assignedAddress(subaddressIndex);
+): Promise<string> {
+  const { address } = await engine.reads.address(accountId, subaddressIndex);
   const request = { address, ...amount, memo, paymentId: 0n };
   return encodePrintable({ kind: "paymentRequest", request });
 }
@@ -51,7 +51,7 @@ export const codeMethods = [
     summary: "Creates a payment request code for an amount and an assigned address.",
     params: requestParameters,
     result: { paymentRequestB58: text },
-    run: ({ engine }, params) => ({ paymentRequestB58: paymentRequestCode(engine, params) }),
+    run: async ({ engine }, params) => ({ paymentRequestB58: await paymentRequestCode(engine, params) }),
   }),
   method("check_b58_type", {
     summary: "Returns the type and contents of a printable code.",

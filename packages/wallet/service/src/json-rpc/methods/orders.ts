@@ -94,7 +94,7 @@ export async function orderOf(
   const { inputTxoIds: inputs, tombstoneBlock, maxSpendableValue, idempotencyKey } = params;
   const account = settled(engine, params.accountId);
   await requireBlockVersion(engine, params.blockVersion);
-  const spendSubaddress = spendSubaddressOf(engine, account, params.spendSubaddress);
+  const spendSubaddress = await spendSubaddressOf(engine, account, params.spendSubaddress);
   const fee = await feeOf(engine, params, payees);
   return {
     account,
@@ -118,13 +118,13 @@ async function requireBlockVersion(engine: WalletEngine, wanted: bigint | undefi
   );
 }
 
-function spendSubaddressOf(
+async function spendSubaddressOf(
   engine: WalletEngine,
   account: ServiceAccount,
   address: PublicAddress | undefined,
-): bigint | undefined {
+): Promise<bigint | undefined> {
   if (address === undefined) return undefined;
-  const assigned = findAssigned(engine, address);
+  const assigned = await findAssigned(engine, address);
   if (assigned.accountId === account.id) return assigned.subaddressIndex;
   throw new RpcError("InvalidParams", "spend_subaddress belongs to another account");
 }

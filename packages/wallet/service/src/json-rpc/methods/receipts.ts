@@ -11,7 +11,6 @@ import {
 } from "@mobilecoin-ts/transaction";
 import { z } from "zod";
 import type { Txo, WalletEngine } from "../../engine/engine.ts";
-import { findTxo } from "../../engine/find-txo.ts";
 import { method } from "../method.ts";
 import { txProposalParameter } from "../models/tx-proposal.ts";
 import { txoModel } from "../models/txo.ts";
@@ -70,14 +69,17 @@ interface CheckedReceipt {
   readonly txo: Txo | undefined;
 }
 
-/** Checks a receipt with the keys of the account that owns `address`. */
-export function checkReceiptAt(
+/**
+ * Checks a receipt with the keys of the account that owns `address`. The status stays pending after the receipt's
+ * tombstone block, because a later transaction of the same payment can still create the output.
+ */
+export async function checkReceiptAt(
   engine: WalletEngine,
   address: PublicAddress,
   receipt: Receipt,
-): CheckedReceipt {
-  const { accountId } = findAssigned(engine, address);
-  const txo = findTxo(engine, receipt.publicKey);
+): Promise<CheckedReceipt> {
+  const { accountId } = await findAssigned(engine, address);
+  const txo = await engine.reads.findTxo({ publicKey: receipt.publicKey });
   const pending = { receiptTransactionStatus: "TransactionPending", txo } as const;
   if (txo === undefined || (txo.receivedBlockIndex === undefined && txo.status !== "secreted"))
     return pending;

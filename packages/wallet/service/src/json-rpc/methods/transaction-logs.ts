@@ -11,7 +11,7 @@ const confirmationModel = object({ txoId: text, txoIndex: decimal, confirmation:
 
 /** Returns the confirmation numbers of the payload outputs of a transaction that is in the ledger. */
 export async function confirmationsOf(engine: WalletEngine, logId: string) {
-  const { outputs } = engine.transactionLog(logId);
+  const { outputs } = await engine.reads.transactionLog(logId);
   const found = await engine.ledger.proofs(outputs.map(({ publicKey }) => publicKey));
   return outputs.map(({ txoId, confirmationNumber: confirmation }, i) => ({
     ...{ txoId, confirmation },
@@ -25,7 +25,9 @@ export const transactionLogMethods = [
     summary: "Returns the log of a transaction, including its status.",
     params: { transactionLogId: take.code },
     result: { transactionLog: transactionLogModel },
-    run: ({ engine }, { transactionLogId }) => ({ transactionLog: engine.transactionLog(transactionLogId) }),
+    run: async ({ engine }, { transactionLogId }) => ({
+      transactionLog: await engine.reads.transactionLog(transactionLogId),
+    }),
   }),
   method("get_transaction_logs", {
     summary: "Lists transaction logs, newest first, optionally by account and by block of submission.",
@@ -37,8 +39,8 @@ export const transactionLogMethods = [
       limit: take.optional(take.count),
     },
     result: { transactionLogIds: listOf(text), transactionLogMap: mapOf(transactionLogModel) },
-    run({ engine }, filter) {
-      const logs = engine.transactionLogs(known(filter));
+    async run({ engine }, filter) {
+      const logs = await Array.fromAsync(engine.reads.transactionLogs(known(filter)));
       return {
         transactionLogIds: logs.map(({ id }) => id),
         transactionLogMap: logs.map((log) => [log.id, log] as const),

@@ -55,38 +55,27 @@ const txoQuery = {
  * to others are included in only two cases: if the status filter is `created` or `secreted`, or if all accounts are
  * listed without a status filter. In the second case, they appear at the end of the list.
  */
-export function findTxos(
+export async function* listTxos(
   engine: WalletEngine,
   query: Partial<take.ValuesOf<typeof txoQuery>>,
-): readonly Txo[] {
-  const { accountId, address, offset = 0, limit = Number.POSITIVE_INFINITY, ...filter } = query;
-  const assigned = address && findAssigned(engine, address);
+): AsyncGenerator<Txo> {
+  const { accountId, address, ...filter } = query;
+  const assigned = address && (await findAssigned(engine, address));
   const owner = assigned?.accountId ?? accountId;
-  const accounts = owner === undefined ? engine.accounts : [settled(engine, owner)];
+  if (owner !== undefined) settled(engine, owner);
+  const isSent = filter.status === "created" || filter.status === "secreted";
   const wanted: TxoFilter = known({
     ...filter,
     subaddressIndex: assigned?.subaddressIndex,
     newestFirst: true,
+    receivedOnly: !isSent && (owner !== undefined || filter.status !== undefined),
   });
-  const end = offset + limit;
-  if (filter.status === "created" || filter.status === "secreted") {
-    const sent = accounts.flatMap((account) => account.txos({ ...wanted, limit: end })).slice(offset, end);
+  for await (const txo of engine.reads.txos(owner, wanted)) {
     // The payee may be another account in this service. If so, that account has more details about the output.
-    return sent.map(({ txOut: { publicKey } }) => engine.txo({ publicKey }));
+    yield isSent ? await engine.reads.txo({ publicKey: txo.txOut.publicKey }) : txo;
   }
-  const received = { ...wanted, receivedOnly: true };
-  if (owner !== undefined) return accounts.flatMap((account) => account.txos({ ...received, offset, limit }));
-  const found = accounts.flatMap((account) => account.txos({ ...received, limit: end })).sort(newestFirst);
-  if (filter.status !== undefined || found.length >= end) return found.slice(offset, end);
-  const isExternal = ({ accountId, txOut: { publicKey } }: Txo) =>
-    accountId === undefined && engine.txo({ publicKey }).accountId === undefined;
-  return found
-    .concat(accounts.flatMap((account) => account.txos(wanted).filter(isExternal)))
-    .slice(offset, end);
-}
-
-function newestFirst({ receivedBlockIndex: a = 0n }: Txo, { receivedBlockIndex: b = 0n }: Txo): number {
-  return Number(b - a);
+  // A rescan that has started in the meantime may have cut the list short.
+  if (owner !== undefined) settled(engine, owner);
 }
 
 export const txoMethods = [
@@ -94,9 +83,9 @@ export const txoMethods = [
     summary: "Returns an output, by its id or public key.",
     params: { txoId: take.optional(take.code), txoPublicKey: take.optional(take.bytes32) },
     result: { txo: txoModel },
-    run({ engine }, { txoId: id, txoPublicKey: publicKey }) {
-      if (id !== undefined && publicKey === undefined) return { txo: engine.txo({ id }) };
-      if (publicKey !== undefined && id === undefined) return { txo: engine.txo({ publicKey }) };
+    async run({ engine }, { txoId: id, txoPublicKey: publicKey }) {
+      if (id !== undefined && publicKey === undefined) return { txo: await engine.reads.txo({ id }) };
+      if (publicKey !== undefined && id === undefined) return { txo: await engine.reads.txo({ publicKey }) };
       throw new RpcError("InvalidParams", "specify exactly one of txo_id and txo_public_key", {
         fullService: {
           serverError: 'InvalidQuery("")',
@@ -109,8 +98,8 @@ export const txoMethods = [
     summary: "Lists the outputs of an address, of an account or of all accounts, newest first.",
     params: txoQuery,
     result: { txoIds: listOf(text), txoMap: mapOf(txoModel) },
-    run({ engine }, query) {
-      const found = findTxos(engine, query);
+    async run({ engine }, query) {
+      const found = await Array.fromAsync(listTxos(engine, query));
       return { txoIds: found.map(({ id }) => id), txoMap: found.map((txo) => [txo.id, txo] as const) };
     },
   }),
@@ -118,15 +107,15 @@ export const txoMethods = [
     summary: "Returns an output in the format of the ledger.",
     params: { txoId: take.code },
     result: { txo: txOutModel },
-    run: ({ engine }, { txoId }) => ({ txo: engine.txo({ id: txoId }).txOut }),
+    run: async ({ engine }, { txoId }) => ({ txo: (await engine.reads.txo({ id: txoId })).txOut }),
   }),
   method("validate_confirmation", {
     summary: "Checks that a confirmation number belongs to an output.",
     params: { accountId: take.code, txoId: take.code, confirmation: take.bytes32 },
     result: { validated: bool },
-    run({ engine }, { accountId, txoId, confirmation }) {
+    async run({ engine }, { accountId, txoId, confirmation }) {
       const { viewPrivateKey } = engine.account(accountId).secrets().viewAccountKey;
-      const { publicKey } = engine.txo({ id: txoId }).txOut;
+      const { publicKey } = (await engine.reads.txo({ id: txoId })).txOut;
       return { validated: validateConfirmationNumber(confirmation, publicKey, viewPrivateKey) };
     },
   }),
@@ -134,8 +123,8 @@ export const txoMethods = [
     summary: "Checks that an output's sender memo was written by the owner of an address.",
     params: { txoId: take.code, senderAddress: take.address },
     result: { validated: bool },
-    run: ({ engine }, { txoId, senderAddress }) => ({
-      validated: isSentBy(engine, engine.txo({ id: txoId }), senderAddress),
+    run: async ({ engine }, { txoId, senderAddress }) => ({
+      validated: isSentBy(engine, await engine.reads.txo({ id: txoId }), senderAddress),
     }),
   }),
 ];

@@ -95,10 +95,12 @@ export const accountMethodsV1 = [
     summary: "Returns the MOB balance of an assigned address.",
     params: { address: take.address },
     result: { balance: balanceModel },
-    run({ engine }, { address }) {
-      const { accountId, subaddressIndex } = findAssigned(engine, address);
+    async run({ engine }, { address }) {
+      const { accountId, subaddressIndex } = await findAssigned(engine, address);
       const account = settled(engine, accountId);
-      return { balance: balanceOf(engine, account, account.balancesOf(subaddressIndex)) };
+      return {
+        balance: balanceOf(engine, account, await engine.reads.balancesOf(accountId, subaddressIndex)),
+      };
     },
   }),
   method("get_network_status", {

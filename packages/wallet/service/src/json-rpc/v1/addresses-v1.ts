@@ -33,16 +33,16 @@ export const addressMethodsV1 = [
     summary: "Returns the account's assigned address with the given subaddress index.",
     params: { accountId: take.code, index: take.subaddressIndex },
     result: { address: addressModel },
-    run: ({ engine }, { accountId, index }) => ({
-      address: engine.account(accountId).assignedAddress(index),
+    run: async ({ engine }, { accountId, index }) => ({
+      address: await engine.reads.address(accountId, index),
     }),
   }),
   method("get_addresses_for_account", {
     summary: "Lists an account's assigned addresses, 100 at a time by default.",
     params: { accountId: take.code, ...pageParameters },
     result: { publicAddresses: listOf(text), addressMap: mapOf(addressModel) },
-    run({ engine }, { accountId, ...page }) {
-      const addresses = engine.account(accountId).addresses(page);
+    async run({ engine }, { accountId, ...page }) {
+      const addresses = await Array.fromAsync(engine.reads.addresses(accountId, page));
       const addressMap = addresses.map((assigned) => [formatAddress(assigned.address), assigned] as const);
       return { publicAddresses: addressMap.map(([code]) => code), addressMap };
     },
@@ -56,8 +56,8 @@ export const addressMethodsV1 = [
       memo: take.withDefault(take.text, ""),
     },
     result: { paymentRequestB58: text },
-    run: ({ engine }, { amountPmob, ...request }) => ({
-      paymentRequestB58: paymentRequestCode(engine, { ...request, amount: inMob(amountPmob) }),
+    run: async ({ engine }, { amountPmob, ...request }) => ({
+      paymentRequestB58: await paymentRequestCode(engine, { ...request, amount: inMob(amountPmob) }),
     }),
   }),
   method("check_b58_type", {

@@ -36,7 +36,7 @@ export async function claimGift(
   if (content.kind !== "transferPayload") {
     // This is a gift code in the SDK's own format, which full-service cannot read. Only an account with a spend key can
     // claim it.
-    const assigned = address && findAssigned(engine, address);
+    const assigned = address && (await findAssigned(engine, address));
     return claimInto(engine.account(assigned?.accountId ?? account.id), code, assigned?.subaddressIndex);
   }
   const { payload } = content;
@@ -46,9 +46,9 @@ export async function claimGift(
 
   const recipient =
     address ??
-    earlierRecipient(engine, account, output) ??
+    (await earlierRecipient(engine, account, output)) ??
     (await account.assignAddress(giftLabel(payload))).address;
-  const assigned = engine.findAddress(recipient);
+  const assigned = await engine.reads.findAddress(recipient);
   const owner = assigned && engine.account(assigned.accountId);
   return owner?.kind === "full"
     ? claimInto(owner, code, assigned?.subaddressIndex)
@@ -59,12 +59,12 @@ export async function claimGift(
  * Returns the recipient address of the account's earlier claim of this gift, if any, so that a retry does not assign a
  * second address.
  */
-function earlierRecipient(
+async function earlierRecipient(
   engine: WalletEngine,
   { id: accountId }: ServiceAccount,
   { keyImage }: UnspentTxOut,
-): PublicAddress | undefined {
-  const [log] = engine.transactionLogs({ accountId, idempotencyKey: keyOfClaim(keyImage) });
+): Promise<PublicAddress | undefined> {
+  const log = await engine.reads.findPaymentLog(accountId, keyOfClaim(keyImage));
   return log?.outputs[0]?.recipient;
 }
 

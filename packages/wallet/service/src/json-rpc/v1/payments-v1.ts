@@ -87,7 +87,11 @@ export const paymentMethodsV1 = [
     },
     result: proposal,
     async run({ engine }, { txoId, outputValues, destinationSubaddressIndex, ...terms }) {
-      const { accountId, amount, subaddressIndex = DEFAULT_SUBADDRESS } = engine.txo({ id: txoId });
+      const {
+        accountId,
+        amount,
+        subaddressIndex = DEFAULT_SUBADDRESS,
+      } = await engine.reads.txo({ id: txoId });
       if (accountId === undefined) {
         throw new RpcError("InvalidParams", `Txo ${txoId} is not spendable by any account of this service`);
       }
@@ -97,7 +101,7 @@ export const paymentMethodsV1 = [
           `txo_id is an output of token ${amount.tokenId}, but only MOB can be split`,
         );
       }
-      const { address: to } = engine.account(accountId).assignedAddress(destinationSubaddressIndex);
+      const { address: to } = await engine.reads.address(accountId, destinationSubaddressIndex);
       const payees = outputValues.map((value) => ({ to, amount: inMob(value) }));
       const { account, order } = await orderOfV1(
         engine,
@@ -120,7 +124,7 @@ export const paymentMethodsV1 = [
         await paymentOrder(engine, params),
         comment,
       );
-      return { transactionLog: sentLog(engine, transactionLog), txProposal };
+      return { transactionLog: await sentLog(engine, transactionLog), txProposal };
     },
   }),
   method("submit_transaction", {
@@ -135,7 +139,9 @@ export const paymentMethodsV1 = [
     result: { transactionLog: nullable(transactionLogV1Model) },
     async run({ engine }, { txProposal, ...options }) {
       const log = await submitTransaction(engine, { ...txProposal, ...options });
-      return { transactionLog: log && options.accountId !== undefined ? sentLog(engine, log) : undefined };
+      return {
+        transactionLog: log && options.accountId !== undefined ? await sentLog(engine, log) : undefined,
+      };
     },
   }),
 ];

@@ -1,5 +1,4 @@
 import type { MaskedAmount, Receipt, TxOut } from "@mobilecoin-ts/transaction";
-import { findTxo } from "../../engine/find-txo.ts";
 import { method } from "../method.ts";
 import { checkReceiptAt, maskedAmountFields, receiptStatusModel } from "../methods/receipts.ts";
 import * as take from "../values/parameters.ts";
@@ -75,8 +74,8 @@ export const receiptMethodsV1 = [
     summary: "Checks whether the payment described by a receipt has arrived.",
     params: { address: take.address, receiverReceipt: receiptParameter },
     result: { receiptTransactionStatus: receiptStatusModel, txo: nullable(txoV1Model) },
-    run({ engine }, { address, receiverReceipt: { amount, ...receipt } }) {
-      const txo = findTxo(engine, receipt.publicKey);
+    async run({ engine }, { address, receiverReceipt: { amount, ...receipt } }) {
+      const txo = await engine.reads.findTxo({ publicKey: receipt.publicKey });
       const maskedAmount = statedAmount(amount, txo?.txOut.maskedAmount);
       return checkReceiptAt(engine, address, { ...receipt, maskedAmount });
     },

@@ -1,5 +1,5 @@
 import type { LoggedOutput, TransactionLog, Txo, WalletEngine } from "../../engine/engine.ts";
-import { WalletServiceError, type WalletServiceErrorCode } from "../../engine/error.ts";
+import { WalletServiceError } from "../../engine/error.ts";
 import {
   bool,
   decimal,
@@ -54,20 +54,20 @@ const CONSTANT_FIELDS = {
 };
 
 /** Returns the v1 log of a transaction that an account built. */
-export function sentLog(engine: WalletEngine, log: TransactionLog): TransactionLogV1 {
+export async function sentLog({ reads }: WalletEngine, log: TransactionLog): Promise<TransactionLogV1> {
+  const inputTxos: WrittenBy<typeof txoFields>[] = [];
+  for (const { txoId: id, amount } of log.inputs) {
+    // Empty if the account has not scanned the block that contains the input.
+    const publicKey = (await reads.findTxo({ id }))?.txOut.publicKey ?? new Uint8Array(0);
+    inputTxos.push({ txoIdHex: id, recipientAddressId: "", valuePmob: amount.value, publicKey });
+  }
   const outputTxos = log.outputs.map(outputSummary);
   return {
     ...CONSTANT_FIELDS,
     transactionLogId: log.id,
     direction: "tx_direction_sent",
     accountId: log.accountId,
-    inputTxos: log.inputs.map(({ txoId, amount }) => ({
-      txoIdHex: txoId,
-      recipientAddressId: "",
-      valuePmob: amount.value,
-      // Empty if the account has not scanned the block that contains the input.
-      publicKey: findTxoById(engine, txoId)?.txOut.publicKey ?? new Uint8Array(0),
-    })),
+    inputTxos,
     outputTxos,
     changeTxos: log.change.map(outputSummary),
     assignedAddressId: outputTxos[0]?.recipientAddressId,
@@ -89,23 +89,37 @@ function outputSummary({ txoId, recipient, amount, publicKey }: LoggedOutput): W
   };
 }
 
-/** Returns a v1 log for each of the given outputs that an account received. Each log uses the id of its output. */
-export function receivedLogs(engine: WalletEngine, txos: readonly Txo[]): readonly TransactionLogV1[] {
+/** The maximum number of addresses that one list caches. */
+const MAX_CACHED_ADDRESSES = 10_000;
+
+/** Yields a v1 log for each of the given outputs that an account received. Each log uses the id of its output. */
+export async function* receivedLogs(
+  engine: WalletEngine,
+  txos: AsyncIterable<Txo> | Iterable<Txo>,
+): AsyncGenerator<TransactionLogV1> {
   // Cache the addresses. Deriving and encoding an address costs far more than the rest of a log, and many outputs have
   // the same address.
   const addresses = new Map<string, string | undefined>();
-  return txos.flatMap((txo) => {
+  for await (const txo of txos) {
     const { accountId, subaddressIndex } = txo;
-    if (accountId === undefined) return [];
+    if (accountId === undefined) continue;
     const key = `${accountId} ${subaddressIndex}`;
     if (subaddressIndex !== undefined && !addresses.has(key)) {
-      const assigned = unless("AddressNotFound", () =>
-        engine.account(accountId).assignedAddress(subaddressIndex),
-      );
-      addresses.set(key, assigned && formatAddress(assigned.address));
+      if (addresses.size === MAX_CACHED_ADDRESSES) addresses.clear();
+      addresses.set(key, await findAddressCode(engine, accountId, subaddressIndex));
     }
-    return [receivedLog(txo, accountId, addresses.get(key))];
-  });
+    yield receivedLog(txo, accountId, addresses.get(key));
+  }
+}
+
+/** Returns the printable code of an account's subaddress, or undefined if that subaddress is not assigned. */
+async function findAddressCode({ reads }: WalletEngine, accountId: string, index: bigint) {
+  try {
+    return formatAddress((await reads.address(accountId, index)).address);
+  } catch (error) {
+    if (error instanceof WalletServiceError && error.code === "AddressNotFound") return undefined;
+    throw error;
+  }
 }
 
 function receivedLog(txo: Txo, accountId: string, assignedAddressId: string | undefined): TransactionLogV1 {
@@ -128,22 +142,4 @@ function receivedLog(txo: Txo, accountId: string, assignedAddressId: string | un
     status: "tx_status_succeeded",
     comment: "",
   };
-}
-
-/** Returns the output with this id, or undefined if no account has received or created it. */
-export function findTxoById(engine: WalletEngine, id: string): Txo | undefined {
-  const txo = unless("TxoNotFound", () => engine.txo({ id }));
-  // The engine can also find a created output by its public key, which doubles as the id of its transaction log.
-  // Compare the ids to exclude such a match.
-  return txo?.id === id ? txo : undefined;
-}
-
-/** Returns the result of `lookup`, or undefined if it fails with `code`. */
-function unless<T>(code: WalletServiceErrorCode, lookup: () => T): T | undefined {
-  try {
-    return lookup();
-  } catch (error) {
-    if (error instanceof WalletServiceError && error.code === code) return undefined;
-    throw error;
-  }
 }

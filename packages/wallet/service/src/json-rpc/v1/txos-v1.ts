@@ -1,7 +1,7 @@
 import { MOB_TOKEN_ID } from "@mobilecoin-ts/transaction";
 import type { Txo } from "../../engine/engine.ts";
 import { method } from "../method.ts";
-import { findTxos, TXO_STATUSES } from "../methods/txos.ts";
+import { listTxos, TXO_STATUSES } from "../methods/txos.ts";
 import * as take from "../values/parameters.ts";
 import { listOf, mapOf, text } from "../values/results.ts";
 import { txoV1Model } from "./models-v1.ts";
@@ -9,29 +9,29 @@ import { pageParameters } from "./paging.ts";
 
 const txoList = { txoIds: listOf(text), txoMap: mapOf(txoV1Model) };
 
-const listed = (txos: readonly Txo[]) => ({
-  txoIds: txos.map(({ id }) => id),
-  txoMap: txos.map((txo) => [txo.id, txo] as const),
-});
+async function listed(list: AsyncIterable<Txo>) {
+  const txos = await Array.fromAsync(list);
+  return { txoIds: txos.map(({ id }) => id), txoMap: txos.map((txo) => [txo.id, txo] as const) };
+}
 
 export const txoMethodsV1 = [
   method("get_txo", {
     summary: "Returns an output that an account received or created.",
     params: { txoId: take.code },
     result: { txo: txoV1Model },
-    run: ({ engine }, { txoId }) => ({ txo: engine.txo({ id: txoId }) }),
+    run: async ({ engine }, { txoId }) => ({ txo: await engine.reads.txo({ id: txoId }) }),
   }),
   method("get_txos_for_account", {
     summary: "Lists an account's MOB outputs, newest first, 100 at a time by default.",
     // As in full-service, the filter takes v2's status names, without the `txo_status_` prefix.
     params: { accountId: take.code, status: take.optional(take.oneOf(...TXO_STATUSES)), ...pageParameters },
     result: txoList,
-    run: ({ engine }, filter) => listed(findTxos(engine, { ...filter, tokenId: MOB_TOKEN_ID })),
+    run: ({ engine }, filter) => listed(listTxos(engine, { ...filter, tokenId: MOB_TOKEN_ID })),
   }),
   method("get_all_txos_for_address", {
     summary: "Lists all MOB outputs that an assigned address received, newest first.",
     params: { address: take.address },
     result: txoList,
-    run: ({ engine }, { address }) => listed(findTxos(engine, { address, tokenId: MOB_TOKEN_ID })),
+    run: ({ engine }, { address }) => listed(listTxos(engine, { address, tokenId: MOB_TOKEN_ID })),
   }),
 ];
