@@ -1,32 +1,59 @@
 import type { Txo, TxoFilter, WalletEngine } from "../engine/engine.ts";
+import type { OpenDaemon } from "./daemon.ts";
 import { isWatched, type Monitor } from "./monitor.ts";
+import { type UnspentTxOut, unspentTxOutOf } from "./unspent-tx-out.ts";
+
+export interface OutputFilter extends Pick<TxoFilter, "subaddressIndex" | "tokenId"> {
+  /** Whether to omit the inputs of pending payments. */
+  readonly isFree?: boolean;
+}
 
 /** Returns the monitor's outputs that are unspent in the ledger, including the inputs of pending payments. */
-export function unspentOutputs(
-  engine: WalletEngine,
+export async function unspentOutputs(
+  open: OpenDaemon,
   monitor: Monitor,
-  filter: Pick<TxoFilter, "subaddressIndex" | "tokenId"> = {},
-): readonly Txo[] {
-  const account = engine.account(monitor.accountId);
-  const minReceivedBlockIndex = monitor.firstBlock;
-  return (["unspent", "pending"] as const)
-    .flatMap((status) => account.txos({ ...filter, status, minReceivedBlockIndex }))
-    .filter(({ subaddressIndex }) => isWatched(monitor, subaddressIndex));
+  filter: OutputFilter = {},
+): Promise<readonly UnspentTxOut[]> {
+  return describeUnspent(open, monitor, await listUnspent(open.engine, monitor, filter));
+}
+
+/** Converts a monitor's outputs to mobilecoind's form, which includes the latest attempt to spend each one. */
+export async function describeUnspent(
+  { attempts }: OpenDaemon,
+  { accountId }: Monitor,
+  txos: readonly Txo[],
+): Promise<readonly UnspentTxOut[]> {
+  const found = await attempts.find(accountId, txos);
+  return txos.map((txo, i) => unspentTxOutOf(txo, found[i]));
 }
 
 /** Returns the balance of a subaddress in smallest units. It may exceed the range of a u64. */
-export function balanceOf(
+export async function balanceOf(
   engine: WalletEngine,
   monitor: Monitor,
   subaddressIndex: bigint,
   tokenId: bigint,
-): bigint {
+): Promise<bigint> {
   if (!isWatched(monitor, subaddressIndex)) return 0n;
-  const account = engine.account(monitor.accountId);
-  if (account.firstBlockIndex < monitor.firstBlock) {
-    const outputs = unspentOutputs(engine, monitor, { subaddressIndex, tokenId });
+  if (engine.account(monitor.accountId).firstBlockIndex < monitor.firstBlock) {
+    const outputs = await listUnspent(engine, monitor, { subaddressIndex, tokenId });
     return outputs.reduce((sum, { amount }) => sum + amount.value, 0n);
   }
-  const balance = account.balancesOf(subaddressIndex).get(tokenId);
+  const balance = (await engine.reads.balancesOf(monitor.accountId, subaddressIndex)).get(tokenId);
   return balance === undefined ? 0n : balance.unspent + balance.pending;
+}
+
+async function listUnspent(
+  { reads }: WalletEngine,
+  monitor: Monitor,
+  { isFree, ...filter }: OutputFilter,
+): Promise<readonly Txo[]> {
+  // An output whose status changes between the lists must not appear twice.
+  const txos = new Map<string, Txo>();
+  for (const status of isFree ? (["unspent"] as const) : (["unspent", "pending"] as const)) {
+    const wanted = { ...filter, status, minReceivedBlockIndex: monitor.firstBlock };
+    for await (const txo of reads.txos(monitor.accountId, wanted))
+      if (isWatched(monitor, txo.subaddressIndex)) txos.set(txo.id, txo);
+  }
+  return [...txos.values()];
 }

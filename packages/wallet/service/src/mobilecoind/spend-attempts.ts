@@ -51,13 +51,17 @@ export class SpendAttempts {
     return new SpendAttempts(engine, bytes === undefined ? [] : attemptsCodec.decode(bytes).attempts);
   }
 
-  /** Returns the latest attempt to spend an output. */
-  of(txo: Txo): SpendAttempt | undefined {
-    const { status, txOut } = txo;
-    const pending = status === "pending" ? this.#engine.transactionLogs({ status }) : [];
-    const log = pending.find(({ inputs }) => inputs.some((input) => input.txoId === txo.id));
-    if (log === undefined) return this.#imported.get(bytesToHex(txOut.publicKey));
-    return { height: (log.submittedBlockIndex ?? 0n) + 0n, tombstone: log.tombstoneBlockIndex ?? 0n };
+  /** Returns the latest attempt to spend each of an account's outputs. */
+  async find(accountId: string, txos: readonly Txo[]): Promise<readonly (SpendAttempt | undefined)[]> {
+    const pending = new Map<string, SpendAttempt>();
+    if (txos.some(({ status }) => status === "pending")) {
+      for await (const log of this.#engine.reads.transactionLogs({ accountId, status: "pending" })) {
+        const attempt = { height: log.submittedBlockIndex ?? 0n, tombstone: log.tombstoneBlockIndex ?? 0n };
+        // The most recently submitted log comes first.
+        for (const { txoId } of log.inputs) if (!pending.has(txoId)) pending.set(txoId, attempt);
+      }
+    }
+    return txos.map(({ id, txOut }) => pending.get(id) ?? this.#imported.get(bytesToHex(txOut.publicKey)));
   }
 
   /** Stores the spend attempts from a migrated database. @throws SdkError Any error from the store. */

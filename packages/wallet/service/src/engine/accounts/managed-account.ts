@@ -2,23 +2,10 @@ import { AccountKey, CHANGE_SUBADDRESS, type PublicAddress } from "@mobilecoin-t
 import { hexToBytes } from "@mobilecoin-ts/crypto";
 import { TaskQueue } from "@mobilecoin-ts/runtime";
 import type { Subaddresses } from "@mobilecoin-ts/sdk";
-import type { BlockIndex, Tx } from "@mobilecoin-ts/transaction";
+import type { BlockIndex } from "@mobilecoin-ts/transaction";
 import { decryptMemo, validateSenderMemo } from "@mobilecoin-ts/transaction/memos";
 import { type SyncedTxo, txoSyncResponseFile, type UnsyncedTxo } from "@mobilecoin-ts/transaction/offline";
-import { AccountListMethods, type ListSource } from "../../compat/sync-lists.ts";
-import type {
-  AccountSecrets,
-  AssignedAddress,
-  BuiltTransaction,
-  ClaimOptions,
-  FinishedTransaction,
-  ServiceAccount,
-  ServiceOrder,
-  SubmitOptions,
-  TokenBalance,
-  TransactionLog,
-  Txo,
-} from "../engine.ts";
+import type { AccountSecrets, AssignedAddress, ServiceAccount, TokenBalance, Txo } from "../engine.ts";
 import { WalletServiceError } from "../error.ts";
 import { AccountPayments, type PaymentsContext } from "../payments/account-payments.ts";
 import { type AccountKeys, type AccountRecord, keysOf } from "../store/account-record.ts";
@@ -40,13 +27,12 @@ export interface ManagedAccountContext extends PaymentsContext {
 }
 
 /** An account that the wallet service manages. */
-export class ManagedAccount extends AccountListMethods implements ServiceAccount {
+export class ManagedAccount extends AccountPayments implements ServiceAccount {
   readonly id: string;
   readonly keys: AccountKeys;
   readonly mainAddress: PublicAddress;
   readonly assigned: AssignedAddresses;
   readonly #context: ManagedAccountContext;
-  readonly #payments: AccountPayments;
   readonly #queue = new TaskQueue();
   #record: AccountRecord;
   #opened: AccountWallet;
@@ -60,10 +46,9 @@ export class ManagedAccount extends AccountListMethods implements ServiceAccount
     assigned: AssignedAddresses,
     opened: AccountWallet,
   ) {
-    super();
+    super(context);
     this.#record = record;
     this.#context = context;
-    this.#payments = new AccountPayments(this, context);
     this.assigned = assigned;
     this.#opened = opened;
     this.id = opened.owner.id;
@@ -89,10 +74,6 @@ export class ManagedAccount extends AccountListMethods implements ServiceAccount
     await assigned.assignBefore(nextSubaddressIndex);
     const opened = await AccountWallet.open(walletOwner(record, owner, assigned), context, rescans);
     return new ManagedAccount(record, context, assigned, opened);
-  }
-
-  protected get listSource(): ListSource {
-    return this.#context;
   }
 
   get record(): AccountRecord {
@@ -214,38 +195,6 @@ export class ManagedAccount extends AccountListMethods implements ServiceAccount
 
   balances(): ReadonlyMap<bigint, TokenBalance> {
     return this.#context.queries.balances(this.id);
-  }
-
-  build(order: ServiceOrder): Promise<BuiltTransaction> {
-    return this.#payments.build(order);
-  }
-
-  acceptSigned(logId: string, tx: Tx): Promise<TransactionLog> {
-    return this.#payments.acceptSigned(logId, tx);
-  }
-
-  submit(logId: string, options?: SubmitOptions): Promise<TransactionLog> {
-    return this.#payments.submit(logId, options);
-  }
-
-  pay(order: ServiceOrder, options?: SubmitOptions): Promise<TransactionLog> {
-    return this.#payments.pay(order, options);
-  }
-
-  syncFunds(order: ServiceOrder): Promise<void> {
-    return this.#payments.syncFunds(order);
-  }
-
-  claimGift(code: string, options?: ClaimOptions): Promise<TransactionLog> {
-    return this.#payments.claimGift(code, options);
-  }
-
-  register(transaction: FinishedTransaction): Promise<TransactionLog> {
-    return this.#payments.register(transaction);
-  }
-
-  describe(logId: string): Promise<BuiltTransaction> {
-    return this.#payments.describe(logId);
   }
 
   isSenderOf({ txOut, subaddressIndex, sharedSecret }: Txo, address: PublicAddress): boolean {

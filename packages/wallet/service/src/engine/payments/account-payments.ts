@@ -1,3 +1,4 @@
+import type { PublicAddress } from "@mobilecoin-ts/account";
 import { bytesToHex, equalBytes } from "@mobilecoin-ts/crypto";
 import {
   type OpenWallet,
@@ -8,6 +9,7 @@ import {
 } from "@mobilecoin-ts/sdk";
 import { keyImagesOf, type Tx, type TxOut, type TxPrefix, txHash } from "@mobilecoin-ts/transaction";
 import { txSignRequestFile, txSignResponseFile } from "@mobilecoin-ts/transaction/offline";
+import { AccountListMethods, type ListSource } from "../../compat/sync-lists.ts";
 import type { Read } from "../../database/program.ts";
 import type { AccountContext, AccountWallet } from "../accounts/account-wallet.ts";
 import { walletOrderOf } from "../accounts/order-options.ts";
@@ -22,6 +24,7 @@ import type {
   Txo,
 } from "../engine.ts";
 import { WalletServiceError } from "../error.ts";
+import type { AccountKeys } from "../store/account-record.ts";
 import type { LogRecord } from "../views/log-record.ts";
 import type { OwnTxo } from "../views/own-txo.ts";
 import { builtOutputsOf, loggedInputOf, loggedOutputOf, nameLog, txOutsOf } from "../views/payment-view.ts";
@@ -34,15 +37,6 @@ import { generatedKey, isKeyOfClaim, isKeyOfTransaction, keyOfTransaction } from
 
 /** The error codes that may no longer occur once the account has more key images. */
 const FUNDS_ERRORS: ReadonlySet<string> = new Set(["InsufficientFunds", "WouldNeedDefragmentation"]);
-
-/** The account members that the payment methods need. */
-interface PayingAccount
-  extends Spender,
-    Pick<ServiceAccount, "kind" | "isTracked" | "lookAt" | "requiresSpendSubaddress">,
-    Pick<ServiceAccount, "isManagedByHardwareWallet" | "syncWithHardwareWallet"> {
-  readonly opened: AccountWallet;
-  readonly keyImageImports: number;
-}
 
 export interface PaymentsContext extends AccountContext {
   readonly queries: Queries;
@@ -57,20 +51,35 @@ type Step = [
   run: (wallet: OpenWallet) => Promise<Payment>,
 ];
 
-/** Implements the payment methods of `ServiceAccount` using the SDK's payment pipeline. */
-export class AccountPayments {
-  readonly #account: PayingAccount;
+/** The base class of an account. It implements the payment methods of `ServiceAccount` with the SDK's wallet. */
+export abstract class AccountPayments extends AccountListMethods implements Spender {
+  abstract readonly keys: AccountKeys;
+  abstract readonly mainAddress: PublicAddress;
+  abstract readonly assigned: Spender["assigned"];
+  abstract readonly opened: AccountWallet;
+  abstract readonly kind: ServiceAccount["kind"];
+  abstract readonly isManagedByHardwareWallet: boolean;
+  abstract readonly requiresSpendSubaddress: boolean;
+  abstract readonly keyImageImports: number;
   readonly #context: PaymentsContext;
 
-  constructor(account: PayingAccount, context: PaymentsContext) {
-    this.#account = account;
+  constructor(context: PaymentsContext) {
+    super();
     this.#context = context;
+  }
+
+  abstract isTracked(index: bigint): boolean;
+  abstract lookAt(index: bigint): Promise<void>;
+  abstract syncWithHardwareWallet(): Promise<void>;
+
+  protected get listSource(): ListSource {
+    return this.#context;
   }
 
   async build(order: ServiceOrder): Promise<BuiltTransaction> {
     const { payees, options, idempotencyKey } = await this.#walletOrder(order);
     const building =
-      canSign(this.#account) && !order.isUnsigned
+      canSign(this) && !order.isUnsigned
         ? this.#signed(idempotencyKey, order.comment, (wallet) => wallet.prepare(payees, options))
         : this.#logged(idempotencyKey, order.comment, (wallet) => wallet.prepareUnsigned(payees, options));
     const { id } = await building.catch((error: unknown) => {
@@ -89,9 +98,9 @@ export class AccountPayments {
     order: ServiceOrder,
     { comment = order.comment, signal }: SubmitOptions = {},
   ): Promise<TransactionLog> {
-    if (!canSign(this.#account)) throw viewOnly();
+    if (!canSign(this)) throw viewOnly();
     const { payees, options, idempotencyKey } = await this.#walletOrder(order);
-    if (order.inputs === undefined) await this.#context.refillPool(this.#account.id);
+    if (order.inputs === undefined) await this.#context.refillPool(this.id);
     return this.#signed(idempotencyKey, comment, (wallet) =>
       wallet.pay(payees, { ...options, ...(signal && { signal }) }),
     );
@@ -99,7 +108,7 @@ export class AccountPayments {
 
   async syncFunds(order: ServiceOrder): Promise<void> {
     const { payees, options } = await this.#walletOrder(order);
-    await this.#account.opened.wallet.quote(payees, options).catch((error: unknown) => {
+    await this.opened.wallet.quote(payees, options).catch((error: unknown) => {
       const failure = toNotSynced(error) ?? error;
       // The caller's own coin selection reports every final error.
       if (!(failure instanceof SdkError) || failure.retryable) throw failure;
@@ -124,10 +133,7 @@ export class AccountPayments {
       );
     }
     // Release 0.3 corrected only the log if an equivalent transaction paid the payees, and left the payment void.
-    if (
-      status === "succeeded" &&
-      (await this.#account.opened.wallet.payment(idempotencyKey))?.status.state === "void"
-    )
+    if (status === "succeeded" && (await this.opened.wallet.payment(idempotencyKey))?.status.state === "void")
       return shown;
     const attempt =
       tx && status === "signed" ? await this.#selectAttempt(idempotencyKey, tx, fee) : undefined;
@@ -144,7 +150,7 @@ export class AccountPayments {
    * @throws WalletServiceError `InvalidArgument` if the fee to be paid exceeds the caller's fee or the logged fee.
    */
   async #selectAttempt(idempotencyKey: string, tx: Tx, loggedFee: bigint): Promise<string | undefined> {
-    const { payment, attempt } = (await this.#account.opened.wallet.findPayment({ tx })) ?? {};
+    const { payment, attempt } = (await this.opened.wallet.findPayment({ tx })) ?? {};
     const { fee } = tx.prefix;
     if (payment?.id === idempotencyKey && attempt?.state === "open") {
       if (fee <= loggedFee) return attempt.id;
@@ -156,14 +162,14 @@ export class AccountPayments {
   }
 
   async claimGift(code: string, { subaddress = 0n }: ClaimOptions = {}): Promise<TransactionLog> {
-    if (this.#account.kind !== "full") throw viewOnly();
+    if (this.kind !== "full") throw viewOnly();
     await this.#track(subaddress);
     return this.#logged("", undefined, (wallet) => wallet.gifts.claim(code, { subaddress }));
   }
 
   async acceptSigned(logId: string, tx: Tx): Promise<TransactionLog> {
     const { idempotencyKey } = await this.#log(logId);
-    const { wallet } = this.#account.opened;
+    const { wallet } = this.opened;
     const payment = await wallet.payment(idempotencyKey);
     const built = await wallet.transaction(idempotencyKey);
     if (payment === undefined || built === undefined || "tx" in built) {
@@ -185,7 +191,7 @@ export class AccountPayments {
 
   async register(finished: FinishedTransaction): Promise<TransactionLog> {
     const { tx, payees, changeSubaddress, authorize } = finished;
-    const { id: accountId, opened } = this.#account;
+    const { id: accountId, opened } = this;
     const idempotencyKey = keyOfTransaction(tx);
     const inputs = await this.#findInputs({ tx });
     const { outflow, own } = await this.#read(() =>
@@ -225,7 +231,7 @@ export class AccountPayments {
 
   async describe(logId: string): Promise<BuiltTransaction> {
     const { idempotencyKey } = await this.#log(logId);
-    const { wallet, txos, owner } = this.#account.opened;
+    const { wallet, txos, owner } = this.opened;
     const built = await wallet.transaction(idempotencyKey);
     const payment = await wallet.payment(idempotencyKey);
     const log = (await this.#findLog(idempotencyKey)) ?? logNotFound(logId);
@@ -253,7 +259,7 @@ export class AccountPayments {
       idempotencyKey = generatedKey(),
       authorize,
     } = order;
-    if (this.#account.requiresSpendSubaddress && spendSubaddress === undefined) {
+    if (this.requiresSpendSubaddress && spendSubaddress === undefined) {
       throw new WalletServiceError(
         "SpendSubaddressRequired",
         "this account pays from one subaddress at a time; set spend_subaddress",
@@ -296,8 +302,8 @@ export class AccountPayments {
     changeSubaddress?: bigint,
   ) {
     const used = [changeSubaddress, ...inputs.map(({ subaddressIndex }) => subaddressIndex)];
-    const own = yield* findOwnOutputs(this.#account, used, prefix.outputs);
-    const outflow = yield* readOutflow(this.#account, used, {
+    const own = yield* findOwnOutputs(this, used, prefix.outputs);
+    const outflow = yield* readOutflow(this, used, {
       payees,
       inputs: inputs.map(({ amount }) => amount),
       change: excludePayees(own, payees).map(({ amount }) => amount),
@@ -309,12 +315,12 @@ export class AccountPayments {
   async #findInputs(built: { readonly tx: Tx } | UnsignedPayment): Promise<readonly OwnTxo[]> {
     // A failed write must fail the call, because an input that the tables lack would not count against limits.
     await this.#context.writer.flush();
-    return this.#read(() => this.#account.opened.index.findInputs(built));
+    return this.#read(() => this.opened.index.findInputs(built));
   }
 
   /** Starts tracking a subaddress if it is not tracked yet, so that a rescan also finds its outputs. */
   async #track(index: bigint | undefined): Promise<void> {
-    if (index !== undefined && !this.#account.isTracked(index)) await this.#account.lookAt(index);
+    if (index !== undefined && !this.isTracked(index)) await this.lookAt(index);
   }
 
   #read<T>(start: (queries: Queries) => Read<T>): Promise<T> {
@@ -322,11 +328,11 @@ export class AccountPayments {
   }
 
   #log(logId: string): Promise<LogRecord> {
-    return this.#read((queries) => queries.ownLog(this.#account.id, logId));
+    return this.#read((queries) => queries.ownLog(this.id, logId));
   }
 
   #findLog(idempotencyKey: string): Promise<TransactionLog | undefined> {
-    return this.#read((queries) => queries.findPaymentLog(this.#account.id, idempotencyKey));
+    return this.#read((queries) => queries.findPaymentLog(this.id, idempotencyKey));
   }
 
   /**
@@ -336,7 +342,7 @@ export class AccountPayments {
    * network.
    */
   async #logged(...step: Step): Promise<TransactionLog> {
-    const { opened } = this.#account;
+    const { opened } = this;
     const { id, status } = await opened.runStep(...step).catch((error: unknown) => {
       throw toNotSynced(error) ?? error;
     });
@@ -358,22 +364,21 @@ export class AccountPayments {
    * known, so this method requests the missing ones from the device first.
    */
   async #signed(...step: Step): Promise<TransactionLog> {
-    const account = this.#account;
-    if (!account.isManagedByHardwareWallet) return this.#logged(...step);
+    if (!this.isManagedByHardwareWallet) return this.#logged(...step);
     // Repeating a payment that was already built must work without the device.
     const known = await this.#findLog(step[0]);
-    if (known === undefined || known.status === "failed") await account.syncWithHardwareWallet();
+    if (known === undefined || known.status === "failed") await this.syncWithHardwareWallet();
     for (;;) {
-      const imports = account.keyImageImports;
+      const imports = this.keyImageImports;
       try {
-        return await this.#context.hardwareWallet.withSigning(account.id, () => this.#logged(...step));
+        return await this.#context.hardwareWallet.withSigning(this.id, () => this.#logged(...step));
       } catch (error) {
         const isBehind = error instanceof WalletServiceError && error.code === "NotSynced";
         if (!isBehind && !isAboutFunds(error)) throw error;
         // Coin selection skips outputs without key images, such as the change that this payment waited for. Retry if
         // this call or a concurrent one has imported key images since the attempt started.
-        await account.syncWithHardwareWallet();
-        if (account.keyImageImports === imports) throw error;
+        await this.syncWithHardwareWallet();
+        if (this.keyImageImports === imports) throw error;
       }
     }
   }

@@ -1,10 +1,9 @@
 import { bytesToHex, equalBytes } from "@mobilecoin-ts/crypto";
 import { retry } from "@mobilecoin-ts/runtime";
 import { SdkError } from "@mobilecoin-ts/sdk";
-import { keyImagesOf, type Tx } from "@mobilecoin-ts/transaction";
+import { keyImagesOf, type Tx, txHash } from "@mobilecoin-ts/transaction";
 import type { FinishedTransaction, TransactionLog, WalletEngine } from "../engine.ts";
 import { WalletServiceError } from "../error.ts";
-import { findTxo } from "../find-txo.ts";
 import { isKeyOfTransaction, keyOfTransaction } from "./payment-ids.ts";
 
 export interface Submission extends Pick<FinishedTransaction, "tx" | "payees"> {
@@ -38,14 +37,14 @@ export async function submitTransaction(
   submission: Submission,
 ): Promise<TransactionLog | undefined> {
   const { tx, payees, idempotencyKey, comment } = submission;
-  const known = findLog(engine, tx);
+  const known = await findLog(engine, tx);
   if (idempotencyKey !== undefined && idempotencyKey !== known?.idempotencyKey) {
     throw new WalletServiceError(
       "InvalidArgument",
       "the transaction was not built with this idempotency_key",
     );
   }
-  const payer = known?.accountId ?? ownerOfInputs(engine, tx);
+  const payer = known?.accountId ?? (await ownerOfInputs(engine, tx));
   const accountId = submission.accountId ?? payer;
   if (accountId === undefined) return relay(engine, tx);
   const account = engine.account(accountId);
@@ -62,28 +61,22 @@ export async function submitTransaction(
  * Finds a transaction's log using only the transaction's contents, because the details that a caller supplies cannot be
  * trusted.
  */
-function findLog(engine: WalletEngine, tx: Tx): TransactionLog | undefined {
-  const idempotencyKey = keyOfTransaction(tx);
-  const [registered] = engine.accounts.flatMap(({ id }) =>
-    engine.transactionLogs({ accountId: id, idempotencyKey }),
-  );
-  if (registered !== undefined) return registered;
+async function findLog({ reads }: WalletEngine, tx: Tx): Promise<TransactionLog | undefined> {
+  const twin = await reads.findTransactionLog(bytesToHex(txHash(tx)));
+  if (twin !== undefined) return reads.findPaymentLog(twin.accountId, keyOfTransaction(tx));
   // If the transaction was not registered, its log id is the public key of one of its outputs.
   for (const { publicKey } of tx.prefix.outputs) {
-    try {
-      const log = engine.transactionLog(bytesToHex(publicKey));
-      if (!isKeyOfTransaction(log.idempotencyKey)) return log;
-    } catch (error) {
-      if (!(error instanceof WalletServiceError && error.code === "TransactionLogNotFound")) throw error;
-    }
+    const log = await reads.findTransactionLog(bytesToHex(publicKey));
+    if (log === undefined) continue;
+    if (!isKeyOfTransaction(log.idempotencyKey) || log.idempotencyKey === keyOfTransaction(tx)) return log;
   }
   return undefined;
 }
 
-function ownerOfInputs(engine: WalletEngine, { prefix, signature }: Tx): string | undefined {
+async function ownerOfInputs(engine: WalletEngine, { prefix, signature }: Tx): Promise<string | undefined> {
   const keyImages = keyImagesOf(signature);
   for (const { publicKey } of prefix.inputs.flatMap(({ ring }) => ring)) {
-    const { keyImage, accountId } = findTxo(engine, publicKey) ?? {};
+    const { keyImage, accountId } = (await engine.reads.findTxo({ publicKey })) ?? {};
     if (keyImage !== undefined && keyImages.some((spent) => equalBytes(spent, keyImage))) return accountId;
   }
   return undefined;

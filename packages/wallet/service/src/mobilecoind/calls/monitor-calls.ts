@@ -1,12 +1,12 @@
 import { encodePrintable, publicAddressToApi } from "@mobilecoin-ts/account";
 import { ProcessedTxOutDirection } from "@mobilecoin-ts/wire/gen/mobilecoind_api_pb";
-import type { Txo } from "../../engine/engine.ts";
+import type { Txo, TxoFilter } from "../../engine/engine.ts";
 import { accountKeyFromApi, accountKeyToApi } from "../api-messages.ts";
 import type { Daemon } from "../daemon.ts";
 import { failed, invalidArgument } from "../errors.ts";
 import { isWatched } from "../monitor.ts";
-import { balanceOf, unspentOutputs } from "../monitor-outputs.ts";
-import { unspentTxOutOf, unspentTxOutToApi } from "../unspent-tx-out.ts";
+import { balanceOf, type OutputFilter, unspentOutputs } from "../monitor-outputs.ts";
+import { unspentTxOutToApi } from "../unspent-tx-out.ts";
 import type { Calls } from "./calls.ts";
 
 const MAX_U64 = (1n << 64n) - 1n;
@@ -58,7 +58,7 @@ export function monitorCalls(daemon: Daemon) {
       const { engine, monitors } = await daemon.opened();
       if (monitorId.length !== 32) throw failed("KeyDeserialization", "monitor_id must be 32 bytes");
       const monitor = monitors.find(monitorId);
-      const balance = monitor === undefined ? 0n : balanceOf(engine, monitor, subaddressIndex, tokenId);
+      const balance = monitor === undefined ? 0n : await balanceOf(engine, monitor, subaddressIndex, tokenId);
       if (balance > MAX_U64) {
         throw failed("Overflow", `balance of ${balance} won't fit in u64, fetch utxo list instead`);
       }
@@ -78,7 +78,7 @@ export function monitorCalls(daemon: Daemon) {
     },
 
     async getProcessedBlock({ monitorId, block }) {
-      const { monitors } = await daemon.opened();
+      const { engine, monitors } = await daemon.opened();
       const monitor = monitors.get(monitorId);
       const account = monitors.accountOf(monitor);
       if (block < monitor.firstBlock) {
@@ -104,8 +104,9 @@ export function monitorCalls(daemon: Daemon) {
       };
       const watched = ({ subaddressIndex, receivedBlockIndex }: Txo) =>
         isWatched(monitor, subaddressIndex) && (receivedBlockIndex ?? 0n) >= monitor.firstBlock;
-      const received = account.txos({ minReceivedBlockIndex: block, maxReceivedBlockIndex: block });
-      const spent = account.txos({ spentBlockIndex: block });
+      const list = (filter: TxoFilter) => Array.fromAsync(engine.reads.txos(account.id, filter));
+      const received = await list({ minReceivedBlockIndex: block, maxReceivedBlockIndex: block });
+      const spent = await list({ spentBlockIndex: block });
       return {
         txOuts: [
           ...received.filter(watched).map(toApi(ProcessedTxOutDirection.Received)),
@@ -117,18 +118,11 @@ export function monitorCalls(daemon: Daemon) {
 }
 
 /** Returns a monitor's unspent outputs. As in the reference implementation, an unknown monitor has no outputs. */
-async function outputsOf(
-  daemon: Daemon,
-  monitorId: Uint8Array,
-  filter?: { readonly subaddressIndex: bigint; readonly tokenId: bigint },
-) {
+async function outputsOf(daemon: Daemon, monitorId: Uint8Array, filter?: OutputFilter) {
   requireId(monitorId);
-  const { engine, monitors, attempts } = await daemon.opened();
-  const monitor = monitors.find(monitorId);
-  if (monitor === undefined) return [];
-  return unspentOutputs(engine, monitor, filter).map((txo) =>
-    unspentTxOutToApi(unspentTxOutOf(txo, attempts.of(txo))),
-  );
+  const open = await daemon.opened();
+  const monitor = open.monitors.find(monitorId);
+  return monitor === undefined ? [] : (await unspentOutputs(open, monitor, filter)).map(unspentTxOutToApi);
 }
 
 function requireId(monitorId: Uint8Array): void {

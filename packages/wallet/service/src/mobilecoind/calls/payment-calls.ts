@@ -4,7 +4,6 @@ import { equalBytes } from "@mobilecoin-ts/crypto";
 import { TaskQueue } from "@mobilecoin-ts/runtime";
 import type { SendPaymentRequest } from "@mobilecoin-ts/wire/gen/mobilecoind_api_pb";
 import type { OrderMemo, ServiceOrder, TransactionLog, WalletEngine } from "../../engine/engine.ts";
-import { findTxo } from "../../engine/find-txo.ts";
 import { submitTransaction } from "../../engine/payments/submit-transaction.ts";
 import { buildFromSome } from "../building/build-proposal.ts";
 import { networkTerms } from "../building/network-terms.ts";
@@ -115,12 +114,6 @@ async function payOnce(
   memo: OrderMemo,
 ): Promise<TxProposal> {
   const { tokenId, senderSubaddress: subaddressIndex, maxInputUtxoValue } = options;
-  const listUtxos = () =>
-    unspentOutputs(open.engine, monitor, { subaddressIndex, tokenId })
-      .filter(({ status, amount }) => {
-        return status === "unspent" && (maxInputUtxoValue === 0n || amount.value <= maxInputUtxoValue);
-      })
-      .map((txo) => unspentTxOutOf(txo, open.attempts.of(txo)));
   const account = open.monitors.keyOf(monitor);
   const order = {
     account,
@@ -129,7 +122,8 @@ async function payOnce(
     changeSubaddress: options.overrideChangeSubaddress ? options.changeSubaddress : subaddressIndex,
   };
   const build = async () => {
-    const utxos = listUtxos();
+    const free = await unspentOutputs(open, monitor, { subaddressIndex, tokenId, isFree: true });
+    const utxos = free.filter(({ amount }) => maxInputUtxoValue === 0n || amount.value <= maxInputUtxoValue);
     const terms = await networkTerms(open.engine, tokenId, options.fee, options.tombstone);
     return buildFromSome(open.engine, { ...order, terms, memoBuilder: memoBuilderOf(memo, account) }, utxos);
   };
@@ -141,7 +135,7 @@ async function payOnce(
   });
   for (const { txOutIndex } of proposal.outlays) {
     const { publicKey } = proposal.tx.prefix.outputs[txOutIndex]!;
-    const isPending = findTxo(open.engine, publicKey)?.status === "pending";
+    const isPending = (await open.engine.reads.findTxo({ publicKey }))?.status === "pending";
     // Consensus also rejects duplicate outputs, so this check does not wait for a lagging Fog ledger.
     if (isPending || (await open.engine.ledger.blockOfTxOut(publicKey, 0n)) !== undefined)
       throw outlayExists();
@@ -162,8 +156,9 @@ async function proposalOf(
   const tx = await engine.transaction(log.id);
   if (tx === undefined) throw new TypeError("expected the accepted payment to have a transaction");
   const outputs = [...log.outputs];
+  const inputs = await Promise.all(log.inputs.map(({ txoId: id }) => engine.reads.txo({ id })));
   return {
-    inputs: log.inputs.map(({ txoId: id }) => unspentTxOutOf(engine.txo({ id }), undefined)),
+    inputs: inputs.map((txo) => unspentTxOutOf(txo, undefined)),
     outlays: outlays.map((outlay) => {
       const { receiver, amount } = outlay;
       const index = outputs.findIndex(

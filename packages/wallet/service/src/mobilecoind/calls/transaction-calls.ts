@@ -14,8 +14,7 @@ import {
   type MemoBuilder,
 } from "@mobilecoin-ts/transaction/memos";
 import type * as Api from "@mobilecoin-ts/wire/gen/mobilecoind_api_pb";
-import type { FinishedTransaction, OrderMemo, WalletEngine } from "../../engine/engine.ts";
-import { findTxo } from "../../engine/find-txo.ts";
+import type { FinishedTransaction, OrderMemo, Txo, WalletEngine } from "../../engine/engine.ts";
 import { accountKeyFromApi, addressFromApi, offerToApi } from "../api-messages.ts";
 import { buildFromSome, buildProposal, type ProposalOrder } from "../building/build-proposal.ts";
 import { buildSwap } from "../building/build-swap.ts";
@@ -27,7 +26,7 @@ import { failed, invalidArgument } from "../errors.ts";
 import { payingEngine } from "../guard-calls.ts";
 import { defaultSender, memoBuilderOf, memoFromApi, REDEMPTION_MEMO_LENGTH } from "../memo.ts";
 import { isWatched, type Monitor } from "../monitor.ts";
-import { unspentOutputs } from "../monitor-outputs.ts";
+import { describeUnspent, unspentOutputs } from "../monitor-outputs.ts";
 import {
   type Outlay,
   outlayFromApi,
@@ -36,7 +35,7 @@ import {
   takenOfferFromApi,
   txProposalToApi,
 } from "../tx-proposal.ts";
-import { openUnspentTxOut, type UnspentTxOut, unspentTxOutOf } from "../unspent-tx-out.ts";
+import { openUnspentTxOut, type UnspentTxOut } from "../unspent-tx-out.ts";
 import type { Calls } from "./calls.ts";
 
 /** The fields that are common to all requests that select their inputs from a list. */
@@ -56,7 +55,7 @@ export function transactionCalls(daemon: Daemon) {
   ): Promise<TxProposal> => {
     const { tokenId, changeSubaddress, fee, tombstone } = request;
     const { open, monitor, account } = await senderOf(daemon, request);
-    const utxos = ownOutputs(open, monitor, request.inputList, tokenId);
+    const utxos = await ownOutputs(open, monitor, request.inputList, tokenId);
     if (outlays.length === 0) throw failed("TxBuild", "Must have at least one destination");
     const terms = await networkTerms(open.engine, tokenId, fee, tombstone);
     if (isGift) for (const { amount } of outlays) requireClaimableGift(amount, terms.network);
@@ -121,21 +120,22 @@ export function transactionCalls(daemon: Daemon) {
       const outlays = request.outlayList.map((outlay) => outlayFromApi(outlay, outlay.tokenId));
       const offers = request.scis.map(takenOfferFromApi);
       const { open, monitor, account } = await senderOf(daemon, request);
-      const utxos = ownOutputs(open, monitor, inputList);
+      const utxos = await ownOutputs(open, monitor, inputList);
       const terms = await networkTerms(open.engine, feeTokenId, fee, tombstone);
       const order = { account, outlays, offers, feeTokenId, terms, changeSubaddress };
       return { txProposal: txProposalToApi(await buildFromSome(open.engine, order, utxos)) };
     },
 
     async generateOptimizationTx({ monitorId, subaddress: subaddressIndex, fee, tokenId }, context) {
-      const { engine, monitors, attempts } = await daemon.opened();
+      const open = await daemon.opened();
+      const { engine, monitors } = open;
       const monitor = monitors.get(monitorId);
       const account = monitors.keyOf(monitor);
       const terms = await networkTerms(engine, tokenId, fee);
-      const free = unspentOutputs(engine, monitor, { subaddressIndex, tokenId })
-        .filter(({ status }) => status === "unspent")
-        .map((txo) => unspentTxOutOf(txo, attempts.of(txo)))
-        .filter(({ attempt }) => attempt === undefined || attempt.tombstone <= engine.heights.local);
+      const utxos = await unspentOutputs(open, monitor, { subaddressIndex, tokenId, isFree: true });
+      const free = utxos.filter(
+        ({ attempt }) => attempt === undefined || attempt.tombstone <= engine.heights.local,
+      );
       const inputs = chooseUtxosToMerge(free, terms.fee);
       const receiver = account.subaddress(subaddressIndex);
       // The memo marks the output as a merge, so a service with these keys does not list it as a deposit.
@@ -170,7 +170,7 @@ export function transactionCalls(daemon: Daemon) {
       const { input, counterValue, counterTokenId, changeSubaddress } = request;
       const { open, monitor, account } = await senderOf(daemon, request);
       if (input === undefined) throw invalidArgument("input");
-      const [utxo] = ownOutputs(open, monitor, [input]);
+      const [utxo] = await ownOutputs(open, monitor, [input]);
       if (counterValue === 0n) throw invalidArgument("counter_value");
       const offer = await buildSwap(open.engine, {
         account,
@@ -230,15 +230,16 @@ async function senderOf(
 /**
  * Resolves a client's inputs to the monitor's unspent outputs. Their details come from the engine, not from the client.
  */
-function ownOutputs(
-  { engine, attempts }: OpenDaemon,
+async function ownOutputs(
+  open: OpenDaemon,
   monitor: Monitor,
   inputs: readonly Api.UnspentTxOut[],
   tokenId?: bigint,
-): readonly UnspentTxOut[] {
-  return inputs.map(({ txOut }, i) => {
+): Promise<readonly UnspentTxOut[]> {
+  const txos: Txo[] = [];
+  for (const [i, { txOut }] of inputs.entries()) {
     const publicKey = txOut?.publicKey?.data ?? new Uint8Array(0);
-    const txo = findTxo(engine, publicKey);
+    const txo = await open.engine.reads.findTxo({ publicKey });
     if (txo === undefined || txo.status === "spent") {
       throw failed("UtxoIdNotFound", `input_list[${i}] is not an unspent output of any monitor`);
     }
@@ -247,6 +248,7 @@ function ownOutputs(
     }
     if (tokenId !== undefined && txo.amount.tokenId !== tokenId)
       throw invalidArgument(`input_list[${i}].token_id`);
-    return unspentTxOutOf(txo, attempts.of(txo));
-  });
+    txos.push(txo);
+  }
+  return describeUnspent(open, monitor, txos);
 }

@@ -42,6 +42,7 @@ const progressShape: Shape<Progress> = struct<Progress>({ block: ["block", u64],
 
 /** A monitor or an account whose outputs are reported. */
 interface Source {
+  readonly engine: WalletEngine;
   readonly account: ServiceAccount;
   readonly firstBlock: BlockIndex;
   readonly progress: StoredValue<Progress>;
@@ -83,6 +84,7 @@ async function monitorSources({ mobilecoind }: T3ReportOptions): Promise<readonl
   if (mobilecoind === undefined) return [];
   const { engine, monitors } = await mobilecoind.daemon.opened();
   return monitors.list.map((monitor) => ({
+    engine,
     account: monitors.accountOf(monitor),
     firstBlock: monitor.firstBlock,
     progress: new StoredValue(engine.records, ["mobilecoind", `t3-${bytesToHex(monitor.id)}`], progressShape),
@@ -94,6 +96,7 @@ async function monitorSources({ mobilecoind }: T3ReportOptions): Promise<readonl
 function accountSources({ engine }: T3ReportOptions): readonly Source[] {
   if (engine === undefined) return [];
   return engine.accounts.map((account) => ({
+    engine,
     account,
     firstBlock: account.firstBlockIndex,
     progress: new StoredValue(engine.records, ["t3", account.id], progressShape),
@@ -104,16 +107,17 @@ function accountSources({ engine }: T3ReportOptions): readonly Source[] {
 
 /** Sends at most `limit` reports for a source's new outputs, and returns how many were sent. */
 async function reportOf(
-  { account, firstBlock, progress: stored, includes, reportsSent }: Source,
+  { engine, account, firstBlock, progress: stored, includes, reportsSent }: Source,
   limit: number,
   send: (report: Report) => Promise<unknown>,
 ): Promise<number> {
   const before = (await stored.get()) ?? { block: firstBlock, outputs: 0 };
-  const received = account.txos({ minReceivedBlockIndex: before.block }).filter(includes);
+  let handled = before.outputs;
   let progress = before;
   let sent = 0;
   try {
-    for (const txo of received.slice(before.outputs)) {
+    for await (const txo of engine.reads.txos(account.id, { minReceivedBlockIndex: before.block })) {
+      if (!includes(txo) || handled-- > 0) continue;
       const { receivedBlockIndex: block = progress.block, subaddressIndex = 0n } = txo;
       const report = transparentTransaction(txo, account.addressAt(subaddressIndex));
       if (report !== undefined && (reportsSent || report.reportedDirection === ReportedDirection.RECEIVE)) {
