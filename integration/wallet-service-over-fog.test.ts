@@ -85,6 +85,7 @@ test("logs over Fog report the keys that another device paid, including a failed
     .toMatchObject({ status: "succeeded", finalizedBlockIndex: 4n, outputs: [{ amount: payee.amount }] });
   expect(await account.pay({ payees: [payee], idempotencyKey: "unknown" })).toMatchObject({
     status: "succeeded",
+    outputs: [{ amount: payee.amount }],
   });
   expect(network.proposed).toHaveLength(2);
 });

@@ -8,7 +8,7 @@ export {
 } from "./backup/maintenance.ts";
 export type * from "./engine/engine.ts";
 export { WalletServiceError, type WalletServiceErrorCode } from "./engine/error.ts";
-export type { LedgerBlock, LedgerReads, WatchedTimestamp } from "./engine/ledger-reads.ts";
+export type { BlockOutputs, LedgerBlock, LedgerReads, WatchedTimestamp } from "./engine/ledger-reads.ts";
 export { type EngineOptions, openEngine } from "./engine/open-engine.ts";
 export { isWebhookGenuine } from "./feed/webhooks/signature.ts";
 export { type JsonRpcOptions, startJsonRpc } from "./json-rpc/start-json-rpc.ts";

@@ -22,8 +22,10 @@ import type {
   ProposeOptions,
   ProposeOutcome,
 } from "../network/ledger-access.ts";
+import type { ScannedBlock } from "../network/scanned-block.ts";
 import type { AccountSource, AccountSourceOptions } from "../sync/account-source.ts";
 import { FogSource, type FogSourceServices } from "../sync/fog-source.ts";
+import { readFogBlock } from "../sync/read-block.ts";
 import type { WalletState } from "../sync/wallet-state.ts";
 import { WatchSource } from "../sync/watch-source.ts";
 
@@ -221,20 +223,27 @@ export class FogNetwork implements FogAccess {
    * @throws SdkError `FogUnavailable`, or any error from `ConsensusConnection.lastBlockInfo`.
    */
   async txOutIndex(publicKey: Uint8Array, blockCount?: BlockCount): Promise<bigint | undefined> {
-    const { fogLedger } = this.#options;
-    const startBlock = await this.#findBlock(blockCount, async () => {
-      const { blockIndices, blockCount: covered } = await fogLedger.findTxOuts([publicKey]);
+    const blockIndex = await this.findTxOutBlock(publicKey, blockCount);
+    if (blockIndex === undefined) return undefined;
+    const { outputs, firstTxOutIndex } = await this.readBlock(blockIndex);
+    const position = outputs.findIndex((txOut) => equalBytes(txOut.publicKey, publicKey));
+    if (position >= 0) return firstTxOutIndex + BigInt(position);
+    throw fogUnavailable(
+      new FogError("BadAnswer", "Fog ledger reported an output in a block that does not contain it"),
+    );
+  }
+
+  /** Returns the index of the block that contains an output. It reveals and throws the same as `txOutIndex`. */
+  findTxOutBlock(publicKey: Uint8Array, blockCount?: BlockCount): Promise<BlockIndex | undefined> {
+    return this.#findBlock(blockCount, async () => {
+      const { blockIndices, blockCount: covered } = await this.#options.fogLedger.findTxOuts([publicKey]);
       return { blockIndex: blockIndices[0], covered };
     });
-    if (startBlock === undefined) return undefined;
-    return withFogErrors(async () => {
-      const [block] = await fogLedger.blocks([{ startBlock, endBlock: startBlock + 1n }]);
-      const position = block?.outputs.findIndex((txOut) => equalBytes(txOut.publicKey, publicKey)) ?? -1;
-      if (block === undefined || position < 0) {
-        throw new FogError("BadAnswer", "Fog ledger reported an output in a block that does not contain it");
-      }
-      return block.firstTxOutIndex + BigInt(position);
-    });
+  }
+
+  /** Downloads a block's outputs. See `FogAccess.readBlock`. */
+  readBlock(index: BlockIndex): Promise<Omit<ScannedBlock, "keyImages">> {
+    return readFogBlock(this.#options.fogLedger, index);
   }
 
   /**

@@ -156,4 +156,12 @@ export interface FogAccess extends PaymentAccess {
    * Returns a source that finds a view-only account's outputs. It scans every block that `outputs` does not cover yet.
    */
   watchAccount?(outputs: WalletState): AccountSource;
+  /**
+   * Downloads a block's outputs. Fog does not list a block's key images.
+   *
+   * @throws SdkError `FogUnavailable` if the request fails or Fog does not have the block yet.
+   */
+  readBlock?(index: BlockIndex): Promise<Omit<ScannedBlock, "keyImages">>;
+  /** Returns the index of the block that contains an output, if there is one. The arguments are those of `txOutIndex`. */
+  findTxOutBlock?(publicKey: Uint8Array, blockCount?: BlockCount): Promise<BlockIndex | undefined>;
 }

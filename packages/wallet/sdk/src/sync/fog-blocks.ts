@@ -1,7 +1,7 @@
 import { Code, ConnectError } from "@connectrpc/connect";
-import { NO_TIMESTAMP } from "@mobilecoin-ts/fog";
 import type { LedgerClient } from "@mobilecoin-ts/fog/client";
 import type { ScannedBlock } from "../network/scanned-block.ts";
+import { withSigningTime } from "./read-block.ts";
 
 const MAX_BLOCKS = 100n;
 /**
@@ -27,10 +27,9 @@ export async function* fogBlocks(
       continue;
     }
     const blocks: ScannedBlock[] = [];
-    for (const { timestamp, ...block } of response.toSorted((a, b) => Number(a.index - b.index))) {
+    for (const block of response.toSorted((a, b) => Number(a.index - b.index))) {
       if (block.index !== next || next === to) break;
-      const signedAt = timestamp === NO_TIMESTAMP || timestamp === 0n ? undefined : timestamp;
-      blocks.push({ ...block, keyImages: [], signedAt });
+      blocks.push({ ...withSigningTime(block), keyImages: [] });
       next++;
     }
     if (blocks.length === 0) return;

@@ -466,7 +466,9 @@ test("a log is corrected after a restore even if the ledger is unreadable at fir
   const backup = await copyOf(store);
   await original.paid((await original.account.pay({ ...withdrawal, fee: mob(2n * FEE) })).id);
   await original.close();
-  const block = vi.spyOn(LedgerLookups.prototype, "block").mockRejectedValueOnce(new Error("unreachable"));
+  const block = vi
+    .spyOn(LedgerLookups.prototype, "blockOutputs")
+    .mockRejectedValueOnce(new Error("unreachable"));
   onTestFinished(() => block.mockRestore());
   await (await openService(backup)).paid(log.id);
   expect(block).toHaveBeenCalledTimes(2);

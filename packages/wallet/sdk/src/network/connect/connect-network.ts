@@ -29,6 +29,7 @@ import type {
   ProvenTxOut,
 } from "../ledger-access.ts";
 import type { Network } from "../network.ts";
+import type { ScannedBlock } from "../scanned-block.ts";
 import { NetworkServices, type ServicesOptions } from "./network-services.ts";
 import { NodeComparison } from "./node-comparison.ts";
 import type { Endpoint, ReadOptions, Service } from "./service.ts";
@@ -169,6 +170,14 @@ export class NetworkConnection implements FogAccess, AsyncDisposable {
 
   txOutIndex(publicKey: Uint8Array, blockCount?: bigint): Promise<bigint | undefined> {
     return this.#access.txOutIndex(publicKey, blockCount);
+  }
+
+  findTxOutBlock(publicKey: Uint8Array, blockCount?: bigint): Promise<BlockIndex | undefined> {
+    return this.#access.findTxOutBlock(publicKey, blockCount);
+  }
+
+  readBlock(index: BlockIndex): Promise<Omit<ScannedBlock, "keyImages">> {
+    return this.#access.readBlock(index);
   }
 
   /** Cancels all calls and closes all connections. A proposal that is in flight may still be accepted. */

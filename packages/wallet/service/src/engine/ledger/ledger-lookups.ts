@@ -2,19 +2,25 @@ import { bytesToHex } from "@mobilecoin-ts/crypto";
 import type { LedgerStore } from "@mobilecoin-ts/ledger-store";
 import { LruMap } from "@mobilecoin-ts/runtime";
 import {
+  type FogAccess,
   type LedgerAccess,
   type NetworkStateOptions,
   OutputLookup,
-  type PaymentAccess,
   type ProvenTxOut,
 } from "@mobilecoin-ts/sdk";
 import type { BlockCount, BlockIndex } from "@mobilecoin-ts/transaction";
 import { WalletServiceError } from "../error.ts";
-import type { LedgerBlock, LedgerReads, SignatureSource } from "../ledger-reads.ts";
+import type { BlockOutputs, LedgerBlock, LedgerReads, SignatureSource } from "../ledger-reads.ts";
 import { chooseOutputs, outputsNeeded } from "./choose-outputs.ts";
 import { nodeIsBehind } from "./shared-ledger.ts";
 
 const CACHED_RANGES = 1024;
+
+/** The length of a public key or key image. Fog rejects other lengths as malformed, but a ledger simply lacks them. */
+const KEY_LENGTH = 32;
+
+/** The number of membership proofs that Fog ledger returns for one ledger state. */
+const MAX_FOG_PROOFS = 2000;
 
 /** An output count that no ledger reaches. Requesting it requires Fog ledger to have all of the node's blocks. */
 const ALL_OUTPUTS = 1n << 64n;
@@ -26,14 +32,14 @@ interface OutputRange {
 
 /** Looks up blocks and outputs in the local ledger if there is one, and otherwise on the network. */
 export class LedgerLookups implements LedgerReads {
-  readonly #network: PaymentAccess | LedgerAccess;
+  readonly #network: FogAccess | LedgerAccess;
   readonly #store: LedgerStore | undefined;
   readonly #outputs: OutputLookup;
   readonly #ranges = new LruMap<OutputRange>(CACHED_RANGES);
   readonly #watcher: SignatureSource | undefined;
 
   /** @param store The local ledger, if there is one. */
-  constructor(network: PaymentAccess | LedgerAccess, store?: LedgerStore, watcher?: SignatureSource) {
+  constructor(network: FogAccess | LedgerAccess, store?: LedgerStore, watcher?: SignatureSource) {
     this.#watcher = watcher;
     this.#network = network;
     this.#store = store;
@@ -45,10 +51,9 @@ export class LedgerLookups implements LedgerReads {
   }
 
   async block(index: BlockIndex): Promise<LedgerBlock> {
-    const { blockCount } = await this.#heights();
     const network = this.#network;
-    if (index < 0n || index >= blockCount) throw noBlock(index, `the ledger has ${blockCount} blocks`);
     if (!("blocks" in network)) throw noBlocksOverFog(index);
+    await this.#requireBlock(index);
     for await (const block of network.blocks(index, index + 1n)) {
       const data = this.#store?.blockData(index);
       const own = data?.signature && { sourceUrl: "", archiveFilename: "", signature: data.signature };
@@ -63,7 +68,18 @@ export class LedgerLookups implements LedgerReads {
     throw noBlock(index, "the ledger did not return it");
   }
 
+  async blockOutputs(index: BlockIndex): Promise<BlockOutputs> {
+    const network = this.#network;
+    if ("blocks" in network || network.readBlock === undefined) return this.block(index);
+    await this.#requireBlock(index);
+    return { ...(await network.readBlock(index)), header: undefined };
+  }
+
   async blockOfTxOut(publicKey: Uint8Array, blockCount?: BlockCount): Promise<BlockIndex | undefined> {
+    if (publicKey.length !== KEY_LENGTH) return undefined;
+    const network = this.#network;
+    if ("openAccount" in network && network.findTxOutBlock)
+      return network.findTxOutBlock(publicKey, blockCount);
     const txOutIndex = await this.#outputs.txOutIndex(publicKey, blockCount);
     if (txOutIndex === undefined) return undefined;
     if (this.#store !== undefined) return this.#store.blockIndexOfTxOut(txOutIndex);
@@ -96,12 +112,20 @@ export class LedgerLookups implements LedgerReads {
     throw nodeIsBehind();
   }
 
-  spentIn(keyImage: Uint8Array): Promise<BlockIndex | undefined> {
-    return this.#outputs.spentIn(keyImage);
+  async spentIn(keyImage: Uint8Array, blockCount?: BlockCount): Promise<BlockIndex | undefined> {
+    return keyImage.length === KEY_LENGTH ? this.#outputs.spentIn(keyImage, blockCount) : undefined;
   }
 
   async proofs(publicKeys: readonly Uint8Array[]): Promise<readonly ProvenTxOut[]> {
-    return this.#network.provenTxOuts(await Promise.all(publicKeys.map((key) => this.#positionOf(key))));
+    return this.proofsAt(await Promise.all(publicKeys.map((key) => this.#positionOf(key))));
+  }
+
+  async proofsAt(indices: readonly bigint[]): Promise<readonly ProvenTxOut[]> {
+    if (!this.isOverFog || indices.length <= MAX_FOG_PROOFS) return this.#network.provenTxOuts(indices);
+    throw new WalletServiceError(
+      "InvalidArgument",
+      `Fog returns at most ${MAX_FOG_PROOFS} membership proofs per request, got ${indices.length} outputs: request fewer`,
+    );
   }
 
   async mixins(count: number, excluded: readonly Uint8Array[]): Promise<readonly ProvenTxOut[]> {
@@ -109,7 +133,12 @@ export class LedgerLookups implements LedgerReads {
     // The excluded outputs are the caller's inputs. If there are none, any output could be an input.
     const minTxOutCount = taken.length === 0 ? ALL_OUTPUTS : outputsNeeded(count, taken);
     const { txOutCount } = await this.#heights({ minTxOutCount });
-    return this.#network.provenTxOuts(chooseOutputs(count, txOutCount, taken));
+    return this.proofsAt(chooseOutputs(count, txOutCount, taken));
+  }
+
+  async #requireBlock(index: BlockIndex): Promise<void> {
+    const { blockCount } = await this.#heights();
+    if (index < 0n || index >= blockCount) throw noBlock(index, `the ledger has ${blockCount} blocks`);
   }
 
   async #positionOf(publicKey: Uint8Array): Promise<bigint> {
@@ -131,7 +160,10 @@ export function notInLedger(publicKey: Uint8Array): WalletServiceError {
 }
 
 function noBlocksOverFog(index: bigint): WalletServiceError {
-  return noBlock(index, "this service uses Fog and has no ledger; run it with a local ledger");
+  return noBlock(
+    index,
+    "this service uses Fog, which serves neither block headers nor lists of key images; run it with a local ledger",
+  );
 }
 
 function noBlock(index: bigint, reason: string): WalletServiceError {

@@ -56,9 +56,11 @@ export async function readPaymentSource(
 ): Promise<PaymentSource> {
   const { status, purpose } = payment;
   const paid = await payment.outputs();
-  // Another store built the transaction that paid the key. A service over Fog reads no blocks.
-  const isInLedger = !built && status.state === "paid" && purpose !== "adopted" && !ledger.isOverFog;
-  const txOuts = isInLedger ? (await ledger.block(status.blockIndex)).outputs : built && txOutsOf(built);
+  // Another store built the transaction that paid the key.
+  const isInLedger = !built && status.state === "paid" && purpose !== "adopted";
+  const txOuts = isInLedger
+    ? (await ledger.blockOutputs(status.blockIndex)).outputs
+    : built && txOutsOf(built);
   return { payment, built, paid, txOuts };
 }
 

@@ -46,7 +46,7 @@ export function openGift(payload: TransferPayload, outputs: readonly TxOut[]): U
 export async function statusOfGift(ledger: LedgerReads, payload: TransferPayload): Promise<GiftCodeStatus> {
   const blockIndex = await ledger.blockOfTxOut(payload.txOutPublicKey);
   if (blockIndex === undefined) return { state: "GiftCodeSubmittedPending", output: undefined };
-  const output = openGift(payload, (await ledger.block(blockIndex)).outputs);
+  const output = openGift(payload, (await ledger.blockOutputs(blockIndex)).outputs);
   const spentIn = await ledger.spentIn(output.keyImage);
   return { state: spentIn === undefined ? "GiftCodeAvailable" : "GiftCodeClaimed", output };
 }

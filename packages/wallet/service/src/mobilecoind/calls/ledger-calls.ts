@@ -7,7 +7,7 @@ import { TxOutResultCode } from "@mobilecoin-ts/wire/gen/fog_ledger_pb";
 import { TimestampResultCode } from "@mobilecoin-ts/wire/gen/watcher_pb";
 import type { WalletEngine } from "../../engine/engine.ts";
 import { outputsNeeded } from "../../engine/ledger/choose-outputs.ts";
-import type { LedgerBlock } from "../../engine/ledger-reads.ts";
+import type { BlockOutputs, LedgerBlock } from "../../engine/ledger-reads.ts";
 import { blockToApi, provenTxOutToApi, txOutToApi } from "../api-messages.ts";
 import type { Daemon } from "../daemon.ts";
 import { failed, invalidArgument, notFound } from "../errors.ts";
@@ -22,8 +22,8 @@ export function ledgerCalls(daemon: Daemon) {
 
   return {
     async getLedgerInfo() {
-      const { block, blockCount } = await latest(await engine());
-      return { blockCount, txoCount: block.firstTxOutIndex + BigInt(block.outputs.length) };
+      const block = await readLatest(await engine());
+      return { blockCount: block.index + 1n, txoCount: block.firstTxOutIndex + BigInt(block.outputs.length) };
     },
 
     async getBlockInfo({ block: index }) {
@@ -33,17 +33,20 @@ export function ledgerCalls(daemon: Daemon) {
 
     getBlock: async ({ block }) => blockResponse(await (await engine()).ledger.block(block)),
 
-    getLatestBlock: async () => blockResponse((await latest(await engine())).block),
+    async getLatestBlock() {
+      const from = await engine();
+      return blockResponse(await from.ledger.block(findLatestIndex(from)));
+    },
 
     async getBlocksData({ blocks }) {
       const from = await engine();
-      const { block, blockCount } = await latest(from);
+      const latest = await from.ledger.block(findLatestIndex(from));
       const results = [];
       for (const blockIndex of blocks) {
-        if (blockIndex >= blockCount) results.push({ blockIndex, found: false });
+        if (blockIndex > latest.index) results.push({ blockIndex, found: false });
         else results.push({ blockIndex, found: true, ...archived(await from.ledger.block(blockIndex)) });
       }
-      return { results, latestBlock: blockToApi(headerOf(block)) };
+      return { results, latestBlock: blockToApi(headerOf(latest)) };
     },
 
     async getBlockIndexByTxPubKey({ txPublicKey }) {
@@ -66,7 +69,7 @@ export function ledgerCalls(daemon: Daemon) {
           results.push({ txOutPubkey, resultCode: TxOutResultCode.NotFound });
           continue;
         }
-        const block = await ledger.block(blockIndex);
+        const block = await ledger.blockOutputs(blockIndex);
         const index = block.outputs.findIndex(({ publicKey }) => equalBytes(publicKey, txOutPubkey.data));
         results.push({
           txOutPubkey,
@@ -76,7 +79,7 @@ export function ledgerCalls(daemon: Daemon) {
           ...timestampOf(block),
         });
       }
-      const { header } = (await latest(from)).block;
+      const { header } = await readLatest(from);
       return { results, ...(header === undefined ? {} : { latestBlock: blockToApi(header) }) };
     },
 
@@ -101,7 +104,7 @@ export function ledgerCalls(daemon: Daemon) {
         const { txOutCount } = await network.networkState({ minTxOutCount: outputsNeeded(0, indices) });
         const beyond = indices.find((index) => index >= txOutCount);
         if (beyond !== undefined) throw notFound(`tx_out ${beyond} not found`);
-        return { outputList: (await network.provenTxOuts(indices)).map(provenTxOutToApi) };
+        return { outputList: (await ledger.proofsAt(indices)).map(provenTxOutToApi) };
       }
       const known = outputs.map((txOut, i) => txOutFromApi(txOut, `outputs[${i}]`));
       await requireInLedger(ledger, known);
@@ -111,10 +114,13 @@ export function ledgerCalls(daemon: Daemon) {
   } satisfies Calls;
 }
 
-async function latest({ ledger, heights }: Pick<WalletEngine, "ledger" | "heights">) {
-  const { local: blockCount } = heights;
-  if (blockCount === 0n) throw failed("NotFound", "the ledger has no blocks yet");
-  return { blockCount, block: await ledger.block(blockCount - 1n) };
+function findLatestIndex({ heights }: WalletEngine): bigint {
+  if (heights.local === 0n) throw failed("NotFound", "the ledger has no blocks yet");
+  return heights.local - 1n;
+}
+
+function readLatest(engine: WalletEngine): Promise<BlockOutputs> {
+  return engine.ledger.blockOutputs(findLatestIndex(engine));
 }
 
 function headerOf({ header }: LedgerBlock) {
@@ -152,7 +158,7 @@ function archived(block: LedgerBlock) {
 }
 
 /** Returns a block's timestamp. Fog depends on the watcher's result code to tell a delay from a failure. */
-function timestampOf({ signedAt, watchedTimestamp: watched }: LedgerBlock) {
+function timestampOf({ signedAt, watchedTimestamp: watched }: BlockOutputs) {
   if (watched !== undefined) {
     return { timestampResultCode: TimestampResultCode[watched.result], timestamp: watched.timestamp };
   }
@@ -166,6 +172,9 @@ async function requireInLedger(ledger: WalletEngine["ledger"], txOuts: readonly 
   for (const [i, txOut] of txOuts.entries()) {
     const exists = (await ledger.blockOfTxOut(txOut.publicKey)) !== undefined;
     const [found] = exists ? await ledger.proofs([txOut.publicKey]) : [];
-    if (found === undefined || !txOutEquals(found.txOut, txOut)) throw notFound(`tx_out ${i} not found`);
+    // Fog does not store Fog hints, so the outputs that the service lists over Fog have a blank one.
+    const hasHint = !ledger.isOverFog || txOut.eFogHint.some((byte) => byte !== 0);
+    const expected = found && (hasHint ? found.txOut : { ...found.txOut, eFogHint: txOut.eFogHint });
+    if (expected === undefined || !txOutEquals(expected, txOut)) throw notFound(`tx_out ${i} not found`);
   }
 }
