@@ -11,7 +11,7 @@ declare module "vitest" {
 /** Tests that run whole networks, install the package or drive a browser. `npm run test:e2e` runs them. */
 const END_TO_END = [
   "integration/{attest,browser,cli,consensus-node,consensus-results,fog-balance,fog-failover,fog-wallet,installed-package}.test.ts",
-  "integration/{ledger-readers,ledger-sync-kill,minting,readme-examples,released-data,released-wallets}.test.ts",
+  "integration/{ledger-readers,ledger-sync-kill,minting,readme-examples,released-data,released-migration,released-wallets}.test.ts",
   "integration/{apps,failures,operators,postgres}/*.test.ts",
   "apps/cli/src/commands/demo/*.test.ts",
   "packages/devnet/src/{devnet*,fog/*,kit/*}.test.ts",

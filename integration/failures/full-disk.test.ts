@@ -23,9 +23,9 @@ const canMount = spawnSync("unshare", ["-Urm", "mount", "-t", "tmpfs", "tmpfs", 
 const quoted = (words: readonly string[]) => words.map((word) => `'${word}'`).join(" ");
 
 /** Mounts a small file system in a new mount namespace, which exists until disposal. */
-async function smallDisk(path: string) {
+async function smallDisk(path: string, size = DISK_BYTES) {
   mkdirSync(path);
-  const script = `mount -t tmpfs -o size=${DISK_BYTES} tmpfs "$0" && echo mounted $$ && exec cat`;
+  const script = `mount -t tmpfs -o size=${size} tmpfs "$0" && echo mounted $$ && exec cat`;
   const holder = startShell(`exec unshare -Urm ${quoted(["sh", "-c", script, path])}`, {});
   const [, pid = ""] = await holder.says(/mounted (\d+)\n/);
   /** The path through which this process reaches the disk. */
@@ -34,7 +34,7 @@ async function smallDisk(path: string) {
   return {
     path,
     outside,
-    fill: () => expect(() => writeFileSync(filler, new Uint8Array(DISK_BYTES + 1))).toThrow("ENOSPC"),
+    fill: () => expect(() => writeFileSync(filler, new Uint8Array(size + 1))).toThrow("ENOSPC"),
     free: () => rmSync(filler),
     /** Starts `mobilecoin` in the namespace. */
     start: (words: readonly string[]) =>
@@ -107,5 +107,46 @@ describe.skipIf(!canMount || !hasPromtool())("on a full disk", () => {
     disk.free();
     const published = join(disk.outside, "archive", archiveBlockPath(1n));
     await expect.poll(() => existsSync(published), { timeout: 60_000 }).toBe(true);
+  });
+
+  test("the wallet service is not ready, rejects a change, and continues once there is space", async () => {
+    await using directory = await mkdtempDisposable(join(tmpdir(), "full-disk-"));
+    await using disk = await smallDisk(join(directory.path, "disk"), 4 * DISK_BYTES);
+    const { node } = await planSingleNode(join(directory.path, "network"));
+    const passphrase = join(directory.path, "passphrase");
+    writeFileSync(passphrase, "practice", { mode: 0o600 });
+    await using service = disk.start([
+      ...[
+        "wallet-service",
+        "--offline",
+        "--ledger-db",
+        join(node.folder, "ledger"),
+        "--wallet-db",
+        join(disk.path, "wallet"),
+      ],
+      ...["--passphrase-file", passphrase, "--listen-port", "0", "--no-mobilecoind"],
+    ]);
+    const [, url] = await service.says(/at (http:\S+)\/wallet\/v2/);
+    const readReadiness = async () => (await fetch(`${url}/ready`)).json();
+    const createAccount = async () => {
+      const body = JSON.stringify({ jsonrpc: "2.0", id: 1, method: "create_account", params: {} });
+      return (
+        await fetch(`${url}/wallet/v2`, {
+          method: "POST",
+          headers: { "content-type": "application/json" },
+          body,
+        })
+      ).json();
+    };
+    await expect.poll(readReadiness).toMatchObject({ is_ready: true });
+
+    disk.fill();
+    await expect.poll(readReadiness).toMatchObject({ is_ready: false, state: "storeUnavailable" });
+    expect(await (await fetch(`${url}/health`)).text()).toContain("is full");
+    expect(await createAccount()).toMatchObject({ error: { data: { code: "StoreFull" } } });
+
+    disk.free();
+    await expect.poll(readReadiness).toMatchObject({ is_ready: true });
+    expect(await createAccount()).toMatchObject({ result: { account: {} } });
   });
 });

@@ -1,7 +1,9 @@
 import { mkdtempDisposableSync, mkdtempSync, readFileSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { fileURLToPath } from "node:url";
 import { utf8 } from "@mobilecoin-ts/crypto";
+import { readLmdbStore } from "@mobilecoin-ts/sdk/files";
 import { storeChecks } from "@mobilecoin-ts/sdk/testing";
 import { MetricsRegistry } from "@mobilecoin-ts/service";
 import { PostgresServer } from "@mobilecoin-ts/service/postgres";
@@ -27,6 +29,7 @@ import { LeasedConnection } from "../../packages/wallet/service/src/database/pos
 import { RecordStore } from "../../packages/wallet/service/src/database/record-store.ts";
 import { WalletDatabase } from "../../packages/wallet/service/src/database/wallet-database.ts";
 import { ledgerOfStrangers } from "../../packages/wallet/service/src/testing/test-engine.ts";
+import { extractArchive } from "../released.ts";
 import { startRelay } from "./relay.ts";
 
 /** A lease that does not expire or need renewal during a test. */
@@ -95,14 +98,19 @@ describe.skipIf(!hasPostgres())("a wallet service store in PostgreSQL", () => {
     await run(() => held.store);
   });
 
-  test("applies an update once if its response is lost", async () => {
-    using relay = await startRelay(port);
-    await using held = await holdLease((await newDatabase())(relay.port));
-    relay.silenceAfter("ON CONFLICT (name)");
-    await held.store.update("count", (current) => Uint8Array.of((current?.[0] ?? 0) + 1));
-    expect(await held.store.get("count")).toEqual(Uint8Array.of(1));
-    expect(held.lease.lost.aborted).toBe(false);
-  });
+  test.for(["UPDATE counter", "COMMIT"])(
+    "applies a transaction once if the response to %s is lost",
+    async (statement) => {
+      using relay = await startRelay(port);
+      await using held = await holdLease((await newDatabase())(relay.port));
+      await held.lease.write((queries) => queries.query("CREATE TABLE counter AS SELECT 0 AS n"));
+      relay.silenceAfter(statement);
+      const increment = () =>
+        held.lease.write((queries) => queries.query("UPDATE counter SET n = n + 1 RETURNING n"));
+      expect([await increment(), await increment()]).toEqual([[{ n: 1 }], [{ n: 2 }]]);
+      expect(held.lease.lost.aborted).toBe(false);
+    },
+  );
 
   test.for(["get", "update"] as const)(
     "rejects %s from a holder that has not noticed a takeover",
@@ -262,10 +270,35 @@ describe.skipIf(!hasPostgres())("a wallet service store in PostgreSQL", () => {
     expect(returned.engine.accounts).toMatchObject([{ id }, { id: second.id }]);
   });
 
+  test("migrates the records of release 0.3, fences that release out, and serves the synchronous lists", async () => {
+    const url = (await newDatabase())();
+    const released = newFolder();
+    extractArchive(fileURLToPath(new URL("../releases/0.3", import.meta.url)), "wallet-data.tar", released);
+    await using database = new WalletDatabase(url);
+    await database.prepare();
+    await sql(url, "UPDATE wallet_service_lease SET format = 1");
+    for await (const { name, bytes } of readLmdbStore(join(released, "service/wallet")))
+      await database.use("write", (session) =>
+        session.query("INSERT INTO wallet_service_records VALUES ($1, $2)", [name, bytes]),
+      );
+    const readFormat = () => database.read("SELECT format FROM wallet_service_lease");
+    await expect(start(url)).rejects.toMatchObject({ code: "WrongPassphrase" });
+    expect(await readFormat()).toEqual([{ format: 1 }]);
+
+    await using service = await start(url, { passphrase: "released" });
+    expect(await readFormat()).toEqual([{ format: 2 }]);
+    const { engine } = service;
+    const logs = await Array.fromAsync(engine.reads.transactionLogs());
+    expect(logs).toMatchObject([{ idempotencyKey: "withdrawal-1", status: "succeeded" }]);
+    expect(engine.transactionLogs()).toEqual(logs);
+    const [account] = engine.accounts;
+    expect(account?.addresses({ offset: 1, limit: 1 })).toMatchObject([{ comment: "Legacy Change" }]);
+  });
+
   test("rejects tables from a newer version", async () => {
     const url = (await newDatabase())();
     await (await start(url)).close();
-    await sql(url, "UPDATE wallet_service_lease SET format = 2");
+    await sql(url, "UPDATE wallet_service_lease SET format = 3");
     await expect(start(url, { standby: {} })).rejects.toMatchObject({ code: "StoreTooNew" });
   });
 });
