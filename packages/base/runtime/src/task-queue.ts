@@ -4,6 +4,11 @@ const IDLE = Promise.resolve();
 export class TaskQueue {
   #last: Promise<unknown> = IDLE;
 
+  /** Whether no task is running or waiting. */
+  get isIdle(): boolean {
+    return this.#last === IDLE;
+  }
+
   run<T>(task: () => Promise<T>): Promise<T> {
     const runTask = async () => {
       try {

@@ -1,6 +1,8 @@
 import type { AccountKey } from "@mobilecoin-ts/account";
 import type { BlockCount, BlockIndex } from "@mobilecoin-ts/transaction";
 import type { SyncedTxo } from "@mobilecoin-ts/transaction/offline";
+import type { LedgerHeights } from "../network/ledger-access.ts";
+import type { ScannedBlock } from "../network/scanned-block.ts";
 import type { ContentPiece } from "../store/content-pieces.ts";
 import type { IndexRange } from "./index-ranges.ts";
 import type { OwnedOutputs } from "./owned-outputs.ts";
@@ -10,6 +12,11 @@ import type { Subaddresses } from "./subaddress-book.ts";
 export interface SyncOptions {
   readonly signal?: AbortSignal;
   readonly onProgress?: (progress: { readonly blocks: bigint; readonly of: bigint }) => void;
+}
+
+export interface SourceSyncOptions extends SyncOptions {
+  /** Called between batches of scanned blocks. The scan continues once the result has resolved. */
+  readonly throttle?: (() => Promise<void>) | undefined;
 }
 
 /** The account-related subset of `WalletOptions`. */
@@ -54,7 +61,12 @@ export interface AccountSource {
    * @param ledgerCheck Rejects if the stored state belongs to another ledger. Until it resolves, the source must not
    * apply a response, or send search keys or key images.
    */
-  sync(options: SyncOptions, ledgerCheck?: Promise<void>): Promise<void>;
+  sync(options: SourceSyncOptions, ledgerCheck?: Promise<void>): Promise<void>;
+  /**
+   * Applies the next block, which the caller has read from this source's ledger. Returns false, and changes nothing, if
+   * a `sync` is needed instead. It is never called during a `sync`.
+   */
+  applyBlock?(block: ScannedBlock, heights: LedgerHeights): boolean;
   /**
    * Scans blocks for outputs that `sync` cannot find, and returns the block count reached. The next `sync` reports
    * those outputs. This method can run concurrently with `sync`. It is omitted by sources that already read every

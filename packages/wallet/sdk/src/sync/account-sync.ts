@@ -1,11 +1,13 @@
 import { abortable, type Clock, pause, TaskQueue } from "@mobilecoin-ts/runtime";
 import type { SyncedTxo } from "@mobilecoin-ts/transaction/offline";
 import { SdkError } from "../error.ts";
+import type { LedgerHeights } from "../network/ledger-access.ts";
+import type { ScannedBlock } from "../network/scanned-block.ts";
 import type { AccountKeys } from "../signing/account-keys.ts";
 import { signerCall, type TransactionSigner } from "../signing/transaction-signer.ts";
 import type { WalletRecords } from "../store/wallet-records.ts";
 import { ACCOUNT_STATE, loadIssued, recordIdOf, saveIssued } from "./account-records.ts";
-import type { AccountSource, SyncOptions } from "./account-source.ts";
+import type { AccountSource, SourceSyncOptions, SyncOptions } from "./account-source.ts";
 import type { LedgerBinding } from "./ledger-binding.ts";
 import { recoveryIsBehind } from "./recovery-scan.ts";
 import { askKeyImages } from "./signer-key-images.ts";
@@ -23,7 +25,7 @@ const SIGNER_WAIT_MS = 1_000;
 /** The number of subaddresses to add per `lookAt` call. Every source supports at least this many per call. */
 const TRACKING_STEP = 1000n;
 
-export interface AccountSyncOptions {
+export interface AccountSyncOptions extends Pick<SourceSyncOptions, "throttle"> {
   readonly account: AccountKeys;
   readonly source: AccountSource;
   /** Supplies key images for a view-only account. */
@@ -98,14 +100,14 @@ export class AccountSync {
   syncLedger(options: SyncOptions = {}): Promise<{ readonly slowRequest: Promise<void> | undefined }> {
     const sync = this.#syncs.run(async () => {
       options.signal?.throwIfAborted();
-      const { source, binding, clock } = this.#options;
+      const { source, binding, clock, throttle } = this.#options;
       const { known } = source.heights;
       const { blockCount, revision } = source.outputs;
       const onProgress = this.#savingProgress(options);
       try {
         const fetch = async (ledgerCheck?: Promise<void>) => {
           if (ledgerCheck !== undefined && !source.awaitsLedgerCheck) await ledgerCheck;
-          await source.sync({ ...options, onProgress }, ledgerCheck);
+          await source.sync({ ...options, onProgress, throttle }, ledgerCheck);
         };
         await (binding?.guard(fetch, options.signal) ?? fetch());
         await this.#fetchKeyImages(options.signal);
@@ -119,6 +121,15 @@ export class AccountSync {
       return { slowRequest: this.#slowRequest };
     });
     return abortable(sync, options.signal);
+  }
+
+  /** Implements `OpenWallet.applyBlock` for a wallet without open payments. */
+  applyBlock(block: ScannedBlock, heights: LedgerHeights): boolean {
+    const { source, binding, signer } = this.#options;
+    if (!this.#syncs.isIdle || binding?.isBound === false) return false;
+    if (source.applyBlock?.(block, heights) !== true) return false;
+    this.markChanged();
+    return signer?.keyImages === undefined || source.outputs.unverified.length === 0;
   }
 
   /**

@@ -40,6 +40,11 @@ export class LedgerBinding {
     this.#options = options;
   }
 
+  /** Whether the store is known to be bound to the network's ledger. */
+  get isBound(): boolean {
+    return this.#isBound;
+  }
+
   /**
    * Checks the stored binding, if there is one. Once the check has passed, later calls make no requests.
    *

@@ -3,11 +3,12 @@ import { abortable } from "@mobilecoin-ts/runtime";
 import type { SyncedTxo } from "@mobilecoin-ts/transaction/offline";
 import { missingBlock } from "../network/call-failure.ts";
 import type { LedgerAccess, LedgerHeights } from "../network/ledger-access.ts";
+import type { ScannedBlock } from "../network/scanned-block.ts";
 import { checkedBlocks } from "../scan/checked-blocks.ts";
-import { InlineChecker, type OutputChecker } from "../scan/output-checker.ts";
+import { checkHere, InlineChecker, type OutputChecker } from "../scan/output-checker.ts";
 import { ThreadChecker } from "../scan/thread-checker.ts";
 import type { ContentPiece } from "../store/content-pieces.ts";
-import type { AccountSource, ServiceHeights, SyncOptions } from "./account-source.ts";
+import type { AccountSource, ServiceHeights, SourceSyncOptions } from "./account-source.ts";
 import { otherLedger } from "./ledger-binding.ts";
 import type { BlockOutputs } from "./read-block.ts";
 import type { Subaddresses } from "./subaddress-book.ts";
@@ -38,7 +39,7 @@ export class LedgerSource implements AccountSource {
     return { ledger: this.#blockCount, known: this.#blockCount };
   }
 
-  async sync({ signal, onProgress }: SyncOptions): Promise<void> {
+  async sync({ signal, onProgress, throttle }: SourceSyncOptions): Promise<void> {
     const heights = await abortable(this.#ledger.heights?.() ?? this.#ledger.networkState(), signal);
     await abortable(this.#requireSameLedger(heights), signal);
     const { blockCount } = heights;
@@ -56,11 +57,20 @@ export class LedgerSource implements AccountSource {
           this.outputs.apply(block, checked);
           onProgress?.({ blocks: this.outputs.blockCount, of: blockCount });
         }
+        if (throttle !== undefined) await abortable(throttle(), signal);
       }
     } finally {
       // Do not await this, because a pending read may be slow.
       scan.return(undefined).catch(() => {});
     }
+  }
+
+  applyBlock(block: ScannedBlock, { blockCount, highestTokenId }: LedgerHeights): boolean {
+    const { outputs } = this;
+    if (!this.#isLedgerChecked || !outputs.hasCompleteLog || block.index !== outputs.blockCount) return false;
+    this.#blockCount = blockCount;
+    outputs.apply(block, checkHere([block], { viewPrivateKey: this.#viewPrivateKey, highestTokenId }));
+    return true;
   }
 
   /**

@@ -219,6 +219,11 @@ export class WalletState extends OwnedOutputs {
     this.#firstUnlogged = this.#isWaiting ? this.#firstUnlogged || block.index : 0n;
   }
 
+  /** @internal Whether `completeKeyImageLog` has nothing to read. */
+  get hasCompleteLog(): boolean {
+    return this.#firstUnlogged === 0n;
+  }
+
   /**
    * @internal Reads the key images that `applyFromFog` could not log. Returns the first block that is still missing,
    * if the ledger is behind.
@@ -227,7 +232,7 @@ export class WalletState extends OwnedOutputs {
     ledger: { blocks(start: bigint, end: bigint): AsyncIterable<ScannedBlock> },
     signal?: AbortSignal,
   ): Promise<bigint | undefined> {
-    if (this.#firstUnlogged === 0n) return undefined;
+    if (this.hasCompleteLog) return undefined;
     for await (const block of ledger.blocks(this.#firstUnlogged, this.#blockCount)) {
       signal?.throwIfAborted();
       this.#applyKeyImages(block);

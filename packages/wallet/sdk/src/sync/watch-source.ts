@@ -1,9 +1,10 @@
 import { hexToBytes } from "@mobilecoin-ts/crypto";
 import { KeyImagePoller, type KeyImageReply, type LedgerClient } from "@mobilecoin-ts/fog/client";
+import { abortable } from "@mobilecoin-ts/runtime";
 import type { BlockCount } from "@mobilecoin-ts/transaction";
 import type { SyncedTxo } from "@mobilecoin-ts/transaction/offline";
 import { fogUnavailable, missingBlock } from "../network/call-failure.ts";
-import type { AccountSource, ServiceHeights, SyncOptions } from "./account-source.ts";
+import type { AccountSource, ServiceHeights, SourceSyncOptions } from "./account-source.ts";
 import { fogBlocks } from "./fog-blocks.ts";
 import type { Spending } from "./key-image-log.ts";
 import { type BlockOutputs, readFogBlock } from "./read-block.ts";
@@ -34,7 +35,10 @@ export class WatchSource implements AccountSource {
     return { ledger: this.#blockCount, known: this.#blockCount };
   }
 
-  async sync({ signal, onProgress }: SyncOptions, ledgerCheck?: Promise<void>): Promise<void> {
+  async sync(
+    { signal, onProgress, throttle }: SourceSyncOptions,
+    ledgerCheck?: Promise<void>,
+  ): Promise<void> {
     try {
       const spent = await this.#querySpends(signal, ledgerCheck);
       const of = this.#blockCount;
@@ -46,6 +50,7 @@ export class WatchSource implements AccountSource {
           this.outputs.applyFromFog({ ...block, keyImages });
         }
         onProgress?.({ blocks: this.outputs.blockCount, of });
+        if (throttle !== undefined) await abortable(throttle(), signal);
       }
     } catch (error) {
       signal?.throwIfAborted();

@@ -1,5 +1,7 @@
 import type { PublicAddress } from "@mobilecoin-ts/account";
 import type { BlockCount } from "@mobilecoin-ts/transaction";
+import type { LedgerHeights } from "../network/ledger-access.ts";
+import type { ScannedBlock } from "../network/scanned-block.ts";
 import {
   type PaymentRequestOptions,
   type RequestedPayment,
@@ -146,6 +148,18 @@ export abstract class AccountMethods {
     const failure = this.#core.sync.signerFailure ?? this.#core.sync.takeSaveFailure();
     if (failure !== undefined) throw failure;
     return this.blockCount;
+  }
+
+  /**
+   * @internal Applies the next block synchronously, so that many wallets can share one read of it. Returns false if the
+   * caller must call `catchUp` to finish the work, for example because a payment is open. Only `catchUp` saves the state.
+   *
+   * @param block A block of the ledger that the wallet was opened with.
+   * @param heights That ledger's size, which must include the block.
+   */
+  applyBlock(block: ScannedBlock, heights: LedgerHeights): boolean {
+    const { pipeline, sync } = this.#core;
+    return pipeline.journal.open.size === 0 && sync.applyBlock(block, heights);
   }
 
   /**

@@ -74,6 +74,8 @@ export interface OpenWalletOptions {
    * `data.blocksBehind` even if the node that the wallet queries is itself behind.
    */
   readonly knownBlockCount?: () => bigint;
+  /** @internal Pauses a scan between batches of blocks until the result resolves, so that a watcher can keep up. */
+  readonly throttle?: () => Promise<void>;
   /**
    * The number of unspent outputs per token above which payments also spend the smallest ones. Defaults to 16. Raise it if
    * more payments than that need to be pending concurrently.
@@ -139,6 +141,7 @@ export async function openWalletWith(options: OpenWalletOptions, events: EventHu
     tombstoneDistance: options.tombstoneDistance,
     softReservations: options.softReservations || options.spendsUnverified,
     knownBlockCount: options.knownBlockCount,
+    throttle: options.throttle,
     targetOutputCount: options.targetOutputCount,
     spendsUnverified: options.spendsUnverified,
     paging: history === "paged" ? { chunkSize: options.historyChunkSize } : undefined,

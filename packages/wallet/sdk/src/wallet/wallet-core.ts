@@ -37,6 +37,7 @@ export interface OpenedWalletOptions {
   readonly tombstoneDistance: bigint | undefined;
   readonly knownBlockCount?: (() => bigint) | undefined;
   readonly targetOutputCount?: number | undefined;
+  readonly throttle?: (() => Promise<void>) | undefined;
   readonly softReservations?: boolean | undefined;
   readonly spendsUnverified?: boolean | undefined;
   /** The kinds of records that were found damaged and are being rebuilt. */
@@ -72,6 +73,7 @@ export class WalletCore {
       records,
       binding,
       clock,
+      throttle: options.throttle,
       signer: signer && withKeyImageSignal(signer, () => this.pipeline.tracker.closing),
     });
     this.sync.subscribe((event) => {

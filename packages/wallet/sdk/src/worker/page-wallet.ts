@@ -55,7 +55,9 @@ export type FromWorker<T> = T extends Value
         : { readonly [Name in keyof T]: Name extends "toJSON" ? T[Name] : FromWorker<T[Name]> };
 
 /** The page's interface to an `OpenWallet` that runs in a worker. */
-export type PageWallet = FromWorker<Omit<OpenWallet, "receivedOutputs" | typeof Symbol.asyncDispose>> &
+export type PageWallet = FromWorker<
+  Omit<OpenWallet, "applyBlock" | "receivedOutputs" | typeof Symbol.asyncDispose>
+> &
   AsyncDisposable & {
     /**
      * Runs the account package's `encodePrintable` in the worker, so that the page does not need to load cryptography.

@@ -106,10 +106,10 @@ export function* collect<T>(listing: Listing<T>): Read<T[]> {
 }
 
 /** Returns a function that waits for the event loop if its caller has run for too long. SQLite itself never waits. */
-function createTurns(): () => Promise<void> {
+export function createTurns(turnMs = MAX_TURN_MS): () => Promise<void> {
   let startedAt = performance.now();
   return async () => {
-    if (performance.now() - startedAt < MAX_TURN_MS) return;
+    if (performance.now() - startedAt < turnMs) return;
     await setImmediate();
     startedAt = performance.now();
   };

@@ -1,19 +1,43 @@
+/**
+ * Every account is either active or idle. An idle account has scanned at least `#idleBlockCount` blocks and has no other
+ * work, so polls and status reports check only the active accounts. An account reports any new work through `activate`.
+ */
 import { setImmediate } from "node:timers/promises";
 import { type Clock, pause } from "@mobilecoin-ts/runtime";
-import { type FogAccess, type LedgerAccess, type NetworkState, SdkError } from "@mobilecoin-ts/sdk";
-import { read } from "../database/program.ts";
+import {
+  type FogAccess,
+  type LedgerAccess,
+  type LedgerHeights,
+  type NetworkState,
+  SdkError,
+} from "@mobilecoin-ts/sdk";
+import { createTurns, read } from "../database/program.ts";
 import type { AccountWallet } from "./accounts/account-wallet.ts";
 import type { ManagedAccount, ManagedAccountContext } from "./accounts/managed-account.ts";
 import type { DepositFeed } from "./deposits/deposit-feed.ts";
 import type { EngineEvent, EngineHeights, SyncStatus } from "./engine.ts";
 import { type ChainGuard, type ChainProblem, otherStore } from "./ledger/chain-guard.ts";
+import { readBlock } from "./ledger/shared-ledger.ts";
 import { SyncMonitor } from "./sync-monitor.ts";
+import { SyncQueue } from "./sync-queue.ts";
 
 /** The interval between queries of the network's fees and height, in milliseconds. */
 const STATE_INTERVAL_MS = 2_000;
 
 /** The number of blocks by which a healthy Fog service can lag behind consensus on a busy network. */
 const USUAL_FOG_LAG = 2n;
+
+/** The number of new blocks above which idle accounts sync separately, because a batched scan is then faster. */
+const MAX_SHARED_BLOCKS = 64n;
+
+/** The number of concurrent syncs. A ledger scan is limited by CPU time, and a Fog sync by round trips. */
+const CONCURRENT_SYNCS = { ledger: 4, fog: 16 };
+
+/** The time for which applying a block may delay each step of an API call, in milliseconds. */
+const TURN_MS = 2;
+
+/** The number of unstored updates or unclassified outputs at which a scan pauses. */
+const MAX_BACKLOG = 1_000;
 
 export interface FollowerOptions {
   readonly network: LedgerAccess | FogAccess;
@@ -24,7 +48,7 @@ export interface FollowerOptions {
   readonly pollInterval: number;
   readonly isStalled: () => boolean;
   readonly accounts: ReadonlyMap<string, ManagedAccount>;
-  readonly context: Pick<ManagedAccountContext, "connection" | "ledger" | "onFailure" | "queries">;
+  readonly context: Pick<ManagedAccountContext, "connection" | "ledger" | "onFailure" | "queries" | "writer">;
   readonly feed: DepositFeed;
   readonly onSynced: (account: ManagedAccount) => void;
   readonly emit: (event: EngineEvent) => void;
@@ -34,7 +58,8 @@ export interface FollowerOptions {
 export class BlockFollower {
   readonly #options: FollowerOptions;
   readonly #monitor: SyncMonitor;
-  readonly #syncing = new Map<ManagedAccount, Promise<void>>();
+  readonly #syncs: SyncQueue<ManagedAccount>;
+  readonly #active = new Map<string, ManagedAccount>();
   /** The wallets whose last sync found that their stored state is from a different ledger. */
   readonly #mismatched = new Set<AccountWallet>();
   #work: Promise<unknown> = Promise.resolve();
@@ -42,12 +67,15 @@ export class BlockFollower {
   #state: NetworkState | undefined;
   #storeProblem: string | undefined;
   #local = 0n;
+  #idleBlockCount = 0n;
   #publishedBlockCount = 0n;
   #late: Promise<void> | undefined;
 
   constructor(options: FollowerOptions) {
     this.#options = options;
     this.#monitor = new SyncMonitor(options.clock);
+    const limit = CONCURRENT_SYNCS[options.context.ledger.isOverFog ? "fog" : "ledger"];
+    this.#syncs = new SyncQueue(limit, (account) => this.#sync(account));
   }
 
   /** Follows the network until the signal aborts. */
@@ -59,7 +87,7 @@ export class BlockFollower {
   /** Resolves once the signal has aborted and all work has finished. */
   async stopped(): Promise<void> {
     await this.#work;
-    await Promise.all(this.#syncing.values());
+    await this.#syncs.stop();
     await this.#late;
   }
 
@@ -70,7 +98,7 @@ export class BlockFollower {
     if (!context.ledger.isOverFog || accounts.size === 0) return { local: this.#local, network: known };
     // Over Fog, `#local` is the consensus height. Only the accounts' progress shows how many blocks Fog itself has served.
     let served = 0n;
-    for (const { scannedBlockCount } of accounts.values())
+    for (const { scannedBlockCount } of this.#progress)
       if (scannedBlockCount > served) served = scannedBlockCount;
     return { local: served < known ? served : known, network: known };
   }
@@ -84,7 +112,7 @@ export class BlockFollower {
   get chainProblem(): ChainProblem | undefined {
     const problem = this.#options.chainGuard?.problem;
     if (problem !== undefined || this.#mismatched.size === 0) return problem;
-    const account = this.#accounts.find(({ opened }) => this.#mismatched.has(opened));
+    const account = [...this.#active.values()].find(({ opened }) => this.#mismatched.has(opened));
     return account && otherStore("an account's stored outputs do not match the ledger");
   }
 
@@ -94,28 +122,56 @@ export class BlockFollower {
     return this.#state;
   }
 
-  /** Returns the number of blocks that are available to scan. */
-  async readHeight(): Promise<bigint> {
+  /** Returns the size of the ledger that is available to scan. */
+  async readHeights(): Promise<LedgerHeights> {
     const { network } = this.#options;
     const known = "heights" in network ? await network.heights?.() : undefined;
-    return (known ?? (await network.networkState())).blockCount + 0n;
+    return known ?? network.networkState();
   }
 
   updateStatus(): Omit<SyncStatus, "unservedAccountIds"> {
-    const accounts = this.#accounts;
-    const hasBacklog =
-      this.#options.feed.hasBacklog(accounts) || accounts.some(({ opened }) => opened.needsSync);
+    const active = [...this.#active.values()];
+    const hasBacklog = this.#options.feed.hasBacklog(active) || active.some(({ opened }) => opened.needsSync);
     const problem = this.chainProblem;
     const storeProblem = this.#storeProblem;
     const isStalled = problem !== undefined || storeProblem !== undefined || this.#options.isStalled();
+    const accounts = this.#progress;
     const status = this.#monitor.update({ heights: this.heights, accounts, hasBacklog, isStalled });
     if (problem?.code === "LedgerMismatch")
       return { ...status, state: "ledgerMismatch", mismatch: problem.message };
     return storeProblem === undefined ? status : { ...status, state: "storeUnavailable", storeProblem };
   }
 
-  get #accounts(): readonly ManagedAccount[] {
-    return [...this.#options.accounts.values()];
+  /** Checks an account at each poll until it is idle again. Call it also after adding or removing the account. */
+  activate(id: string): void {
+    const account = this.#options.accounts.get(id);
+    if (account === undefined) this.#active.delete(id);
+    else this.#active.set(id, account);
+  }
+
+  /** Resolves once the tables and the feed can take more outputs from an account's scan. Throws the database's errors. */
+  async throttle(id: string): Promise<void> {
+    const { accounts, context, feed } = this.#options;
+    if (context.writer.backlog >= MAX_BACKLOG) await context.writer.flush();
+    if (feed.lateCount >= MAX_BACKLOG && accounts.get(id)?.isInStep !== true) await this.#late;
+  }
+
+  /** The progress of each active account, and one entry for all idle accounts. */
+  get #progress(): readonly Pick<ManagedAccount, "isInStep" | "nextBlockIndex" | "scannedBlockCount">[] {
+    const count = this.#idleBlockCount;
+    const idle = { isInStep: true, nextBlockIndex: count, scannedBlockCount: count };
+    return [...this.#active.values(), ...(this.#hasIdle ? [idle] : [])];
+  }
+
+  get #hasIdle(): boolean {
+    return this.#active.size < this.#options.accounts.size;
+  }
+
+  /** Returns the number of blocks that all synced accounts have scanned, or `limit` if that is lower. */
+  #findScanned(limit = 1n << 64n): bigint {
+    for (const { isInStep, nextBlockIndex } of this.#progress)
+      if (isInStep && nextBlockIndex < limit) limit = nextBlockIndex;
+    return limit;
   }
 
   async #followNetwork(): Promise<void> {
@@ -127,38 +183,86 @@ export class BlockFollower {
   }
 
   async #followLedger(): Promise<void> {
-    const { pollInterval, clock, context, accounts } = this.#options;
+    const { pollInterval, clock, context } = this.#options;
     while (!this.#signal.aborted) {
       this.#storeProblem = context.connection.findProblem?.();
+      const hasMore = await this.#poll().catch(context.onFailure);
+      this.updateStatus();
+      await (hasMore ? setImmediate() : pause(clock, pollInterval, this.#signal));
+    }
+  }
+
+  /** Syncs the active accounts, and applies one new block to the idle ones. Returns whether more blocks are waiting. */
+  async #poll(): Promise<boolean> {
+    const heights = await this.readHeights();
+    this.#local = heights.blockCount;
+    this.#reviewActive();
+    if (this.#idleBlockCount < this.#local) {
+      await this.#advanceIdle(heights);
+      this.#reviewActive();
+    }
+    await this.#publishProgress();
+    return this.#idleBlockCount < this.#local;
+  }
+
+  /** Queues a sync for each active account that needs one, and stops checking those that are idle. */
+  #reviewActive(): void {
+    for (const account of this.#active.values()) {
+      if (this.#syncs.has(account)) continue;
+      const { opened, isInStep } = account;
+      const { blockCount, needsSync, isIdle, index } = opened;
+      if (isInStep && isIdle && blockCount >= this.#idleBlockCount && !this.#mismatched.has(opened))
+        this.#active.delete(account.id);
+      else if (blockCount < this.#local || needsSync || !isInStep || index.totals.hasExternalSpend)
+        this.#syncs.add(account);
+    }
+  }
+
+  /** Applies the next block to the idle accounts, and activates those that need a sync instead. */
+  async #advanceIdle(heights: LedgerHeights): Promise<void> {
+    const { network, accounts, context, onSynced } = this.#options;
+    const isFarBehind = heights.blockCount - this.#idleBlockCount > MAX_SHARED_BLOCKS;
+    if ("openAccount" in network || isFarBehind || !this.#hasIdle) {
+      for (const id of accounts.keys()) this.activate(id);
+      this.#idleBlockCount = heights.blockCount;
+      return;
+    }
+    // Each wallet would decode the encoded outputs again.
+    const { encodedOutputs: _, ...block } = await readBlock(network, this.#idleBlockCount);
+    const endTurn = createTurns(TURN_MS);
+    for (const account of accounts.values()) {
+      if (this.#signal.aborted) return;
+      if (this.#active.has(account.id)) continue;
       try {
-        this.#local = await this.readHeight();
-        for (const account of accounts.values()) {
-          const { blockCount, needsSync } = account.opened;
-          const isDue = blockCount < this.#local || needsSync || !account.isInStep;
-          if (isDue && !this.#syncing.has(account))
-            this.#syncing.set(
-              account,
-              this.#sync(account).finally(() => this.#syncing.delete(account)),
-            );
-        }
-        await this.#publishProgress();
+        if (account.opened.applyBlock(block, heights)) onSynced(account);
+        else this.activate(account.id);
       } catch (error) {
+        this.activate(account.id);
         context.onFailure(error);
       }
-      this.updateStatus();
-      await pause(clock, pollInterval, this.#signal);
+      await endTurn();
     }
+    this.#idleBlockCount++;
   }
 
   async #sync(account: ManagedAccount): Promise<void> {
     const { context, onSynced } = this.#options;
-    const { opened } = account;
+    const { opened, kind } = account;
+    const local = this.#local;
     try {
       await opened.sync(this.heights.network);
+      if (opened.isClosed) return;
       this.#mismatched.delete(opened);
+      const { blockCount } = opened;
+      // Fog does not have the next block yet, so the accounts that wait for it need not query until the next poll.
+      if (blockCount < local)
+        this.#syncs.cancel(
+          (other) => other.kind === kind && !other.opened.needsSync && other.opened.blockCount >= blockCount,
+        );
       const tolerance = context.ledger.isOverFog ? USUAL_FOG_LAG : 0n;
-      if (account.opened.blockCount + tolerance >= this.#local) await account.markCaughtUp();
-      await this.#publishProgress();
+      if (blockCount + tolerance >= this.#local) await account.markCaughtUp();
+      // Publishing checks all active accounts. Until the queue is empty, only the poll does it.
+      if (!this.#syncs.hasWaiting) await this.#publishProgress();
       onSynced(account);
     } catch (error) {
       if (error instanceof SdkError && error.is("StoredState")) this.#mismatched.add(opened);
@@ -168,14 +272,15 @@ export class BlockFollower {
 
   async #publishDeposits(): Promise<void> {
     const { feed, context, emit } = this.#options;
-    const added = await feed.collect(this.#accounts, this.#publishedBlockCount);
+    const readProgress = () => ({ active: [...this.#active.values()], blockCount: this.#findScanned() });
+    const added = await feed.collect(readProgress, this.#publishedBlockCount);
     for (const deposit of await read(context.connection, context.queries.describeDeposits(added)))
       emit({ type: "deposit", deposit });
   }
 
   /** Publishes deposits from earlier blocks in batches, so that they do not delay newer deposits. */
   async #publishLateDeposits(): Promise<void> {
-    while (this.#options.feed.hasLate && !this.#signal.aborted) {
+    while (this.#options.feed.lateCount > 0 && !this.#signal.aborted) {
       await this.#publishDeposits();
       await setImmediate();
     }
@@ -185,10 +290,7 @@ export class BlockFollower {
   async #publishProgress(): Promise<void> {
     const { chainProblem } = this;
     if (chainProblem !== undefined) throw chainProblem;
-    let blockCount = this.#local;
-    for (const { isInStep, nextBlockIndex } of this.#accounts) {
-      if (isInStep && nextBlockIndex < blockCount) blockCount = nextBlockIndex;
-    }
+    const blockCount = this.#findScanned(this.#local);
     await this.#publishDeposits();
     this.#late ??= this.#publishLateDeposits()
       .catch(this.#options.context.onFailure)

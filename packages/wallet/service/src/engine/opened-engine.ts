@@ -15,7 +15,8 @@ import { type Connection, read, stream } from "../database/program.ts";
 import { BATCH_SIZE, mapEntries } from "../database/table.ts";
 import type { EngineRecords } from "../records/stored-value.ts";
 import type { AccountContext } from "./accounts/account-wallet.ts";
-import { isInvisibleToFog, requireNewKeys, requireVisibleToFog } from "./accounts/admission.ts";
+import { requireNewKeys, requireVisibleToFog } from "./accounts/admission.ts";
+import { AdmittedAccounts } from "./accounts/admitted-accounts.ts";
 import { AutoMerging, type MergingLimits } from "./accounts/auto-merging.ts";
 import { ManagedAccount, type ManagedAccountContext } from "./accounts/managed-account.ts";
 import { OutputPool, type PoolSizes } from "./accounts/output-pool.ts";
@@ -89,6 +90,7 @@ export class OpenedEngine extends EngineListMethods implements WalletEngine {
   readonly #context: ManagedAccountContext;
   /** The accounts by id, in the order in which they were added. */
   readonly #accounts = new Map<string, ManagedAccount>();
+  readonly #admitted = new AdmittedAccounts();
   readonly #feed: DepositFeed;
   readonly #follower: BlockFollower;
   readonly #listeners = new Set<(event: EngineEvent) => void>();
@@ -134,6 +136,8 @@ export class OpenedEngine extends EngineListMethods implements WalletEngine {
         options.openWallet({ ...wallet, store: walletStore, knownBlockCount: () => this.heights.network }),
       heights: () => this.heights,
       onLog: (log) => this.#emit({ type: "transactionLog", log: queries.describeLog(log) }),
+      throttle: (id) => this.#follower.throttle(id),
+      onActivity: (id) => this.#follower.activate(id),
       onFailure,
       refillPool: (id) => pool.refill(this.account(id), signal, true).catch(onFailure),
       save: (account) => this.#save(account),
@@ -192,8 +196,8 @@ export class OpenedEngine extends EngineListMethods implements WalletEngine {
   }
 
   get syncStatus(): SyncStatus {
-    const unserved = this.ledger.isOverFog ? this.accounts.filter(isInvisibleToFog) : [];
-    return { ...this.#follower.updateStatus(), unservedAccountIds: unserved.map(({ id }) => id) };
+    const unservedAccountIds = this.ledger.isOverFog ? [...this.#admitted.invisibleToFog] : [];
+    return { ...this.#follower.updateStatus(), unservedAccountIds };
   }
 
   networkState(): Promise<NetworkState> {
@@ -209,7 +213,7 @@ export class OpenedEngine extends EngineListMethods implements WalletEngine {
   }
 
   async createAccount(options: AccountOptions = {}): Promise<ManagedAccount> {
-    const firstBlockIndex = await this.#follower.readHeight();
+    const firstBlockIndex = (await this.#follower.readHeights()).blockCount + 0n;
     return this.#add({ mnemonic: generateMnemonic() }, { firstBlockIndex, ...options }, "created");
   }
 
@@ -248,9 +252,11 @@ export class OpenedEngine extends EngineListMethods implements WalletEngine {
 
   removeAccount(id: string): Promise<void> {
     return this.#changes.run(async () => {
-      const { opened } = this.account(id);
+      const account = this.account(id);
       this.#accounts.delete(id);
-      await opened.close();
+      this.#admitted.remove(account);
+      this.#follower.activate(id);
+      await account.opened.close();
       await this.#erase(id);
     });
   }
@@ -326,8 +332,9 @@ export class OpenedEngine extends EngineListMethods implements WalletEngine {
       const value = newRecord(imported, options, isNew);
       const { mainAddress } = value;
       const owner = { id: accountIdOf(mainAddress), keys: keysOf(value), mainAddress };
-      const others = this.accounts.filter(({ id }) => origin !== "migrated" || id === owner.id);
-      requireNewKeys(owner, others);
+      const sameId = this.#accounts.get(owner.id);
+      const similar = origin === "migrated" ? [] : this.#admitted.findByViewKey(owner);
+      requireNewKeys(owner, sameId ? [sameId] : similar);
       if (this.ledger.isOverFog) requireVisibleToFog(owner);
       // An interrupted removal of this account may have left rows behind.
       if (!isNew) await this.#erase(owner.id);
@@ -351,6 +358,8 @@ export class OpenedEngine extends EngineListMethods implements WalletEngine {
   async #open(record: AccountRecord, next = FIRST_ASSIGNED, rescans = false): Promise<ManagedAccount> {
     const account = await ManagedAccount.open(record, this.#context, next, rescans);
     this.#accounts.set(account.id, account);
+    this.#admitted.add(account);
+    this.#follower.activate(account.id);
     return account;
   }
 

@@ -1,6 +1,13 @@
 import { AccountKey, type PublicAddress } from "@mobilecoin-ts/account";
 import { TaskQueue } from "@mobilecoin-ts/runtime";
-import type { OpenWallet, OpenWalletOptions, Payment, Subaddresses } from "@mobilecoin-ts/sdk";
+import type {
+  LedgerHeights,
+  OpenWallet,
+  OpenWalletOptions,
+  Payment,
+  ScannedBlock,
+  Subaddresses,
+} from "@mobilecoin-ts/sdk";
 import type { BlockCount } from "@mobilecoin-ts/transaction";
 import { collect, read, stream } from "../../database/program.ts";
 import { mapEntries } from "../../database/table.ts";
@@ -18,16 +25,23 @@ import { type RebuildContext, rebuildLogs, rebuildOutputs, removeStaleRows } fro
 import { AccountTxos } from "./account-txos.ts";
 import type { AddressOwner, AssignedAddresses } from "./assigned-addresses.ts";
 
+/** The number of blocks after which an idle wallet syncs in full and saves its state. It bounds the rescan after a crash. */
+const BLOCKS_PER_SAVE = 128n;
+
 /** The dependencies that all accounts of an engine share. */
 export interface AccountContext extends RebuildContext {
   readonly openWallet: (
     options: Pick<
       OpenWalletOptions,
-      "account" | "firstBlock" | "knownBlockCount" | "rescan" | "signer" | "subaddresses"
+      "account" | "firstBlock" | "knownBlockCount" | "rescan" | "signer" | "subaddresses" | "throttle"
     >,
   ) => Promise<OpenWallet>;
   readonly hardwareWallet: HardwareWallet;
   readonly heights: () => EngineHeights;
+  /** Resolves once an account's scan may report more outputs. */
+  readonly throttle: (accountId: string) => Promise<void>;
+  /** Called whenever an account may have stopped being idle. */
+  readonly onActivity: (accountId: string) => void;
   readonly onLog: (log: LogRecord) => void;
   readonly onFailure: (error: unknown) => void;
 }
@@ -63,6 +77,8 @@ export class AccountWallet {
   readonly #paymentReads = new TaskQueue();
   readonly #syncs = new TaskQueue();
   readonly #closing = new AbortController();
+  /** Differs between accounts, so that they do not all save their states at the same block. */
+  readonly #savePhase: bigint;
   /** The updates that wait for a rebuild of the account's rows, which they would otherwise precede. */
   #deferred: Update[] | undefined = [];
   #needsSync = true;
@@ -87,11 +103,15 @@ export class AccountWallet {
       context,
       {
         blockCount: () => wallet.blockCount,
-        onOutputs: (txos, arrivals) => this.deposits.note(txos, arrivals),
+        onOutputs: (txos, arrivals) => {
+          this.deposits.note(txos, arrivals);
+          context.onActivity(owner.id);
+        },
         onLog: context.onLog,
       },
       totals,
     );
+    this.#savePhase = BigInt(Buffer.from(this.index.key, "base64url").readUInt8());
     wallet.watch({
       output: ({ output }) => {
         const txo: OwnTxo = output;
@@ -120,6 +140,7 @@ export class AccountWallet {
       firstBlock,
       subaddresses,
       rescan,
+      throttle: () => context.throttle(owner.id),
       ...(usesDevice && { signer: context.hardwareWallet.signerFor(owner.id, keys) }),
     });
     // The wallet does not replay spent outputs, so it must be watched before its first sync can apply a block.
@@ -150,6 +171,16 @@ export class AccountWallet {
     return this.#needsSync || this.#unindexed.size > 0 || this.#settledCount !== this.wallet.blockCount;
   }
 
+  get isClosed(): boolean {
+    return this.#closing.signal.aborted;
+  }
+
+  /** Whether only a new block can create work for the account. After that, `onActivity` reports any other work. */
+  get isIdle(): boolean {
+    const hasWork = this.needsSync || this.deposits.hasArrivals || this.index.totals.hasExternalSpend;
+    return !hasWork && !this.isClosed && this.index.isCommitted;
+  }
+
   /** Returns whether a payment's log may be outdated, because of an unindexed change or a restored backup. */
   mayRevise(idempotencyKey: string): boolean {
     const state = this.#unindexed.get(idempotencyKey)?.payment.status.state ?? "void";
@@ -161,6 +192,17 @@ export class AccountWallet {
     this.wallet.trackSubaddresses(subaddresses);
     this.#lookups++;
     this.#needsSync = true;
+    this.#context.onActivity(this.owner.id);
+  }
+
+  /** Applies the next block to an idle wallet. Returns false if a `sync` has to follow, as it does if outputs changed. */
+  applyBlock(block: ScannedBlock, heights: LedgerHeights): boolean {
+    if (this.blockCount > block.index) return this.isIdle;
+    const isSaveDue = (block.index + this.#savePhase) % BLOCKS_PER_SAVE === 0n;
+    if (isSaveDue || !this.isIdle) return false;
+    if (!this.wallet.applyBlock(block, heights) || !this.index.isCommitted) return false;
+    this.#settledCount = this.wallet.blockCount;
+    return true;
   }
 
   /**
@@ -170,7 +212,7 @@ export class AccountWallet {
    */
   sync(target: BlockCount): Promise<void> {
     return this.#syncs.run(async () => {
-      if (this.#closing.signal.aborted) return;
+      if (this.isClosed) return;
       const lookups = this.#lookups;
       const blockCount = await this.wallet.catchUp({ signal: this.#closing.signal });
       for (const { retry } of [...this.#unindexed.values()]) await retry().catch(this.#context.onFailure);
@@ -208,6 +250,7 @@ export class AccountWallet {
 
   async close(): Promise<void> {
     this.#closing.abort();
+    this.#context.onActivity(this.owner.id);
     await this.#syncs.run(async () => {});
     await this.wallet.close();
     await this.#paymentReads.run(async () => {});
@@ -215,6 +258,7 @@ export class AccountWallet {
   }
 
   #add(update: Update): void {
+    this.#context.onActivity(this.owner.id);
     if (this.#deferred === undefined) this.index.add(update);
     else this.#deferred.push(update);
   }
@@ -268,6 +312,7 @@ export class AccountWallet {
     let isRetry = false;
     const change = { payment, retry };
     this.#unindexed.set(payment.id, change);
+    this.#context.onActivity(this.owner.id);
     return retry();
   }
 

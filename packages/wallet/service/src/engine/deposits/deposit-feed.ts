@@ -19,6 +19,14 @@ interface Arrival {
   readonly txo: PlacedTxo;
 }
 
+/** The progress of all accounts at one instant. */
+export interface ScanProgress {
+  /** The accounts that may have outputs to classify. */
+  readonly active: readonly OpenedAccount[];
+  /** The number of blocks that all synced accounts have scanned. */
+  readonly blockCount: BlockCount;
+}
+
 /** The number of outputs that are classified in one transaction. */
 const BATCH_SIZE = 128;
 
@@ -45,15 +53,17 @@ export class DepositFeed {
     return this.#lastCursor;
   }
 
-  /** Whether outputs from earlier blocks are still queued. If so, `collect` should be called again immediately. */
-  get hasLate(): boolean {
-    return this.#late.length > 0;
+  /** The number of queued outputs from earlier blocks. If there are any, `collect` should be called again immediately. */
+  get lateCount(): number {
+    return this.#late.length;
   }
 
   /** Returns whether any received output has yet to be classified and stored. */
   hasBacklog(accounts: readonly OpenedAccount[]): boolean {
     return (
-      this.hasLate || this.#waiting.length > 0 || accounts.some(({ opened }) => opened.deposits.hasArrivals)
+      this.lateCount > 0 ||
+      this.#waiting.length > 0 ||
+      accounts.some(({ opened }) => opened.deposits.hasArrivals)
     );
   }
 
@@ -77,14 +87,14 @@ export class DepositFeed {
    *
    * @param passed The number of blocks that the feed has already processed.
    */
-  collect(accounts: readonly OpenedAccount[], passed: BlockCount): Promise<readonly StoredDeposit[]> {
+  collect(readProgress: () => ScanProgress, passed: BlockCount): Promise<readonly StoredDeposit[]> {
     return this.#context.writer.afterFlush(async () => {
-      if (!this.hasBacklog(accounts)) return [];
-      const wallets = new Set(accounts.map(({ opened }) => opened));
-      const arrivals = [...wallets].flatMap((opened) =>
+      const { active, blockCount: end } = readProgress();
+      if (!this.hasBacklog(active)) return [];
+      const arrivals = active.flatMap(({ opened }) =>
         opened.deposits.takeArrivals().map((txo) => ({ opened, txo })),
       );
-      const isCurrent = ({ opened }: Arrival) => wallets.has(opened);
+      const isCurrent = ({ opened }: Arrival) => !opened.isClosed;
       const isLate = ({ txo }: Arrival) => txo.blockIndex < passed;
       const late = arrivals.filter(isLate);
       if (late.length > 0)
@@ -93,9 +103,6 @@ export class DepositFeed {
         .filter(isCurrent)
         .sort(inLedgerOrder);
 
-      let end = 1n << 64n;
-      for (const { isInStep, nextBlockIndex } of accounts)
-        if (isInStep && nextBlockIndex < end) end = nextBlockIndex;
       const isDue = ({ opened, txo }: Arrival) => txo.blockIndex < end && txo.blockIndex < opened.blockCount;
       const next = this.#late.slice(-BATCH_SIZE);
       const added = [...(await this.#publish(next.toReversed().filter(isCurrent)))];

@@ -3,10 +3,10 @@ import { type LedgerAccess, type ScannedBlock, SdkError } from "@mobilecoin-ts/s
 import type { ChainGuard } from "./chain-guard.ts";
 
 /**
- * The number of blocks to cache. Requests for longer ranges bypass the cache, because they come from an account that is
- * catching up.
+ * The number of blocks to cache, which covers the blocks that idle accounts scan again after a crash. Requests for longer
+ * ranges bypass the cache, because they come from an account that is catching up.
  */
-const CACHED_BLOCKS = 64;
+const CACHED_BLOCKS = 256;
 
 /**
  * Wraps a ledger so that each recent block is fetched once, however many accounts scan it.
@@ -19,7 +19,7 @@ export function sharedLedger(ledger: LedgerAccess, guard?: ChainGuard): LedgerAc
     const name = String(index);
     const known = cache.get(name);
     if (known !== undefined) return known;
-    const block = readOne(ledger, index);
+    const block = readBlock(ledger, index);
     cache.set(name, block);
     // Evict a failed read so that the next caller retries it.
     block.catch(() => {
@@ -41,7 +41,8 @@ export function sharedLedger(ledger: LedgerAccess, guard?: ChainGuard): LedgerAc
   });
 }
 
-async function readOne(ledger: LedgerAccess, index: bigint): Promise<ScannedBlock> {
+/** Returns one block. @throws SdkError `NodeUnavailable` if the ledger does not have it yet. */
+export async function readBlock(ledger: LedgerAccess, index: bigint): Promise<ScannedBlock> {
   for await (const block of ledger.blocks(index, index + 1n)) return block;
   throw nodeIsBehind();
 }

@@ -76,9 +76,14 @@ export class AccountIndex implements UpdateTarget<Update> {
     return this.#totals;
   }
 
+  /** Whether every queued update has been committed. */
+  get isCommitted(): boolean {
+    return this.#committed === this.#added;
+  }
+
   /** The number of blocks whose changes are all committed. */
   get blockCount(): BlockCount {
-    if (this.#committed === this.#added) this.#blockCount = this.#observer.blockCount();
+    if (this.isCommitted) this.#blockCount = this.#observer.blockCount();
     return this.#blockCount;
   }
 
