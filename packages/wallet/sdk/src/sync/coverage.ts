@@ -14,6 +14,13 @@ export type Coverage =
   /** A recovery scan has covered blocks `firstBlock` to `blockCount - 1`. Other blocks are covered by Fog only. */
   | { readonly kind: "recovered"; readonly firstBlock: BlockIndex; readonly blockCount: BlockCount };
 
+/** Returns the part of a coverage that applies to the first `blockCount` blocks. */
+export function limitCoverage(coverage: Coverage, blockCount: BlockCount): Coverage {
+  return coverage.kind === "recovered" && coverage.blockCount > blockCount
+    ? { ...coverage, blockCount }
+    : coverage;
+}
+
 /** Returns whether the wallet has found every output that the account received up to and including a block. */
 export function coversAllBlocksThrough(coverage: Coverage, blockIndex: BlockIndex): boolean {
   if (coverage.kind !== "recovered") return coverage.kind === "allBlocks";

@@ -3,7 +3,7 @@ import type { Amount, BlockCount } from "@mobilecoin-ts/transaction";
 import type { AccountKeys } from "../signing/account-keys.ts";
 import type { AccountSource, ServiceHeights } from "./account-source.ts";
 import { type ActivityEntry, activityOf } from "./activity.ts";
-import type { Coverage } from "./coverage.ts";
+import { type Coverage, limitCoverage } from "./coverage.ts";
 import { attachToken, NO_BALANCE } from "./no-balance.ts";
 import type { UnverifiedTxOut, WalletTxOut } from "./wallet-tx-out.ts";
 
@@ -80,10 +80,7 @@ export class Snapshot {
     const { blockCount, coverage, unspent, unverified, heights } = options;
     this.#options = options;
     this.blockCount = blockCount;
-    this.coverage =
-      coverage.kind === "recovered" && coverage.blockCount > blockCount
-        ? { ...coverage, blockCount }
-        : coverage;
+    this.coverage = limitCoverage(coverage, blockCount);
     this.unverified = unverified;
     const behind = heights.known > blockCount ? heights.known - blockCount : 0n;
     this.freshness = { ...heights, behind, isLagging: behind > LAG_LIMIT, coverage: coverage.kind };

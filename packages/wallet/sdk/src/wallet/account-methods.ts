@@ -10,6 +10,7 @@ import {
 import { type ReceiptStatus, verifyReceipt } from "../payments/receipts.ts";
 import { proveReserve } from "../swaps/reserve-proof.ts";
 import type { SyncOptions } from "../sync/account-source.ts";
+import { type Coverage, limitCoverage } from "../sync/coverage.ts";
 import type { Snapshot } from "../sync/snapshot.ts";
 import type { Subaddresses } from "../sync/subaddress-book.ts";
 import type { UnverifiedTxOut, WalletTxOut } from "../sync/wallet-tx-out.ts";
@@ -72,6 +73,11 @@ export abstract class AccountMethods {
    */
   get blockCount(): BlockCount {
     return this.#core.options.source.outputs.blockCount;
+  }
+
+  /** The value of `snapshot.coverage`, without computing any balances. */
+  get coverage(): Coverage {
+    return limitCoverage(this.#core.options.source.outputs.coverage, this.blockCount);
   }
 
   /**

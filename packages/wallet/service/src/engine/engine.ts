@@ -1,5 +1,6 @@
 import type { AccountKey, PublicAddress, ViewAccountKey } from "@mobilecoin-ts/account";
 import type {
+  Coverage,
   FogOfAddresses,
   NetworkState,
   PaymentAccess,
@@ -20,7 +21,7 @@ import type {
   TransactionLog,
 } from "./types/payments.ts";
 import type { AssignedAddress, AuditEntries, WalletReads } from "./types/reads.ts";
-import type { SyncStatus } from "./types/sync.ts";
+import type { RecoveryProgress, SyncStatus } from "./types/sync.ts";
 import type { TokenBalance, Txo } from "./types/txos.ts";
 
 export type * from "./types/deposits.ts";
@@ -54,8 +55,8 @@ export interface WalletEngine extends EngineLists, AsyncDisposable {
    * Imports an account, and scans the ledger starting at the account's first block.
    *
    * @throws WalletServiceError `AccountExists` if an account with the same keys exists, regardless of its Fog settings
-   * or kind; `InvalidArgument` if the account does not use Fog and the service has no ledger; AccountError if the keys
-   * are invalid.
+   * or kind; `InvalidArgument` if the service has no ledger, and the account has no Fog or too many addresses;
+   * AccountError if the keys are invalid.
    */
   importAccount(keys: ImportedKeys, options?: AccountOptions): Promise<ServiceAccount>;
   /**
@@ -215,17 +216,38 @@ export interface ServiceAccount extends AccountLists {
   readonly nextSubaddressIndex: bigint;
   /** Whether the account is rescanning the ledger. */
   readonly isResyncing: boolean;
+  /** The blocks in which the service has looked for the account's funds. */
+  readonly coverage: Coverage;
+  /** Whether the service finds payments to all of the account's addresses. See `SyncStatus.unservedAccountIds`. */
+  readonly tracksAllAddresses: boolean;
+  /** The progress of the recovery scan, or undefined if none is running. */
+  readonly recovery: RecoveryProgress | undefined;
 
   rename(name: string): Promise<void>;
   requireSpendSubaddress(isRequired: boolean): Promise<void>;
   /** Starts a rescan of the ledger, and resolves without waiting for it to finish. */
   resync(): Promise<void>;
+  /**
+   * Starts a recovery scan, and resolves without waiting for it to finish. The scan reads the blocks of Fog ledger from
+   * the account's first block, or from where the last scan stopped, and finds payments to addresses without Fog. It
+   * continues after a restart. If the service already scans every block for the account, the call does nothing.
+   *
+   * @throws WalletServiceError `InvalidArgument` if the account does not use Fog and the service has no ledger.
+   */
+  recover(): Promise<void>;
   secrets(): AccountSecrets;
 
+  /**
+   * Assigns the next address.
+   *
+   * @throws WalletServiceError `InvalidArgument` if payments to the address might not be found.
+   */
   assignAddress(comment?: string): Promise<AssignedAddress>;
   /**
    * Tracks past and future payments to these subaddresses without assigning them. If `firstBlockIndex` is earlier than
    * the account's first block, the ledger is rescanned from there.
+   *
+   * @throws WalletServiceError `InvalidArgument` if the range is invalid, or the service cannot search it.
    */
   lookAt(subaddresses: Subaddresses, firstBlockIndex?: BlockIndex): Promise<void>;
   /** Returns whether a subaddress is assigned, was passed to `lookAt`, or is the change subaddress. */

@@ -15,11 +15,12 @@ import { type Connection, read, stream } from "../database/program.ts";
 import { BATCH_SIZE, mapEntries } from "../database/table.ts";
 import type { EngineRecords } from "../records/stored-value.ts";
 import type { AccountContext } from "./accounts/account-wallet.ts";
-import { requireNewKeys, requireVisibleToFog } from "./accounts/admission.ts";
+import { requireNewKeys } from "./accounts/admission.ts";
 import { AdmittedAccounts } from "./accounts/admitted-accounts.ts";
 import { AutoMerging, type MergingLimits } from "./accounts/auto-merging.ts";
 import { ManagedAccount, type ManagedAccountContext } from "./accounts/managed-account.ts";
 import { OutputPool, type PoolSizes } from "./accounts/output-pool.ts";
+import { TrackedSubaddresses } from "./accounts/tracked-subaddresses.ts";
 import { accountIdOf } from "./accounts/txo-id.ts";
 import { BlockFollower, type FollowerOptions } from "./block-follower.ts";
 import { DepositFeed } from "./deposits/deposit-feed.ts";
@@ -196,8 +197,7 @@ export class OpenedEngine extends EngineListMethods implements WalletEngine {
   }
 
   get syncStatus(): SyncStatus {
-    const unservedAccountIds = this.ledger.isOverFog ? [...this.#admitted.invisibleToFog] : [];
-    return { ...this.#follower.updateStatus(), unservedAccountIds };
+    return { ...this.#follower.updateStatus(), unservedAccountIds: [...this.#admitted.unserved] };
   }
 
   networkState(): Promise<NetworkState> {
@@ -232,7 +232,7 @@ export class OpenedEngine extends EngineListMethods implements WalletEngine {
     const account = this.#accounts.get(id) ?? (await this.#add(keys, options, "migrated"));
     await account.assigned.takeOver(comments);
     const { opened } = account;
-    opened.lookAt({ from: 0n, to: account.assigned.next });
+    await account.lookAt({ from: 0n, to: account.assigned.next });
     for (const { log, tx } of transactions) {
       const declared = migratedLog(account, { log, tx });
       opened.index.add({ declared });
@@ -335,7 +335,8 @@ export class OpenedEngine extends EngineListMethods implements WalletEngine {
       const sameId = this.#accounts.get(owner.id);
       const similar = origin === "migrated" ? [] : this.#admitted.findByViewKey(owner);
       requireNewKeys(owner, sameId ? [sameId] : similar);
-      if (this.ledger.isOverFog) requireVisibleToFog(owner);
+      const last = (options.nextSubaddressIndex ?? FIRST_ASSIGNED) - 1n;
+      new TrackedSubaddresses(owner, this.ledger, 0n, []).add({ first: 0n, last });
       // An interrupted removal of this account may have left rows behind.
       if (!isNew) await this.#erase(owner.id);
       // Persist the record before opening the account, because a new account's keys exist nowhere else.
@@ -419,6 +420,7 @@ function newRecord(imported: ImportedKeys, options: AccountOptions, isNew: boole
     requiresSpendSubaddress: requireSpendSubaddress,
     lookedAt: [],
     isResyncing: false,
+    isRecovering: false,
     isInStep: isNew,
     isImported: !isNew,
     isManagedByHardwareWallet: "viewAccountKey" in imported && imported.isManagedByHardwareWallet === true,

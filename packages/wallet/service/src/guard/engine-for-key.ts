@@ -92,6 +92,13 @@ function accountForKey(account: ServiceAccount, payments: PaymentService, key: A
     get isResyncing() {
       return account.isResyncing;
     },
+    get coverage() {
+      return account.coverage;
+    },
+    tracksAllAddresses: account.tracksAllAddresses,
+    get recovery() {
+      return account.recovery;
+    },
 
     build: (order) => payments.build(key, id, order),
     pay: (order, options) => payments.pay(key, id, order, options),
@@ -121,6 +128,7 @@ function accountForKey(account: ServiceAccount, payments: PaymentService, key: A
         requireUnrestricted(key, "rescan a view-only account, which discards its key images");
       await account.resync();
     },
+    recover: () => account.recover(),
     assignAddress: (comment) => account.assignAddress(comment),
     lookAt: (...args) => account.lookAt(...args),
     addressAt: (index) => account.addressAt(index),

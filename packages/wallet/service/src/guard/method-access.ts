@@ -77,6 +77,7 @@ export const METHOD_ACCESS = {
   import_account_from_legacy_root_entropy: scope("export"),
   import_view_only_account: scope("export"),
   import_view_only_account_from_hardware_wallet: scope("export"),
+  recover_account: scope("build"),
   remove_account: unrestricted("export"),
   remove_gift_code: unrestricted("export"),
   resync_account: scope("build"),

@@ -340,6 +340,9 @@ describe("the service", () => {
     expect((await call("get_network_status")).network_status.fees[0]).toBe(FEE.toString());
     expect((await call("get_token_metadata")).verified).toBe(true);
     expect((await call("version")).number).toEqual(["1", "2", "3", "pre.0"]);
+    expect(await call("recover_account", { account_id: aliceId })).toMatchObject({
+      coverage: { recovery: null },
+    });
     await call("resync_account", { account_id: aliceId });
   });
 

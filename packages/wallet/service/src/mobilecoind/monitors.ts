@@ -10,12 +10,18 @@ const RECORDS = "mobilecoind";
 const MONITORS = "monitors";
 const INDEX_LIMIT = 1n << 64n;
 
+interface Entry {
+  readonly monitor: Monitor;
+  readonly account: ServiceAccount;
+  /** The reason why the engine cannot search a stored monitor's subaddresses. */
+  readonly problem?: WalletServiceError;
+}
+
 /** The monitors of an engine. They use the engine's accounts, so the other APIs see the same funds. */
 export class Monitors {
   readonly #engine: WalletEngine;
   /** The monitors by id, in hex. */
-  readonly #monitors: Map<string, { readonly monitor: Monitor; readonly account: ServiceAccount }> =
-    new Map();
+  readonly #monitors = new Map<string, Entry>();
   readonly #queue = new TaskQueue();
 
   private constructor(engine: WalletEngine) {
@@ -27,26 +33,34 @@ export class Monitors {
     const monitors = new Monitors(engine);
     for (const monitor of bytes === undefined ? [] : monitorsCodec.decode(bytes).monitors) {
       const account = engine.accounts.find(({ id }) => id === monitor.accountId);
-      if (account !== undefined) await monitors.#watch(monitor, account);
+      if (account === undefined) continue;
+      await monitors.#watch(monitor, account).catch((problem: unknown) => {
+        if (!(problem instanceof WalletServiceError && problem.code === "InvalidArgument")) throw problem;
+        // The monitor may have been added over a ledger. It stays stored, and only its own calls fail.
+        monitors.#monitors.set(bytesToHex(monitor.id), { monitor, account, problem });
+      });
     }
     return monitors;
   }
 
   get list(): readonly Monitor[] {
-    return [...this.#monitors.values()].flatMap(({ monitor }) => this.find(monitor.id) ?? []);
+    return [...this.#monitors.values()].flatMap(({ monitor }) => this.#findEntry(monitor.id)?.monitor ?? []);
   }
 
-  /** Returns a monitor, or undefined if it is unknown or another API has removed its account. */
+  /**
+   * Returns a monitor, or undefined if it is unknown or another API has removed its account.
+   *
+   * @throws WalletServiceError `InvalidArgument` if the service cannot find the monitor's payments.
+   */
   find(id: Uint8Array): Monitor | undefined {
-    const found = this.#monitors.get(bytesToHex(id));
-    return found !== undefined && this.#engine.accounts.includes(found.account) ? found.monitor : undefined;
+    const entry = this.#findEntry(id);
+    if (entry?.problem !== undefined) throw entry.problem;
+    return entry?.monitor;
   }
 
-  /** Returns the monitor with this id. @throws ConnectError INTERNAL `MonitorIdNotFound` */
+  /** Returns the monitor with this id. @throws ConnectError INTERNAL `MonitorIdNotFound`, and the errors of `find` */
   get(id: Uint8Array): Monitor {
-    const monitor = this.find(id);
-    if (monitor === undefined) throw failed("MonitorIdNotFound", "no monitor has this id");
-    return monitor;
+    return this.find(id) ?? monitorNotFound();
   }
 
   accountOf(monitor: Monitor): ServiceAccount {
@@ -83,7 +97,12 @@ export class Monitors {
         throw failed("SubaddressSPKIdExists", "another monitor already covers some of these subaddresses");
       }
       const ownsAccount = isNew || siblings.some((sibling) => sibling.ownsAccount);
-      await this.#watch({ id, accountId: account.id, ...range, name, ownsAccount }, account);
+      try {
+        await this.#watch({ id, accountId: account.id, ...range, name, ownsAccount }, account);
+      } catch (error) {
+        if (isNew) await this.#engine.removeAccount(account.id);
+        throw error;
+      }
       await this.#store();
       return { id, isNew: true };
     });
@@ -91,16 +110,23 @@ export class Monitors {
 
   /**
    * Removes a monitor. Removing an account's last monitor also removes the account, unless another API added the
-   * account. Throws the same errors as `get`.
+   * account.
+   *
+   * @throws ConnectError INTERNAL `MonitorIdNotFound`
    */
   remove(id: Uint8Array): Promise<void> {
     return this.#queue.run(async () => {
-      const { accountId, ownsAccount } = this.get(id);
+      const { accountId, ownsAccount } = this.#findEntry(id)?.monitor ?? monitorNotFound();
       this.#monitors.delete(bytesToHex(id));
       await this.#store();
       const isLast = this.list.every((other) => other.accountId !== accountId);
       if (ownsAccount && isLast) await this.#engine.removeAccount(accountId);
     });
+  }
+
+  #findEntry(id: Uint8Array): Entry | undefined {
+    const entry = this.#monitors.get(bytesToHex(id));
+    return entry !== undefined && this.#engine.accounts.includes(entry.account) ? entry : undefined;
   }
 
   async #watch(monitor: Monitor, account: ServiceAccount): Promise<void> {
@@ -122,6 +148,10 @@ export class Monitors {
   async #store(): Promise<void> {
     await this.#engine.records.update(RECORDS, MONITORS, () => monitorsCodec.encode({ monitors: this.list }));
   }
+}
+
+function monitorNotFound(): never {
+  throw failed("MonitorIdNotFound", "no monitor has this id");
 }
 
 function overlap(a: Pick<MonitorRange, "firstSubaddress" | "numSubaddresses">, b: typeof a): boolean {

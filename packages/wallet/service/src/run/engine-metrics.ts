@@ -43,13 +43,13 @@ export function observeEngine(engine: WalletEngine, metrics: MetricsRegistry, lo
   );
   gauge(
     "unserved_accounts",
-    "Accounts without Fog on a service without a ledger",
+    "Accounts whose payments may not be found, because they have no Fog or too many subaddresses",
     () => status().unservedAccountIds.length,
   );
   for (const account of status().unservedAccountIds) {
     logger.error(
       { account },
-      "this account has no Fog, so payments to it will not be found: start the service with --ledger-db",
+      "this account has no Fog or too many subaddresses, so payments to it may not be found: start the service with --ledger-db",
     );
   }
   gauge("accounts", "Number of accounts in the service", () => engine.accounts.length);

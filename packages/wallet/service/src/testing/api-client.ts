@@ -67,12 +67,15 @@ export class ApiClient {
 function withHeaders(engine: WalletEngine): WalletEngine {
   const reads = engine.ledger;
   const ledger: WalletEngine["ledger"] = {
+    isOverFog: reads.isOverFog ?? false,
     async block(index) {
       const block = await reads.block(index);
       return { ...block, header: { ...makeOriginBlock(block.outputs).block, index } };
     },
     blockOfTxOut: (...args) => reads.blockOfTxOut(...args),
-    spentIn: (keyImage) => reads.spentIn(keyImage),
+    blockOutputs: (index) => reads.blockOutputs(index),
+    spentIn: (...args) => reads.spentIn(...args),
+    proofsAt: (indices) => reads.proofsAt(indices),
     proofs: (publicKeys) => reads.proofs(publicKeys),
     mixins: (count, excluded) => reads.mixins(count, excluded),
   };

@@ -1,5 +1,5 @@
 import { AccountKey, type PublicAddress } from "@mobilecoin-ts/account";
-import { TaskQueue } from "@mobilecoin-ts/runtime";
+import { type Clock, pause, TaskQueue } from "@mobilecoin-ts/runtime";
 import type {
   LedgerHeights,
   OpenWallet,
@@ -12,7 +12,7 @@ import type { BlockCount } from "@mobilecoin-ts/transaction";
 import { collect, read, stream } from "../../database/program.ts";
 import { mapEntries } from "../../database/table.ts";
 import { AccountDeposits } from "../deposits/account-deposits.ts";
-import type { EngineHeights } from "../engine.ts";
+import type { EngineHeights, RecoveryProgress } from "../engine.ts";
 import type { HardwareWallet } from "../hardware-wallet.ts";
 import type { AccountKeys } from "../store/account-record.ts";
 import type { Totals } from "../store/tables.ts";
@@ -28,6 +28,9 @@ import type { AddressOwner, AssignedAddresses } from "./assigned-addresses.ts";
 /** The number of blocks after which an idle wallet syncs in full and saves its state. It bounds the rescan after a crash. */
 const BLOCKS_PER_SAVE = 128n;
 
+/** The delay before a failed recovery scan continues, in milliseconds. */
+const RECOVERY_RETRY_MS = 2_000;
+
 /** The dependencies that all accounts of an engine share. */
 export interface AccountContext extends RebuildContext {
   readonly openWallet: (
@@ -37,6 +40,7 @@ export interface AccountContext extends RebuildContext {
     >,
   ) => Promise<OpenWallet>;
   readonly hardwareWallet: HardwareWallet;
+  readonly clock: Clock;
   readonly heights: () => EngineHeights;
   /** Resolves once an account's scan may report more outputs. */
   readonly throttle: (accountId: string) => Promise<void>;
@@ -76,6 +80,8 @@ export class AccountWallet {
   readonly #context: AccountContext;
   readonly #paymentReads = new TaskQueue();
   readonly #syncs = new TaskQueue();
+  readonly #recoveries = new TaskQueue();
+  #recoveryProgress: RecoveryProgress | undefined;
   readonly #closing = new AbortController();
   /** Differs between accounts, so that they do not all save their states at the same block. */
   readonly #savePhase: bigint;
@@ -224,6 +230,42 @@ export class AccountWallet {
     });
   }
 
+  /** The position of the recovery scan, once it has read a block in this process. */
+  get recoveryProgress(): RecoveryProgress | undefined {
+    return this.#recoveryProgress;
+  }
+
+  /**
+   * Runs the recovery scan in the background, and retries it until it finishes or the wallet closes.
+   *
+   * @param onFinished Called once the outputs that the scan found are in the tables.
+   */
+  recover(onFinished: () => Promise<void>): void {
+    const { clock, writer, onFailure } = this.#context;
+    const { signal } = this.#closing;
+    const scan = async () => {
+      await this.wallet.recover({
+        signal,
+        onProgress: ({ blocks, of }) => {
+          this.#recoveryProgress = { scannedBlockCount: blocks, targetBlockCount: of };
+        },
+      });
+      await writer.flush();
+      this.#recoveryProgress = undefined;
+      await onFinished();
+    };
+    void this.#recoveries.run(async () => {
+      while (!signal.aborted) {
+        try {
+          return await scan();
+        } catch (error) {
+          if (!signal.aborted) onFailure(error);
+          await pause(clock, RECOVERY_RETRY_MS, signal);
+        }
+      }
+    });
+  }
+
   /** Runs a step of a payment, and resolves with that payment once its log, with the caller's comment, is stored. */
   async runStep(
     idempotencyKey: string,
@@ -252,6 +294,7 @@ export class AccountWallet {
     this.#closing.abort();
     this.#context.onActivity(this.owner.id);
     await this.#syncs.run(async () => {});
+    await this.#recoveries.run(async () => {});
     await this.wallet.close();
     await this.#paymentReads.run(async () => {});
     await this.#context.writer.flush();
@@ -273,21 +316,22 @@ export class AccountWallet {
     );
     this.deposits.note([], (await read(context.connection, collect(unclassified))).filter(isPlaced));
     if (totals.outputSource === "") await rebuildOutputs(context, index, wallet);
-    if (!totals.hasLogs) await rebuildLogs(context, index, wallet);
+    const skipped = totals.hasLogs ? [] : await rebuildLogs(context, index, wallet);
     for (const update of this.#deferred ?? []) index.add(update);
     this.#deferred = undefined;
-    if (totals.outputSource === "") index.add({ totals: { outputSource, hasLogs: true } });
+    if (totals.outputSource === "") index.add({ totals: { outputSource, hasLogs: skipped.length === 0 } });
     await this.#paymentReads.run(() => context.writer.flush());
     // The wallet has replayed its open payments. Others may have ended just before a crash.
     const open = new Set(wallet.openPayments.map(({ id }) => id));
+    const reindex = (idempotencyKey: string) =>
+      this.reindex(idempotencyKey).catch((error: unknown) => {
+        if (!this.#unindexed.has(idempotencyKey)) throw error;
+      });
     for (const status of ["built", "signed", "pending"]) {
-      for await (const { idempotencyKey } of this.#listLogs(status)) {
-        if (open.has(idempotencyKey)) continue;
-        await this.reindex(idempotencyKey).catch((error: unknown) => {
-          if (!this.#unindexed.has(idempotencyKey)) throw error;
-        });
-      }
+      for await (const { idempotencyKey } of this.#listLogs(status))
+        if (!open.has(idempotencyKey)) await reindex(idempotencyKey);
     }
+    for (const idempotencyKey of skipped) await reindex(idempotencyKey);
   }
 
   /** Passes a change of a payment to the tables, and resolves once it is stored. After a failure, a sync retries it. */

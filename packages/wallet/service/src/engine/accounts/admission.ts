@@ -1,4 +1,5 @@
-import { AccountKey } from "@mobilecoin-ts/account";
+import { AccountKey, DEFAULT_SUBADDRESS } from "@mobilecoin-ts/account";
+import type { ServiceAccount } from "../engine.ts";
 import { WalletServiceError } from "../error.ts";
 import type { AccountKeys } from "../store/account-record.ts";
 import type { AddressOwner } from "./assigned-addresses.ts";
@@ -22,6 +23,30 @@ export function requireVisibleToFog(owner: AddressOwner): void {
     "InvalidArgument",
     "this service has no ledger and finds payments through Fog, so it would never see payments to an account without Fog: " +
       "pass `fog_info` with the network's Fog report URL and authority key, or start the service with `--ledger-db`",
+  );
+}
+
+/**
+ * Checks that an account's address at a subaddress index may be given to a payer. Only the spend key can sign a Fog
+ * address, and a wallet that uses Fog would miss payments to the unsigned one. A hardware wallet account is exempt,
+ * because this service, which scans every block for it, also makes its payments.
+ *
+ * @throws WalletServiceError `InvalidArgument`
+ */
+export function requirePayable(
+  {
+    kind,
+    hasFog,
+    isManagedByHardwareWallet,
+  }: Pick<ServiceAccount, "kind" | "hasFog" | "isManagedByHardwareWallet">,
+  subaddressIndex: bigint,
+): void {
+  if (subaddressIndex === DEFAULT_SUBADDRESS) return;
+  if (kind === "full" || !hasFog || isManagedByHardwareWallet) return;
+  throw new WalletServiceError(
+    "InvalidArgument",
+    `a view-only account cannot sign the Fog address of subaddress ${subaddressIndex}, so Fog would not find payments to it: ` +
+      "get the address from the service that has the spend key",
   );
 }
 

@@ -1,22 +1,28 @@
 import { AccountKey, CHANGE_SUBADDRESS, type PublicAddress } from "@mobilecoin-ts/account";
 import { hexToBytes } from "@mobilecoin-ts/crypto";
 import { TaskQueue } from "@mobilecoin-ts/runtime";
-import type { Subaddresses } from "@mobilecoin-ts/sdk";
+import type { Coverage, Subaddresses } from "@mobilecoin-ts/sdk";
 import type { BlockIndex } from "@mobilecoin-ts/transaction";
 import { decryptMemo, validateSenderMemo } from "@mobilecoin-ts/transaction/memos";
 import { type SyncedTxo, txoSyncResponseFile, type UnsyncedTxo } from "@mobilecoin-ts/transaction/offline";
-import type { AccountSecrets, AssignedAddress, ServiceAccount, TokenBalance, Txo } from "../engine.ts";
+import type {
+  AccountSecrets,
+  AssignedAddress,
+  RecoveryProgress,
+  ServiceAccount,
+  TokenBalance,
+  Txo,
+} from "../engine.ts";
 import { WalletServiceError } from "../error.ts";
 import { AccountPayments, type PaymentsContext } from "../payments/account-payments.ts";
 import { type AccountKeys, type AccountRecord, keysOf } from "../store/account-record.ts";
 import { AccountWallet } from "./account-wallet.ts";
+import { requirePayable, requireVisibleToFog } from "./admission.ts";
 import { AssignedAddresses, addressOf } from "./assigned-addresses.ts";
+import { type Range, TrackedSubaddresses, withRange } from "./tracked-subaddresses.ts";
 import { accountIdOf } from "./txo-id.ts";
 
 const U64_LIMIT = 1n << 64n;
-
-/** The maximum number of subaddresses that a Fog wallet accepts in one range. */
-const MAX_FOG_RANGE = 1000n;
 
 /** The number of key images that are requested from a device and stored together, so that an interruption loses few. */
 const KEY_IMAGE_BATCH = 256;
@@ -32,6 +38,7 @@ export class ManagedAccount extends AccountPayments implements ServiceAccount {
   readonly keys: AccountKeys;
   readonly mainAddress: PublicAddress;
   readonly assigned: AssignedAddresses;
+  readonly #tracked: TrackedSubaddresses;
   readonly #context: ManagedAccountContext;
   readonly #queue = new TaskQueue();
   #record: AccountRecord;
@@ -44,12 +51,14 @@ export class ManagedAccount extends AccountPayments implements ServiceAccount {
     record: AccountRecord,
     context: ManagedAccountContext,
     assigned: AssignedAddresses,
+    tracked: TrackedSubaddresses,
     opened: AccountWallet,
   ) {
     super(context);
     this.#record = record;
     this.#context = context;
     this.assigned = assigned;
+    this.#tracked = tracked;
     this.#opened = opened;
     this.id = opened.owner.id;
     this.keys = opened.owner.keys;
@@ -72,8 +81,11 @@ export class ManagedAccount extends AccountPayments implements ServiceAccount {
     const owner = { id: accountIdOf(mainAddress), keys: keysOf(record), mainAddress };
     const assigned = await AssignedAddresses.open(context.connection, context.tables, owner);
     await assigned.assignBefore(nextSubaddressIndex);
-    const opened = await AccountWallet.open(walletOwner(record, owner, assigned), context, rescans);
-    return new ManagedAccount(record, context, assigned, opened);
+    const tracked = new TrackedSubaddresses(owner, context.ledger, assigned.next, record.lookedAt);
+    const opened = await AccountWallet.open(walletOwner(record, owner, tracked), context, rescans);
+    const account = new ManagedAccount(record, context, assigned, tracked, opened);
+    account.#resumeRecovery();
+    return account;
   }
 
   get record(): AccountRecord {
@@ -145,6 +157,36 @@ export class ManagedAccount extends AccountPayments implements ServiceAccount {
     return this.#queue.run(() => this.#rescan({}));
   }
 
+  get coverage(): Coverage {
+    return this.#opened.wallet.coverage;
+  }
+
+  get tracksAllAddresses(): boolean {
+    return this.#tracked.isComplete;
+  }
+
+  get recovery(): RecoveryProgress | undefined {
+    if (!this.#record.isRecovering) return undefined;
+    const { coverage } = this;
+    const scannedBlockCount = coverage.kind === "recovered" ? coverage.blockCount : this.firstBlockIndex + 0n;
+    return (
+      this.#opened.recoveryProgress ?? {
+        scannedBlockCount,
+        targetBlockCount: this.#context.heights().network,
+      }
+    );
+  }
+
+  recover(): Promise<void> {
+    return this.#queue.run(async () => {
+      const { kind } = this.coverage;
+      if (this.#record.isRecovering || kind === "allBlocks" || kind === "fromBlock") return;
+      // The change of a payment from the recovered funds would be missed.
+      requireVisibleToFog(this);
+      await this.#change({ isRecovering: true }).finally(() => this.#resumeRecovery());
+    });
+  }
+
   get isInStep(): boolean {
     return this.#record.isInStep;
   }
@@ -166,8 +208,14 @@ export class ManagedAccount extends AccountPayments implements ServiceAccount {
   }
 
   async assignAddress(comment = ""): Promise<AssignedAddress> {
-    const assigned = await this.assigned.assign(comment);
-    this.#opened.lookAt(assigned.subaddressIndex);
+    const assigned = await this.#queue.run(async () => {
+      const index = this.assigned.next;
+      requirePayable(this, index);
+      this.#tracked.add({ first: index, last: index });
+      const assigned = await this.assigned.assign(comment);
+      this.#opened.lookAt(assigned.subaddressIndex);
+      return assigned;
+    });
     await this.#context.writer.flush();
     return assigned;
   }
@@ -175,9 +223,10 @@ export class ManagedAccount extends AccountPayments implements ServiceAccount {
   async lookAt(subaddresses: Subaddresses, firstBlockIndex = this.firstBlockIndex): Promise<void> {
     const range = rangeOf(subaddresses);
     await this.#queue.run(async () => {
+      this.#tracked.add(range);
       const lookedAt = withRange(this.#record.lookedAt, range);
       if (firstBlockIndex < this.firstBlockIndex) return this.#rescan({ lookedAt, firstBlockIndex });
-      this.#opened.lookAt(subaddresses);
+      for (const part of this.#tracked.split([range])) this.#opened.lookAt(part);
       if (lookedAt !== this.#record.lookedAt) await this.#change({ lookedAt });
       await this.#context.writer.flush();
     });
@@ -259,38 +308,30 @@ export class ManagedAccount extends AccountPayments implements ServiceAccount {
 
   async #rescan(changes: Partial<AccountRecord>): Promise<void> {
     await this.#opened.close();
-    await this.#change({ ...changes, isResyncing: true, isInStep: false });
-    const owner = walletOwner(this.#record, this, this.assigned);
+    // A rescan discards the outputs that a recovery scan found, so the recovery scan must run again.
+    const isRecovering = this.#record.isRecovering || this.coverage.kind === "recovered";
+    await this.#change({ ...changes, isRecovering, isResyncing: true, isInStep: false });
+    const owner = walletOwner(this.#record, this, this.#tracked);
     this.#opened = await AccountWallet.open(owner, this.#context, true);
+    this.#resumeRecovery();
+  }
+
+  #resumeRecovery(): void {
+    if (this.#record.isRecovering) this.#opened.recover(() => this.#change({ isRecovering: false }));
   }
 }
 
 function walletOwner(
-  { firstBlockIndex, lookedAt, isImported, isManagedByHardwareWallet }: AccountRecord,
+  { firstBlockIndex, isImported, isManagedByHardwareWallet }: AccountRecord,
   { id, keys, mainAddress }: Pick<ManagedAccount, "id" | "keys" | "mainAddress">,
-  assigned: AssignedAddresses,
+  tracked: TrackedSubaddresses,
 ) {
-  const subaddresses = lookedAt.map(({ first, last }) => ({ from: first, to: last + 1n }));
   return {
     ...{ id, keys, mainAddress, isManagedByHardwareWallet, firstBlock: firstBlockIndex },
     hasUnscannedPast: isImported && firstBlockIndex > 0n,
-    subaddresses: [...assignedRanges(mainAddress, assigned.next), ...subaddresses],
+    subaddresses: tracked.split(),
   };
 }
-
-/**
- * Returns ranges that cover all subaddress indices below `next`. For a Fog account, each range stays within the size
- * limit of a wallet that syncs through Fog.
- */
-function assignedRanges({ fogReportUrl }: PublicAddress, next: bigint): readonly Subaddresses[] {
-  const size = fogReportUrl === "" ? next : MAX_FOG_RANGE;
-  const ranges: Subaddresses[] = [];
-  for (let from = 0n; from < next; from += size)
-    ranges.push({ from, to: from + size < next ? from + size : next });
-  return ranges;
-}
-
-type Range = AccountRecord["lookedAt"][number];
 
 /**
  * Converts a subaddress index or a half-open range of indices to an inclusive range.
@@ -302,21 +343,6 @@ function rangeOf(subaddresses: Subaddresses): Range {
     typeof subaddresses === "bigint" ? { from: subaddresses, to: subaddresses + 1n } : subaddresses;
   if (from < 0n || to > U64_LIMIT || from >= to) throw noSubaddress();
   return { first: from, last: to - 1n };
-}
-
-/**
- * Returns `ranges` with a new range added, merging any ranges that overlap or are adjacent. If the new range is already
- * covered, returns the same `ranges` array.
- */
-function withRange(ranges: readonly Range[], { first, last }: Range): readonly Range[] {
-  if (ranges.some((range) => range.first <= first && last <= range.last)) return ranges;
-  const touches = (range: Range) => range.first <= last + 1n && first <= range.last + 1n;
-  const touching = ranges.filter(touches);
-  for (const range of touching) {
-    if (range.first < first) first = range.first;
-    if (range.last > last) last = range.last;
-  }
-  return [...ranges.filter((range) => !touching.includes(range)), { first, last }];
 }
 
 function noSubaddress(): WalletServiceError {

@@ -41,6 +41,8 @@ export interface AccountRecord {
   readonly isImported: boolean;
   /** Whether a Ledger device holds the spend key of this view-only account. */
   readonly isManagedByHardwareWallet: boolean;
+  /** Whether a recovery scan was requested and has not finished. The wallet stores the scan's position. */
+  readonly isRecovering: boolean;
 }
 
 export const accountRecordCodec: Codec<AccountRecord> = message("Account", {
@@ -57,6 +59,7 @@ export const accountRecordCodec: Codec<AccountRecord> = message("Account", {
   isInStep: f.bool(11),
   isImported: f.bool(12),
   isManagedByHardwareWallet: f.bool(13),
+  isRecovering: f.bool(14),
 });
 
 /** Decodes the keys in an account record. @throws WireError */

@@ -1,5 +1,11 @@
 import type { BlockCount } from "@mobilecoin-ts/transaction";
 
+/** The position of a recovery scan. */
+export interface RecoveryProgress {
+  readonly scannedBlockCount: BlockCount;
+  readonly targetBlockCount: BlockCount;
+}
+
 export type SyncState =
   /** Balances and the deposit feed include every block that the network is known to have. */
   | "synced"
@@ -37,7 +43,8 @@ export interface SyncStatus {
   /** How long the service has been trying to catch up to a block that the network reported, in seconds. */
   readonly lagSeconds: number;
   /**
-   * The ids of the stored non-Fog accounts, if the service has no ledger. Payments to these accounts are not detected.
+   * The ids of the stored accounts whose payments may not be detected: those without Fog if the service has no ledger,
+   * and those with more subaddresses than the service can search.
    */
   readonly unservedAccountIds: readonly string[];
 }

@@ -47,12 +47,16 @@ export async function rebuildOutputs(
   for await (const txo of wallet.receivedOutputs()) await add({ txo });
 }
 
-/** Creates a log for each of an account's payments. */
+/**
+ * Creates a log for each of an account's payments. Returns the idempotency keys of those whose block could not be read,
+ * so that an outage does not prevent the service from starting.
+ */
 export async function rebuildLogs(
   context: RebuildContext,
   index: AccountIndex,
   wallet: OpenWallet,
-): Promise<void> {
+): Promise<readonly string[]> {
+  const skipped: string[] = [];
   const add = createAdder(context, index, "indexing an account's payments");
   const payments = context.tables.payments.list(
     { account: index.key },
@@ -63,9 +67,13 @@ export async function rebuildLogs(
     const payment = declared?.status === "succeeded" ? undefined : await wallet.payment(idempotencyKey);
     if (payment !== undefined) {
       const built = await wallet.transaction(idempotencyKey);
-      await add({ source: await readPaymentSource(context.ledger, payment, built) });
+      // The caller retries a skipped payment, and reports the error then.
+      const source = await readPaymentSource(context.ledger, payment, built).catch(() => undefined);
+      if (source === undefined) skipped.push(idempotencyKey);
+      else await add({ source });
     } else if (declared !== undefined) await add({ declared });
   }
+  return skipped;
 }
 
 /** Returns a function that queues an update, reports progress, and waits whenever the writer has a batch to commit. */

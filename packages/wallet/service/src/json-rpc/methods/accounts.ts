@@ -1,5 +1,5 @@
 import { method } from "../method.ts";
-import { accountModel } from "../models/account.ts";
+import { accountModel, coverageModel } from "../models/account.ts";
 import { balancesModel } from "../models/amounts.ts";
 import { blockHeights } from "../models/network-status.ts";
 import * as take from "../values/parameters.ts";
@@ -15,10 +15,11 @@ const accountStatus = (name: "get_account_status" | "get_balance", summary: stri
       networkBlockHeight: decimal,
       localBlockHeight: decimal,
       balancePerToken: balancesModel,
+      coverage: coverageModel,
     },
     run(context, { accountId }) {
       const account = settled(context.engine, accountId);
-      return { account, ...blockHeights(context), balancePerToken: account.balances() };
+      return { account, ...blockHeights(context), balancePerToken: account.balances(), coverage: account };
     },
   });
 
@@ -64,6 +65,17 @@ export const accountMethods = [
     async run({ engine }, { accountId }) {
       await engine.account(accountId).resync();
       return {};
+    },
+  }),
+  method("recover_account", {
+    summary:
+      "Starts a scan of all blocks for funds that Fog cannot find. get_account_status reports its progress.",
+    params: { accountId: take.code },
+    result: { coverage: coverageModel },
+    async run({ engine }, { accountId }) {
+      const account = engine.account(accountId);
+      await account.recover();
+      return { coverage: account };
     },
   }),
   method("remove_account", {

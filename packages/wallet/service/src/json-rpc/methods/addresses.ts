@@ -1,6 +1,7 @@
 import { type PublicAddress, shortAddressHash } from "@mobilecoin-ts/account";
 import { equalBytes } from "@mobilecoin-ts/crypto";
 import { z } from "zod";
+import { requirePayable } from "../../engine/accounts/admission.ts";
 import type { AssignedAddress, WalletEngine } from "../../engine/engine.ts";
 import { WalletServiceError } from "../../engine/error.ts";
 import { method } from "../method.ts";
@@ -28,12 +29,22 @@ export function hasSameKeys(a: PublicAddress, b: PublicAddress): boolean {
 }
 
 /** Returns the assigned address that has the same keys as `address`. @throws WalletServiceError `AddressNotFound` */
-export function findAssigned(engine: WalletEngine, address: PublicAddress): AssignedAddress {
-  const found = engine.findAddress(address);
+export async function findAssigned(engine: WalletEngine, address: PublicAddress): Promise<AssignedAddress> {
+  const found = await engine.reads.findAddress(address);
   if (found !== undefined && hasSameKeys(found.address, address)) return found;
   throw new WalletServiceError("AddressNotFound", "no account in this service has assigned this address", {
     data: { id: formatAddress(address) },
   });
+}
+
+/** Returns an assigned address for a payer. @throws WalletServiceError `AddressNotFound`, `InvalidArgument` */
+export async function readPayable(
+  engine: WalletEngine,
+  accountId: string,
+  index: bigint,
+): Promise<AssignedAddress> {
+  requirePayable(engine.account(accountId), index);
+  return engine.reads.address(accountId, index);
 }
 
 const detailsModel = model(
@@ -64,14 +75,16 @@ export const addressMethods = [
     summary: "Returns the account, index and metadata of an assigned address.",
     params: { publicAddressB58: take.address },
     result: { address: addressModel },
-    run: ({ engine }, { publicAddressB58 }) => ({ address: findAssigned(engine, publicAddressB58) }),
+    run: async ({ engine }, { publicAddressB58 }) => ({
+      address: await findAssigned(engine, publicAddressB58),
+    }),
   }),
   method("get_address_for_account", {
     summary: "Returns the assigned address of an account at a subaddress index.",
     params: { accountId: take.code, index: take.subaddressIndex },
     result: { address: addressModel },
-    run: ({ engine }, { accountId, index }) => ({
-      address: engine.account(accountId).assignedAddress(index),
+    run: async ({ engine }, { accountId, index }) => ({
+      address: await readPayable(engine, accountId, index),
     }),
   }),
   method("get_addresses", {
@@ -99,15 +112,15 @@ export const addressMethods = [
       localBlockHeight: decimal,
       balancePerToken: balancesModel,
     },
-    run(context, { address }) {
+    async run(context, { address }) {
       const { engine } = context;
-      const assigned = findAssigned(engine, address);
+      const assigned = await findAssigned(engine, address);
       const account = settled(engine, assigned.accountId);
       return {
         address: assigned,
         accountBlockHeight: account.nextBlockIndex,
         ...blockHeights(context),
-        balancePerToken: account.balancesOf(assigned.subaddressIndex),
+        balancePerToken: await engine.reads.balancesOf(account.id, assigned.subaddressIndex),
       };
     },
   }),

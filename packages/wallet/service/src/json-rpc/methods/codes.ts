@@ -5,6 +5,7 @@ import { method } from "../method.ts";
 import { amountParameter } from "../models/amounts.ts";
 import * as take from "../values/parameters.ts";
 import { formatAddress, mapOf, text } from "../values/results.ts";
+import { readPayable } from "./addresses.ts";
 
 const requestParameters = {
   accountId: take.code,
@@ -18,7 +19,7 @@ export async function paymentRequestCode(
   engine: WalletEngine,
   { accountId, subaddressIndex, amount, memo }: take.ValuesOf<typeof requestParameters>,
 ): Promise<string> {
-  const { address } = await engine.reads.address(accountId, subaddressIndex);
+  const { address } = await readPayable(engine, accountId, subaddressIndex);
   const request = { address, ...amount, memo, paymentId: 0n };
   return encodePrintable({ kind: "paymentRequest", request });
 }

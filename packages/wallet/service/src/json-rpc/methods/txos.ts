@@ -107,7 +107,13 @@ export const txoMethods = [
     summary: "Returns an output in the format of the ledger.",
     params: { txoId: take.code },
     result: { txo: txOutModel },
-    run: async ({ engine }, { txoId }) => ({ txo: (await engine.reads.txo({ id: txoId })).txOut }),
+    async run({ engine: { ledger, reads } }, { txoId }) {
+      const { txOut, receivedBlockIndex } = await reads.txo({ id: txoId });
+      // Fog view returns outputs without their Fog hints.
+      const isPartial = ledger.isOverFog && receivedBlockIndex !== undefined;
+      const [proven] = isPartial ? await ledger.proofs([txOut.publicKey]) : [];
+      return { txo: proven?.txOut ?? txOut };
+    },
   }),
   method("validate_confirmation", {
     summary: "Checks that a confirmation number belongs to an output.",

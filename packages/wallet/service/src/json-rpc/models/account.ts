@@ -1,5 +1,6 @@
+import { z } from "zod";
 import type { AssignedAddress, ServiceAccount } from "../../engine/engine.ts";
-import { address, bool, decimal, model, text } from "../values/results.ts";
+import { address, bool, decimal, model, nullable, object, plain, text } from "../values/results.ts";
 
 export const accountModel = model(
   "Account",
@@ -30,6 +31,28 @@ export const accountModel = model(
     viewOnly: account.kind === "viewOnly",
     managedByHardwareWallet: account.isManagedByHardwareWallet,
     requireSpendSubaddress: account.requiresSpendSubaddress,
+  }),
+);
+
+/**
+ * The serializer for an account's coverage. It is a separate member of a result, because full-service clients require
+ * the account to have exactly the expected members.
+ */
+export const coverageModel = model(
+  "Coverage",
+  {
+    kind: plain(z.enum(["allBlocks", "fromBlock", "fogOnly", "recovered"])),
+    firstBlockIndex: nullable(decimal),
+    blockCount: nullable(decimal),
+    tracksAllAddresses: bool,
+    recovery: nullable(object({ scannedBlockCount: decimal, targetBlockCount: decimal })),
+  },
+  ({ coverage, recovery, tracksAllAddresses }: ServiceAccount) => ({
+    kind: coverage.kind,
+    firstBlockIndex: "firstBlock" in coverage ? coverage.firstBlock : undefined,
+    blockCount: "blockCount" in coverage ? coverage.blockCount : undefined,
+    tracksAllAddresses,
+    recovery,
   }),
 );
 

@@ -2,6 +2,7 @@ import { DEFAULT_SUBADDRESS } from "@mobilecoin-ts/account";
 import { MOB_TOKEN_ID } from "@mobilecoin-ts/transaction";
 import type { AssignedAddress } from "../../engine/engine.ts";
 import { method } from "../method.ts";
+import { readPayable } from "../methods/addresses.ts";
 import { describeCode, paymentRequestCode } from "../methods/codes.ts";
 import * as take from "../values/parameters.ts";
 import { address, decimal, formatAddress, listOf, mapOf, model, text } from "../values/results.ts";
@@ -34,7 +35,7 @@ export const addressMethodsV1 = [
     params: { accountId: take.code, index: take.subaddressIndex },
     result: { address: addressModel },
     run: async ({ engine }, { accountId, index }) => ({
-      address: await engine.reads.address(accountId, index),
+      address: await readPayable(engine, accountId, index),
     }),
   }),
   method("get_addresses_for_account", {

@@ -1,5 +1,6 @@
 import { encodePrintable, publicAddressToApi } from "@mobilecoin-ts/account";
 import { ProcessedTxOutDirection } from "@mobilecoin-ts/wire/gen/mobilecoind_api_pb";
+import { requirePayable } from "../../engine/accounts/admission.ts";
 import type { Txo, TxoFilter } from "../../engine/engine.ts";
 import { accountKeyFromApi, accountKeyToApi } from "../api-messages.ts";
 import type { Daemon } from "../daemon.ts";
@@ -70,7 +71,9 @@ export function monitorCalls(daemon: Daemon) {
       const { monitors } = await daemon.opened();
       const monitor = monitors.get(monitorId);
       if (!isWatched(monitor, subaddressIndex)) throw invalidArgument("subaddress_index");
-      const address = monitors.accountOf(monitor).addressAt(subaddressIndex);
+      const account = monitors.accountOf(monitor);
+      requirePayable(account, subaddressIndex);
+      const address = account.addressAt(subaddressIndex);
       return {
         publicAddress: publicAddressToApi(address),
         b58Code: encodePrintable({ kind: "publicAddress", address }),

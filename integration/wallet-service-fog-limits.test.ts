@@ -1,0 +1,195 @@
+import { AccountKey } from "@mobilecoin-ts/account";
+import { bytesToHex } from "@mobilecoin-ts/crypto";
+import { memoryStore, openWallet } from "@mobilecoin-ts/sdk";
+import { fakeFogHint } from "@mobilecoin-ts/transaction";
+import { Mobilecoind, openEngine, type WalletEngine } from "@mobilecoin-ts/wallet-service";
+import { assert, expect, test, vi } from "vitest";
+import { MemoryFogNetwork } from "../packages/wallet/sdk/src/testing/memory-fog-network.ts";
+import { ManagedAccount } from "../packages/wallet/service/src/engine/accounts/managed-account.ts";
+import { accountKeyToApi } from "../packages/wallet/service/src/mobilecoind/api-messages.ts";
+import { ApiClient } from "../packages/wallet/service/src/testing/api-client.ts";
+
+const PATIENTLY = { timeout: 30_000, interval: 10 };
+const MOB = 10n ** 12n;
+
+async function setUp() {
+  const network = await MemoryFogNetwork.create();
+  const hintFor = network.hintFor.bind(network);
+  network.hintFor = (address) => (address.fogReportUrl === "" ? fakeFogHint() : hintFor(address));
+  network.fund(AccountKey.random().defaultSubaddress, Array<bigint>(30).fill(1n));
+  const accountKey = AccountKey.random(undefined, network.reports.fogAt("insecure-fog://localhost"));
+  const store = memoryStore();
+  const open = (access: MemoryFogNetwork | MemoryFogNetwork["fog"] = network.fog) =>
+    openEngine({ store, passphrase: "correct horse", scryptCostLog2: 4, pollInterval: 10, network: access });
+  const connect = (engine: WalletEngine) => {
+    const { client } = new Mobilecoind({ engine, chainId: "local" });
+    const monitor = (firstSubaddress: bigint, numSubaddresses: bigint, firstBlock = 0n) =>
+      client.addMonitor({
+        accountKey: accountKeyToApi(accountKey),
+        firstSubaddress,
+        numSubaddresses,
+        firstBlock,
+      });
+    return { client, monitor };
+  };
+  return { network, accountKey, open, connect };
+}
+
+const synced = (engine: WalletEngine) => expect.poll(() => engine.syncStatus.isSynced, PATIENTLY).toBe(true);
+
+test("adjacent monitors find their payments after a restart", async () => {
+  const { network, accountKey, open, connect } = await setUp();
+  const first = await open();
+  const { monitor } = connect(first);
+  await monitor(0n, 510n);
+  const { monitorId } = await monitor(510n, 510n);
+  await first.close();
+  network.fund(accountKey.subaddress(1019n), [7n]);
+  await using engine = await open();
+  await synced(engine);
+  expect(await connect(engine).client.getBalance({ monitorId, subaddressIndex: 1019n })).toMatchObject({
+    balance: 7n,
+  });
+});
+
+test.for(["Fog", "a ledger"])(
+  "too many subaddresses over %s are rejected, and leave no trace",
+  async (source) => {
+    const { network, open, connect } = await setUp();
+    const access = source === "Fog" ? network.fog : network;
+    const first = await open(access);
+    const { monitor } = connect(first);
+    await expect(monitor(0n, 1n << 40n)).rejects.toThrow(/can track at most/);
+    expect(first.accounts).toEqual([]);
+    await monitor(0n, 2n, 1n);
+    await expect(monitor(2n, 1n << 40n)).rejects.toThrow(/can track at most/);
+    await first.close();
+    await using engine = await open(access);
+    expect(engine.accounts).toMatchObject([{ firstBlockIndex: 1n, tracksAllAddresses: true }]);
+  },
+);
+
+test("an import with too many addresses is rejected over Fog", async () => {
+  const { accountKey, open } = await setUp();
+  await using engine = await open();
+  await expect(engine.importAccount({ accountKey }, { nextSubaddressIndex: 10_001n })).rejects.toThrow(
+    /at most 10000 subaddresses over Fog/,
+  );
+  expect(engine.accounts).toEqual([]);
+});
+
+test("a monitor that Fog cannot serve fails its own calls, and works again over a ledger", async () => {
+  const { network, accountKey, open, connect } = await setUp();
+  const first = await open(network);
+  const { monitorId } = await connect(first).monitor(0n, 1_000_000n);
+  await first.close();
+
+  const overFog = await open();
+  const request = { monitorId, subaddressIndex: 1500n };
+  expect(overFog.syncStatus.unservedAccountIds).toHaveLength(1);
+  await expect(connect(overFog).client.getBalance(request)).rejects.toThrow(/at most 10000/);
+  await synced(overFog);
+  await overFog.close();
+
+  network.fund(accountKey.subaddress(1500n), [7n]);
+  await using engine = await open(network);
+  await synced(engine);
+  expect(engine.syncStatus.unservedAccountIds).toEqual([]);
+  expect(await connect(engine).client.getBalance(request)).toMatchObject({ balance: 7n });
+});
+
+test("a view-only Fog account hands out only its main address", async () => {
+  const { network, accountKey, open } = await setUp();
+  await using engine = await open(network);
+  const keys = { viewAccountKey: accountKey.viewAccountKey(), mainAddress: accountKey.defaultSubaddress };
+  const { id: account_id } = await engine.importAccount(keys, { nextSubaddressIndex: 4n });
+  const api = new ApiClient(engine);
+  await api.call("get_address_for_account", { account_id, index: 0 });
+  for (const [method, params] of [
+    ["assign_address_for_account", {}],
+    ["get_address_for_account", { index: 3 }],
+    ["create_payment_request", { subaddress_index: 3, amount: { value: "1", token_id: "0" } }],
+  ] as const)
+    expect((await api.refusal(method, { account_id, ...params })).data.details).toMatch(
+      /cannot sign the Fog address/,
+    );
+});
+
+test("outputs are looked up over Fog, and whole blocks are rejected", async () => {
+  const { network, accountKey, open, connect } = await setUp();
+  network.fund(accountKey.defaultSubaddress, [MOB]);
+  const { publicKey, eFogHint } = network.newest;
+  await using engine = await open();
+  const { client, monitor } = connect(engine);
+  const { monitorId } = await monitor(0n, 1n);
+  await synced(engine);
+  expect(await client.getLedgerInfo({})).toMatchObject({ blockCount: 2n, txoCount: 31n });
+  const { results } = await client.getTxOutResultsByPubKey({ txOutPublicKeys: [{ data: publicKey }] });
+  expect(results).toMatchObject([{ blockIndex: 1n, txOutGlobalIndex: 30n }]);
+  const outputs = (await client.getAllUnspentTxOut({ monitorId })).outputList.flatMap(
+    ({ txOut }) => txOut ?? [],
+  );
+  expect((await client.getMembershipProofs({ outputs })).outputList).toHaveLength(1);
+  const { id: txo_id } = await engine.reads.txo({ publicKey });
+  const { txo } = await new ApiClient(engine).call("get_mc_protocol_txo", { txo_id });
+  expect(txo.e_fog_hint).toBe(bytesToHex(eFogHint));
+
+  await expect(client.getBlockInfo({ block: 1n })).rejects.toThrow(/uses Fog/);
+  const indices = Array<bigint>(2001).fill(0n);
+  await expect(client.getMembershipProofs({ indices })).rejects.toThrow(/at most 2000/);
+});
+
+test("a recovery scan survives a restart and a rescan, and its funds reach balances, lists and the feed", async () => {
+  const { network, accountKey, open } = await setUp();
+  const withoutFog = accountKey.viewAccountKey().subaddress(3n);
+  network.fund(withoutFog, [5n * MOB]);
+  const first = await open();
+  const { id: account_id } = await first.importAccount({ accountKey });
+  await synced(first);
+  expect(await new ApiClient(first).call("get_account_status", { account_id })).toMatchObject({
+    balance_per_token: {},
+    coverage: { kind: "fogOnly", recovery: null },
+  });
+  const blocks = vi.spyOn(network.ledgerService.client, "blocks").mockRejectedValue(new Error("unreachable"));
+  expect((await new ApiClient(first).call("recover_account", { account_id })).coverage.recovery).toEqual({
+    scanned_block_count: "0",
+    target_block_count: "2",
+  });
+  await first.close();
+  blocks.mockRestore();
+
+  await using engine = await open();
+  const account = engine.account(account_id);
+  for (const start of [async () => {}, () => account.resync()]) {
+    await start();
+    await expect.poll(() => account.recovery, PATIENTLY).toBeUndefined();
+    await synced(engine);
+    expect(account.coverage).toEqual({ kind: "recovered", firstBlock: 0n, blockCount: 2n });
+    expect(account.balances().get(0n)?.unspent).toBe(5n * MOB);
+    expect(await Array.fromAsync(engine.reads.txos(account_id))).toHaveLength(1);
+    expect(await engine.reads.deposits()).toMatchObject([{ subaddressIndex: 3n }]);
+  }
+});
+
+test("an outage of Fog ledger does not prevent logs from being rebuilt later", async () => {
+  const { network, accountKey, open } = await setUp();
+  network.fund(accountKey.defaultSubaddress, [MOB]);
+  const payee = { to: AccountKey.random().defaultSubaddress, amount: { value: 5n, tokenId: 0n } };
+  await using device = await openWallet({ account: accountKey, network });
+  await device.pay(payee, { idempotencyKey: "paid" });
+  const first = await open();
+  const account = await first.importAccount({ accountKey });
+  await synced(first);
+  const { id } = await account.pay({ payees: [payee], idempotencyKey: "paid" });
+  // A store of an earlier release has no logs in its tables either.
+  assert(account instanceof ManagedAccount);
+  account.opened.index.add({ totals: { hasLogs: false } });
+  await first.close();
+
+  const readBlock = vi.spyOn(network.fog, "readBlock").mockRejectedValue(new Error("unreachable"));
+  await using engine = await open();
+  expect(readBlock).toHaveBeenCalled();
+  readBlock.mockRestore();
+  await synced(engine);
+  expect(await engine.reads.transactionLog(id)).toMatchObject({ outputs: [{ amount: payee.amount }] });
+});

@@ -1,0 +1,110 @@
+/**
+ * An account's stored subaddresses may exceed what the service can search, because they were stored over a ledger or by
+ * an earlier release. Such an account always opens, and reports that it is incomplete. A request that would exceed the
+ * limit is rejected before anything is stored.
+ */
+import { AccountKey } from "@mobilecoin-ts/account";
+import { WalletServiceError } from "../error.ts";
+import type { LedgerReads } from "../ledger-reads.ts";
+import type { AccountRecord } from "../store/account-record.ts";
+import { isInvisibleToFog, requireVisibleToFog } from "./admission.ts";
+import type { AddressOwner } from "./assigned-addresses.ts";
+
+/** A range of subaddress indices. Both bounds are inclusive. */
+export type Range = AccountRecord["lookedAt"][number];
+
+interface Limits {
+  /** The number of subaddresses per account. */
+  readonly total: bigint;
+  /** The number of subaddresses that the SDK accepts in one range. */
+  readonly range: bigint;
+}
+
+/** Fog view is queried with two search keys per subaddress for every new block. */
+const FOG_VIEW_LIMITS: Limits = { total: 10_000n, range: 1000n };
+
+/** A block scan needs a key in memory for each subaddress. */
+const SCAN_LIMITS: Limits = { total: 50_000_000n, range: 10_000_000n };
+
+/** The subaddresses for which the service finds an account's payments. */
+export class TrackedSubaddresses {
+  readonly #owner: AddressOwner;
+  readonly #isOverFog: boolean;
+  readonly #limits: Limits;
+  #ranges: readonly Range[] = [];
+  /** Whether a stored range was left out because it exceeds the limit. */
+  #hasOmissions = false;
+
+  /** @param assigned The number of assigned addresses. They take precedence over the other stored ranges. */
+  constructor(
+    owner: AddressOwner,
+    { isOverFog = false }: LedgerReads,
+    assigned: bigint,
+    stored: readonly Range[],
+  ) {
+    this.#owner = owner;
+    this.#isOverFog = isOverFog;
+    // A view-only account scans the blocks of Fog ledger instead of querying Fog view.
+    this.#limits = isOverFog && owner.keys instanceof AccountKey ? FOG_VIEW_LIMITS : SCAN_LIMITS;
+    const { total } = this.#limits;
+    if (assigned > total) this.#ranges = [{ first: 0n, last: total - 1n }];
+    for (const range of [{ first: 0n, last: assigned - 1n }, ...stored]) {
+      const ranges = withRange(this.#ranges, range);
+      if (countIndices(ranges) <= total) this.#ranges = ranges;
+      else this.#hasOmissions = true;
+    }
+  }
+
+  /** Whether the service finds the payments to all of the account's stored subaddresses. */
+  get isComplete(): boolean {
+    return !this.#hasOmissions && !(this.#isOverFog && isInvisibleToFog(this.#owner));
+  }
+
+  /** Returns ranges in the SDK's form, each within its size limit. Defaults to all tracked ranges. */
+  split(ranges = this.#ranges): { readonly from: bigint; readonly to: bigint }[] {
+    const size = this.#limits.range;
+    const parts = [];
+    for (const { first, last } of ranges) {
+      for (let from = first; from <= last; from += size)
+        parts.push({ from, to: from + size <= last ? from + size : last + 1n });
+    }
+    return parts;
+  }
+
+  /** Adds a range. @throws WalletServiceError `InvalidArgument` if the service could not find payments to it. */
+  add(range: Range): void {
+    if (this.#isOverFog) requireVisibleToFog(this.#owner);
+    const ranges = withRange(this.#ranges, range);
+    const [count, { total }] = [countIndices(ranges), this.#limits];
+    if (count > total) {
+      const [where, fix] =
+        this.#limits === FOG_VIEW_LIMITS
+          ? [" over Fog", "start the service with `--ledger-db`"]
+          : ["", "use another account"];
+      throw new WalletServiceError(
+        "InvalidArgument",
+        `an account can track at most ${total} subaddresses${where}, but this request needs ${count}: use fewer subaddresses, or ${fix}`,
+      );
+    }
+    this.#ranges = ranges;
+  }
+}
+
+/**
+ * Returns `ranges` with a new range added, merging any ranges that overlap or are adjacent. If the new range is already
+ * covered, returns the same `ranges` array.
+ */
+export function withRange(ranges: readonly Range[], { first, last }: Range): readonly Range[] {
+  if (ranges.some((range) => range.first <= first && last <= range.last)) return ranges;
+  const touches = (range: Range) => range.first <= last + 1n && first <= range.last + 1n;
+  const touching = ranges.filter(touches);
+  for (const range of touching) {
+    if (range.first < first) first = range.first;
+    if (range.last > last) last = range.last;
+  }
+  return [...ranges.filter((range) => !touching.includes(range)), { first, last }];
+}
+
+function countIndices(ranges: readonly Range[]): bigint {
+  return ranges.reduce((count, { first, last }) => count + last - first + 1n, 0n);
+}
