@@ -6,34 +6,27 @@ import { jsonLine } from "../records/shapes.ts";
 import type { FeedSource } from "./feed-source.ts";
 
 /** Returns the feed of recent approval requests and their status changes. */
-export function approvalSource(log: AuditLog): FeedSource {
-  const changesAfter = (cursor: string | undefined) => log.approvalChanges(positionOf(cursor));
+export function approvalSource({ requests }: AuditLog): FeedSource {
+  const listChanges = (after: string | undefined) => {
+    if (after === undefined || /^[0-9]{1,16}$/.test(after)) return requests.listChanges(after);
+    throw new WalletServiceError(
+      "UnknownCursor",
+      "invalid approval cursor: pass the `cursor` of an approval event unchanged, or omit it to start at the first event",
+    );
+  };
   return {
     name: "approval",
-    read: (after, limit) =>
-      changesAfter(after)
+    read: async (after, limit) =>
+      listChanges(after)
         .slice(0, limit)
-        .map(({ position, approval }) => {
-          const cursor = String(position);
-          const members = mapOf(approvalShape.write(approval));
-          return {
-            id: `approval_${cursor}`,
-            cursor,
-            json: jsonLine(new Map([["cursor", cursor], ...members])),
-          };
-        }),
-    last: () => changesAfter(undefined).at(-1)?.position.toString(),
+        .map(({ cursor, approval }) => ({
+          id: `approval_${cursor}`,
+          cursor,
+          json: jsonLine(new Map([["cursor", cursor], ...mapOf(approvalShape.write(approval))])),
+        })),
+    last: () => requests.listChanges().at(-1)?.cursor,
     async next(after, signal) {
-      if (changesAfter(after).length === 0) await log.nextApprovalChange(signal);
+      if (listChanges(after).length === 0) await requests.nextChange(signal);
     },
   };
-}
-
-function positionOf(cursor: string | undefined): number {
-  if (cursor === undefined) return -1;
-  if (/^[0-9]{1,15}$/.test(cursor)) return Number(cursor);
-  throw new WalletServiceError(
-    "UnknownCursor",
-    "invalid approval cursor: pass the `cursor` of an approval event unchanged, or omit it to start at the first event",
-  );
 }

@@ -25,16 +25,18 @@ export interface NewApiKey {
  * keys, every caller gets such an identity.
  */
 const operator = (id: string): ApiKey => ({
-  ...{ id, name: id, scopes: SCOPES, createdAt: 0, revokedAt: undefined },
-  ...{
-    callsPerMinute: undefined,
-    dailyLimits: undefined,
-    approvalAbove: undefined,
-    allowedAddresses: undefined,
-  },
+  id,
+  name: id,
+  scopes: SCOPES,
+  createdAt: 0,
+  revokedAt: undefined,
+  callsPerMinute: undefined,
+  dailyLimits: undefined,
+  approvalAbove: undefined,
+  allowedAddresses: undefined,
 });
-const OPERATOR = operator("operator");
-const ANONYMOUS = operator("anybody");
+export const OPERATOR = operator("operator");
+export const ANONYMOUS = operator("anybody");
 
 /** The API keys of a service. Only their hashes are stored. */
 export class ApiKeys {
@@ -65,10 +67,14 @@ export class ApiKeys {
     return this.#keys;
   }
 
+  /** Whether the service has no keys, so that callers need none. */
+  get #isOpen(): boolean {
+    return this.#operatorHash === undefined && this.#keys.length === 0;
+  }
+
   /** Returns the API key that matches a caller's secret. @throws WalletServiceError `Unauthorized` */
   identify(secret: string | undefined): ApiKey {
-    const isOpen = this.#operatorHash === undefined && this.#keys.length === 0;
-    if (isOpen) return ANONYMOUS;
+    if (this.#isOpen) return ANONYMOUS;
     if (secret === undefined) throw new WalletServiceError("Unauthorized", "the X-API-KEY header is missing");
     if (this.#operatorHash !== undefined && isSecretOf(secret, this.#operatorHash)) return OPERATOR;
     const id = idOfSecret(secret);
@@ -77,6 +83,15 @@ export class ApiKeys {
       throw new WalletServiceError("Unauthorized", "the key in X-API-KEY is unknown or has been revoked");
     }
     return key;
+  }
+
+  /** Returns the current state of a key that `identify` returned earlier. @throws WalletServiceError `Unauthorized` */
+  reload(key: ApiKey): ApiKey {
+    if (key === OPERATOR) return key;
+    if (key === ANONYMOUS) return this.identify(undefined);
+    const current = this.#keys.find(({ id }) => id === key.id);
+    if (current !== undefined && current.revokedAt === undefined) return current;
+    throw new WalletServiceError("Unauthorized", `API key ${key.id} was revoked during this call`);
   }
 
   /**

@@ -1,3 +1,4 @@
+import { randomBytes } from "node:crypto";
 import { mapped, optional, type Shape, struct, text, u64 } from "@mobilecoin-ts/documents";
 import { milliseconds, oneOf } from "../records/shapes.ts";
 import { type Payout, payout } from "./payout.ts";
@@ -18,11 +19,19 @@ export interface Approval {
   readonly decidedBy: string | undefined;
 }
 
-/** A position in the audit log. An approval's id is the position of the entry that requested it. */
-export const position: Shape<number> = mapped(u64, Number, BigInt);
+/** The id of an approval, or of an event in the approvals feed. */
+export const numericId: Shape<number> = mapped(u64, Number, BigInt);
+
+/**
+ * Returns a random id between 2^52 and 2^53, which is a safe integer and exceeds every id of earlier releases. A counter
+ * would repeat after a restore, and a timestamp after a clock step.
+ */
+export function createId(): number {
+  return 2 ** 52 + Number(randomBytes(8).readBigUInt64BE() >> 12n);
+}
 
 export const approval: Shape<Approval> = struct<Approval>({
-  id: ["id", position],
+  id: ["id", numericId],
   by: ["by", text],
   payout: ["payout", payout],
   askedAt: ["asked_at", milliseconds],

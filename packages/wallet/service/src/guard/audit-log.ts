@@ -1,99 +1,85 @@
-import { EventEmitter, once } from "node:events";
+import { setImmediate } from "node:timers/promises";
+import { readJson } from "@mobilecoin-ts/documents";
 import type { Clock } from "@mobilecoin-ts/runtime";
 import type { AuditEntries } from "../engine/engine.ts";
-import { Journal, type JournalEntry } from "../records/journal.ts";
-import type { Approval } from "./approval.ts";
+import { jsonLine } from "../records/shapes.ts";
+import { createId } from "./approval.ts";
+import { Approvals, MEMORY_MS, type TrackedApproval } from "./approvals.ts";
 import { type GuardEntry, guardEntry } from "./guard-entry.ts";
-import type { Payout } from "./payout.ts";
-import { MEMORY_MS, PayoutTracker } from "./payout-tracker.ts";
+import { dayOf, LimitUsage } from "./limit-usage.ts";
 
-/** The state of an approval after a change. */
-export interface ApprovalChange {
-  /** The position of the change in the audit log. */
-  readonly position: number;
-  readonly approval: Approval;
-}
+const ENTRIES_PER_READ = 200;
 
-/**
- * The permanent record of the actions taken with each API key. Today's payout totals and the approvals are derived from
- * its recent entries.
- */
+/** How far the clock can be set back after a start without the limit usage of that time being unknown, in milliseconds. */
+const CLOCK_STEP_MS = 3_600_000;
+
+/** The permanent record of the actions taken with each API key. Limit usage and approvals are views of it. */
 export class AuditLog {
-  readonly payouts = new PayoutTracker();
-  readonly #journal: Journal<GuardEntry>;
+  readonly usage = new LimitUsage();
+  readonly requests = new Approvals();
+  readonly #entries: AuditEntries;
   readonly #clock: Clock;
-  readonly #events = new EventEmitter().setMaxListeners(0);
-  #changes: readonly ApprovalChange[] = [];
 
-  private constructor(journal: Journal<GuardEntry>, clock: Clock) {
-    this.#journal = journal;
+  private constructor(entries: AuditEntries, clock: Clock) {
+    this.#entries = entries;
     this.#clock = clock;
   }
 
   /**
-   * Opens the audit log.
+   * Opens the audit log, and replays its recent entries one batch at a time.
    *
    * @param clock The source of the current time, in milliseconds since the Unix epoch.
    */
   static async open(entries: AuditEntries, clock: Clock): Promise<AuditLog> {
-    const journal = new Journal(entries, guardEntry);
-    const log = new AuditLog(journal, clock);
-    const since = clock.now() - MEMORY_MS;
-    for (const entry of await journal.readBack(({ at }) => at >= since)) log.#apply(entry);
+    const log = new AuditLog(entries, clock);
+    const now = clock.now();
+    for (let from = await log.#findStart(now - MEMORY_MS); from < log.length; from += ENTRIES_PER_READ) {
+      for (const { position, value } of await log.read(from, ENTRIES_PER_READ)) {
+        if (value.at >= now - MEMORY_MS) log.requests.apply(position, value);
+        if (dayOf(value.at) >= dayOf(now - CLOCK_STEP_MS)) log.usage.apply(value);
+      }
+      // SQLite never waits for the event loop.
+      await setImmediate();
+    }
     return log;
   }
 
-  /** Appends an entry, and returns its position once it is durable. */
-  async add(entry: Omit<GuardEntry, "at">): Promise<number> {
-    const value = { ...entry, at: this.#clock.now() };
-    const position = await this.#journal.append(value);
-    this.#apply({ position, value });
-    return position;
+  /** Returns a position that precedes all entries since `time`. */
+  async #findStart(time: number): Promise<number> {
+    for (let from = this.length - ENTRIES_PER_READ; from > 0; from -= ENTRIES_PER_READ) {
+      const [entry] = await this.read(from, 1);
+      if (entry !== undefined && entry.value.at < time) return from;
+    }
+    return 0;
   }
 
-  #apply(entry: JournalEntry<GuardEntry>): void {
-    const approval = this.payouts.add(entry);
-    if (approval === undefined) return;
-    const since = entry.value.at - MEMORY_MS;
-    const remembered = this.#changes.filter((change) => change.approval.askedAt >= since);
-    this.#changes = [...remembered, { position: entry.position, approval }];
-    this.#events.emit("approval");
+  /** Appends an entry, and returns its position once it is durable. */
+  async add(entry: Omit<GuardEntry, "at" | "event">): Promise<number> {
+    const event = entry.approval === undefined ? undefined : createId();
+    const value = { ...entry, at: this.#clock.now(), event };
+    const position = await this.#entries.append(jsonLine(guardEntry.write(value)));
+    this.usage.apply(value);
+    this.requests.apply(position, value);
+    return position;
   }
 
   /** The number of entries. */
   get length(): number {
-    return this.#journal.length;
+    return this.#entries.length;
   }
 
   /** Returns up to `limit` entries, starting at a zero-based position. */
-  read(from: number, limit: number): Promise<readonly JournalEntry<GuardEntry>[]> {
-    return this.#journal.read(from, limit);
-  }
-
-  spentToday(by: string, tokenId: bigint, except?: Payout): bigint {
-    return this.payouts.spentToday(by, tokenId, this.#clock.now(), except);
+  async read(from: number, limit: number): Promise<readonly { position: number; value: GuardEntry }[]> {
+    const lines = await this.#entries.read(from, limit);
+    return lines.map((line, i) => ({ position: from + i, value: readJson(line, guardEntry) }));
   }
 
   /** The recent approvals, in the order in which they were requested. */
-  get approvals(): readonly Approval[] {
-    return this.payouts.approvals(this.#clock.now());
+  get approvals(): readonly TrackedApproval[] {
+    return this.requests.list(this.#clock.now());
   }
 
-  approval(id: number): Approval | undefined {
+  approval(id: number): TrackedApproval | undefined {
     return this.approvals.find((approval) => approval.id === id);
-  }
-
-  approvalFor(by: string, payout: Payout): Approval | undefined {
-    return this.payouts.approvalFor(by, payout, this.#clock.now());
-  }
-
-  /** Returns the recent approval changes after a position in the log. */
-  approvalChanges(after: number): readonly ApprovalChange[] {
-    return this.#changes.filter(({ position }) => position > after);
-  }
-
-  /** Resolves at the next approval change. @throws AbortError if the signal aborts. */
-  async nextApprovalChange(signal?: AbortSignal): Promise<void> {
-    await once(this.#events, "approval", signal === undefined ? {} : { signal });
   }
 }

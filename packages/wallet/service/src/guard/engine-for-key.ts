@@ -1,19 +1,30 @@
 /**
- * Returns a view of the engine that is restricted to what one API key allows. Every operation that moves funds goes
- * through the payment service. All engine members are listed explicitly, so adding a member causes a compile error
- * until it is handled here.
+ * The single path through which the APIs move funds or reveal a transaction that could move funds. All members of the
+ * engine and its accounts are listed explicitly, so adding a member causes a compile error until it is handled here.
  */
 import type { PaymentAccess } from "@mobilecoin-ts/sdk";
 import { forwardAccountLists, forwardEngineLists } from "../compat/sync-lists.ts";
-import type { ServiceAccount, WalletEngine } from "../engine/engine.ts";
+import type { ServiceAccount, ServiceOrder, TransactionLog, WalletEngine } from "../engine/engine.ts";
 import { WalletServiceError } from "../engine/error.ts";
-import { type ApiKey, hasPayoutRules, requireUnrestricted } from "./api-key.ts";
-import type { PaymentService } from "./payment-service.ts";
+import { generatedKey, keyOfTransaction } from "../engine/payments/payment-ids.ts";
+import { hasPayoutRules, requireUnrestricted } from "./api-key.ts";
+import type { Payer, PayoutGuard } from "./payout-guard.ts";
 
-export function engineForKey(engine: WalletEngine, payments: PaymentService, key: ApiKey): WalletEngine {
+interface KeyContext {
+  readonly engine: WalletEngine;
+  readonly guard: PayoutGuard;
+  readonly payer: Payer;
+}
+
+/**
+ * Returns a view of the engine that is restricted to what one API key allows. Its payment methods can also throw the
+ * same errors as `PayoutGuard.run`.
+ */
+export function engineForKey(engine: WalletEngine, guard: PayoutGuard, payer: Payer): WalletEngine {
+  const context = { engine, guard, payer };
   const views = new WeakMap<ServiceAccount, ServiceAccount>();
   const viewOf = (account: ServiceAccount): ServiceAccount => {
-    const view = views.get(account) ?? accountForKey(account, payments, key);
+    const view = views.get(account) ?? accountForKey(context, account);
     views.set(account, view);
     return view;
   };
@@ -47,7 +58,10 @@ export function engineForKey(engine: WalletEngine, payments: PaymentService, key
         networkState: (...args) => engine.network.networkState(...args),
         provenTxOuts: (...args) => engine.network.provenTxOuts(...args),
         ...(engine.network.fogResolver && { fogResolver: engine.network.fogResolver.bind(engine.network) }),
-        propose: (...args) => payments.relay(key, ...args),
+        async propose(...args) {
+          requireUnrestricted(payer.currentKey(), "submit a transaction that was built elsewhere");
+          return engine.network.propose(...args);
+        },
       } satisfies PaymentAccess;
     },
     networkState: () => engine.networkState(),
@@ -56,10 +70,11 @@ export function engineForKey(engine: WalletEngine, payments: PaymentService, key
     importAccount: async (keys, options) => viewOf(await engine.importAccount(keys, options)),
     importFromHardwareWallet: async (options) => viewOf(await engine.importFromHardwareWallet(options)),
     async removeAccount(id) {
-      requireUnrestricted(key, "remove an account");
+      requireUnrestricted(payer.currentKey(), "remove an account");
       await engine.removeAccount(id);
     },
-    transaction: (logId) => payments.transaction(key, logId),
+    transaction: async (logId) =>
+      reveal(context, await engine.reads.transactionLog(logId), () => engine.transaction(logId)),
     nextDeposit: (...args) => engine.nextDeposit(...args),
     watch: (listener) => engine.watch(listener),
     takeOver: operatorOnly,
@@ -69,11 +84,17 @@ export function engineForKey(engine: WalletEngine, payments: PaymentService, key
   };
 }
 
-function accountForKey(account: ServiceAccount, payments: PaymentService, key: ApiKey): ServiceAccount {
+function accountForKey(context: KeyContext, account: ServiceAccount): ServiceAccount {
+  const { engine, guard, payer } = context;
   const { id, kind, isManagedByHardwareWallet, keyDerivationVersion, mainAddress, hasFog } = account;
   return {
     ...forwardAccountLists(account),
-    ...{ id, kind, isManagedByHardwareWallet, keyDerivationVersion, mainAddress, hasFog },
+    id,
+    kind,
+    isManagedByHardwareWallet,
+    keyDerivationVersion,
+    mainAddress,
+    hasFog,
     get name() {
       return account.name;
     },
@@ -100,23 +121,41 @@ function accountForKey(account: ServiceAccount, payments: PaymentService, key: A
       return account.recovery;
     },
 
-    build: (order) => payments.build(key, id, order),
-    pay: (order, options) => payments.pay(key, id, order, options),
-    register: (transaction) => payments.register(key, id, transaction),
-    submit: (logId, options) => payments.submit(key, id, logId, options),
+    async build(order) {
+      const built = await runOrder(context, account, order, (checked) => account.build(checked));
+      // The idempotency key may refer to a transaction that another API key built.
+      return runStored(context, built.log, async () => built);
+    },
+    pay: (order, options) => runOrder(context, account, order, (checked) => account.pay(checked, options)),
+    async register(transaction) {
+      // The payees of a caller-built transaction cannot be checked, because only the builder knows who its outputs pay.
+      if (transaction.origin === "caller")
+        requireUnrestricted(payer.currentKey(), "submit a transaction that was built elsewhere");
+      const request = { ...transaction, accountId: id };
+      return guard.run(payer, request, keyOfTransaction(transaction.tx), (authorize) =>
+        account.register({ ...transaction, authorize }),
+      );
+    },
+    submit: async (logId, options) =>
+      runStored(context, await engine.reads.ownLog(id, logId), () => account.submit(logId, options)),
     syncFunds: (order) => account.syncFunds(order),
-    claimGift: (code, options) => payments.claimGift(key, id, code, options),
-    describe: (logId) => payments.describe(key, id, logId),
+    async claimGift(code, options) {
+      // A claim spends only the gift, so no limit applies, but the key must still be valid.
+      payer.currentKey();
+      return account.claimGift(code, options);
+    },
+    describe: async (logId) =>
+      reveal(context, await engine.reads.ownLog(id, logId), () => account.describe(logId)),
     secrets() {
       const secrets = account.secrets();
       // Withhold the spend key from API keys with payout rules, because it would let them bypass every limit.
-      if (!hasPayoutRules(key)) return secrets;
+      if (!hasPayoutRules(payer.currentKey())) return secrets;
       return { name: secrets.name, accountKey: undefined, viewAccountKey: secrets.viewAccountKey };
     },
     async acceptKeyImages(txos, signerAccountId) {
       // A supplied key image cannot be verified. An incorrect key image would make a payment appear to have failed, and
       // the payment's amount would then no longer count against the limit.
-      requireUnrestricted(key, "supply key images");
+      requireUnrestricted(payer.currentKey(), "supply key images");
       await account.acceptKeyImages(txos, signerAccountId);
     },
 
@@ -125,7 +164,7 @@ function accountForKey(account: ServiceAccount, payments: PaymentService, key: A
     requireSpendSubaddress: (isRequired) => account.requireSpendSubaddress(isRequired),
     async resync() {
       if (account.kind === "viewOnly")
-        requireUnrestricted(key, "rescan a view-only account, which discards its key images");
+        requireUnrestricted(payer.currentKey(), "rescan a view-only account, which discards its key images");
       await account.resync();
     },
     recover: () => account.recover(),
@@ -138,6 +177,57 @@ function accountForKey(account: ServiceAccount, payments: PaymentService, key: A
     unsyncedTxos: () => account.unsyncedTxos(),
     syncWithHardwareWallet: () => account.syncWithHardwareWallet(),
   };
+}
+
+/** Builds or pays an order, and has each of its transactions authorized before it is signed. */
+async function runOrder<T>(
+  { guard, payer }: KeyContext,
+  account: ServiceAccount,
+  order: ServiceOrder,
+  step: (checked: ServiceOrder) => Promise<T>,
+): Promise<T> {
+  const { idempotencyKey = generatedKey(), changeSubaddress } = order;
+  // If the change went to an untracked subaddress, only the caller would know where to find it after a restore.
+  if (changeSubaddress !== undefined && !account.isTracked(changeSubaddress))
+    requireUnrestricted(
+      payer.currentKey(),
+      "send change to a subaddress that is neither assigned nor monitored",
+    );
+  return guard.run(payer, { ...order, accountId: account.id }, idempotencyKey, (authorize) =>
+    step({ ...order, idempotencyKey, authorize }),
+  );
+}
+
+/** Runs a payment step for a stored transaction, which is authorized first if it has not been submitted yet. */
+function runStored<T>(
+  { engine, guard, payer }: KeyContext,
+  { id, accountId, idempotencyKey, status }: TransactionLog,
+  step: () => Promise<T>,
+): Promise<T> {
+  if (status !== "built" && status !== "signed") return step();
+  return guard.run(
+    payer,
+    { accountId, idempotencyKey, isStored: true },
+    idempotencyKey,
+    async (authorize) => {
+      await authorize(await engine.reads.outflow(accountId, id));
+      return step();
+    },
+  );
+}
+
+/**
+ * Reads a stored transaction. Anyone who has a signed transaction can submit it, so reading an unsubmitted transaction
+ * is subject to the same checks as building it.
+ */
+function reveal<T>(context: KeyContext, log: TransactionLog, read: () => Promise<T>): Promise<T> {
+  if (log.status !== "signed") return read();
+  const { id, scopes } = context.payer.currentKey();
+  if (scopes.includes("build") || scopes.includes("submit")) return runStored(context, log, read);
+  throw new WalletServiceError(
+    "Forbidden",
+    `this transaction has not been submitted, so API key ${id} needs the scope build or submit to read it`,
+  );
 }
 
 async function operatorOnly(): Promise<never> {

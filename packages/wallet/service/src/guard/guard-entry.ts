@@ -1,14 +1,14 @@
 import { optional, type Shape, struct, text } from "@mobilecoin-ts/documents";
 import { milliseconds, oneOf } from "../records/shapes.ts";
-import { position } from "./approval.ts";
+import { numericId } from "./approval.ts";
 import { type Payout, payout } from "./payout.ts";
 
 const ACTIONS = [
   /** A method that needs more than the `read` scope was called. */
   "called",
-  /** A payment was allowed, and counts towards the key's limits. */
+  /** A payment was allowed, and counts towards the key's limits unless its log is `failed`. */
   "payout_allowed",
-  /** A payment was not made and never will be, so it no longer counts towards the key's limits. */
+  /** An allowed payment got no transaction, so it no longer counts towards the key's limits. */
   "payout_void",
   "payout_refused",
   /** The ledger shows spending that the store has no record of. It counts towards the limits of every key. */
@@ -39,8 +39,10 @@ export interface GuardEntry {
   /** The error code, if the action was rejected. */
   readonly refusal?: string | undefined;
   readonly payout?: Payout | undefined;
-  /** The id of the approval, which is the position of the entry that requested it. */
+  /** The id of the approval that was requested, decided, used or restored. */
   readonly approval?: number | undefined;
+  /** The entry's cursor in the approvals feed. */
+  readonly event?: number | undefined;
   /** The id of the API key or webhook that was changed. */
   readonly subject?: string | undefined;
 }
@@ -52,6 +54,7 @@ export const guardEntry: Shape<GuardEntry> = struct<GuardEntry>({
   method: ["method", optional(text)],
   refusal: ["refusal", optional(text)],
   payout: ["payout", optional(payout)],
-  approval: ["approval", optional(position)],
+  approval: ["approval", optional(numericId)],
+  event: ["event", optional(numericId)],
   subject: ["subject", optional(text)],
 });

@@ -89,6 +89,30 @@ describe("API keys", () => {
     await expect(standalone.revokeKey(key, key.id)).rejects.toMatchObject({ code: "InvalidArgument" });
   });
 
+  test.each<[string, Partial<ApiKeySettings> | undefined, string]>([
+    ["revoked", undefined, "Unauthorized"],
+    ["without the scope", { scopes: ["read", "build"] }, "Forbidden"],
+    ["with a limit", { dailyLimits: new Map() }, "LimitExceeded"],
+    ["with allowed addresses", { allowedAddresses: [] }, "PayeeNotAllowed"],
+    ["with a threshold", { approvalAbove: new Map() }, "ApprovalNeeded"],
+  ])("cannot finish an admitted call once they are %s", async (_, change, code) => {
+    const account = await accountFor(await keyWith({}));
+    const { log } = await account.build(order(MOB));
+    const { id } = guard.keys[0]!;
+    if (change === undefined) await guard.revokeKey(await operator(), id);
+    else await guard.changeKey(await operator(), id, settings(change));
+    await expect(account.pay(order(MOB))).rejects.toMatchObject({ code });
+    await expect(account.submit(log.id)).rejects.toMatchObject({ code });
+    expect(scripted.logs).toMatchObject([{ status: "signed" }]);
+  });
+
+  test("are needed to finish a call that was admitted before the first one was created", async () => {
+    guard = await Guard.open({ engine: scripted.engine, clock });
+    const account = await accountFor("none");
+    await keyWith({ scopes: ["manage"] });
+    await expect(account.pay(order(MOB))).rejects.toMatchObject({ code: "Unauthorized" });
+  });
+
   test("are rate limited per minute", async () => {
     const secret = await keyWith({ callsPerMinute: 2 });
     await call(secret, "read");
@@ -131,7 +155,7 @@ describe("payouts", () => {
     expect(scripted.logs).toHaveLength(2);
   });
 
-  test("do not count if nothing was built or if they failed permanently", async () => {
+  test("do not count if nothing was built or while their log is failed", async () => {
     const secret = await keyWith({ dailyLimits: new Map([[0n, 10n * MOB]]) });
     const account = await accountFor(secret);
     scripted.failure = new Error("no node answers");
@@ -139,7 +163,9 @@ describe("payouts", () => {
     const { id } = await account.pay(order(10n * MOB, "order 2"));
     await expect(account.pay(order(1n))).rejects.toMatchObject({ code: "LimitExceeded" });
     scripted.setStatus(id, "failed");
-    await expect(account.pay(order(10n * MOB, "order 3"))).resolves.toBeDefined();
+    await expect(account.pay(order(5n * MOB, "order 3"))).resolves.toBeDefined();
+    scripted.setStatus(id, "succeeded");
+    await expect(account.pay(order(1n))).rejects.toMatchObject({ code: "LimitExceeded" });
   });
 
   test("that another key built count against the key that submits them", async () => {

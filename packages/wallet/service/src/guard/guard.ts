@@ -10,7 +10,7 @@ import {
   requireUnrestricted,
   type Scope,
 } from "./api-key.ts";
-import { ApiKeys, type NewApiKey } from "./api-keys.ts";
+import { ANONYMOUS, ApiKeys, type NewApiKey, OPERATOR } from "./api-keys.ts";
 import type { Approval } from "./approval.ts";
 import { AuditLog } from "./audit-log.ts";
 import { countCall } from "./count-call.ts";
@@ -18,7 +18,6 @@ import { engineForKey } from "./engine-for-key.ts";
 import type { GuardEntry } from "./guard-entry.ts";
 import { accessOf } from "./method-access.ts";
 import { OfflineSpending } from "./offline-spending.ts";
-import { PaymentService } from "./payment-service.ts";
 import { PayoutGuard } from "./payout-guard.ts";
 
 export interface GuardOptions {
@@ -52,11 +51,11 @@ export class Guard implements Disposable {
   readonly #engine: WalletEngine;
   readonly #keys: ApiKeys;
   readonly #payouts: PayoutGuard;
-  readonly #payments: PaymentService;
   readonly #offlineSpending: OfflineSpending;
   readonly #rates: RateLimiter;
-  /** The restricted view of the engine for each key. Changing a key's settings creates a new view. */
-  readonly #engines = new WeakMap<ApiKey, WalletEngine>();
+  /** The restricted views of the engine, by key and scope. */
+  readonly #engines = new WeakMap<ApiKey, Map<Scope, WalletEngine>>();
+  readonly #closing = new AbortController();
   readonly #unwatch: () => void;
 
   private constructor(
@@ -65,23 +64,15 @@ export class Guard implements Disposable {
     log: AuditLog,
     offlineSpending: OfflineSpending,
     clock: Clock,
-    logger: Logger,
   ) {
     this.#engine = engine;
     this.#keys = keys;
     this.log = log;
-    this.#payouts = new PayoutGuard(engine, log, offlineSpending);
-    this.#payments = new PaymentService(engine, this.#payouts);
+    this.#payouts = new PayoutGuard({ engine, log, offlineSpending, clock });
     this.#offlineSpending = offlineSpending;
     this.#rates = new RateLimiter(clock);
     this.#unwatch = engine.watch((event) => {
-      if (event.type !== "transactionLog" || event.log.status !== "failed") return;
-      this.#payouts.releaseIfUnpaid(event.log).catch((error: unknown) => {
-        logger.warn(
-          { err: error },
-          "could not release a failed payment; it counts towards its key's limits until the service restarts",
-        );
-      });
+      if (event.type === "transactionLog") log.usage.observe(event.log, event.log.status);
     });
   }
 
@@ -95,9 +86,21 @@ export class Guard implements Disposable {
     const log = await AuditLog.open(engine.audit, clock);
     const hasLimits = keys.all.some((key) => key.revokedAt === undefined && dependsOnHistory(key));
     const offlineSpending = await OfflineSpending.open({ engine, log, clock, hasLimits });
-    const guard = new Guard(engine, keys, log, offlineSpending, clock, logger);
-    await guard.#payouts.releaseFailed();
+    const guard = new Guard(engine, keys, log, offlineSpending, clock);
+    guard.#compactUsage().catch((error: unknown) => {
+      if (!guard.#closing.signal.aborted)
+        logger.warn(
+          { err: error },
+          "could not read today's payments; they are read again if a limit is reached",
+        );
+    });
     return guard;
+  }
+
+  /** Reads the status of today's payments, so that the finished ones neither use memory nor delay a limit check. */
+  async #compactUsage(): Promise<void> {
+    for (const { id } of [...this.keys, OPERATOR, ANONYMOUS])
+      await this.#payouts.refreshUsage(id, this.#closing.signal);
   }
 
   /** Checks that a caller has a valid key, before the request is read. @throws WalletServiceError `Unauthorized` */
@@ -106,16 +109,26 @@ export class Guard implements Disposable {
   }
 
   /**
-   * Authorizes a call, and returns a view of the engine that is restricted to what the caller's key allows.
+   * Authorizes a call, and returns a view of the engine that is restricted to what the caller's key allows. The
+   * view checks the key again before each transaction, because a payment can wait or be rebuilt.
    *
    * @throws WalletServiceError `Unauthorized`, `Forbidden`, `RateLimited`
    */
   async admit(call: GuardedCall): Promise<WalletEngine> {
     const key = await this.identify(call);
     await this.#logCall(key, call);
-    const known = this.#engines.get(key) ?? engineForKey(this.#engine, this.#payments, key);
-    this.#engines.set(key, known);
-    return known;
+    const { scope } = call;
+    const views = this.#engines.get(key) ?? new Map<Scope, WalletEngine>();
+    const payer = { id: key.id, currentKey: () => this.#reload(key, scope) };
+    const view = views.get(scope) ?? engineForKey(this.#engine, this.#payouts, payer);
+    this.#engines.set(key, views.set(scope, view));
+    return view;
+  }
+
+  #reload(key: ApiKey, scope: Scope): ApiKey {
+    const current = this.#keys.reload(key);
+    if (current.scopes.includes(scope)) return current;
+    throw new WalletServiceError("Forbidden", `API key ${key.id} lost the scope ${scope} during this call`);
   }
 
   /**
@@ -208,6 +221,7 @@ export class Guard implements Disposable {
 
   /** Stops watching the engine. The engine itself stays open. */
   [Symbol.dispose](): void {
+    this.#closing.abort();
     this.#unwatch();
     this.#offlineSpending[Symbol.dispose]();
   }

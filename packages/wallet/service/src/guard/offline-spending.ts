@@ -5,9 +5,9 @@ import { WalletServiceError } from "../engine/error.ts";
 import { milliseconds } from "../records/shapes.ts";
 import { StoredValue } from "../records/stored-value.ts";
 import type { AuditLog } from "./audit-log.ts";
-import { hasSameTerms, isAtMost, payoutOf } from "./payout.ts";
-import { dayOf, EVERY_KEY } from "./payout-tracker.ts";
-import { type BlockRange, unloggedSpending } from "./unlogged-spending.ts";
+import { dayOf } from "./limit-usage.ts";
+import { amountsOf, hasSameTerms, isAtMost, payoutOf } from "./payout.ts";
+import { UnloggedSpending } from "./unlogged-spending.ts";
 
 /** The interval at which the block count is persisted, in milliseconds. */
 const CHECKPOINT_INTERVAL_MS = 10_000;
@@ -16,7 +16,9 @@ const CHECKPOINT_INTERVAL_MS = 10_000;
  * Blocks that may have been added while this store was not in use. `to` is the height that the network reported at
  * startup. The node may have been lagging, so later blocks can belong to the gap too.
  */
-interface Gap extends BlockRange {
+interface Gap {
+  readonly from: bigint;
+  readonly to: bigint;
   /** When the service detected the gap, in milliseconds since the Unix epoch. */
   readonly foundAt: number;
 }
@@ -46,8 +48,8 @@ export class OfflineSpending implements Disposable {
   readonly #checkpoint: StoredValue<bigint>;
   readonly #storedGaps: StoredValue<readonly Gap[]>;
   readonly #queue = new TaskQueue();
-  /** A fingerprint of each account's state when its spending was last counted. */
-  readonly #counted = new WeakMap<ServiceAccount, string>();
+  /** The accounts whose spending has been counted. */
+  readonly #counted = new WeakMap<ServiceAccount, UnloggedSpending>();
   /** The accounts that the store had at startup. */
   readonly #restored: ReadonlySet<ServiceAccount>;
   #unwatch = () => {};
@@ -69,10 +71,11 @@ export class OfflineSpending implements Disposable {
     const spending = new OfflineSpending(options);
     // Stores written by release 0.2 have no checkpoint. Gaps are recorded even if no key has limits, because a
     // key's limit may have been lost in a restore.
-    const fallback = hasLimits
-      ? (engine.transactionLogs({ limit: 1 })[0]?.submittedBlockIndex ?? 0n)
-      : undefined;
-    spending.#openFrom = (await spending.#checkpoint.get()) ?? fallback;
+    const findFallback = async () => {
+      const [latest] = await Array.fromAsync(engine.reads.transactionLogs({ limit: 1 }));
+      return latest?.submittedBlockIndex ?? 0n;
+    };
+    spending.#openFrom = (await spending.#checkpoint.get()) ?? (hasLimits ? await findFallback() : undefined);
     spending.#unwatch = engine.watch((event) => {
       // Ignore failures here. The next payment that is subject to a limit repeats the work and reports the error.
       if (event.type === "blocks") spending.#advance(event.blockCount).catch(() => {});
@@ -81,8 +84,8 @@ export class OfflineSpending implements Disposable {
   }
 
   /**
-   * Updates the audit log with the spending since the start of today's gap. An account's spending is recounted if the
-   * account has been imported, or if new blocks, addresses or key images have revealed more of it.
+   * Updates the audit log with the spending since the start of today's gap. That includes accounts that have been
+   * imported since, and spending that new blocks, addresses or key images have revealed.
    *
    * @throws WalletServiceError `NotSynced` until the restored accounts have scanned the gap, and while the ledger is not
    * keeping up with the network; SdkError `NodeUnavailable`.
@@ -134,28 +137,21 @@ export class OfflineSpending implements Disposable {
 
   async #countAccount(account: ServiceAccount, from: bigint, blockCount: bigint): Promise<void> {
     const { engine, log, clock } = this.#options;
-    const to = account.nextBlockIndex;
-    const isSynced = to >= blockCount;
-    const balances = [...account.balances().values()];
-    const fingerprint = [
-      isSynced,
-      balances.map(({ spent, orphaned, unverified }) => [spent, orphaned, unverified]),
-    ].join();
-    if (this.#counted.get(account) === fingerprint) return;
-    const payees = unloggedSpending(engine, account, { from, to }, clock.now())?.map((amount) => ({
-      to: undefined,
-      amount,
-    }));
+    const isSynced = account.nextBlockIndex >= blockCount;
+    const now = clock.now();
+    const spending =
+      this.#counted.get(account) ?? new UnloggedSpending(engine.reads, account, from, dayOf(now));
+    const payees = (await spending.read())?.map((amount) => ({ to: undefined, amount }));
     if (payees !== undefined) {
       const request = { accountId: account.id, idempotencyKey: `blocks from ${from}` };
       const payout = payoutOf(request, { payees, fee: { value: 0n, tokenId: 0n } });
-      const known = log.payouts.counted(EVERY_KEY, payout);
+      const known = log.usage.findOutflow(payout, now);
       // A rescan sees only part of the spending until it has finished, so it must not lower the total.
       const isCounted =
-        known !== undefined && (isSynced ? hasSameTerms(known, payout) : isAtMost(payout, known));
+        known !== undefined && (isSynced ? hasSameTerms(known, payout) : isAtMost(payout, amountsOf(known)));
       if (!isCounted) await log.add({ by: "ledger", action: "outflow_found", payout });
     }
-    this.#counted.set(account, fingerprint);
+    this.#counted.set(account, spending);
   }
 
   async #advance(blockCount: bigint): Promise<void> {

@@ -1,13 +1,15 @@
-import { TaskQueue } from "@mobilecoin-ts/runtime";
+import { type Clock, TaskQueue } from "@mobilecoin-ts/runtime";
 import { SdkError } from "@mobilecoin-ts/sdk";
-import type { Authorize, WalletEngine } from "../engine/engine.ts";
+import type { Authorize, Outflow, TransactionStatus, WalletEngine } from "../engine/engine.ts";
 import { WalletServiceError } from "../engine/error.ts";
 import { type ApiKey, dependsOnHistory, hasPayoutRules } from "./api-key.ts";
-import type { Approval } from "./approval.ts";
+import { type Approval, createId } from "./approval.ts";
+import type { TrackedApproval } from "./approvals.ts";
 import type { AuditLog } from "./audit-log.ts";
+import { namePayment, type PaymentId } from "./limit-usage.ts";
 import type { OfflineSpending } from "./offline-spending.ts";
 import {
-  hasSameTerms,
+  isApprovedBy,
   isAtMost,
   type Payout,
   type PayoutRequest,
@@ -20,9 +22,33 @@ import {
   requireAllowedPayees,
   requireWithinLimits,
 } from "./payout-rules.ts";
-import type { CountedPayout } from "./payout-tracker.ts";
 
-type Fees = ReadonlyMap<bigint, bigint>;
+/** The API key with which a call was admitted. */
+export interface Payer {
+  readonly id: string;
+  /**
+   * Returns the key with its current settings.
+   *
+   * @throws WalletServiceError `Unauthorized` or `Forbidden` if the key may no longer make the call.
+   */
+  readonly currentKey: () => ApiKey;
+}
+
+/** One call for one payment. */
+interface PaymentCall {
+  readonly payer: Payer;
+  readonly request: PayoutRequest;
+  readonly payment: PaymentId;
+  /** Set if this call was the first to count the payment. It includes the approval that the call used up, if any. */
+  firstCount?: { readonly payout: Payout; readonly approval: number | undefined };
+}
+
+interface Options {
+  readonly engine: WalletEngine;
+  readonly log: AuditLog;
+  readonly offlineSpending: Pick<OfflineSpending, "count">;
+  readonly clock: Clock;
+}
 
 /**
  * Enforces each API key's payout rules before a transaction is signed or sent. Decisions are made one at a time, so
@@ -30,104 +56,52 @@ type Fees = ReadonlyMap<bigint, bigint>;
  * so it survives a restart.
  */
 export class PayoutGuard {
-  readonly #engine: WalletEngine;
+  readonly #options: Options;
   readonly #log: AuditLog;
-  readonly #offlineSpending: OfflineSpending;
   readonly #decisions = new TaskQueue();
   /** The number of calls in progress for each payment. */
   readonly #callsInProgress = new Map<string, number>();
 
-  constructor(engine: WalletEngine, log: AuditLog, offlineSpending: OfflineSpending) {
-    this.#offlineSpending = offlineSpending;
-    this.#engine = engine;
-    this.#log = log;
+  constructor(options: Options) {
+    this.#options = options;
+    this.#log = options.log;
   }
 
   /**
    * Runs a step of a payment under the API key's payout rules. `step` must pass each transaction to `authorize` before
-   * sending or revealing that transaction.
+   * signing, sending or revealing that transaction.
    *
    * @param idempotencyKey The key under which the payment is stored. Approvals refer to the caller's idempotency key
    * instead, which is in `request`.
    * @throws WalletServiceError `PayeeNotAllowed`, `LimitExceeded`, `ApprovalNeeded`, `ApprovalRefused`, `NotSynced`,
-   * and any error from `step`.
+   * and any error from `payer` or `step`.
    */
   async run<T>(
-    key: ApiKey,
+    payer: Payer,
     request: PayoutRequest,
     idempotencyKey: string,
     step: (authorize: Authorize) => Promise<T>,
   ): Promise<T> {
-    const payment = { accountId: request.accountId, idempotencyKey };
-    let isFirstCount = false;
-    const authorize: Authorize = async (outflow) => {
-      if (dependsOnHistory(key)) await this.#offlineSpending.count();
-      const minimumFees = hasPayoutRules(key) ? (await this.#engine.networkState()).minimumFees : undefined;
-      await this.#decisions.run(async () => {
-        const wanted = payoutOf(request, outflow);
-        const counted = this.#log.payouts.counted(key.id, { ...wanted, idempotencyKey });
-        const terms = counted !== undefined && request.isStored ? withDetailsOf(counted, wanted) : wanted;
-        // Check the rules even if the payment was already counted, because the key's settings may have changed since
-        // then.
-        if (minimumFees !== undefined)
-          await this.#requireRules(key, { ...wanted, idempotencyKey }, minimumFees);
-        if (counted !== undefined && isAtMost(wanted, counted) && hasSameTerms(counted, terms)) return;
-        await this.#allow(key, wanted, idempotencyKey);
-        isFirstCount ||= counted === undefined;
-      });
-    };
-    this.#countCalls(payment, 1);
+    const call: PaymentCall = { payer, request, payment: { accountId: request.accountId, idempotencyKey } };
+    this.#countCalls(call.payment, 1);
     try {
-      return await step(authorize).finally(() => this.#countCalls(payment, -1));
+      return await step((outflow) => this.#authorize(call, outflow)).finally(() =>
+        this.#countCalls(call.payment, -1),
+      );
     } catch (error) {
       const mayBeSent = error instanceof SdkError && error.code === "OutcomeUnknown";
-      // Release the payment only if this call was the first to count it. An earlier call may have made the payment even
-      // if there is no log, because removing an account deletes its logs. If the release cannot be stored, the payment
-      // continues to count against the limits, which errs on the safe side.
-      if (isFirstCount && !mayBeSent) await this.releaseIfUnpaid(payment).catch(() => {});
+      // If the entry cannot be stored, the payment continues to count against the limits, which errs on the safe side.
+      if (!mayBeSent) await this.#voidIfUnbuilt(call).catch(() => {});
       throw error;
     }
   }
 
-  /**
-   * Stops counting a payment against the limits if no transaction was built for it, or if all its transactions have
-   * failed permanently.
-   */
-  async releaseIfUnpaid(payout: Pick<Payout, "accountId" | "idempotencyKey">): Promise<void> {
-    await this.#decisions.run(async () => {
-      if (
-        this.#callsInProgress.has(nameOf(payout)) ||
-        this.#logsOf(payout).some(({ status }) => status !== "failed")
-      ) {
-        return;
-      }
-      const counted = this.#log.payouts.allCounted.filter((one) => nameOf(one.payout) === nameOf(payout));
-      for (const one of counted) await this.#discount(one);
+  /** Reads the status of an API key's payments that may have failed, so that its limit usage is exact. */
+  refreshUsage(by: string, signal?: AbortSignal): Promise<void> {
+    return this.#log.usage.refresh(by, this.#options.clock.now(), (payment) => {
+      signal?.throwIfAborted();
+      return this.#readStatus(payment);
     });
-  }
-
-  /**
-   * Releases the payments that failed while the service was not running, so that they no longer count against the
-   * limits.
-   */
-  async releaseFailed(): Promise<void> {
-    await this.#decisions.run(() => this.#discountFailed());
-  }
-
-  /**
-   * Stops counting a payout against the limits if all its transactions have failed. Returns whether any payout was
-   * released.
-   */
-  async #discountFailed(): Promise<boolean> {
-    const failed = [...this.#log.payouts.allCounted].filter(({ payout }) => {
-      const logs = this.#logsOf(payout);
-      // A missing log does not prove failure: the service may have stopped while building the payment, or the account
-      // may have been removed.
-      const hasFailed = logs.length > 0 && logs.every(({ status }) => status === "failed");
-      return hasFailed && !this.#callsInProgress.has(nameOf(payout));
-    });
-    for (const one of failed) await this.#discount(one);
-    return failed.length > 0;
   }
 
   /**
@@ -159,41 +133,94 @@ export class PayoutGuard {
     });
   }
 
-  async #allow(key: ApiKey, wanted: Payout, idempotencyKey: string): Promise<void> {
-    const payout = { ...wanted, idempotencyKey };
-    const approval = needsApproval(key, wanted) ? await this.#requireApproval(key, wanted) : undefined;
-    await this.#log.add({ by: key.id, action: "payout_allowed", payout, approval: approval?.id });
+  /** Checks a transaction against the API key's current settings, and again if they change during the check. */
+  async #authorize(call: PaymentCall, outflow: Outflow): Promise<void> {
+    const { engine, offlineSpending } = this.#options;
+    const wanted = payoutOf(call.request, outflow);
+    const payout = { ...wanted, ...call.payment };
+    for (let checked: ApiKey | undefined; ; ) {
+      const key = await this.#logRejection(call.payer.id, payout, call.payer.currentKey);
+      if (key === checked) return;
+      if (dependsOnHistory(key)) await offlineSpending.count();
+      const minimumFees = hasPayoutRules(key) ? (await engine.networkState()).minimumFees : undefined;
+      await this.#decisions.run(async () => {
+        if (minimumFees !== undefined)
+          await this.#logRejection(key.id, payout, () => this.#requireRules(key, payout, minimumFees));
+        const approval = needsApproval(key, wanted) ? await this.#requireApproval(call, wanted) : undefined;
+        await this.#allow(call, approval, payout);
+      });
+      checked = key;
+    }
   }
 
-  async #requireRules(key: ApiKey, payout: Payout, minimumFees: Fees): Promise<void> {
+  async #logRejection<T>(by: string, payout: Payout, check: () => T): Promise<Awaited<T>> {
     try {
-      requireAllowedPayees(key, payout);
-      requireAcceptableFee(key, payout, minimumFees);
-      requireWithinLimits(key, payout, (tokenId) => this.#log.spentToday(key.id, tokenId, payout));
+      return await check();
     } catch (error) {
-      if (!(error instanceof WalletServiceError)) throw error;
-      // A log can show that a payment failed shortly before the event that releases its amount arrives. Release any
-      // failed payments now, and check again.
-      if (error.code === "LimitExceeded" && (await this.#discountFailed()))
-        return this.#requireRules(key, payout, minimumFees);
-      await this.#log.add({ by: key.id, action: "payout_refused", refusal: error.code, payout });
+      if (error instanceof WalletServiceError)
+        await this.#log.add({ by, action: "payout_refused", refusal: error.code, payout });
       throw error;
     }
   }
 
-  async #requireApproval(key: ApiKey, payout: Payout): Promise<Approval> {
-    const approval = this.#log.approvalFor(key.id, payout);
-    if (approval?.status === "approved") return approval;
-    if (approval?.status === "refused") {
+  async #requireRules(key: ApiKey, payout: Payout, minimumFees: ReadonlyMap<bigint, bigint>): Promise<void> {
+    requireAllowedPayees(key, payout);
+    requireAcceptableFee(key, payout, minimumFees);
+    const spentToday = (tokenId: bigint) =>
+      this.#log.usage.spentToday(key.id, tokenId, this.#options.clock.now(), payout);
+    try {
+      requireWithinLimits(key, payout, spentToday);
+    } catch {
+      // The totals may include failed payments. The second check reports the error if they do not.
+      await this.refreshUsage(key.id);
+      requireWithinLimits(key, payout, spentToday);
+    }
+  }
+
+  /** Records a new transaction. A stored one is recorded only if it does not count in full today, or uses an approval. */
+  async #allow(call: PaymentCall, approval: TrackedApproval | undefined, payout: Payout): Promise<void> {
+    const by = call.payer.id;
+    const counted = this.#log.usage.findOpen(by, payout, this.#options.clock.now());
+    const taken = approval?.usedFor === payout.idempotencyKey ? undefined : approval?.id;
+    const isCounted = counted !== undefined && isAtMost(payout, counted);
+    if (call.request.isStored && isCounted && taken === undefined) return;
+    await this.#log.add({ by, action: "payout_allowed", payout, approval: approval?.id });
+    if (counted === undefined) call.firstCount = { payout, approval: taken };
+  }
+
+  /** Returns an approval that the payment may use. Otherwise, requests one if necessary, and throws. */
+  async #requireApproval({ payer, request, payment }: PaymentCall, wanted: Payout): Promise<TrackedApproval> {
+    const now = this.#options.clock.now();
+    const approvals = this.#log.approvals.filter(({ by }) => by === payer.id);
+    const held = approvals.find(({ payout, usedFor, expiresAt }) => {
+      // A transaction that was signed while its approval was valid can still be submitted.
+      if (usedFor !== payment.idempotencyKey || (now >= expiresAt && !request.isStored)) return false;
+      const terms = request.isStored ? withDetailsOf(payout, wanted) : wanted;
+      return isApprovedBy(payout, { ...terms, idempotencyKey: payout.idempotencyKey });
+    });
+    if (held !== undefined) return held;
+
+    const matching = approvals.filter(({ payout }) => isApprovedBy(payout, wanted));
+    for (const approval of matching) {
+      const { status, usedFor: idempotencyKey, expiresAt } = approval;
+      if (status === "approved") return approval;
+      if (status !== "used" || now >= expiresAt) continue;
+      // An approval is used up only while the payment that used it has not failed.
+      if ((await this.#readStatus({ ...payment, idempotencyKey })) === "failed") return approval;
+    }
+    const latest = matching.findLast(({ status }) => status === "pending" || status === "refused");
+    if (latest?.status === "refused") {
       throw new WalletServiceError(
         "ApprovalRefused",
-        `API key ${approval.decidedBy} has rejected this payment`,
+        `API key ${latest.decidedBy} has rejected this payment`,
         {
-          data: { approval: approval.id },
+          data: { approval: latest.id },
         },
       );
     }
-    const id = approval?.id ?? (await this.#log.add({ by: key.id, action: "approval_asked", payout }));
+    const id = latest?.id ?? createId();
+    if (latest === undefined)
+      await this.#log.add({ by: payer.id, action: "approval_asked", payout: wanted, approval: id });
     throw new WalletServiceError(
       "ApprovalNeeded",
       `this payment needs approval from another API key (approval ${id}): repeat the call once it is approved`,
@@ -201,22 +228,29 @@ export class PayoutGuard {
     );
   }
 
-  async #discount({ by, payout, approval }: CountedPayout): Promise<void> {
-    await this.#log.add({ by, action: "payout_void", payout, approval });
+  /**
+   * Records that a call stored no transaction, which no log can show. Only the call that first counted the payment can
+   * know this. For an earlier payment, a missing log proves nothing, because removing an account deletes its logs.
+   */
+  async #voidIfUnbuilt({ payer, payment, firstCount }: PaymentCall): Promise<void> {
+    if (firstCount === undefined) return;
+    await this.#decisions.run(async () => {
+      if ((await this.#readStatus(payment)) === undefined)
+        await this.#log.add({ by: payer.id, action: "payout_void", ...firstCount });
+    });
   }
 
-  #logsOf({ accountId, idempotencyKey }: Pick<Payout, "accountId" | "idempotencyKey">) {
-    return idempotencyKey === undefined ? [] : this.#engine.transactionLogs({ accountId, idempotencyKey });
+  /** Returns the status of a payment's log. A payment for which a call is in progress may get a new transaction. */
+  async #readStatus(payment: PaymentId): Promise<TransactionStatus | undefined> {
+    if (this.#callsInProgress.has(namePayment(payment))) return "pending";
+    const { accountId, idempotencyKey = "" } = payment;
+    return (await this.#options.engine.reads.findPaymentLog(accountId, idempotencyKey))?.status;
   }
 
-  #countCalls(payout: Pick<Payout, "accountId" | "idempotencyKey">, change: number): void {
-    const name = nameOf(payout);
+  #countCalls(payment: PaymentId, change: number): void {
+    const name = namePayment(payment);
     const calls = (this.#callsInProgress.get(name) ?? 0) + change;
     if (calls === 0) this.#callsInProgress.delete(name);
     else this.#callsInProgress.set(name, calls);
   }
-}
-
-function nameOf({ accountId, idempotencyKey }: Pick<Payout, "accountId" | "idempotencyKey">): string {
-  return `${accountId} ${idempotencyKey}`;
 }

@@ -53,21 +53,27 @@ export function payoutOf(
   const addressOf = (to: PublicAddress | undefined) =>
     to === undefined ? UNKNOWN : isGift ? GIFT : printableAddress(to);
   return {
-    ...{ accountId, idempotencyKey, fee },
+    accountId,
+    idempotencyKey,
+    fee,
     payees: payees.map(({ to, amount }) => ({ address: addressOf(to), amount })),
     ...(memo?.kind === "burn" && { redemptionMemo: bytesToHex(memo.redemptionMemo) }),
   };
 }
 
+/** Returns everything that a payout spends, including the fee. */
+export function amountsOf({ payees, fee }: Payout): readonly Amount[] {
+  return [...payees.map((one) => one.amount), ...(fee === undefined ? [] : [fee])];
+}
+
 /** Returns the total of a payout in each token, including the fee. */
-export function valuesOf({ payees, fee }: Payout): ReadonlyMap<bigint, bigint> {
+export function valuesOf(payout: Payout): ReadonlyMap<bigint, bigint> {
+  return sumByToken(amountsOf(payout));
+}
+
+export function sumByToken(amounts: readonly Amount[]): ReadonlyMap<bigint, bigint> {
   const values = new Map<bigint, bigint>();
-  for (const { tokenId, value } of [
-    ...payees.map((one) => one.amount),
-    ...(fee === undefined ? [] : [fee]),
-  ]) {
-    values.set(tokenId, (values.get(tokenId) ?? 0n) + value);
-  }
+  for (const { tokenId, value } of amounts) values.set(tokenId, (values.get(tokenId) ?? 0n) + value);
   return values;
 }
 
@@ -80,7 +86,7 @@ export function isApprovedBy(approved: Payout, wanted: Payout): boolean {
     approved.accountId === wanted.accountId &&
     approved.idempotencyKey === wanted.idempotencyKey &&
     hasSameTerms(approved, wanted) &&
-    isAtMost(wanted, approved)
+    isAtMost(wanted, amountsOf(approved))
   );
 }
 
@@ -90,17 +96,17 @@ export function hasSameTerms(a: Payout, b: Payout): boolean {
 
 /**
  * Returns a stored transaction's payout, completed with the details that only the original build request specified.
- * `counted` is the payout that was recorded for that request.
+ * `approved` is the payout that was approved for that request.
  */
-export function withDetailsOf(counted: Payout, stored: Payout): Payout {
-  const isGift = counted.payees.some(({ address }) => address === GIFT);
+export function withDetailsOf(approved: Payout, stored: Payout): Payout {
+  const isGift = approved.payees.some(({ address }) => address === GIFT);
   const payees = isGift ? stored.payees.map(({ amount }) => ({ address: GIFT, amount })) : stored.payees;
-  return { ...stored, payees, redemptionMemo: counted.redemptionMemo };
+  return { ...stored, payees, redemptionMemo: approved.redemptionMemo };
 }
 
-/** Returns whether `payout` spends no more of any token than `other` does. */
-export function isAtMost(payout: Payout, other: Payout): boolean {
-  const limits = valuesOf(other);
+/** Returns whether `payout` spends no more of any token than the total of `amounts`. */
+export function isAtMost(payout: Payout, amounts: readonly Amount[]): boolean {
+  const limits = sumByToken(amounts);
   return [...valuesOf(payout)].every(([tokenId, value]) => value <= (limits.get(tokenId) ?? 0n));
 }
 

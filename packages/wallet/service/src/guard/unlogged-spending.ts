@@ -1,66 +1,134 @@
+import { setImmediate } from "node:timers/promises";
 import { FIRST_RESERVED_SUBADDRESS } from "@mobilecoin-ts/account";
 import { type Amount, decryptMemo, parseMemo, TransactionError } from "@mobilecoin-ts/transaction";
-import type { ServiceAccount, TransactionLog, Txo, WalletEngine } from "../engine/engine.ts";
-import { dayOf } from "./payout-tracker.ts";
+import type { ServiceAccount, TransactionLog, Txo, WalletReads } from "../engine/engine.ts";
+import { dayOf } from "./limit-usage.ts";
+import { sumByToken } from "./payout.ts";
 
-/** The range of blocks from `from` (inclusive) to `to` (exclusive). */
-export interface BlockRange {
-  readonly from: bigint;
-  readonly to: bigint;
+const BLOCKS_PER_READ = 100n;
+
+/** A block's spending that no log accounts for. */
+interface BlockSpending {
+  readonly amounts: readonly Amount[];
+  /** Whether an open payment or an orphaned output may still explain some of it. */
+  readonly mayChange: boolean;
 }
 
 /**
- * Returns the amounts, by token, that an account spent in a range of blocks through transactions that were not
- * submitted from this store. Spending before the UTC day that contains `now` is excluded from the totals. Returns
- * undefined if the range contains no such spending on any day.
+ * Finds what an account has spent on one UTC day, from a given block on, through transactions that were not submitted from
+ * this store. Each block is read once, unless new addresses, key images or a rescan change the account's past.
  */
-export function unloggedSpending(
-  engine: WalletEngine,
-  account: ServiceAccount,
-  { from, to }: BlockRange,
-  now: number,
-): readonly Amount[] | undefined {
-  const inRange = account
-    .txos({ status: "spent" })
-    .filter(({ spentBlockIndex = to }) => from <= spentBlockIndex && spentBlockIndex < to);
-  if (inRange.length === 0) return undefined;
-  const landed = engine
-    .transactionLogs({ accountId: account.id })
-    .filter((log) => log.inputs.length > 0 && isCountedPayment(engine, log));
-  const logged = new Set(
-    landed.flatMap(({ outputs, change }) => [...outputs, ...change]).map(({ txoId }) => txoId),
-  );
-  const explained = new Set(landed.flatMap(({ inputs }) => inputs.map(({ txoId }) => txoId)));
-  const spent = inRange.filter(({ id }) => !explained.has(id));
-  if (spent.length === 0) return undefined;
-  const totals = new Map<bigint, bigint>();
-  for (const [blockIndex = to, inputs] of Map.groupBy(spent, ({ spentBlockIndex }) => spentBlockIndex)) {
-    const received = account.txos({ minReceivedBlockIndex: blockIndex, maxReceivedBlockIndex: blockIndex });
+export class UnloggedSpending {
+  readonly #reads: WalletReads;
+  readonly #account: ServiceAccount;
+  readonly #from: bigint;
+  readonly #day: number;
+  readonly #found = new Map<bigint, BlockSpending>();
+  /** The first block that has not been read. */
+  #next: bigint;
+  /** The value of the account's spent outputs before `#next`, summed over all tokens as a checksum. */
+  #spent = 0n;
+  /** Whether the checksum may include a block that was still being indexed. The next blocks must then be read anyway. */
+  #isProvisional = false;
+
+  constructor(reads: WalletReads, account: ServiceAccount, from: bigint, day: number) {
+    this.#reads = reads;
+    this.#account = account;
+    this.#from = from;
+    this.#day = day;
+    this.#next = from;
+  }
+
+  /** Returns the day's totals by token, or undefined if the blocks contain no unlogged spending on any day. */
+  async read(): Promise<readonly Amount[] | undefined> {
+    for (const [block, { mayChange }] of [...this.#found]) if (mayChange) await this.#scan(block, block + 1n);
+    // The checksum also differs while a block is being indexed, so a second attempt can save reading all blocks again.
+    const hasStarted = this.#next > this.#from;
+    if (!hasStarted || ((await this.#advance()) !== 0n && (await this.#advance()) !== 0n)) {
+      this.#found.clear();
+      this.#next = this.#from;
+      this.#spent = 0n;
+      const earlier = await this.#advance();
+      this.#spent += earlier;
+      this.#isProvisional = earlier !== 0n;
+    }
+    if (this.#found.size === 0) return undefined;
+    const totals = sumByToken([...this.#found.values()].flatMap(({ amounts }) => amounts));
+    return Array.from(totals, ([tokenId, value]) => ({ tokenId, value }));
+  }
+
+  /** Reads the new blocks, and returns by how much the account's spent balance exceeds the checksum. */
+  async #advance(): Promise<bigint> {
+    const to = this.#account.nextBlockIndex;
+    const spent = [...this.#account.balances().values()].reduce((sum, balance) => sum + balance.spent, 0n);
+    while (this.#next < to && (spent !== this.#spent || this.#isProvisional)) {
+      const end = this.#next + BLOCKS_PER_READ < to ? this.#next + BLOCKS_PER_READ : to;
+      const value = await this.#scan(this.#next, end);
+      this.#spent += value;
+      this.#next = end;
+      if (end === to) this.#isProvisional = false;
+    }
+    if (this.#next < to) this.#next = to;
+    return spent - this.#spent;
+  }
+
+  /** Examines the blocks from `from` (inclusive) to `to` (exclusive), and returns the value of the inputs spent in them. */
+  async #scan(from: bigint, to: bigint): Promise<bigint> {
+    const spentBlockIndex = Array.from({ length: Number(to - from) }, (_, i) => from + BigInt(i));
+    const spent = await Array.fromAsync(this.#reads.txos(this.#account.id, { spentBlockIndex }));
+    for (const [block = from, inputs] of Map.groupBy(spent, (txo) => txo.spentBlockIndex)) {
+      const spending = await this.#examine(block, inputs);
+      if (spending === undefined) this.#found.delete(block);
+      else this.#found.set(block, spending);
+      await setImmediate();
+    }
+    // SQLite never waits for the event loop.
+    await setImmediate();
+    return totalOf(spent);
+  }
+
+  async #examine(block: bigint, spent: readonly Txo[]): Promise<BlockSpending | undefined> {
+    const logs = await this.#reads.findSpendingLogs(spent.map(({ id }) => id));
+    const landed: TransactionLog[] = [];
+    for (const log of logs) if (await this.#isCountedIn(block, log)) landed.push(log);
+    const explained = new Set(landed.flatMap(({ inputs }) => inputs.map(({ txoId }) => txoId)));
+    const inputs = spent.filter(({ id }) => !explained.has(id));
+    if (inputs.length === 0) return undefined;
+
+    const inBlock = { minReceivedBlockIndex: block, maxReceivedBlockIndex: block };
+    const received = await Array.fromAsync(this.#reads.txos(this.#account.id, inBlock));
+    const mayChange =
+      logs.some(({ status }) => status === "signed" || status === "pending") ||
+      received.some(({ status }) => status === "orphaned");
     const time = received[0]?.receivedAt;
-    if (time !== undefined && dayOf(Number(time) * 1000) < dayOf(now)) continue;
+    if (time !== undefined && dayOf(Number(time) * 1000) < this.#day) return { amounts: [], mayChange };
+    const logged = new Set(
+      landed.flatMap(({ outputs, change }) => [...outputs, ...change]).map(({ txoId }) => txoId),
+    );
+    const amounts: Amount[] = [];
     for (const [tokenId, ofToken] of Map.groupBy(inputs, ({ amount }) => amount.tokenId)) {
       const outputs = received.filter(({ id, amount }) => amount.tokenId === tokenId && !logged.has(id));
       const value = totalOf(ofToken) - changeAmong(outputs, totalOf(ofToken));
-      if (value > 0n) totals.set(tokenId, (totals.get(tokenId) ?? 0n) + value);
+      if (value > 0n) amounts.push({ tokenId, value });
     }
+    return { amounts, mayChange };
   }
-  return [...totals].map(([tokenId, value]) => ({ tokenId, value }));
-}
 
-/**
- * Returns whether a log accounts for the spending of its inputs, which requires two conditions. First, the transaction
- * must be in the ledger, because otherwise a later payment may have spent the inputs. Second, it must have been
- * submitted from this store before it entered the ledger, because otherwise it was never counted against the submitting
- * API key.
- */
-function isCountedPayment(engine: WalletEngine, log: TransactionLog): boolean {
-  const { status, outputs, change, submittedBlockIndex, finalizedBlockIndex } = log;
-  if (status === "failed" || submittedBlockIndex === undefined || log.isSubmittedElsewhere) return false;
-  const blocks =
-    status === "succeeded"
-      ? [finalizedBlockIndex]
-      : [...outputs, ...change].map(({ txoId }) => engine.txo({ id: txoId }).receivedBlockIndex);
-  return blocks.some((landedIn) => landedIn !== undefined && submittedBlockIndex <= landedIn);
+  /**
+   * Returns whether a log accounts for inputs that were spent in a block, which requires two conditions. First, its
+   * transaction must be in that block. A status does not prove this, because a log also succeeds if another transaction
+   * creates its payee outputs, and a later payment may then spend its inputs. Second, it must have been submitted from this
+   * store before it entered the ledger, because otherwise it was never counted against the submitting API key.
+   */
+  async #isCountedIn(block: bigint, log: TransactionLog): Promise<boolean> {
+    const { status, outputs, change, submittedBlockIndex, finalizedBlockIndex } = log;
+    if (status === "failed" || log.isSubmittedElsewhere) return false;
+    if (submittedBlockIndex === undefined || submittedBlockIndex > block) return false;
+    if (status === "succeeded") return finalizedBlockIndex === block;
+    for (const { txoId: id } of [...outputs, ...change])
+      if ((await this.#reads.findTxo({ id }))?.receivedBlockIndex === block) return true;
+    return false;
+  }
 }
 
 /**

@@ -2,7 +2,6 @@ import { memoryStore, SealedStore, type Store } from "@mobilecoin-ts/sdk";
 import type {
   Deposit,
   EngineEvent,
-  LogFilter,
   ServiceAccount,
   ServiceOrder,
   TransactionLog,
@@ -40,12 +39,8 @@ export class ScriptedEngine {
     const submit = async (id: string) => this.setStatus(id, "pending");
     const build = async (order: ServiceOrder) => ({ log: await this.#build(order) });
     const pay = async (order: ServiceOrder) => submit((await this.#build(order)).id);
-    const outflowOf = (id: string) => ({
-      payees: this.#log(id).outputs.map(({ recipient: to, amount }) => ({ to, amount })),
-      fee: NO_FEE,
-    });
     const secrets = () => ({ name: "", accountKey: "spend key", viewAccountKey: "view key" });
-    const withoutOutputs = { nextBlockIndex: 0n, balances: () => new Map(), txos: () => [] };
+    const withoutOutputs = { nextBlockIndex: 0n, balances: () => new Map() };
     // The cast is safe because tests use no other members.
     this.account = {
       id: "a1",
@@ -53,7 +48,6 @@ export class ScriptedEngine {
       pay,
       submit,
       secrets,
-      outflowOf,
       ...withoutOutputs,
     } as unknown as ServiceAccount;
   }
@@ -65,7 +59,12 @@ export class ScriptedEngine {
     const reads: Partial<WalletReads> = {
       transactionLog: async (id) => this.#log(id),
       findPaymentLog: async (_, key) => this.logs.findLast((log) => log.idempotencyKey === key),
-      outflow: async (_, id) => account.outflowOf(id),
+      ownLog: async (_, id) => this.#log(id),
+      async *transactionLogs() {},
+      outflow: async (_, id) => ({
+        payees: this.#log(id).outputs.map(({ recipient: to, amount }) => ({ to, amount })),
+        fee: NO_FEE,
+      }),
       deposits: async (after, limit) => this.#depositsAfter(after).slice(0, limit),
       uncertainDeposits: async () => [],
     };
@@ -85,13 +84,10 @@ export class ScriptedEngine {
         ...{ networkBlockCount: 0n, syncedBlockCount: 0n, blocksBehind: 0n },
       },
       networkState: async () => ({ blockCount: 0n, txOutCount: 0n, blockVersion: 4, minimumFees: new Map() }),
-      transactionLog: (id) => this.#log(id),
-      transactionLogs: (filter = {}) => this.logs.filter((log) => isOf(log, filter)),
       watch: (listener) => {
         this.#listeners.add(listener);
         return () => this.#listeners.delete(listener);
       },
-      deposits: (after, limit) => this.#depositsAfter(after).slice(0, limit),
       nextDeposit: (after, signal) =>
         new Promise((resolve, reject) => {
           if (this.#depositsAfter(after).length > 0) return resolve();
@@ -149,13 +145,6 @@ export class ScriptedEngine {
     if (cursor !== undefined && index === -1) throw new WalletServiceError("UnknownCursor", "no such cursor");
     return this.#deposits.slice(index + 1);
   }
-}
-
-function isOf(log: TransactionLog, { accountId, idempotencyKey }: LogFilter): boolean {
-  return (
-    (accountId === undefined || accountId === log.accountId) &&
-    (idempotencyKey === undefined || idempotencyKey === log.idempotencyKey)
-  );
 }
 
 /** Returns the nth test deposit, which belongs to customer `n`. */

@@ -46,6 +46,13 @@ export interface WalletReads {
   transactionLog(id: string): Promise<TransactionLog>;
   findTransactionLog(id: string): Promise<TransactionLog | undefined>;
   findPaymentLog(accountId: string, idempotencyKey: string): Promise<TransactionLog | undefined>;
+  /**
+   * Returns the log of the payment that an account's `submit` and `describe` act on. Unlike `transactionLog`, it never
+   * returns another payment that has the same payee outputs. Throws the same errors as `transactionLog`.
+   */
+  ownLog(accountId: string, logId: string): Promise<TransactionLog>;
+  /** Returns the logs that have any of these outputs as an input, whatever their status. */
+  findSpendingLogs(txoIds: readonly string[]): Promise<readonly TransactionLog[]>;
   /** Lists the matching logs, most recently submitted first. Unsubmitted logs come last. */
   transactionLogs(filter?: LogFilter): AsyncIterable<TransactionLog>;
   /** Returns the funds that a logged transaction moves out of its account. Throws the same errors as `transactionLog`. */

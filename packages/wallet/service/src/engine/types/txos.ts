@@ -42,8 +42,8 @@ export interface TxoFilter extends Page {
   /** Inclusive bounds on `receivedBlockIndex`. */
   readonly minReceivedBlockIndex?: BlockIndex;
   readonly maxReceivedBlockIndex?: BlockIndex;
-  /** Selects the outputs that were spent in this block. */
-  readonly spentBlockIndex?: BlockIndex;
+  /** Selects the outputs that were spent in this block, or in any of at most 200 blocks. */
+  readonly spentBlockIndex?: BlockIndex | readonly BlockIndex[];
   /** Excludes outputs that the account created but has not received. */
   readonly receivedOnly?: boolean;
   /** Lists the newest outputs first. Outputs that are not in a block yet still come last. */

@@ -8,7 +8,7 @@
 import { bytesToHex, equalBytes } from "@mobilecoin-ts/crypto";
 import type { Amount } from "@mobilecoin-ts/transaction";
 import type { Listing, Read, Write } from "../../database/program.ts";
-import { type FoundEntry, mapEntries, type Where, Window } from "../../database/table.ts";
+import { BATCH_SIZE, type FoundEntry, mapEntries, type Where, Window } from "../../database/table.ts";
 import type { LogFilter } from "../engine.ts";
 import { isKeyOfClaim, isKeyOfTransaction } from "../payments/payment-ids.ts";
 import type { IndexedLog, PaymentFacts, Tables } from "../store/tables.ts";
@@ -140,6 +140,18 @@ export class LogIndex {
     return created;
   }
 
+  /** Returns the logs that have any of these outputs as an input. */
+  *findSpending(txoIds: readonly string[]): Read<readonly LogRecord[]> {
+    const found = new Map<string, LogRecord>();
+    for (let start = 0; start < txoIds.length; start += BATCH_SIZE) {
+      const names = txoIds.slice(start, start + BATCH_SIZE).map(nameInput);
+      for (const { key, value } of yield* this.#findNamed(names)) found.set(key, value.log);
+    }
+    // A row keeps the names of its earlier transactions, which may have had other inputs.
+    const wanted = new Set(txoIds);
+    return [...found.values()].filter(({ inputs }) => inputs.some(({ txoId }) => wanted.has(txoId)));
+  }
+
   /** Lists logs, most recently submitted first. Unsubmitted logs come last. */
   *list<Item>(
     filter: LogFilter,
@@ -233,8 +245,13 @@ function listPayees({ outputs }: LogRecord): readonly string[] {
   return outputs.map(({ txOut }) => bytesToHex(txOut.publicKey));
 }
 
-function listNames({ id, otherIds, outputs, change }: LogRecord): readonly string[] {
-  return [...new Set([id, ...otherIds, ...[...outputs, ...change].flatMap(nameOutput)])];
+function listNames({ id, otherIds, inputs, outputs, change }: LogRecord): readonly string[] {
+  const spent = inputs.map(({ txoId }) => nameInput(txoId));
+  return [...new Set([id, ...otherIds, ...spent, ...[...outputs, ...change].flatMap(nameOutput)])];
+}
+
+function nameInput(txoId: string): string {
+  return `input ${txoId}`;
 }
 
 function nameOutput({ txoId, txOut }: LogOutput): readonly string[] {

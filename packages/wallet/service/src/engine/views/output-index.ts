@@ -89,7 +89,12 @@ export class OutputIndex {
     window?: Window,
   ): Listing<Item> {
     const { outputs } = this.#tables;
-    const { status, minReceivedBlockIndex: min, maxReceivedBlockIndex: max } = filter;
+    const {
+      status,
+      minReceivedBlockIndex: min,
+      maxReceivedBlockIndex: max,
+      spentBlockIndex: spentIn,
+    } = filter;
     if (status === "created" || status === "secreted") return;
     const hash = (kind: string, value: string | bigint | undefined) =>
       value === undefined ? undefined : this.#hash(kind, value);
@@ -99,7 +104,8 @@ export class OutputIndex {
       state: hash("state", status === "pending" ? undefined : status),
       token: hash("token", filter.tokenId),
       subaddress: hash("subaddress", filter.subaddressIndex),
-      spent_in: hash("spent in", filter.spentBlockIndex),
+      spent_in:
+        spentIn === undefined ? undefined : [spentIn].flat().map((one) => this.#hash("spent in", one)),
       received_in: hash("received in", isOneBlock ? min : undefined),
     };
     // Every hash covers the account. A redundant condition could make the database choose a worse index.

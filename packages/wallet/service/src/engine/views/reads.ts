@@ -31,6 +31,12 @@ export function createReads(context: IndexContext, queries: Queries): WalletRead
     transactionLog: one(queries.transactionLog),
     findTransactionLog: one(queries.findTransactionLog),
     findPaymentLog: one(queries.findPaymentLog),
+    ownLog: one(function* (accountId: string, logId: string) {
+      return queries.describeLog(yield* queries.ownLog(accountId, logId));
+    }),
+    findSpendingLogs: one(function* (txoIds: readonly string[]) {
+      return (yield* queries.logs.findSpending(txoIds)).map((log) => queries.describeLog(log));
+    }),
     transactionLogs: many(queries.transactionLogs),
     outflow: one(queries.outflow),
     deposits: one(queries.deposits),

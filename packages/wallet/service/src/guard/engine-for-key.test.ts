@@ -501,6 +501,26 @@ test("a retry is checked against the key's current settings", async () => {
   await expect(pay()).rejects.toMatchObject({ code: "PayeeNotAllowed" });
 });
 
+test.each<[string, Partial<ApiKeySettings> | undefined, string]>([
+  ["is revoked", undefined, "Unauthorized"],
+  ["gets a limit", { dailyLimits: limit(MOB) }, "LimitExceeded"],
+])("a payment that waits for change is not signed if its key %s", async (_, change, code) => {
+  network.fate = "forgotten";
+  const service = await openService();
+  const account = await service.restricted({});
+  await service.account.pay(order(25n * MOB));
+  const next = order(2n * MOB, { idempotencyKey: "2" });
+  const waiting = Promise.allSettled([account.pay(next)]);
+  await eventually(() => expect(service.account.build(next)).rejects.toThrow("is waiting for change"));
+  const key = service.guard.keys[0]!;
+  if (change === undefined) await service.guard.revokeKey(key, key.id);
+  else await service.guard.changeKey(key, key.id, { ...key, ...change });
+  network.fate = "appended";
+  await network.propose(network.proposed[0]!);
+  expect(await waiting).toMatchObject([{ reason: { code } }]);
+  expect(service.engine.transactionLogs()).toHaveLength(1);
+});
+
 test.each(["here", "elsewhere"])(
   "a saved proposal is not failed if its key pays the same output %s",
   async (where) => {
