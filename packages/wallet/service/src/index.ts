@@ -32,6 +32,6 @@ export {
 } from "./run/start-wallet-service.ts";
 export type { HealthProblem } from "./run/status-routes.ts";
 export { readFullService } from "./takeover/full-service/read-full-service.ts";
-export { takeOver } from "./takeover/migrate.ts";
+export { checkMigration, takeOver } from "./takeover/migrate.ts";
 export { readMobilecoind } from "./takeover/mobilecoind/read-mobilecoind.ts";
 export type { ForeignAccount, ForeignMonitor, ForeignWallet } from "./takeover/source-wallet.ts";

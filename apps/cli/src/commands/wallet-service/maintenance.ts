@@ -5,8 +5,8 @@ import {
   restoreWalletService,
 } from "@mobilecoin-ts/wallet-service";
 import type { Command } from "commander";
-import { printLine, printTable, type Terminal } from "../../terminal/terminal.ts";
-import { readWalletToMigrate } from "./migration-source.ts";
+import { printLine, type Terminal } from "../../terminal/terminal.ts";
+import { previewMigration } from "./migration-source.ts";
 import { readNewPassphrase, readPassphrases, tryPassphrases } from "./passphrase.ts";
 import { databaseUrlOption, type StoreOptions, storeLocationOf, storeNameOf } from "./store-location.ts";
 
@@ -81,34 +81,7 @@ Stop your clients first, and repeat those changes before you assign an address t
     });
   service
     .command("preview")
-    .description("show what --take-over would migrate, without changing anything")
+    .description("run the checks of --take-over and show what it would migrate, without changing anything")
     .argument("<path>", "full-service's database file, or mobilecoind's database directory")
-    .action((path: string) => preview(path, terminal));
-}
-
-async function preview(path: string, terminal: Terminal): Promise<void> {
-  using wallet = await readWalletToMigrate(path);
-  const { accounts, gifts, monitors } = wallet;
-  printLine(terminal, `${accounts.length} accounts, ${gifts.length} gift codes, ${monitors.length} monitors`);
-  const rows = accounts.map(({ id, summary }) => [
-    id,
-    summary.name,
-    `${summary.addressCount}`,
-    `${summary.transactionCount}`,
-    `${summary.openCount}`,
-    `${summary.blockCount}`,
-    Array.from(summary.unspent, ([tokenId, value]) => `${tokenId}:${value}`).join(" "),
-  ]);
-  const columns = ["account", "name", "addresses", "payments", "pending", "blocks", "unspent by token"];
-  if (rows.length > 0) printTable(terminal, [columns, ...rows]);
-  if (monitors.length === 0) return;
-  printTable(terminal, [
-    ["monitor", "first subaddress", "subaddresses", "first block"],
-    ...monitors.map((monitor) => [
-      monitor.name,
-      `${monitor.firstSubaddress}`,
-      `${monitor.numSubaddresses}`,
-      `${monitor.firstBlock}`,
-    ]),
-  ]);
+    .action((path: string) => previewMigration(path, terminal));
 }

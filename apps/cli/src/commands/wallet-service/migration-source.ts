@@ -1,7 +1,14 @@
 import { statSync } from "node:fs";
-import { type ForeignWallet, readFullService, readMobilecoind } from "@mobilecoin-ts/wallet-service";
+import {
+  checkMigration,
+  type ForeignWallet,
+  monitorIdOf,
+  readFullService,
+  readMobilecoind,
+} from "@mobilecoin-ts/wallet-service";
 import { CliError } from "../../core/cli-error.ts";
 import { normalizePassphrase } from "../../terminal/secret-text.ts";
+import { printLine, printTable, type Terminal } from "../../terminal/terminal.ts";
 import { tryPassphrases } from "./passphrase.ts";
 
 /** The variable that holds the password of the database to migrate. */
@@ -26,4 +33,46 @@ export async function readWalletToMigrate(path: string): Promise<ForeignWallet> 
   throw new CliError("a mobilecoind password must be 32 bytes", {
     advice: `set ${VARIABLE} to the password as 64 hex digits`,
   });
+}
+
+/** Reads all of a database as a migration would, and prints its contents. Throws the same errors as the migration. */
+export async function previewMigration(path: string, terminal: Terminal): Promise<void> {
+  using wallet = await readWalletToMigrate(path);
+  const { accounts, gifts, monitors } = wallet;
+  const pendingCounts = await checkMigration(wallet);
+  printLine(terminal, `${accounts.length} accounts, ${gifts.length} gift codes, ${monitors.length} monitors`);
+  if (accounts.length > 0) {
+    printTable(terminal, [
+      ["account", "name", "addresses", "payments", "pending", "blocks", "unspent by token"],
+      ...accounts.map(({ id, summary }) => [
+        id,
+        summary.name,
+        `${summary.addressCount}`,
+        `${summary.transactionCount}`,
+        `${pendingCounts.get(id)}`,
+        `${summary.blockCount}`,
+        formatBalances(summary.unspent),
+      ]),
+    ]);
+  }
+  if (monitors.length > 0) {
+    printTable(terminal, [
+      ["monitor", "first subaddress", "subaddresses", "first block", "id", "blocks", "unspent by token"],
+      ...monitors.map(({ snapshot, ...monitor }) => [
+        monitor.name,
+        `${monitor.firstSubaddress}`,
+        `${monitor.numSubaddresses}`,
+        `${monitor.firstBlock}`,
+        Buffer.from(monitorIdOf({ ...monitor, address: monitor.accountKey.defaultSubaddress })).toString(
+          "hex",
+        ),
+        `${snapshot?.blockCount ?? "unknown"}`,
+        snapshot ? formatBalances(snapshot.unspent) : "unknown",
+      ]),
+    ]);
+  }
+}
+
+function formatBalances(balances: ReadonlyMap<bigint, bigint>): string {
+  return Array.from(balances, ([tokenId, value]) => `${tokenId}:${value}`).join(" ");
 }

@@ -18,6 +18,7 @@ const MIGRATIONS: readonly (() => Write<void>)[] = [
     yield* createTable("payments", ["seq", "account seq"]);
     yield* createTable("deposits", ["seq"]);
     yield* createTable("audit", ["seq"]);
+    yield* createTable("migrated", ["account", "state"]);
   },
 ];
 

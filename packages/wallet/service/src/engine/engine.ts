@@ -67,7 +67,8 @@ export interface WalletEngine extends EngineLists, AsyncDisposable {
   importFromHardwareWallet(options?: AccountOptions): Promise<ServiceAccount>;
   /**
    * Migrates an account and its history from other wallet software. Payments that can still enter the ledger are
-   * tracked until they are final. Existing data is left unchanged, so the call is safe to repeat.
+   * tracked until they are final. Existing data is left unchanged, so the call is safe to repeat. Once the account has
+   * scanned the blocks of `snapshot`, the engine logs whether its balances match.
    */
   takeOver(account: TakenAccount): Promise<ServiceAccount>;
   /** Removes an account with its addresses and transaction logs. Published deposits stay in the feed. */
@@ -172,11 +173,32 @@ export interface AccountOptions {
 
 /** An account that was read from the database of other wallet software. */
 export interface TakenAccount {
+  /** The id that the other software used, which the account keeps. Defaults to the id of its main address. */
+  readonly id?: string;
   readonly keys: ImportedKeys;
   readonly options: AccountOptions;
   /** The comments of the assigned addresses, by subaddress index. */
   readonly comments: ReadonlyMap<bigint, string>;
   readonly transactions: Iterable<TakenTransaction>;
+  /** The known key images of a view-only account. */
+  readonly keyImages?: Iterable<SyncedTxo>;
+  readonly snapshot?: SourceSnapshot | undefined;
+}
+
+/** The balances that other wallet software recorded for the outputs in a range of blocks and subaddresses. */
+export interface SourceSnapshot {
+  /** Names the account or monitor in log messages. */
+  readonly label: string;
+  /** Changes if the source has more to migrate although the other fields are the same. */
+  readonly revision: string;
+  readonly firstBlock: BlockIndex;
+  /** The number of blocks that the other software had scanned. */
+  readonly blockCount: BlockCount;
+  /** Inclusive bounds on the subaddress index. */
+  readonly firstSubaddress: bigint;
+  readonly lastSubaddress: bigint;
+  /** The unspent amounts, in smallest units by token id. */
+  readonly unspent: ReadonlyMap<bigint, bigint>;
 }
 
 export interface TakenTransaction {

@@ -9,11 +9,14 @@ import type {
   Store,
 } from "@mobilecoin-ts/sdk";
 import type { Logger } from "@mobilecoin-ts/service";
-import { type Tx, txCodec } from "@mobilecoin-ts/transaction";
+import type { Tx } from "@mobilecoin-ts/transaction";
 import { EngineListMethods, type ListSource } from "../compat/sync-lists.ts";
 import { type Connection, read, stream } from "../database/program.ts";
-import { BATCH_SIZE, mapEntries } from "../database/table.ts";
+import { mapEntries } from "../database/table.ts";
 import type { EngineRecords } from "../records/stored-value.ts";
+import { BalanceChecks } from "../takeover/balance-checks.ts";
+import { migrateAccount } from "../takeover/migrate-account.ts";
+import { MigratedRows } from "../takeover/migrated-rows.ts";
 import type { AccountContext } from "./accounts/account-wallet.ts";
 import { requireNewKeys } from "./accounts/admission.ts";
 import { AdmittedAccounts } from "./accounts/admitted-accounts.ts";
@@ -43,7 +46,6 @@ import { type AccountKeys, type AccountRecord, keysOf, storedKeys } from "./stor
 import { openAuditEntries } from "./store/audit-entries.ts";
 import type { Tables } from "./store/tables.ts";
 import { removeRows, type Update } from "./views/account-index.ts";
-import { migratedLog } from "./views/migrated-log.ts";
 import { accountNotFound, logNotFound, Queries } from "./views/queries.ts";
 import { createReads, readCurrent } from "./views/reads.ts";
 import { TableWriter } from "./views/table-writer.ts";
@@ -53,9 +55,6 @@ import { hashTotals } from "./views/totals.ts";
  * The number of addresses that full-service assigns to a new account: the main address and the legacy change address.
  */
 const FIRST_ASSIGNED = 2n;
-
-/** The record kind for the transactions of migrated logs, which no wallet's journal has. */
-const MIGRATED_TRANSACTION = "migrated-transaction";
 
 /** The number of recent deposits among which the newest one is compared with the ledger. */
 const RECENT_DEPOSITS = 100;
@@ -94,6 +93,7 @@ export class OpenedEngine extends EngineListMethods implements WalletEngine {
   readonly #admitted = new AdmittedAccounts();
   readonly #feed: DepositFeed;
   readonly #follower: BlockFollower;
+  readonly #balanceChecks: BalanceChecks;
   readonly #listeners = new Set<(event: EngineEvent) => void>();
   /** Serializes the addition and removal of accounts. */
   readonly #changes = new TaskQueue();
@@ -146,6 +146,7 @@ export class OpenedEngine extends EngineListMethods implements WalletEngine {
     this.audit = audit;
     this.reads = createReads(this.#context, queries);
     this.#feed = feed;
+    this.#balanceChecks = new BalanceChecks(options);
     const merging = new AutoMerging(options.merging, async function* (id) {
       await writer.flush();
       yield* stream(connection, queries.logs.listMerges(id));
@@ -156,7 +157,11 @@ export class OpenedEngine extends EngineListMethods implements WalletEngine {
       feed,
       context: this.#context,
       onSynced: (account) =>
-        void Promise.all([merging.run(account, signal), pool.refill(account, signal)]).catch(onFailure),
+        void Promise.all([
+          merging.run(account, signal),
+          pool.refill(account, signal),
+          this.#balanceChecks.run(account),
+        ]).catch(onFailure),
       emit: (event) => this.#emit(event),
     });
   }
@@ -171,6 +176,7 @@ export class OpenedEngine extends EngineListMethods implements WalletEngine {
       recent[0]?.value.cursor,
     );
     try {
+      await engine.#balanceChecks.load();
       for await (const record of stream(
         connection,
         tables.accounts.list(
@@ -226,27 +232,14 @@ export class OpenedEngine extends EngineListMethods implements WalletEngine {
     return this.importAccount({ ...keys, isManagedByHardwareWallet: true }, options);
   }
 
-  async takeOver({ keys, options, comments, transactions }: TakenAccount): Promise<ManagedAccount> {
-    const { writer } = this.#context;
-    const id = accountIdOf(newRecord(keys, options, false).mainAddress);
-    const account = this.#accounts.get(id) ?? (await this.#add(keys, options, "migrated"));
-    await account.assigned.takeOver(comments);
-    const { opened } = account;
-    await account.lookAt({ from: 0n, to: account.assigned.next });
-    for (const { log, tx } of transactions) {
-      const declared = migratedLog(account, { log, tx });
-      opened.index.add({ declared });
-      if (log.status === "pending" || log.status === "signed")
-        await opened.runStep(log.idempotencyKey, undefined, (wallet) =>
-          wallet.adopt(log.idempotencyKey, tx, { isSent: log.status === "pending" }),
-        );
-      else
-        await this.records.update(MIGRATED_TRANSACTION, `${id} ${log.idempotencyKey}`, () =>
-          txCodec.encode(tx),
-        );
-      if (writer.backlog >= BATCH_SIZE) await writer.flush();
-    }
-    await writer.flush();
+  async takeOver(source: TakenAccount): Promise<ManagedAccount> {
+    const { keys, options } = source;
+    const derived = this.#accounts.get(accountIdOf(newRecord(keys, options, false).mainAddress));
+    // Releases 0.2 and 0.3 gave a migrated view-only account the id of its main address.
+    const isSame = source.id === undefined || (derived?.kind === "viewOnly" && "viewAccountKey" in keys);
+    const known = this.#accounts.get(source.id ?? "") ?? (isSame ? derived : undefined);
+    const account = known ?? (await this.#add(keys, options, "migrated", source.id));
+    await migrateAccount(this.#context, this.#balanceChecks, account, source);
     return account;
   }
 
@@ -268,8 +261,8 @@ export class OpenedEngine extends EngineListMethods implements WalletEngine {
     const { wallet } = this.account(accountId).opened;
     const built = (await wallet.payment(idempotencyKey)) && (await wallet.transaction(idempotencyKey));
     if (built !== undefined) return "tx" in built ? built.tx : undefined;
-    const migrated = await this.records.get(MIGRATED_TRANSACTION, `${accountId} ${idempotencyKey}`);
-    return migrated && txCodec.decode(migrated);
+    const { connection, tables } = this.#options;
+    return read(connection, new MigratedRows(tables, accountId).findTransaction(idempotencyKey));
   }
 
   get ledger(): LedgerReads {
@@ -324,14 +317,19 @@ export class OpenedEngine extends EngineListMethods implements WalletEngine {
     return this.close();
   }
 
-  #add(imported: ImportedKeys, options: AccountOptions, origin: AccountOrigin): Promise<ManagedAccount> {
+  #add(
+    imported: ImportedKeys,
+    options: AccountOptions,
+    origin: AccountOrigin,
+    migratedId?: string,
+  ): Promise<ManagedAccount> {
     return this.#changes.run(async () => {
       if (this.#closing.signal.aborted) throw shuttingDown();
       const { connection, tables } = this.#options;
       const isNew = origin === "created";
-      const value = newRecord(imported, options, isNew);
+      const value = { ...newRecord(imported, options, isNew), migratedId };
       const { mainAddress } = value;
-      const owner = { id: accountIdOf(mainAddress), keys: keysOf(value), mainAddress };
+      const owner = { id: migratedId ?? accountIdOf(mainAddress), keys: keysOf(value), mainAddress };
       const sameId = this.#accounts.get(owner.id);
       const similar = origin === "migrated" ? [] : this.#admitted.findByViewKey(owner);
       requireNewKeys(owner, sameId ? [sameId] : similar);
@@ -395,7 +393,8 @@ export class OpenedEngine extends EngineListMethods implements WalletEngine {
         stored.map(({ key }) => key),
       );
     });
-    await removeRows(connection, account, [tables.addresses, tables.payments]);
+    await removeRows(connection, account, [tables.migrated, tables.addresses, tables.payments]);
+    this.#balanceChecks.forget(account);
   }
 
   #emit(event: EngineEvent): void {

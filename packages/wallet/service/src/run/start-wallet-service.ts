@@ -76,7 +76,7 @@ export async function startWalletService(options: WalletServiceOptions): Promise
         await openEngineOn(async () => connection, { ...engineOptions, store: new RecordStore(connection) }),
       );
     } else engine = await openDirectory(folder, engineOptions, parts);
-    if (options.takesOver !== undefined) await takeOver(engine, options.takesOver);
+    if (options.takesOver !== undefined) await takeOver(engine, options.takesOver, { logger });
     const port = await claimed?.freePort();
     served = parts.use(await serveEngine(engine, { ...options, metrics, ...known({ port }) }));
     leaseLost.throwIfAborted();

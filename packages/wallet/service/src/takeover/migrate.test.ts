@@ -132,6 +132,9 @@ describe("mobilecoind", () => {
     const accounts = await takeOver(engine, few);
     expect(await takeOver(engine, few)).toEqual(accounts);
     expect(engine.accounts).toHaveLength(2);
+    await engine.removeAccount(accounts[0]!.id);
+    expect(await takeOver(engine, few)).toEqual([accounts[1]]);
+    expect(engine.accounts).toHaveLength(1);
     expect(readdirSync(join(directory, "db"))).toEqual(["data.mdb"]);
   });
 

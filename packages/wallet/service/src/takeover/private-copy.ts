@@ -1,4 +1,4 @@
-import { constants, copyFileSync, existsSync, mkdtempSync, rmSync } from "node:fs";
+import { chmodSync, constants, copyFileSync, existsSync, mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 
@@ -9,11 +9,12 @@ import { join } from "node:path";
 export class PrivateCopy implements Disposable {
   readonly directory = mkdtempSync(join(tmpdir(), "mobilecoin-take-over-"));
 
-  /** Copies a file if it exists, and returns the path of the copy. */
-  add(source: string, name: string): string {
+  /** Copies a file if it exists. The copy is writable even if the original is not. */
+  add(source: string, name: string): void {
+    if (!existsSync(source)) return;
     const path = join(this.directory, name);
-    if (existsSync(source)) copyFileSync(source, path, constants.COPYFILE_FICLONE);
-    return path;
+    copyFileSync(source, path, constants.COPYFILE_FICLONE);
+    chmodSync(path, 0o600);
   }
 
   [Symbol.dispose](): void {

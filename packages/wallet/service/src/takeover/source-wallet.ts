@@ -1,5 +1,5 @@
 import type { AccountKey } from "@mobilecoin-ts/account";
-import type { TakenAccount } from "../engine/engine.ts";
+import type { SourceSnapshot, TakenAccount } from "../engine/engine.ts";
 import type { StoredGift } from "../json-rpc/v1/gift-store.ts";
 import type { SpentInput } from "../mobilecoind/spend-attempts.ts";
 
@@ -19,7 +19,7 @@ export interface ForeignAccount extends TakenAccount {
     readonly name: string;
     readonly addressCount: number;
     readonly transactionCount: number;
-    /** The number of submitted transactions that are still pending. */
+    /** The number of submitted transactions that the source lists as pending. */
     readonly openCount: number;
     /** The unspent balances according to the source database, by token id. */
     readonly unspent: ReadonlyMap<bigint, bigint>;
@@ -35,4 +35,6 @@ export interface ForeignMonitor {
   readonly numSubaddresses: bigint;
   readonly firstBlock: bigint;
   readonly name: string;
+  /** Undefined if the database does not record which monitor owns each output. */
+  readonly snapshot?: SourceSnapshot | undefined;
 }

@@ -22,7 +22,7 @@ const TABLES = `
     subaddress_index UNSIGNED BIG INT NOT NULL, comment VARCHAR NOT NULL DEFAULT '');
   CREATE TABLE txos (id VARCHAR NOT NULL PRIMARY KEY, account_id VARCHAR, value UNSIGNED BIG INT NOT NULL,
     token_id UNSIGNED BIG INT NOT NULL, public_key BLOB NOT NULL, subaddress_index UNSIGNED BIG INT,
-    received_block_index UNSIGNED BIG INT, spent_block_index UNSIGNED BIG INT, confirmation BLOB);
+    received_block_index UNSIGNED BIG INT, spent_block_index UNSIGNED BIG INT, confirmation BLOB, key_image BLOB);
   CREATE TABLE transaction_logs (id VARCHAR NOT NULL PRIMARY KEY, account_id VARCHAR NOT NULL, fee_value UNSIGNED BIG INT NOT NULL,
     fee_token_id UNSIGNED BIG INT NOT NULL, submitted_block_index UNSIGNED BIG INT, tombstone_block_index UNSIGNED BIG INT,
     finalized_block_index UNSIGNED BIG INT, comment TEXT NOT NULL DEFAULT '', tx BLOB NOT NULL, failed BOOLEAN NOT NULL);
@@ -63,7 +63,16 @@ export async function writeFullServiceDatabase(path: string, engine: WalletEngin
           const amounts = [amount.value, amount.tokenId] as const;
           const nothing = [undefined, undefined, undefined] as const;
           const confirmation = wrapped(confirmationNumber);
-          insert("txos", txoId, undefined, ...amounts, wrapped(publicKey), ...nothing, confirmation);
+          insert(
+            "txos",
+            txoId,
+            undefined,
+            ...amounts,
+            wrapped(publicKey),
+            ...nothing,
+            confirmation,
+            undefined,
+          );
           database.prepare("UPDATE txos SET confirmation = ? WHERE id = ?").run(confirmation, txoId);
           insert("transaction_output_txos", log.id, txoId, codeOf(recipient), isChange);
         }
@@ -93,7 +102,17 @@ function insertAccount(
     if (txo.receivedBlockIndex === undefined) continue;
     const { amount, txOut, subaddressIndex, receivedBlockIndex, spentBlockIndex } = txo;
     const indices = [subaddressIndex, receivedBlockIndex, spentBlockIndex] as const;
-    insert("txos", txo.id, id, amount.value, amount.tokenId, wrapped(txOut.publicKey), ...indices, undefined);
+    insert(
+      "txos",
+      txo.id,
+      id,
+      amount.value,
+      amount.tokenId,
+      wrapped(txOut.publicKey),
+      ...indices,
+      undefined,
+      txo.keyImage && wrapped(txo.keyImage),
+    );
   }
 }
 

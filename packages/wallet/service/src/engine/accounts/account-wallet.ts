@@ -1,4 +1,5 @@
 import { AccountKey, type PublicAddress } from "@mobilecoin-ts/account";
+import { bytesToHex, hexToBytes } from "@mobilecoin-ts/crypto";
 import { type Clock, pause, TaskQueue } from "@mobilecoin-ts/runtime";
 import type {
   LedgerHeights,
@@ -9,8 +10,10 @@ import type {
   Subaddresses,
 } from "@mobilecoin-ts/sdk";
 import type { BlockCount } from "@mobilecoin-ts/transaction";
+import { txoSyncResponseFile } from "@mobilecoin-ts/transaction/offline";
 import { collect, read, stream } from "../../database/program.ts";
 import { mapEntries } from "../../database/table.ts";
+import { MigratedRows } from "../../takeover/migrated-rows.ts";
 import { AccountDeposits } from "../deposits/account-deposits.ts";
 import type { EngineHeights, RecoveryProgress } from "../engine.ts";
 import type { HardwareWallet } from "../hardware-wallet.ts";
@@ -19,11 +22,12 @@ import type { Totals } from "../store/tables.ts";
 import { AccountIndex, type Update } from "../views/account-index.ts";
 import { LogIndex } from "../views/log-index.ts";
 import type { LogRecord } from "../views/log-record.ts";
-import { isPlaced, type OwnTxo } from "../views/own-txo.ts";
+import { isPlaced, type OwnTxo, stateOf } from "../views/own-txo.ts";
 import { type BuiltPayment, inputKeysOf, readPaymentSource } from "../views/payment-view.ts";
 import { type RebuildContext, rebuildLogs, rebuildOutputs, removeStaleRows } from "../views/rebuild.ts";
 import { AccountTxos } from "./account-txos.ts";
 import type { AddressOwner, AssignedAddresses } from "./assigned-addresses.ts";
+import { accountIdOf } from "./txo-id.ts";
 
 /** The number of blocks after which an idle wallet syncs in full and saves its state. It bounds the rescan after a crash. */
 const BLOCKS_PER_SAVE = 128n;
@@ -98,6 +102,8 @@ export class AccountWallet {
   readonly #comments = new Map<string, string>();
   /** The latest change of each payment that is not in the tables yet, keyed by idempotency key. */
   readonly #unindexed = new Map<string, { readonly payment: Payment; readonly retry: () => Promise<void> }>();
+  /** The hex public keys of the unverified outputs that have not been looked up among the migrated key images. */
+  readonly #unverified = new Set<string>();
 
   private constructor(owner: WalletOwner, context: AccountContext, wallet: OpenWallet, totals: Totals) {
     this.owner = owner;
@@ -122,6 +128,8 @@ export class AccountWallet {
       output: ({ output }) => {
         const txo: OwnTxo = output;
         this.txos.put(txo);
+        if (stateOf(txo) === "unverified") this.#unverified.add(bytesToHex(txo.txOut.publicKey));
+        else if (this.#unverified.size > 0) this.#unverified.delete(bytesToHex(txo.txOut.publicKey));
         this.#add({ txo, isExternal: txo.spentIn !== undefined && !this.txos.isHeld(txo) });
       },
       payment: (payment, built) => {
@@ -187,6 +195,11 @@ export class AccountWallet {
     return !hasWork && !this.isClosed && this.index.isCommitted;
   }
 
+  /** Makes the next sync look up all unverified outputs among the migrated key images. */
+  retryKeyImages(): void {
+    for (const { txOut } of this.txos.unverified) this.#unverified.add(bytesToHex(txOut.publicKey));
+  }
+
   /** Returns whether a payment's log may be outdated, because of an unindexed change or a restored backup. */
   mayRevise(idempotencyKey: string): boolean {
     const state = this.#unindexed.get(idempotencyKey)?.payment.status.state ?? "void";
@@ -221,6 +234,7 @@ export class AccountWallet {
       if (this.isClosed) return;
       const lookups = this.#lookups;
       const blockCount = await this.wallet.catchUp({ signal: this.#closing.signal });
+      await this.#applyMigratedKeyImages();
       for (const { retry } of [...this.#unindexed.values()]) await retry().catch(this.#context.onFailure);
       await this.#context.writer.flush();
       if (this.index.totals.hasExternalSpend) await this.#reconcileFailures();
@@ -304,6 +318,26 @@ export class AccountWallet {
     this.#context.onActivity(this.owner.id);
     if (this.#deferred === undefined) this.index.add(update);
     else this.#deferred.push(update);
+  }
+
+  /** Passes migrated key images to the wallet, which accepts them only for outputs that it has found. */
+  async #applyMigratedKeyImages(): Promise<void> {
+    const { connection, tables } = this.#context;
+    const { id, keys } = this.owner;
+    if (this.#unverified.size === 0) return;
+    const names = [...this.#unverified];
+    this.#unverified.clear();
+    try {
+      const publicKeys = names.map((name) => hexToBytes(name));
+      const txos = await new MigratedRows(tables, id).findKeyImages(connection, publicKeys);
+      const accountId = hexToBytes(accountIdOf(keys.defaultSubaddress));
+      if (txos.length > 0) await this.wallet.acceptKeyImages(txoSyncResponseFile.format({ accountId, txos }));
+    } catch (error) {
+      this.#needsSync = true;
+      for (const name of names)
+        if (this.txos.find(hexToBytes(name))?.keyImage === undefined) this.#unverified.add(name);
+      throw error;
+    }
   }
 
   async #startIndexing(outputSource: string): Promise<void> {

@@ -78,7 +78,7 @@ export class ManagedAccount extends AccountPayments implements ServiceAccount {
     rescans = false,
   ): Promise<ManagedAccount> {
     const { mainAddress } = record;
-    const owner = { id: accountIdOf(mainAddress), keys: keysOf(record), mainAddress };
+    const owner = { id: record.migratedId ?? accountIdOf(mainAddress), keys: keysOf(record), mainAddress };
     const assigned = await AssignedAddresses.open(context.connection, context.tables, owner);
     await assigned.assignBefore(nextSubaddressIndex);
     const tracked = new TrackedSubaddresses(owner, context.ledger, assigned.next, record.lookedAt);

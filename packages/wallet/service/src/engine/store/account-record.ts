@@ -14,6 +14,8 @@ export type AccountKeys = AccountKey | ViewAccountKey;
 
 /** The stored record of an account. */
 export interface AccountRecord {
+  /** The id that the account had in other wallet software. Otherwise, the id is derived from the main address. */
+  readonly migratedId?: string | undefined;
   readonly name: string;
   /**
    * The encoded account key. Exactly one of `accountKey` and `viewAccountKey` is set, and `keysOf` decodes whichever is
@@ -60,6 +62,7 @@ export const accountRecordCodec: Codec<AccountRecord> = message("Account", {
   isImported: f.bool(12),
   isManagedByHardwareWallet: f.bool(13),
   isRecovering: f.bool(14),
+  migratedId: f.string(15, { optional: true }),
 });
 
 /** Decodes the keys in an account record. @throws WireError */

@@ -86,6 +86,11 @@ const textCodec = {
   decode: (bytes: Uint8Array) => new TextDecoder().decode(bytes),
 };
 
+const bytesCodec = {
+  encode: (bytes: Uint8Array) => bytes,
+  decode: (bytes: Uint8Array) => new Uint8Array(bytes),
+};
+
 export class Tables {
   readonly cipher: RowCipher;
   readonly accounts: Table<AccountRecord>;
@@ -94,6 +99,8 @@ export class Tables {
   readonly deposits: Table<StoredDeposit>;
   /** The entries of the audit log, as JSON. */
   readonly audit: Table<string>;
+  /** The transactions, key images and balance checks of migrated accounts. */
+  readonly migrated: Table<Uint8Array>;
   readonly totals: Table<Totals>;
   readonly outputs: Table<OwnTxo>;
   /** The outputs that may be deposits, and are not in the feed. */
@@ -111,6 +118,7 @@ export class Tables {
     this.payments = new Table("payments", paymentFactsCodec, cipher);
     this.deposits = new Table("deposits", storedDepositCodec, cipher);
     this.audit = new Table("audit", textCodec, cipher);
+    this.migrated = new Table("migrated", bytesCodec, cipher);
     this.totals = new Table("totals", totalsCodec, cipher);
     this.outputs = new Table("outputs", ownTxoCodec, cipher);
     this.unclassified = new Table("unclassified", ownTxoCodec, cipher);

@@ -2,11 +2,23 @@ import { realpathSync } from "node:fs";
 import { DatabaseSync } from "node:sqlite";
 import { WalletServiceError } from "../../engine/error.ts";
 import type { StoredGift } from "../../json-rpc/v1/gift-store.ts";
+import { explainDamage } from "../damage.ts";
 import { PrivateCopy } from "../private-copy.ts";
 import type { ForeignWallet } from "../source-wallet.ts";
 import { readAccount } from "./read-account.ts";
-import { Row } from "./row.ts";
+import { SourceDatabase } from "./row.ts";
 import { decryptDatabase, isPlainDatabase } from "./sqlcipher.ts";
+
+/** The columns by which a migration finds rows. Most versions of full-service index few of them. */
+const LOOKUPS = [
+  "assigned_subaddresses (account_id)",
+  "txos (id)",
+  "txos (account_id)",
+  "transaction_logs (account_id, submitted_block_index)",
+  "transaction_input_txos (transaction_log_id)",
+  "transaction_input_txos (txo_id)",
+  "transaction_output_txos (transaction_log_id)",
+];
 
 /**
  * Reads a full-service 2 database. full-service must not be running. This function reads a copy in the temporary
@@ -29,34 +41,42 @@ export function readFullService(path: string, passphrase = ""): ForeignWallet {
   } else {
     decryptDatabase(source, file, passphrase);
   }
-  const database = parts.adopt(new DatabaseSync(file), (opened) => opened.close());
-  requireKnownTables(database);
-  const accounts = rowsOf(database, "SELECT * FROM accounts ORDER BY rowid").map((row) =>
-    readAccount(database, row),
-  );
-  const gifts = rowsOf(database, "SELECT gift_code_b58, value FROM gift_codes ORDER BY id").map(
-    (row): StoredGift => ({ code: row.text("gift_code_b58"), value: row.u64("value") }),
-  );
+  const database = new SourceDatabase(parts.adopt(new DatabaseSync(file), (opened) => opened.close()));
+  const contents = explainDamage("full-service's database", () => {
+    prepareCopy(database);
+    const accounts = database
+      .all("SELECT * FROM accounts ORDER BY rowid")
+      .map((row) => explainDamage(`account ${row.id("id")}`, () => readAccount(database, row)));
+    const gifts = database
+      .all("SELECT gift_code_b58, value FROM gift_codes ORDER BY id")
+      .map((row): StoredGift => ({ code: row.text("gift_code_b58"), value: row.u64("value") }));
+    return { accounts, gifts };
+  });
   const opened = parts.move();
-  return { accounts, gifts, monitors: [], attempts: [], [Symbol.dispose]: () => opened.dispose() };
+  return { ...contents, monitors: [], attempts: [], [Symbol.dispose]: () => opened.dispose() };
 }
 
-/** Checks that the database has full-service 2's schema. @throws WalletServiceError `SourceUnsupported` */
-function requireKnownTables(database: DatabaseSync): void {
-  const columns = new Set(
-    rowsOf(database, "SELECT name FROM pragma_table_info('accounts')").map((row) => row.text("name")),
-  );
-  if (columns.has("id") && columns.has("view_only")) return;
-  throw new WalletServiceError(
-    "SourceUnsupported",
-    columns.size === 0
-      ? "this file is not a full-service database"
-      : "this database was written by full-service 1: start full-service 2 once on a copy of it to upgrade it",
-  );
-}
-
-function rowsOf(database: DatabaseSync, query: string): readonly Row[] {
-  const statement = database.prepare(query);
-  statement.setReadBigInts(true);
-  return statement.all().map((values) => new Row(values));
+/**
+ * Gives the copy the same column names for all versions of full-service 2, and indexes it.
+ *
+ * @throws WalletServiceError `SourceUnsupported`
+ */
+function prepareCopy(database: SourceDatabase): void {
+  const listColumns = (table: string) =>
+    database.all("SELECT name FROM pragma_table_info(?)", table).map((row) => row.text("name"));
+  const columns = listColumns("accounts");
+  if (!columns.includes("view_only")) {
+    throw new WalletServiceError(
+      "SourceUnsupported",
+      columns.includes("account_id_hex")
+        ? "this database was written by full-service 1: start full-service 2 once on a copy of it to upgrade it"
+        : "this file is not a full-service database",
+    );
+  }
+  if (database.all("SELECT 1 FROM accounts LIMIT 1").length === 0) return;
+  database.all("PRAGMA synchronous = OFF");
+  // Version 2.0 stored confirmation numbers under this name, which later versions use for the actual shared secret.
+  if (!listColumns("txos").includes("confirmation"))
+    database.all("ALTER TABLE txos RENAME COLUMN shared_secret TO confirmation");
+  for (const [i, lookup] of LOOKUPS.entries()) database.all(`CREATE INDEX migration_${i} ON ${lookup}`);
 }

@@ -1,0 +1,167 @@
+/**
+ * Compares migrated balances with their source. A check is stored as the last step of an account's migration, so its
+ * row also records that the migration is complete. It stays due, across restarts, until the account has scanned the
+ * source's blocks.
+ */
+import type { Logger } from "@mobilecoin-ts/service";
+import { type Codec, f, message } from "@mobilecoin-ts/wire";
+import { type Connection, read, stream } from "../database/program.ts";
+import type { OpenedAccount } from "../engine/accounts/account-wallet.ts";
+import type { SourceSnapshot } from "../engine/engine.ts";
+import type { Tables } from "../engine/store/tables.ts";
+import { addAmount, type Balances } from "./balances.ts";
+
+type CheckState = "due" | "matched" | "mismatched";
+
+/** A balance is stored in decimal, because it can exceed a u64. */
+const storedCodec: Codec<
+  Omit<SourceSnapshot, "unspent"> & { readonly unspent: readonly { tokenId: bigint; value: string }[] }
+> = message("SourceSnapshot", {
+  label: f.string(1),
+  revision: f.string(2),
+  firstBlock: f.uint64(3),
+  blockCount: f.uint64(4),
+  firstSubaddress: f.uint64(5),
+  lastSubaddress: f.uint64(6),
+  unspent: f.repeated(7, message("Unspent", { tokenId: f.uint64(1), value: f.string(2) })),
+});
+
+const snapshotCodec: Pick<Codec<SourceSnapshot>, "encode" | "decode"> = {
+  encode(snapshot) {
+    const unspent = Array.from(snapshot.unspent, ([tokenId, value]) => ({ tokenId, value: `${value}` }));
+    return storedCodec.encode({
+      ...snapshot,
+      unspent: unspent.sort((a, b) => Number(a.tokenId - b.tokenId)),
+    });
+  },
+  decode(bytes) {
+    const { unspent, ...rest } = storedCodec.decode(bytes);
+    return { ...rest, unspent: new Map(unspent.map(({ tokenId, value }) => [tokenId, BigInt(value)])) };
+  },
+};
+
+interface Context {
+  readonly connection: Connection;
+  readonly tables: Tables;
+  readonly logger: Logger;
+}
+
+export class BalanceChecks {
+  readonly #context: Context;
+  /** The checks that are due, by the keyed hash of their account's id and then by their row's key. */
+  readonly #due = new Map<string, Map<string, SourceSnapshot>>();
+
+  constructor(context: Context) {
+    this.#context = context;
+  }
+
+  /** Loads the checks that are due. */
+  async load(): Promise<void> {
+    const { connection, tables } = this.#context;
+    for (const { account, key, value } of await read(connection, tables.migrated.find(this.#select("due"))))
+      this.#remember(account, key, snapshotCodec.decode(value));
+  }
+
+  /** Returns the state of a check, or undefined if the account has not been migrated from this snapshot. */
+  async findState({ opened }: OpenedAccount, snapshot: SourceSnapshot): Promise<CheckState | undefined> {
+    const { connection, tables } = this.#context;
+    const key = this.#hash(opened.index.key, snapshot);
+    const [entry] = await read(connection, tables.migrated.find({ key }));
+    const states = ["due", "matched", "mismatched"] as const;
+    return states.find((state) => this.#select(state).state === entry?.row.state);
+  }
+
+  /** Stores a check as due, and runs it if the account has already scanned its blocks. */
+  async add(account: OpenedAccount, snapshot: SourceSnapshot): Promise<void> {
+    const { key } = account.opened.index;
+    await this.#store(key, snapshot, "due");
+    this.#remember(key, this.#hash(key, snapshot), snapshot);
+    this.#context.logger.info(
+      `migrated ${snapshot.label}; its balance will be verified once it has scanned ${snapshot.blockCount} blocks`,
+    );
+    await this.run(account);
+  }
+
+  /** Runs the account's checks whose blocks it has scanned, and logs their results. */
+  async run(account: OpenedAccount): Promise<void> {
+    const { opened } = account;
+    const due = this.#due.get(opened.index.key);
+    if (due === undefined || opened.needsSync) return;
+    for (const [key, snapshot] of [...due]) {
+      // Deleting the check keeps a concurrent call from running it too.
+      if (account.nextBlockIndex < snapshot.blockCount || !due.delete(key)) continue;
+      try {
+        const found = await this.#sumUnspent(account, snapshot);
+        // A rescan or a removal deletes the rows that were being read.
+        if (opened.isClosed) due.set(key, snapshot);
+        else await this.#store(opened.index.key, snapshot, this.#report(account.id, snapshot, found));
+      } catch (error) {
+        due.set(key, snapshot);
+        throw error;
+      }
+    }
+  }
+
+  /** Drops the checks of a removed account, given the keyed hash of its id. */
+  forget(account: string): void {
+    this.#due.delete(account);
+  }
+
+  /** Returns the account's balances at the snapshot's block, by token id. */
+  async #sumUnspent({ opened }: OpenedAccount, snapshot: SourceSnapshot): Promise<Balances> {
+    const { firstBlock, blockCount, firstSubaddress, lastSubaddress } = snapshot;
+    const sums = new Map<bigint, bigint>();
+    const filter = { minReceivedBlockIndex: firstBlock, maxReceivedBlockIndex: blockCount - 1n };
+    const outputs = opened.index.outputs.list(filter, [], function* (txos) {
+      yield* [];
+      return txos;
+    });
+    for await (const txo of stream(this.#context.connection, outputs)) {
+      const { subaddressIndex: index, spentIn = blockCount, amount } = txo;
+      if (index === undefined || index < firstSubaddress || index > lastSubaddress) continue;
+      if (spentIn >= blockCount) addAmount(sums, amount);
+    }
+    return sums;
+  }
+
+  #report(accountId: string, snapshot: SourceSnapshot, found: Balances): CheckState {
+    const { logger } = this.#context;
+    const { label, blockCount, unspent: expected } = snapshot;
+    const differences = [...new Set([...expected.keys(), ...found.keys()])].flatMap((tokenId) => {
+      const [before, now] = [expected.get(tokenId) ?? 0n, found.get(tokenId) ?? 0n];
+      return before === now ? [] : `token ${tokenId}: expected ${before}, found ${now}`;
+    });
+    if (differences.length === 0) {
+      logger.info(
+        { accountId },
+        `balance verified: ${label} matches the old database at ${blockCount} blocks`,
+      );
+      return "matched";
+    }
+    logger.error(
+      { accountId },
+      `balance mismatch: ${label} differs from the old database at ${blockCount} blocks (${differences.join("; ")}). ` +
+        "Keep the old database, and see docs/wallet-service/migration.md before you use this account",
+    );
+    return "mismatched";
+  }
+
+  #store(account: string, snapshot: SourceSnapshot, state: CheckState): Promise<void> {
+    const { connection, tables } = this.#context;
+    const value = snapshotCodec.encode(snapshot);
+    const entry = { key: this.#hash(account, snapshot), account, hashes: this.#select(state), value };
+    return connection.transact(() => tables.migrated.put([entry]));
+  }
+
+  #remember(account: string, key: string, snapshot: SourceSnapshot): void {
+    this.#due.set(account, (this.#due.get(account) ?? new Map()).set(key, snapshot));
+  }
+
+  #select(state: CheckState) {
+    return { state: this.#context.tables.hash("balance check state", state) };
+  }
+
+  #hash(account: string, snapshot: SourceSnapshot): string {
+    return this.#context.tables.hash("balance check", account, snapshotCodec.encode(snapshot));
+  }
+}
