@@ -1,7 +1,8 @@
 import { createServer, type IncomingMessage, type Server } from "node:http";
 import type { AddressInfo } from "node:net";
 import { memoryStore } from "@mobilecoin-ts/sdk";
-import { afterEach, beforeEach, expect, test } from "vitest";
+import { afterEach, beforeEach, expect, test, vi } from "vitest";
+import { StoredValue } from "../../records/stored-value.ts";
 import { eventually } from "../../testing/eventually.ts";
 import { depositOf, ScriptedEngine } from "../../testing/scripted-engine.ts";
 import { accountSource, depositSource } from "../deposit-source.ts";
@@ -144,6 +145,39 @@ test("after a restart, sends only the events that were not delivered yet", async
   await webhooks.close();
   await open();
   expect(webhooks.all).toEqual([]);
+});
+
+test("overlapping resumes leave one delivery, which ends with the webhook's removal", async () => {
+  const { id } = (await webhooks.add(settings())).webhook;
+  await webhooks.add(settings({ url: other.url }));
+  await Promise.all([webhooks.resume(id), webhooks.resume(id), webhooks.resume(id)]);
+  scripted.deposit(depositOf(0));
+  await eventually(() => expect(webhooks.all[0]!.progress.cursor).toBe("c0"));
+  const results = await Promise.allSettled([webhooks.resume(id), webhooks.remove(id), webhooks.resume(id)]);
+  expect(results.map(({ status }) => status)).toEqual(["fulfilled", "fulfilled", "rejected"]);
+  scripted.deposit(depositOf(1), depositOf(2));
+  await eventually(() => expect(other.cursors).toEqual(["c0", "c1", "c2"]));
+  expect(receiver.cursors).toEqual(["c0"]);
+  expect(webhooks.all).toHaveLength(1);
+});
+
+test("no delivery outlives closing, or an opening that fails", async () => {
+  const { id } = (await webhooks.add(settings())).webhook;
+  await Promise.all([webhooks.resume(id), webhooks.close()]);
+  await expect(webhooks.resume(id)).rejects.toMatchObject({ code: "Closed" });
+  await expect(open("not a URL")).rejects.toMatchObject({ code: "InvalidArgument" });
+  await open();
+  scripted.deposit(depositOf(0), depositOf(1));
+  await eventually(() => expect(webhooks.all[0]!.progress.cursor).toBe("c1"));
+  expect(receiver.cursors).toEqual(["c0", "c1"]);
+});
+
+test("a resume that cannot be stored does not stop the deliveries", async () => {
+  const { id } = (await webhooks.add(settings())).webhook;
+  vi.spyOn(StoredValue.prototype, "update").mockRejectedValueOnce(new Error("the disk is full"));
+  await expect(webhooks.resume(id)).rejects.toThrow("the disk is full");
+  scripted.deposit(depositOf(0));
+  await eventually(() => expect(receiver.cursors).toEqual(["c0"]));
 });
 
 test("follows redirects up to the limit, and resends the same message", async () => {

@@ -1,6 +1,6 @@
 import { randomBytes } from "node:crypto";
 import { list } from "@mobilecoin-ts/documents";
-import { type Clock, wallClock } from "@mobilecoin-ts/runtime";
+import { type Clock, TaskQueue, wallClock } from "@mobilecoin-ts/runtime";
 import { type Logger, silentLogger } from "@mobilecoin-ts/service";
 import { WalletServiceError } from "../../engine/error.ts";
 import { type EngineRecords, StoredValue } from "../../records/stored-value.ts";
@@ -37,12 +37,15 @@ const ACCOUNTS_WEBHOOK = "accounts";
 
 /**
  * Delivers events to webhooks. Each webhook has its own connection and progress, so a failing receiver does not delay
- * deliveries to other receivers.
+ * deliveries to other receivers. Changes run one at a time, so a webhook never has more than one delivery, and has none
+ * once it is removed or the webhooks are closed.
  */
 export class Webhooks implements AsyncDisposable {
   readonly #options: Required<Omit<WebhooksOptions, "accountsUrl">>;
   readonly #stored: StoredValue<readonly StoredWebhook[]>;
   readonly #deliveries = new Map<string, Delivery>();
+  readonly #changes = new TaskQueue();
+  #isClosed = false;
 
   private constructor(options: WebhooksOptions) {
     this.#options = { clock: wallClock, logger: silentLogger, ...options };
@@ -56,14 +59,21 @@ export class Webhooks implements AsyncDisposable {
   static async open(options: WebhooksOptions): Promise<Webhooks> {
     const webhooks = new Webhooks(options);
     const { accountsUrl } = options;
-    const others = ((await webhooks.#stored.get()) ?? []).filter(({ id }) => id !== ACCOUNTS_WEBHOOK);
-    for (const webhook of others) await webhooks.#start(webhook);
+    const all = ((await webhooks.#stored.get()) ?? []).filter(({ id }) => id !== ACCOUNTS_WEBHOOK);
     if (accountsUrl === undefined) await webhooks.#progressOf(ACCOUNTS_WEBHOOK).remove();
     else {
       const target = { url: accountsUrl, topic: "accounts", allowPrivate: true, redirects: 10 } as const;
       requireUrl(target);
-      await webhooks.#start({ ...target, id: ACCOUNTS_WEBHOOK, createdAt: 0, secret: newWebhookSecret() });
+      all.push({ ...target, id: ACCOUNTS_WEBHOOK, createdAt: 0, secret: newWebhookSecret() });
     }
+    // No delivery starts until all are loaded, because the caller cannot stop them if this method throws.
+    const loaded = new Map<StoredWebhook, Progress>();
+    for (const webhook of all) {
+      // A webhook without stored progress gets only future events.
+      const initial = startingAfter(options.sources[webhook.topic].last());
+      loaded.set(webhook, await webhooks.#progressOf(webhook.id).update((current) => current ?? initial));
+    }
+    for (const [webhook, progress] of loaded) webhooks.#start(webhook, progress);
     return webhooks;
   }
 
@@ -89,19 +99,23 @@ export class Webhooks implements AsyncDisposable {
     const secret = newWebhookSecret();
     const id = randomBytes(6).toString("hex");
     const webhook = { ...target, id, createdAt: this.#options.clock.now(), secret };
-    await this.#progressOf(id).update(() => startingAfter(cursor));
-    await this.#stored.update((webhooks = []) => [...webhooks, webhook]);
-    await this.#start(webhook);
+    await this.#change(async () => {
+      const progress = await this.#progressOf(id).update(() => startingAfter(cursor));
+      await this.#stored.update((webhooks = []) => [...webhooks, webhook]);
+      this.#start(webhook, progress);
+    });
     return { webhook, secret };
   }
 
   /** Removes a webhook. @throws WalletServiceError `WebhookNotFound` */
-  async remove(id: string): Promise<void> {
-    const delivery = this.#deliveryOf(id);
-    await this.#stored.update((webhooks = []) => webhooks.filter((webhook) => webhook.id !== id));
-    this.#deliveries.delete(id);
-    await delivery.stop();
-    await this.#progressOf(id).remove();
+  remove(id: string): Promise<void> {
+    return this.#change(async () => {
+      const delivery = this.#deliveryOf(id);
+      await this.#stored.update((webhooks = []) => webhooks.filter((webhook) => webhook.id !== id));
+      this.#deliveries.delete(id);
+      await delivery.stop();
+      await this.#progressOf(id).remove();
+    });
   }
 
   /**
@@ -109,28 +123,42 @@ export class Webhooks implements AsyncDisposable {
    *
    * @throws WalletServiceError `WebhookNotFound`
    */
-  async resume(id: string): Promise<void> {
-    const delivery = this.#deliveryOf(id);
-    await delivery.stop();
-    await this.#progressOf(id).update(() => startingAfter(delivery.progress.cursor));
-    await this.#start(delivery.webhook);
+  resume(id: string): Promise<void> {
+    return this.#change(async () => {
+      const delivery = this.#deliveryOf(id);
+      await delivery.stop();
+      let { progress } = delivery;
+      try {
+        progress = await this.#progressOf(id).update(() => startingAfter(delivery.progress.cursor));
+      } finally {
+        // If the write fails, the webhook continues as it was.
+        this.#start(delivery.webhook, progress);
+      }
+    });
   }
 
   /** Stops all deliveries. They resume when the webhooks are reopened. */
-  async close(): Promise<void> {
-    await Promise.all(Array.from(this.#deliveries.values(), (delivery) => delivery.stop()));
+  close(): Promise<void> {
+    this.#isClosed = true;
+    return this.#changes.run(async () => {
+      await Promise.all(Array.from(this.#deliveries.values(), (delivery) => delivery.stop()));
+    });
   }
 
   [Symbol.asyncDispose](): Promise<void> {
     return this.close();
   }
 
-  async #start(webhook: StoredWebhook): Promise<void> {
+  /** Queues a change. @throws WalletServiceError `Closed` */
+  async #change(change: () => Promise<void>): Promise<void> {
+    if (this.#isClosed) throw new WalletServiceError("Closed", "the service is shutting down");
+    await this.#changes.run(change);
+  }
+
+  #start(webhook: StoredWebhook, progress: Progress): void {
     const { sources, clock, logger } = this.#options;
     const source = sources[webhook.topic];
     const stored = this.#progressOf(webhook.id);
-    // A webhook without stored progress gets only future events.
-    const progress = await stored.update((current) => current ?? startingAfter(source.last()));
     this.#deliveries.set(webhook.id, new Delivery({ webhook, source, stored, progress, clock, logger }));
   }
 
