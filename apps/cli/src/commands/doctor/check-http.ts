@@ -102,6 +102,7 @@ function checkWalletService(
     unreachable: "the network has stopped responding",
     ledgerBehind: `its ledger or Fog is ${behind} blocks behind the network`,
     ledgerMismatch: "its ledger or wallet database belongs to a different chain than the network",
+    storeUnavailable: "it cannot write to its database, for example because the disk is full",
     scanning: `it has ${behind} blocks left to scan`,
   };
   if (findings.isHealthy) {
