@@ -67,10 +67,15 @@ export interface RpcErrorResponse {
  * values that explain the error. If full-service has the same error, `data.server_error` is full-service's error
  * variant and `data.details` starts with full-service's message. The message of an unexpected exception is withheld,
  * because it may contain a secret.
+ *
+ * @param maySubmit Whether the method submits transactions. An unexpected exception then leaves the outcome unknown.
  */
-export function errorResponse(error: unknown): RpcErrorResponse {
+export function errorResponse(error: unknown, maySubmit = false): RpcErrorResponse {
   if (!(error instanceof CodedError)) {
-    return errorResponse(new RpcError("Internal", "the service failed unexpectedly; see its log"));
+    const advice = maySubmit
+      ? ". The transaction may have been submitted, so check its log or repeat the call with the same idempotency_key or tx_proposal"
+      : "";
+    return errorResponse(new RpcError("Internal", `the service failed unexpectedly; see its log${advice}`));
   }
   const known: CodedError<string> = error;
   const [code, message] = Object.entries(KINDS).find(([name]) => name === known.code)?.[1] ?? INTERNAL;

@@ -57,16 +57,17 @@ export async function buildSigned({ account, order }: AccountOrder): Promise<Sig
 
 /**
  * Builds and submits a payment. The returned proposal is undefined if the payment with this idempotency key was already
- * sent, either by another wallet or before this service was restored from a backup.
+ * sent, either by another wallet or before this service was restored from a backup, or if it cannot be read.
  */
 export async function buildAndSubmit(
   { account, order }: AccountOrder,
   comment: string | undefined,
 ): Promise<{ readonly transactionLog: TransactionLog; readonly txProposal: SignedTransaction | undefined }> {
   if (!canSign(account)) throw viewOnly();
-  const { id } = await account.pay(order, known({ comment }));
-  const built = await account.describe(id);
-  return { transactionLog: built.log, txProposal: built.tx && { ...built, tx: built.tx } };
+  const log = await account.pay(order, known({ comment }));
+  // The transaction has left, so an error would invite the caller to pay again. The log alone is a complete result.
+  const built = await account.describe(log.id).catch(() => undefined);
+  return { transactionLog: built?.log ?? log, txProposal: built?.tx && { ...built, tx: built.tx } };
 }
 
 function viewOnly(): RpcError {

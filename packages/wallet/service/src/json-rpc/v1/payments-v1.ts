@@ -1,6 +1,6 @@
 import { DEFAULT_SUBADDRESS, FIRST_RESERVED_SUBADDRESS } from "@mobilecoin-ts/account";
 import { MOB_TOKEN_ID } from "@mobilecoin-ts/transaction";
-import type { ServiceOrder, WalletEngine } from "../../engine/engine.ts";
+import type { ServiceOrder, TransactionLog, WalletEngine } from "../../engine/engine.ts";
 import { submitTransaction } from "../../engine/payments/submit-transaction.ts";
 import { RpcError } from "../error.ts";
 import { method } from "../method.ts";
@@ -66,6 +66,11 @@ async function build(order: AccountOrder) {
   return { txProposal, transactionLogId: txProposal.log.id };
 }
 
+/** Returns the v1 log of a submitted payment. A failed read only omits a detail, because an error would invite a repayment. */
+function submittedLog({ reads }: WalletEngine, log: TransactionLog) {
+  return sentLog({ findTxo: (by) => reads.findTxo(by).catch(() => undefined) }, log);
+}
+
 export const paymentMethodsV1 = [
   method("build_transaction", {
     summary: "Builds and signs a MOB payment for submit_transaction.",
@@ -124,7 +129,7 @@ export const paymentMethodsV1 = [
         await paymentOrder(engine, params),
         comment,
       );
-      return { transactionLog: await sentLog(engine, transactionLog), txProposal };
+      return { transactionLog: await submittedLog(engine, transactionLog), txProposal };
     },
   }),
   method("submit_transaction", {
@@ -140,7 +145,7 @@ export const paymentMethodsV1 = [
     async run({ engine }, { txProposal, ...options }) {
       const log = await submitTransaction(engine, { ...txProposal, ...options });
       return {
-        transactionLog: log && options.accountId !== undefined ? await sentLog(engine, log) : undefined,
+        transactionLog: log && options.accountId !== undefined ? await submittedLog(engine, log) : undefined,
       };
     },
   }),

@@ -1,4 +1,4 @@
-import type { LoggedOutput, TransactionLog, Txo, WalletEngine } from "../../engine/engine.ts";
+import type { LoggedOutput, TransactionLog, Txo, WalletEngine, WalletReads } from "../../engine/engine.ts";
 import { WalletServiceError } from "../../engine/error.ts";
 import {
   bool,
@@ -54,7 +54,10 @@ const CONSTANT_FIELDS = {
 };
 
 /** Returns the v1 log of a transaction that an account built. */
-export async function sentLog({ reads }: WalletEngine, log: TransactionLog): Promise<TransactionLogV1> {
+export async function sentLog(
+  reads: Pick<WalletReads, "findTxo">,
+  log: TransactionLog,
+): Promise<TransactionLogV1> {
   const inputTxos: WrittenBy<typeof txoFields>[] = [];
   for (const { txoId: id, amount } of log.inputs) {
     // Empty if the account has not scanned the block that contains the input.
