@@ -5,9 +5,10 @@ import type { WalletEngine } from "../engine/engine.ts";
 import type { Caller, Guard } from "../guard/guard.ts";
 import { errorResponse, RpcError } from "./error.ts";
 import type { Method } from "./method.ts";
+import { type ResponseBody, readAhead } from "./response-body.ts";
 import type { ServiceFacts } from "./service-facts.ts";
 import { isIdempotencyKeyName } from "./values/idempotency-key.ts";
-import { formatJsonLine, type Json } from "./values/json.ts";
+import { formatJsonLine, isJsonText, type Json, type JsonText } from "./values/json.ts";
 
 /**
  * The guard that decides whether a call may proceed and which view of the engine the call uses. If the guard implements
@@ -28,9 +29,9 @@ export interface ApiOptions {
 }
 
 /** A response with its HTTP status. */
-export interface ApiResponse {
+export interface ApiResponse<Body = ResponseBody> {
   readonly status: number;
-  readonly body: string;
+  readonly body: Body;
 }
 
 interface CallOptions {
@@ -41,11 +42,6 @@ interface CallOptions {
 const MAX_BATCH = 1000;
 /** The maximum number of JSON elements in a request. Syncing a view-only account requires five elements per output. */
 const MAX_ELEMENTS = 1_000_000;
-
-interface RequestResponse {
-  readonly status: number;
-  readonly body: Json;
-}
 
 /** A JSON-RPC 2.0 handler that serves the methods of one API version. */
 export class JsonRpcApi {
@@ -62,22 +58,21 @@ export class JsonRpcApi {
   /**
    * Returns an error response if the caller has no valid API key. Returns undefined if the request body may be read.
    */
-  authenticate(caller: Caller): ApiResponse | undefined {
+  authenticate(caller: Caller): ApiResponse<string> | undefined {
     try {
       this.#options.guard.authenticate?.(caller);
       return undefined;
     } catch (error) {
       this.#options.calls?.inc({ method: "unknown", outcome: "refused" });
-      return serialized(this.#rejection(error, {}));
+      return this.#rejection(error, {});
     }
   }
 
-  /** Handles a request, or a batch of requests in order. Never rejects. */
+  /**
+   * Handles a request, or a batch of requests in order. Never rejects, but reading a long body can. In that case, or if
+   * the caller stops reading, the rest of a batch is not handled.
+   */
   async answer(text: string, caller: Caller, options: CallOptions = {}): Promise<ApiResponse> {
-    return serialized(await this.#handleBody(text, caller, options));
-  }
-
-  async #handleBody(text: string, caller: Caller, options: CallOptions): Promise<RequestResponse> {
     let requests: Document;
     try {
       requests = parseJsonDocument(text, MAX_ELEMENTS);
@@ -92,13 +87,19 @@ export class JsonRpcApi {
       const reason = `a batch must have 1 to ${MAX_BATCH} requests, but this one has ${requests.length}`;
       return this.#rejection(new RpcError("InvalidRequest", reason), {});
     }
-    const responses: Json[] = [];
-    for (const request of requests)
-      responses.push((await this.#handleRequest(request, caller, options)).body);
-    return { status: 200, body: responses };
+    return { status: 200, body: await readAhead(this.#handleBatch(requests, caller, options)) };
   }
 
-  async #handleRequest(request: Document, caller: Caller, options: CallOptions): Promise<RequestResponse> {
+  async *#handleBatch(requests: readonly Document[], caller: Caller, options: CallOptions): JsonText {
+    for (const [i, request] of requests.entries()) {
+      const { body } = await this.#handleRequest(request, caller, options);
+      yield i === 0 ? "[" : ",";
+      yield* typeof body === "string" ? [body] : body;
+    }
+    yield "]";
+  }
+
+  async #handleRequest(request: Document, caller: Caller, options: CallOptions): Promise<ApiResponse> {
     const known: { id?: Json; method?: string } = {};
     try {
       if (!isObject(request)) throw new RpcError("InvalidRequest", "a request must be a JSON object");
@@ -116,8 +117,11 @@ export class JsonRpcApi {
       const engine = await this.#admit(caller, method);
       const context = { engine, facts: this.#options.facts, logger: this.#logger };
       const result = await method.call(context, request.get("params") ?? undefined);
+      const body = isJsonText(result)
+        ? await readAhead(wrapResult(name, result, known.id))
+        : formatJsonLine({ method: name, result, jsonrpc: "2.0", id: known.id });
       this.#logger.debug({ method: name }, "call succeeded");
-      return { status: 200, body: { method: name, result, jsonrpc: "2.0", id: known.id } };
+      return { status: 200, body };
     } catch (error) {
       return this.#rejection(error, known);
     }
@@ -138,19 +142,21 @@ export class JsonRpcApi {
   #rejection(
     error: unknown,
     { id = null, method }: { readonly id?: Json; readonly method?: string },
-  ): RequestResponse {
-    const { status, error: body, code } = errorResponse(asInvalidRequest(error));
-    const isKnown = method !== undefined && this.methods.has(method);
-    const call = { method: isKnown ? method : undefined, code };
+  ): ApiResponse<string> {
+    const called = method === undefined ? undefined : this.methods.get(method);
+    const { status, error: body, code } = errorResponse(asInvalidRequest(error), called?.scope === "submit");
+    const call = { method: called?.name, code };
     if (code === "Internal")
       this.#logger.error({ ...call, at: errorLocation(error) }, "call failed unexpectedly");
     else this.#logger.info(call, "call rejected");
-    return { status, body: { method, error: body, jsonrpc: "2.0", id } };
+    return { status, body: formatJsonLine({ method, error: body, jsonrpc: "2.0", id }) };
   }
 }
 
-function serialized({ status, body }: RequestResponse): ApiResponse {
-  return { status, body: formatJsonLine(body) };
+async function* wrapResult(method: string, result: JsonText, id: Json): JsonText {
+  yield `{"method":${formatJsonLine(method)},"result":`;
+  yield* result;
+  yield `,"jsonrpc":"2.0","id":${formatJsonLine(id)}}`;
 }
 
 function isObject(document: Document): document is ReadonlyMap<string, Document> {

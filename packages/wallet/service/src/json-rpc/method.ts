@@ -6,7 +6,7 @@ import { METHOD_ACCESS, type MethodName } from "../guard/method-access.ts";
 import { RpcError } from "./error.ts";
 import type { ServiceFacts } from "./service-facts.ts";
 import { IDEMPOTENCY_KEY, idempotencyKeyOf, isIdempotencyKeyName } from "./values/idempotency-key.ts";
-import { type Json, jsonName } from "./values/json.ts";
+import { type Json, type JsonText, jsonName } from "./values/json.ts";
 import type { Parameters, ValuesOf } from "./values/parameters.ts";
 import * as parameters from "./values/parameters.ts";
 import type { Results, WrittenBy } from "./values/results.ts";
@@ -35,11 +35,12 @@ export interface Method {
   readonly params: readonly DescribedParameter[];
   readonly result: z.ZodType;
   /**
-   * Validates `params` and runs the method. Objects in `params` may be `Map`s or plain objects.
+   * Validates `params` and runs the method. Objects in `params` may be `Map`s or plain objects. A list is returned
+   * as text, and is read only as that text is consumed.
    *
    * @throws RpcError `InvalidRequest` or `InvalidParams` for invalid parameters, before the method has any effect
    */
-  call(context: MethodContext, params: unknown): Promise<Json>;
+  call(context: MethodContext, params: unknown): Promise<Json | JsonText>;
 }
 
 export interface MethodOptions<Fields extends Parameters, Written extends Results> {
@@ -59,12 +60,24 @@ export function method<Fields extends Parameters, Written extends Results>(
   name: MethodName,
   options: MethodOptions<Fields, Written>,
 ): Method {
-  const { summary, run } = options;
+  const result = options.result === undefined ? undefined : results.object(options.result);
+  return defineMethod(name, options, result?.schema ?? z.null(), async (context, params) => {
+    const written = await options.run(context, params);
+    return result === undefined ? null : result.write(written);
+  });
+}
+
+/** Defines a method that serializes its own result. */
+export function defineMethod<Fields extends Parameters>(
+  name: MethodName,
+  options: { readonly summary: string; readonly params?: Fields },
+  result: z.ZodType,
+  run: (context: MethodContext, params: ValuesOf<Fields>) => Promise<Json | JsonText>,
+): Method {
   const { scope } = METHOD_ACCESS[name];
   // `Fields` is inferred from `params`, so it is an empty object type if `params` is omitted.
   const fields = options.params ?? ({} as Fields);
   const schema = parameters.object(fields);
-  const result = options.result === undefined ? undefined : results.object(options.result);
   const params = Object.entries(fields).map(([name, schema]) => ({
     name: jsonName(name),
     isRequired: parameters.isRequired(schema),
@@ -92,14 +105,16 @@ export function method<Fields extends Parameters, Written extends Results>(
   }
 
   return {
-    ...{ name, scope, summary, params },
-    result: result?.schema ?? z.null(),
+    name,
+    scope,
+    summary: options.summary,
+    params,
+    result,
     async call(context, rawParams) {
       const sent = parameters.membersOf(rawParams ?? {});
       const members = sent && withIdempotencyKey(sent);
       if (members !== undefined) unknownParameters.report(context.logger, members.keys());
-      const written = await run(context, parameters.parseParams(schema, members ?? rawParams));
-      return result === undefined ? null : result.write(written);
+      return run(context, parameters.parseParams(schema, members ?? rawParams));
     },
   };
 }

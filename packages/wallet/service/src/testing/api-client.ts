@@ -54,7 +54,8 @@ export class ApiClient {
 
   async #request(method: string, params: object): Promise<Answer> {
     const request = JSON.stringify({ method, params, jsonrpc: "2.0", id: 1 });
-    const { body } = await this.#api.answer(request, { apiKey: undefined });
+    const { body: sent } = await this.#api.answer(request, { apiKey: undefined });
+    const body = typeof sent === "string" ? sent : (await Array.fromAsync(sent)).join("");
     const response = JSON.parse(body);
     if (response.error !== undefined) this.output.push(body);
     return response;

@@ -4,23 +4,15 @@ import { z } from "zod";
 import { requirePayable } from "../../engine/accounts/admission.ts";
 import type { AssignedAddress, WalletEngine } from "../../engine/engine.ts";
 import { WalletServiceError } from "../../engine/error.ts";
+import { listMethod } from "../list-method.ts";
 import { method } from "../method.ts";
 import { addressModel } from "../models/account.ts";
 import { balancesModel } from "../models/amounts.ts";
 import { blockHeights } from "../models/network-status.ts";
+import { known } from "../values/known.ts";
 import * as take from "../values/parameters.ts";
-import {
-  bool,
-  decimal,
-  formatAddress,
-  hex,
-  listOf,
-  mapOf,
-  model,
-  nullable,
-  text,
-} from "../values/results.ts";
-import { pageOver } from "./paginate.ts";
+import { bool, decimal, formatAddress, hex, model, nullable, text } from "../values/results.ts";
+import { listAddresses } from "./paginate.ts";
 import { settled } from "./settled.ts";
 
 /** Returns whether two addresses have the same keys, regardless of their Fog details. */
@@ -87,20 +79,20 @@ export const addressMethods = [
       address: await readPayable(engine, accountId, index),
     }),
   }),
-  method("get_addresses", {
+  listMethod("get_addresses", {
     summary: "Lists the assigned addresses of one account or of all accounts.",
     params: {
       accountId: take.optional(take.code),
       offset: take.withDefault(take.count, 0),
       limit: take.optional(take.count),
     },
-    result: { publicAddresses: listOf(text), addressMap: mapOf(addressModel) },
-    run({ engine }, { accountId, offset, limit }) {
-      const accounts = accountId === undefined ? engine.accounts : [engine.account(accountId)];
-      const found = pageOver(accounts, { offset, limit }, (account, page) => account.addresses(page));
-      const named = found.map((assigned) => [formatAddress(assigned.address), assigned] as const);
-      return { publicAddresses: named.map(([code]) => code), addressMap: named };
+    result: {
+      ids: "publicAddresses",
+      map: "addressMap",
+      item: addressModel,
+      identify: ({ address }) => formatAddress(address),
     },
+    run: ({ engine }, { accountId, ...page }) => listAddresses(engine, accountId, known(page)),
   }),
   method("get_address_status", {
     summary: "Returns the balances of an assigned address, by token.",

@@ -1,21 +1,20 @@
-import type { Page, ServiceAccount } from "../../engine/engine.ts";
+import type { AssignedAddress, Page, WalletEngine } from "../../engine/engine.ts";
 
-/** Concatenates the lists of several accounts, and returns one page of the combined list. */
-export function pageOver<T>(
-  accounts: readonly ServiceAccount[],
-  {
-    offset,
-    limit = Number.MAX_SAFE_INTEGER,
-  }: { readonly offset: number; readonly limit: number | undefined },
-  list: (account: ServiceAccount, page: Page) => readonly T[],
-): readonly T[] {
-  const [first, ...others] = accounts;
-  if (first !== undefined && others.length === 0) return list(first, { offset, limit });
-  const found: T[] = [];
-  const wanted = offset + limit;
-  for (const account of accounts) {
-    if (found.length >= wanted) break;
-    for (const item of list(account, { limit: wanted - found.length })) found.push(item);
+/** Lists one page of the assigned addresses of an account, or of all accounts in the order in which they were added. */
+export async function* listAddresses(
+  engine: WalletEngine,
+  accountId: string | undefined,
+  { offset = 0, limit = Number.POSITIVE_INFINITY }: Page,
+): AsyncGenerator<AssignedAddress> {
+  for (const account of accountId === undefined ? engine.accounts : [engine.account(accountId)]) {
+    // Every account also has a change address.
+    const count = Number(account.nextSubaddressIndex) + 1;
+    if (offset < count && limit > 0) {
+      for await (const assigned of engine.reads.addresses(account.id, { offset, limit })) {
+        yield assigned;
+        limit--;
+      }
+    }
+    offset = Math.max(0, offset - count);
   }
-  return found.slice(offset, wanted);
 }

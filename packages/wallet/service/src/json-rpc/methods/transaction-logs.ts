@@ -1,11 +1,12 @@
 import type { WalletEngine } from "../../engine/engine.ts";
 import { RpcError } from "../error.ts";
+import { listMethod } from "../list-method.ts";
 import { method } from "../method.ts";
 import { txModel } from "../models/protocol.ts";
 import { transactionLogModel } from "../models/transaction-log.ts";
 import { known } from "../values/known.ts";
 import * as take from "../values/parameters.ts";
-import { decimal, listOf, mapOf, object, text, wrappedHex } from "../values/results.ts";
+import { decimal, listOf, object, text, wrappedHex } from "../values/results.ts";
 
 const confirmationModel = object({ txoId: text, txoIndex: decimal, confirmation: wrappedHex });
 
@@ -29,7 +30,7 @@ export const transactionLogMethods = [
       transactionLog: await engine.reads.transactionLog(transactionLogId),
     }),
   }),
-  method("get_transaction_logs", {
+  listMethod("get_transaction_logs", {
     summary: "Lists transaction logs, newest first, optionally by account and by block of submission.",
     params: {
       accountId: take.optional(take.code),
@@ -38,14 +39,13 @@ export const transactionLogMethods = [
       offset: take.optional(take.count),
       limit: take.optional(take.count),
     },
-    result: { transactionLogIds: listOf(text), transactionLogMap: mapOf(transactionLogModel) },
-    async run({ engine }, filter) {
-      const logs = await Array.fromAsync(engine.reads.transactionLogs(known(filter)));
-      return {
-        transactionLogIds: logs.map(({ id }) => id),
-        transactionLogMap: logs.map((log) => [log.id, log] as const),
-      };
+    result: {
+      ids: "transactionLogIds",
+      map: "transactionLogMap",
+      item: transactionLogModel,
+      identify: ({ id }) => id,
     },
+    run: ({ engine }, filter) => engine.reads.transactionLogs(known(filter)),
   }),
   method("get_confirmations", {
     summary: "Returns the confirmation numbers that prove to recipients who sent a transaction.",

@@ -2,12 +2,13 @@ import type { PublicAddress } from "@mobilecoin-ts/account";
 import { validateConfirmationNumber } from "@mobilecoin-ts/transaction";
 import type { Txo, TxoFilter, WalletEngine } from "../../engine/engine.ts";
 import { RpcError } from "../error.ts";
+import { listMethod } from "../list-method.ts";
 import { method } from "../method.ts";
 import { txOutModel } from "../models/protocol.ts";
 import { txoModel } from "../models/txo.ts";
 import { known } from "../values/known.ts";
 import * as take from "../values/parameters.ts";
-import { bool, listOf, mapOf, text } from "../values/results.ts";
+import { bool } from "../values/results.ts";
 import { findAssigned } from "./addresses.ts";
 import { settled } from "./settled.ts";
 
@@ -94,14 +95,11 @@ export const txoMethods = [
       });
     },
   }),
-  method("get_txos", {
+  listMethod("get_txos", {
     summary: "Lists the outputs of an address, of an account or of all accounts, newest first.",
     params: txoQuery,
-    result: { txoIds: listOf(text), txoMap: mapOf(txoModel) },
-    async run({ engine }, query) {
-      const found = await Array.fromAsync(listTxos(engine, query));
-      return { txoIds: found.map(({ id }) => id), txoMap: found.map((txo) => [txo.id, txo] as const) };
-    },
+    result: { ids: "txoIds", map: "txoMap", item: txoModel, identify: ({ id }) => id },
+    run: ({ engine }, query) => listTxos(engine, query),
   }),
   method("get_mc_protocol_txo", {
     summary: "Returns an output in the format of the ledger.",

@@ -1,12 +1,23 @@
-import { type HttpApp, readText, requireJsonType, sendJson, sendText } from "@mobilecoin-ts/service/http";
+import type { ServerResponse } from "node:http";
+import {
+  type HttpApp,
+  RESPONSE_SENT,
+  readText,
+  requireJsonType,
+  sendJson,
+  sendText,
+} from "@mobilecoin-ts/service/http";
 import { callerOf } from "../../pages/caller.ts";
 import { hasIdempotencyKeyOutsideBody } from "../../pages/misplaced-idempotency-key.ts";
 import type { JsonRpcApi } from "../api.ts";
 import { helpText, openRpcDocument } from "../description.ts";
-import { formatJsonLine } from "../values/json.ts";
+import { formatJsonLine, type JsonText } from "../values/json.ts";
 
 /** The maximum size of a request body, which is enough for the key images of 100,000 outputs. */
 const MAX_BODY_BYTES = 32 * 1024 * 1024;
+
+/** A client is disconnected if it accepts no part of a long response for this time. */
+const STALL_MS = 60_000;
 
 /** Adds the routes of one API version: calls by POST, and its help and OpenRPC document by GET. */
 export function addApiRoutes(app: HttpApp, path: string, api: JsonRpcApi, version: string): void {
@@ -21,11 +32,35 @@ export function addApiRoutes(app: HttpApp, path: string, api: JsonRpcApi, versio
     const { status, body } = await api.answer(text, caller, {
       hasMisplacedKey: hasIdempotencyKeyOutsideBody(request),
     });
-    return sendJson(c, status, body);
+    if (typeof body === "string") return sendJson(c, status, body);
+    await sendChunks(c.env.outgoing, body);
+    return RESPONSE_SENT;
   });
   app.get(path, (c) => sendText(c, 200, helpText(api, path)));
   app.get(`${path}/openrpc.json`, (c) => {
     description ??= formatJsonLine(openRpcDocument(api, version));
     return sendJson(c, 200, description);
   });
+}
+
+/**
+ * Sends a long response as fast as the client reads it. If it throws, the server's error boundary closes the connection
+ * without the final chunk, so that neither the HTTP message nor the JSON in it is complete.
+ */
+async function sendChunks(response: ServerResponse, chunks: JsonText): Promise<void> {
+  response.writeHead(200, { "content-type": "application/json" });
+  for await (const chunk of chunks) {
+    if (response.destroyed) return;
+    const stalled = setTimeout(() => response.destroy(), STALL_MS);
+    await new Promise<void>((resolve) => {
+      const resume = () => {
+        response.off("close", resume);
+        resolve();
+      };
+      response.on("close", resume).write(chunk, resume);
+    });
+    clearTimeout(stalled);
+    if (response.destroyed) return;
+  }
+  response.end();
 }

@@ -1,11 +1,12 @@
 import { DEFAULT_SUBADDRESS } from "@mobilecoin-ts/account";
 import { MOB_TOKEN_ID } from "@mobilecoin-ts/transaction";
 import type { AssignedAddress } from "../../engine/engine.ts";
+import { listMethod } from "../list-method.ts";
 import { method } from "../method.ts";
 import { readPayable } from "../methods/addresses.ts";
 import { describeCode, paymentRequestCode } from "../methods/codes.ts";
 import * as take from "../values/parameters.ts";
-import { address, decimal, formatAddress, listOf, mapOf, model, text } from "../values/results.ts";
+import { address, decimal, formatAddress, mapOf, model, text } from "../values/results.ts";
 import { inMob } from "./mob.ts";
 import { pageParameters } from "./paging.ts";
 
@@ -38,15 +39,16 @@ export const addressMethodsV1 = [
       address: await readPayable(engine, accountId, index),
     }),
   }),
-  method("get_addresses_for_account", {
+  listMethod("get_addresses_for_account", {
     summary: "Lists an account's assigned addresses, 100 at a time by default.",
     params: { accountId: take.code, ...pageParameters },
-    result: { publicAddresses: listOf(text), addressMap: mapOf(addressModel) },
-    async run({ engine }, { accountId, ...page }) {
-      const addresses = await Array.fromAsync(engine.reads.addresses(accountId, page));
-      const addressMap = addresses.map((assigned) => [formatAddress(assigned.address), assigned] as const);
-      return { publicAddresses: addressMap.map(([code]) => code), addressMap };
+    result: {
+      ids: "publicAddresses",
+      map: "addressMap",
+      item: addressModel,
+      identify: ({ address }) => formatAddress(address),
     },
+    run: ({ engine }, { accountId, ...page }) => engine.reads.addresses(accountId, page),
   }),
   method("create_payment_request", {
     summary: "Creates a code that requests an amount of MOB for an assigned address.",

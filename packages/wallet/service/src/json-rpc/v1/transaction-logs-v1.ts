@@ -1,11 +1,12 @@
 import { MOB_TOKEN_ID } from "@mobilecoin-ts/transaction";
 import type { LogFilter, WalletEngine } from "../../engine/engine.ts";
+import { listMethod } from "../list-method.ts";
 import { method } from "../method.ts";
 import { confirmationsOf } from "../methods/transaction-logs.ts";
 import { listTxos } from "../methods/txos.ts";
 import { known } from "../values/known.ts";
 import * as take from "../values/parameters.ts";
-import { decimal, listOf, mapOf, object, text, wrappedHex } from "../values/results.ts";
+import { decimal, listOf, object, text, wrappedHex } from "../values/results.ts";
 import { pageParameters } from "./paging.ts";
 import { receivedLogs, sentLog, type TransactionLogV1, transactionLogV1Model } from "./transaction-log-v1.ts";
 
@@ -19,14 +20,15 @@ async function* listLogs(
   sent: LogFilter,
 ): AsyncGenerator<TransactionLogV1> {
   yield* receivedLogs(engine, listTxos(engine, { ...received, tokenId: MOB_TOKEN_ID }));
-  for await (const log of engine.reads.transactionLogs(sent)) yield await sentLog(engine, log);
+  for await (const log of engine.reads.transactionLogs(sent)) yield await sentLog(engine.reads, log);
 }
 
-async function findLogs(...args: Parameters<typeof listLogs>) {
-  return new Map((await Array.fromAsync(listLogs(...args))).map((log) => [log.transactionLogId, log]));
-}
-
-const logList = { transactionLogIds: listOf(text), transactionLogMap: mapOf(transactionLogV1Model) };
+const logList = {
+  ids: "transactionLogIds",
+  map: "transactionLogMap",
+  item: transactionLogV1Model,
+  identify: (log: TransactionLogV1) => log.transactionLogId,
+};
 
 export const transactionLogMethodsV1 = [
   method("get_transaction_log", {
@@ -36,10 +38,12 @@ export const transactionLogMethodsV1 = [
     async run({ engine }, { transactionLogId: id }) {
       const txo = await engine.reads.findTxo({ id });
       const [received] = await Array.fromAsync(receivedLogs(engine, txo ? [txo] : []));
-      return { transactionLog: received ?? (await sentLog(engine, await engine.reads.transactionLog(id))) };
+      return {
+        transactionLog: received ?? (await sentLog(engine.reads, await engine.reads.transactionLog(id))),
+      };
     },
   }),
-  method("get_transaction_logs_for_account", {
+  listMethod("get_transaction_logs_for_account", {
     summary:
       "Lists an account's sent and received logs. The page applies only to the sorted ids, and the block range only to sent logs.",
     params: {
@@ -49,33 +53,27 @@ export const transactionLogMethodsV1 = [
       maxBlockIndex: take.optional(take.u64),
     },
     result: logList,
-    async run({ engine }, { accountId, offset, limit, ...blocks }) {
-      const logs = await findLogs(engine, { accountId }, { accountId, ...known(blocks) });
-      // Clients such as forest read the whole history from the map without paging.
-      return {
-        transactionLogIds: [...logs.keys()].sort().slice(offset, offset + limit),
-        transactionLogMap: logs,
-      };
-    },
+    // Clients such as forest read the whole history from the map without paging.
+    run: ({ engine }, { accountId, minBlockIndex, maxBlockIndex }) =>
+      listLogs(engine, { accountId }, known({ accountId, minBlockIndex, maxBlockIndex })),
+    selectIds: ({ offset, limit }) => ({ offset, limit }),
   }),
-  method("get_all_transaction_logs_for_block", {
+  listMethod("get_all_transaction_logs_for_block", {
     summary:
       "Lists the logs of all outputs received in a block and all transactions submitted at that block.",
     params: { blockIndex: take.u64 },
     result: logList,
-    async run({ engine }, { blockIndex }) {
-      const logs = await findLogs(
+    run: ({ engine }, { blockIndex }) =>
+      listLogs(
         engine,
         { minReceivedBlockIndex: blockIndex, maxReceivedBlockIndex: blockIndex },
         { minBlockIndex: blockIndex, maxBlockIndex: blockIndex },
-      );
-      return { transactionLogIds: [...logs.keys()], transactionLogMap: logs };
-    },
+      ),
   }),
-  method("get_all_transaction_logs_ordered_by_block", {
+  listMethod("get_all_transaction_logs_ordered_by_block", {
     summary: "Lists the received logs of all accounts and then their sent logs, each newest first.",
-    result: { transactionLogMap: logList.transactionLogMap },
-    run: async ({ engine }) => ({ transactionLogMap: await findLogs(engine, {}, {}) }),
+    result: { ...logList, ids: undefined },
+    run: ({ engine }) => listLogs(engine, {}, {}),
   }),
   method("get_confirmations", {
     summary: "Returns the confirmation numbers that prove to a transaction's recipients who sent it.",

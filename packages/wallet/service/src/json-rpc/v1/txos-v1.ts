@@ -1,18 +1,13 @@
 import { MOB_TOKEN_ID } from "@mobilecoin-ts/transaction";
 import type { Txo } from "../../engine/engine.ts";
+import { listMethod } from "../list-method.ts";
 import { method } from "../method.ts";
 import { listTxos, TXO_STATUSES } from "../methods/txos.ts";
 import * as take from "../values/parameters.ts";
-import { listOf, mapOf, text } from "../values/results.ts";
 import { txoV1Model } from "./models-v1.ts";
 import { pageParameters } from "./paging.ts";
 
-const txoList = { txoIds: listOf(text), txoMap: mapOf(txoV1Model) };
-
-async function listed(list: AsyncIterable<Txo>) {
-  const txos = await Array.fromAsync(list);
-  return { txoIds: txos.map(({ id }) => id), txoMap: txos.map((txo) => [txo.id, txo] as const) };
-}
+const txoList = { ids: "txoIds", map: "txoMap", item: txoV1Model, identify: ({ id }: Txo) => id };
 
 export const txoMethodsV1 = [
   method("get_txo", {
@@ -21,17 +16,17 @@ export const txoMethodsV1 = [
     result: { txo: txoV1Model },
     run: async ({ engine }, { txoId }) => ({ txo: await engine.reads.txo({ id: txoId }) }),
   }),
-  method("get_txos_for_account", {
+  listMethod("get_txos_for_account", {
     summary: "Lists an account's MOB outputs, newest first, 100 at a time by default.",
     // As in full-service, the filter takes v2's status names, without the `txo_status_` prefix.
     params: { accountId: take.code, status: take.optional(take.oneOf(...TXO_STATUSES)), ...pageParameters },
     result: txoList,
-    run: ({ engine }, filter) => listed(listTxos(engine, { ...filter, tokenId: MOB_TOKEN_ID })),
+    run: ({ engine }, filter) => listTxos(engine, { ...filter, tokenId: MOB_TOKEN_ID }),
   }),
-  method("get_all_txos_for_address", {
+  listMethod("get_all_txos_for_address", {
     summary: "Lists all MOB outputs that an assigned address received, newest first.",
     params: { address: take.address },
     result: txoList,
-    run: ({ engine }, { address }) => listed(listTxos(engine, { address, tokenId: MOB_TOKEN_ID })),
+    run: ({ engine }, { address }) => listTxos(engine, { address, tokenId: MOB_TOKEN_ID }),
   }),
 ];

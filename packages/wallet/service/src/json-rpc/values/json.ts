@@ -8,6 +8,13 @@ export type Json =
   | readonly Json[]
   | { readonly [name: string]: Json | undefined };
 
+/** The consecutive pieces of a serialized JSON value. */
+export type JsonText = AsyncIterable<string>;
+
+export function isJsonText(value: Json | JsonText): value is JsonText {
+  return typeof value === "object" && value !== null && Symbol.asyncIterator in value;
+}
+
 /** Serializes a value as one line of JSON. */
 export function formatJsonLine(value: Json): string {
   if (typeof value === "bigint") return value.toString();
