@@ -17,7 +17,7 @@ export interface FeedSource {
    *
    * @throws WalletServiceError `UnknownCursor`
    */
-  read(after: string | undefined, limit: number): Promise<readonly FeedItem[]> | readonly FeedItem[];
+  read(after: string | undefined, limit: number): Promise<readonly FeedItem[]>;
   /** Returns the cursor at the current end of the feed, or undefined if the feed is empty. */
   last(): string | undefined;
   /**
