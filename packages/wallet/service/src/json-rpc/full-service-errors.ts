@@ -81,6 +81,8 @@ export function fullServiceErrorOf({
   data,
   message,
 }: CodedError<string>): FullServiceError | undefined {
+  // Clients pay again if they see a rejection or a lack of funds, but this payment may still be made.
+  if (data.outcome === "unknown") return { serverError: "SdkError(OutcomeUnknown)", details: message };
   switch (code) {
     case "AccountExists":
       return database(variant("AccountAlreadyExists", "Account already exists", data.id));

@@ -1,4 +1,5 @@
 import { AccountKey } from "@mobilecoin-ts/account";
+import { SdkError } from "@mobilecoin-ts/sdk";
 import type { MemoryLedger } from "@mobilecoin-ts/sdk/testing";
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
 import type { ServiceAccount, WalletEngine } from "../engine/engine.ts";
@@ -69,4 +70,14 @@ test("an unexpected failure of a payment method states that the outcome is unkno
   vi.spyOn(payer, "pay").mockRejectedValue(new Error("unexpected"));
   const { data } = await v2.refusal("build_and_submit_transaction", { ...order(), amount });
   expect(data.details).toMatch(/may have been submitted/);
+});
+
+test.each([
+  [{}, "Retry(TransactionValidation(TxFeeError))"],
+  [{ outcome: "unknown" }, "SdkError(OutcomeUnknown)"],
+])("a rejection with the facts %j has the server error %s", async (facts, server_error) => {
+  const error = new SdkError("Rejected", "rejected", { data: { result: "TxFeeError", ...facts } });
+  vi.spyOn(payer, "pay").mockRejectedValue(error);
+  const { data } = await v2.refusal("build_and_submit_transaction", { ...order(), amount });
+  expect(data).toMatchObject({ code: "Rejected", server_error, facts });
 });
