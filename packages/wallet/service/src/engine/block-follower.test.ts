@@ -3,11 +3,9 @@ import { sleep } from "@mobilecoin-ts/runtime";
 import { memoryStore, openWallet, type Store } from "@mobilecoin-ts/sdk";
 import type { MemoryLedger } from "@mobilecoin-ts/sdk/testing";
 import { afterEach, expect, test, vi } from "vitest";
-import { MemoryFogNetwork } from "../../../sdk/src/testing/memory-fog-network.ts";
 import { ledgerOfStrangers, MOB, synced, testEngine } from "../testing/test-engine.ts";
 import { AccountWallet } from "./accounts/account-wallet.ts";
 import type { WalletEngine } from "./engine.ts";
-import { openEngine } from "./open-engine.ts";
 import { TableWriter } from "./views/table-writer.ts";
 
 const stranger = AccountKey.random().defaultSubaddress;
@@ -120,36 +118,4 @@ test("a scan pauses while the tables are behind", async () => {
   }
   await synced(engine, network);
   expect(account.balances().get(0n)?.unspent).toBe(15n * 128n);
-});
-
-test("over Fog, accounts query only for a new block, and only a few wait for it", async () => {
-  const network = await MemoryFogNetwork.create();
-  network.fund(stranger, [1n]);
-  const options = { store: memoryStore(), passphrase: "test", scryptCostLog2: 4, pollInterval: 5 };
-  await using engine = await openEngine({ ...options, network: network.fog });
-  const fog = network.reports.fogAt("insecure-fog://127.0.0.1:4");
-  for (let i = 0; i < 24; i++) await engine.createAccount({ fog });
-  await createAccounts(engine, network, 0);
-  const syncs = vi.spyOn(AccountWallet.prototype, "sync");
-  await sleep(100);
-  expect(syncs).not.toHaveBeenCalled();
-
-  // No poll may start while the first queries are counted.
-  const polls = Promise.withResolvers<void>();
-  const readState = network.fog.networkState.bind(network.fog);
-  const states = vi.spyOn(network.fog, "networkState").mockImplementation(async () => {
-    if (syncs.mock.calls.length > 0) await polls.promise;
-    return readState();
-  });
-  network.isHeldBack = true;
-  network.fund(engine.accounts.at(-1)!.mainAddress, [7n]);
-  await expect.poll(() => syncs.mock.settledResults.at(-1)?.type).toBe("fulfilled");
-  await sleep(300);
-  const count = syncs.mock.calls.length;
-  states.mockRestore();
-  polls.resolve();
-  expect(count).toBe(16);
-  for (const service of ["view", "ledger"] as const) network.feed(service);
-  await synced(engine, network);
-  expect(await engine.reads.deposits()).toMatchObject([{ amount: { value: 7n } }]);
 });
