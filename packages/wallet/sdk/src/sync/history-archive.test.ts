@@ -53,6 +53,16 @@ test("a key that was loaded while it was absent is found after it is archived", 
   expect(keyImages.map((key) => find(history, key))).toEqual(spent);
 });
 
+test("archiving a chunk does not look up the earlier chunks again", async () => {
+  const history = createHistory(createRecords(), spent.slice(0, 21));
+  await history.pageOut();
+  for (const output of spent.slice(21)) history.addSpent(output, output.spentIn!);
+  using lookups = vi.spyOn(KeyIndex.prototype, "find");
+  await history.pageOut();
+  expect(Math.max(...lookups.mock.calls.map(([keys]) => keys.length))).toBeLessThan(3);
+  expect(await findAll(history)).toEqual(spent);
+});
+
 test("a key that is archived during its load is found", async () => {
   const records = createRecords();
   const history = createHistory(records, spent.slice(0, 3));

@@ -38,6 +38,9 @@ const blockListCodec = message<{ readonly blocks: readonly BlockIndex[] }>("Bloc
 /** Returns a chunk's value in the key index. If two chunks share a value, a lookup reads both. */
 const abbreviate = ({ digest }: ChunkSummary) => bytesToHex(digest.subarray(0, 4));
 
+const hashList = (chunks: readonly ChunkSummary[]) =>
+  blake2b256("", concat(...chunks.map(({ digest }) => digest)));
+
 /** The stored chunks and the index of their keys. Methods throw the store's errors, or SdkError `StoreDamaged`. */
 export class HistoryArchive {
   readonly #records: WalletRecords;
@@ -64,7 +67,7 @@ export class HistoryArchive {
       await this.#records.update(BLOCK_LIST, id, () => blockListCodec.encode({ blocks }));
       all.push({ digest: chunk.digest.slice(), span });
     }
-    await this.#completeIndex(all);
+    await this.#completeIndex(all, archived);
     return all;
   }
 
@@ -134,12 +137,13 @@ export class HistoryArchive {
    * Indexes the chunks that are not indexed yet, and returns the epoch in which the index covers all of them. The index
    * maps the digest of each finished chunk, and of each finished list, to the epoch in which the work started. Work that
    * was partly lost because the index was dropped therefore never counts as finished.
+   *
+   * @param prefix An earlier list with which `chunks` starts. If that list is finished, its chunks are not looked up.
    */
-  async #completeIndex(chunks: readonly ChunkSummary[]): Promise<string> {
-    const digests = chunks.map(({ digest }) => digest);
-    const listDigest = blake2b256("", concat(...digests));
+  async #completeIndex(chunks: readonly ChunkSummary[], prefix?: readonly ChunkSummary[]): Promise<string> {
+    const listDigest = hashList(chunks);
     for (;;) {
-      const { values, epoch } = await this.#index.find([listDigest]);
+      const { values, epoch } = await this.#index.find([listDigest, ...(prefix ? [hashList(prefix)] : [])]);
       if (epoch === undefined) {
         await this.#index.add([]);
         continue;
@@ -148,8 +152,9 @@ export class HistoryArchive {
         this.#epochs.set(chunks, epoch);
         return epoch;
       }
-      const finished = await this.#index.find(digests);
-      const remaining = chunks.filter((_, i) => !finished.values[i]?.includes(epoch));
+      const candidates = values[1]?.includes(epoch) ? chunks.slice(prefix?.length) : chunks;
+      const finished = await this.#index.find(candidates.map(({ digest }) => digest));
+      const remaining = candidates.filter((_, i) => !finished.values[i]?.includes(epoch));
       while (remaining.length > 0) {
         const batch = remaining.splice(0, CHUNKS_PER_BATCH);
         const entries: [Uint8Array, string][] = [];
