@@ -26,12 +26,23 @@ const MIGRATIONS: readonly (() => Write<void>)[] = [
 const DERIVED_INDEXES: Record<(typeof DERIVED_TABLES)[number], readonly string[]> = {
   totals: ["account"],
   outputs: [
-    ...["account seq", "state seq", "token seq", "subaddress seq", "subaddress state seq"],
+    ...["account seq", "state seq", "token seq", "state token seq", "subaddress seq", "subaddress state seq"],
     ...["received_in seq", "spent_in seq", "id", "key_image"],
   ],
   unclassified: ["account seq"],
   logs: ["seq listed", "account seq", "state seq", "account state seq", "merges seq"],
   log_names: ["account", "name"],
+};
+
+/** The number of rows that SQLite assumes each derived table to have. */
+const ASSUMED_ROWS = 1_000_000;
+
+/** The number of distinct values that SQLite assumes an index column to have. Other columns count as unique. */
+const ASSUMED_VALUES: Readonly<Record<string, number>> = {
+  account: 2,
+  token: 2,
+  state: 4,
+  subaddress: 1_000,
 };
 
 /** Creates a table with the standard columns, and with a keyed hash column for each other name in its indexes. */
@@ -49,12 +60,35 @@ function* createTable(table: TableName, indexes: readonly string[]): Write<void>
     )
     .addColumn("data", "bytea", (column) => column.notNull())
     .addPrimaryKeyConstraint(`${qualify(table)}_key`, ["key", "account"]);
-  for (const columns of indexes.map((index) => index.split(" "))) {
-    yield builder.schema
-      .createIndex([qualify(table), "by", ...columns].join("_"))
-      .on(qualify(table))
-      .columns(columns);
+  for (const index of indexes)
+    yield builder.schema.createIndex(nameIndex(table, index)).on(qualify(table)).columns(index.split(" "));
+}
+
+function nameIndex(table: TableName, index: string): string {
+  return `${qualify(table)}_by_${index.replaceAll(" ", "_")}`;
+}
+
+/**
+ * Gives SQLite fixed statistics for the derived tables. Without any, it considers all indexes equally selective, and can
+ * read a whole history in one statement to find a few rows. PostgreSQL collects its own statistics.
+ */
+function* declareStatistics(): Write<void> {
+  // This statement creates the table of statistics if necessary, and loads it.
+  const load = sql`ANALYZE sqlite_schema`;
+  yield load;
+  for (const table of DERIVED_TABLES) {
+    for (const index of DERIVED_INDEXES[table]) {
+      // The numbers are the table's size, and the rows that remain after each column of the index.
+      const rows = [ASSUMED_ROWS];
+      for (const column of index.split(" "))
+        rows.push(Math.ceil(rows.at(-1)! / (ASSUMED_VALUES[column] ?? ASSUMED_ROWS)));
+      const stat = `${rows.join(" ")} noskipscan`;
+      yield builder
+        .insertInto("sqlite_stat1")
+        .values({ tbl: qualify(table), idx: nameIndex(table, index), stat });
+    }
   }
+  yield load;
 }
 
 /** Creates or upgrades the tables. @throws WalletServiceError `StoreTooNew` */
@@ -75,6 +109,7 @@ export function* migrate(dialect: Dialect): Write<void> {
     yield builder.schema.dropTable(qualify(table)).ifExists();
     yield* createTable(table, DERIVED_INDEXES[table]);
   }
+  if (dialect === "sqlite") yield* declareStatistics();
 }
 
 /** Returns the number of migrations that have been applied. @throws WalletServiceError `StoreTooNew` */
