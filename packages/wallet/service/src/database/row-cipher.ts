@@ -1,4 +1,11 @@
-import { createCipheriv, createDecipheriv, createHmac, randomBytes } from "node:crypto";
+import {
+  createCipheriv,
+  createDecipheriv,
+  createHmac,
+  createSecretKey,
+  type KeyObject,
+  randomBytes,
+} from "node:crypto";
 import { hkdfSha512 } from "@mobilecoin-ts/crypto";
 
 /** Random nonces are safe for 2^32 messages per key, so each row's key is derived from the row's identity. */
@@ -10,13 +17,15 @@ const HASH_CHARACTERS = 22;
 
 /** Encrypts the contents of rows, and hashes the values by which they are indexed. */
 export class RowCipher {
-  readonly #hashKey: Uint8Array;
-  readonly #dataKey: Uint8Array;
+  // Node.js takes five times as long to start a hash or a cipher if its key is a byte array.
+  readonly #hashKey: KeyObject;
+  readonly #dataKey: KeyObject;
 
   /** @param secret The store's 32-byte master key. */
   constructor(secret: Uint8Array) {
-    this.#hashKey = hkdfSha512({ salt: "mobilecoin-ts wallet service index", key: secret, length: 32 });
-    this.#dataKey = hkdfSha512({ salt: "mobilecoin-ts wallet service rows", key: secret, length: 32 });
+    const derive = (salt: string) => createSecretKey(hkdfSha512({ salt, key: secret, length: 32 }));
+    this.#hashKey = derive("mobilecoin-ts wallet service index");
+    this.#dataKey = derive("mobilecoin-ts wallet service rows");
   }
 
   /** Returns the keyed hash of a list of values. Only the last value may contain a line break. */
@@ -44,7 +53,7 @@ export class RowCipher {
     return content;
   }
 
-  #deriveKey(identity: string): Uint8Array {
-    return createHmac("sha256", this.#dataKey).update(identity).digest();
+  #deriveKey(identity: string): KeyObject {
+    return createSecretKey(createHmac("sha256", this.#dataKey).update(identity).digest());
   }
 }

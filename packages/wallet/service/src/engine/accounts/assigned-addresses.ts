@@ -28,14 +28,16 @@ export class AssignedAddresses {
   readonly #tables: Tables;
   readonly #account: string;
   readonly #writes = new TaskQueue();
+  readonly #changeKey: Uint8Array;
   #next = 0n;
-  #changeKey: Uint8Array | undefined;
 
   private constructor(connection: Connection, tables: Tables, owner: AddressOwner) {
     this.#owner = owner;
     this.#connection = connection;
     this.#tables = tables;
     this.#account = tables.hash("account", owner.id);
+    // A lookup compares an address with every account, so deriving this key on first use would block the service.
+    this.#changeKey = this.#spendPublicKeys(CHANGE_SUBADDRESS, 1)[0]!;
   }
 
   static async open(connection: Connection, tables: Tables, owner: AddressOwner): Promise<AssignedAddresses> {
@@ -126,7 +128,6 @@ export class AssignedAddresses {
   }
 
   isChange(spendPublicKey: Uint8Array): boolean {
-    this.#changeKey ??= this.#spendPublicKeys(CHANGE_SUBADDRESS, 1)[0]!;
     return equalBytes(this.#changeKey, spendPublicKey);
   }
 
