@@ -117,7 +117,7 @@ export class Pipeline {
       { ...known, terms: this.tracker.find(intent.id)?.state.intent?.terms ?? known.terms },
       intent.terms,
     );
-    const isOutdated = await this.#isOutdated(known, intent, unsigned !== undefined);
+    const isOutdated = await this.#isOutdated(known, intent);
     const isUnsent = known.state.kind === "prepared" || known.state.kind === "unsigned";
     if (isUnsent && !isOutdated) requireAcceptableFee(known.attempts.at(-1)?.built.fee ?? 0n, intent);
     const outdatedId = isOutdated ? known.attempts.at(-1)?.id : undefined;
@@ -289,7 +289,7 @@ export class Pipeline {
   }
 
   /** Returns whether `prepare` has to replace the stored transaction of a payment. */
-  async #isOutdated(record: PaymentRecord, intent: Intent, isUnsigned: boolean): Promise<boolean> {
+  async #isOutdated(record: PaymentRecord, intent: Intent): Promise<boolean> {
     const { account, network } = this.#options;
     const { kind } = record.state;
     const { built, isSignedOffline } = record.attempts.at(-1) ?? {};
@@ -301,8 +301,9 @@ export class Pipeline {
         this.planner.spendsOffered(record)
       );
     }
-    // A submission cannot rebuild a transaction that was signed offline.
-    if (kind !== "pending" || !isUnsigned || !isSignedOffline || !built || !("tx" in built)) return false;
+    if (kind !== "pending" || !built || !("tx" in built)) return false;
+    // Only a call to `pay` rebuilds a transaction automatically, and it cannot if the transaction was signed offline.
+    if (this.tracker.find(record.id)?.canRebuild && !isSignedOffline) return false;
     return hasOutdatedFees(built, await network.networkState());
   }
 

@@ -118,7 +118,8 @@ export class OpenWallet extends OfflineMethods implements AsyncDisposable {
   /**
    * Builds and stores a payment without submitting it, so that it can be reviewed before `submit`. A repeated call with
    * the same key returns the stored transaction, unless the call requests a different fee, inputs, tombstone
-   * block, change subaddress or memo. A payment that is waiting or pending is returned unchanged.
+   * block, change subaddress or memo. A payment that is waiting or pending is returned unchanged, unless
+   * the network's fees have changed, so that nodes reject its transaction, and this wallet is not rebuilding it.
    * Throws the same errors as `pay`, or an `AbortError` if the wallet is closed before the payment is stored.
    *
    * @example

@@ -295,9 +295,11 @@ export interface ServiceAccount extends AccountLists {
   /** Accepts the signed form of a transaction that this service built. @throws SdkError `ForeignAnswer` */
   acceptSigned(logId: string, tx: Tx): Promise<TransactionLog>;
   /**
-   * Submits a built transaction, and resolves when a node has accepted it. Repeating the call never pays twice.
+   * Submits a built transaction, and resolves when a node has accepted it. Repeating the call never pays twice. If
+   * the payment was already made, nothing is sent.
    *
-   * @throws WalletServiceError `TransactionLogNotFound`, `TransactionFailed`
+   * @throws WalletServiceError `TransactionLogNotFound`, `TransactionFailed`, `InvalidArgument`. An error from this method
+   * or from `pay` has `data.outcome` set to `unknown` if one of the payment's transactions was sent and may still land.
    */
   submit(logId: string, options?: SubmitOptions): Promise<TransactionLog>;
   /**

@@ -21,6 +21,8 @@ export type WalletServiceErrorCode =
   | "NotSynced"
   /** The transaction has failed permanently. Build a new one. */
   | "TransactionFailed"
+  /** The caller's deadline passed. Unless `data.outcome` is `unknown`, nothing was sent and nothing will be. */
+  | "DeadlineExceeded"
   /** The cursor is malformed, or resuming from it would skip or repeat events. */
   | "UnknownCursor"
   /** Another wallet service process is using the same directory or database. */

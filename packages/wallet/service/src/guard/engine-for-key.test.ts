@@ -567,10 +567,11 @@ test("submitting a transaction never sends a later build with the same idempoten
   };
   const costly = await build(5n * MOB);
   const cheap = await build(FEE);
-  await build(MOB);
+  // Only the supplied transaction counts, whether the newest build is within the limit or not.
   const settings = { dailyLimits: limit(2n * MOB), maxFees: limit(9n * MOB) };
   const engine = await service.engineOf(await service.newKey(settings));
-  await expect(submitTransaction(engine, costly)).rejects.toMatchObject({ code: "InvalidArgument" });
+  await expect(submitTransaction(engine, costly)).rejects.toMatchObject({ code: "LimitExceeded" });
+  await build(6n * MOB);
   network.fate = "forgotten";
   const log = await submitTransaction(engine, cheap);
   expect(log).toMatchObject({ status: "pending", fee: mob(FEE) });

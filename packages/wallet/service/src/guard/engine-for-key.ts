@@ -136,8 +136,16 @@ function accountForKey(context: KeyContext, account: ServiceAccount): ServiceAcc
         account.register({ ...transaction, authorize }),
       );
     },
-    submit: async (logId, options) =>
-      runStored(context, await engine.reads.ownLog(id, logId), () => account.submit(logId, options)),
+    async submit(logId, options) {
+      const supplied = options?.tx && (await engine.reads.findLogOfTransaction(options.tx));
+      const { idempotencyKey } = supplied ?? (await engine.reads.ownLog(id, logId));
+      return guard.run(
+        payer,
+        { accountId: id, idempotencyKey, isStored: true },
+        idempotencyKey,
+        (authorize) => account.submit(logId, { ...options, authorize }),
+      );
+    },
     syncFunds: (order) => account.syncFunds(order),
     async claimGift(code, options) {
       // A claim spends only the gift, so no limit applies, but the key must still be valid.

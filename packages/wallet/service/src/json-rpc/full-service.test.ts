@@ -235,7 +235,10 @@ describe("payments", () => {
       (await rejection("build_burn_transaction", { ...burn, redemption_memo_hex: "ab" })).data.details,
     ).toMatch(/64 bytes/);
     const payment = { account_id: aliceId, recipient_public_address: code(bob.defaultSubaddress), amount };
-    const { tx_blueprint_proposal } = await call("build_tx_blueprint", payment);
+    const keyed = { ...payment, idempotency_key: "reviewed" };
+    const outdated = await call("build_tx_blueprint", keyed);
+    const { tx_blueprint_proposal } = await call("build_tx_blueprint", { ...keyed, fee_value: "800000000" });
+    expect((await rejection("sign_and_submit_tx_blueprint", outdated)).data.details).toMatch(/was rebuilt/);
     await call("sign_and_submit_tx_blueprint", { tx_blueprint_proposal });
     // The earlier payments may have spent any of the customer's outputs.
     ledger.fund(alice.subaddress(2n), [MOB]);

@@ -43,11 +43,12 @@ const STATUSES: Partial<Record<string, Code>> = {
   Unauthorized: Code.Unauthenticated,
   Forbidden: Code.PermissionDenied,
   RateLimited: Code.ResourceExhausted,
+  DeadlineExceeded: Code.DeadlineExceeded,
 };
 
 /**
  * Converts coded errors to gRPC errors. As in the reference implementation, the status is INTERNAL for everything
- * except API key errors.
+ * except API key errors and deadlines.
  */
 export const statuses: Interceptor = (next) => async (request) => {
   try {
@@ -58,12 +59,14 @@ export const statuses: Interceptor = (next) => async (request) => {
     const status = STATUSES[code];
     if (status !== undefined) throw new ConnectError(message, status);
     if (data.result === OUTPUT_EXISTS) throw outlayExists();
+    if (code === "Rejected") throw failed(String(data.result), message);
+    // Clients pay again after errors such as `InsufficientFunds`.
+    if (data.outcome === "unknown") throw failed("OutcomeUnknown", message);
     // The SDK also reports insufficient funds if the balance is large enough but merging the outputs for the payment
     // would cost too much.
     const { available, required } = data;
     const isFragmented =
       typeof available === "bigint" && typeof required === "bigint" && available >= required;
-    const name = REFERENCE_NAMES[isFragmented ? "WouldNeedDefragmentation" : code] ?? code;
-    throw failed(code === "Rejected" ? String(data.result) : name, message);
+    throw failed(REFERENCE_NAMES[isFragmented ? "WouldNeedDefragmentation" : code] ?? code, message);
   }
 };

@@ -56,7 +56,10 @@ export class SpendAttempts {
     const pending = new Map<string, SpendAttempt>();
     if (txos.some(({ status }) => status === "pending")) {
       for await (const log of this.#engine.reads.transactionLogs({ accountId, status: "pending" })) {
-        const attempt = { height: log.submittedBlockIndex ?? 0n, tombstone: log.tombstoneBlockIndex ?? 0n };
+        const attempt = {
+          height: (log.submittedBlockIndex ?? 0n) + 0n,
+          tombstone: log.tombstoneBlockIndex ?? 0n,
+        };
         // The most recently submitted log comes first.
         for (const { txoId } of log.inputs) if (!pending.has(txoId)) pending.set(txoId, attempt);
       }

@@ -4,6 +4,7 @@ import type {
   EngineEvent,
   ServiceAccount,
   ServiceOrder,
+  SubmitOptions,
   TransactionLog,
   TransactionStatus,
   WalletEngine,
@@ -36,7 +37,10 @@ export class ScriptedEngine {
     this.records = new SealedStore({ store, secret: new Uint8Array(32).fill(7) });
     this.#audit = auditEntries.get(store) ?? [];
     auditEntries.set(store, this.#audit);
-    const submit = async (id: string) => this.setStatus(id, "pending");
+    const submit = async (id: string, { authorize }: SubmitOptions = {}) => {
+      if (this.#log(id).status === "signed") await authorize?.(await this.engine.reads.outflow("a1", id));
+      return this.setStatus(id, "pending");
+    };
     const build = async (order: ServiceOrder) => ({ log: await this.#build(order) });
     const pay = async (order: ServiceOrder) => submit((await this.#build(order)).id);
     const secrets = () => ({ name: "", accountKey: "spend key", viewAccountKey: "view key" });

@@ -3,6 +3,7 @@ import { bytesToHex, equalBytes } from "@mobilecoin-ts/crypto";
 import {
   type OpenWallet,
   type Payment,
+  type PaymentAttempt,
   type PaymentOutput,
   SdkError,
   type UnsignedPayment,
@@ -31,12 +32,17 @@ import { builtOutputsOf, loggedInputOf, loggedOutputOf, nameLog, txOutsOf } from
 import { logNotFound, type Queries } from "../views/queries.ts";
 import { readCurrent } from "../views/reads.ts";
 import { receivedTxo } from "../views/txo-views.ts";
+import { findAttempt } from "./find-payment.ts";
 import { toNotSynced } from "./not-synced.ts";
 import { findOwnOutputs, type Movement, readOutflow, type Spender } from "./outflow.ts";
 import { generatedKey, isKeyOfClaim, isKeyOfTransaction, keyOfTransaction } from "./payment-ids.ts";
+import { toUnknownOutcome } from "./unknown-outcome.ts";
 
 /** The error codes that may no longer occur once the account has more key images. */
 const FUNDS_ERRORS: ReadonlySet<string> = new Set(["InsufficientFunds", "WouldNeedDefragmentation"]);
+
+/** The states of a payment that may have been sent and has not failed. */
+const SENT_STATES: ReadonlySet<string> = new Set(["underWay", "refused", "abandoned", "undecided", "paid"]);
 
 export interface PaymentsContext extends AccountContext {
   readonly queries: Queries;
@@ -103,7 +109,7 @@ export abstract class AccountPayments extends AccountListMethods implements Spen
     if (order.inputs === undefined) await this.#context.refillPool(this.id);
     return this.#signed(idempotencyKey, comment, (wallet) =>
       wallet.pay(payees, { ...options, ...(signal && { signal }) }),
-    );
+    ).catch((error: unknown) => this.#reportFailure(error, idempotencyKey));
   }
 
   async syncFunds(order: ServiceOrder): Promise<void> {
@@ -115,50 +121,80 @@ export abstract class AccountPayments extends AccountListMethods implements Spen
     });
   }
 
-  async submit(logId: string, { comment, signal, tx }: SubmitOptions = {}): Promise<TransactionLog> {
-    const { idempotencyKey, status, fee } = await this.#log(logId);
-    const show = () => this.#read((queries) => queries.transactionLog(logId));
+  async submit(logId: string, options: SubmitOptions = {}): Promise<TransactionLog> {
+    const { wallet } = this.opened;
+    const named = await this.#log(logId);
+    const found = options.tx && (await findAttempt(wallet, options.tx));
+    // A registered transaction can have the same log id as a payment that was built later.
+    const log = (await this.#findLog(found?.payment.id ?? named.idempotencyKey)) ?? logNotFound(logId);
+    const { idempotencyKey } = log;
+    const payment = found?.payment ?? (await wallet.payment(idempotencyKey));
+    const isRelated = log.id === logId || idempotencyKey === named.idempotencyKey;
+    if (options.tx && payment && !(found && isRelated)) {
+      throw new WalletServiceError(
+        "InvalidArgument",
+        "nothing was submitted, because the transaction does not belong to this transaction log",
+      );
+    }
     // Another transaction may have created the same payee outputs, or may still create them.
-    const shown = await show();
-    const isSettled =
-      status === "failed"
-        ? shown.status !== "failed"
-        : isKeyOfTransaction(idempotencyKey) && shown.status === "succeeded";
-    if (isSettled) return shown;
-    if (status === "failed") {
+    const show = ({ id }: TransactionLog) => this.#read((queries) => queries.transactionLog(id));
+    const shown = await show(log);
+    if (shown.status === "failed") {
       throw new WalletServiceError(
         "TransactionFailed",
         "this transaction can no longer enter the ledger, and it paid nothing; build a new one with the same idempotency_key, if it had one",
         { data: { id: logId } },
       );
     }
-    // Release 0.3 corrected only the log if an equivalent transaction paid the payees, and left the payment void.
-    if (status === "succeeded" && (await this.opened.wallet.payment(idempotencyKey))?.status.state === "void")
-      return shown;
-    const attempt =
-      tx && status === "signed" ? await this.#selectAttempt(idempotencyKey, tx, fee) : undefined;
-    const log = await this.#logged(idempotencyKey, comment, (wallet) =>
-      wallet.submit(idempotencyKey, { ...(signal && { signal }), ...(attempt && { attempt }) }),
-    );
-    return log.id === logId ? show() : log;
+    if (shown.status === "succeeded" || payment?.status.state === "void") return shown;
+    const attempt = found?.attempt ?? payment?.attempts.find(({ id }) => id === payment.txHash);
+    if (payment === undefined || attempt === undefined) {
+      throw new SdkError(
+        payment ? "SpendKeyNeeded" : "UnknownPayment",
+        "this log has no signed transaction; submit the signed transaction itself",
+      );
+    }
+    return this.#send(log, payment, attempt, options)
+      .then(show)
+      .catch((error: unknown) => this.#reportFailure(error, idempotencyKey));
   }
 
-  /**
-   * Returns the id of a caller's transaction if it is an open attempt of the payment, or undefined to send the newest.
-   *
-   * @param loggedFee The fee of the newest attempt, against which the API key's limits were checked.
-   * @throws WalletServiceError `InvalidArgument` if the fee to be paid exceeds the caller's fee or the logged fee.
-   */
-  async #selectAttempt(idempotencyKey: string, tx: Tx, loggedFee: bigint): Promise<string | undefined> {
-    const { payment, attempt } = (await this.opened.wallet.findPayment({ tx })) ?? {};
-    const { fee } = tx.prefix;
-    if (payment?.id === idempotencyKey && attempt?.state === "open") {
-      if (fee <= loggedFee) return attempt.id;
-    } else if (loggedFee <= fee) return undefined;
-    throw new WalletServiceError(
-      "InvalidArgument",
-      `nothing was submitted, because the payment was rebuilt with a fee of ${loggedFee} and this transaction has a fee of ${fee}; build it again with the same idempotency_key, and submit the result`,
+  /** Sends exactly one attempt of a payment, even if the payment is rebuilt in the meantime. */
+  async #send(
+    log: TransactionLog,
+    { id, status }: Payment,
+    attempt: PaymentAttempt,
+    { tx, comment, signal, authorize }: SubmitOptions,
+  ): Promise<TransactionLog> {
+    if (authorize !== undefined && status.state !== "underWay" && status.state !== "paid") {
+      // All attempts of a payment pay the same amounts to the same payees.
+      const { payees } = await this.#read((queries) => queries.outflow(this.id, log.id));
+      await authorize({ payees, fee: attempt.fee });
+    }
+    let attemptId = attempt.id;
+    if (tx !== undefined && attempt.txHash === undefined && attempt.state === "open") {
+      await this.acceptSigned(log.id, tx);
+      // Signing changes an attempt's id.
+      attemptId = (await findAttempt(this.opened.wallet, tx))?.attempt?.id ?? attemptId;
+    }
+    return this.#logged(id, comment, (wallet) =>
+      wallet.submit(id, { attempt: attemptId, ...(signal && { signal }) }),
     );
+  }
+
+  /** Throws the error of a call that sends a payment, with a warning if the payment may be made nevertheless. */
+  async #reportFailure(error: unknown, idempotencyKey: string): Promise<never> {
+    // This error concerns a request for another payment, which was not sent.
+    if (error instanceof SdkError && error.code === "IdempotencyKeyReused") throw error;
+    const maySucceed = await this.opened.wallet.payment(idempotencyKey).then(
+      (payment) => SENT_STATES.has(payment?.status.state ?? ""),
+      // An unreadable journal does not show that nothing was sent.
+      () => true,
+    );
+    if (!maySucceed) throw error;
+    // The error is still complete without the log's id.
+    const log = await this.#findLog(idempotencyKey).catch(() => undefined);
+    throw toUnknownOutcome(error, { ...log, idempotencyKey });
   }
 
   async claimGift(code: string, { subaddress = 0n }: ClaimOptions = {}): Promise<TransactionLog> {
@@ -171,7 +207,10 @@ export abstract class AccountPayments extends AccountListMethods implements Spen
     const { idempotencyKey } = await this.#log(logId);
     const { wallet } = this.opened;
     const payment = await wallet.payment(idempotencyKey);
-    const built = await wallet.transaction(idempotencyKey);
+    // The signature may be for any of the payment's signing requests.
+    const found = await wallet.findPayment({ tx });
+    const attempt = found?.payment.id === idempotencyKey ? found.attempt?.id : undefined;
+    const built = await wallet.transaction(idempotencyKey, { attempt });
     if (payment === undefined || built === undefined || "tx" in built) {
       throw new WalletServiceError("InvalidArgument", "this transaction does not need a signature");
     }
@@ -197,6 +236,7 @@ export abstract class AccountPayments extends AccountListMethods implements Spen
     const { outflow, own } = await this.#read(() =>
       this.#readMovement(tx.prefix, inputs, payees, changeSubaddress),
     );
+    await this.#requireNoConflict(tx, payees);
     await authorize?.(outflow);
     // Transactions built with the same caller-supplied `tx_private_key` share an output key, but each transaction needs
     // its own log.
@@ -227,6 +267,26 @@ export abstract class AccountPayments extends AccountListMethods implements Spen
     return this.#logged(idempotencyKey, undefined, (wallet) =>
       wallet.adopt(idempotencyKey, tx, { isSent: false }),
     );
+  }
+
+  /**
+   * Rejects a transaction that the journal lacks, although it shares an output with a payment that the wallet built. It
+   * is a lost build of that payment, so a separate log could fail while the payment succeeds. If the two have the same
+   * payee outputs, they share a log instead.
+   */
+  async #requireNoConflict(tx: Tx, payees: Movement["payees"]): Promise<void> {
+    const { wallet } = this.opened;
+    if ((await wallet.findPayment({ tx })) !== undefined) return;
+    for (const { publicKey } of tx.prefix.outputs) {
+      const { payment } = (await wallet.findPayment({ outputPublicKey: publicKey })) ?? {};
+      if (payment === undefined || payment.purpose === "adopted") continue;
+      const id = nameLog(await payment.outputs());
+      if (id === nameLog(payees.map(({ txOut }) => txOut))) continue;
+      throw new WalletServiceError(
+        "InvalidArgument",
+        `nothing was submitted, because the transaction is an unknown build of the payment with idempotency_key "${payment.id}"; build it again with that key`,
+      );
+    }
   }
 
   async describe(logId: string): Promise<BuiltTransaction> {

@@ -1,10 +1,10 @@
-import { bytesToHex, equalBytes } from "@mobilecoin-ts/crypto";
+import { equalBytes } from "@mobilecoin-ts/crypto";
 import { retry } from "@mobilecoin-ts/runtime";
 import { SdkError } from "@mobilecoin-ts/sdk";
-import { keyImagesOf, type Tx, txHash } from "@mobilecoin-ts/transaction";
+import { keyImagesOf, type Tx } from "@mobilecoin-ts/transaction";
 import type { FinishedTransaction, TransactionLog, WalletEngine } from "../engine.ts";
 import { WalletServiceError } from "../error.ts";
-import { isKeyOfTransaction, keyOfTransaction } from "./payment-ids.ts";
+import { toUnknownOutcome } from "./unknown-outcome.ts";
 
 export interface Submission extends Pick<FinishedTransaction, "tx" | "payees"> {
   /**
@@ -14,6 +14,7 @@ export interface Submission extends Pick<FinishedTransaction, "tx" | "payees"> {
   /** The expected idempotency key. If set, the transaction must have been built with this key. */
   readonly idempotencyKey?: string | undefined;
   readonly comment?: string | undefined;
+  readonly signal?: AbortSignal | undefined;
 }
 
 /** The delays before a relayed transaction is proposed again, in milliseconds (docs/protocol, 03 section 2.16.8). */
@@ -26,9 +27,9 @@ const ALREADY_LANDED: ReadonlySet<string> = new Set([
 ]);
 
 /**
- * Submits a caller-supplied signed transaction, regardless of where it was built, and returns its log. If the
- * transaction does not belong to any of the accounts, it is relayed to a node without being tracked, and the result is
- * undefined.
+ * Submits a caller-supplied signed transaction, regardless of where it was built, and returns its log. It never sends
+ * another transaction instead. If the transaction does not belong to any of the accounts, it is relayed to a node without
+ * being tracked, and the result is undefined.
  *
  * @throws WalletServiceError `InvalidArgument`, and any error from `ServiceAccount.submit`.
  */
@@ -36,41 +37,33 @@ export async function submitTransaction(
   engine: WalletEngine,
   submission: Submission,
 ): Promise<TransactionLog | undefined> {
-  const { tx, payees, idempotencyKey, comment } = submission;
-  const known = await findLog(engine, tx);
-  if (idempotencyKey !== undefined && idempotencyKey !== known?.idempotencyKey) {
-    throw new WalletServiceError(
-      "InvalidArgument",
-      "the transaction was not built with this idempotency_key",
-    );
-  }
+  const { tx, payees, idempotencyKey, comment, signal } = submission;
+  const known = await engine.reads.findLogOfTransaction(tx);
   const payer = known?.accountId ?? (await ownerOfInputs(engine, tx));
   const accountId = submission.accountId ?? payer;
-  if (accountId === undefined) return relay(engine, tx);
+  if (idempotencyKey !== undefined && idempotencyKey !== known?.idempotencyKey) {
+    // After a restore, the journal may lack this build of the key's payment.
+    const keyed = payer === undefined ? undefined : await engine.reads.findPaymentLog(payer, idempotencyKey);
+    if (keyed === undefined || !createsOutputs(tx, keyed))
+      throw new WalletServiceError(
+        "InvalidArgument",
+        "the transaction was not built with this idempotency_key",
+      );
+  }
+  if (accountId === undefined) return relay(engine, tx, signal);
   const account = engine.account(accountId);
   // A view-only account cannot recognize its own inputs until their key images have been imported.
   if (payer === undefined ? account.kind === "full" && !isBehind(engine, accountId) : payer !== accountId) {
     throw new WalletServiceError("InvalidArgument", "the transaction does not spend funds of account_id");
   }
   const log = known ?? (await account.register({ tx, payees, origin: "caller" }));
-  if (log.status === "built") await account.acceptSigned(log.id, tx);
-  return account.submit(log.id, comment === undefined ? { tx } : { tx, comment });
+  return account.submit(log.id, { tx, ...(comment !== undefined && { comment }), ...(signal && { signal }) });
 }
 
-/**
- * Finds a transaction's log using only the transaction's contents, because the details that a caller supplies cannot be
- * trusted.
- */
-async function findLog({ reads }: WalletEngine, tx: Tx): Promise<TransactionLog | undefined> {
-  const twin = await reads.findTransactionLog(bytesToHex(txHash(tx)));
-  if (twin !== undefined) return reads.findPaymentLog(twin.accountId, keyOfTransaction(tx));
-  // If the transaction was not registered, its log id is the public key of one of its outputs.
-  for (const { publicKey } of tx.prefix.outputs) {
-    const log = await reads.findTransactionLog(bytesToHex(publicKey));
-    if (log === undefined) continue;
-    if (!isKeyOfTransaction(log.idempotencyKey) || log.idempotencyKey === keyOfTransaction(tx)) return log;
-  }
-  return undefined;
+function createsOutputs({ prefix }: Tx, { outputs }: TransactionLog): boolean {
+  return outputs.every(({ publicKey }) =>
+    prefix.outputs.some((txOut) => equalBytes(txOut.publicKey, publicKey)),
+  );
 }
 
 async function ownerOfInputs(engine: WalletEngine, { prefix, signature }: Tx): Promise<string | undefined> {
@@ -86,19 +79,27 @@ function isBehind(engine: WalletEngine, accountId: string): boolean {
   return engine.account(accountId).nextBlockIndex < engine.heights.network;
 }
 
-async function relay({ network }: WalletEngine, tx: Tx): Promise<undefined> {
+async function relay({ network }: WalletEngine, tx: Tx, signal: AbortSignal | undefined): Promise<undefined> {
   let mayHaveLanded = false;
   const outcome = await retry(
     (attempt) =>
-      network.propose(tx, { attempt: attempt - 1 }).catch((error: unknown) => {
-        mayHaveLanded ||= !(error instanceof SdkError && error.data.taken === "no");
+      network.propose(tx, { attempt: attempt - 1, signal }).catch((error: unknown) => {
+        const isUnsent =
+          error instanceof SdkError
+            ? error.data.taken === "no"
+            : error instanceof WalletServiceError && error !== signal?.reason;
+        mayHaveLanded ||= !isUnsent;
         throw error;
       }),
     { delays: () => RELAY_DELAYS_MS, maxAttempts: RELAY_DELAYS_MS.length + 1 },
-    { isRetryable: (error) => !(error instanceof WalletServiceError) },
-  );
-  if (outcome.accepted || (mayHaveLanded && ALREADY_LANDED.has(outcome.result))) return undefined;
-  throw new SdkError("Rejected", `the node rejected the transaction: ${outcome.message}`, {
-    data: { result: outcome.result },
+    { isRetryable: (error) => !(error instanceof WalletServiceError), ...(signal && { signal }) },
+  ).catch((error: unknown) => {
+    throw mayHaveLanded ? toUnknownOutcome(error) : error;
   });
+  if (outcome.accepted || (mayHaveLanded && ALREADY_LANDED.has(outcome.result))) return undefined;
+  const { result, message } = outcome;
+  // A node that reports a rejection may still have forwarded the transaction.
+  throw toUnknownOutcome(
+    new SdkError("Rejected", `the node rejected the transaction: ${message}`, { data: { result } }),
+  );
 }

@@ -78,8 +78,10 @@ export type OrderMemo =
 export interface SubmitOptions {
   readonly comment?: string;
   readonly signal?: AbortSignal;
-  /** The transaction that `submit` sends if the payment was built more than once. Defaults to the newest. */
+  /** The transaction that `submit` must send. Defaults to the payment's newest one. */
   readonly tx?: Tx;
+  /** Checks the transaction that `submit` is about to send, unless the payment is already pending. */
+  readonly authorize?: Authorize;
 }
 
 export interface BuiltTransaction {

@@ -1,4 +1,5 @@
 import type { PublicAddress } from "@mobilecoin-ts/account";
+import type { Tx } from "@mobilecoin-ts/transaction";
 import type { Deposit, DepositCursor, UncertainDeposit } from "./deposits.ts";
 import type { Page } from "./page.ts";
 import type { LogFilter, Outflow, TransactionLog } from "./payments.ts";
@@ -13,6 +14,14 @@ export interface AssignedAddress {
 
 /** Identifies an output by full-service's id or by its 32-byte public key. */
 export type TxoKey = { readonly id: string } | { readonly publicKey: Uint8Array };
+
+/** The parts of a transaction that a receipt names. Each value has 32 bytes. */
+export interface SentOutputs {
+  readonly publicKeys: readonly Uint8Array[];
+  readonly keyImages?: readonly Uint8Array[];
+  /** The hash of one of the outputs. */
+  readonly txOutHash?: Uint8Array;
+}
 
 /**
  * Reads addresses and history from the service's tables. A list holds one batch in memory at a time, and is not a
@@ -53,6 +62,10 @@ export interface WalletReads {
   ownLog(accountId: string, logId: string): Promise<TransactionLog>;
   /** Returns the logs that have any of these outputs as an input, whatever their status. */
   findSpendingLogs(txoIds: readonly string[]): Promise<readonly TransactionLog[]>;
+  /** Returns the log of the payment that has this transaction among its attempts. */
+  findLogOfTransaction(tx: Tx): Promise<TransactionLog | undefined>;
+  /** Returns the log that decides a receipt's status, if the receipt describes any attempt of one of the payments. */
+  findLogOfReceipt(receipt: SentOutputs): Promise<TransactionLog | undefined>;
   /** Lists the matching logs, most recently submitted first. Unsubmitted logs come last. */
   transactionLogs(filter?: LogFilter): AsyncIterable<TransactionLog>;
   /** Returns the funds that a logged transaction moves out of its account. Throws the same errors as `transactionLog`. */

@@ -129,11 +129,16 @@ export class LogIndex {
     return { ...(leader?.log ?? log), id: leader?.listedId ?? id };
   }
 
+  /** Returns the logs that have or had one of these ids or outputs, from the furthest progress to the least. */
+  *findAll(names: readonly string[]): Read<readonly LogRecord[]> {
+    const found = (yield* this.#findNamed(names)).map(({ value }) => value);
+    return found.sort(compareProgress).map(({ log }) => log);
+  }
+
   /** Finds created outputs. Each name is an output's id, or its public key in hex. */
   *findCreated(names: readonly string[]): Read<ReadonlyMap<string, CreatedOutput>> {
     const created = new Map<string, CreatedOutput>();
-    const found = (yield* this.#findNamed(names)).map(({ value }) => value);
-    for (const { log } of found.sort(compareProgress).reverse()) {
+    for (const log of (yield* this.findAll(names)).toReversed()) {
       for (const output of [...log.outputs, ...log.change])
         for (const name of nameOutput(output)) created.set(name, { log, output });
     }

@@ -6,7 +6,7 @@ import type { LoggedOutput, TransactionLog, TransactionStatus } from "../engine.
 /** The stored form of a transaction log. */
 export interface LogRecord {
   readonly id: string;
-  /** The ids of the payment's earlier transactions. */
+  /** The ids of the payment's earlier transactions, and the public keys of their payees' outputs. */
   readonly otherIds: readonly string[];
   readonly accountId: string;
   readonly idempotencyKey: string;

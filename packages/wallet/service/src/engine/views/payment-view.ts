@@ -101,9 +101,11 @@ export function describePayment(
     spent.length < inputKeysOf(built).length &&
     earlier?.tombstoneBlockIndex === built.tombstoneBlock &&
     described.inputs.every(({ txoId }) => earlier.inputs.some((input) => input.txoId === txoId));
-  const attemptIds = attempts.flatMap(
-    (one) => nameLog(one.outputs.filter(({ recipient }) => recipient)) ?? [],
-  );
+  // A receipt names only one payee's output, so each output of a replaced attempt must lead to the log.
+  const attemptIds = attempts
+    .map((one) => one.outputs.filter(({ recipient }) => recipient))
+    .filter((payees) => nameLog(payees) !== details.id)
+    .flatMap((payees) => payees.map(({ publicKey }) => bytesToHex(publicKey)));
   const ids = new Set([...attemptIds, ...(earlier ? [earlier.id, ...earlier.otherIds] : [])]);
   ids.delete(details.id);
   return {

@@ -1,5 +1,6 @@
 import { type Listing, type Read, read, stream } from "../../database/program.ts";
 import type { WalletReads } from "../engine.ts";
+import { PaymentFinder } from "../payments/find-payment.ts";
 import type { IndexContext } from "./account-index.ts";
 import type { Queries } from "./queries.ts";
 
@@ -20,6 +21,7 @@ export function createReads(context: IndexContext, queries: Queries): WalletRead
       await context.writer.flush().catch(() => {});
       yield* stream(context.connection, query.apply(queries, args));
     };
+  const finder = new PaymentFinder(queries, (start) => readCurrent(context, start));
   return {
     address: one(queries.address),
     addresses: many(queries.addresses),
@@ -37,6 +39,8 @@ export function createReads(context: IndexContext, queries: Queries): WalletRead
     findSpendingLogs: one(function* (txoIds: readonly string[]) {
       return (yield* queries.logs.findSpending(txoIds)).map((log) => queries.describeLog(log));
     }),
+    findLogOfTransaction: (tx) => finder.findLogOfTransaction(tx),
+    findLogOfReceipt: (receipt) => finder.findLogOfReceipt(receipt),
     transactionLogs: many(queries.transactionLogs),
     outflow: one(queries.outflow),
     deposits: one(queries.deposits),

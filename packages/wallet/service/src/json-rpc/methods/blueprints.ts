@@ -1,11 +1,13 @@
-import { txPrefixCodec } from "@mobilecoin-ts/transaction";
+import { equalBytes } from "@mobilecoin-ts/crypto";
+import { txPrefixCodec, txPrefixHash } from "@mobilecoin-ts/transaction";
 import { z } from "zod";
 import type { BuiltOutput, OrderMemo, ServiceAccount } from "../../engine/engine.ts";
+import { RpcError } from "../error.ts";
 import { method } from "../method.ts";
 import { amountModel } from "../models/amounts.ts";
-import { encoded } from "../models/encoded.ts";
+import { decoded, encoded } from "../models/encoded.ts";
 import { transactionLogModel } from "../models/transaction-log.ts";
-import { logIdOf, type SignedTransaction, unsignedInputModel } from "../models/tx-proposal.ts";
+import { logIdOf, MAX_TX_BYTES, type SignedTransaction, unsignedInputModel } from "../models/tx-proposal.ts";
 import type { Json } from "../values/json.ts";
 import * as take from "../values/parameters.ts";
 import {
@@ -91,7 +93,10 @@ const blueprintModel = model(
  * to identify that transaction.
  */
 const blueprintParameter = take.object(
-  { payloadTxoContexts: take.listOf(take.object({ txOutPublicKey: take.bytes32 }), 16) },
+  {
+    txBlueprintProtoBytesHex: take.optional(decoded(txPrefixCodec, MAX_TX_BYTES)),
+    payloadTxoContexts: take.listOf(take.object({ txOutPublicKey: take.bytes32 }), 16),
+  },
   blueprintModel.schema,
 );
 
@@ -117,7 +122,16 @@ export const blueprintMethods = [
     async run({ engine }, { txBlueprintProposal }) {
       const publicKeys = txBlueprintProposal.payloadTxoContexts.map(({ txOutPublicKey }) => txOutPublicKey);
       const log = await engine.reads.transactionLog(logIdOf(publicKeys));
-      return { transactionLog: await engine.account(log.accountId).submit(log.id) };
+      const prefix = txBlueprintProposal.txBlueprintProtoBytesHex;
+      const isOpen = log.status !== "succeeded" && log.status !== "failed";
+      const tx = isOpen ? await engine.transaction(log.id) : undefined;
+      if (prefix && tx && !equalBytes(txPrefixHash(prefix), txPrefixHash(tx.prefix))) {
+        throw new RpcError(
+          "InvalidParams",
+          `nothing was submitted, because the payment was rebuilt after this blueprint; check transaction log ${log.id}, and build it again only with the same idempotency_key`,
+        );
+      }
+      return { transactionLog: await engine.account(log.accountId).submit(log.id, tx && { tx }) };
     },
   }),
 ];

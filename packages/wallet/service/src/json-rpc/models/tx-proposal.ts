@@ -93,7 +93,7 @@ export const unsignedTxProposalModel = model(
 );
 
 /** The maximum size of a transaction. Sixteen rings with their proofs take about 500 KB. */
-const MAX_TX_BYTES = 4 * 1024 * 1024;
+export const MAX_TX_BYTES = 4 * 1024 * 1024;
 const MAX_OUTPUTS = 16;
 
 /** The schema for a proposal that a caller sends back. It lists only the fields that the service reads. */

@@ -3,8 +3,16 @@ import { addressesEqual, addressOfPrintable } from "@mobilecoin-ts/account";
 import { equalBytes } from "@mobilecoin-ts/crypto";
 import { TaskQueue } from "@mobilecoin-ts/runtime";
 import type { SendPaymentRequest } from "@mobilecoin-ts/wire/gen/mobilecoind_api_pb";
-import type { OrderMemo, ServiceOrder, TransactionLog, WalletEngine } from "../../engine/engine.ts";
+import type {
+  OrderMemo,
+  ServiceAccount,
+  ServiceOrder,
+  TransactionLog,
+  WalletEngine,
+} from "../../engine/engine.ts";
+import { WalletServiceError } from "../../engine/error.ts";
 import { submitTransaction } from "../../engine/payments/submit-transaction.ts";
+import { toUnknownOutcome } from "../../engine/payments/unknown-outcome.ts";
 import { buildFromSome } from "../building/build-proposal.ts";
 import { networkTerms } from "../building/network-terms.ts";
 import type { Daemon, OpenDaemon } from "../daemon.ts";
@@ -28,12 +36,16 @@ import type { Calls } from "./calls.ts";
 
 type PaymentOptions = Omit<SendPaymentRequest, "$typeName" | "$unknown" | "outlayList">;
 
+/** The time before a call's deadline at which the service responds, in milliseconds, or a fifth of a shorter timeout. */
+const DEADLINE_MARGIN_MS = 1000;
+
 /** Returns the handlers that send payments. */
 export function paymentCalls(daemon: Daemon) {
   // Payments with a `tx_private_key` are queued, because they select their own inputs, and those inputs are not
   // reserved until submission.
   const keyedPayments = new TaskQueue();
   const send = async (options: PaymentOptions, outlays: readonly Outlay[], context: HandlerContext) => {
+    using deadline = watchDeadline(context);
     const open = await daemon.opened();
     const payer = payingEngine(context, open.engine);
     const monitor = open.monitors.get(options.senderMonitorId);
@@ -44,8 +56,13 @@ export function paymentCalls(daemon: Daemon) {
     const sender = defaultSender(open.monitors.keyOf(monitor), options.senderSubaddress, outlays);
     const memo = memoFromApi(options.memo, sender);
     const proposal = outlays.some(({ txPrivateKey }) => txPrivateKey !== undefined)
-      ? await keyedPayments.run(() => payOnce(open, payer, monitor, options, outlays, memo))
-      : await pay(payer, monitor, options, outlays, memo);
+      ? await keyedPayments.run(() => payOnce(open, payer, monitor, options, outlays, memo, deadline.signal))
+      : await pay(
+          payer.account(monitor.accountId),
+          createOrder(options, outlays, memo),
+          outlays,
+          deadline.signal,
+        );
     return { ...receiptsToApi(proposal), txProposal: txProposalToApi(proposal) };
   };
 
@@ -70,22 +87,43 @@ export function paymentCalls(daemon: Daemon) {
 
     async submitTx({ txProposal }, context) {
       const proposal = txProposalFromApi(txProposal);
-      await submitTransaction(payingEngine(context, (await daemon.opened()).engine), paymentOf(proposal));
+      using deadline = watchDeadline(context);
+      const engine = payingEngine(context, (await daemon.opened()).engine);
+      await submitTransaction(engine, { ...paymentOf(proposal), signal: deadline.signal });
       return receiptsToApi(proposal);
     },
   } satisfies Calls;
 }
 
+/**
+ * Returns a signal that aborts shortly before a call's deadline. The client then learns whether a transaction was sent,
+ * which its own timeout could not tell it, and a payment that is still waiting is never sent.
+ */
+function watchDeadline(context: HandlerContext): Disposable & { readonly signal: AbortSignal } {
+  const controller = new AbortController();
+  const timeoutMs = context.timeoutMs();
+  const abort = () =>
+    controller.abort(
+      new WalletServiceError("DeadlineExceeded", "no node accepted the payment before the deadline"),
+    );
+  const timer =
+    timeoutMs === undefined
+      ? undefined
+      : setTimeout(abort, timeoutMs - Math.min(DEADLINE_MARGIN_MS, timeoutMs / 5));
+  return { signal: controller.signal, [Symbol.dispose]: () => clearTimeout(timer) };
+}
+
 /** Sends a payment using the engine's coin selection, which waits for pending change if necessary. */
 async function pay(
-  engine: WalletEngine,
-  monitor: Monitor,
-  options: PaymentOptions,
+  account: ServiceAccount,
+  order: ServiceOrder,
   outlays: readonly Outlay[],
-  memo: OrderMemo,
+  signal: AbortSignal,
 ): Promise<TxProposal> {
-  const log = await engine.account(monitor.accountId).pay(createOrder(options, outlays, memo));
-  return proposalOf(engine, log, outlays);
+  const log = await account.pay(order, { signal });
+  return proposalOf(account, log, outlays).catch((error: unknown) => {
+    throw toUnknownOutcome(error, log);
+  });
 }
 
 function createOrder(options: PaymentOptions, outlays: readonly Outlay[], memo: OrderMemo): ServiceOrder {
@@ -112,6 +150,7 @@ async function payOnce(
   options: PaymentOptions,
   outlays: readonly Outlay[],
   memo: OrderMemo,
+  signal: AbortSignal,
 ): Promise<TxProposal> {
   const { tokenId, senderSubaddress: subaddressIndex, maxInputUtxoValue } = options;
   const account = open.monitors.keyOf(monitor);
@@ -140,23 +179,24 @@ async function payOnce(
     if (isPending || (await open.engine.ledger.blockOfTxOut(publicKey, 0n)) !== undefined)
       throw outlayExists();
   }
+  signal.throwIfAborted();
   const paying = payer.account(monitor.accountId);
   const { changeSubaddress } = order;
   const log = await paying.register({ ...paymentOf(proposal), origin: "service", changeSubaddress, memo });
-  await paying.submit(log.id);
+  await paying.submit(log.id, { tx: proposal.tx, signal });
   return proposal;
 }
 
 /** Returns the `TxProposal` for a payment that the engine sent. */
 async function proposalOf(
-  engine: WalletEngine,
+  account: ServiceAccount,
   log: TransactionLog,
   outlays: readonly Outlay[],
 ): Promise<TxProposal> {
-  const tx = await engine.transaction(log.id);
+  // The payment may have been rebuilt since `log` was read, so every part comes from this one description.
+  const { tx, inputs, outputs: paid } = await account.describe(log.id);
   if (tx === undefined) throw new TypeError("expected the accepted payment to have a transaction");
-  const outputs = [...log.outputs];
-  const inputs = await Promise.all(log.inputs.map(({ txoId: id }) => engine.reads.txo({ id })));
+  const outputs = [...paid];
   return {
     inputs: inputs.map((txo) => unspentTxOutOf(txo, undefined)),
     outlays: outlays.map((outlay) => {
@@ -166,8 +206,10 @@ async function proposalOf(
       );
       const [output] = outputs.splice(index, 1);
       if (output === undefined) throw new TypeError("expected the payment to have an output for each payee");
-      const { publicKey, confirmationNumber } = output;
-      const txOutIndex = tx.prefix.outputs.findIndex((txOut) => equalBytes(txOut.publicKey, publicKey));
+      const { confirmationNumber } = output;
+      const txOutIndex = tx.prefix.outputs.findIndex((txOut) =>
+        equalBytes(txOut.publicKey, output.txOut.publicKey),
+      );
       return { ...outlay, txOutIndex, confirmationNumber };
     }),
     tx,

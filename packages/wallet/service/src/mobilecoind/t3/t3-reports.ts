@@ -45,7 +45,8 @@ interface Source {
   readonly engine: WalletEngine;
   readonly account: ServiceAccount;
   readonly firstBlock: BlockIndex;
-  readonly progress: StoredValue<Progress>;
+  /** The kind and id of the record that holds the progress. */
+  readonly record: readonly [string, string];
   readonly includes: (txo: Txo) => boolean;
   readonly reportsSent: boolean;
 }
@@ -59,13 +60,20 @@ export function startT3Reports(options: T3ReportOptions): AsyncDisposable {
   const transport = grpcTransport(uri, { timeoutMs: CALL_TIMEOUT_MS });
   const client = createClient(TransactionService, transport);
   const headers = { authorization: `ApiKey ${apiKey}` };
+  /** The balances at which each source had nothing left to report. The database is not read until they change. */
+  const reported = new Map<string, string>();
   const task = new PeriodicTask(
     async (signal) => {
       let left = MAX_REPORTS;
       for (const source of [...(await monitorSources(options)), ...accountSources(options)]) {
+        const name = source.record.join(" ");
+        const balances = [...source.account.balances().values()].flatMap(Object.values).join(" ");
+        if (reported.get(name) === balances) continue;
         left -= await reportOf(source, left, (report) =>
           client.createTransaction({ transaction: report }, { headers, signal }),
         );
+        if (left === 0) return;
+        reported.set(name, balances);
       }
     },
     { name: "T3 reports", intervalMs, ...(logger === undefined ? {} : { logger }) },
@@ -87,7 +95,7 @@ async function monitorSources({ mobilecoind }: T3ReportOptions): Promise<readonl
     engine,
     account: monitors.accountOf(monitor),
     firstBlock: monitor.firstBlock,
-    progress: new StoredValue(engine.records, ["mobilecoind", `t3-${bytesToHex(monitor.id)}`], progressShape),
+    record: ["mobilecoind", `t3-${bytesToHex(monitor.id)}`],
     includes: ({ subaddressIndex }) => isWatched(monitor, subaddressIndex),
     reportsSent: true,
   }));
@@ -99,7 +107,7 @@ function accountSources({ engine }: T3ReportOptions): readonly Source[] {
     engine,
     account,
     firstBlock: account.firstBlockIndex,
-    progress: new StoredValue(engine.records, ["t3", account.id], progressShape),
+    record: ["t3", account.id],
     includes: ({ subaddressIndex }) => subaddressIndex !== undefined,
     reportsSent: false,
   }));
@@ -107,18 +115,27 @@ function accountSources({ engine }: T3ReportOptions): readonly Source[] {
 
 /** Sends at most `limit` reports for a source's new outputs, and returns how many were sent. */
 async function reportOf(
-  { engine, account, firstBlock, progress: stored, includes, reportsSent }: Source,
+  { engine, account, firstBlock, record, includes, reportsSent }: Source,
   limit: number,
   send: (report: Report) => Promise<unknown>,
 ): Promise<number> {
+  const stored = new StoredValue(engine.records, record, progressShape);
   const before = (await stored.get()) ?? { block: firstBlock, outputs: 0 };
+  let isSynced: boolean | undefined;
   let handled = before.outputs;
   let progress = before;
   let sent = 0;
   try {
     for await (const txo of engine.reads.txos(account.id, { minReceivedBlockIndex: before.block })) {
-      if (!includes(txo) || handled-- > 0) continue;
       const { receivedBlockIndex: block = progress.block, subaddressIndex = 0n } = txo;
+      if (!includes(txo)) {
+        // Do not read the outputs of the account's other subaddresses again, unless a sync may still find earlier ones.
+        isSynced ??= engine.syncStatus.isSynced;
+        if (isSynced && txo.subaddressIndex !== undefined && block > progress.block)
+          progress = { block, outputs: 0 };
+        continue;
+      }
+      if (handled-- > 0) continue;
       const report = transparentTransaction(txo, account.addressAt(subaddressIndex));
       if (report !== undefined && (reportsSent || report.reportedDirection === ReportedDirection.RECEIVE)) {
         if (sent === limit) break;
