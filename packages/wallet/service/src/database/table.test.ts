@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { builder, qualify } from "./builder.ts";
-import { collect, runSync, type Write } from "./program.ts";
+import { collect, compile, runSync, type Write } from "./program.ts";
 import { RowCipher } from "./row-cipher.ts";
 import { migrate } from "./schema.ts";
 import { SqliteConnection } from "./sqlite.ts";
@@ -85,4 +85,13 @@ test("a row whose content was moved to another key is damaged", () => {
     })(),
   );
   expect(() => rows.list()).toThrow(expect.objectContaining({ code: "StoreDamaged" }));
+});
+
+test("a filter with an empty list matches no rows, and compiles to SQL that PostgreSQL accepts", () => {
+  using rows = openTable();
+  rows.insert([1n]);
+  expect(rows.run(table.take({ key: [] }, 1))).toEqual([]);
+  const step = table.take({ key: [] }, 1).next();
+  // SQLite accepts an empty list, but in PostgreSQL it is a syntax error.
+  expect(step.done ? "" : compile("postgres", step.value).sql).not.toContain("()");
 });

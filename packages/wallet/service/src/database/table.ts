@@ -202,7 +202,9 @@ export class Table<T> {
     if (before !== undefined) query = query.where("seq", "<", before);
     if (exceptKeys.length > 0) query = query.where("key", "not in", exceptKeys);
     for (const [name, value] of Object.entries(columns)) {
-      if (typeof value === "object") query = query.where(name, "in", value);
+      // PostgreSQL rejects an empty list.
+      if (isEmptyList(value)) query = query.where(({ lit }) => lit(false));
+      else if (typeof value === "object") query = query.where(name, "in", value);
       else if (value !== undefined) query = query.where(name, "=", value);
     }
     return query;
