@@ -252,6 +252,25 @@ describe("the balance", () => {
     }
   });
 
+  test.each([
+    [0n, 0n, "info: balance verified: a monitor"],
+    [1n, 1n, "error: balance mismatch: a monitor"],
+  ])("of a monitor covers only its subaddress %s", async (firstSubaddress, value, message) => {
+    const range = { firstSubaddress, numSubaddresses: 1n, firstBlock: 0n };
+    const snapshot = {
+      ...range,
+      label: "a monitor",
+      revision: "",
+      blockCount: second!.finalizedBlockIndex! + 1n,
+      lastSubaddress: firstSubaddress,
+      unspent: new Map([[0n, value]]),
+    };
+    const monitors = [{ ...range, accountKey, name: "", snapshot }];
+    await using engine = await open();
+    await takeOver(engine, { accounts: [], gifts: [], attempts: [], monitors, [Symbol.dispose]: () => {} });
+    await expectMessage(message);
+  });
+
   test("is compared after a restart without the source, once the ledger has the source's blocks", async () => {
     change("UPDATE accounts SET next_block_index = next_block_index + 1");
     {
