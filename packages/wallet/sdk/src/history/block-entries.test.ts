@@ -18,7 +18,7 @@ let ledger: MemoryLedger;
 let coins: Uint8Array[];
 
 beforeEach(() => {
-  ledger = ledgerOfStrangers(15);
+  ledger = ledgerOfStrangers(25);
   const outputs = [0, 1, 2].map(() => outputTo(alice.defaultSubaddress, 5n * MOB));
   ledger.append(outputs);
   coins = outputs.map(({ publicKey }) => publicKey);
@@ -209,4 +209,23 @@ test("another device's change on another subaddress is not income, but an unfund
   expect((await readSpends(wallet)).filter(({ kind }) => kind === "received")).toMatchObject([
     { subaddressIndex: 3n },
   ]);
+});
+
+test("another device's transaction with an input that the wallet cannot see is not an incoming payment", async () => {
+  const hidden = outputTo(alice.subaddress(5000n), 20n * MOB);
+  ledger.append([hidden]);
+  await using wallet = await walletOf(alice, ledger);
+  await using other = await walletOf(alice, ledger);
+  other.trackSubaddresses(5000n);
+  await (await other.pay(toBob, { inputs: [coins[0]!, hidden.publicKey] })).confirmed();
+  expect(await readSpends(wallet)).toMatchObject([
+    {
+      kind: "selfTransfer",
+      origin: "otherDevice",
+      isIncomplete: true,
+      balanceChanges: [toMob(19n * MOB - FEE)],
+    },
+  ]);
+  wallet.trackSubaddresses(5000n);
+  expect((await readSpends(wallet))[0]).toMatchObject({ kind: "sent", amount: toMob(MOB) });
 });

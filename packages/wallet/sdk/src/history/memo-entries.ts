@@ -54,7 +54,7 @@ function toEntry(flows: Flows, reading: MemoReading): HistoryEntry {
   const stated = isOwnSpend && source !== undefined ? sent : undefined;
   const change = sent === undefined ? entry.amount : -sent.amount - sent.fee;
   const isSweep = kind === "merge" || kind === "giftCancelled" || kind === "selfTransfer";
-  return {
+  const described: HistoryEntry = {
     ...locateEntry(flows, source?.txOut.publicKey ?? tokenId),
     kind,
     origin: isOwnSpend ? "otherDevice" : "thirdParty",
@@ -66,6 +66,16 @@ function toEntry(flows: Flows, reading: MemoReading): HistoryEntry {
     subaddressIndex: entry.kind === "received" ? entry.subaddressIndex : undefined,
     paymentRequestId: entry.paymentRequestId,
     outputKeys: created.map(({ txOut }) => txOut.publicKey),
+  };
+  const value = created.reduce((sum, { amount }) => sum + amount.value, 0n);
+  if (entry.kind !== "received" || value <= entry.amount) return described;
+  // The change exceeds the known inputs, so the spender also used outputs that this wallet has not found.
+  return {
+    ...described,
+    kind: "selfTransfer",
+    origin: "otherDevice",
+    amount: { value, tokenId },
+    isIncomplete: true,
   };
 }
 

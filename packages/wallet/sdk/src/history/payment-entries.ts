@@ -138,7 +138,7 @@ function describeAdopted(
   };
   if (loss === undefined && gain !== undefined) {
     return entries.length === 1
-      ? { ...entries[0]!, isIncomplete }
+      ? { isIncomplete, ...entries[0]! }
       : { ...unnamed, kind: "received", amount: gain };
   }
   // If another account supplied an input, the ledger does not show who paid the fee.
