@@ -1,4 +1,4 @@
-import { bytesToHex } from "@mobilecoin-ts/crypto";
+import { bytesToHex, equalBytes } from "@mobilecoin-ts/crypto";
 import {
   type SignedContingentInput,
   sciKeyImage,
@@ -6,6 +6,7 @@ import {
 } from "@mobilecoin-ts/transaction";
 import { f, message } from "@mobilecoin-ts/wire";
 import { readLegacyOffers } from "../compat/swaps.ts";
+import { SdkError } from "../error.ts";
 import { isGift } from "../gifts/gift.ts";
 import type { Earmarks } from "../payments/plan/planner.ts";
 import type { WalletRecords } from "../store/wallet-records.ts";
@@ -75,7 +76,11 @@ export class GiftsAndOffers implements Earmarks {
     if (await this.load()) await this.#store([]).catch(() => {});
   }
 
-  /** Stores an offer. Call this before returning the offer to the application. */
+  /**
+   * Stores an offer. Call this before returning the offer to the application.
+   *
+   * @throws SdkError The store's error if the offer was not stored, or `OutcomeUnknown` if it may have been.
+   */
   async add(offer: SignedContingentInput): Promise<void> {
     await this.#source.outputs.load([sciKeyImage(offer)]);
     await this.#store([offer]);
@@ -92,12 +97,32 @@ export class GiftsAndOffers implements Earmarks {
       );
     }
     let offers: Offers = [];
-    await this.#records.update(OFFERS, "", (bytes) => {
-      const stored = bytes === undefined ? this.offers : offersCodec.decode(bytes).offers;
-      offers = [...stored.filter((offer) => this.#isOpen(offer)), ...added];
-      return offersCodec.encode({ offers });
-    });
+    try {
+      await this.#records.update(OFFERS, "", (bytes) => {
+        const stored = bytes === undefined ? this.offers : offersCodec.decode(bytes).offers;
+        offers = [...stored.filter((offer) => this.#isOpen(offer)), ...added];
+        return offersCodec.encode({ offers });
+      });
+    } catch (error) {
+      if (!added.some((offer) => offers.includes(offer))) throw error;
+      // A store can throw even though the write succeeded. A retry would then reserve a second output.
+      offers = await this.#readBack(added, error);
+    }
     this.#remember(offers);
+  }
+
+  /** Returns the stored offers if a failed write did store `added`. Otherwise, throws `cause` or `OutcomeUnknown`. */
+  async #readBack(added: Offers, cause: unknown): Promise<Offers> {
+    const bytes = await this.#records.get(OFFERS, "").catch(() => {
+      const message =
+        "the wallet's store failed, so the offer may have been stored; check swaps.list before you retry";
+      throw new SdkError("OutcomeUnknown", message, { cause });
+    });
+    const offers = bytes === undefined ? [] : offersCodec.decode(bytes).offers;
+    const encode = (offer: SignedContingentInput) => signedContingentInputCodec.encode(offer);
+    if (added.every((offer) => offers.some((other) => equalBytes(encode(other), encode(offer)))))
+      return offers;
+    throw cause;
   }
 
   #remember(offers: Offers): void {

@@ -87,7 +87,7 @@ export class Swaps {
    * delivers its bytes to the counterparty.
    *
    * @throws SdkError `InvalidPayment`, `InsufficientFunds`, or `WouldNeedDefragmentation` if no single output covers
-   * the offered amount.
+   * the offered amount. `OutcomeUnknown` if the store fails and may have stored the offer: check `list` before you retry.
    * @example
    * ```ts
    * // Offer 100 MOB for 25 eUSD.
