@@ -14,7 +14,7 @@ import {
 import { SdkError } from "../error.ts";
 import type { NetworkState } from "../network/ledger-access.ts";
 import { newAttempt, prefixOf } from "../payments/journal/attempt.ts";
-import type { PaymentEvent, PaymentRecord } from "../payments/journal/state.ts";
+import { acceptsSignature, type PaymentEvent, type PaymentRecord } from "../payments/journal/state.ts";
 import { signedPayment } from "../payments/plan/build.ts";
 import type { UnsignedPayment } from "../payments/unsigned-payment.ts";
 import type { OwnedOutputs } from "../sync/owned-outputs.ts";
@@ -110,7 +110,7 @@ export async function readSignedPayment(
       if (attempt === undefined || payment.state.kind === "abandoned") continue;
       const { id: unsignedId, built } = attempt;
       if ("tx" in built) return { payment, event: undefined, newKeyImages: [] };
-      if (payment.state.kind !== "unsigned" || attempt.failure !== undefined) {
+      if (!acceptsSignature(payment) || attempt.failure !== undefined) {
         reason = "another transaction has replaced the one that it signs; check the payment's status";
         continue;
       }

@@ -264,6 +264,22 @@ describe("an offline signer", () => {
     expect(await bobSees()).toEqual([[MOB, undefined]]);
   });
 
+  test("can supply the newer signature after a node has rejected the older transaction", async () => {
+    await using wallet = await open({ spendsUnverified: true });
+    const sign = async (fee: bigint) =>
+      answerSigned(
+        await (await wallet.prepareUnsigned(toBob, { idempotencyKey: "rent", fee })).signingRequest(),
+      );
+    const older = await sign(FEE);
+    ledger.minimumFees = new Map([[0n, 2n * FEE]]);
+    const newer = await sign(2n * FEE);
+    await expect(wallet.submit(await wallet.acceptSigned(older))).rejects.toMatchObject({ code: "Rejected" });
+    const payment = await wallet.submit(await wallet.acceptSigned(newer));
+    await payment.confirmed();
+    expect(payment.fee).toBe(2n * FEE);
+    expect(await bobSees()).toEqual([[MOB, undefined]]);
+  });
+
   test("lets the wallet scan from the first block in its key file, and resume after an interruption", async () => {
     await using keys = await openWallet({ account: secrets.mnemonic, network: ledger });
     await keys.sync();

@@ -259,7 +259,7 @@ function changesOf(record: PaymentRecord, event: PaymentEvent): Changes {
     }
     case "signed": {
       const unsigned = liveAttempts(record).find(({ id }) => id === event.unsignedId);
-      if (state.kind !== "unsigned" || unsigned === undefined) return undefined;
+      if (!acceptsSignature(record) || unsigned === undefined) return undefined;
       const { id: unsignedId, changeSubaddress, requestedTombstone } = unsigned;
       const signed = {
         ...event.attempt,
@@ -350,6 +350,11 @@ export function requireSendable(record: PaymentRecord, attemptId: string): Attem
   const { kind } = record.state;
   if (kind === "waiting" || (kind === "pending" && attempt !== record.attempts.at(-1))) throw notSendable();
   return attempt;
+}
+
+/** Returns whether a payment can take the signature of a live attempt, because it has no usable signed transaction. */
+export function acceptsSignature({ state }: PaymentRecord): boolean {
+  return state.kind === "unsigned" || state.kind === "refused";
 }
 
 /** Returns whether a payment is still in the wait that `ticket` identifies. */
