@@ -18,6 +18,7 @@ import type { PaymentContext } from "../payments/context.ts";
 import { type Intent, sweepIntent } from "../payments/intent.ts";
 import type { Payment } from "../payments/payment.ts";
 import type { FeeLimit, WaitOptions } from "../payments/prepared-payment.ts";
+import type { RepeatOptions } from "../payments/terms.ts";
 import { requireSpendKey } from "../signing/account-keys.ts";
 import { type Gift, isGift, readGift, readGiftState } from "./gift.ts";
 import { findGift } from "./gift-output.ts";
@@ -83,6 +84,7 @@ export class Gifts {
    */
   async create(amount: AmountInput, options: GiftOptions = {}): Promise<Gift> {
     const { tokenId: token, note = "", idempotencyKey, maxFee, ...waiting } = options;
+    const { discardsAtStart }: GiftOptions & RepeatOptions = options;
     const { value, tokenId } = positiveAmount(amount, token);
     const { random, pay, source, sync, clock } = this.#core;
     // The spend key is required, because the gift's code is derived from it.
@@ -91,6 +93,7 @@ export class Gifts {
     const intent: Intent = {
       id,
       hasGeneratedId: isGeneratedKey(id),
+      discardsAtStart,
       terms: { purpose: "fundGift", tokenId, amount: value, recipients: [], detail: note },
       maxFee: readValue(maxFee, tokenId, "maxFee"),
       memoBuilder: () => new GiftCodeFundingMemoBuilder(note),

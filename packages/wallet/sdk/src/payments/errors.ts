@@ -65,6 +65,13 @@ export function cancelled(): SdkError {
   );
 }
 
+export function discardedDuringCall(): SdkError {
+  return new SdkError(
+    "UnknownPayment",
+    "the payment was discarded during this call, so the call did not send it",
+  );
+}
+
 export function interrupted(): SdkError {
   const message =
     "the payment was interrupted while it was waiting for change; to send it, pay again with the same idempotency key";

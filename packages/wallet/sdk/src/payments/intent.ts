@@ -9,14 +9,14 @@ import { prefixOf, spentKeyImages } from "./journal/attempt.ts";
 import type { PaymentRecord } from "./journal/state.ts";
 import type { PaymentOutput } from "./outputs.ts";
 import type { GiftOutput, PaymentInput, TakenOffer } from "./plan/inputs.ts";
-import { idOfSpending, type NamedTerms, type PaymentPurpose } from "./terms.ts";
+import { idOfSpending, type NamedTerms, type PaymentPurpose, type RepeatOptions } from "./terms.ts";
 import type { UnsignedPayment } from "./unsigned-payment.ts";
 
 /**
  * A request to move funds. Its `terms` determine the outputs to create. The other fields only affect how those outputs
  * are funded.
  */
-export interface Intent extends NamedTerms {
+export interface Intent extends NamedTerms, RepeatOptions {
   /** Returns a new memo builder for each transaction. */
   readonly memoBuilder: () => MemoBuilder;
   /** The subaddress that sender memos identify as the sender. Defaults to 0. */

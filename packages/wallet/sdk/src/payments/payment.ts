@@ -81,6 +81,13 @@ export interface PaymentOwner {
   readonly pipeline: Pipeline;
 }
 
+const discardCounts = new WeakMap<Payment, number>();
+
+/** Returns how often a payment had been discarded when it was read. The count is not part of the public API. */
+export function countDiscards(payment: Payment | undefined): number {
+  return (payment && discardCounts.get(payment)) ?? 0;
+}
+
 /**
  * A payment in the wallet's journal. Its fields are a snapshot of the payment's state, and `confirmed` updates them.
  */
@@ -126,6 +133,7 @@ export class Payment implements PaymentTerms {
     this.changeSubaddress = terms.changeSubaddress;
     this.createdAt = new Date(Number(createdAt));
     this.#owner = owner;
+    discardCounts.set(this, record.discards);
     Object.assign(this, progressOf(record));
   }
 
@@ -172,7 +180,8 @@ export class Payment implements PaymentTerms {
    * Waits until the payment is in the ledger, updates this object, and returns the block index.
    *
    * @throws SdkError `TombstonePassed`, `SpentByAnotherPayment`, `Rejected` or `UnknownPayment` if the payment is void
-   * and can be retried. `IdempotencyKeyReused` or `IdempotencyKeyContested` if there is a conflict over its key.
+   * and can be retried. `UnknownPayment` is not retryable if the payment was discarded while it was waiting for change.
+   * `IdempotencyKeyReused` or `IdempotencyKeyContested` if there is a conflict over its key.
    * `OutcomeUnknown` if the wallet is closed first. Throws the signal's reason if the signal aborts.
    * @example
    * ```ts

@@ -22,9 +22,11 @@ import { externalAttempt } from "./journal/attempt.ts";
 import { Journal } from "./journal/journal.ts";
 import {
   failureOf,
+  isDiscardedSince,
   needsTransaction,
   newRecord,
   type PaymentRecord,
+  requireNotDiscarded,
   requireSameTerms,
   requireSendable,
 } from "./journal/state.ts";
@@ -36,7 +38,7 @@ import type { PreparedPayment, SubmitOptions, WaitOptions } from "./prepared-pay
 import { hasOtherOptions, requestsReplacement } from "./submit/replacement.ts";
 import type { SubmissionState } from "./submit/submission-state.ts";
 import { Tracker } from "./submit/tracker.ts";
-import type { NamedTerms } from "./terms.ts";
+import type { RepeatOptions } from "./terms.ts";
 
 /** The default number of blocks after which a transaction expires. */
 export const TOMBSTONE_DISTANCE = 50n;
@@ -157,6 +159,7 @@ export class Pipeline {
       const isStale =
         submission.hasEnded && !state.hasBuilt && state.failure === undefined && state.ticket === undefined;
       if (isStale && state.record?.state.kind !== "paid") continue;
+      if (await this.#hasJoinedDiscardedCall(state, intent)) continue;
       const record = outcomeOf(state);
       requireSameTerms(record, intent.terms);
       // A concurrent call may have built the transaction with its own options.
@@ -169,8 +172,9 @@ export class Pipeline {
    * Proposes a payment's stored transaction unchanged. Resolves when a node has accepted the transaction or the payment
    * is in the ledger.
    */
-  async submit(id: string, waiting: SubmitOptions): Promise<PaymentRecord> {
+  async submit(id: string, waiting: SubmitOptions & RepeatOptions): Promise<PaymentRecord> {
     const { attempt: attemptId } = waiting;
+    const { discardsAtStart } = waiting;
     // Another process may have recorded a rejection, which this submission must not erase.
     const mustRead = this.tracker.find(id) === undefined || attemptId !== undefined;
     const stored = mustRead ? await this.journal.read(id) : this.journal.open.get(id);
@@ -183,7 +187,7 @@ export class Pipeline {
       const isStarting = running !== undefined && stored.state.kind !== "pending";
       if (isStarting && running.state.attemptId !== attemptId) throw notSendable();
     }
-    const started = running ?? this.tracker.submission(id, { attemptId });
+    const started = running ?? this.tracker.submission(id, { attemptId, discardsAtStart });
     await this.tracker.accepted(started, waiting);
     const submission = started.state;
     if (submission.record?.state.kind === "undecided") {
@@ -277,14 +281,23 @@ export class Pipeline {
   /**
    * Returns the journal's record of a payment, which may be in the state `new`.
    *
-   * @throws SdkError `IdempotencyKeyReused`, `StoredState`.
+   * @throws SdkError `IdempotencyKeyReused`, `StoredState`, or `UnknownPayment` if a discard has cancelled the call.
    */
-  async #known(payment: NamedTerms, signal: AbortSignal | undefined): Promise<PaymentRecord> {
+  async #known(payment: Intent, signal: AbortSignal | undefined): Promise<PaymentRecord> {
     const record = await this.journal.findOrNew(payment);
+    requireNotDiscarded(record, payment);
     // Check the ledger now, because the stored record may be returned without a sync.
     if (record.state.kind !== "new") await this.#options.sync.checkLedger(signal);
     requireSameTerms(record, payment.terms);
     return record;
+  }
+
+  /** Returns whether a call failed only because it shared the submission of a repeated call that a discard cancelled. */
+  async #hasJoinedDiscardedCall(state: SubmissionState, own: Intent): Promise<boolean> {
+    const { intent, record, ticket } = state;
+    if (intent === own || intent?.discardsAtStart === undefined) return false;
+    if (record !== undefined || ticket !== undefined) return false;
+    return isDiscardedSince(await this.journal.findOrNew(own), intent);
   }
 
   /** Returns whether `prepare` has to replace the stored transaction of a payment. */

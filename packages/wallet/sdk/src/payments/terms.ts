@@ -56,6 +56,12 @@ export interface PaymentTerms {
   readonly changeSubaddress?: bigint | undefined;
 }
 
+/** The internal option that marks a call as an automatic repeat of an interrupted call. */
+export interface RepeatOptions {
+  /** The payment's `discards` when the original call started. The repeat never undoes a later discard. */
+  readonly discardsAtStart?: number | undefined;
+}
+
 /** A payment's terms together with its id, which is the idempotency key. */
 export interface NamedTerms {
   readonly id: string;

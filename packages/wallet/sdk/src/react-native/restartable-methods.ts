@@ -1,5 +1,6 @@
 /** Defines what each wallet method does if its engine crashes during the call. */
 import { SdkError } from "../error.ts";
+import type { RepeatOptions } from "../payments/terms.ts";
 import type { ServedWallet } from "../worker/served-wallet.ts";
 import { copyData } from "./copy-data.ts";
 import { restartableSubscriptions } from "./restartable-subscriptions.ts";
@@ -8,6 +9,7 @@ import type { Instance, Supervisor } from "./supervisor.ts";
 
 type Methods = ServedWallet["methods"];
 type Select<Method> = (methods: Methods) => Method;
+type PaymentCall<Result> = (methods: Methods, repeat: RepeatOptions) => Promise<Result>;
 
 export function restartableMethods(supervisor: Supervisor): Methods {
   /** Repeats a method that is safe to repeat. */
@@ -29,13 +31,14 @@ export function restartableMethods(supervisor: Supervisor): Methods {
     );
 
   /** Repeats a call that sends the payment `id`. A failure after a crash counts only if the journal confirms it. */
-  const sending = async <Result>(id: string, send: Select<Promise<Result>>, signal?: AbortSignal) => {
+  const sending = async <Result>(id: string, send: PaymentCall<Result>, signal?: AbortSignal) => {
     let wasInterrupted = false;
-    const attempt = ({ methods }: Instance) =>
-      send(methods).catch((error: unknown) => {
+    const attempt = respectingDiscards(id, (methods, repeat) =>
+      send(methods, repeat).catch((error: unknown) => {
         wasInterrupted ||= isInterruption(error);
         throw error;
-      });
+      }),
+    );
     try {
       return await supervisor.run(attempt, signal);
     } catch (cause) {
@@ -60,7 +63,10 @@ export function restartableMethods(supervisor: Supervisor): Methods {
   const preparing = (name: "prepare" | "prepareUnsigned") =>
     copying(async (...[to, options]: Parameters<Methods["prepare"]>) => {
       const keyed = { ...options, idempotencyKey: await keyOf(options) };
-      return supervisor.run(({ methods }) => methods[name](to, keyed), signalIn([keyed]));
+      const attempt = respectingDiscards(keyed.idempotencyKey, (methods, repeat) =>
+        methods[name](to, { ...keyed, ...repeat }),
+      );
+      return supervisor.run(attempt, signalIn([keyed]));
     });
 
   return {
@@ -86,7 +92,7 @@ export function restartableMethods(supervisor: Supervisor): Methods {
         const idempotencyKey = await keyOf(options);
         return sending(
           idempotencyKey,
-          ({ gifts }) => gifts.create(amount, { ...options, idempotencyKey }),
+          ({ gifts }, repeat) => gifts.create(amount, { ...options, ...repeat, idempotencyKey }),
           options?.signal,
         );
       }),
@@ -102,7 +108,7 @@ export function restartableMethods(supervisor: Supervisor): Methods {
       const idempotencyKey = await keyOf(options);
       return sending(
         idempotencyKey,
-        (methods) => methods.pay(to, { ...options, idempotencyKey }),
+        (methods, repeat) => methods.pay(to, { ...options, ...repeat, idempotencyKey }),
         options?.signal,
       );
     }),
@@ -122,7 +128,7 @@ export function restartableMethods(supervisor: Supervisor): Methods {
     store: repeated((methods) => methods.save),
     submit: (payment, options) => {
       const id = typeof payment === "string" ? payment : payment.id;
-      return sending(id, (methods) => methods.submit(id, options), options?.signal);
+      return sending(id, (methods, repeat) => methods.submit(id, { ...options, ...repeat }), options?.signal);
     },
     swaps: {
       accept: once(({ swaps }) => swaps.accept),
@@ -138,6 +144,19 @@ export function restartableMethods(supervisor: Supervisor): Methods {
     verifyReceipt: repeated((methods) => methods.verifyReceipt),
     viewKeysFile: repeated((methods) => methods.viewKeysFile),
     warmUp: repeated((methods) => methods.warmUp),
+  };
+}
+
+/**
+ * Returns work for `Supervisor.run` whose repeats cannot reopen the payment `id` if it was discarded after the first run
+ * started. The first run is the user's own call, so it may reopen a discarded payment.
+ */
+function respectingDiscards<Result>(id: string, call: PaymentCall<Result>) {
+  let discardsAtStart: number | undefined;
+  return async ({ methods, countDiscards }: Instance): Promise<Result> => {
+    if (discardsAtStart !== undefined) return call(methods, { discardsAtStart });
+    discardsAtStart = await countDiscards(id);
+    return call(methods, {});
   };
 }
 

@@ -10,6 +10,7 @@ import type { PaymentRecord, PaymentSummary } from "../payments/journal/state.ts
 import { type Payee, type PayOptions, payIntent } from "../payments/payee.ts";
 import { Payment } from "../payments/payment.ts";
 import { Pipeline } from "../payments/pipeline.ts";
+import type { RepeatOptions } from "../payments/terms.ts";
 import type { AccountKeys } from "../signing/account-keys.ts";
 import type { TransactionSigner } from "../signing/transaction-signer.ts";
 import type { WalletRecords } from "../store/wallet-records.ts";
@@ -138,7 +139,11 @@ export class WalletCore {
     return new Payment(record, this.context);
   }
 
-  createIntent(to: Payee | readonly Payee[], options: PayOptions, spendsUnverified = false): Intent {
+  createIntent(
+    to: Payee | readonly Payee[],
+    options: PayOptions & RepeatOptions,
+    spendsUnverified = false,
+  ): Intent {
     const id = idempotencyKeyOf(options.idempotencyKey, this.options.random);
     const { account, source } = this.options;
     for (const index of [options.from, options.changeTo]) {
@@ -146,7 +151,8 @@ export class WalletCore {
     }
     const find = (publicKey: Uint8Array) =>
       spendsUnverified ? source.outputs.received(publicKey) : source.outputs.findByPublicKey(publicKey);
-    return { ...payIntent(account, [to].flat(), id, options, find), spendsUnverified };
+    const { discardsAtStart } = options;
+    return { ...payIntent(account, [to].flat(), id, options, find), spendsUnverified, discardsAtStart };
   }
 
   async awaitPayment(record: Promise<PaymentRecord>): Promise<Payment> {

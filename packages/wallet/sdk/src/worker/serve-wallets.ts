@@ -1,5 +1,6 @@
 import { encodePrintable } from "@mobilecoin-ts/account";
 import { localNetwork } from "../network/local-network.ts";
+import { countDiscards } from "../payments/payment.ts";
 import { indexedDbStore } from "../store/indexed-db-store.ts";
 import type { Snapshot } from "../sync/snapshot.ts";
 import { type OpenWalletOptions, openWalletWith } from "../wallet/open-wallet.ts";
@@ -62,7 +63,12 @@ export async function serveWallet(
   own: OwnOptions,
   sendState: (state: Fields) => void,
   warmsUp = true,
-): Promise<Pick<ServedWallet, "reportPayments"> & { readonly methods: Fields; readonly state: Fields }> {
+): Promise<
+  Pick<ServedWallet, "countDiscards" | "reportPayments"> & {
+    readonly methods: Fields;
+    readonly state: Fields;
+  }
+> {
   const store = name === undefined ? undefined : indexedDbStore(name);
   const events = new EventHub();
   const options = {
@@ -131,6 +137,7 @@ export async function serveWallet(
       },
     },
     state: stateOf(wallet),
+    countDiscards: async (id) => countDiscards(await wallet.payment(id)),
     reportPayments: async (ids) => {
       for (const id of new Set([...ids, ...wallet.openPayments.map((open) => open.id)])) {
         const payment = await wallet.payment(id);

@@ -42,6 +42,8 @@ export interface ServedWallet {
     readonly watch: (watcher: ReceivedWatcher) => ReturnType<PageWallet["watch"]>;
   };
   readonly state: ReceivedState;
+  /** Returns how often a payment has been discarded, or 0 if it is not stored. */
+  readonly countDiscards: (id: string) => Promise<number>;
   /** Emits a `payment` event with the current status of each listed payment and each open payment. */
   readonly reportPayments: (ids: readonly string[]) => Promise<void>;
 }

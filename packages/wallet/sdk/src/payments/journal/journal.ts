@@ -3,7 +3,7 @@ import { TaskQueue, wallClock } from "@mobilecoin-ts/runtime";
 import { SdkError } from "../../error.ts";
 import type { AccountKeys } from "../../signing/account-keys.ts";
 import type { WalletRecords } from "../../store/wallet-records.ts";
-import type { NamedTerms } from "../terms.ts";
+import type { NamedTerms, RepeatOptions } from "../terms.ts";
 import type { BuiltTransaction } from "./attempt.ts";
 import { JournalStore } from "./journal-store.ts";
 import { compareMatches, type KeyMatch, matchKeys } from "./payment-keys-index.ts";
@@ -13,6 +13,7 @@ import {
   type PaymentEvent,
   type PaymentRecord,
   type PaymentSummary,
+  requireNotDiscarded,
   transition,
 } from "./state.ts";
 
@@ -21,6 +22,9 @@ import {
  * if the payment was not open. The callback must not throw.
  */
 export type JournalListener = (record: PaymentRecord, previous: PaymentRecord | undefined) => void;
+
+/** The payment to which an event applies. Without terms, it must already be stored. */
+type Target = (NamedTerms | Pick<NamedTerms, "id">) & RepeatOptions;
 
 /** The maximum number of unpaid payments whose revisions are tracked. */
 const MAX_UNPAID = 1024;
@@ -154,17 +158,17 @@ export class Journal {
    * Applies an event atomically across processes, and returns the resulting record.
    *
    * @param payment The id of a stored payment, or the id and terms of a payment that may not be stored yet.
-   * @throws SdkError `UnknownPayment`, and any error from `transition`.
+   * @throws SdkError `UnknownPayment`, and any error from `transition` or `requireNotDiscarded`.
    */
-  apply(payment: string | NamedTerms, event: PaymentEvent): Promise<PaymentRecord> {
-    const id = typeof payment === "string" ? payment : payment.id;
-    const change = (current: PaymentRecord | undefined) =>
-      transition(
-        current ??
-          this.#open.get(id) ??
-          (typeof payment === "string" ? unknownPayment() : newRecord(payment, now())),
-        event,
-      );
+  apply(payment: string | Target, event: PaymentEvent): Promise<PaymentRecord> {
+    const target: Target = typeof payment === "string" ? { id: payment } : payment;
+    const { id } = target;
+    const change = (current: PaymentRecord | undefined) => {
+      const record =
+        current ?? this.#open.get(id) ?? ("terms" in target ? newRecord(target, now()) : unknownPayment());
+      requireNotDiscarded(record, target);
+      return transition(record, event);
+    };
     return this.#queue.run(async () => {
       const previous = this.#open.get(id);
       let stored: PaymentRecord | undefined;
@@ -173,7 +177,10 @@ export class Journal {
           stored = current;
           return change(current);
         })) ?? change(undefined);
-      this.#remember(record, record !== stored && record !== previous && record.state.kind !== "new");
+      this.#remember(
+        record,
+        record.revision !== (stored ?? previous)?.revision && record.state.kind !== "new",
+      );
       return record;
     });
   }

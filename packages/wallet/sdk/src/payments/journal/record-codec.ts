@@ -66,6 +66,8 @@ interface StoredRecord {
   readonly keyImage: Uint8Array;
   readonly hasGeneratedId: boolean;
   readonly paidLock: Uint8Array;
+  readonly discards: number;
+  readonly isCancelled: boolean;
 }
 
 /** Fields 4, 5, 10 and 13 belong to older formats. Older releases decode them before they check the version. */
@@ -115,6 +117,8 @@ const recordCodec = message<StoredRecord>("PaymentRecord", {
   keyImage: f.bytes(19),
   hasGeneratedId: f.bool(20),
   paidLock: f.bytes(21),
+  discards: f.uint32(22),
+  isCancelled: f.bool(23),
 });
 
 export function encodeRecord(record: PaymentSummary): Uint8Array {
@@ -155,7 +159,7 @@ export function decodeRecord(
   bytes: Uint8Array,
 ): { readonly summary: PaymentSummary; readonly embedded?: readonly Attempt[] } {
   const stored = decodeSupported(bytes);
-  const { id, createdAt, revision, hasCollided, hasGeneratedId } = stored;
+  const { id, createdAt, revision, hasCollided, hasGeneratedId, discards, isCancelled } = stored;
   const summary = {
     id,
     terms: { ...stored.terms, purpose: requireOneOf(PURPOSES, stored.terms.purpose) },
@@ -169,6 +173,8 @@ export function decodeRecord(
     allAttempts: stored.attempts.map(readAttempt),
     generation: stored.generation === undefined ? undefined : Number(stored.generation),
     hasCollided,
+    discards,
+    isCancelled,
     createdAt,
     revision,
   };

@@ -96,7 +96,7 @@ function formatAttempts(attempts: readonly AttemptSummary[]): string {
 function apply(record: PaymentRecord, event: PaymentEvent): string {
   try {
     const next = transition(record, event);
-    if (next === record) return "unchanged";
+    if (next.revision === record.revision) return "unchanged";
     const state = Object.values(next.state).filter((value) => ["string", "bigint"].includes(typeof value));
     return `${state.join(" ")} [${formatAttempts(next.attempts)}]`;
   } catch (error) {
@@ -159,6 +159,8 @@ test.each<[string, PaymentRecord, PaymentEvent, string]>([
   ["adopt a submitted transaction", fresh, { ...adopt, isSent: true }, "pending [c exposed]"],
   ["signature", unsigned(expose(a), expose(b), u), sign, "prepared [a exposed, b exposed, c]"],
   ["signature of another attempt", unsigned(u), { ...sign, unsignedId: "v" }, "unchanged"],
+  ["signature after a rejection", refused(expose(u), expose(a)), sign, "prepared [a exposed, c]"],
+  ["signature while another attempt is pending", pending(expose(u), a), sign, "unchanged"],
   ["signature after discard", abandoned(expose(u)), sign, "unchanged"],
   ["export", prepared(expose(a), b), { type: "exported" }, "prepared [a exposed, b exposed]"],
 
@@ -301,4 +303,16 @@ test("discarding deletes the transaction, and keeps its summary", () => {
   const { attempts, allAttempts } = transition(prepared(a), discard);
   expect(attempts).toEqual([]);
   expect(formatAttempts(allAttempts)).toBe("a deleted");
+});
+
+test("a cancelled wait is not retryable after its earlier transaction has expired", () => {
+  const ended = transition(transition(waiting(expose(a)), discard), observe({ a: "expired" }));
+  expect(failureOf(ended)).toMatchObject({ code: "UnknownPayment", retryable: false });
+  const retried = transition(transition(ended, start), observe({ c: "expired" }));
+  expect(failureOf(retried)).toMatchObject({ code: "TombstonePassed", retryable: true });
+});
+
+test("discarding a stopped payment changes only the number of discards", () => {
+  for (const record of [abandoned(expose(a)), voided("expired")])
+    expect(transition(record, discard)).toEqual({ ...record, discards: 1 });
 });

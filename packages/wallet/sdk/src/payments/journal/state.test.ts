@@ -76,7 +76,7 @@ test("whatever two processes do, a payment is void only if no transaction that l
         if (type === "exported" && record.state.kind !== "void" && newest?.failure === undefined && newest)
           exposedIds.add(newest.id);
         if (record.state.kind === "void") expect([...exposedIds]).toEqual([]);
-        if (before.state.kind === "void" && record !== before)
+        if (before.state.kind === "void" && record.revision !== before.revision)
           expect(hasWaited ? ["prepared", "queued"] : ["started"]).toContain(type);
       }
     }),

@@ -2,7 +2,9 @@
 import type { BlockIndex, TxOut } from "@mobilecoin-ts/transaction";
 import { SdkError } from "../../error.ts";
 import {
+  cancelled,
   discarded,
+  discardedDuringCall,
   expired,
   interrupted,
   keyContested,
@@ -13,7 +15,7 @@ import {
   spentByAnother,
 } from "../errors.ts";
 import type { RecordedOutput } from "../outputs.ts";
-import { canonicalTerms, type NamedTerms, type PaymentTerms } from "../terms.ts";
+import { canonicalTerms, type NamedTerms, type PaymentTerms, type RepeatOptions } from "../terms.ts";
 import type { Attempt, AttemptFailure, AttemptSummary } from "./attempt.ts";
 import { recordAttempts } from "./attempt-history.ts";
 
@@ -81,9 +83,13 @@ export interface PaymentSummary extends NamedTerms {
    * required outputs.
    */
   readonly hasCollided: boolean;
+  /** The number of times that a caller has discarded the payment, even if it had already stopped. */
+  readonly discards: number;
+  /** Whether the payment was discarded while it was waiting for change, and has not been reopened since. */
+  readonly isCancelled: boolean;
   /** Milliseconds since the Unix epoch. */
   readonly createdAt: bigint;
-  /** The record's revision number, which increases with every change. */
+  /** The record's revision number, which increases with every change to a field other than `discards`. */
   readonly revision: number;
 }
 
@@ -196,6 +202,8 @@ export function newRecord(
     allAttempts: [],
     generation: undefined,
     hasCollided: false,
+    discards: 0,
+    isCancelled: false,
     createdAt,
     revision: 0,
   };
@@ -211,11 +219,15 @@ export function newRecord(
 export function transition(record: PaymentRecord, event: PaymentEvent): PaymentRecord {
   if ("terms" in event) requireSameTerms(record, event.terms);
   const changes = changesOf(record, event);
-  if (changes === undefined) return record;
-  const { attempts = record.attempts } = changes;
+  const isDiscard = event.type === "discarded";
+  const discards = record.discards + Number(isDiscard);
+  if (changes === undefined) return isDiscard ? { ...record, discards } : record;
+  const { state = record.state, attempts = record.attempts } = changes;
+  const isStopped = state.kind === "void" || state.kind === "abandoned";
+  const isCancelled = isDiscard ? record.state.kind === "waiting" : record.isCancelled && isStopped;
   const wasPending = record.state.kind === "pending";
   const allAttempts = recordAttempts(record.allAttempts, record.attempts, attempts, wasPending);
-  return { ...record, ...changes, allAttempts, revision: record.revision + 1 };
+  return { ...record, ...changes, allAttempts, discards, isCancelled, revision: record.revision + 1 };
 }
 
 type Changes = Partial<PaymentRecord> | undefined;
@@ -357,6 +369,20 @@ export function acceptsSignature({ state }: PaymentRecord): boolean {
   return state.kind === "unsigned" || state.kind === "refused";
 }
 
+/**
+ * Returns whether a repeated call must leave a payment alone, because it was discarded after the original call started.
+ * If a new call has sent the payment since, the repeated call reports that outcome like any concurrent call.
+ */
+export function isDiscardedSince({ state, discards }: PaymentSummary, call: RepeatOptions): boolean {
+  if (state.kind === "pending" || state.kind === "paid") return false;
+  return discards > (call.discardsAtStart ?? discards);
+}
+
+/** Checks that a call may reopen a payment. @throws SdkError `UnknownPayment` if `isDiscardedSince` is true. */
+export function requireNotDiscarded(record: PaymentSummary, call: RepeatOptions): void {
+  if (isDiscardedSince(record, call)) throw record.isCancelled ? cancelled() : discardedDuringCall();
+}
+
 /** Returns whether a payment is still in the wait that `ticket` identifies. */
 export function holdsTicket({ state }: PaymentRecord, ticket: string): boolean {
   return state.kind === "waiting" && state.ticket === ticket;
@@ -461,9 +487,11 @@ export function outputsOf({ state, attempts }: PaymentSummary): readonly Recorde
 }
 
 /** Returns the error for a payment that ended without being paid, or undefined in any other state. */
-export function failureOf({ state }: PaymentRecord): SdkError | undefined {
+export function failureOf({ state, isCancelled }: PaymentRecord): SdkError | undefined {
   if (state.kind === "undecided") return keyContested();
   if (state.kind !== "void") return undefined;
+  // A retryable error would make the caller send the payment that was cancelled.
+  if (isCancelled && state.reason !== "keyReused") return cancelled();
   return { expired, inputSpent: spentByAnother, outputTaken, keyReused, discarded, interrupted }[
     state.reason
   ]();

@@ -7,6 +7,7 @@ import type { Tx } from "@mobilecoin-ts/transaction";
 import type { NetworkState } from "../../network/ledger-access.ts";
 import type { Intent } from "../intent.ts";
 import type { PaymentRecord } from "../journal/state.ts";
+import type { RepeatOptions } from "../terms.ts";
 
 /**
  * The maximum number of times that a transaction is rebuilt because of a rejection or an output key collision. Without
@@ -15,7 +16,7 @@ import type { PaymentRecord } from "../journal/state.ts";
 export const MAX_REBUILDS = 10;
 
 /** The work that a submission performs. Without any field, it sends the payment's newest stored transaction. */
-export interface SubmissionTask {
+export interface SubmissionTask extends RepeatOptions {
   /** The intent from which transactions are built as needed. */
   readonly intent?: Intent;
   /** The stored attempt to send. */

@@ -200,12 +200,13 @@ export class Submission {
 
   async #start(signal: AbortSignal | undefined): Promise<SubmissionEvent> {
     const { journal, drafter } = this.#context;
-    const { intent, isResumed, sender, attemptId, ticket } = this.#state;
+    const { intent, isResumed, sender, attemptId, ticket, discardsAtStart } = this.#state;
     const stored = journal.open.get(this.id);
     if (isResumed) return { type: "drafted", draft: { record: stored ?? (await journal.read(this.id)) } };
     if (intent === undefined || (stored !== undefined && this.#canSend(stored, intent))) {
       const event = { type: "submitted", sender, attemptId, ...(intent && { terms: intent.terms }) } as const;
-      return { type: "drafted", draft: { record: await journal.apply(this.id, event) } };
+      const record = await journal.apply(intent ?? { id: this.id, discardsAtStart }, event);
+      return { type: "drafted", draft: { record } };
     }
     const draft = await this.#draft(intent, "started", signal);
     if ("record" in draft || ticket !== undefined) return { type: "drafted", draft };

@@ -234,3 +234,39 @@ test("a waiting payment in a backup cannot be discarded if it has been paid", as
   await using restored = await openWallet({ account: shop, network: ledger, store: backup });
   await expect(restored.discard("order-2")).rejects.toMatchObject({ code: "InvalidPayment" });
 });
+
+test("confirmed does not invite a retry of a cancelled payment, in any process", async () => {
+  const { result } = await startWaiting();
+  const confirmed = (await wallet.payment("order-2"))?.confirmed(QUICKLY).catch((error: unknown) => error);
+  await wallet.discard("order-2");
+  expect(await confirmed).toEqual(await result);
+  const listener = vi.fn();
+  wallet.onPayment(({ id }) => listener(id));
+  await wallet.discard("order-2");
+  expect(listener).not.toHaveBeenCalledWith("order-2");
+  await using other = await open();
+  await expect((await other.payment("order-2"))?.confirmed()).rejects.toMatchObject({ retryable: false });
+
+  await releaseChange();
+  const discarded = await wallet.discard(await wallet.prepare(invoice, key));
+  await expect(discarded.confirmed()).rejects.toMatchObject({ code: "UnknownPayment", retryable: true });
+});
+
+test("a repeated call does not overwrite a discard during its build, and a new call still pays", async () => {
+  await releaseChange();
+  await wallet.prepare(invoice, key);
+  let next: Promise<unknown> | undefined;
+  const authorize = async () => {
+    await wallet.discard("order-2");
+    next = wallet.pay(invoice, key);
+    // The new call joins the submission of the repeated call.
+    await systemClock.sleep(50);
+  };
+  const repeat = { ...key, authorize, discardsAtStart: 0 };
+  await expect(wallet.pay(invoice, repeat)).rejects.toMatchObject({
+    code: "UnknownPayment",
+    retryable: false,
+  });
+  expect(await next).toMatchObject({ id: "order-2" });
+  expect(countTransactions()).toBe(2);
+});

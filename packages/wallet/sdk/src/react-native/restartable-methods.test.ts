@@ -1,0 +1,104 @@
+import { AccountKey } from "@mobilecoin-ts/account";
+import { wallClock } from "@mobilecoin-ts/runtime";
+import { expect, onTestFinished, test, vi } from "vitest";
+import { memoryStore } from "../store/memory-store.ts";
+import { ledgerOfStrangers } from "../testing/people.ts";
+import { openWallet } from "../wallet/open-wallet.ts";
+import { account, invoice, MOB } from "./testing/funded-ledger.ts";
+import { SimulatedPhone } from "./testing/simulated-phone.ts";
+
+const key = { idempotencyKey: "order" };
+const CANCELLED = { code: "UnknownPayment", retryable: false };
+
+/** Opens a wallet with one output on a phone, and another wallet on the same store. Nodes confirm nothing. */
+async function open() {
+  const ledger = ledgerOfStrangers();
+  ledger.fund(AccountKey.fromRootEntropy(account.rootEntropy).defaultSubaddress, [5n * MOB]);
+  ledger.fate = "forgotten";
+  const store = memoryStore();
+  const phone = new SimulatedPhone(ledger);
+  const wallet = await phone.open({ account, store });
+  const other = await openWallet({ account, network: ledger, store });
+  onTestFinished(async () => {
+    vi.restoreAllMocks();
+    await Promise.all([wallet.close(), other.close()]);
+  });
+  const untilWaiting = () =>
+    expect.poll(async () => (await other.payment("order"))?.status.state).toBe("waiting");
+  /** Stops the WebView and confirms the first payment. */
+  const restartWithChange = async () => {
+    phone.view.terminate();
+    ledger.fate = "appended";
+    await ledger.propose(ledger.proposed[0]!);
+  };
+  return { ledger, store, phone, wallet, other, untilWaiting, restartWithChange };
+}
+
+test.each(["pay", "gift"])("a restart does not send a discarded payment (%s)", async (kind) => {
+  const { phone, wallet, other, untilWaiting, restartWithChange } = await open();
+  await wallet.pay(invoice);
+  const call = kind === "pay" ? wallet.pay(invoice, key) : wallet.gifts.create(MOB, key);
+  const result = call.catch((error: unknown) => error);
+  await untilWaiting();
+  phone.view.stop();
+  await other.discard("order");
+  await restartWithChange();
+  expect(await result).toMatchObject(CANCELLED);
+  expect((await wallet.payment("order"))?.status).toEqual({ state: "void", reason: "discarded" });
+});
+
+test("a restart does not send a payment that was discarded after its lease had expired", async () => {
+  const { phone, wallet, other, untilWaiting, restartWithChange } = await open();
+  await wallet.pay(invoice);
+  const result = wallet.pay(invoice, key).catch((error: unknown) => error);
+  await untilWaiting();
+  phone.view.stop();
+  vi.spyOn(wallClock, "now").mockReturnValue(wallClock.now() + 61_000);
+  await other.sync();
+  expect((await other.discard("order")).status).toEqual({ state: "void", reason: "interrupted" });
+  await restartWithChange();
+  expect(await result).toMatchObject(CANCELLED);
+  expect((await other.payments()).payments).toHaveLength(2);
+});
+
+test("a new call on a discarded key survives a restart", async () => {
+  const { wallet, untilWaiting, restartWithChange } = await open();
+  await wallet.discard(await wallet.prepare(invoice, key));
+  await wallet.pay(invoice);
+  const result = wallet.pay(invoice, key);
+  await untilWaiting();
+  await restartWithChange();
+  await expect((await result).confirmed()).resolves.toBeTypeOf("bigint");
+});
+
+test.each(["prepare", "prepareUnsigned"] as const)(
+  "a repeated %s does not reopen a discarded payment",
+  async (name) => {
+    const { phone, wallet, other } = await open();
+    // The WebView stops after it has stored the payment, and before it replies.
+    await wallet.onPayment(() => phone.views[0]?.stop());
+    const result = wallet[name](invoice, key).catch((error: unknown) => error);
+    await expect.poll(() => phone.view.isStopped).toBe(true);
+    const { status } = await other.discard("order");
+    phone.view.terminate();
+    expect(await result).toMatchObject(CANCELLED);
+    expect((await wallet.payment("order"))?.status).toEqual(status);
+  },
+);
+
+test("a repeated submit does not send a discarded attempt", async () => {
+  const { ledger, store, phone, wallet, other } = await open();
+  const { txHash } = await wallet.prepare(invoice, key);
+  const { update } = store;
+  // The WebView stops just before it records the submission.
+  vi.spyOn(store, "update").mockImplementationOnce(async (name) => {
+    phone.view.stop();
+    return update(name, (current) => current);
+  });
+  const result = wallet.submit("order", { attempt: txHash! }).catch((error: unknown) => error);
+  await expect.poll(() => phone.view.isStopped).toBe(true);
+  expect((await other.discard("order")).status.state).toBe("abandoned");
+  phone.view.terminate();
+  expect(await result).toMatchObject({ code: "OutcomeUnknown", cause: CANCELLED });
+  expect(ledger.proposed).toEqual([]);
+});
