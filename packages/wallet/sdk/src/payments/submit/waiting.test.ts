@@ -7,6 +7,7 @@ import type { Store } from "../../store/store.ts";
 import type { MemoryLedger } from "../../testing/memory-ledger.ts";
 import { FEE, ledgerOfStrangers, MOB, QUICKLY } from "../../testing/people.ts";
 import { openWallet } from "../../wallet/open-wallet.ts";
+import { Tracker } from "./tracker.ts";
 
 const shop = AccountKey.random();
 const invoice = { to: AccountKey.random().defaultSubaddress, amount: MOB };
@@ -177,11 +178,11 @@ test.each([
     const stop = new AbortController();
     const deny = (reason: string) => () => Promise.reject(new Error(reason));
     const { result } = await startWaiting({ ...key, signal: stop.signal, authorize: deny("first limit") });
-    const networkState = vi.spyOn(ledger, "networkState");
+    using joining = vi.spyOn(Tracker.prototype, "accepted");
     const retry = expect(wallet.pay(invoice, { ...key, authorize: deny("second limit") })).rejects.toThrow(
       message,
     );
-    await vi.waitFor(() => expect(networkState).toHaveBeenCalled());
+    await expect.poll(() => joining).toHaveBeenCalled();
     if (aborts) stop.abort();
     await releaseChange();
     await Promise.all([result, retry]);
