@@ -58,11 +58,11 @@ async function copyAccount(
 async function trackIfOpen({ opened }: OpenedAccount, { log, tx }: TakenTransaction): Promise<void> {
   const { idempotencyKey, status } = log;
   if (status !== "pending" && status !== "signed") return;
-  const { status: known } = await opened.runStep(idempotencyKey, undefined, (wallet) =>
+  const { status: known } = await opened.payments.runStep(idempotencyKey, undefined, (wallet) =>
     wallet.adopt(idempotencyKey, tx, { isSent: status === "pending" }),
   );
   // The journal outlives the logs of a removed account, and does not report a finished payment again.
-  if (known.state === "paid" || known.state === "void") await opened.reindex(idempotencyKey);
+  if (known.state === "paid" || known.state === "void") await opened.payments.reindex(idempotencyKey);
 }
 
 /** Yields batches of items, and lets other tasks, such as the renewal of the lease, run between them. */

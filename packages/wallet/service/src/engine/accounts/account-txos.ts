@@ -58,14 +58,13 @@ export class AccountTxos {
 
   /** Returns up to `limit` unspent or reserved outputs of a token that are worth at least `minValue`. */
   listSpendable(tokenId: bigint, minValue: bigint, limit: number): readonly OwnTxo[] {
-    const matches = ({ keyImage, amount }: OwnTxo) =>
-      keyImage && amount.tokenId === tokenId && amount.value >= minValue;
-    return this.#txos
-      .values()
-      .map(({ txo }) => txo)
-      .filter(matches)
-      .take(limit)
-      .toArray();
+    const found: OwnTxo[] = [];
+    for (const { txo } of this.#txos.values()) {
+      const { keyImage, amount } = txo;
+      if (keyImage === undefined || amount.tokenId !== tokenId || amount.value < minValue) continue;
+      if (found.push(txo) === limit) break;
+    }
+    return found;
   }
 
   statusOf(txo: OwnTxo): TxoStatus {

@@ -5,7 +5,6 @@ import type {
   LedgerHeights,
   OpenWallet,
   OpenWalletOptions,
-  Payment,
   ScannedBlock,
   Subaddresses,
 } from "@mobilecoin-ts/sdk";
@@ -23,7 +22,8 @@ import { AccountIndex, type Update } from "../views/account-index.ts";
 import { LogIndex } from "../views/log-index.ts";
 import type { LogRecord } from "../views/log-record.ts";
 import { isPlaced, type OwnTxo, stateOf } from "../views/own-txo.ts";
-import { type BuiltPayment, inputKeysOf, readPaymentSource } from "../views/payment-view.ts";
+import { PaymentIndexer } from "../views/payment-indexer.ts";
+import { inputKeysOf } from "../views/payment-view.ts";
 import { type RebuildContext, rebuildLogs, rebuildOutputs, removeStaleRows } from "../views/rebuild.ts";
 import { AccountTxos } from "./account-txos.ts";
 import type { AddressOwner, AssignedAddresses } from "./assigned-addresses.ts";
@@ -81,8 +81,8 @@ export class AccountWallet {
   readonly txos = new AccountTxos();
   readonly index: AccountIndex;
   readonly deposits: AccountDeposits;
+  readonly payments: PaymentIndexer;
   readonly #context: AccountContext;
-  readonly #paymentReads = new TaskQueue();
   readonly #syncs = new TaskQueue();
   readonly #recoveries = new TaskQueue();
   #recoveryProgress: RecoveryProgress | undefined;
@@ -98,10 +98,6 @@ export class AccountWallet {
   #lookups = 0;
   /** Whether the account has been synced with the network since it was opened. Until then, its store may be outdated. */
   #isCurrent = false;
-  /** The comments that callers attached to payments in progress, keyed by idempotency key. */
-  readonly #comments = new Map<string, string>();
-  /** The latest change of each payment that is not in the tables yet, keyed by idempotency key. */
-  readonly #unindexed = new Map<string, { readonly payment: Payment; readonly retry: () => Promise<void> }>();
   /** The hex public keys of the unverified outputs that have not been looked up among the migrated key images. */
   readonly #unverified = new Set<string>();
 
@@ -123,6 +119,17 @@ export class AccountWallet {
       },
       totals,
     );
+    this.payments = new PaymentIndexer({
+      wallet,
+      ledger: context.ledger,
+      blockCount() {
+        const { network } = context.heights();
+        if (wallet.blockCount > network) return wallet.blockCount;
+        return network;
+      },
+      add: (update) => this.#add(update),
+      flush: () => context.writer.flush(),
+    });
     this.#savePhase = BigInt(Buffer.from(this.index.key, "base64url").readUInt8());
     wallet.watch({
       output: ({ output }) => {
@@ -135,7 +142,8 @@ export class AccountWallet {
       payment: (payment, built) => {
         const isPending = payment.status.state === "underWay" && built !== undefined;
         this.txos.hold(payment.id, isPending ? inputKeysOf(built) : []);
-        this.#indexPayment(payment, built).catch(context.onFailure);
+        this.payments.index(payment, built).catch(context.onFailure);
+        context.onActivity(owner.id);
       },
     });
   }
@@ -182,7 +190,7 @@ export class AccountWallet {
   /** Whether there are new subaddresses to look up through Fog, unindexed changes or unsettled payments. */
   get needsSync(): boolean {
     // Sending a payment also syncs the wallet, but settles only that payment.
-    return this.#needsSync || this.#unindexed.size > 0 || this.#settledCount !== this.wallet.blockCount;
+    return this.#needsSync || this.payments.hasBacklog || this.#settledCount !== this.wallet.blockCount;
   }
 
   get isClosed(): boolean {
@@ -202,7 +210,7 @@ export class AccountWallet {
 
   /** Returns whether a payment's log may be outdated, because of an unindexed change or a restored backup. */
   mayRevise(idempotencyKey: string): boolean {
-    const state = this.#unindexed.get(idempotencyKey)?.payment.status.state ?? "void";
+    const state = this.payments.findUnindexed(idempotencyKey)?.status.state ?? "void";
     return !this.#isCurrent || state !== "void";
   }
 
@@ -235,7 +243,7 @@ export class AccountWallet {
       const lookups = this.#lookups;
       const blockCount = await this.wallet.catchUp({ signal: this.#closing.signal });
       await this.#applyMigratedKeyImages();
-      for (const { retry } of [...this.#unindexed.values()]) await retry().catch(this.#context.onFailure);
+      await this.payments.retryAll(this.#context.onFailure);
       await this.#context.writer.flush();
       if (this.index.totals.hasExternalSpend) await this.#reconcileFailures();
       this.#isCurrent ||= blockCount >= target;
@@ -280,38 +288,13 @@ export class AccountWallet {
     });
   }
 
-  /** Runs a step of a payment, and resolves with that payment once its log, with the caller's comment, is stored. */
-  async runStep(
-    idempotencyKey: string,
-    comment: string | undefined,
-    step: (wallet: OpenWallet) => Promise<Payment>,
-  ) {
-    if (comment !== undefined) this.#comments.set(idempotencyKey, comment);
-    try {
-      const payment = await step(this.wallet);
-      await this.#unindexed.get(payment.id)?.retry();
-      return payment;
-    } finally {
-      await this.#paymentReads.run(async () => {});
-      this.#comments.delete(idempotencyKey);
-    }
-  }
-
-  /** Indexes a payment as the journal has it now. */
-  async reindex(idempotencyKey: string): Promise<void> {
-    const payment = await this.wallet.payment(idempotencyKey);
-    if (payment !== undefined)
-      await this.#indexPayment(payment, await this.wallet.transaction(idempotencyKey));
-  }
-
   async close(): Promise<void> {
     this.#closing.abort();
     this.#context.onActivity(this.owner.id);
     await this.#syncs.run(async () => {});
     await this.#recoveries.run(async () => {});
     await this.wallet.close();
-    await this.#paymentReads.run(async () => {});
-    await this.#context.writer.flush();
+    await this.payments.flush();
   }
 
   #add(update: Update): void {
@@ -354,44 +337,19 @@ export class AccountWallet {
     for (const update of this.#deferred ?? []) index.add(update);
     this.#deferred = undefined;
     if (totals.outputSource === "") index.add({ totals: { outputSource, hasLogs: skipped.length === 0 } });
-    await this.#paymentReads.run(() => context.writer.flush());
+    await this.payments.flush();
     // The wallet has replayed its open payments. Others may have ended just before a crash.
     const open = new Set(wallet.openPayments.map(({ id }) => id));
     const reindex = (idempotencyKey: string) =>
-      this.reindex(idempotencyKey).catch((error: unknown) => {
-        if (!this.#unindexed.has(idempotencyKey)) throw error;
+      this.payments.reindex(idempotencyKey).catch((error: unknown) => {
+        // The next sync retries a change that was read but could not be indexed.
+        if (this.payments.findUnindexed(idempotencyKey) === undefined) throw error;
       });
     for (const status of ["built", "signed", "pending"]) {
       for await (const { idempotencyKey } of this.#listLogs(status))
         if (!open.has(idempotencyKey)) await reindex(idempotencyKey);
     }
     for (const idempotencyKey of skipped) await reindex(idempotencyKey);
-  }
-
-  /** Passes a change of a payment to the tables, and resolves once it is stored. After a failure, a sync retries it. */
-  #indexPayment(payment: Payment, built: BuiltPayment | undefined): Promise<void> {
-    const { ledger, heights, writer } = this.#context;
-    // Read the block count now, because the payment may already be in a block by the time it is indexed.
-    let blockCount = heights().network;
-    if (this.wallet.blockCount > blockCount) blockCount = this.wallet.blockCount;
-    const comment = this.#comments.get(payment.id);
-    let isQueued = false;
-    const retry = async () => {
-      // The journal is read outside the writer, because the journal's own writes wait for the writer.
-      await this.#paymentReads.run(async () => {
-        if (isQueued || (isRetry && this.#unindexed.get(payment.id) !== change)) return;
-        isRetry = true;
-        this.#add({ source: await readPaymentSource(ledger, payment, built), blockCount, comment });
-        isQueued = true;
-      });
-      await writer.flush();
-      if (this.#unindexed.get(payment.id) === change) this.#unindexed.delete(payment.id);
-    };
-    let isRetry = false;
-    const change = { payment, retry };
-    this.#unindexed.set(payment.id, change);
-    this.#context.onActivity(this.owner.id);
-    return retry();
   }
 
   /** Lets the wallet decide whether another store, such as the original of a restored backup, has paid a failed payment. */
@@ -402,7 +360,7 @@ export class AccountWallet {
       // A migrated log may have no payment.
       if ((await this.wallet.payment(idempotencyKey)) === undefined) continue;
       if ((await this.wallet.reconcile(idempotencyKey)).status.state !== "void")
-        await this.reindex(idempotencyKey);
+        await this.payments.reindex(idempotencyKey);
     }
     if (this.wallet.blockCount === blockCount) this.index.add({ totals: { hasExternalSpend: false } });
     await this.#context.writer.flush();

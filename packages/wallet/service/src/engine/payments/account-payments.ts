@@ -403,7 +403,7 @@ export abstract class AccountPayments extends AccountListMethods implements Spen
    */
   async #logged(...step: Step): Promise<TransactionLog> {
     const { opened } = this;
-    const { id, status } = await opened.runStep(...step).catch((error: unknown) => {
+    const { id, status } = await opened.payments.runStep(...step).catch((error: unknown) => {
       throw toNotSynced(error) ?? error;
     });
     if (status.state === "waiting") {
@@ -415,7 +415,7 @@ export abstract class AccountPayments extends AccountListMethods implements Spen
     const log = await this.#findLog(id);
     if (log !== undefined) return log;
     // The journal outlives the logs of an account that was removed and imported again.
-    await opened.reindex(id);
+    await opened.payments.reindex(id);
     return (await this.#findLog(id)) ?? logNotFound(id);
   }
 
