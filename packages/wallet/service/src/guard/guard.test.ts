@@ -96,9 +96,10 @@ describe("API keys", () => {
     ["with allowed addresses", { allowedAddresses: [] }, "PayeeNotAllowed"],
     ["with a threshold", { approvalAbove: new Map() }, "ApprovalNeeded"],
   ])("cannot finish an admitted call once they are %s", async (_, change, code) => {
+    await keyWith({});
     const account = await accountFor(await keyWith({}));
     const { log } = await account.build(order(MOB));
-    const { id } = guard.keys[0]!;
+    const { id } = guard.keys[1]!;
     if (change === undefined) await guard.revokeKey(await operator(), id);
     else await guard.changeKey(await operator(), id, settings(change));
     await expect(account.pay(order(MOB))).rejects.toMatchObject({ code });
@@ -109,6 +110,7 @@ describe("API keys", () => {
   test("are needed to finish a call that was admitted before the first one was created", async () => {
     guard = await Guard.open({ engine: scripted.engine, clock });
     const account = await accountFor("none");
+    await account.pay(order(MOB));
     await keyWith({ scopes: ["manage"] });
     await expect(account.pay(order(MOB))).rejects.toMatchObject({ code: "Unauthorized" });
   });

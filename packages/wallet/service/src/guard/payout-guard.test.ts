@@ -30,7 +30,7 @@ async function restart(): Promise<void> {
     append: async (entry: string) => entries.push(entry) - 1,
     read: async (from: number, limit: number) => entries.slice(from, from + limit),
   };
-  const networkState = async () => ({ minimumFees: new Map([[0n, 1n]]) });
+  const networkState = async () => ({ minimumFees: new Map([[0n, 2n]]) });
   const engine = { reads: { findPaymentLog }, networkState } as unknown as WalletEngine;
   log = await AuditLog.open(audit, clock);
   guard = new PayoutGuard({ engine, log, offlineSpending: { count }, clock });
@@ -114,7 +114,7 @@ describe("a daily limit of 100", () => {
     ["has failed", 100n, () => setStatus("a", "failed")],
     ["is rebuilt with a higher fee", 35n, () => pay("a", 60n, { fee: 5n })],
     ["is rebuilt with a lower fee", 38n, () => pay("a", 60n, { fee: 1n })],
-    ["is rebuilt with a fee above the cap", 38n, () => pay("a", 60n, { fee: 11n })],
+    ["is rebuilt with a fee above the cap", 38n, () => pay("a", 60n, { fee: 21n })],
     ["is submitted", 38n, () => pay("a", 60n, { fee: 2n, isStored: true })],
     ["is submitted with a higher fee", 35n, () => pay("a", 60n, { fee: 5n, isStored: true })],
     ["is followed by another", 0n, () => pay("b", 38n)],
@@ -243,7 +243,8 @@ describe("a daily limit of 100", () => {
   });
 
   test("is accompanied by the other rules", async () => {
-    expect(await pay("a", 1n, { fee: 11n })).toBe("LimitExceeded");
+    expect(await pay("a", 1n, { fee: 21n })).toBe("LimitExceeded");
+    expect(await pay("b", 1n, { fee: 20n })).toBe("ok");
     key = { ...key, maxFees: mob(2n) };
     expect([await pay("a", 1n, { fee: 3n }), await pay("a", 1n, { fee: 2n })]).toEqual([
       "LimitExceeded",
@@ -286,7 +287,7 @@ describe("an approval threshold of 10", () => {
     ],
   ])("once granted, answers %s with %s", async (_, outcome, act) => {
     expect([await pay("x", 50n), await pay("y", 50n)]).toEqual([NEEDED, NEEDED]);
-    expect(log.approvals).toHaveLength(1);
+    expect(await listActions()).toEqual(["approval_asked"]);
     await decideLast();
     expect(await act()).toBe(outcome);
   });
@@ -358,6 +359,16 @@ describe("an approval threshold of 10", () => {
     expect([await pay("a", 50n, { isStored: true }), await pay("a", 50n)]).toEqual(["ok", NEEDED]);
   });
 
+  test("leaves a new request pending, whatever happens to other payments", async () => {
+    await pay("a", 50n);
+    await decideLast();
+    await pay("a", 50n);
+    statuses.set("", "failed");
+    expect([await payB(), await payB()]).toEqual([NEEDED, NEEDED]);
+    await findOutflow(1n);
+    expect(log.approvals).toMatchObject([{ status: "used" }, { status: "pending" }]);
+  });
+
   test("retains an approval with an idempotency key after unlogged spending", async () => {
     await pay("a", 50n, { idempotencyKey: "a" });
     await decideLast();
@@ -407,7 +418,7 @@ describe("an approval threshold of 10", () => {
     });
     await restart();
     expect(await readFeed()).toMatchObject([{ id: "approval_1", cursor: "1" }]);
-    const woken = approvalSource(log).next("1", new AbortController().signal);
+    const woken = approvalSource(log).next("1", AbortSignal.timeout(1000));
     await guard.decide(OPERATOR, 1, true);
     await woken;
     expect([await pay("a", 50n), await pay("a", 50n)]).toEqual(["ok", "ok"]);

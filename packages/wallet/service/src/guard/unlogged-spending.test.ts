@@ -57,8 +57,8 @@ const addLog = (more: Partial<TransactionLog>, change = "change") =>
     inputs: [{ txoId: "input" }],
     outputs: [],
     change: [{ txoId: change }],
-    submittedBlockIndex: 200n,
-    finalizedBlockIndex: 200n,
+    submittedBlockIndex: 210n,
+    finalizedBlockIndex: 210n,
     ...more,
   } as Partial<TransactionLog>);
 const readTotal = async () => (await spending.read())?.reduce((sum, { value }) => sum + value, 0n);
@@ -70,21 +70,21 @@ test.each<[string, bigint | undefined, () => unknown]>([
   ["a pending log of another transaction", 7n, () => addLog({ status: "pending" }, "other")],
   ["a failed log", 7n, () => addLog({ status: "failed" })],
   ["a log that was never submitted", 7n, () => addLog({ submittedBlockIndex: undefined })],
-  ["a log that was submitted later", 7n, () => addLog({ submittedBlockIndex: 201n })],
+  ["a log that was submitted later", 7n, () => addLog({ submittedBlockIndex: 211n })],
   ["a log that was submitted elsewhere", 7n, () => addLog({ isSubmittedElsewhere: true })],
   [
     "a log that another transaction paid",
     7n,
     () => addLog({ submittedBlockIndex: 150n, finalizedBlockIndex: 160n }),
   ],
-  ["its log and an unlogged input", 5n, () => [addLog({}), spend("other", 5n, 200n)]],
-  ["a deposit in its block", 7n, () => receive("deposit", 4n, 200n, { subaddressIndex: 2n })],
-  ["change in another token", 7n, () => receive("other", 4n, 200n, { amount: { value: 4n, tokenId: 1n } })],
-  ["more change than inputs", 0n, () => receive("other", 40n, 200n)],
+  ["its log and an unlogged input", 5n, () => [addLog({}), spend("other", 5n, 210n)]],
+  ["a deposit in its block", 7n, () => receive("deposit", 4n, 210n, { subaddressIndex: 2n })],
+  ["change in another token", 7n, () => receive("other", 4n, 210n, { amount: { value: 4n, tokenId: 1n } })],
+  ["more change than inputs", 0n, () => receive("other", 40n, 210n)],
   ["yesterday's timestamp", 0n, () => (txos[1] = { ...txos[1], receivedAt: txos[1]!.receivedAt! - 1n })],
 ])("an input of 10 with change of 3 and %s counts as %s", async (_, total, arrange) => {
-  spend("input", 10n, 200n);
-  receive("change", 3n, 200n);
+  spend("input", 10n, 210n);
+  receive("change", 3n, 210n);
   arrange();
   expect(await readTotal()).toBe(total);
 });
@@ -119,7 +119,7 @@ test("finds spending in a block that was being indexed at the first read", async
 });
 
 test("stops counting spending once its pending log has succeeded", async () => {
-  spend("input", 10n, 200n);
+  spend("input", 10n, 210n);
   addLog({ status: "pending" });
   expect(await readTotal()).toBe(10n);
   logs[0] = { ...logs[0], status: "succeeded" };
