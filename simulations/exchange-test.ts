@@ -3,8 +3,10 @@
  * repeatedly. A bookkeeper audits the exchange's records.
  */
 import { parseArgs } from "node:util";
+import { setEnvironmentData } from "node:worker_threads";
 import type { ExchangeDay } from "./exchange/exchange-day.ts";
 import { MUTATIONS } from "./exchange/mutations.ts";
+import { POSTGRES_SERVER, type Setup, selectSetup, setupChoice } from "./exchange/setup.ts";
 import { checkMutations } from "./mutations/check-mutations.ts";
 import { runSeeds, type SeedRun } from "./run-seeds.ts";
 
@@ -16,12 +18,16 @@ An exchange takes deposits and pays withdrawals through JSON-RPC v1 and v2, mobi
 the wallet service crashes, nodes fail and restricted API keys try to overspend. A bookkeeper then reads the ledger and checks
 every customer balance and every key's limits.
 
-  --customers N    the number of customers, each with an address (default: 10000)
+Every form accepts --network and --database. By default the seed selects them, and four consecutive seeds cover all combinations.
+
+  --network KIND   ledger or fog
+  --database KIND  sqlite, or postgres on the server that MOBILECOIN_TEST_POSTGRES names
+  --customers N    the number of customers, each with an address (default: 10000, or 50 over Fog)
   --deposits N     the number of scheduled deposits (default: 5000)
   --withdrawals N  the number of payments; a batch pays several customers (default: 2000)
   --kills N        the number of crashes, each followed by a restart, a failover or a restore (default: 50)
   --seed N         selects the operations and faults (default: random)
-  --sample         default to the small workload of \`npm test\`, --seeds and --mutations
+  --sample         default to the small workload of --seeds and --mutations
   --json           print the result as one JSON value
   --seeds N        run the small workload with N seeds
   --mutations      reintroduce known bugs, and check that the small workload finds each one
@@ -30,9 +36,12 @@ every customer balance and every key's limits.
 const COMMAND = "exchange-test";
 const WORKER = new URL("./exchange/exchange-worker.ts", import.meta.url);
 const FULL_DAY = { customers: 10_000, deposits: 5_000, withdrawals: 2_000, kills: 50 };
+/** Over Fog, each address adds queries to every sync. */
+const FOG_CUSTOMERS = 50;
 const PROGRESS_MS = 5_000;
 
-const args = process.argv.slice(2);
+const { args, choice } = takeSetupOptions();
+setEnvironmentData("setup", choice);
 if (args[0] === "--mutations") {
   await checkMutations(
     { command: COMMAND, worker: WORKER, mutations: MUTATIONS, maxSeeds: 20 },
@@ -41,9 +50,15 @@ if (args[0] === "--mutations") {
 } else if (args.some((arg) => arg.startsWith("--seeds"))) {
   runSeeds<ExchangeDay & SeedRun>({
     command: COMMAND,
+    args,
     worker: WORKER,
-    counts: ({ violations, counts }) => ({ failed: Math.min(violations.length, 1), ...counts }),
-    describeFailure: (run) => (run.violations.length === 0 ? undefined : problemsOf(run).join("\n    ")),
+    counts: ({ violations, setup, counts }) => ({
+      failed: Math.min(violations.length, 1),
+      [nameSetup(setup)]: 1,
+      ...counts,
+    }),
+    describeFailure: (run) =>
+      run.violations.length === 0 ? undefined : [nameSetup(run.setup), ...problemsOf(run)].join("\n    "),
   });
 } else {
   process.exit(await runOneDay());
@@ -58,23 +73,28 @@ async function runOneDay(): Promise<number> {
   }
   const { exchangeDay, SAMPLE } = await import("./exchange/exchange-day.ts");
   const defaults = { ...(values.sample ? SAMPLE : FULL_DAY), seed: Math.floor(Math.random() * 1e9) };
-  const integer = (name: keyof typeof defaults, minimum: number): number => {
-    const text = values[name] ?? String(defaults[name]);
+  const integer = (name: keyof typeof defaults, minimum: number, fallback = defaults[name]): number => {
+    const text = values[name] ?? String(fallback);
     if (/^\d{1,9}$/.test(text) && Number(text) >= minimum) return Number(text);
     return exitWithUsageError(`--${name} must be an integer of at least ${minimum}, got "${text}"`);
   };
   const seed = integer("seed", 0);
+  const setup = selectSetup(seed, choice);
   const workload = {
-    customers: integer("customers", 1),
+    customers: integer(
+      "customers",
+      1,
+      setup.network === "fog" ? Math.min(defaults.customers, FOG_CUSTOMERS) : undefined,
+    ),
     deposits: integer("deposits", 1),
     withdrawals: integer("withdrawals", 0),
     kills: integer("kills", 0),
   };
-  console.error(`seed ${seed}`);
+  console.error(`seed ${seed}, ${nameSetup(setup)}`);
   const start = performance.now();
   let reportedAt = start;
   const day = await exchangeDay({
-    ...{ seed, ...workload },
+    ...{ seed, setup, ...workload },
     onProgress({ deposits, withdrawals }) {
       if (performance.now() - reportedAt < PROGRESS_MS) return;
       reportedAt = performance.now();
@@ -96,12 +116,38 @@ async function runOneDay(): Promise<number> {
   return wrong.length === 0 ? 0 : 1;
 }
 
+/** Reads the options that all forms of the command share, and returns them with the remaining arguments. */
+function takeSetupOptions() {
+  const all = process.argv.slice(2);
+  const options = { network: { type: "string" }, database: { type: "string" } } as const;
+  const { values, tokens } = parseArgs({ args: all, options, strict: false, tokens: true });
+  const choice = setupChoice.safeParse(values).data;
+  if (choice === undefined)
+    return exitWithUsageError("--network must be ledger or fog, and --database must be sqlite or postgres");
+  if (POSTGRES_SERVER === undefined) {
+    if (choice.database === "postgres")
+      exitWithUsageError("--database postgres needs MOBILECOIN_TEST_POSTGRES");
+    if (choice.database === undefined)
+      console.error("skipping PostgreSQL: MOBILECOIN_TEST_POSTGRES is not set");
+  }
+  const taken = tokens.flatMap((token) =>
+    token.kind === "option" && token.name in options
+      ? [token.index, token.index + (token.inlineValue ? 0 : 1)]
+      : [],
+  );
+  return { choice, args: all.filter((_, index) => !taken.includes(index)) };
+}
+
+function nameSetup({ network, database }: Setup): string {
+  return `${network}+${database}`;
+}
+
 function readOptions() {
   const [text, flag] = [{ type: "string" }, { type: "boolean" }] as const;
   const sizes = { customers: text, deposits: text, withdrawals: text, kills: text };
   try {
     const options = { ...sizes, seed: text, sample: flag, json: flag, help: { ...flag, short: "h" } };
-    return parseArgs({ options }).values;
+    return parseArgs({ args, options }).values;
   } catch (error) {
     return exitWithUsageError(error instanceof Error ? error.message : String(error));
   }

@@ -20,6 +20,8 @@ export interface SeedRun {
 export interface SeedSweep<Run extends SeedRun> {
   /** The name of the npm script. */
   readonly command: string;
+  /** The arguments that remain after the command has removed its own options. Default: all arguments. */
+  readonly args?: string[];
   /** A worker thread that receives a seed and responds with the result of its run. */
   readonly worker: URL;
   /** Returns a run's counters, in report order. They are summed over all runs. */
@@ -35,7 +37,7 @@ interface SeedOptions {
   readonly json: boolean;
 }
 
-function readOptions(command: string): SeedOptions {
+function readOptions(command: string, args: string[] | undefined): SeedOptions {
   const fail = (message: string): never => {
     process.stderr.write(
       `${command}: ${message}\nusage: npm run -s ${command} -- [--seeds N] [--from SEED] [--workers N] [--json]\n`,
@@ -45,8 +47,10 @@ function readOptions(command: string): SeedOptions {
   const parse = () => {
     const text = { type: "string" } as const;
     try {
-      return parseArgs({ options: { seeds: text, from: text, workers: text, json: { type: "boolean" } } })
-        .values;
+      return parseArgs({
+        args,
+        options: { seeds: text, from: text, workers: text, json: { type: "boolean" } },
+      }).values;
     } catch (error) {
       return fail(error instanceof Error ? error.message : String(error));
     }
@@ -64,7 +68,7 @@ function readOptions(command: string): SeedOptions {
 
 /** Runs the seeds specified on the command line, and sets the exit status. */
 export function runSeeds<Run extends SeedRun>(simulation: SeedSweep<Run>): void {
-  const { first, count, threads, json } = readOptions(simulation.command);
+  const { first, count, threads, json } = readOptions(simulation.command, simulation.args);
   const start = performance.now();
   const secondsSince = () => Math.round((performance.now() - start) / 100) / 10;
   const totals: Record<string, number> = {};

@@ -1,23 +1,35 @@
 import { expect, test } from "vitest";
-import { exchangeDay, SAMPLE } from "./exchange-day.ts";
+import { exchangeDay } from "./exchange-day.ts";
+import { POSTGRES_SERVER, type Setup } from "./setup.ts";
 
-test("an exchange's books agree with the ledger, and no key exceeds its limits, despite crashes and restores", async () => {
-  const { violations, counts, faults } = await exchangeDay({ seed: 1, ...SAMPLE });
+/** About half of the sample workload, because there are two runs. */
+const WORKLOAD = { customers: 6, deposits: 30, withdrawals: 10, kills: 3 };
+
+/** A run without these events would prove nothing. */
+const REQUIRED_EVENTS = [
+  ...["v1Requests", "v2Requests", "grpcRequests", "gatewayRequests", "batchPayments", "transferPayments"],
+  ...["giftsClaimed", "merges", "restores", "failovers", "reimports", "rebuilds", "conflicts", "drills"],
+  ...["restrictedAccepted", "restrictedRejected", "answerLost", "apiResponseLost"],
+];
+
+async function expectCorrectBooks(seed: number, setup: Setup, ...events: readonly string[]): Promise<void> {
+  const { violations, counts, faults } = await exchangeDay({ seed, setup, ...WORKLOAD });
   expect(violations).toEqual([]);
-  // A run without these events would prove nothing.
   expect(Object.keys({ ...counts, ...faults })).toEqual(
-    expect.arrayContaining([
-      ...["v1Requests", "v2Requests", "grpcRequests", "gatewayRequests", "batchPayments", "transferPayments"],
-      ...[
-        "giftsClaimed",
-        "merges",
-        "restores",
-        "failovers",
-        "reimports",
-        "restrictedAccepted",
-        "restrictedRejected",
-      ],
-      ...["answerLost", "apiResponseLost"],
-    ]),
+    expect.arrayContaining([...REQUIRED_EVENTS, ...events]),
   );
+}
+
+test("an exchange's books agree with the ledger over Fog, on SQLite", () =>
+  expectCorrectBooks(1, { network: "fog", database: "sqlite" }, "fogViewLags", "fogLedgerLags"));
+
+test("an exchange's books agree with the ledger over a ledger, on PostgreSQL", ({ skip }) => {
+  skip(POSTGRES_SERVER === undefined, "MOBILECOIN_TEST_POSTGRES is not set");
+  return expectCorrectBooks(2, { network: "ledger", database: "postgres" });
 });
+
+// This test replaces the previous one if there is no server.
+if (POSTGRES_SERVER === undefined) {
+  test("an exchange's books agree with the ledger over a ledger, on SQLite", () =>
+    expectCorrectBooks(2, { network: "ledger", database: "sqlite" }));
+}

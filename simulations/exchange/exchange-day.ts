@@ -1,18 +1,22 @@
 import { mkdtempDisposableSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { MemoryFogNetwork } from "../../packages/wallet/sdk/src/testing/memory-fog-network.ts";
 import { audit } from "./bookkeeper/audit.ts";
 import { Schedule, type Workload } from "./schedule.ts";
+import type { Setup } from "./setup.ts";
+import { createStorage } from "./world/storage.ts";
 import type { Faults } from "./world/unreliable-network.ts";
 import { type Property, Stuck, type Violation, World } from "./world/world.ts";
 
 /** A sample workload that exercises every operation and runs in a few seconds. */
-export const SAMPLE: Workload = { customers: 12, deposits: 60, withdrawals: 18, kills: 4 };
+export const SAMPLE: Workload = { customers: 12, deposits: 60, withdrawals: 20, kills: 4 };
 
 const WATCH_INTERVAL_MS = 4_000;
 
 export interface ExchangeDayOptions extends Workload {
   readonly seed: number;
+  readonly setup: Setup;
   /**
    * A property whose violation ends the simulation immediately. If it is set, the books are audited during the run as
    * well as at the end.
@@ -22,6 +26,7 @@ export interface ExchangeDayOptions extends Workload {
 }
 
 export interface ExchangeDay {
+  readonly setup: Setup;
   readonly violations: readonly Violation[];
   readonly kills: number;
   readonly blocks: number;
@@ -40,12 +45,16 @@ export interface ExchangeDay {
  */
 export async function exchangeDay({
   seed,
+  setup,
   stopsAt,
   onProgress,
   ...workload
 }: ExchangeDayOptions): Promise<ExchangeDay> {
   using directory = mkdtempDisposableSync(join(tmpdir(), "exchange-test-"));
-  const world = new World(seed, directory.path);
+  await using resources = new AsyncDisposableStack();
+  const storage = resources.adopt(await createStorage(setup.database, directory.path), (one) => one.remove());
+  const fog = setup.network === "fog" ? await MemoryFogNetwork.create() : undefined;
+  const world = new World(seed, directory.path, storage, fog);
   const { clock, network, service, records } = world;
   const schedule = new Schedule(world, workload);
   const stop = new AbortController();
@@ -77,6 +86,7 @@ export async function exchangeDay({
   const violations = findViolations(isComplete);
   const { retries = 0, ...counts } = world.counts;
   return {
+    setup,
     violations,
     kills: (counts.restarts ?? 0) + (counts.failovers ?? 0) + (counts.restores ?? 0),
     blocks: network.ledger.entries.length,

@@ -3,6 +3,7 @@ import type { Property } from "./world/world.ts";
 
 const SERVICE = "packages/wallet/service/src";
 const CLASSIFIER = "engine/deposits/block-classifier.ts";
+const DEPOSIT_FEED = "engine/deposits/deposit-feed.ts";
 const FEED_ORDER = "engine/deposits/feed-order.ts";
 
 type Edit = readonly [file: string, find: string, replace: string];
@@ -16,20 +17,48 @@ function mutation(name: string, violates: Property, ...edits: readonly Edit[]): 
   };
 }
 
-/**
- * Mutations that reintroduce bugs from release 0.2. Payment and limit bugs come first, followed by deposit feed
- * bugs.
- */
+/** Mutations that reintroduce known bugs: first in payment statuses, then in limits, and then in the deposit feed. */
 export const MUTATIONS: readonly Mutation<Property>[] = [
+  // A receipt is looked up in the ledger, although the service replaces a transaction that has lost its input.
+  mutation("grpc-failed-but-paid", "wrongPayout", [
+    "mobilecoind/calls/status-calls.ts",
+    "await engine.reads.findLogOfReceipt(receipt)",
+    "undefined",
+  ]),
+  // A submitted proposal only names its payment, whose newest transaction is sent.
+  mutation("submit-sends-another", "wrongPayout", [
+    "engine/payments/submit-transaction.ts",
+    "account.submit(log.id, { tx,",
+    "account.submit(log.id, {",
+  ]),
+  // Over Fog, a payment that failed before a backup stays failed after the restore, although a retry has paid it.
+  mutation("fog-paid-stays-failed", "wrongPayout", [
+    "engine/accounts/account-wallet.ts",
+    "async #reconcileFailures(): Promise<void> {",
+    "async #reconcileFailures(): Promise<void> { if (this.#context.ledger.isOverFog) return;",
+  ]),
+
+  // An API key is checked when a call arrives, but not when its withdrawal has finished waiting for change.
+  mutation("revoked-key-still-pays", "limitExceeded", [
+    "guard/payout-guard.ts",
+    "const call: PaymentCall = { payer,",
+    "const key = payer.currentKey(); const call: PaymentCall = { payer: { id: payer.id, currentKey: () => key },",
+  ]),
+  // An approval's id is its position in the audit log, which a restore rewinds.
+  mutation("approval-id-repeats", "limitExceeded", [
+    "guard/payout-guard.ts",
+    "latest?.id ?? createId()",
+    "latest?.id ?? this.#log.length",
+  ]),
   // An address with the account's spend key is treated as the account's own address, regardless of its view key.
   mutation("lookalike-address", "limitExceeded", [
     "engine/payments/outflow.ts",
-    "const own = openOwnOutput(spender, txOut);",
-    "if (equalBytes(to.spendPublicKey, spender.mainAddress.spendPublicKey)) return true; const own = openOwnOutput(spender, txOut);",
+    "({ txOut, recipient }) =>",
+    "({ txOut, recipient }) => !equalBytes(recipient.spendPublicKey, spender.mainAddress.spendPublicKey) &&",
   ]),
   mutation("fee-not-counted", "limitExceeded", [
     "guard/payout.ts",
-    "...(fee === undefined ? [] : [fee]),",
+    "...(fee === undefined ? [] : [fee])",
     "",
   ]),
   mutation("no-fee-cap", "limitExceeded", [
@@ -41,8 +70,8 @@ export const MUTATIONS: readonly Mutation<Property>[] = [
   // fee.
   mutation("retry-with-higher-fee", "limitExceeded", [
     "guard/payout-guard.ts",
-    "const terms = counted",
-    "if (counted !== undefined) return; const terms = counted",
+    "requireAllowedPayees(key, payout);",
+    "if (this.#log.usage.findOpen(key.id, payout, this.#options.clock.now())) return; requireAllowedPayees(key, payout);",
   ]),
   mutation("approval-of-other-terms", "limitExceeded", [
     "guard/payout.ts",
@@ -63,13 +92,13 @@ export const MUTATIONS: readonly Mutation<Property>[] = [
   // The API key's view of an account forwards a method call without checking it.
   mutation("unguarded-method", "limitExceeded", [
     "guard/engine-for-key.ts",
-    "payments.build(key, id, order)",
-    "account.build(order)",
+    "async build(order) {",
+    "async build(order) { return account.build(order);",
   ]),
   mutation("read-key-gets-transaction", "limitExceeded", [
-    "guard/payment-service.ts",
-    '!key.scopes.includes("build") && !key.scopes.includes("submit")',
-    "false",
+    "guard/engine-for-key.ts",
+    'scopes.includes("build") || scopes.includes("submit")',
+    "true",
   ]),
   // A payment is built and submitted in separate steps, and building it does not reserve anything.
   mutation(
@@ -101,8 +130,8 @@ export const MUTATIONS: readonly Mutation<Property>[] = [
   // transaction.
   mutation("restore-paid-is-error", "unavailable", [
     "json-rpc/methods/transactions.ts",
-    "const built = await account.describe(id);",
-    "const built = await account.describe(id); if (built.tx === undefined) throw viewOnly();",
+    "return { transactionLog: built?.log ?? log,",
+    "if (built?.tx === undefined) throw viewOnly(); return { transactionLog: built?.log ?? log,",
   ]),
   mutation("lag-is-insufficient-funds", "unavailable", [
     "../../sdk/src/payments/plan/planner.ts",
@@ -124,9 +153,9 @@ export const MUTATIONS: readonly Mutation<Property>[] = [
     'return "internal";',
   ]),
   mutation("transfer-is-not-deposit", "wrongFeed", [
-    "engine/deposits/account-deposits.ts",
-    'if (verdict !== "deposit") return undefined;',
-    'if (verdict !== "deposit" || classifier.isOwnTransfer(output) && output.memo?.kind === "authenticatedSender") return undefined;',
+    DEPOSIT_FEED,
+    'if (verdict === "deposit")\n',
+    'if (verdict === "deposit" && !(classifier.isOwnTransfer(txo) && txo.memo?.kind === "authenticatedSender"))\n',
   ]),
   mutation("gift-claim-ignores-address", "wrongFeed", [
     "json-rpc/v1/gift-codes.ts",
@@ -138,7 +167,11 @@ export const MUTATIONS: readonly Mutation<Property>[] = [
     "same-phrase-twice",
     "wrongFeed",
     ["engine/accounts/admission.ts", "isSameAccount(keys, owner.keys)", "false"],
-    ["engine/deposits/deposit-feed.ts", "if (this.#known.has(publicKey)) continue;", ""],
+    [
+      FEED_ORDER,
+      "[hashDeposit(this.#tables, record.publicKey), record]",
+      "[record.accountId + hashDeposit(this.#tables, record.publicKey), record]",
+    ],
   ),
   // A re-imported account resumes from the state that was stored before it was removed.
   mutation(
@@ -154,9 +187,9 @@ export const MUTATIONS: readonly Mutation<Property>[] = [
   // A cursor stops working if a restored feed lists the deposits in a different order.
   mutation("restore-breaks-cursor", "wrongFeed", [
     FEED_ORDER,
-    "(detour && this.#onDetour(mark, detour)) ?? this.#search(mark)",
+    "yield* this.#search(mark, detour)",
     "undefined",
   ]),
   // A cursor records only a position, so deposits are skipped or repeated if a restored feed has a different order.
-  mutation("cursor-is-position", "wrongFeed", [FEED_ORDER, "mark.digest === digest", "true"]),
+  mutation("cursor-is-position", "wrongFeed", [FEED_ORDER, "mark.digest === position.digest", "true"]),
 ];

@@ -1,6 +1,7 @@
-/** The phases of a run: opening, a trading day with faults, and closing on a healthy network. */
+/** The phases of a run: opening, a trading day with faults, drills, and closing on a healthy network. */
 import type { FuzzRandom } from "../fuzz/random.ts";
 import { deposit, depositGift, outputTo } from "./actors/depositors.ts";
+import { Drills } from "./actors/drills.ts";
 import { FeedReader } from "./actors/feed-reader.ts";
 import { Operator } from "./actors/operator.ts";
 import { Overspender } from "./actors/overspender.ts";
@@ -8,7 +9,6 @@ import { merge } from "./actors/signed-payments.ts";
 import { prepareSweep } from "./actors/sweeps.ts";
 import { METHODS, Teller } from "./actors/teller.ts";
 import { attempt } from "./world/api-client.ts";
-import type { Disk } from "./world/disk.ts";
 import {
   addressOf,
   COLD,
@@ -68,17 +68,19 @@ export class Schedule {
   async run(): Promise<void> {
     const { network } = this.#world;
     const overspenders = await this.#open();
-    const closed = new AbortController();
+    const [traded, closed] = [new AbortController(), new AbortController()];
     const random = this.#world.newRandom();
     const routines = Promise.all([
       this.#every(1_000, closed.signal, () => this.#feed.read()),
       this.#every(6_000, closed.signal, () => this.operator.syncKeyImages()),
-      this.#every(2_000, closed.signal, () => this.operator.decideApprovals(random)),
+      this.#every(2_000, traded.signal, () => this.operator.decideApprovals(random)),
     ]);
     const day = async () => {
       network.isFaulty = true;
       await this.#trade(overspenders);
       network.isFaulty = false;
+      traded.abort();
+      await new Drills(this.#world, this.#teller, this.operator).run();
       await this.#closingWithdrawals();
       closed.abort();
     };
@@ -151,7 +153,7 @@ export class Schedule {
     const world = this.#world;
     const { service } = world;
     const { operator } = this;
-    const backups: Disk[] = [service.backUp()];
+    const backups = [await service.backUp()];
     // The first restore loses everything that has happened so far that day.
     const backupFor = (random: FuzzRandom) =>
       world.counts.restores ? random.pick(backups.slice(-4)) : backups[0];
@@ -159,7 +161,14 @@ export class Schedule {
     await this.#spread(this.#workload.kills, 1, async (random, i) => {
       const recovery = RECOVERIES[i % RECOVERIES.length]!;
       if (recovery === "failovers") await service.failOver();
-      else await service.restart(recovery === "restores" ? backupFor(random) : undefined);
+      else {
+        const dropsDerivedTables = i === 1 || random.once(3);
+        await service.restart({
+          backup: recovery === "restores" ? backupFor(random) : undefined,
+          dropsDerivedTables,
+        });
+        if (dropsDerivedTables) world.count("rebuilds");
+      }
       world.count(recovery);
       if (recovery === "restores") replays.push(this.#teller.replay(random));
       await operator.addCustomer();
@@ -169,7 +178,7 @@ export class Schedule {
         replays.push(this.#teller.replay(random));
       }
       if (i === 0) await operator.importTwice();
-      backups.push(service.backUp());
+      backups.push(await service.backUp());
       // Prevent an unhandled rejection if a replay fails before it is awaited below.
       for (const replay of replays) replay.catch(() => {});
     });
@@ -179,7 +188,6 @@ export class Schedule {
   /** Makes concurrent withdrawals without faults. Each one must succeed on the first attempt. */
   async #closingWithdrawals(): Promise<void> {
     const world = this.#world;
-    await world.clock.sleep(5_000);
     await Promise.all(
       Array.from({ length: CLOSING_BURST }, () => this.#teller.withdraw(world.newRandom(), "v2")),
     );

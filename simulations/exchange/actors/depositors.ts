@@ -35,7 +35,12 @@ export const giftStatus = z
   .object({ gift_code_status: z.string() })
   .transform((gift) => gift.gift_code_status);
 
-export function outputTo(recipient: PublicAddress, amount: Amount, style: MemoStyle = "sender"): TxOut {
+export function outputTo(
+  recipient: PublicAddress,
+  amount: Amount,
+  style: MemoStyle = "sender",
+  eFogHint = fakeFogHint(),
+): TxOut {
   const memo = ({ txPublicKey }: { readonly txPublicKey: Uint8Array }) => {
     if (style === "none") return formatMemo({ kind: "unused" });
     if (style === "sender") {
@@ -45,8 +50,7 @@ export function outputTo(recipient: PublicAddress, amount: Amount, style: MemoSt
     const outlay = { recipientCount: 1, fee: 100n, totalOutlay: UNIT };
     return formatMemo({ kind: "destination", recipientHash: SENDER.addressHash, ...outlay });
   };
-  return createTxOut({ blockVersion: blockVersion(4), amount, recipient, eFogHint: fakeFogHint(), memo })
-    .txOut;
+  return createTxOut({ blockVersion: blockVersion(4), amount, recipient, eFogHint, memo }).txOut;
 }
 
 export function deposit(
@@ -55,7 +59,8 @@ export function deposit(
   amount: Amount,
   style?: MemoStyle,
 ): void {
-  world.network.receive([outputTo(addressOf(party, subaddress), amount, style)]);
+  const address = world.address(party, subaddress);
+  world.network.receive([outputTo(address, amount, style, world.network.hintFor(address))]);
 }
 
 /**
@@ -78,7 +83,11 @@ export async function depositGift(world: World, random: FuzzRandom, customer: nu
     memo: "",
   } as const;
   const gift = { gift_code_b58: encodePrintable({ kind: "transferPayload", payload }) };
-  const claim = { ...gift, account_id: world.accountIds.get(HOT), address: b58(addressOf(HOT, customer)) };
+  const claim = {
+    ...gift,
+    account_id: world.accountIds.get(HOT),
+    address: b58(world.address(HOT, customer)),
+  };
   await world.until(`the gift of customer ${customer}`, async () => {
     const status = await api.rpc("v1", "check_gift_code_status", gift, giftStatus);
     if (status === "GiftCodeClaimed") return true;

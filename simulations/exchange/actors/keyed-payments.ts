@@ -1,13 +1,21 @@
 /** Withdrawals that rely on an idempotency key: the exchange repeats the request until it learns the outcome. */
+import { hexToBytes } from "@mobilecoin-ts/crypto";
+import { txCodec, txOutCodec } from "@mobilecoin-ts/transaction";
 import { z } from "zod";
 import type { FuzzRandom } from "../../fuzz/random.ts";
-import { ApiError, attempt } from "../world/api-client.ts";
-import { addressOf, b58, HOT, TOP_UP } from "../world/parties.ts";
+import { type ApiClient, ApiError, attempt } from "../world/api-client.ts";
+import { b58, HOT, TOP_UP } from "../world/parties.ts";
 import type { Location, Order } from "../world/records.ts";
 import { NotYet, type World } from "../world/world.ts";
 import { deposit } from "./depositors.ts";
-
-export type Outcome = NonNullable<Order["status"]>;
+import {
+  createReceipt,
+  fetchStatus,
+  isFinal,
+  loggedStatus,
+  type Outcome,
+  type Tracking,
+} from "./statuses.ts";
 
 export interface KeyedPayment {
   readonly version: "v1" | "v2";
@@ -15,59 +23,94 @@ export interface KeyedPayment {
   readonly payees: readonly { readonly to: Location; readonly amount: Order["amount"] }[];
   /** The subaddress that pays. By default, any output of the hot account may be spent. */
   readonly from?: number;
+  /** Whether the exchange retries a failed payment with this key. Otherwise, it never uses the key again. */
+  readonly keepsKey?: boolean;
+  readonly tombstone?: bigint;
 }
 
-/** The id and status of a transaction log in either version of the API. */
-export const loggedStatus = z
-  .object({
-    transaction_log: z.object({
-      id: z.string().optional(),
-      transaction_log_id: z.string().optional(),
-      status: z.string(),
-    }),
-  })
-  .transform(({ transaction_log: log }) => ({
-    id: log.id ?? log.transaction_log_id,
-    status: log.status.replace("tx_status_", ""),
-  }));
+const proposal = z.looseObject({
+  tx_proto: z.string(),
+  payload_txos: z.array(z.looseObject({ tx_out_proto: z.string() })),
+});
+export const builtPayment = z.object({ tx_proposal: proposal });
 
-export function isFinal(status: string): status is Outcome {
-  return status === "succeeded" || status === "failed";
-}
+/** A response with a log, and with a proposal from which the client can derive receipts. */
+const sentPayment = z.looseObject({ tx_proposal: z.unknown().optional() }).transform((response) => {
+  const { id: logId, status } = loggedStatus.parse(response);
+  return { status, logId, receipt: readReceipt(response.tx_proposal) };
+});
 
-/** Makes a payment and returns its final status. A failed payment may be retried with the same idempotency key. */
+/** Makes a payment and returns its final status, which is the first one that any API reports. */
 export function payWithKey(world: World, random: FuzzRandom, payment: KeyedPayment): Promise<Outcome> {
   const { api } = world;
-  const { version, key } = payment;
-  let logId: string | undefined;
+  const { version, key, keepsKey } = payment;
+  let tracking: (Tracking & { readonly dataLosses: number }) | undefined;
   let buildsFirst = version === "v2" && random.once(4);
 
   const send = async () => {
-    const params = { ...paramsOf(world, payment), [random.pick(["idempotency_key", "idempotencyKey"])]: key };
-    if (!buildsFirst) return api.rpc(version, "build_and_submit_transaction", params, loggedStatus);
+    if (!buildsFirst)
+      return sendWithKey(world, payment, api, random.pick(["idempotency_key", "idempotencyKey"]));
     buildsFirst = false;
-    const built = await api.rpc(version, "build_transaction", params, z.object({ tx_proposal: z.unknown() }));
-    return api.rpc(version, "submit_transaction", { ...built, account_id: params.account_id }, loggedStatus);
+    const params = createParams(world, payment);
+    const built = await api.rpc(version, "build_transaction", params, builtPayment);
+    const sent = await api.rpc(
+      version,
+      "submit_transaction",
+      { ...built, account_id: params.account_id },
+      sentPayment,
+    );
+    return { ...sent, receipt: readReceipt(built.tx_proposal) };
+  };
+
+  const poll = async () => {
+    const tracked = tracking;
+    if (tracked === undefined) {
+      const { dataLosses } = world;
+      const { status, ...references } = await send();
+      tracking = { ...references, dataLosses };
+      return status;
+    }
+    const status = await fetchStatus(world, random, tracked);
+    // A service that has forgotten the payment knows only this transaction, so the request must be repeated first.
+    return tracked.dataLosses === world.dataLosses ? status : "forgotten";
   };
 
   return world.until(key, async () => {
-    const query = { transaction_log_id: logId };
-    const log = await attempt(
-      logId === undefined ? send() : api.rpc(version, "get_transaction_log", query, loggedStatus),
-    );
-    if (log instanceof ApiError) {
+    const status = await attempt(poll());
+    if (status instanceof ApiError) {
       // The transaction log may have been lost in a restore or a re-import.
-      if (log.code !== "NoResponse") logId = undefined;
-      await handleRejection(world, payment, log);
-      throw log;
+      if (status.code !== "NoResponse") tracking = undefined;
+      await handleRejection(world, payment, status);
+      throw status;
     }
-    const isRetried = log.status === "failed" && random.once(2);
     // After a restore from backup, the service may report the transaction as built but not submitted.
-    logId = log.status === "pending" ? log.id : undefined;
-    if (log.status === "failed" && !world.network.isFaulty)
-      world.report("unavailable", `${key} failed without a fault`);
-    return isFinal(log.status) && !isRetried ? log.status : new NotYet(`the status is ${log.status}`);
+    if (status !== "pending") tracking = undefined;
+    if (status === "failed" && world.isCalm) world.report("unavailable", `${key} failed without a fault`);
+    const isRetried = status === "failed" && keepsKey;
+    return isFinal(status) && !isRetried ? status : new NotYet(`the status is ${status}`);
   });
+}
+
+/** Sends a payment's request once, and returns its status and its references. */
+export function sendWithKey(
+  world: World,
+  payment: KeyedPayment,
+  api: ApiClient = world.api,
+  keyName?: string,
+) {
+  return api.rpc(
+    payment.version,
+    "build_and_submit_transaction",
+    createParams(world, payment, keyName),
+    sentPayment,
+  );
+}
+
+/** Returns the receipt for the first payee of a v2 proposal, or undefined for any other value. */
+function readReceipt(json: unknown) {
+  const { tx_proto: tx, payload_txos: [payee] = [] } = proposal.safeParse(json).data ?? {};
+  if (tx === undefined || payee === undefined) return undefined;
+  return createReceipt(txCodec.decode(hexToBytes(tx)), txOutCodec.decode(hexToBytes(payee.tx_out_proto)));
 }
 
 async function handleRejection(
@@ -81,19 +124,25 @@ async function handleRejection(
     for (const { amount } of payees)
       deposit(world, { party: HOT, subaddress: from }, { ...amount, value: amount.value + TOP_UP });
     await world.clock.sleep(3_000);
-  } else if ((lacksFunds && !error.retryable) || !world.network.isFaulty) {
+  } else if ((lacksFunds && !error.retryable) || world.isCalm) {
     world.report("unavailable", `${key} was rejected although the account has the funds: ${error.message}`);
   }
 }
 
-function paramsOf(world: World, { version, payees, from }: KeyedPayment) {
+export function createParams(
+  world: World,
+  { version, key, payees, from, tombstone }: KeyedPayment,
+  keyName = "idempotency_key",
+) {
   const pairs = payees.map(({ to, amount: { value, tokenId } }) => [
-    b58(addressOf(to.party, to.subaddress)),
+    b58(world.address(to.party, to.subaddress)),
     version === "v1" ? value : { value, token_id: tokenId },
   ]);
   return {
     account_id: world.accountIds.get(HOT),
+    [keyName]: key,
+    tombstone_block: tombstone,
     [version === "v1" ? "addresses_and_values" : "addresses_and_amounts"]: pairs,
-    ...(from !== undefined && { spend_subaddress: b58(addressOf(HOT, from)) }),
+    ...(from !== undefined && { spend_subaddress: b58(world.address(HOT, from)) }),
   };
 }

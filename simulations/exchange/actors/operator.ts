@@ -3,7 +3,7 @@ import { bytesToHex, hexToBytes } from "@mobilecoin-ts/crypto";
 import { z } from "zod";
 import type { FuzzRandom } from "../../fuzz/random.ts";
 import { keyImagesFor } from "../../wallet/bare-signer.ts";
-import { ApiError, anything, attempt, u64 } from "../world/api-client.ts";
+import { ApiClient, ApiError, anything, attempt, u64 } from "../world/api-client.ts";
 import { COLD, EXCHANGE_ACCOUNTS, FIRST_CUSTOMER, HOT, type Party } from "../world/parties.ts";
 import type { World } from "../world/world.ts";
 
@@ -14,15 +14,24 @@ const withAccount = z.object({ account }).transform((result) => result.account);
 const syncRequest = z.object({
   txo_sync_request: z.object({ txos: z.array(z.object({ subaddress: u64, tx_out_public_key: z.string() })) }),
 });
+const newKey = z.object({ key: z.object({ id: z.string() }), secret: z.string() });
 const amount = z.object({ value: u64, token_id: u64 });
 const pendingApprovals = z.object({
   approvals: z.array(
     z.object({
-      id: z.number(),
+      id: z.union([z.number(), z.string()]),
       payout: z.object({ payees: z.array(z.object({ address: z.string(), amount })) }),
     }),
   ),
 });
+
+export type ApprovalRequest = z.output<typeof pendingApprovals>["approvals"][number];
+
+/** Creates an API key, and returns its id and a client that uses it. */
+export async function createApiKey(world: World, name: string, settings: object) {
+  const { key, secret } = await world.api.http("/keys", { name, ...settings }, newKey);
+  return { id: key.id, api: new ApiClient(world, secret) };
+}
 
 /** An actor that sets up and repairs the wallet service through its APIs, following the documentation. */
 export class Operator {
@@ -72,6 +81,7 @@ export class Operator {
 
   async reimport(party: Party): Promise<void> {
     const { api, accountIds } = this.#world;
+    this.#world.removals++;
     await this.#world.until(`the removal of the ${party.name} account`, async () => {
       const result = await attempt(
         api.rpc("v2", "remove_account", { account_id: accountIds.get(party) }, anything),
@@ -83,7 +93,7 @@ export class Operator {
   }
 
   /**
-   * Imports the hot account's recovery phrase again, with Fog settings. The service must not count the account's
+   * Imports the hot account's recovery phrase again, with other Fog settings. The service must not count the account's
    * outputs twice.
    */
   async importTwice(): Promise<void> {
@@ -118,14 +128,18 @@ export class Operator {
 
   /** Approves two thirds of the payment requests that are awaiting approval, and rejects the rest. */
   async decideApprovals(random: FuzzRandom): Promise<void> {
+    for (const request of await this.listApprovalRequests()) await this.decide(request, !random.once(3));
+  }
+
+  async listApprovalRequests(): Promise<readonly ApprovalRequest[]> {
+    return (await this.#world.api.http("/approvals/pending", undefined, pendingApprovals)).approvals;
+  }
+
+  async decide({ id, payout }: ApprovalRequest, approve: boolean): Promise<void> {
     const { api, records } = this.#world;
-    const { approvals } = await api.http("/approvals/pending", undefined, pendingApprovals);
-    for (const { id, payout } of approvals) {
-      const approve = !random.once(3);
-      for (const { address, amount } of approve ? payout.payees : [])
-        records.approvals.push({ address, amount: { value: amount.value, tokenId: amount.token_id } });
-      await api.http("/approvals", { id, approve }, anything);
-    }
+    for (const { address, amount } of approve ? payout.payees : [])
+      records.approvals.push({ address, amount: { value: amount.value, tokenId: amount.token_id } });
+    await api.http("/approvals", { id, approve }, anything);
   }
 
   async #findOrImport(party: Party, firstBlock: bigint): Promise<z.output<typeof account>> {
@@ -145,9 +159,19 @@ export class Operator {
       view_private_key: bytesToHex(viewPrivateKey.toBytes()),
       spend_public_key: bytesToHex(spendPublicKey.encode()),
     };
+    const fog = this.#world.findFogInfo(party);
+    const fogInfo = fog && {
+      report_url: fog.reportUrl,
+      authority_spki: Buffer.from(fog.authoritySpki).toString("base64"),
+    };
     const imported = await (party === COLD
       ? api.rpc("v2", "import_view_only_account", { ...viewKeys, ...options }, withAccount)
-      : api.rpc("v2", "import_account", { mnemonic: party.mnemonic, ...options }, withAccount));
+      : api.rpc(
+          "v2",
+          "import_account",
+          { mnemonic: party.mnemonic, fog_info: fogInfo, ...options },
+          withAccount,
+        ));
     accountIds.set(party, imported.id);
     return imported;
   }
@@ -155,10 +179,12 @@ export class Operator {
   async #addMonitor(party: Party): Promise<void> {
     const { api, monitorIds } = this.#world;
     const { viewPrivateKey, spendPrivateKey } = party.key;
+    const fog = this.#world.findFogInfo(party);
     const request = {
       accountKey: {
         viewPrivateKey: { data: viewPrivateKey.toBytes() },
         spendPrivateKey: { data: spendPrivateKey.toBytes() },
+        ...(fog && { fogReportUrl: fog.reportUrl, fogAuthoritySpki: fog.authoritySpki }),
       },
       numSubaddresses: BigInt(this.addressCount(party)),
     };

@@ -3,9 +3,10 @@ import { hexToBytes } from "@mobilecoin-ts/crypto";
 import { type Amount, txCodec, txFromApi } from "@mobilecoin-ts/transaction";
 import { z } from "zod";
 import type { FuzzRandom } from "../../fuzz/random.ts";
-import { ApiClient, ApiError, anything, attempt } from "../world/api-client.ts";
+import { type ApiClient, ApiError, anything, attempt } from "../world/api-client.ts";
 import { addressOf, b58, HOT, OUTSIDE, type RestrictedKey, THIEF, TOKENS, UNIT } from "../world/parties.ts";
 import type { World } from "../world/world.ts";
+import { createApiKey } from "./operator.ts";
 import { addressToApi, gatewayPath } from "./signed-payments.ts";
 
 const KEYED_ROUTES = ["v2", "v1", "v2Build"] as const;
@@ -39,7 +40,6 @@ interface Request {
   readonly key: string | undefined;
 }
 
-const newKey = z.object({ secret: z.string() });
 const builtV2 = z.object({ tx_proposal: z.object({ tx_proto: z.string() }), transaction_log_id: z.string() });
 
 /**
@@ -64,11 +64,7 @@ export class Overspender {
 
   static async create(world: World, rules: RestrictedKey): Promise<Overspender> {
     const { account, dailyLimits, approvalAbove, maxFee, allowedPayees } = rules;
-    const clientWith = async (settings: object) =>
-      new ApiClient(
-        world,
-        (await world.api.http("/keys", { name: account.name, ...settings }, newKey)).secret,
-      );
+    const clientWith = async (settings: object) => (await createApiKey(world, account.name, settings)).api;
     const api = await clientWith({
       scopes: ["read", "build", "submit"],
       daily_limits: dailyLimits && { ...dailyLimits },
@@ -135,7 +131,7 @@ export class Overspender {
    */
   #lookalikes(): PublicAddress[] {
     const { viewPublicKey, spendPublicKey } = addressOf(THIEF, 0);
-    const own = addressOf(this.#rules.account, 0);
+    const own = this.#world.address(this.#rules.account, 0);
     const allowed = addressOf(OUTSIDE, 0);
     return [
       { ...own, viewPublicKey },

@@ -1,9 +1,9 @@
 /** Withdrawals without an idempotency key: the exchange stores one signed transaction and submits it until it lands or expires. */
 import { decodePrintable, type PublicAddress, transferPayloadAccountKey } from "@mobilecoin-ts/account";
 import { bytesToHex, hexToBytes } from "@mobilecoin-ts/crypto";
-import { type Amount, keyImagesOf, type Tx, txCodec, txFromApi } from "@mobilecoin-ts/transaction";
+import { type Amount, type Tx, txCodec, txFromApi } from "@mobilecoin-ts/transaction";
 import { decodeUnsignedTx, LocalRingSigner, signUnsignedTx } from "@mobilecoin-ts/transaction/offline";
-import { type TxProposal, TxStatus } from "@mobilecoin-ts/wire/gen/mobilecoind_api_pb";
+import type { TxProposal } from "@mobilecoin-ts/wire/gen/mobilecoind_api_pb";
 import { z } from "zod";
 import { bareSigner } from "../../wallet/bare-signer.ts";
 import { ApiError, anything, attempt, u64 } from "../world/api-client.ts";
@@ -12,7 +12,7 @@ import { addressOf, b58, COLD, HOT, TOP_UP, UNIT } from "../world/parties.ts";
 import type { Location } from "../world/records.ts";
 import type { World } from "../world/world.ts";
 import { deposit, giftStatus } from "./depositors.ts";
-import { isFinal, loggedStatus, type Outcome } from "./keyed-payments.ts";
+import { createReceipt, fetchStatus, isFinal, loggedStatus, type Outcome } from "./statuses.ts";
 
 export interface SinglePayment {
   readonly name: string;
@@ -23,7 +23,8 @@ export interface SinglePayment {
 }
 
 interface SignedTransaction {
-  readonly tombstone: bigint;
+  /** The block count at which a payment without an outcome has failed. Omitted if `outcome` reports expiry. */
+  readonly tombstone?: bigint;
   readonly submit: () => Promise<unknown>;
   /** Returns the payment's outcome, or undefined while it is pending. */
   readonly outcome: () => Promise<Outcome | undefined>;
@@ -59,8 +60,8 @@ const gatewayProposal = z.object({
 
 const builtGift = z.object({ gift_code_b58: z.string(), tx_proposal: z.unknown() });
 
-export function addressToApi({ viewPublicKey, spendPublicKey }: PublicAddress) {
-  return { viewPublicKey: { data: viewPublicKey }, spendPublicKey: { data: spendPublicKey } };
+export function addressToApi({ viewPublicKey, spendPublicKey, ...fog }: PublicAddress) {
+  return { ...fog, viewPublicKey: { data: viewPublicKey }, spendPublicKey: { data: spendPublicKey } };
 }
 
 export function gatewayPath(world: World, { party, subaddress }: Location): string {
@@ -239,7 +240,7 @@ export async function payElsewhere(world: World, payment: SinglePayment): Promis
   return settle(
     world,
     payment.name,
-    trackedByGrpc(world, tx, async () => world.network.broadcast(tx)),
+    trackedByReceipts(world, tx, async () => world.network.broadcast(tx)),
   );
 }
 
@@ -247,7 +248,7 @@ export async function payElsewhere(world: World, payment: SinglePayment): Promis
  * Builds a transaction. If other withdrawals have spent the subaddress's outputs, the customer who owns the subaddress
  * deposits more.
  */
-function buildFunded<T>(
+export function buildFunded<T>(
   world: World,
   from: Location,
   { name, amount }: SinglePayment,
@@ -266,22 +267,20 @@ function buildFunded<T>(
 
 function grpcTransaction(world: World, txProposal: TxProposal): SignedTransaction {
   if (txProposal.tx === undefined) throw new Error("mobilecoind returned a proposal without a transaction");
-  return trackedByGrpc(world, txFromApi(txProposal.tx), () =>
+  return trackedByReceipts(world, txFromApi(txProposal.tx), () =>
     world.api.grpc((client, options) => client.submitTx({ txProposal }, options)),
   );
 }
 
-function trackedByGrpc({ api }: World, tx: Tx, submit: SignedTransaction["submit"]): SignedTransaction {
-  const { outputs, tombstoneBlock: tombstone } = tx.prefix;
-  const receipts = {
-    senderTxReceipt: { keyImageList: keyImagesOf(tx.signature).map((data) => ({ data })), tombstone },
-    receiverTxReceiptList: outputs.slice(0, 1).map(({ publicKey }) => ({ txPublicKey: { data: publicKey } })),
-  };
+function trackedByReceipts(world: World, tx: Tx, submit: SignedTransaction["submit"]): SignedTransaction {
+  const random = world.newRandom();
+  // A transaction has at least one output, and any of them identifies it.
+  const receipt = createReceipt(tx, tx.prefix.outputs[0]!);
   return {
-    ...{ tombstone, submit },
+    submit,
     async outcome() {
-      const { status } = await api.grpc((client, options) => client.getTxStatusAsSender(receipts, options));
-      return status === TxStatus.Unknown ? undefined : status === TxStatus.Verified ? "succeeded" : "failed";
+      const status = await fetchStatus(world, random, { receipt });
+      return isFinal(status) ? status : undefined;
     },
   };
 }
@@ -294,6 +293,7 @@ async function settle(
   let isAccepted = false;
   return world.until(name, async () => {
     if (!isAccepted) isAccepted = !((await attempt(submit())) instanceof ApiError);
+    if (tombstone === undefined) return outcome();
     // Read the block count first, so that the status that is fetched next covers at least that many blocks.
     const { blockCount } = await world.api.grpc((client, options) => client.getLedgerInfo({}, options));
     return (await outcome()) ?? (blockCount >= tombstone ? "failed" : undefined);

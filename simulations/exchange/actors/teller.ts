@@ -1,11 +1,13 @@
 import type { FuzzRandom } from "../../fuzz/random.ts";
-import { addressOf, COLD, HOT, OUTSIDE, TOKENS, UNIT } from "../world/parties.ts";
+import { COLD, HOT, OUTSIDE, TOKENS, UNIT } from "../world/parties.ts";
 import type { Location, Order } from "../world/records.ts";
 import type { World } from "../world/world.ts";
 import { deposit } from "./depositors.ts";
-import { type KeyedPayment, type Outcome, payWithKey } from "./keyed-payments.ts";
+import { type KeyedPayment, payWithKey } from "./keyed-payments.ts";
+import { payAndTrack } from "./one-call-payments.ts";
 import type { Operator } from "./operator.ts";
 import { payByGateway, payByGift, payByGrpc, payElsewhere, payOffline } from "./signed-payments.ts";
+import type { Outcome } from "./statuses.ts";
 
 /**
  * The payment methods to pick from at random. A method that is listed more often is picked more often. The methods that
@@ -14,12 +16,15 @@ import { payByGateway, payByGift, payByGrpc, payElsewhere, payOffline } from "./
 export const METHODS = [
   ...["v2", "v1", "batch", "transfer", "ownFunds", "offline", "gift", "grpc", "gateway"],
   ...["v2", "v1", "batch", "transfer", "elsewhere", "v1", "v2", "elsewhere", "transfer"],
+  ...["sendPayment", "payAddressCode"],
 ] as const;
 
 type Method = (typeof METHODS)[number];
 
 const MAX_BATCH = 5;
 const MAX_UNITS = 100;
+/** The number of times that an order is paid with a new key or transaction before the customer gets a refund. */
+const MAX_PAYMENTS = 3;
 const REPLAYED_PAYMENTS = 4;
 
 /**
@@ -37,13 +42,29 @@ export class Teller {
   }
 
   async withdraw(random: FuzzRandom, method: Method): Promise<void> {
-    const world = this.#world;
-    const tokenId = ["v1", "gift", "gateway"].includes(method) ? 0n : random.pick(TOKENS);
+    const tokenId = ["v1", "gift", "gateway", "payAddressCode"].includes(method) ? 0n : random.pick(TOKENS);
     const size = method === "batch" ? 2 + random.below(MAX_BATCH - 1) : 1;
     const orders = await Promise.all(
-      Array.from({ length: size }, () => this.#takeOrder(random, method, tokenId)),
+      Array.from({ length: size }, () => this.takeOrder(random, method, tokenId)),
     );
-    const outcome = await this.#pay(random, method, orders);
+    await this.settle(orders, (name) => this.#pay(random, method, orders, name));
+  }
+
+  /**
+   * Pays orders and records their outcome. Like the reference's clients, it pays again under a new name whenever a
+   * payment is reported as failed.
+   *
+   * @param pay Makes one payment, and returns undefined if its outcome cannot be learned.
+   */
+  async settle(orders: readonly Order[], pay: (name: string) => Promise<Outcome | undefined>): Promise<void> {
+    const world = this.#world;
+    const { number, method } = orders[0]!;
+    let outcome: Outcome | undefined = "failed";
+    for (let count = 1; outcome === "failed" && count <= MAX_PAYMENTS; count++) {
+      if (count > 1) world.count("repayments");
+      outcome = await pay(`withdrawal ${number} (${method}), payment ${count}`);
+    }
+    if (outcome === undefined) return world.count("unknownOutcomes");
     world.count(outcome === "succeeded" ? `${method}Payments` : "failedPayments");
     for (const order of orders) {
       order.status = outcome;
@@ -57,7 +78,8 @@ export class Teller {
    */
   async replay(random: FuzzRandom): Promise<void> {
     const replay = async (payment: KeyedPayment) => {
-      if ((await payWithKey(this.#world, random, payment)) === "succeeded") this.#world.count("replays");
+      if ((await payWithKey(this.#world, random, { ...payment, keepsKey: false })) === "succeeded")
+        this.#world.count("replays");
       else this.#world.report("wrongPayout", `${payment.key} was reported as succeeded, and later as failed`);
     };
     await Promise.all(this.#paid.slice(-REPLAYED_PAYMENTS).map(replay));
@@ -66,7 +88,7 @@ export class Teller {
   /**
    * Creates an order and debits the customer. If the customer's balance is too low, the customer first makes a deposit.
    */
-  async #takeOrder(random: FuzzRandom, method: Method, tokenId: bigint): Promise<Order> {
+  async takeOrder(random: FuzzRandom, method: Method, tokenId: bigint): Promise<Order> {
     const world = this.#world;
     const { balances, orders } = world.records;
     const party = method === "offline" || method === "elsewhere" ? COLD : HOT;
@@ -101,13 +123,19 @@ export class Teller {
       : { party: OUTSIDE, subaddress: customer };
   }
 
-  async #pay(random: FuzzRandom, method: Method, orders: readonly Order[]): Promise<Outcome> {
+  async #pay(
+    random: FuzzRandom,
+    method: Method,
+    orders: readonly Order[],
+    name: string,
+  ): Promise<Outcome | undefined> {
     const world = this.#world;
-    const { number, customer, to, amount } = orders[0]!;
-    const name = `withdrawal ${number} (${method})`;
+    const { customer, to, amount } = orders[0]!;
     if (to === undefined) return payByGift(world, name, amount.value);
-    const single = { name, from: customer, to: addressOf(to.party, to.subaddress), amount };
+    const single = { name, from: customer, to: world.address(to.party, to.subaddress), amount };
     if (method === "grpc") return payByGrpc(world, single);
+    if (method === "sendPayment" || method === "payAddressCode")
+      return payAndTrack(world, random, method, single);
     if (method === "gateway") return payByGateway(world, single);
     if (method === "elsewhere") return payElsewhere(world, single);
     if (method === "offline") return payOffline(world, single);
@@ -116,6 +144,7 @@ export class Teller {
     const payment: KeyedPayment = {
       version: isV1 ? "v1" : "v2",
       key: name,
+      keepsKey: random.once(3),
       payees: orders.flatMap(({ to, amount }) => (to === undefined ? [] : [{ to, amount }])),
       ...(usesOwnFunds && { from: customer }),
     };

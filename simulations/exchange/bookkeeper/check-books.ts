@@ -2,6 +2,7 @@
 import { CHANGE_SUBADDRESS } from "@mobilecoin-ts/account";
 import { COLD, EXCHANGE_ACCOUNTS, HOT, UNIT } from "../world/parties.ts";
 import { Balances, type Order, type Records } from "../world/records.ts";
+import { HIGHEST_MINIMUM_FEE } from "../world/unreliable-network.ts";
 import type { Violation } from "../world/world.ts";
 import type { Coin, Transaction } from "./read-ledger.ts";
 
@@ -27,7 +28,7 @@ export function* checkBooks(
   const deposits: Deposit[] = [];
   const blocks = Map.groupBy(transactions, ({ blockIndex }) => blockIndex);
 
-  for (const { blockIndex, inputs, outputs } of transactions) {
+  for (const { blockIndex, inputs, outputs, fee } of transactions) {
     const payer = inputs[0]?.owner;
     const isCustomerFunds = payer === HOT.key || payer === COLD.key;
     const spentInBlock = (blocks.get(blockIndex) ?? []).flatMap((transaction) => transaction.inputs);
@@ -37,6 +38,7 @@ export function* checkBooks(
       if (order !== undefined) {
         timesPaid.set(order, (timesPaid.get(order) ?? 0) + 1);
         balances.debit(order.customer, coin.amount);
+        yield* checkTerms(order, fee?.value ?? 0n);
       } else if (coin.owner === payer) {
         // This output is change or the result of a merge, so it must not move funds to another customer.
         if (
@@ -84,6 +86,15 @@ export function* checkBooks(
       message: `the balance of ${name} is ${actual}, but the ledger shows ${expected}`,
     };
   }
+}
+
+/** Checks that the exchange authorized the transaction that paid an order. */
+function* checkTerms({ number, method, fee, isRevoked }: Order, paidFee: bigint): Generator<Violation> {
+  const payment = `withdrawal ${number} (${method}) was paid`;
+  if (isRevoked) yield { property: "limitExceeded", message: `${payment} after its API key was revoked` };
+  if (fee === undefined ? paidFee <= HIGHEST_MINIMUM_FEE : paidFee === fee) return;
+  const message = `${payment} with a fee of ${paidFee}, but the exchange chose ${fee ?? "the minimum fee"}`;
+  yield { property: "wrongPayout", message };
 }
 
 /**

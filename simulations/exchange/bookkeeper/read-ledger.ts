@@ -22,6 +22,7 @@ export interface Holder {
 /** An output that a known account can spend. */
 export interface Coin {
   readonly publicKey: string;
+  readonly keyImage: string;
   readonly owner: AccountKey;
   readonly subaddress: bigint;
   readonly amount: Amount;
@@ -36,8 +37,8 @@ export interface Transaction {
   readonly fee: Amount | undefined;
 }
 
-/** A cache of decrypted outputs and their key images, which speeds up repeated audits of the same ledger. */
-const opened = new WeakMap<TxOut, { readonly coin: Coin; readonly keyImage: string }>();
+/** A cache of decrypted outputs, which speeds up repeated audits of the same ledger. */
+const opened = new WeakMap<TxOut, Coin>();
 
 export function readLedger(
   blocks: readonly (readonly LedgerEntry[])[],
@@ -50,8 +51,8 @@ export function readLedger(
     for (const scan of scanners) found ??= scan(txOut);
     if (found === undefined) return [];
     opened.set(txOut, found);
-    byKeyImage.set(found.keyImage, found.coin);
-    return [found.coin];
+    byKeyImage.set(found.keyImage, found);
+    return [found];
   };
   return blocks.flatMap((entries, blockIndex) =>
     entries.map(({ keyImages, outputs, fee }) => {
@@ -77,7 +78,7 @@ function scannerFor({ key, subaddresses }: Holder) {
     if (subaddress === undefined || maskedAmount === undefined) return undefined;
     const { value, tokenId } = recoverAmount(maskedAmount, sharedSecret);
     const onetimeKey = recoverOnetimePrivateKey(sharedSecret, key.subaddressSpendPrivateKey(subaddress));
-    const coin = { publicKey: bytesToHex(publicKey), owner: key, subaddress, amount: { value, tokenId } };
-    return { coin, keyImage: bytesToHex(keyImageOf(onetimeKey)) };
+    const keyImage = bytesToHex(keyImageOf(onetimeKey));
+    return { publicKey: bytesToHex(publicKey), keyImage, owner: key, subaddress, amount: { value, tokenId } };
   };
 }

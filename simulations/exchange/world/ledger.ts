@@ -1,5 +1,5 @@
 import { bytesToHex } from "@mobilecoin-ts/crypto";
-import { MemoryLedger } from "@mobilecoin-ts/sdk/testing";
+import type { MemoryLedger } from "@mobilecoin-ts/sdk/testing";
 import type { Amount, TxOut } from "@mobilecoin-ts/transaction";
 
 /** The public parts of a transaction. Payments from outside the exchange have no key images. */
@@ -10,11 +10,16 @@ export interface LedgerEntry {
 }
 
 /** A ledger that also records which outputs and key images of a block belong to the same transaction. */
-export class Ledger extends MemoryLedger {
+export class Ledger {
+  readonly chain: MemoryLedger;
   /** The transactions of each block. */
   readonly entries: (readonly LedgerEntry[])[] = [];
   readonly #spentIn = new Map<string, bigint>();
   readonly #txOutIndices = new Map<string, bigint>();
+
+  constructor(chain: MemoryLedger) {
+    this.chain = chain;
+  }
 
   get blockCount(): bigint {
     return BigInt(this.entries.length);
@@ -23,7 +28,7 @@ export class Ledger extends MemoryLedger {
   addBlock(entries: readonly LedgerEntry[]): void {
     const outputs = entries.flatMap((entry) => entry.outputs);
     const keyImages = entries.flatMap((entry) => entry.keyImages);
-    const index = this.append(outputs, keyImages);
+    const index = this.chain.append(outputs, keyImages);
     this.entries.push(entries);
     for (const keyImage of keyImages) this.#spentIn.set(bytesToHex(keyImage), index);
     for (const { publicKey } of outputs)

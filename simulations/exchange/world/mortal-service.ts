@@ -1,16 +1,21 @@
 import { setMaxListeners } from "node:events";
+import { join } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
 import type { Transport } from "@connectrpc/connect";
 import { createGrpcTransport, Http2SessionManager } from "@connectrpc/connect-node";
 import type { Clock } from "@mobilecoin-ts/sdk";
-import { openEngine } from "@mobilecoin-ts/wallet-service";
+import { backUpWalletService } from "@mobilecoin-ts/wallet-service";
 import { waitForFolder } from "../../../packages/wallet/service/src/backup/service-directory.ts";
+import type { Connection } from "../../../packages/wallet/service/src/database/program.ts";
+import { RecordStore } from "../../../packages/wallet/service/src/database/record-store.ts";
+import { openEngineOn } from "../../../packages/wallet/service/src/engine/open-engine.ts";
 import { serveEngine } from "../../../packages/wallet/service/src/run/serve-engine.ts";
 import type { FuzzRandom } from "../../fuzz/random.ts";
 import { bareSigner } from "../../wallet/bare-signer.ts";
 import { MortalProcess } from "../../wallet/mortal-process.ts";
-import { Disk, type Step } from "./disk.ts";
+import type { Step } from "./fog.ts";
 import type { StepClock } from "./step-clock.ts";
+import { dropDerivedTables, restore, type Storage } from "./storage.ts";
 import type { UnreliableNetwork } from "./unreliable-network.ts";
 
 export const OPERATOR_KEY = "the operator's key";
@@ -40,8 +45,16 @@ interface Options {
   readonly network: UnreliableNetwork;
   readonly clock: StepClock;
   readonly random: FuzzRandom;
-  /** The directory that contains the service's lock. A standby instance waits until this lock is released. */
+  readonly storage: Storage;
+  /** The directory that contains the service's lock and backups. A standby instance waits until this lock is released. */
   readonly directory: string;
+}
+
+/** The operator's changes to the data between a crash and the next start. */
+export interface Recovery {
+  /** The backup file to restore. */
+  readonly backup?: string | undefined;
+  readonly dropsDerivedTables?: boolean;
 }
 
 interface Instance {
@@ -52,16 +65,18 @@ interface Instance {
   readonly ended: Promise<void>;
 }
 
-/** A wallet service on loopback ports that can crash before or after any store or network operation. */
+/** A wallet service on loopback ports that can crash before or after any database transaction or network request. */
 export class MortalService {
   /** The addresses of the running instance, or undefined while no instance is running. */
   endpoints: Endpoints | undefined;
   /** The time of the last crash on the simulated clock, in milliseconds. */
   crashedAt = 0;
+  /** The number of restores that have started. */
+  restores = 0;
   readonly #options: Options;
-  readonly #processes = new Set<MortalProcess>();
+  readonly #processes = new Map<MortalProcess, Promise<void>>();
   readonly #closing: Promise<void>[] = [];
-  #disk = new Disk();
+  #backups = 0;
   #current: Instance | undefined;
 
   constructor(options: Options) {
@@ -73,18 +88,23 @@ export class MortalService {
     await this.#current.started;
   }
 
-  backUp(): Disk {
-    return this.#disk.copy();
+  /** Backs up the running service, and returns the path of the file. */
+  async backUp(): Promise<string> {
+    const { clock, directory, storage } = this.#options;
+    const file = join(directory, `${this.#backups++}.backup`);
+    await clock.hold(backUpWalletService(storage.location, file));
+    return file;
   }
 
-  /**
-   * Crashes the service and restarts it after a delay. The new instance uses `backup` if it is provided, and otherwise
-   * the same store.
-   */
-  async restart(backup?: Disk): Promise<void> {
-    const { clock, random } = this.#options;
+  /** Crashes the service and restarts it after a delay. */
+  async restart({ backup, dropsDerivedTables }: Recovery = {}): Promise<void> {
+    const { clock, random, storage } = this.#options;
     await this.#crash();
-    this.#disk = backup?.copy() ?? this.#disk;
+    if (backup !== undefined) {
+      this.restores++;
+      await clock.hold(restore(storage, backup));
+    }
+    if (dropsDerivedTables) await clock.hold(dropDerivedTables(storage));
     await clock.sleep(random.below(MAX_RESTART_MS));
     await this.start();
   }
@@ -103,7 +123,9 @@ export class MortalService {
    * is terminated while HTTP/2 data is arriving.
    */
   async stop(): Promise<void> {
-    for (const process of this.#processes) process.kill();
+    const running = [...this.#processes];
+    for (const [process] of running) process.kill();
+    await Promise.all(running.map(([, ended]) => ended));
     await Promise.race([Promise.all(this.#closing), delay(MAX_CLOSE_MS, undefined, { ref: false })]);
   }
 
@@ -117,20 +139,19 @@ export class MortalService {
     const crash = new AbortController();
     setMaxListeners(0, crash.signal);
     const { promise: ended, resolve } = Promise.withResolvers<void>();
-    const resources = new DisposableStack();
+    const resources = new AsyncDisposableStack();
     const process = new MortalProcess(this.#options.random, 0, () => {
       this.#processes.delete(process);
       this.endpoints = undefined;
       crash.abort();
-      resources.dispose();
-      resolve();
+      resolve(this.#options.clock.hold(resources.disposeAsync()));
     });
-    this.#processes.add(process);
+    this.#processes.set(process, ended);
     return { process, ended, started: this.#serve(process, resources, crash.signal) };
   }
 
-  async #serve(process: MortalProcess, resources: DisposableStack, signal: AbortSignal): Promise<void> {
-    const { network, clock: shared, directory } = this.#options;
+  async #serve(process: MortalProcess, resources: AsyncDisposableStack, signal: AbortSignal): Promise<void> {
+    const { network, clock: shared, directory, storage } = this.#options;
     const step: Step = (work) => {
       if (!process.isDead) shared.noteProgress();
       return process.step(work);
@@ -141,9 +162,10 @@ export class MortalService {
         shared.sleep(ms, abort).then(() => (process.isDead ? new Promise(() => {}) : undefined)),
     };
     resources.adopt(await waitForFolder(directory, { clock }), (lock) => lock.close());
-    const engine = await openEngine({
-      store: this.#disk.storeFor(step),
-      network: network.accessFor(step),
+    const connection = makeMortal(await shared.hold(storage.connect(resources)), process, shared);
+    const engine = await openEngineOn(async () => connection, {
+      store: new RecordStore(connection),
+      network: network.accessFor(step, clock),
       ...{ passphrase: "exchange test", scryptCostLog2: 4, signerFor: bareSigner },
       ...{ clock, pollInterval: 500, tombstoneDistance: TOMBSTONE_DISTANCE },
     });
@@ -151,7 +173,7 @@ export class MortalService {
       ...{ ...LOOPBACK, mobilecoind: LOOPBACK, mobilecoindJson: LOOPBACK },
       ...{ apiKey: OPERATOR_KEY, clock },
     });
-    // Closing the servers only frees their ports. The crashed process is already cut off from its store and the
+    // Closing the servers only frees their ports. The crashed process is already cut off from its database and the
     // network.
     resources.defer(() => void this.#closing.push(servers.close()));
     const { url, mobilecoindJsonUrl: gatewayUrl, mobilecoindUri } = servers;
@@ -161,4 +183,20 @@ export class MortalService {
     const sessionManager = resources.adopt(new Http2SessionManager(baseUrl), (sessions) => sessions.abort());
     this.endpoints = { url, gatewayUrl, grpc: createGrpcTransport({ baseUrl, sessionManager }), signal };
   }
+}
+
+/** Returns a connection whose process may crash before or after each transaction. Its calls then never return. */
+function makeMortal(connection: Connection, process: MortalProcess, clock: StepClock): Connection {
+  const whileAlive = async <T>(start: () => Promise<T>): Promise<T> => {
+    const [outcome] = process.isDead ? [] : await Promise.allSettled([clock.hold(start())]);
+    if (outcome === undefined || process.isDead) return new Promise(() => {});
+    if (outcome.status === "rejected") throw outcome.reason;
+    return outcome.value;
+  };
+  return {
+    dialect: connection.dialect,
+    read: (query) => whileAlive(() => connection.read(query)),
+    readSync: (query) => connection.readSync(query),
+    transact: (program) => process.step(() => whileAlive(() => connection.transact(program))),
+  };
 }

@@ -52,9 +52,15 @@ export interface RestrictedKey {
   readonly allowedPayees?: readonly number[];
 }
 
+export const SUPERVISED_KEY: RestrictedKey = {
+  account: party("supervised", 6),
+  approvalAbove: [100n * UNIT, 50n * UNIT],
+  allowedPayees: [0, 1],
+};
+
 export const RESTRICTED_KEYS: readonly RestrictedKey[] = [
   { account: party("limited", 5), dailyLimits: [200n * UNIT, 130n * UNIT], maxFee: 100n * UNIT },
-  { account: party("supervised", 6), approvalAbove: [100n * UNIT, 50n * UNIT], allowedPayees: [0, 1] },
+  SUPERVISED_KEY,
 ];
 
 export const EXCHANGE_ACCOUNTS = [HOT, COLD, ...RESTRICTED_KEYS.map(({ account }) => account)];

@@ -16,7 +16,11 @@ export interface Order {
   readonly to: Location | undefined;
   /** How the exchange made the payment. */
   method: string;
-  /** The final status that the service reported. */
+  /** The fee of the signed transaction that the exchange submitted, if it chose the fee. */
+  fee?: bigint;
+  /** Whether the order's API key was revoked before the service could sign the payment. */
+  isRevoked?: boolean;
+  /** The final status that the service reported. It stays undefined if the exchange cannot learn the outcome. */
   status?: "succeeded" | "failed";
 }
 

@@ -11,6 +11,7 @@ const STEP_MS = 100;
 export class StepClock implements Clock {
   #now = 0;
   #isBusy = false;
+  #holds = 0;
   readonly #sleepers = new Set<{ readonly at: number; readonly wake: () => void }>();
 
   now(): number {
@@ -35,12 +36,21 @@ export class StepClock implements Clock {
     this.#isBusy = true;
   }
 
+  /** Stops the time until `work` has settled. The work must not wait for this clock. */
+  hold<T>(work: Promise<T>): Promise<T> {
+    this.#holds++;
+    return work.finally(() => {
+      this.#holds--;
+      this.noteProgress();
+    });
+  }
+
   /** Advances the time until `signal` aborts. */
   async run(signal: AbortSignal): Promise<void> {
     while (!signal.aborted) {
       this.#isBusy = false;
       await delay(1);
-      if (this.#isBusy) continue;
+      if (this.#isBusy || this.#holds > 0) continue;
       this.#now += STEP_MS;
       for (const { at, wake } of [...this.#sleepers]) if (at <= this.#now) wake();
     }

@@ -1,14 +1,19 @@
+import { Code, ConnectError } from "@connectrpc/connect";
+import type { PublicAddress } from "@mobilecoin-ts/account";
 import { bytesToHex } from "@mobilecoin-ts/crypto";
 import {
   type Clock,
+  type FogAccess,
   type LedgerAccess,
   type ProposeOutcome,
   type ScannedBlock,
   SdkError,
 } from "@mobilecoin-ts/sdk";
-import { keyImagesOf, type Tx, type TxOut } from "@mobilecoin-ts/transaction";
+import { MemoryLedger } from "@mobilecoin-ts/sdk/testing";
+import { fakeFogHint, keyImagesOf, type Tx, type TxOut } from "@mobilecoin-ts/transaction";
+import type { MemoryFogNetwork } from "../../../packages/wallet/sdk/src/testing/memory-fog-network.ts";
 import type { FuzzRandom } from "../../fuzz/random.ts";
-import type { Step } from "./disk.ts";
+import { connectToFog, type Step } from "./fog.ts";
 import { Ledger, type LedgerEntry } from "./ledger.ts";
 import { TOKENS } from "./parties.ts";
 
@@ -34,6 +39,13 @@ const ODDS = {
   /** A node restarts with fewer blocks. */
   restarts: 15,
   feeChanges: 12,
+  /** Fog view receives a block late. */
+  fogViewLags: 3,
+  /** Fog ledger receives a block late. */
+  fogLedgerLags: 3,
+  /** Fog ingest restarts, which changes every user's search keys. */
+  fogRestarts: 60,
+  fogUnreachable: 40,
   /** A wallet service response is lost before it reaches the exchange. */
   apiResponseLost: 6,
 };
@@ -43,25 +55,37 @@ export type Faults = Partial<Record<Fault, number>>;
 
 /** A simulated network whose nodes lag, restart, lose requests and send false responses. It does not verify proofs. */
 export class UnreliableNetwork {
-  readonly ledger = new Ledger();
+  readonly ledger: Ledger;
+  /** The Fog services, if the wallet service uses them instead of a ledger. */
+  readonly fog: MemoryFogNetwork | undefined;
   readonly faults: Faults = {};
   /** Whether faults are injected. */
   isFaulty = false;
+  /** The transactions that the nodes have accepted and dropped. While this is set, they drop every transaction. */
+  dropped: Tx[] | undefined;
   readonly #clock: Clock;
   readonly #random: FuzzRandom;
   readonly #heights = Array<bigint>(NODES).fill(0n);
   #pool: Tx[] = [];
   #incoming: LedgerEntry[] = [];
 
-  constructor(clock: Clock, random: FuzzRandom) {
+  constructor(clock: Clock, random: FuzzRandom, fog: MemoryFogNetwork | undefined) {
+    this.ledger = new Ledger(fog ?? new MemoryLedger());
+    this.fog = fog;
+    if (fog !== undefined) fog.isHeldBack = true;
     this.#clock = clock;
     this.#random = random;
-    this.#setMinimumFee(LOWEST_MINIMUM_FEE);
+    this.setMinimumFee(LOWEST_MINIMUM_FEE);
   }
 
-  /** Adds a payment from outside the exchange to the next block. */
-  receive(outputs: readonly TxOut[]): void {
-    this.#incoming.push({ outputs, keyImages: [] });
+  /** Adds a payment from another wallet to the next block. */
+  receive(outputs: readonly TxOut[], keyImages: readonly Uint8Array[] = []): void {
+    this.#incoming.push({ outputs, keyImages });
+  }
+
+  /** Returns the Fog hint that a payer puts into an output to an address. */
+  hintFor(address: PublicAddress): Uint8Array {
+    return address.fogReportUrl === "" ? fakeFogHint() : this.ledger.chain.hintFor(address);
   }
 
   /** Proposes a transaction without going through the wallet service. */
@@ -79,12 +103,12 @@ export class UnreliableNetwork {
 
   closeBlock(): void {
     const entries = this.#incoming;
-    const used = new Set<string>();
+    const used = new Set(entries.flatMap(({ keyImages }) => keyImages.map((key) => bytesToHex(key))));
     for (const tx of this.#pool) {
       const { outputs, fee, feeTokenId } = tx.prefix;
       const keyImages = keyImagesOf(tx.signature);
       const keys = [...keyImages, ...outputs.map(({ publicKey }) => publicKey)].map((key) => bytesToHex(key));
-      if (this.ledger.refusalOf(tx) !== undefined || keys.some((key) => used.has(key))) continue;
+      if (this.ledger.chain.refusalOf(tx) !== undefined || keys.some((key) => used.has(key))) continue;
       for (const key of keys) used.add(key);
       entries.push({ outputs, keyImages, fee: { value: fee, tokenId: feeTokenId } });
     }
@@ -95,23 +119,38 @@ export class UnreliableNetwork {
       if (this.fails("restarts")) this.#heights[node] = height > 3n ? height - 3n : height;
       else if (!this.fails("lags")) this.#heights[node] = this.ledger.blockCount;
     }
+    if (this.fog !== undefined) {
+      if (!this.fails("fogViewLags")) this.fog.feed("view");
+      if (!this.fails("fogLedgerLags")) this.fog.feed("ledger");
+      if (this.fails("fogRestarts")) this.fog.view.restart();
+    }
     if (this.fails("feeChanges"))
-      this.#setMinimumFee(LOWEST_MINIMUM_FEE + this.#random.below(HIGHEST_MINIMUM_FEE - LOWEST_MINIMUM_FEE));
+      this.setMinimumFee(LOWEST_MINIMUM_FEE + this.#random.below(HIGHEST_MINIMUM_FEE - LOWEST_MINIMUM_FEE));
   }
 
   /** Returns the network as one process sees it. */
-  accessFor(step: Step): LedgerAccess {
+  accessFor(step: Step, clock: Clock): LedgerAccess | FogAccess {
+    const nodes = this.#connectToNodes(step);
+    const call: Step = (request) =>
+      step(async () => {
+        if (this.fails("fogUnreachable")) throw new ConnectError("Fog does not respond", Code.Unavailable);
+        return request();
+      });
+    return this.fog === undefined ? nodes : connectToFog(this.fog, nodes, call, clock);
+  }
+
+  #connectToNodes(step: Step): LedgerAccess {
     const { ledger } = this;
     const request = <T>(respond: (height: bigint) => T | Promise<T>) =>
       step(async () => respond(await this.#reachNode()));
     return {
       networkState: () =>
         request(async (height) => ({
-          ...(await ledger.networkState()),
+          ...(await ledger.chain.networkState()),
           blockCount: height + (this.fails("boasts") ? 2n : 0n),
         })),
       blocks: (from, to) => this.#blocks(step, from, to),
-      provenTxOuts: (indices) => request(() => ledger.provenTxOuts(indices)),
+      provenTxOuts: (indices) => request(() => ledger.chain.provenTxOuts(indices)),
       // A real wallet service responds to these queries from its own copy of the ledger.
       spentIn: (keyImage) => step(async () => ledger.blockOfKeyImage(keyImage)),
       txOutIndex: (publicKey) => step(async () => ledger.indexOfOutput(publicKey)),
@@ -128,7 +167,7 @@ export class UnreliableNetwork {
 
   async *#blocks(step: Step, from: bigint, to: bigint): AsyncGenerator<ScannedBlock> {
     const height = await step(() => this.#reachNode());
-    for await (const block of this.ledger.blocks(from, to < height ? to : height)) {
+    for await (const block of this.ledger.chain.blocks(from, to < height ? to : height)) {
       yield block;
       await step(async () => undefined);
     }
@@ -144,8 +183,8 @@ export class UnreliableNetwork {
 
   #propose(tx: Tx): ProposeOutcome {
     if (this.fails("requestLost")) throw new Error("the request was lost");
-    const rejection = this.ledger.refusalOf(tx);
-    if (rejection === undefined && !this.fails("forgets")) this.#pool.push(tx);
+    const rejection = this.ledger.chain.refusalOf(tx);
+    if (rejection === undefined && !this.fails("forgets")) (this.dropped ?? this.#pool).push(tx);
     if (this.fails("answerLost")) throw new Error("the response was lost");
     if (rejection !== undefined) return { accepted: false, result: rejection, message: rejection };
     if (this.fails("liesAboutRefusal"))
@@ -153,7 +192,7 @@ export class UnreliableNetwork {
     return { accepted: true, blockCount: this.ledger.blockCount };
   }
 
-  #setMinimumFee(fee: number): void {
-    this.ledger.minimumFees = new Map(TOKENS.map((tokenId) => [tokenId, BigInt(fee)]));
+  setMinimumFee(fee: number): void {
+    this.ledger.chain.minimumFees = new Map(TOKENS.map((tokenId) => [tokenId, BigInt(fee)]));
   }
 }

@@ -1,9 +1,12 @@
+import type { FogInfo, PublicAddress } from "@mobilecoin-ts/account";
+import type { MemoryFogNetwork } from "../../../packages/wallet/sdk/src/testing/memory-fog-network.ts";
 import { FuzzRandom } from "../../fuzz/random.ts";
 import { ApiClient, ApiError, attempt } from "./api-client.ts";
 import { MortalService, OPERATOR_KEY } from "./mortal-service.ts";
-import type { Party } from "./parties.ts";
+import { COLD, EXCHANGE_ACCOUNTS, type Party } from "./parties.ts";
 import { Records } from "./records.ts";
 import { StepClock } from "./step-clock.ts";
+import type { Storage } from "./storage.ts";
 import { UnreliableNetwork } from "./unreliable-network.ts";
 
 export type Property =
@@ -12,7 +15,7 @@ export type Property =
   /** A withdrawal was paid twice, or its final status contradicts the ledger. */
   | "wrongPayout"
   | "wrongBalance"
-  /** An API key did something that its scopes or payout rules forbid. */
+  /** An API key did something that its scopes or payout rules forbid, or paid after it was revoked. */
   | "limitExceeded"
   /** A valid request was rejected permanently, or never completed. */
   | "unavailable";
@@ -51,19 +54,30 @@ export class World {
   readonly network: UnreliableNetwork;
   readonly service: MortalService;
   readonly api = new ApiClient(this, OPERATOR_KEY);
+  /** Whether a drill is disturbing payments on purpose. */
+  isDrilling = false;
   readonly records = new Records();
   readonly violations: Violation[] = [];
   readonly counts: Record<string, number> = {};
   readonly accountIds = new Map<Party, string>();
   readonly monitorIds = new Map<Party, Uint8Array>();
+  /** The number of times that the operator has started to remove an account. */
+  removals = 0;
   readonly #seed: number;
+  readonly #addresses = new Map<string, PublicAddress>();
   #streams = 0;
 
-  constructor(seed: number, directory: string) {
+  constructor(seed: number, directory: string, storage: Storage, fog: MemoryFogNetwork | undefined) {
     const { clock } = this;
     this.#seed = seed;
-    this.network = new UnreliableNetwork(clock, this.newRandom());
-    this.service = new MortalService({ network: this.network, clock, random: this.newRandom(), directory });
+    this.network = new UnreliableNetwork(clock, this.newRandom(), fog);
+    this.service = new MortalService({
+      network: this.network,
+      clock,
+      random: this.newRandom(),
+      directory,
+      storage,
+    });
   }
 
   /**
@@ -73,6 +87,34 @@ export class World {
     return new FuzzRandom(this.#seed, this.#streams++);
   }
 
+  /** Whether payments must succeed on their first attempt. */
+  get isCalm(): boolean {
+    return !this.network.isFaulty && !this.isDrilling;
+  }
+
+  /** The number of restores and account removals. After each one, the service may have forgotten payments. */
+  get dataLosses(): number {
+    return this.service.restores + this.removals;
+  }
+
+  /** Returns an account's Fog settings, if it has any. The view-only account scans the blocks of Fog ledger instead. */
+  findFogInfo(party: Party): FogInfo | undefined {
+    const usesFog = party !== COLD && EXCHANGE_ACCOUNTS.includes(party);
+    return usesFog ? this.network.fog?.reports.fogAt("insecure-fog://fog.invalid") : undefined;
+  }
+
+  /** Returns a party's address, with its Fog settings. */
+  address(party: Party, subaddress: number): PublicAddress {
+    const name = `${party.name}/${subaddress}`;
+    let address = this.#addresses.get(name);
+    if (address === undefined) {
+      const fog = this.findFogInfo(party);
+      address = (fog ? party.key.withFog(fog) : party.key).subaddress(BigInt(subaddress));
+      this.#addresses.set(name, address);
+    }
+    return address;
+  }
+
   monitorId(account: Party): Uint8Array {
     const id = this.monitorIds.get(account);
     if (id === undefined) throw new Error(`the ${account.name} account has no monitor`);
@@ -80,6 +122,7 @@ export class World {
   }
 
   count(event: string): void {
+      console.error(this.clock.now() / 1000, Math.round(process.cpuUsage().user / 1e5) / 10, event);
     this.counts[event] = (this.counts[event] ?? 0) + 1;
   }
 

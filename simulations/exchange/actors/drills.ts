@@ -1,0 +1,250 @@
+/**
+ * Sequences of events that random faults produce too rarely. The drills run one after another on a network without
+ * other faults. They only act; the bookkeeper judges the results.
+ */
+import { CHANGE_SUBADDRESS } from "@mobilecoin-ts/account";
+import { bytesToHex } from "@mobilecoin-ts/crypto";
+import { keyImagesOf, type Tx } from "@mobilecoin-ts/transaction";
+import { z } from "zod";
+import type { FuzzRandom } from "../../fuzz/random.ts";
+import { readLedger } from "../bookkeeper/read-ledger.ts";
+import { type ApiClient, ApiError, anything, attempt } from "../world/api-client.ts";
+import { addressOf, b58, HOT, OUTSIDE, SUPERVISED_KEY, TOP_UP, UNIT } from "../world/parties.ts";
+import type { Order } from "../world/records.ts";
+import { HIGHEST_MINIMUM_FEE } from "../world/unreliable-network.ts";
+import { NotYet, type World } from "../world/world.ts";
+import { deposit, outputTo } from "./depositors.ts";
+import { builtPayment, createParams, type KeyedPayment, payWithKey, sendWithKey } from "./keyed-payments.ts";
+import { sendOnce } from "./one-call-payments.ts";
+import { createApiKey, type Operator } from "./operator.ts";
+import { fetchStatus, isFinal, loggedStatus } from "./statuses.ts";
+import type { Teller } from "./teller.ts";
+
+/** A subaddress of the hot account that has one output, so that each of its payments waits for the previous change. */
+const TILL = 1;
+/** The number of approval requests on each side of a restore. There are enough for any reused ids to overlap. */
+const APPROVAL_REQUESTS = 4;
+
+const walletStatus = z.object({ sync_status: z.object({ state: z.string() }) });
+
+/** A payment that expired, and the id of its log. */
+interface Expired {
+  readonly order: Order;
+  readonly payment: KeyedPayment;
+  readonly logId: string | undefined;
+}
+
+export class Drills {
+  readonly #world: World;
+  readonly #teller: Teller;
+  readonly #operator: Operator;
+  readonly #random: FuzzRandom;
+
+  constructor(world: World, teller: Teller, operator: Operator) {
+    this.#world = world;
+    this.#teller = teller;
+    this.#operator = operator;
+    this.#random = world.newRandom();
+  }
+
+  async run(): Promise<void> {
+    const world = this.#world;
+    world.isDrilling = true;
+    await this.#submitOutdatedProposal();
+    await this.#restore(await this.#outage());
+    world.isDrilling = false;
+    world.count("drills");
+  }
+
+  /** Builds a payment twice with different fees, and submits the older proposal. */
+  async #submitOutdatedProposal(): Promise<void> {
+    const world = this.#world;
+    const order = await this.#takeOrder();
+    await this.#teller.settle([order], async (name) => {
+      const params = createParams(world, toPayment(order, name));
+      const build = async (fee: bigint) => {
+        const built = await world.until(name, () =>
+          world.api.rpc("v2", "build_transaction", { ...params, fee_value: fee }, builtPayment),
+        );
+        return { fee, request: { ...built, account_id: params.account_id } };
+      };
+      const submit = ({ fee, request }: Awaited<ReturnType<typeof build>>) => {
+        order.fee = fee;
+        return world.api.rpc("v2", "submit_transaction", request, loggedStatus);
+      };
+      const [older, newer] = [await build(UNIT), await build(this.#random.pick([UNIT / 2n, 40n * UNIT]))];
+      let log = await attempt(submit(older));
+      if (log instanceof ApiError) log = await world.until(name, () => submit(newer));
+      return this.#awaitOutcome(name, log.id);
+    });
+  }
+
+  /**
+   * Makes the nodes drop all transactions for a while. In that time, a payment expires, an API key with queued
+   * withdrawals is revoked, another wallet spends the inputs of pending payments, and the minimum fee rises.
+   */
+  async #outage(): Promise<Expired> {
+    const world = this.#world;
+    const { network } = world;
+    deposit(world, { party: HOT, subaddress: TILL }, { value: 10n * TOP_UP, tokenId: 0n });
+    const [first, expiring, ...queued] = await Promise.all([
+      this.#takeOrder(),
+      this.#takeOrder(),
+      ...Array.from({ length: 3 }, () => this.#takeOrder()),
+    ]);
+    const dropped: Tx[] = [];
+    network.dropped = dropped;
+    const blocking = { ...toPayment(first, "the till's payment"), from: TILL, keepsKey: true };
+    await world.until(blocking.key, () =>
+      sendWithKey(world, { ...blocking, tombstone: this.#blockAfter(60n) }),
+    );
+    const { id, api } = await createApiKey(world, "withdrawals", { scopes: ["submit"] });
+    const disturb = async () => {
+      const expired = await this.#expire(expiring);
+      await world.api.http("/keys/revoke", { id }, anything);
+      for (const order of queued) order.isRevoked = true;
+      if (this.#random.once(4)) await world.service.restart();
+      this.#spendInputs(dropped);
+      network.setMinimumFee(HIGHEST_MINIMUM_FEE);
+      network.dropped = undefined;
+      return expired;
+    };
+    const [expired] = await Promise.all([
+      disturb(),
+      this.#teller.settle([first], () => payWithKey(world, world.newRandom(), blocking)),
+      ...queued.map((order, route) => attempt(this.#payFromTill(api, order, route))),
+      ...(["ownFunds", "sendPayment", "payAddressCode"] as const).map((method) =>
+        this.#teller.withdraw(world.newRandom(), method),
+      ),
+    ]);
+    return expired;
+  }
+
+  /** Sends a payment that expires soon, and waits until it has failed. */
+  async #expire(order: Order): Promise<Expired> {
+    const world = this.#world;
+    const payment = { ...toPayment(order, "the expiring payment"), from: order.customer };
+    deposit(world, { party: HOT, subaddress: order.customer }, { value: TOP_UP, tokenId: 0n });
+    const { logId } = await world.until(payment.key, () =>
+      sendWithKey(world, { ...payment, tombstone: this.#blockAfter(4n) }),
+    );
+    await this.#awaitOutcome(payment.key, logId);
+    return { order, payment, logId };
+  }
+
+  #payFromTill(api: ApiClient, order: Order, route: number): Promise<unknown> {
+    const world = this.#world;
+    const name = `queued withdrawal ${order.number}`;
+    if (route === 0) return sendWithKey(world, { ...toPayment(order, name), from: TILL }, api);
+    const payment = { name, from: TILL, to: addressOf(OUTSIDE, order.customer), amount: order.amount };
+    return sendOnce(world, api, route === 1 ? "sendPayment" : "payAddressCode", payment);
+  }
+
+  /** Acts as another wallet of the hot account, which moves an input of each transaction to the change subaddress. */
+  #spendInputs(transactions: readonly Tx[]): void {
+    const world = this.#world;
+    const { network } = world;
+    const keyImages = new Map(
+      transactions
+        .flatMap(({ signature }) => keyImagesOf(signature).slice(0, 1))
+        .map((one) => [bytesToHex(one), one]),
+    );
+    // Only the outputs matter here, and the other accounts' inputs cannot be resolved with the hot account's key.
+    const blocks = network.ledger.entries.map((block) =>
+      block.map(({ outputs }) => ({ outputs, keyImages: [] })),
+    );
+    const hot = { key: HOT.key, subaddresses: this.#operator.addressCount(HOT) };
+    for (const coin of readLedger(blocks, [hot]).flatMap(({ outputs }) => outputs)) {
+      const keyImage = keyImages.get(coin.keyImage);
+      const subaddress = Number(coin.subaddress);
+      if (keyImage === undefined || subaddress === TILL) continue;
+      const hint = network.hintFor(world.address(HOT, 0));
+      network.receive(
+        [outputTo(HOT.key.subaddress(CHANGE_SUBADDRESS), coin.amount, "none", hint)],
+        [keyImage],
+      );
+      // With new funds, the service could build the payment again.
+      deposit(world, { party: HOT, subaddress }, { ...coin.amount, value: TOP_UP });
+      world.count("conflicts");
+    }
+  }
+
+  /**
+   * Restores a backup that lacks two things: the retry that paid an expired payment, and approval requests that the
+   * operator has reviewed but not yet approved.
+   */
+  async #restore({ order, payment, logId }: Expired): Promise<void> {
+    const world = this.#world;
+    const { service } = world;
+    const { api } = await createApiKey(world, "large payments", {
+      scopes: ["submit"],
+      approval_above: { ...SUPERVISED_KEY.approvalAbove },
+    });
+    const backup = await service.backUp();
+    await this.#requestLargePayments(api, 110n * UNIT);
+    const reviewed = await this.#operator.listApprovalRequests();
+    await payWithKey(world, this.#random, { ...payment, keepsKey: true });
+    await service.restart({ backup, dropsDerivedTables: this.#random.once(2) });
+    await this.#awaitSync();
+
+    let isRepayment = false;
+    const checkWithdrawal = this.#teller.settle([order], (name) => {
+      if (isRepayment) return payWithKey(world, this.#random, toPayment(order, name));
+      isRepayment = true;
+      return this.#awaitOutcome(payment.key, logId);
+    });
+    const approveLate = async () => {
+      await this.#requestLargePayments(api, 900n * UNIT);
+      for (const request of reviewed) await attempt(this.#operator.decide(request, true));
+      await this.#requestLargePayments(api, 900n * UNIT);
+    };
+    await Promise.all([checkWithdrawal, approveLate()]);
+  }
+
+  /** Requests payments that need approval. Each request is repeated until it is accepted or is awaiting approval. */
+  async #requestLargePayments(api: ApiClient, lowest: bigint): Promise<void> {
+    const world = this.#world;
+    for (let value = lowest; value < lowest + BigInt(APPROVAL_REQUESTS); value++) {
+      const params = {
+        account_id: world.accountIds.get(SUPERVISED_KEY.account),
+        recipient_public_address: b58(addressOf(OUTSIDE, 0)),
+        amount: { value, token_id: 0n },
+        idempotency_key: `large payment of ${value}`,
+      };
+      await world.until(params.idempotency_key, async () => {
+        const result = await attempt(api.rpc("v2", "build_and_submit_transaction", params, anything));
+        if (result instanceof ApiError && result.code !== "ApprovalNeeded") throw result;
+        return true;
+      });
+    }
+  }
+
+  #awaitSync(): Promise<true> {
+    const world = this.#world;
+    return world.until("the restored service to sync", async () => {
+      // Requests at regular intervals could always arrive just after a new block.
+      await world.clock.sleep(this.#random.below(1_000));
+      const { sync_status: sync } = await world.api.rpc("v2", "get_wallet_status", {}, walletStatus);
+      return sync.state === "synced" || new NotYet(`the state is ${sync.state}`);
+    });
+  }
+
+  #awaitOutcome(name: string, logId: string | undefined) {
+    return this.#world.until(name, async () => {
+      const status = await fetchStatus(this.#world, this.#random, { logId });
+      return isFinal(status) ? status : new NotYet(`the status is ${status}`);
+    });
+  }
+
+  #takeOrder(): Promise<Order> {
+    return this.#teller.takeOrder(this.#world.newRandom(), "v2", 0n);
+  }
+
+  #blockAfter(count: bigint): bigint {
+    return this.#world.network.ledger.blockCount + count;
+  }
+}
+
+function toPayment({ customer, amount }: Order, key: string): KeyedPayment {
+  return { version: "v2", key, payees: [{ to: { party: OUTSIDE, subaddress: customer }, amount }] };
+}

@@ -1,0 +1,82 @@
+/** Withdrawals that mobilecoind builds and sends in one call. They have no idempotency key. */
+import { hexToBytes } from "@mobilecoin-ts/crypto";
+import { z } from "zod";
+import type { FuzzRandom } from "../../fuzz/random.ts";
+import { type ApiClient, ApiError, attempt, u64 } from "../world/api-client.ts";
+import { b58, HOT } from "../world/parties.ts";
+import { NotYet, type World } from "../world/world.ts";
+import { addressToApi, buildFunded, gatewayPath, type SinglePayment } from "./signed-payments.ts";
+import { fetchStatus, isFinal, type Outcome, type Receipt } from "./statuses.ts";
+
+/** `sendPayment` uses gRPC, and `payAddressCode` uses the JSON gateway. */
+type Call = "sendPayment" | "payAddressCode";
+
+/** The errors after which a payment may still be made. After any other error, the exchange repeats the call. */
+const MAY_BE_SENT = /^(NoResponse|OutcomeUnknown)|already sent/;
+
+const bytes = z.string().transform((hex) => hexToBytes(hex));
+const gatewayReceipts = z.object({
+  sender_tx_receipt: z.object({ key_images: z.array(bytes), tombstone: u64 }),
+  receiver_tx_receipt_list: z.tuple([z.object({ tx_public_key: bytes, tx_out_hash: bytes })]),
+});
+
+/** Makes a payment and returns the first final status of its receipts, or undefined if the call returned none. */
+export async function payAndTrack(
+  world: World,
+  random: FuzzRandom,
+  call: Call,
+  payment: SinglePayment,
+): Promise<Outcome | undefined> {
+  const { receipt } = await buildFunded(
+    world,
+    { party: HOT, subaddress: payment.from },
+    payment,
+    async () => {
+      if (world.service.endpoints === undefined) return undefined;
+      const result = await attempt(sendOnce(world, world.api, call, payment));
+      if (!(result instanceof ApiError)) return { receipt: result };
+      if (MAY_BE_SENT.test(result.message)) return { receipt: undefined };
+      throw result;
+    },
+  );
+  if (receipt === undefined) return undefined;
+  return world.until(payment.name, async () => {
+    const status = await fetchStatus(world, random, { receipt });
+    return isFinal(status) ? status : new NotYet(`the status is ${status}`);
+  });
+}
+
+export async function sendOnce(
+  world: World,
+  api: ApiClient,
+  call: Call,
+  { from, to, amount: { value, tokenId } }: SinglePayment,
+): Promise<Receipt> {
+  if (call === "payAddressCode") {
+    const path = `${gatewayPath(world, { party: HOT, subaddress: from })}/pay-address-code`;
+    const body = JSON.stringify({ receiver_b58_address_code: b58(to), value: String(value) });
+    const receipts = gatewayReceipts.parse(JSON.parse(await api.gateway(path, body)));
+    const { key_images: keyImages, tombstone } = receipts.sender_tx_receipt;
+    const [{ tx_public_key: publicKey, tx_out_hash: txOutHash }] = receipts.receiver_tx_receipt_list;
+    return { keyImages, tombstone, publicKey, txOutHash };
+  }
+  const request = {
+    senderMonitorId: world.monitorId(HOT),
+    senderSubaddress: BigInt(from),
+    tokenId,
+    outlayList: [{ value, receiver: addressToApi(to) }],
+  };
+  const response = await api.grpc((client, options) => client.sendPayment(request, options));
+  const {
+    senderTxReceipt: sender,
+    receiverTxReceiptList: [receiver],
+  } = response;
+  if (sender === undefined || receiver?.txPublicKey === undefined)
+    throw new Error("mobilecoind returned a payment without receipts");
+  return {
+    keyImages: sender.keyImageList.map(({ data }) => data),
+    tombstone: sender.tombstone,
+    publicKey: receiver.txPublicKey.data,
+    txOutHash: receiver.txOutHash,
+  };
+}
