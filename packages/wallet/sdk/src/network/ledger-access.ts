@@ -4,19 +4,9 @@ import type { BlockCount, BlockIndex, FogResolver, Tx } from "@mobilecoin-ts/tra
 import type { ScanThreads } from "../scan/thread-checker.ts";
 import type { AccountSource, AccountSourceOptions } from "../sync/account-source.ts";
 import type { WalletState } from "../sync/wallet-state.ts";
-import type { ScannedBlock } from "./scanned-block.ts";
+import type { LedgerHeights, ScannedBlock } from "./scanned-block.ts";
 
-export type { ProvenTxOut };
-
-/** The size of a ledger. */
-export interface LedgerHeights {
-  /** The number of blocks in the ledger, which is also the index of the next block. */
-  readonly blockCount: BlockCount;
-  /** The number of outputs in the ledger. */
-  readonly txOutCount: bigint;
-  /** An upper bound on the token ids of all outputs. If it is set, wallets scan about 25% faster. */
-  readonly highestTokenId?: bigint;
-}
+export type { LedgerHeights, ProvenTxOut };
 
 /** The network parameters that a wallet needs to build a transaction. */
 export interface NetworkState extends LedgerHeights {

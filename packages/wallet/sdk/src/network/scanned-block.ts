@@ -1,4 +1,14 @@
-import type { TxOut } from "@mobilecoin-ts/transaction";
+import type { BlockCount, TxOut } from "@mobilecoin-ts/transaction";
+
+/** The size of a ledger. */
+export interface LedgerHeights {
+  /** The number of blocks in the ledger, which is also the index of the next block. */
+  readonly blockCount: BlockCount;
+  /** The number of outputs in the ledger. */
+  readonly txOutCount: bigint;
+  /** An upper bound on the token ids of all outputs. If it is set, wallets scan about 25% faster. */
+  readonly highestTokenId?: bigint;
+}
 
 /** The public part of a block that a wallet scans. */
 export interface ScannedBlock {

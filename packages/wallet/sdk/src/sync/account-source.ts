@@ -1,8 +1,7 @@
 import type { AccountKey } from "@mobilecoin-ts/account";
 import type { BlockCount, BlockIndex } from "@mobilecoin-ts/transaction";
 import type { SyncedTxo } from "@mobilecoin-ts/transaction/offline";
-import type { LedgerHeights } from "../network/ledger-access.ts";
-import type { ScannedBlock } from "../network/scanned-block.ts";
+import type { LedgerHeights, ScannedBlock } from "../network/scanned-block.ts";
 import type { ContentPiece } from "../store/content-pieces.ts";
 import type { IndexRange } from "./index-ranges.ts";
 import type { OwnedOutputs } from "./owned-outputs.ts";
