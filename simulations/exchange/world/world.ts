@@ -122,7 +122,6 @@ export class World {
   }
 
   count(event: string): void {
-      console.error(this.clock.now() / 1000, Math.round(process.cpuUsage().user / 1e5) / 10, event);
     this.counts[event] = (this.counts[event] ?? 0) + 1;
   }
 
