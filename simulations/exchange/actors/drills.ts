@@ -23,7 +23,7 @@ import type { Teller } from "./teller.ts";
 /** A subaddress of the hot account that has one output, so that each of its payments waits for the previous change. */
 const TILL = 1;
 /** The number of approval requests on each side of a restore. There are enough for any reused ids to overlap. */
-const APPROVAL_REQUESTS = 4;
+const APPROVAL_REQUESTS = 6;
 
 const walletStatus = z.object({ sync_status: z.object({ state: z.string() }) });
 
@@ -98,18 +98,18 @@ export class Drills {
     await world.until(blocking.key, () =>
       sendWithKey(world, { ...blocking, tombstone: this.#blockAfter(60n) }),
     );
+    const expired = await this.#sendExpiring(expiring);
     const { id, api } = await createApiKey(world, "withdrawals", { scopes: ["submit"] });
     const disturb = async () => {
-      const expired = await this.#expire(expiring);
+      await this.#awaitOutcome(expired.payment.key, expired.logId);
       await world.api.http("/keys/revoke", { id }, anything);
       for (const order of queued) order.isRevoked = true;
       if (this.#random.once(4)) await world.service.restart();
       this.#spendInputs(dropped);
       network.setMinimumFee(HIGHEST_MINIMUM_FEE);
       network.dropped = undefined;
-      return expired;
     };
-    const [expired] = await Promise.all([
+    await Promise.all([
       disturb(),
       this.#teller.settle([first], () => payWithKey(world, world.newRandom(), blocking)),
       ...queued.map((order, route) => attempt(this.#payFromTill(api, order, route))),
@@ -120,15 +120,14 @@ export class Drills {
     return expired;
   }
 
-  /** Sends a payment that expires soon, and waits until it has failed. */
-  async #expire(order: Order): Promise<Expired> {
+  /** Sends a payment that expires soon. */
+  async #sendExpiring(order: Order): Promise<Expired> {
     const world = this.#world;
     const payment = { ...toPayment(order, "the expiring payment"), from: order.customer };
     deposit(world, { party: HOT, subaddress: order.customer }, { value: TOP_UP, tokenId: 0n });
     const { logId } = await world.until(payment.key, () =>
       sendWithKey(world, { ...payment, tombstone: this.#blockAfter(4n) }),
     );
-    await this.#awaitOutcome(payment.key, logId);
     return { order, payment, logId };
   }
 
@@ -194,17 +193,22 @@ export class Drills {
       return this.#awaitOutcome(payment.key, logId);
     });
     const approveLate = async () => {
-      await this.#requestLargePayments(api, 900n * UNIT);
+      await this.#requestLargePayments(api, 900n * UNIT, 2);
       for (const request of reviewed) await attempt(this.#operator.decide(request, true));
       await this.#requestLargePayments(api, 900n * UNIT);
     };
     await Promise.all([checkWithdrawal, approveLate()]);
   }
 
-  /** Requests payments that need approval. Each request is repeated until it is accepted or is awaiting approval. */
-  async #requestLargePayments(api: ApiClient, lowest: bigint): Promise<void> {
+  /**
+   * Requests payments that need approval. Each request is retried until it is accepted or is awaiting approval.
+   *
+   * @param times How often each request is made. This varies the distance between the requests in the audit log.
+   */
+  async #requestLargePayments(api: ApiClient, lowest: bigint, times = 1): Promise<void> {
     const world = this.#world;
-    for (let value = lowest; value < lowest + BigInt(APPROVAL_REQUESTS); value++) {
+    for (let i = 0; i < APPROVAL_REQUESTS * times; i++) {
+      const value = lowest + BigInt(Math.floor(i / times));
       const params = {
         account_id: world.accountIds.get(SUPERVISED_KEY.account),
         recipient_public_address: b58(addressOf(OUTSIDE, 0)),
