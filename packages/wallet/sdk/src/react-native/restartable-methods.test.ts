@@ -102,3 +102,14 @@ test("a repeated submit does not send a discarded attempt", async () => {
   expect(await result).toMatchObject({ code: "OutcomeUnknown", cause: CANCELLED });
   expect(ledger.proposed).toEqual([]);
 });
+
+test("a call that a hung WebView never received does not send a payment that was discarded since", async () => {
+  const { ledger, phone, wallet, other } = await open();
+  await wallet.prepare(invoice, key);
+  phone.view.stop();
+  const result = wallet.pay(invoice, key).catch((error: unknown) => error);
+  await other.discard("order");
+  phone.view.terminate();
+  expect(await result).toMatchObject(CANCELLED);
+  expect(ledger.proposed).toEqual([]);
+});

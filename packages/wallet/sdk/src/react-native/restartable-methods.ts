@@ -148,15 +148,17 @@ export function restartableMethods(supervisor: Supervisor): Methods {
 }
 
 /**
- * Returns work for `Supervisor.run` whose repeats cannot reopen the payment `id` if it was discarded after the first run
- * started. The first run is the user's own call, so it may reopen a discarded payment.
+ * Returns work for `Supervisor.run` that may reopen the payment `id` only if it was discarded before the first run
+ * started.
  */
 function respectingDiscards<Result>(id: string, call: PaymentCall<Result>) {
   let discardsAtStart: number | undefined;
   return async ({ methods, countDiscards }: Instance): Promise<Result> => {
     if (discardsAtStart !== undefined) return call(methods, { discardsAtStart });
+    // If the engine stops before it has answered, nobody knows which discards came first, so the repeat respects all.
+    discardsAtStart = 0;
     discardsAtStart = await countDiscards(id);
-    return call(methods, {});
+    return call(methods, { discardsAtStart });
   };
 }
 
