@@ -211,21 +211,24 @@ test("another device's change on another subaddress is not income, but an unfund
   ]);
 });
 
-test("another device's transaction with an input that the wallet cannot see is not an incoming payment", async () => {
-  const hidden = outputTo(alice.subaddress(5000n), 20n * MOB);
-  ledger.append([hidden]);
-  await using wallet = await walletOf(alice, ledger);
-  await using other = await walletOf(alice, ledger);
-  other.trackSubaddresses(5000n);
-  await (await other.pay(toBob, { inputs: [coins[0]!, hidden.publicKey] })).confirmed();
-  expect(await readSpends(wallet)).toMatchObject([
-    {
-      kind: "selfTransfer",
-      origin: "otherDevice",
-      isIncomplete: true,
-      balanceChanges: [toMob(19n * MOB - FEE)],
-    },
-  ]);
-  wallet.trackSubaddresses(5000n);
-  expect((await readSpends(wallet))[0]).toMatchObject({ kind: "sent", amount: toMob(MOB) });
-});
+test.each([{}, { changeTo: 1n }])(
+  "a spend with an unseen input is not an incoming payment (%o)",
+  async (options) => {
+    const hidden = outputTo(alice.subaddress(5000n), 20n * MOB);
+    ledger.append([hidden]);
+    await using wallet = await walletOf(alice, ledger);
+    await using other = await walletOf(alice, ledger);
+    other.trackSubaddresses(5000n);
+    await (await other.pay(toBob, { inputs: [coins[0]!, hidden.publicKey], ...options })).confirmed();
+    expect(await readSpends(wallet)).toMatchObject([
+      {
+        kind: "selfTransfer",
+        origin: "otherDevice",
+        isIncomplete: true,
+        balanceChanges: [toMob(19n * MOB - FEE)],
+      },
+    ]);
+    wallet.trackSubaddresses(5000n);
+    expect((await readSpends(wallet))[0]).toMatchObject({ kind: "sent", amount: toMob(MOB) });
+  },
+);

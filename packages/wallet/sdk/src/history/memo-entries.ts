@@ -36,10 +36,11 @@ export function readMemoEntries(memos: MemoReader, flows: Flows, isAdopted = fal
       readings.every(({ source }) => source !== undefined);
     const isUnverified = memos.mayHaveSpentMore(blockIndex, tokenId);
     let readings = read(isAdopted && isUnverified);
-    // Change can go to any subaddress, where anyone can forge its memo. Accept such memos if they explain the inputs exactly.
+    // Change can go to any subaddress, where anyone can forge its memo. Accept such memos if they explain the
+    // inputs exactly, or if they show that the spend had more inputs than the wallet knows.
     if (!isUnverified && !isComplete(readings)) {
       const trusting = read(true);
-      if (isComplete(trusting)) readings = trusting;
+      if (isComplete(trusting) || trusting.some(hasUnseenInputs)) readings = trusting;
     }
     return readings.map((reading) => toEntry(flows, reading));
   });
@@ -67,16 +68,23 @@ function toEntry(flows: Flows, reading: MemoReading): HistoryEntry {
     paymentRequestId: entry.paymentRequestId,
     outputKeys: created.map(({ txOut }) => txOut.publicKey),
   };
-  const value = created.reduce((sum, { amount }) => sum + amount.value, 0n);
-  if (entry.kind !== "received" || value <= entry.amount) return described;
-  // The change exceeds the known inputs, so the spender also used outputs that this wallet has not found.
+  if (!hasUnseenInputs(reading)) return described;
   return {
     ...described,
     kind: "selfTransfer",
     origin: "otherDevice",
-    amount: { value, tokenId },
+    amount: { value: sumValues(created), tokenId },
     isIncomplete: true,
   };
+}
+
+/** Returns whether a reading describes change that exceeds the inputs that the wallet has found. */
+function hasUnseenInputs({ entry, created }: MemoReading): boolean {
+  return entry.kind === "received" && sumValues(created) > entry.amount;
+}
+
+function sumValues(outputs: readonly UnverifiedTxOut[]): bigint {
+  return outputs.reduce((sum, { amount }) => sum + amount.value, 0n);
 }
 
 let burnHash: Uint8Array | undefined;
