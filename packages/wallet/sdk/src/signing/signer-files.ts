@@ -107,7 +107,8 @@ export async function readSignedPayment(
     let reason = "it belongs to another wallet, or the payment is already confirmed, expired or discarded";
     for (const payment of open) {
       const attempt = payment.attempts.find(({ built }) => equalBytes(txPrefixHash(prefixOf(built)), hash));
-      if (attempt === undefined || payment.state.kind === "abandoned") continue;
+      if (attempt === undefined || (payment.state.kind === "abandoned" && !acceptsSignature(payment)))
+        continue;
       const { id: unsignedId, built } = attempt;
       if ("tx" in built) return { payment, event: undefined, newKeyImages: [] };
       if (!acceptsSignature(payment) || attempt.failure !== undefined) {

@@ -365,7 +365,9 @@ export function requireSendable(record: PaymentRecord, attemptId: string): Attem
 }
 
 /** Returns whether a payment can take the signature of a live attempt, because it has no usable signed transaction. */
-export function acceptsSignature({ state }: PaymentRecord): boolean {
+export function acceptsSignature({ state, attempts, discards }: PaymentRecord): boolean {
+  // A payment is also abandoned, without anyone asking for it, when its newest attempt fails before an older one.
+  if (state.kind === "abandoned") return discards === 0 && attempts.at(-1)?.failure !== undefined;
   return state.kind === "unsigned" || state.kind === "refused";
 }
 

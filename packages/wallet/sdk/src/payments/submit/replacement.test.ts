@@ -112,6 +112,24 @@ test("the signature of an older attempt is accepted while the payment is unsigne
   expect(listProposed()).toEqual([payment.txHash]);
 });
 
+test.each([
+  ["accepts", false],
+  ["rejects", true],
+])("after an attempt has expired, a payment %s another signature (discarded: %s)", async (_, isDiscarded) => {
+  const sign = async (options: PayOptions) =>
+    wallet.fulfillSignerRequest(
+      await (await wallet.prepareUnsigned(invoice, { ...key, ...options })).signingRequest(),
+    );
+  const [brief, lasting] = [await sign({ tombstoneDistance: 2n }), await sign({ fee: 2n * FEE })];
+  const { id } = await wallet.acceptSigned(brief);
+  if (isDiscarded) await wallet.discard(id);
+  for (let block = 0; block < 3; block++) ledger.fund(invoice.to, [1n]);
+  await wallet.sync();
+  const accepted = wallet.acceptSigned(lasting);
+  if (isDiscarded) await expect(accepted).rejects.toMatchObject({ code: "ForeignAnswer" });
+  else expect(await accepted).toMatchObject({ status: { state: "prepared" }, fee: 2n * FEE });
+});
+
 test("options that no node can accept do not displace a pending transaction", async () => {
   const { txHash } = await wallet.pay(invoice, key);
   for (const options of [{ fee: FEE - 1n }, { tombstoneBlock: 2n }, { tombstoneBlock: 20_163n }]) {
