@@ -1,48 +1,55 @@
-/** `npm run bench:wallet-service`: measures the wallet service with an exchange-sized account. */
-import { mkdtempSync, rmSync } from "node:fs";
+/** `npm run bench:wallet-service`: measures the wallet service at the size of an exchange. See bench/README.md. */
+import { mkdtempDisposableSync } from "node:fs";
 import { tmpdir } from "node:os";
-import { join } from "node:path";
-import { monitorEventLoopDelay } from "node:perf_hooks";
+import { join, resolve } from "node:path";
 import { parseArgs } from "node:util";
-import { AccountKey } from "@mobilecoin-ts/account";
-import { sleep } from "@mobilecoin-ts/runtime";
-import { lmdbStore } from "@mobilecoin-ts/sdk/files";
-import { openEngine } from "@mobilecoin-ts/wallet-service";
-import { inStep, ledgerOfStrangers } from "../../packages/wallet/service/src/testing/test-engine.ts";
-import { type Figure, printFigures } from "../fog/figure.ts";
+import { prepareAccounts, prepareExchange } from "./generate.ts";
+import { compareHistories, measureAccounts, type Result } from "./scale.ts";
 import type { MemorySample } from "./soak.ts";
+import { PAST_BLOCKS } from "./stored-ledger.ts";
 
-const USAGE = `usage: npm run -s bench:wallet-service -- [--outputs N] [--json]
-       npm run -s bench:wallet-service -- --soak MINUTES [--json]
+const USAGE = `usage: npm run -s bench:wallet-service -- [options]
 
-Measures import time, startup time, balance calls and deposit latency for an account with N outputs (default: 100000) on 10000
-subaddresses. Run it on an idle machine.
+Compares a long history with a short one, and the cost of a block for many accounts with the bare view-key checks. Exits
+with status 1 if a target is missed. Run it on an idle machine.
 
---soak instead applies steady deposits, withdrawals and reads to a service in its own process on a one-node network, and prints
-that process's heap after garbage collection, its external memory and its resident memory over time, in MB.
+  --history N          the number of past deposits, and of past withdrawals (default: 1000000; 0 skips the comparison)
+  --baseline N         the number of each in the short history (default: 10000; at least 1000)
+  --outputs N          the number of unspent outputs in both histories (default: 1000; at least 100)
+  --accounts N         the number of empty accounts (default: 10000; 0 skips this measurement)
+  --unpaged-seconds N  stop reading each unpaged list after this time (default: read all of it)
+  --directory PATH     store the generated services here, and reuse those from an earlier run (default: a temporary directory)
+  --json               print the results as JSON
+  --soak MINUTES       instead apply steady deposits, withdrawals and reads to a service on a one-node network, and print its
+                       heap after garbage collection, its external memory and its resident memory over time, in MB
 `;
-
-const SUBADDRESSES = 10_000;
-const CALLS = 1_000;
-const DEPOSITS = 20;
 
 const { values: options } = parseArgs({
   options: {
-    outputs: { type: "string", default: "100000" },
+    history: { type: "string", default: "1000000" },
+    baseline: { type: "string", default: "10000" },
+    outputs: { type: "string", default: "1000" },
+    accounts: { type: "string", default: "10000" },
+    "unpaged-seconds": { type: "string", default: "Infinity" },
+    directory: { type: "string" },
     soak: { type: "string" },
     json: { type: "boolean", default: false },
     help: { type: "boolean", short: "h", default: false },
   },
 });
+const history = Number(options.history);
+const baseline = Number(options.baseline);
 const outputs = Number(options.outputs);
+const accounts = Number(options.accounts);
+const unpagedMs = 1000 * Number(options["unpaged-seconds"]);
 const minutes = Number(options.soak ?? 1);
-if (
-  options.help ||
-  !Number.isSafeInteger(outputs) ||
-  outputs < 1 ||
-  !Number.isFinite(minutes) ||
-  minutes <= 0
-) {
+const isValid =
+  [history, baseline, outputs, accounts].every((count) => Number.isSafeInteger(count) && count >= 0) &&
+  (history === 0 || (1000 <= baseline && baseline < history && history < PAST_BLOCKS && outputs >= 100)) &&
+  unpagedMs > 0 &&
+  Number.isFinite(minutes) &&
+  minutes > 0;
+if (options.help || !isValid) {
   process.stdout.write(USAGE);
   process.exit(options.help ? 0 : 2);
 }
@@ -62,75 +69,48 @@ if (options.soak !== undefined) {
   process.exit(0);
 }
 
-const measurements: Figure[] = [];
-const directory = mkdtempSync(join(tmpdir(), "wallet-service-"));
-const store = lmdbStore(directory);
-const ledger = ledgerOfStrangers();
-const accountKey = AccountKey.random();
-const addresses = Array.from({ length: SUBADDRESSES }, (_, index) => accountKey.subaddress(BigInt(index)));
-process.stderr.write(`generating ${outputs} outputs ...\n`);
-for (const address of addresses) {
-  ledger.fund(address, Array<bigint>(Math.ceil(outputs / SUBADDRESSES)).fill(10n ** 9n));
-}
-const open = () => openEngine({ store, passphrase: "of a bench", network: ledger });
-
-/** Records how long `work` takes and the longest event loop stall during it. */
-async function timed<T>(name: string, work: () => Promise<T>): Promise<T> {
-  process.stderr.write(`measuring ${name} ...\n`);
-  const delay = monitorEventLoopDelay({ resolution: 10 });
-  const start = performance.now();
-  delay.enable();
-  const result = await work();
-  measurements.push({ name, value: performance.now() - start, unit: "ms" });
-  measurements.push({ name: `${name}.longest-stop`, value: delay.max / 1e6, unit: "ms" });
-  return result;
-}
-
-/** Records the average CPU time per call. */
-function cost(name: string, call: (turn: number) => unknown): void {
-  const start = process.cpuUsage();
-  for (let turn = 0; turn < CALLS; turn++) call(turn);
-  const { user, system } = process.cpuUsage(start);
-  measurements.push({ name, value: (user + system) / CALLS / 1000, unit: "ms of CPU time" });
-}
-
-const imported = await open();
-const nextSubaddressIndex = BigInt(SUBADDRESSES);
-const { id } = await timed("import", async () => {
-  const account = await imported.importAccount({ accountKey }, { nextSubaddressIndex });
-  await inStep(imported, ledger);
-  return account;
-});
-await imported.close();
-const engine = await timed("open", open);
-await inStep(engine, ledger);
-const account = engine.account(id);
-cost("balance", () => account.balances());
-cost("balance.subaddress", (turn) => account.balancesOf(BigInt(turn)));
-
-const newest = () => {
-  for (let cursor: string | undefined; ; ) {
-    const last = engine.deposits(cursor, 10_000).at(-1);
-    if (last === undefined) return cursor;
-    cursor = last.cursor;
+const results: { history?: Result[]; accounts?: Result[] } = {};
+{
+  using temporary = mkdtempDisposableSync(join(tmpdir(), "wallet-service-"));
+  const root = resolve(options.directory ?? temporary.path);
+  if (history > 0) {
+    const short = await prepareExchange(root, baseline, outputs);
+    results.history = await compareHistories(
+      [short, await prepareExchange(root, history, outputs)],
+      unpagedMs,
+    );
+    printTable(
+      [`${baseline.toLocaleString("en")} of each`, `${history.toLocaleString("en")} of each`],
+      results.history,
+    );
   }
-};
-// Wait until the feed has reported all historical deposits.
-for (let before: string | undefined; newest() !== before; await sleep(1_000)) before = newest();
-const delays: number[] = [];
-for (let deposit = 0; deposit < DEPOSITS; deposit++) {
-  const before = newest();
-  const start = performance.now();
-  ledger.fund(addresses[deposit]!, [7n]);
-  await engine.nextDeposit(before);
-  delays.push(performance.now() - start);
+  if (accounts > 0) {
+    results.accounts = await measureAccounts(await prepareAccounts(root, accounts));
+    printTable(["Baseline", `${accounts.toLocaleString("en")} accounts`], results.accounts);
+  }
 }
-delays.sort((a, b) => a - b);
-measurements.push({ name: "deposit.median", value: delays[DEPOSITS / 2]!, unit: "ms" });
-measurements.push({ name: "deposit.longest", value: delays.at(-1)!, unit: "ms" });
-await engine.close();
-await store.close();
-rmSync(directory, { recursive: true });
+if (options.json) console.log(JSON.stringify({ history, baseline, outputs, accounts, results }));
+if (Object.values(results).flat().some(isMissed)) process.exitCode = 1;
 
-if (options.json) process.stdout.write(`${JSON.stringify({ outputs, results: measurements })}\n`);
-else printFigures(measurements);
+function isMissed({ baseline = 0, value, maxRatio, maxValue }: Result): boolean {
+  if (maxValue !== undefined) return Math.max(baseline, value) >= maxValue;
+  return maxRatio !== undefined && value > maxRatio * baseline;
+}
+
+function printTable(columns: readonly string[], rows: readonly Result[]): void {
+  if (options.json) return;
+  console.log(`\n| Measurement | ${columns.join(" | ")} | Ratio | Target |\n|---|---|---|---|---|`);
+  for (const row of rows) {
+    const { name, baseline, value, maxRatio, maxValue } = row;
+    const ratio = maxRatio && baseline && (value / baseline).toFixed(2);
+    const target = maxRatio ? `at most ${maxRatio}` : maxValue && `below ${maxValue}`;
+    const cells = [
+      name,
+      baseline?.toFixed(1),
+      value.toFixed(1),
+      ratio,
+      isMissed(row) ? `${target}: missed` : target,
+    ];
+    console.log(`| ${cells.join(" | ")} |`);
+  }
+}

@@ -1,6 +1,4 @@
 /** Applies a steady load to a wallet service in its own process, and samples that process's memory. */
-import { fork } from "node:child_process";
-import { once } from "node:events";
 import { mkdtempDisposableSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -9,6 +7,7 @@ import { Devnet, devnetAccount } from "@mobilecoin-ts/devnet";
 import { sleep } from "@mobilecoin-ts/runtime";
 import { openWallet } from "@mobilecoin-ts/sdk";
 import { z } from "zod";
+import { ServiceProcess } from "./service-process.ts";
 
 const MOB = 10n ** 12n;
 const CUSTOMERS = 1_000;
@@ -55,31 +54,16 @@ export async function soak(minutes: number, onSample: (sample: MemorySample) => 
   );
   const bank = await openWallet({ network: devnet.ledger, account: devnetAccount(3) });
   resources.defer(() => bank.close());
-  const child = fork(
-    new URL("./soak-service.ts", import.meta.url),
-    [directory.path, JSON.stringify(devnet.plan)],
-    {
-      execArgv: ["--expose-gc"],
-    },
+  const service = resources.use(
+    await ServiceProcess.start("soak-service.ts", [directory.path, JSON.stringify(devnet.plan)]),
   );
-  const exited = new AbortController();
-  child.once("exit", () => exited.abort(new Error("the wallet service exited")));
-  resources.defer(async () => {
-    if (exited.signal.aborted) return;
-    child.disconnect();
-    await once(child, "exit");
-  });
-  const nextMessage = async (): Promise<unknown> =>
-    (await once(child, "message", { signal: exited.signal }))[0];
-  const url = z.string().parse(await nextMessage());
 
   const mnemonic = generateMnemonic();
   const exchange = AccountKey.fromMnemonic(mnemonic);
   const payee = encodePrintable({ kind: "publicAddress", address: AccountKey.random().defaultSubaddress });
   const counts = { deposits: 0, withdrawals: 0, reads: 0 };
   const params = { mnemonic, next_subaddress_index: String(CUSTOMERS) };
-  const imported = await call(
-    url,
+  const imported = await service.call(
     "import_account",
     params,
     z.object({ account: z.object({ id: z.string() }) }),
@@ -103,10 +87,11 @@ export async function soak(minutes: number, onSample: (sample: MemorySample) => 
       amount,
       idempotency_key: `soak ${counts.withdrawals}`,
     };
-    let log = (await call(url, "build_and_submit_transaction", order, withLog)).transaction_log;
+    let log = (await service.call("build_and_submit_transaction", order, withLog)).transaction_log;
     while (log.status === "pending") {
       await sleep(READ_INTERVAL_MS);
-      log = (await call(url, "get_transaction_log", { transaction_log_id: log.id }, withLog)).transaction_log;
+      log = (await service.call("get_transaction_log", { transaction_log_id: log.id }, withLog))
+        .transaction_log;
     }
     if (log.status !== "succeeded")
       throw new Error(`withdrawal ${counts.withdrawals} ended as ${log.status}`);
@@ -114,19 +99,20 @@ export async function soak(minutes: number, onSample: (sample: MemorySample) => 
   };
   let query = "";
   const read = async () => {
-    const { deposits } = feedPage.parse(await (await fetch(new URL(`/deposits${query}`, url))).json());
+    const { deposits } = feedPage.parse(
+      await (await fetch(new URL(`/deposits${query}`, service.url))).json(),
+    );
     for (const { cursor } of deposits) query = `?after=${encodeURIComponent(cursor)}`;
     counts.deposits += deposits.length;
-    await call(url, "get_account_status", account, z.unknown());
-    await call(url, "get_transaction_logs", { ...account, limit: 10 }, z.unknown());
+    await service.call("get_account_status", account, z.unknown());
+    await service.call("get_transaction_logs", { ...account, limit: 10 }, z.unknown());
     counts.reads += 3;
   };
 
   const start = performance.now();
   const durationMs = minutes * 60_000;
   const sample = async () => {
-    child.send("measure");
-    const { heapUsed, heapTotal, external, rss, fileBacked } = usage.parse(await nextMessage());
+    const { heapUsed, heapTotal, external, rss, fileBacked } = usage.parse(await service.request("measure"));
     const seconds = Math.round((performance.now() - start) / 1_000);
     onSample({
       seconds,
@@ -148,17 +134,6 @@ export async function soak(minutes: number, onSample: (sample: MemorySample) => 
     repeat(Math.min(durationMs / MIN_SAMPLES, MAX_SAMPLE_INTERVAL_MS), sample),
   ]);
   await sample();
-}
-
-async function call<T>(url: string, method: string, params: object, result: z.ZodType<T>): Promise<T> {
-  const body = JSON.stringify({ jsonrpc: "2.0", id: 1, method, params });
-  const headers = { "content-type": "application/json" };
-  const response: unknown = await (
-    await fetch(new URL("/wallet/v2", url), { method: "POST", headers, body })
-  ).json();
-  const parsed = z.object({ result: z.looseObject({}) }).safeParse(response);
-  if (!parsed.success) throw new Error(`${method} failed: ${JSON.stringify(response)}`);
-  return result.parse(parsed.data.result);
 }
 
 function megabytes(bytes: number): number {

@@ -1,0 +1,228 @@
+/**
+ * Writes a long history into a stopped service's database by copying one real deposit and one real withdrawal, because
+ * signing each one would take days. Block `i` has deposit `i` and withdrawal `i`, which spends the deposit and the change
+ * of block `i - 1`.
+ */
+import { bytesToHex, hexToBytes } from "@mobilecoin-ts/crypto";
+import { Point } from "@mobilecoin-ts/curve";
+import { memoryStore, openWallet, SealedStore } from "@mobilecoin-ts/sdk";
+import { MemoryLedger } from "@mobilecoin-ts/sdk/testing";
+import type { TxOut } from "@mobilecoin-ts/transaction";
+import { sql } from "kysely";
+import { JournalIndex, PAYMENT } from "../../packages/wallet/sdk/src/payments/journal/journal-index.ts";
+import { matchKeys } from "../../packages/wallet/sdk/src/payments/journal/payment-keys-index.ts";
+import { decodeRecord, encodeRecord } from "../../packages/wallet/sdk/src/payments/journal/record-codec.ts";
+import { KeyIndex } from "../../packages/wallet/sdk/src/store/key-index.ts";
+import { ACCOUNT_STATE, recordIdOf } from "../../packages/wallet/sdk/src/sync/account-records.ts";
+import { HistoryArchive } from "../../packages/wallet/sdk/src/sync/history-archive.ts";
+import { SpentHistory } from "../../packages/wallet/sdk/src/sync/spent-history.ts";
+import { decodeStoredState, StateEncoder } from "../../packages/wallet/sdk/src/sync/stored-state.ts";
+import type { WalletTxOut } from "../../packages/wallet/sdk/src/sync/wallet-tx-out.ts";
+import { storeSecretOf } from "../../packages/wallet/sdk/src/wallet/open-wallet.ts";
+import {
+  databaseFileOf,
+  storeDirectoryOf,
+} from "../../packages/wallet/service/src/backup/service-directory.ts";
+import { type Connection, runSync, type Write } from "../../packages/wallet/service/src/database/program.ts";
+import { RecordStore } from "../../packages/wallet/service/src/database/record-store.ts";
+import { SqliteConnection } from "../../packages/wallet/service/src/database/sqlite.ts";
+import { accountIdOf, txoIdOf } from "../../packages/wallet/service/src/engine/accounts/txo-id.ts";
+import { depositRecordOf } from "../../packages/wallet/service/src/engine/deposits/deposit-record.ts";
+import { FeedOrder } from "../../packages/wallet/service/src/engine/deposits/feed-order.ts";
+import { openKeyring } from "../../packages/wallet/service/src/engine/store/keyring.ts";
+import { Tables } from "../../packages/wallet/service/src/engine/store/tables.ts";
+import { LogIndex } from "../../packages/wallet/service/src/engine/views/log-index.ts";
+import type { LogOutput } from "../../packages/wallet/service/src/engine/views/log-record.ts";
+import { OutputIndex } from "../../packages/wallet/service/src/engine/views/output-index.ts";
+import {
+  describePayment,
+  loggedInputOf,
+  txOutsOf,
+} from "../../packages/wallet/service/src/engine/views/payment-view.ts";
+import { CUSTOMERS, EXCHANGE, MOB, PASSPHRASE, STRANGER } from "./bench-service.ts";
+
+/** The number of blocks whose rows are written together. */
+const BATCH_SIZE = 500;
+
+/** The number of blocks whose keys are added to the SDK's indexes together. Each addition rewrites most of an index. */
+const INDEX_BATCH_SIZE = 100_000;
+
+/** A round chunk size leaves no recent entries at a round history size. Unequal remainders would distort the comparison. */
+const CHUNK_SIZE = 1_000;
+
+const OWNER = {
+  id: accountIdOf(EXCHANGE.defaultSubaddress),
+  keys: EXCHANGE,
+  mainAddress: EXCHANGE.defaultSubaddress,
+};
+
+const KEY_STEP = Point.decode(STRANGER.viewPublicKey);
+let lastKey = KEY_STEP;
+
+type Template = Awaited<ReturnType<typeof createTemplate>>;
+type PastBlock = ReturnType<typeof createBlock>;
+
+/** Adds `count` deposits and `count` withdrawals to the exchange's account, which must have neither yet. */
+export async function writePastHistory(directory: string, count: number): Promise<void> {
+  using database = new SqliteConnection(databaseFileOf(storeDirectoryOf(directory)));
+  const connection = startBulkLoad(database);
+  const store = new RecordStore(connection);
+  const tables = skipLogQueries(new Tables(await openKeyring(store, PASSPHRASE)));
+  const records = new SealedStore({ store, secret: storeSecretOf(EXCHANGE) });
+  const template = await createTemplate();
+  await listPayments(records, template, count);
+
+  const history = new SpentHistory([]);
+  history.startPaging(new HistoryArchive(records), CHUNK_SIZE);
+  let keys: [Uint8Array, string][] = [];
+  let inputs = [copyOutput(template.change, 0n)];
+  for (let start = 0; start < count; start += BATCH_SIZE) {
+    const end = Math.min(start + BATCH_SIZE, count);
+    const blocks: PastBlock[] = [];
+    for (let index = BigInt(start + 1); index <= end; index++) {
+      const block = createBlock(template, index, inputs);
+      const { record, received, lock } = block;
+      await records.update(PAYMENT, record.id, () => encodeRecord(record));
+      for (const key of matchKeys(record).keys()) keys.push([hexToBytes(key), record.id]);
+      for (const output of received) history.addSpent(output, index + 1n);
+      history.addLock({ publicKey: lock, blockIndex: index });
+      blocks.push(block);
+      inputs = received;
+    }
+    await connection.transact(() => writeRows(tables, blocks));
+    if (end % INDEX_BATCH_SIZE !== 0 && end < count) continue;
+    await new KeyIndex(records, "payment-keys").add(keys, { start: 0, end });
+    keys = [];
+    await history.pageOut();
+    process.stderr.write(`  ${end} of ${count} after ${Math.round(process.uptime())} s\n`);
+  }
+
+  const view = EXCHANGE.viewAccountKey();
+  const state = decodeStoredState(view, (await records.get(ACCOUNT_STATE, recordIdOf(false)))!);
+  const pieces = new StateEncoder(view).piecesOf({ ...state, history: history.stored });
+  await records.replace(ACCOUNT_STATE, recordIdOf(false), pieces);
+  database.execute(sql`COMMIT`);
+}
+
+/** Returns a connection that writes everything in one transaction, with a cache of 4 GB and no journal. */
+function startBulkLoad(database: SqliteConnection): Connection {
+  for (const setting of ["journal_mode = OFF", "synchronous = OFF", "cache_size = -4000000"])
+    database.execute(sql.raw(`PRAGMA ${setting}`));
+  database.execute(sql`BEGIN`);
+  return {
+    dialect: "sqlite",
+    read: (query) => database.read(query),
+    readSync: (query) => database.readSync(query),
+    transact: async (program) => runSync(program(), (step) => database.execute(step)),
+  };
+}
+
+/** Replaces the queries that precede each new log with their known results: the log is the last one, and has no twin. */
+function skipLogQueries(tables: Tables): Tables {
+  let count = 0;
+  const returning = <T>(compute: () => T) =>
+    function* () {
+      yield* [];
+      return compute();
+    };
+  tables.payments.findEnd = returning(() => count++);
+  tables.logs.place = returning(() => [count * 2 ** 20]);
+  tables.logNames.find = returning(() => []);
+  return tables;
+}
+
+/** Makes a real withdrawal on a scratch ledger. */
+async function createTemplate() {
+  const network = new MemoryLedger();
+  network.fund(STRANGER, Array<bigint>(30).fill(MOB));
+  network.fund(EXCHANGE.defaultSubaddress, [MOB, MOB]);
+  const store = memoryStore();
+  await using wallet = await openWallet({ account: EXCHANGE, network, store });
+  const [deposit] = (await wallet.sync()).unspent;
+  await (await wallet.pay({ to: STRANGER, amount: MOB }, { idempotencyKey: "template" })).confirmed();
+  const payment = (await wallet.payment("template"))!;
+  const built = (await wallet.transaction(payment.id))!;
+  const source = { payment, built, paid: await payment.outputs(), txOuts: txOutsOf(built) };
+  const bytes = await new SealedStore({ store, secret: storeSecretOf(EXCHANGE) }).get(PAYMENT, payment.id);
+  return {
+    deposit: deposit!,
+    change: wallet.snapshot.unspent[0]!,
+    record: decodeRecord(EXCHANGE, bytes!).summary,
+    log: describePayment(OWNER, source, [], undefined),
+  };
+}
+
+/** Builds the journal's list of payments. The SDK would otherwise read and decrypt every record to rebuild it. */
+async function listPayments(records: SealedStore, { record }: Template, count: number): Promise<void> {
+  const listing = {
+    get: records.get.bind(records),
+    update: records.update.bind(records),
+    replace: records.replace.bind(records),
+    async *each() {
+      for (let index = 1n; index <= count; index++)
+        yield encodeRecord({ ...record, id: `withdrawal-${index}`, createdAt: index });
+    },
+  };
+  await new JournalIndex(
+    listing,
+    () => 0n,
+    async () => {},
+  ).openIds();
+}
+
+function createBlock(template: Template, index: bigint, inputs: readonly WalletTxOut[]) {
+  const id = `withdrawal-${index}`;
+  const deposit = { ...copyOutput(template.deposit, index), subaddressIndex: index % BigInt(CUSTOMERS) };
+  const change = copyOutput(template.change, index);
+  const [payee, lock] = [createKey(), createKey()];
+  const attempt = template.record.attempts[0]!;
+  const outputs = attempt.outputs.map((output) => ({
+    ...output,
+    publicKey: output.role === "change" ? change.txOut.publicKey : output.role === "lock" ? lock : payee,
+  }));
+  const keyImages = inputs.map(({ keyImage }) => keyImage);
+  const attempts = [{ ...attempt, id: bytesToHex(createKey()), keyImages, outputs }];
+  const state = { kind: "paid", blockIndex: index, outputs } as const;
+  const relabel = (publicKey: Uint8Array) => (output: LogOutput) => {
+    const txOut: TxOut = { ...output.txOut, publicKey };
+    return { ...output, txOut, txoId: txoIdOf(txOut) };
+  };
+  const log = {
+    ...template.log,
+    id: bytesToHex(payee),
+    idempotencyKey: id,
+    inputs: inputs.map(loggedInputOf),
+    outputs: template.log.outputs.map(relabel(payee)),
+    change: template.log.change.map(relabel(change.txOut.publicKey)),
+    comment: "",
+    submittedBlockIndex: index,
+    finalizedBlockIndex: index,
+  };
+  const record = { ...template.record, id, createdAt: index, state, attempts, allAttempts: attempts };
+  return { deposit, received: [deposit, change], lock, record, log };
+}
+
+/** Returns an output that is spent in the next block. Its global index sorts it before all real outputs. */
+function copyOutput(output: WalletTxOut, blockIndex: bigint): WalletTxOut {
+  const txOut = { ...output.txOut, publicKey: createKey() };
+  return { ...output, txOut, keyImage: createKey(), globalIndex: 0n, blockIndex, spentIn: blockIndex + 1n };
+}
+
+/** Returns a new valid public key. Adding a point is much faster than multiplying one. */
+function createKey(): Uint8Array {
+  lastKey = lastKey.add(KEY_STEP);
+  return lastKey.encode();
+}
+
+function* writeRows(tables: Tables, blocks: readonly PastBlock[]): Write<void> {
+  const logs = new LogIndex(tables);
+  // An output that is already in the feed is not queued for classification.
+  yield* new FeedOrder(tables, () => true).append(
+    blocks.map(({ deposit }) => depositRecordOf(OWNER.id, deposit)),
+  );
+  yield* new OutputIndex(tables, tables.hash("account", OWNER.id)).update(
+    blocks.flatMap(({ received }) => received),
+  );
+  for (const { log } of blocks)
+    yield* logs.put(log, yield* logs.putFacts(OWNER.id, log, undefined), undefined);
+}
