@@ -129,6 +129,7 @@ export class AccountSync {
     if (!this.#syncs.isIdle || binding?.isBound === false) return false;
     if (source.applyBlock?.(block, heights) !== true) return false;
     this.markChanged();
+    // Only a sync requests missing key images.
     return signer?.keyImages === undefined || source.outputs.unverified.length === 0;
   }
 

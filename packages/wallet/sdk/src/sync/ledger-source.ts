@@ -53,6 +53,7 @@ export class LedgerSource implements AccountSource {
         const { done, value } = await abortable(scan.next(), signal);
         if (done === true) return;
         for (const { block, checked } of value) {
+          if (checked.opened.length > 0) await this.outputs.prepare(checked, signal);
           signal?.throwIfAborted();
           this.outputs.apply(block, checked);
           onProgress?.({ blocks: this.outputs.blockCount, of: blockCount });
@@ -68,8 +69,11 @@ export class LedgerSource implements AccountSource {
   applyBlock(block: ScannedBlock, { blockCount, highestTokenId }: LedgerHeights): boolean {
     const { outputs } = this;
     if (!this.#isLedgerChecked || !outputs.hasCompleteLog || block.index !== outputs.blockCount) return false;
+    const checked = checkHere([block], { viewPrivateKey: this.#viewPrivateKey, highestTokenId });
+    // Finding an output's subaddress can take too long for a synchronous call.
+    if (checked.opened.length > 0) return false;
     this.#blockCount = blockCount;
-    outputs.apply(block, checkHere([block], { viewPrivateKey: this.#viewPrivateKey, highestTokenId }));
+    outputs.apply(block, checked);
     return true;
   }
 

@@ -1,6 +1,7 @@
 import { FIRST_RESERVED_SUBADDRESS, type ViewAccountKey } from "@mobilecoin-ts/account";
 import { bytesToHex } from "@mobilecoin-ts/crypto";
 import { Point } from "@mobilecoin-ts/curve";
+import { sleep } from "@mobilecoin-ts/runtime";
 import { SubaddressTable } from "@mobilecoin-ts/transaction";
 import { type IndexRange, IndexRanges } from "./index-ranges.ts";
 
@@ -114,6 +115,16 @@ export class SubaddressBook {
       index = this.#table.find(spendPublicKey);
     }
     return index;
+  }
+
+  /** Derives the keys that `find` needs for this spend public key, and yields to the event loop between batches. */
+  async prepare(spendPublicKey: Uint8Array, signal: AbortSignal | undefined): Promise<void> {
+    for (let derived = 0; this.#hasUnderived && this.#table.find(spendPublicKey) === undefined; ) {
+      derived += this.#deriveSome().keys.length;
+      if (derived < BATCH_SIZE) continue;
+      derived = 0;
+      await sleep(0, signal);
+    }
   }
 
   /**

@@ -192,6 +192,11 @@ export class WalletState extends OwnedOutputs {
     if (ranges.filter((range) => this.#subaddresses.extend(range)).length > 0) this.#claim();
   }
 
+  /** @internal Derives the subaddresses that `apply` needs for these outputs, without blocking the event loop. */
+  async prepare({ opened }: CheckedOutputs, signal: AbortSignal | undefined): Promise<void> {
+    for (const { spendPublicKey } of opened) await this.#subaddresses.prepare(spendPublicKey, signal);
+  }
+
   /**
    * Applies the next block.
    *
