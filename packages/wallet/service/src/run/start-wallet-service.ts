@@ -10,6 +10,7 @@ import type { ForeignWallet } from "../takeover/source-wallet.ts";
 import { claimDatabase, type DatabaseOptions } from "./claim-database.ts";
 import { openDirectory } from "./open-directory.ts";
 import { type ServedEngine, type ServeOptions, serveEngine } from "./serve-engine.ts";
+import { warmUpProofs } from "./warm-up.ts";
 
 export interface WalletServiceOptions
   extends Pick<
@@ -54,6 +55,7 @@ export interface WalletService extends AsyncDisposable {
  */
 export async function startWalletService(options: WalletServiceOptions): Promise<WalletService> {
   const { folder, database, standby, metrics = new MetricsRegistry(), logger = silentLogger } = options;
+  warmUpProofs();
   await using parts = new AsyncDisposableStack();
   const claimed = database && parts.use(await claimDatabase({ ...options, database, metrics, logger }));
   if (claimed === undefined) {
