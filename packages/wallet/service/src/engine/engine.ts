@@ -16,6 +16,7 @@ import type {
   BuiltTransaction,
   ClaimOptions,
   FinishedTransaction,
+  PaymentHold,
   ServiceOrder,
   SubmitOptions,
   TransactionLog,
@@ -73,6 +74,11 @@ export interface WalletEngine extends EngineLists, AsyncDisposable {
   takeOver(account: TakenAccount): Promise<ServiceAccount>;
   /** Removes an account with its addresses and transaction logs. Published deposits stay in the feed. */
   removeAccount(id: string): Promise<void>;
+  /**
+   * Reports a payment as `pending` instead of `failed` until the result is disposed. An API calls this as soon as it
+   * accepts a call that may retry the payment. The payment methods of an account hold their own payments.
+   */
+  holdPayment(payment: PaymentHold): Disposable;
 
   /** The addresses, outputs, transaction logs and deposits of all accounts. */
   readonly reads: WalletReads;

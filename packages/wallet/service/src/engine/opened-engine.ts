@@ -34,6 +34,7 @@ import type {
   EngineEvent,
   EngineHeights,
   ImportedKeys,
+  PaymentHold,
   SyncStatus,
   TakenAccount,
   WalletEngine,
@@ -42,6 +43,8 @@ import type {
 import { WalletServiceError } from "./error.ts";
 import type { HardwareWallet } from "./hardware-wallet.ts";
 import type { LedgerReads } from "./ledger-reads.ts";
+import { PaymentHolds } from "./payments/payment-holds.ts";
+import { storeOutcomes } from "./payments/removed-payments.ts";
 import { type AccountKeys, type AccountRecord, keysOf, storedKeys } from "./store/account-record.ts";
 import { openAuditEntries } from "./store/audit-entries.ts";
 import type { Tables } from "./store/tables.ts";
@@ -112,7 +115,17 @@ export class OpenedEngine extends EngineListMethods implements WalletEngine {
     };
     const writer = new TableWriter<Update>(connection, onFailure);
     const feed = new DepositFeed({ connection, tables, writer }, lastCursor, () => this.syncStatus.isSynced);
+    // A call that stores no transaction changes no log, so listeners would never see the failure that it has hidden.
+    const holds = new PaymentHolds(({ accountId, idempotencyKey }) => {
+      this.reads
+        .findPaymentLog(accountId, idempotencyKey)
+        .then((log) => {
+          if (log?.status === "failed") this.#emit({ type: "transactionLog", log });
+        })
+        .catch(onFailure);
+    });
     const queries = new Queries({
+      holds,
       tables,
       feed,
       accounts,
@@ -133,6 +146,7 @@ export class OpenedEngine extends EngineListMethods implements WalletEngine {
       ...options,
       writer,
       queries,
+      holds,
       openWallet: (wallet) =>
         options.openWallet({ ...wallet, store: walletStore, knownBlockCount: () => this.heights.network }),
       heights: () => this.heights,
@@ -250,8 +264,13 @@ export class OpenedEngine extends EngineListMethods implements WalletEngine {
       this.#admitted.remove(account);
       this.#follower.activate(id);
       await account.opened.close();
+      await storeOutcomes(this.#options, this.#context.queries.logs, account.opened);
       await this.#erase(id);
     });
+  }
+
+  holdPayment(payment: PaymentHold): Disposable {
+    return this.#context.holds.add(payment);
   }
 
   async transaction(logId: string): Promise<Tx | undefined> {

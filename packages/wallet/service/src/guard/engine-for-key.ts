@@ -75,6 +75,7 @@ export function engineForKey(engine: WalletEngine, guard: PayoutGuard, payer: Pa
     },
     transaction: async (logId) =>
       reveal(context, await engine.reads.transactionLog(logId), () => engine.transaction(logId)),
+    holdPayment: (payment) => engine.holdPayment(payment),
     nextDeposit: (...args) => engine.nextDeposit(...args),
     watch: (listener) => engine.watch(listener),
     takeOver: operatorOnly,

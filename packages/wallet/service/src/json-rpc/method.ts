@@ -13,6 +13,9 @@ import type { Results, WrittenBy } from "./values/results.ts";
 import * as results from "./values/results.ts";
 import { UnknownParameterLog } from "./values/unknown-parameters.ts";
 
+/** The parameters that identify a payment that a method may retry. */
+const keyedPayment = z.object({ accountId: z.string().optional(), idempotencyKey: z.string() });
+
 export interface MethodContext {
   /** The engine, restricted to what the caller's API key allows. */
   readonly engine: WalletEngine;
@@ -114,7 +117,11 @@ export function defineMethod<Fields extends Parameters>(
       const sent = parameters.membersOf(rawParams ?? {});
       const members = sent && withIdempotencyKey(sent);
       if (members !== undefined) unknownParameters.report(context.logger, members.keys());
-      return run(context, parameters.parseParams(schema, members ?? rawParams));
+      const values = parameters.parseParams(schema, members ?? rawParams);
+      // A method may wait for the network before it reaches the account.
+      const payment = name.startsWith("build_") ? keyedPayment.safeParse(values).data : undefined;
+      using _hold = payment && context.engine.holdPayment(payment);
+      return await run(context, values);
     },
   };
 }

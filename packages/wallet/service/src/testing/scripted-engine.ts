@@ -88,6 +88,7 @@ export class ScriptedEngine {
         ...{ networkBlockCount: 0n, syncedBlockCount: 0n, blocksBehind: 0n },
       },
       networkState: async () => ({ blockCount: 0n, txOutCount: 0n, blockVersion: 4, minimumFees: new Map() }),
+      holdPayment: () => ({ [Symbol.dispose]() {} }),
       watch: (listener) => {
         this.#listeners.add(listener);
         return () => this.#listeners.delete(listener);

@@ -35,6 +35,7 @@ import { receivedTxo } from "../views/txo-views.ts";
 import { findAttempt } from "./find-payment.ts";
 import { toNotSynced } from "./not-synced.ts";
 import { findOwnOutputs, type Movement, readOutflow, type Spender } from "./outflow.ts";
+import { ANY_CLAIM, type PaymentHolds } from "./payment-holds.ts";
 import { generatedKey, isKeyOfClaim, isKeyOfTransaction, keyOfTransaction } from "./payment-ids.ts";
 import { toUnknownOutcome } from "./unknown-outcome.ts";
 
@@ -46,6 +47,7 @@ const SENT_STATES: ReadonlySet<string> = new Set(["underWay", "refused", "abando
 
 export interface PaymentsContext extends AccountContext {
   readonly queries: Queries;
+  readonly holds: PaymentHolds;
   /** Splits an account's outputs if its pool is short. It never throws. */
   readonly refillPool: (accountId: string) => Promise<void>;
 }
@@ -83,6 +85,7 @@ export abstract class AccountPayments extends AccountListMethods implements Spen
   }
 
   async build(order: ServiceOrder): Promise<BuiltTransaction> {
+    using _hold = this.#hold(order.idempotencyKey);
     const { payees, options, idempotencyKey } = await this.#walletOrder(order);
     const building =
       canSign(this) && !order.isUnsigned
@@ -105,9 +108,10 @@ export abstract class AccountPayments extends AccountListMethods implements Spen
     { comment = order.comment, signal }: SubmitOptions = {},
   ): Promise<TransactionLog> {
     if (!canSign(this)) throw viewOnly();
+    using _hold = this.#hold(order.idempotencyKey);
     const { payees, options, idempotencyKey } = await this.#walletOrder(order);
     if (order.inputs === undefined) await this.#context.refillPool(this.id);
-    return this.#signed(idempotencyKey, comment, (wallet) =>
+    return await this.#signed(idempotencyKey, comment, (wallet) =>
       wallet.pay(payees, { ...options, ...(signal && { signal }) }),
     ).catch((error: unknown) => this.#reportFailure(error, idempotencyKey));
   }
@@ -199,8 +203,9 @@ export abstract class AccountPayments extends AccountListMethods implements Spen
 
   async claimGift(code: string, { subaddress = 0n }: ClaimOptions = {}): Promise<TransactionLog> {
     if (this.kind !== "full") throw viewOnly();
+    using _hold = this.#hold(ANY_CLAIM);
     await this.#track(subaddress);
-    return this.#logged("", undefined, (wallet) => wallet.gifts.claim(code, { subaddress }));
+    return await this.#logged("", undefined, (wallet) => wallet.gifts.claim(code, { subaddress }));
   }
 
   async acceptSigned(logId: string, tx: Tx): Promise<TransactionLog> {
@@ -383,6 +388,12 @@ export abstract class AccountPayments extends AccountListMethods implements Spen
     if (index !== undefined && !this.isTracked(index)) await this.lookAt(index);
   }
 
+  /** Hides a payment's failure during a call that may retry it. A call without a key starts a new payment. */
+  #hold(idempotencyKey: string | undefined): Disposable | undefined {
+    if (idempotencyKey === undefined) return undefined;
+    return this.#context.holds.add({ accountId: this.id, idempotencyKey });
+  }
+
   #read<T>(start: (queries: Queries) => Read<T>): Promise<T> {
     return readCurrent(this.#context, () => start(this.#context.queries));
   }
@@ -426,7 +437,7 @@ export abstract class AccountPayments extends AccountListMethods implements Spen
   async #signed(...step: Step): Promise<TransactionLog> {
     if (!this.isManagedByHardwareWallet) return this.#logged(...step);
     // Repeating a payment that was already built must work without the device.
-    const known = await this.#findLog(step[0]);
+    const known = (await this.#read(({ logs }) => logs.findPayment(this.id, step[0])))?.entry?.value.log;
     if (known === undefined || known.status === "failed") await this.syncWithHardwareWallet();
     for (;;) {
       const imports = this.keyImageImports;

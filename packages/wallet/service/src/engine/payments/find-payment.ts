@@ -8,7 +8,7 @@ import { type Tx, txHash, txOutHash } from "@mobilecoin-ts/transaction";
 import type { Read } from "../../database/program.ts";
 import type { AccountWallet } from "../accounts/account-wallet.ts";
 import type { SentOutputs, TransactionLog } from "../engine.ts";
-import type { LogRecord } from "../views/log-record.ts";
+import { type LogRecord, paysSame } from "../views/log-record.ts";
 import { txOutsOf } from "../views/payment-view.ts";
 import type { Queries } from "../views/queries.ts";
 
@@ -46,7 +46,7 @@ export class PaymentFinder {
       // A migrated log that was already final has no payment. Any other log without one was never adopted.
       const isMigrated = payment === undefined && log.status !== "signed";
       const isMatch = isMigrated
-        ? log.outputs.every(({ txOut }) => includes(publicKeys, txOut.publicKey))
+        ? log.outputs.every(({ txOut }) => tx.prefix.outputs.some((other) => paysSame(txOut, other)))
         : (await findAttempt(opened.wallet, tx))?.payment.id === log.idempotencyKey;
       if (isMatch) return this.#queries.describeLog(log);
     }

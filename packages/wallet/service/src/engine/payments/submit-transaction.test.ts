@@ -126,6 +126,29 @@ describe("a submitted transaction", () => {
   });
 });
 
+test.each(["pay", "build"] as const)(
+  "a payment does not fail while a call to %s may retry it",
+  async (call) => {
+    const { engine, account, build } = await openService();
+    const { id } = await build({ tombstoneBlock: engine.heights.network + 1n });
+    const events: string[] = [];
+    engine.watch((event) => event.type === "transactionLog" && events.push(event.log.status));
+    const gate = Promise.withResolvers<void>();
+    const authorize = vi.fn(() => gate.promise);
+    const retry = account[call]({ ...withdrawal, ...otherMemo, authorize });
+    await eventually(() => expect(authorize).toHaveBeenCalled());
+    network.append([]);
+    await eventually(() => expect(events).not.toEqual([]));
+    expect(events).not.toContain("failed");
+    expect((await engine.reads.transactionLog(id)).status).toBe("pending");
+    expect(await Array.fromAsync(engine.reads.transactionLogs({ status: "failed" }))).toEqual([]);
+    gate.reject(new Error("over the limit"));
+    await expect(retry).rejects.toThrow("over the limit");
+    expect((await engine.reads.transactionLog(id)).status).toBe("failed");
+    await eventually(() => expect(events.at(-1)).toBe("failed"));
+  },
+);
+
 describe("an error warns that the outcome is unknown", () => {
   const warning = {
     message: expect.stringContaining("do not send a new payment"),

@@ -38,6 +38,7 @@ export async function submitTransaction(
   submission: Submission,
 ): Promise<TransactionLog | undefined> {
   const { tx, payees, idempotencyKey, comment, signal } = submission;
+  using hold = engine.holdPayment({ publicKeys: tx.prefix.outputs.map(({ publicKey }) => publicKey) });
   const known = await engine.reads.findLogOfTransaction(tx);
   const payer = known?.accountId ?? (await ownerOfInputs(engine, tx));
   const accountId = submission.accountId ?? payer;
@@ -57,6 +58,8 @@ export async function submitTransaction(
     throw new WalletServiceError("InvalidArgument", "the transaction does not spend funds of account_id");
   }
   const log = known ?? (await account.register({ tx, payees, origin: "caller" }));
+  // The transaction has a log now, and `submit` must see whether that log has failed.
+  hold[Symbol.dispose]();
   return account.submit(log.id, { tx, ...(comment !== undefined && { comment }), ...(signal && { signal }) });
 }
 

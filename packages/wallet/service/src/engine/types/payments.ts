@@ -162,3 +162,11 @@ export interface LogFilter extends Page {
   readonly minBlockIndex?: BlockIndex;
   readonly maxBlockIndex?: BlockIndex;
 }
+
+/**
+ * Identifies the payments that a call may retry, by their idempotency key or by the public keys of their payees' outputs.
+ * A key without an `accountId` applies to all accounts.
+ */
+export type PaymentHold =
+  | { readonly accountId?: string | undefined; readonly idempotencyKey: string }
+  | { readonly publicKeys: readonly Uint8Array[] };

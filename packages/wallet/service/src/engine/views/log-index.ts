@@ -2,17 +2,17 @@
  * The table of logs, which indexes the wallets' journals for the APIs. A row is written whenever a wallet reports a change
  * of its payment, and is computed from that payment and its stored facts.
  *
- * Transactions that share a caller-supplied `tx_private_key` are separate payments with the same payee outputs. At most
- * one of them lands, so the APIs show them as one log: that of the payment that has progressed furthest.
+ * Transactions that share a caller-supplied `tx_private_key` are separate payments, and at most one of them lands. If they
+ * also pay the same amounts, the APIs show them as one log: that of the payment that has progressed furthest.
  */
-import { bytesToHex, equalBytes } from "@mobilecoin-ts/crypto";
+import { bytesToHex } from "@mobilecoin-ts/crypto";
 import type { Amount } from "@mobilecoin-ts/transaction";
 import type { Listing, Read, Write } from "../../database/program.ts";
 import { BATCH_SIZE, type FoundEntry, mapEntries, type Where, Window } from "../../database/table.ts";
 import type { LogFilter } from "../engine.ts";
 import { isKeyOfClaim, isKeyOfTransaction } from "../payments/payment-ids.ts";
 import type { IndexedLog, PaymentFacts, Tables } from "../store/tables.ts";
-import type { LogOutput, LogRecord } from "./log-record.ts";
+import { type LogOutput, type LogRecord, paysSame } from "./log-record.ts";
 import { nameLog } from "./payment-view.ts";
 
 /** An output that one of the service's accounts has created. */
@@ -65,12 +65,17 @@ export class LogIndex {
     const related = (yield* this.#findNamed(listPayees(log))).filter((entry) => entry.key !== key);
     const twins = related.filter(({ value }) => hasSamePayees(value.log, log));
     const value = { log, number: BigInt(number), listedId: undefined };
-    const leader = findLeader([value, ...twins.map((twin) => twin.value)]);
+    const members = [...twins.map((twin) => twin.value), value];
+    const leader = findLeader(members);
+    // The usual id may belong to a transaction that has the same output keys but other amounts.
+    const usualId = nameLog(log.outputs.map(({ txOut }) => txOut));
+    const named =
+      members.find((member) => member.log.id === usualId) ??
+      members.reduce((a, b) => (a.number < b.number ? a : b));
     const toEntry = (key: string, account: string, seq: number, member: IndexedLog) => {
-      const { id, idempotencyKey, status, isMerge, outputs } = member.log;
+      const { idempotencyKey, status, isMerge } = member.log;
       // Clients show every listed log as money sent. As in full-service, a gift claim appears only as a received output.
       const isListed = member === leader && !isKeyOfClaim(idempotencyKey);
-      const sharedId = twins.length > 0 ? nameLog(outputs.map(({ txOut }) => txOut)) : undefined;
       const hashes = {
         state: this.#tables.hash("status", status),
         listed: isListed ? this.#tables.hash("listed") : null,
@@ -81,7 +86,7 @@ export class LogIndex {
         account,
         seq,
         hashes,
-        value: { ...member, listedId: isListed ? (sharedId ?? id) : undefined },
+        value: { ...member, listedId: isListed ? named.log.id : undefined },
       };
     };
     // Placing a row can renumber others, so it follows the update of known rows.
@@ -180,8 +185,8 @@ export class LogIndex {
     yield* logs.list(where, (entries) => convert(entries.map(show)), window, "desc");
   }
 
-  /** Lists an account's logs that have a status, including those that `list` omits. */
-  listByStatus(accountId: string, status: string): Listing<LogRecord> {
+  /** Lists an account's logs, or only those that have a status. It includes the logs that `list` omits. */
+  listByStatus(accountId: string, status?: string): Listing<LogRecord> {
     return this.#tables.logs.list(
       this.#select(accountId, status),
       mapEntries(({ value }) => value.log),
@@ -233,16 +238,19 @@ function findLeader(members: readonly IndexedLog[]): IndexedLog | undefined {
   return members.toSorted(compareProgress)[0];
 }
 
-/** Orders logs from the furthest progress to the least. Of equally paid ones, the one that has the transaction is first. */
+/**
+ * Orders logs from the furthest progress to the least. Of paid ones, the one that has the transaction is first. Of failed
+ * ones, the one that can be retried under its key is first.
+ */
 function compareProgress(a: IndexedLog, b: IndexedLog): number {
-  const score = ({ log }: IndexedLog) =>
-    2 * PROGRESS.indexOf(log.status) - Number(log.isPaidByOther === true);
+  const score = ({ log: { status, idempotencyKey, isPaidByOther = false } }: IndexedLog) =>
+    2 * PROGRESS.indexOf(status) -
+    Number(status === "failed" ? isKeyOfTransaction(idempotencyKey) : isPaidByOther);
   return score(b) - score(a) || Number(a.number - b.number);
 }
 
 function hasSamePayees({ outputs: a }: LogRecord, { outputs: b }: LogRecord): boolean {
-  const isInB = ({ txOut }: LogOutput) =>
-    b.some((other) => equalBytes(other.txOut.publicKey, txOut.publicKey));
+  const isInB = ({ txOut }: LogOutput) => b.some((other) => paysSame(other.txOut, txOut));
   return a.length === b.length && a.every(isInB);
 }
 

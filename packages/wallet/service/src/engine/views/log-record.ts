@@ -1,4 +1,5 @@
 import { type PublicAddress, publicAddressCodec } from "@mobilecoin-ts/account";
+import { equalBytes } from "@mobilecoin-ts/crypto";
 import { type TxOut, txOutCodec } from "@mobilecoin-ts/transaction";
 import { type Codec, f, message } from "@mobilecoin-ts/wire";
 import type { LoggedOutput, TransactionLog, TransactionStatus } from "../engine.ts";
@@ -75,6 +76,13 @@ export const logRecordCodec: Codec<LogRecord> = message("TransactionLog", {
   isMerge: f.bool(17, { optional: true }),
   isPaidByOther: f.bool(18, { optional: true }),
 });
+
+/** Returns whether two outputs have the same public key, recipient and amount. Their memos and Fog hints may differ. */
+export function paysSame(a: TxOut, b: TxOut): boolean {
+  if (!equalBytes(a.publicKey, b.publicKey) || !equalBytes(a.targetKey, b.targetKey)) return false;
+  if (a.maskedAmount === undefined || b.maskedAmount === undefined) return false;
+  return equalBytes(a.maskedAmount.commitment, b.maskedAmount.commitment);
+}
 
 /** Converts a stored log to the form that the APIs use. */
 export function transactionLogOf(log: LogRecord): TransactionLog {

@@ -23,6 +23,7 @@ import type {
 } from "../engine.ts";
 import { WalletServiceError } from "../error.ts";
 import { readOutflow } from "../payments/outflow.ts";
+import type { PaymentHolds } from "../payments/payment-holds.ts";
 import type { StoredDeposit, Tables } from "../store/tables.ts";
 import { LogIndex } from "./log-index.ts";
 import { type LogRecord, transactionLogOf } from "./log-record.ts";
@@ -39,6 +40,7 @@ const UNCERTAIN_CURSOR = /^uncertain-(\d{1,20})$/;
 export interface QueryContext {
   readonly tables: Tables;
   readonly feed: DepositFeed;
+  readonly holds: PaymentHolds;
   /** The accounts by id, in the order in which they were added. */
   readonly accounts: ReadonlyMap<string, OpenedAccount>;
   /** Returns the transaction fee for each token, keyed by token id. */
@@ -215,10 +217,12 @@ export class Queries {
     });
   }
 
-  /** Converts a stored log. A failure is reported only while the account's wallet can vouch for it. */
+  /** Converts a stored log. A failure is reported only if the account's wallet can vouch for it and no call may retry it. */
   describeLog(log: LogRecord): TransactionLog {
-    const wallet = this.#context.accounts.get(log.accountId)?.opened;
-    const isUnconfirmed = log.status === "failed" && wallet?.mayRevise(log.idempotencyKey) === true;
+    if (log.status !== "failed") return transactionLogOf(log);
+    const { accounts, holds } = this.#context;
+    const wallet = accounts.get(log.accountId)?.opened;
+    const isUnconfirmed = holds.hide(log) || wallet === undefined || wallet.mayRevise(log.idempotencyKey);
     return transactionLogOf(isUnconfirmed ? { ...log, status: "pending" } : log);
   }
 

@@ -1,6 +1,7 @@
 import { ConnectError, type HandlerContext } from "@connectrpc/connect";
 import { addressesEqual, addressOfPrintable } from "@mobilecoin-ts/account";
 import { equalBytes } from "@mobilecoin-ts/crypto";
+import { Point } from "@mobilecoin-ts/curve";
 import { TaskQueue } from "@mobilecoin-ts/runtime";
 import type { SendPaymentRequest } from "@mobilecoin-ts/wire/gen/mobilecoind_api_pb";
 import type {
@@ -55,6 +56,7 @@ export function paymentCalls(daemon: Daemon) {
     }
     const sender = defaultSender(open.monitors.keyOf(monitor), options.senderSubaddress, outlays);
     const memo = memoFromApi(options.memo, sender);
+    using _hold = payer.holdPayment({ publicKeys: outlays.flatMap(listOutputKeys) });
     const proposal = outlays.some(({ txPrivateKey }) => txPrivateKey !== undefined)
       ? await keyedPayments.run(() => payOnce(open, payer, monitor, options, outlays, memo, deadline.signal))
       : await pay(
@@ -111,6 +113,12 @@ function watchDeadline(context: HandlerContext): Disposable & { readonly signal:
       ? undefined
       : setTimeout(abort, timeoutMs - Math.min(DEADLINE_MARGIN_MS, timeoutMs / 5));
   return { signal: controller.signal, [Symbol.dispose]: () => clearTimeout(timer) };
+}
+
+/** Returns the public key of an outlay's output if a `tx_private_key` determines it, and otherwise an empty list. */
+function listOutputKeys({ receiver, txPrivateKey }: Outlay): readonly Uint8Array[] {
+  const publicKey = txPrivateKey && Point.tryDecode(receiver.spendPublicKey)?.multiply(txPrivateKey);
+  return publicKey === undefined ? [] : [publicKey.encode()];
 }
 
 /** Sends a payment using the engine's coin selection, which waits for pending change if necessary. */

@@ -73,6 +73,58 @@ test("the receipt of a replaced transaction has the status of its payment, witho
   await synced(engine, network);
   await reaches(sent, VERIFIED);
   for (const lookup of lookups) expect(lookup).not.toHaveBeenCalled();
+
+  await client.removeMonitor({ monitorId: order.senderMonitorId });
+  expect(await statuses(sent)).toEqual(VERIFIED);
+  await client.addMonitor({ accountKey: accountKeyToApi(exchange), numSubaddresses: 2n });
+  await synced(engine, network);
+  expect(await statuses(sent)).toEqual(VERIFIED);
+});
+
+test("a pending payment has no outcome while its account is removed, because an import resumes it", async () => {
+  const { engine, client, order, statuses } = await openService();
+  network.fate = "forgotten";
+  const sent = await client.sendPayment(order);
+  await engine.removeAccount(engine.accounts[0]!.id);
+  await spendElsewhere(sent.txProposal!.inputList[0]!.txOut!.publicKey!.data);
+  expect(await statuses(sent)).toEqual(UNKNOWN);
+});
+
+test("a transaction is sent although its tx_private_key has paid another amount", async () => {
+  const { engine, client, order, utxos, statuses, reaches } = await openService();
+  const txPrivateKey = new Uint8Array(32).fill(5);
+  const [ten, twenty] = await Promise.all(
+    (await utxos()).map(async (input, i) => {
+      const outlayList = [{ ...outlay, value: BigInt(i + 1) * outlay.value, txPrivateKey }];
+      return {
+        txProposal: (await client.generateTx({ ...order, outlayList, inputList: [input] })).txProposal!,
+      };
+    }),
+  );
+  const paid = await client.submitTx(ten!);
+  await reaches(paid, VERIFIED);
+  await expect(client.submitTx(twenty!)).rejects.toThrow("do not pay it again");
+  expect(network.proposed.at(-1)).not.toEqual(network.proposed[0]);
+  expect(await Array.fromAsync(engine.reads.transactionLogs())).toHaveLength(2);
+  expect(await statuses(paid)).toEqual(VERIFIED);
+});
+
+test("a failed payment has no outcome during a call with its tx_private_key", async () => {
+  const { client, order, statuses, reaches } = await openService();
+  const keyed = { ...order, outlayList: [{ ...outlay, txPrivateKey: new Uint8Array(32).fill(5) }] };
+  network.fate = "forgotten";
+  const sent = await client.sendPayment({ ...keyed, tombstone: 3n });
+  network.append([]);
+  const expired = [TxStatus.TombstoneBlockExceeded, TxStatus.TombstoneBlockExceeded];
+  await reaches(sent, expired);
+  const rings = Promise.withResolvers<never>();
+  const query = vi.spyOn(network, "provenTxOuts").mockReturnValue(rings.promise);
+  const retry = client.sendPayment(keyed);
+  await eventually(() => expect(query).toHaveBeenCalled());
+  expect(await statuses(sent)).toEqual(UNKNOWN);
+  rings.reject(new Error("the node is down"));
+  await expect(retry).rejects.toThrow();
+  expect(await statuses(sent)).toEqual(expired);
 });
 
 test("a transaction that lost its input fails, unless another one creates its output", async () => {

@@ -2,6 +2,7 @@ import { equalBytes } from "@mobilecoin-ts/crypto";
 import { txOutHash, validateConfirmationNumber } from "@mobilecoin-ts/transaction";
 import { TxStatus } from "@mobilecoin-ts/wire/gen/mobilecoind_api_pb";
 import type { TransactionLog, WalletEngine } from "../../engine/engine.ts";
+import { findOutcome } from "../../engine/payments/removed-payments.ts";
 import type { Daemon } from "../daemon.ts";
 import { invalidArgument } from "../errors.ts";
 import type { Calls } from "./calls.ts";
@@ -33,7 +34,10 @@ export function statusCalls(daemon: Daemon) {
         tombstone,
       };
       const log = await engine.reads.findLogOfReceipt(receipt);
-      if (log === undefined) return { status: await readSenderStatus(engine, receipt) };
+      if (log === undefined)
+        return {
+          status: await readUnlogged(engine, receipt.publicKeys, () => readSenderStatus(engine, receipt)),
+        };
       const hasLostInput = log.status === "failed" && (await hasSpentInput(engine, log));
       return {
         status: hasLostInput
@@ -51,7 +55,9 @@ export function statusCalls(daemon: Daemon) {
       const log = await engine.reads.findLogOfReceipt({ publicKeys: [publicKey], txOutHash: hash });
       const status = log
         ? toStatus(engine, log, tombstone)
-        : await readReceiverStatus(engine, publicKey, hash, tombstone);
+        : await readUnlogged(engine, [publicKey], () =>
+            readReceiverStatus(engine, publicKey, hash, tombstone),
+          );
       if (status !== TxStatus.Verified || monitorId.length === 0) return { status };
       if (monitorId.length !== 32) throw invalidArgument("monitor_id");
       const { viewPrivateKey } = monitors.keyOf(monitors.get(monitorId));
@@ -73,6 +79,18 @@ function toStatus({ heights }: WalletEngine, { status }: TransactionLog, tombsto
 async function hasSpentInput({ reads }: WalletEngine, { inputs }: TransactionLog): Promise<boolean> {
   for (const { txoId: id } of inputs) if ((await reads.findTxo({ id }))?.status === "spent") return true;
   return false;
+}
+
+/** Returns the status of a receipt that has no log. It may belong to a payment of an account that was removed. */
+async function readUnlogged(
+  { records }: WalletEngine,
+  publicKeys: readonly Uint8Array[],
+  readLedger: () => Promise<TxStatus>,
+): Promise<TxStatus> {
+  const outcome = await findOutcome(records, publicKeys);
+  if (outcome === "succeeded") return TxStatus.Verified;
+  const status = await readLedger();
+  return outcome === "pending" && status !== TxStatus.Verified ? TxStatus.Unknown : status;
 }
 
 async function readSenderStatus(
