@@ -4,7 +4,7 @@ import type { GuardEntry } from "./guard-entry.ts";
 import { DAY_MS } from "./limit-usage.ts";
 
 /** How long after its request an approval can be granted and used, in milliseconds. */
-const APPROVAL_MS = DAY_MS;
+export const APPROVAL_MS = DAY_MS;
 
 /** How long approvals and their changes are kept in memory, in milliseconds. */
 export const MEMORY_MS = 2 * DAY_MS;
@@ -47,6 +47,14 @@ export class Approvals {
     return Array.from(this.#byId.values(), (approval) => {
       const isOpen = approval.status === "pending" || approval.status === "approved";
       return isOpen && now >= approval.expiresAt ? { ...approval, status: "expired" } : approval;
+    });
+  }
+
+  /** Returns whether an approval without an idempotency key was requested by `time`, and may still release a payment. */
+  hasUnkeyed(time: number, now: number): boolean {
+    return this.list(now).some(({ payout, status, askedAt, expiresAt }) => {
+      if (payout.idempotencyKey !== undefined || askedAt > time) return false;
+      return status === "approved" || (status === "used" && now < expiresAt);
     });
   }
 

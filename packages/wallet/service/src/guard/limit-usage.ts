@@ -13,6 +13,9 @@ import { type Payout, valuesOf } from "./payout.ts";
 
 export const DAY_MS = 86_400_000;
 
+/** The author of the audit log entries for spending that cannot be attributed to an API key. */
+export const LEDGER = "ledger";
+
 /** Identifies a payment by the key under which it is stored. */
 export type PaymentId = Pick<Payout, "accountId" | "idempotencyKey">;
 
@@ -40,7 +43,10 @@ export class LimitUsage {
     if (payout === undefined) return;
     const name = namePayment(payout);
     if (action === "outflow_found") this.#getDay(at).outflows.set(name, payout);
-    if (action === "payout_void") remove(this.#getKey(by, at), name);
+    if (action === "payout_void") {
+      if (by === LEDGER) this.#getDay(at).outflows.delete(name);
+      else remove(this.#getKey(by, at), name);
+    }
     if (action !== "payout_allowed") return;
     const usage = this.#getKey(by, at);
     // At most one of a payment's transactions can enter the ledger, so the most expensive one counts.

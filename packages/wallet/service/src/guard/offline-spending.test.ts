@@ -4,6 +4,7 @@ import type { EngineEvent, TxoFilter, WalletEngine } from "../engine/engine.ts";
 import { AuditLog } from "./audit-log.ts";
 import { DAY_MS } from "./limit-usage.ts";
 import { OfflineSpending } from "./offline-spending.ts";
+import { payoutOf } from "./payout.ts";
 
 const clock = { time: 0, now: () => clock.time, sleep: async () => {} };
 const stored = new Map<string, Uint8Array>();
@@ -62,6 +63,13 @@ async function start(hasLimits = true) {
   const spending = await OfflineSpending.open({ engine, log, clock, hasLimits });
   return {
     account,
+    log,
+    async approve(approval: number, idempotencyKey?: string) {
+      const fee = { value: 1n, tokenId: 0n };
+      const payout = payoutOf({ accountId: "hot", idempotencyKey }, { payees: [], fee });
+      await log.add({ by: "teller", action: "approval_asked", payout, approval });
+      await log.add({ by: "manager", action: "approval_given", approval });
+    },
     importAccount: (nextBlockIndex: bigint) => accounts.push(createAccount("new", nextBlockIndex)),
     /** Returns the amount that counts against every key, or the error code. */
     count: () =>
@@ -162,4 +170,68 @@ test("a rescan lowers the total only once it has finished, but raises it immedia
   expect(await service.count()).toBe(6n);
   service.account.nextBlockIndex = 30n;
   expect(await service.count()).toBe(4n);
+});
+
+test("spending that a log explains later is retracted, but not during a rescan", async () => {
+  const service = await restore();
+  await service.count();
+  await service.approve(1);
+  spends.delete(10n);
+  network.blockCount = 30n;
+  expect(await service.count()).toBe(5n);
+  service.account.nextBlockIndex = 30n;
+  expect([await service.count(), await service.count(), await (await start()).count()]).toEqual([0n, 0n, 0n]);
+  expect(service.log.approval(1)?.status).toBe("approved");
+  expect(entries).toHaveLength(4);
+});
+
+test("an API key cannot retract spending by voiding a payment of the same name", async () => {
+  const service = await restore();
+  await service.count();
+  const [found] = await service.log.read(0, 1);
+  await service.log.add({ by: "teller", action: "payout_void", payout: found?.value.payout });
+  expect(service.log.usage.findOutflow(found!.value.payout!, clock.time)).toBeDefined();
+});
+
+/** Grants an approval, restores at 23:50, and sets the clock to 00:05. */
+async function restoreBeforeMidnight(idempotencyKey?: string) {
+  await (await start()).approve(1, idempotencyKey);
+  clock.time = Date.UTC(2026, 0, 5, 23, 50);
+  const service = await restore();
+  await service.reportBlocks(20n);
+  clock.time = Date.UTC(2026, 0, 6, 0, 5);
+  return service;
+}
+
+test.each([0, 1, 2])(
+  "an approval from the backup expires after midnight and %i restarts",
+  async (restarts) => {
+    let service = await restoreBeforeMidnight();
+    for (let i = 0; i < restarts; i++) {
+      service = await start();
+      await service.reportBlocks(20n);
+    }
+    expect([await service.count(), service.log.approval(1)?.status]).toEqual([0n, "expired"]);
+    await service.approve(2);
+    expect([await service.count(), service.log.approval(2)?.status]).toEqual([0n, "approved"]);
+  },
+);
+
+test("yesterday's gap does not count today's spending a second time", async () => {
+  await restoreBeforeMidnight();
+  spends.set(20n, 2n);
+  network.blockCount = 21n;
+  expect(await (await start()).count()).toBe(2n);
+});
+
+test.each([
+  [undefined, "NotSynced"],
+  ["order 7", 0n],
+])("after midnight, a stalled sync and an approval with the key %s result in %s", async (key, result) => {
+  const service = await restoreBeforeMidnight(key);
+  network.state = "unreachable";
+  expect(await service.count()).toBe(result);
+  clock.time = Date.UTC(2026, 0, 6, 12);
+  await service.approve(2);
+  expect(await service.count()).toBe(0n);
 });

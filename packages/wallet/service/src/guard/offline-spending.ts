@@ -4,8 +4,9 @@ import type { ServiceAccount, WalletEngine } from "../engine/engine.ts";
 import { WalletServiceError } from "../engine/error.ts";
 import { milliseconds } from "../records/shapes.ts";
 import { StoredValue } from "../records/stored-value.ts";
+import { APPROVAL_MS } from "./approvals.ts";
 import type { AuditLog } from "./audit-log.ts";
-import { dayOf } from "./limit-usage.ts";
+import { dayOf, LEDGER } from "./limit-usage.ts";
 import { amountsOf, hasSameTerms, isAtMost, payoutOf } from "./payout.ts";
 import { UnloggedSpending } from "./unlogged-spending.ts";
 
@@ -25,6 +26,11 @@ interface Gap {
 
 const gap = struct<Gap>({ from: ["from", u64], to: ["to", u64], foundAt: ["found_at", milliseconds] });
 
+interface TrackedGap extends Gap {
+  /** The accounts whose spending since the start of the gap has been counted. */
+  readonly counted: WeakMap<ServiceAccount, UnloggedSpending>;
+}
+
 interface Options {
   readonly engine: WalletEngine;
   readonly log: AuditLog;
@@ -37,7 +43,8 @@ interface Options {
  * Enforces daily limits after a restore. Payments sent after a backup was taken are missing from the backup, but they
  * appear in the ledger. No reported height proves that all of them are visible, but all were sent before the service
  * started. Until the end of the UTC day on which it started, any unlogged spending from that day after the last
- * checkpoint therefore counts against every key's limit.
+ * checkpoint therefore counts against every key's limit. Approvals outlast that day, so the search continues for as long
+ * as the store has an earlier approval that such spending may have used.
  */
 export class OfflineSpending implements Disposable {
   readonly #options: Options;
@@ -48,12 +55,10 @@ export class OfflineSpending implements Disposable {
   readonly #checkpoint: StoredValue<bigint>;
   readonly #storedGaps: StoredValue<readonly Gap[]>;
   readonly #queue = new TaskQueue();
-  /** The accounts whose spending has been counted. */
-  readonly #counted = new WeakMap<ServiceAccount, UnloggedSpending>();
   /** The accounts that the store had at startup. */
   readonly #restored: ReadonlySet<ServiceAccount>;
   #unwatch = () => {};
-  #gap: Gap | undefined;
+  #gaps: readonly TrackedGap[] = [];
   /** The block count at the start of the latest offline period. Cleared once the network's height is known. */
   #openFrom: bigint | undefined;
   #storedAt = Number.NEGATIVE_INFINITY;
@@ -84,7 +89,7 @@ export class OfflineSpending implements Disposable {
   }
 
   /**
-   * Updates the audit log with the spending since the start of today's gap. That includes accounts that have been
+   * Updates the audit log with the spending since the start of each relevant gap. That includes accounts that have been
    * imported since, and spending that new blocks, addresses or key images have revealed.
    *
    * @throws WalletServiceError `NotSynced` until the restored accounts have scanned the gap, and while the ledger is not
@@ -92,16 +97,21 @@ export class OfflineSpending implements Disposable {
    */
   count(): Promise<void> {
     return this.#queue.run(async () => {
-      const { engine, clock } = this.#options;
+      const { engine, log, clock } = this.#options;
       await this.#recordGap();
-      const gap = this.#gap;
-      if (gap === undefined || dayOf(gap.foundAt) !== dayOf(clock.now())) return;
+      const now = clock.now();
+      const gaps = this.#gaps.filter(
+        ({ foundAt }) => dayOf(foundAt) === dayOf(now) || log.requests.hasUnkeyed(foundAt, now),
+      );
+      if (gaps.length === 0) return;
       const blockCount: bigint = (await engine.networkState()).blockCount;
-      // The height at startup may have been overstated.
-      const end = gap.to < blockCount ? gap.to : blockCount;
-      for (const account of engine.accounts) {
-        if (account.nextBlockIndex >= end) await this.#countAccount(account, gap.from, blockCount);
-        else if (this.#restored.has(account) && !this.#counted.has(account)) throw notSynced(end);
+      for (const gap of gaps) {
+        // The height at startup may have been overstated.
+        const end = gap.to < blockCount ? gap.to : blockCount;
+        for (const account of engine.accounts) {
+          if (account.nextBlockIndex >= end) await this.#countAccount(account, gap, blockCount);
+          else if (this.#restored.has(account) && !gap.counted.has(account)) throw notSynced(end);
+        }
       }
       const { state, isReady } = engine.syncStatus;
       if (state === "ledgerBehind" && !isReady) throw notSynced(blockCount);
@@ -117,41 +127,48 @@ export class OfflineSpending implements Disposable {
     this.#unwatch();
   }
 
-  /** Stores the latest offline period, merged with any earlier one from today. */
+  /** Stores the latest offline period, merged with any earlier one from today. Yesterday's is kept for its approvals. */
   async #recordGap(): Promise<void> {
     const openFrom = this.#openFrom;
     if (openFrom === undefined) return;
     const { engine, clock } = this.#options;
     const { blockCount: to } = await engine.networkState();
     const foundAt = clock.now();
-    [this.#gap] = await this.#storedGaps.update((stored = []) => {
-      const earlier = stored.find(
-        (known) => dayOf(known.foundAt) === dayOf(foundAt) && known.from < openFrom,
-      );
-      return [{ from: earlier?.from ?? openFrom, to, foundAt }];
+    const gaps = await this.#storedGaps.update((stored = []) => {
+      const today = stored.find((known) => dayOf(known.foundAt) === dayOf(foundAt) && known.from < openFrom);
+      const from = today?.from ?? openFrom;
+      const earlier = stored.filter((known) => known.from < from && foundAt < known.foundAt + APPROVAL_MS);
+      return [{ from, to, foundAt }, ...earlier];
     });
+    this.#gaps = gaps.map((gap) => ({ ...gap, counted: new WeakMap() }));
     this.#openFrom = undefined;
     // The gap covers these blocks now. Use the local height, because a node may overstate the network's.
     await this.#storeCheckpoint(engine.heights.local);
   }
 
-  async #countAccount(account: ServiceAccount, from: bigint, blockCount: bigint): Promise<void> {
+  async #countAccount(account: ServiceAccount, gap: TrackedGap, blockCount: bigint): Promise<void> {
     const { engine, log, clock } = this.#options;
+    const { from, foundAt, counted } = gap;
     const isSynced = account.nextBlockIndex >= blockCount;
-    const now = clock.now();
     const spending =
-      this.#counted.get(account) ?? new UnloggedSpending(engine.reads, account, from, dayOf(now));
-    const payees = (await spending.read())?.map((amount) => ({ to: undefined, amount }));
-    if (payees !== undefined) {
-      const request = { accountId: account.id, idempotencyKey: `blocks from ${from}` };
+      counted.get(account) ?? new UnloggedSpending(engine.reads, account, from, dayOf(foundAt));
+    const amounts = await spending.read();
+    const now = clock.now();
+    const request = { accountId: account.id, idempotencyKey: `blocks from ${from}` };
+    const known = log.usage.findOutflow(request, now);
+    // A rescan sees only part of the spending until it has finished, so it must not lower the total.
+    if (amounts !== undefined) {
+      // An entry without amounts expires approvals, but does not count against limits.
+      const payees =
+        dayOf(foundAt) === dayOf(now) ? amounts.map((amount) => ({ to: undefined, amount })) : [];
       const payout = payoutOf(request, { payees, fee: { value: 0n, tokenId: 0n } });
-      const known = log.usage.findOutflow(payout, now);
-      // A rescan sees only part of the spending until it has finished, so it must not lower the total.
       const isCounted =
         known !== undefined && (isSynced ? hasSameTerms(known, payout) : isAtMost(payout, amountsOf(known)));
-      if (!isCounted) await log.add({ by: "ledger", action: "outflow_found", payout });
+      if (!isCounted) await log.add({ by: LEDGER, action: "outflow_found", payout });
+    } else if (known !== undefined && isSynced) {
+      await log.add({ by: LEDGER, action: "payout_void", payout: known });
     }
-    this.#counted.set(account, spending);
+    counted.set(account, spending);
   }
 
   async #advance(blockCount: bigint): Promise<void> {

@@ -1,6 +1,14 @@
 import { FIRST_RESERVED_SUBADDRESS } from "@mobilecoin-ts/account";
+import { equalBytes, utf8 } from "@mobilecoin-ts/crypto";
 import { beforeEach, expect, test } from "vitest";
-import type { ServiceAccount, TransactionLog, Txo, TxoFilter, WalletReads } from "../engine/engine.ts";
+import type {
+  ServiceAccount,
+  TransactionLog,
+  Txo,
+  TxoFilter,
+  TxoKey,
+  WalletReads,
+} from "../engine/engine.ts";
 import { DAY_MS } from "./limit-usage.ts";
 import { UnloggedSpending } from "./unlogged-spending.ts";
 
@@ -21,7 +29,10 @@ beforeEach(() => {
         block === undefined ? blocks.includes(txo.spentBlockIndex ?? -1n) : txo.receivedBlockIndex === block,
       );
     },
-    findTxo: async ({ id }: { id: string }) => txos.find((txo) => txo.id === id),
+    findTxo: async (by: TxoKey) =>
+      txos.find(({ id, txOut }) =>
+        "id" in by ? id === by.id : txOut && equalBytes(txOut.publicKey, by.publicKey),
+      ),
     findSpendingLogs: async (ids: string[]) =>
       logs.filter(({ inputs }) => inputs?.some(({ txoId }) => ids.includes(txoId))),
   };
@@ -45,6 +56,7 @@ const spend = (id: string, value: bigint, spentBlockIndex: bigint) =>
 const receive = (id: string, value: bigint, receivedBlockIndex: bigint, more: Partial<Txo> = {}) =>
   txos.push({
     id,
+    txOut: { publicKey: utf8(id) } as Txo["txOut"],
     amount: { value, tokenId: 0n },
     receivedBlockIndex,
     subaddressIndex: FIRST_RESERVED_SUBADDRESS,
@@ -56,7 +68,8 @@ const addLog = (more: Partial<TransactionLog>, change = "change") =>
     status: "succeeded",
     inputs: [{ txoId: "input" }],
     outputs: [],
-    change: [{ txoId: change }],
+    // Over Fog, a received output has a different id than the output that was built.
+    change: [{ txoId: `built ${change}`, publicKey: utf8(change) }],
     submittedBlockIndex: 210n,
     finalizedBlockIndex: 210n,
     ...more,

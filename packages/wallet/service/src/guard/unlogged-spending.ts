@@ -1,5 +1,6 @@
 import { setImmediate } from "node:timers/promises";
 import { FIRST_RESERVED_SUBADDRESS } from "@mobilecoin-ts/account";
+import { bytesToHex } from "@mobilecoin-ts/crypto";
 import { type Amount, decryptMemo, parseMemo, TransactionError } from "@mobilecoin-ts/transaction";
 import type { ServiceAccount, TransactionLog, Txo, WalletReads } from "../engine/engine.ts";
 import { dayOf } from "./limit-usage.ts";
@@ -17,6 +18,8 @@ interface BlockSpending {
 /**
  * Finds what an account has spent on one UTC day, from a given block on, through transactions that were not submitted from
  * this store. Each block is read once, unless new addresses, key images or a rescan change the account's past.
+ *
+ * A log's outputs are matched by public key. Fog omits part of an output, so its id changes when it is received.
  */
 export class UnloggedSpending {
   readonly #reads: WalletReads;
@@ -103,11 +106,15 @@ export class UnloggedSpending {
     const time = received[0]?.receivedAt;
     if (time !== undefined && dayOf(Number(time) * 1000) < this.#day) return { amounts: [], mayChange };
     const logged = new Set(
-      landed.flatMap(({ outputs, change }) => [...outputs, ...change]).map(({ txoId }) => txoId),
+      landed
+        .flatMap(({ outputs, change }) => [...outputs, ...change])
+        .map(({ publicKey }) => bytesToHex(publicKey)),
     );
     const amounts: Amount[] = [];
     for (const [tokenId, ofToken] of Map.groupBy(inputs, ({ amount }) => amount.tokenId)) {
-      const outputs = received.filter(({ id, amount }) => amount.tokenId === tokenId && !logged.has(id));
+      const outputs = received.filter(
+        ({ txOut, amount }) => amount.tokenId === tokenId && !logged.has(bytesToHex(txOut.publicKey)),
+      );
       const value = totalOf(ofToken) - changeAmong(outputs, totalOf(ofToken));
       if (value > 0n) amounts.push({ tokenId, value });
     }
@@ -125,8 +132,8 @@ export class UnloggedSpending {
     if (status === "failed" || log.isSubmittedElsewhere) return false;
     if (submittedBlockIndex === undefined || submittedBlockIndex > block) return false;
     if (status === "succeeded") return finalizedBlockIndex === block;
-    for (const { txoId: id } of [...outputs, ...change])
-      if ((await this.#reads.findTxo({ id }))?.receivedBlockIndex === block) return true;
+    for (const { publicKey } of [...outputs, ...change])
+      if ((await this.#reads.findTxo({ publicKey }))?.receivedBlockIndex === block) return true;
     return false;
   }
 }
