@@ -16,6 +16,7 @@ export function depositSource(engine: WalletEngine): FeedSource {
     name: "deposit",
     read: async (after, limit) =>
       (await engine.reads.deposits(after, limit)).map((deposit) => ({
+        // The public key would be the same over Fog, but receivers have stored these ids, so they must not change.
         id: `deposit_${deposit.txoId}`,
         cursor: deposit.cursor,
         json: JSON.stringify(depositModel(deposit)),

@@ -1,6 +1,9 @@
 /** One event of a feed, in the form that every transport delivers. */
 export interface FeedItem {
-  /** The id by which receivers detect duplicates. It stays the same after a restore, even if the cursors change. */
+  /**
+   * The id by which receivers detect duplicates. It stays the same after a restore, even if the cursors change. A
+   * deposit's id differs between a ledger and Fog, but its `public_key` does not.
+   */
   readonly id: string;
   /** The cursor that resumes the feed after this event. */
   readonly cursor: string;

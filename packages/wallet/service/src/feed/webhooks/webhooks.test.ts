@@ -100,7 +100,9 @@ test("delivers signed deposits in order, starting from when the webhook was adde
   scripted.deposit(depositOf(1), depositOf(2));
   await eventually(() => expect(receiver.cursors).toEqual(["c1", "c2"]));
   const [{ headers, body }] = receiver.messages as [Message];
+  // Receivers have stored ids in this format, and need the public key if the service moves between a ledger and Fog.
   expect(headers["webhook-id"]).toBe("deposit_txo1");
+  expect(JSON.parse(body)).toMatchObject({ public_key: "01".repeat(32) });
   const now = clock.time / 1000;
   expect(isWebhookGenuine(secret, headers, body, now)).toBe(true);
   expect(isWebhookGenuine(secret, headers, `${body} `, now)).toBe(false);
