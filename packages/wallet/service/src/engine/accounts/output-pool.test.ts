@@ -54,6 +54,9 @@ test("fills a larger pool from small outputs, and payments do not consolidate it
   const countUnspent = async () =>
     (await Array.fromAsync(engine.reads.txos(account.id, { status: "unspent" }))).length;
   expect(await countUnspent()).toBe(40);
+  expect(
+    await Array.fromAsync(engine.reads.txos(account.id, { status: "unspent" }), (txo) => txo.subaddressIndex),
+  ).toEqual(Array(40).fill(0n));
   expect(account.balances().get(0n)?.maxSpendable).toBeGreaterThan(8_750n * MOB);
   expect((await account.pay({ payees })).inputs).toHaveLength(1);
 });

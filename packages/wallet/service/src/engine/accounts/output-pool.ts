@@ -79,8 +79,9 @@ export class OutputPool {
           };
           const idempotencyKey = generatedKey();
           state.splits = [...state.splits, idempotencyKey];
-          const options = { idempotencyKey, inputs: [txo.txOut.publicKey], signal };
-          // The change is the last piece. If a payment has spent the output meanwhile, the next refill splits another one.
+          // The change is the last piece. It goes to the main address too, because monitors do not see the change subaddress.
+          const options = { idempotencyKey, inputs: [txo.txOut.publicKey], changeTo: 0n, signal };
+          // If a payment has spent the output meanwhile, the next refill splits another one.
           await wallet.pay(Array(pieces - 1).fill(payee), options).catch((error: unknown) => {
             if (!(error instanceof SdkError && error.is("SpentByAnotherPayment"))) throw error;
           });
