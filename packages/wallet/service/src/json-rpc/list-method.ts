@@ -24,7 +24,7 @@ interface ListOptions<Fields extends Parameters, T> {
   readonly summary: string;
   readonly params?: Fields;
   readonly result: ListResult<T>;
-  readonly run: (context: MethodContext, params: ValuesOf<Fields>) => AsyncIterable<T>;
+  readonly run: (context: MethodContext, params: ValuesOf<Fields>) => AsyncIterable<T> | Iterable<T>;
   /** Returns the page of the sorted ids to list. By default, all ids are listed in the order of the map. */
   readonly selectIds?: (params: ValuesOf<Fields>) => Required<Page>;
 }
@@ -47,7 +47,7 @@ export function listMethod<Fields extends Parameters, T>(
 /** Serializes a list. Skipped entries yield empty pieces, so that the consumer can let other calls run. */
 async function* writeList<T>(
   { ids, map, item, identify }: ListResult<T>,
-  items: AsyncIterable<T>,
+  items: AsyncIterable<T> | Iterable<T>,
   page: Required<Page> | undefined,
 ): JsonText {
   const written = new IdList();

@@ -1,9 +1,10 @@
+import { listMethod } from "../list-method.ts";
 import { method } from "../method.ts";
 import { accountModel, coverageModel } from "../models/account.ts";
 import { balancesModel } from "../models/amounts.ts";
 import { blockHeights } from "../models/network-status.ts";
 import * as take from "../values/parameters.ts";
-import { bool, decimal, listOf, mapOf, text } from "../values/results.ts";
+import { bool, decimal } from "../values/results.ts";
 import { settled } from "./settled.ts";
 
 const accountStatus = (name: "get_account_status" | "get_balance", summary: string) =>
@@ -24,18 +25,12 @@ const accountStatus = (name: "get_account_status" | "get_balance", summary: stri
   });
 
 export const accountMethods = [
-  method("get_accounts", {
+  listMethod("get_accounts", {
     summary: "Lists the accounts, oldest first.",
     params: { offset: take.withDefault(take.count, 0), limit: take.optional(take.count) },
-    result: { accountIds: listOf(text), accountMap: mapOf(accountModel) },
-    run({ engine }, { offset, limit }) {
-      const end = limit === undefined ? undefined : offset + limit;
-      const accounts = engine.accounts.slice(offset, end);
-      return {
-        accountIds: accounts.map(({ id }) => id),
-        accountMap: accounts.map((account) => [account.id, account] as const),
-      };
-    },
+    result: { ids: "accountIds", map: "accountMap", item: accountModel, identify: ({ id }) => id },
+    run: ({ engine }, { offset, limit }) =>
+      engine.accounts.slice(offset, limit === undefined ? undefined : offset + limit),
   }),
   accountStatus("get_account_status", "Returns an account, its balances by token and its sync progress."),
   accountStatus("get_balance", "An alias of get_account_status."),

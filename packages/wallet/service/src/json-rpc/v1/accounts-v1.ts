@@ -1,5 +1,6 @@
 import { MOB_TOKEN_ID } from "@mobilecoin-ts/transaction";
 import type { ServiceAccount, TokenBalance, WalletEngine } from "../../engine/engine.ts";
+import { listMethod } from "../list-method.ts";
 import { method } from "../method.ts";
 import { findAssigned } from "../methods/addresses.ts";
 import { knownBlocks, totalBalances } from "../methods/network.ts";
@@ -44,18 +45,11 @@ function balanceOf(
   };
 }
 
-const accountList = { accountIds: listOf(text), accountMap: mapOf(accountV1Model) };
-
-const allAccounts = ({ accounts }: WalletEngine) => ({
-  accountIds: accounts.map(({ id }) => id),
-  accountMap: accounts.map((account) => [account.id, account] as const),
-});
-
 export const accountMethodsV1 = [
-  method("get_all_accounts", {
+  listMethod("get_all_accounts", {
     summary: "Lists all accounts, oldest first.",
-    result: accountList,
-    run: ({ engine }) => allAccounts(engine),
+    result: { ids: "accountIds", map: "accountMap", item: accountV1Model, identify: ({ id }) => id },
+    run: ({ engine }) => engine.accounts,
   }),
   method("get_account", {
     summary: "Returns an account.",
@@ -141,7 +135,8 @@ export const accountMethodsV1 = [
         totalSpentPmob: decimal,
         totalSecretedPmob: decimal,
         totalOrphanedPmob: decimal,
-        ...accountList,
+        accountIds: listOf(text),
+        accountMap: mapOf(accountV1Model),
       }),
     },
     run({ engine }) {
@@ -155,7 +150,8 @@ export const accountMethodsV1 = [
           totalSpentPmob: total.spent,
           totalSecretedPmob: total.secreted,
           totalOrphanedPmob: total.orphaned,
-          ...allAccounts(engine),
+          accountIds: engine.accounts.map(({ id }) => id),
+          accountMap: engine.accounts.map((account) => [account.id, account] as const),
         },
       };
     },
