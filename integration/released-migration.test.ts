@@ -4,7 +4,12 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { type FogAccess, memoryStore, type Store } from "@mobilecoin-ts/sdk";
 import { lmdbStore, readLmdbStore } from "@mobilecoin-ts/sdk/files";
-import { openEngine, startWalletService, type WalletEngine } from "@mobilecoin-ts/wallet-service";
+import {
+  backUpWalletService,
+  openEngine,
+  startWalletService,
+  type WalletEngine,
+} from "@mobilecoin-ts/wallet-service";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { z } from "zod";
 import { MemoryFogNetwork } from "../packages/wallet/sdk/src/testing/memory-fog-network.ts";
@@ -121,6 +126,24 @@ describeReleases(
       expect(await readOldStore()).toEqual({ version: 2, records: 1 });
       rmSync(join(folder, "wallet/wallet.sqlite"));
       await expect(start(expected.passphrase)).rejects.toMatchObject({ code: "StoreDamaged" });
+    });
+
+    test("migrates past an empty SQLite file, and deletes nothing after a rollback has left two stores", async () => {
+      const folder = join(directory, "rollback");
+      const [released, lmdbFile] = [join(directory, "service"), join(folder, "wallet/data.mdb")];
+      cpSync(released, folder, { recursive: true });
+      writeFileSync(join(folder, "wallet/wallet.sqlite"), "");
+      const start = () => startWalletService({ folder, passphrase: expected.passphrase, network, port: 0 });
+      {
+        await using service = await start();
+        expect(service.engine.accounts.map(({ id }) => id)).toContain(expected.accountId);
+      }
+      cpSync(released, folder, { recursive: true });
+      const before = readFileSync(lmdbFile);
+      const conflict = { code: "FolderTaken", message: expect.stringContaining("two wallet stores") };
+      await expect(start()).rejects.toMatchObject(conflict);
+      await expect(backUpWalletService(folder, join(directory, "backup"))).rejects.toMatchObject(conflict);
+      expect(readFileSync(lmdbFile).equals(before)).toBe(true);
     });
   },
   ARCHIVE,

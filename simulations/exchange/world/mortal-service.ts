@@ -15,7 +15,7 @@ import { bareSigner } from "../../wallet/bare-signer.ts";
 import { MortalProcess } from "../../wallet/mortal-process.ts";
 import type { Step } from "./fog.ts";
 import type { StepClock } from "./step-clock.ts";
-import { dropDerivedTables, restore, type Storage } from "./storage.ts";
+import { dropDerivedTables, PASSPHRASE, restore, type Storage } from "./storage.ts";
 import type { UnreliableNetwork } from "./unreliable-network.ts";
 
 export const OPERATOR_KEY = "the operator's key";
@@ -166,7 +166,7 @@ export class MortalService {
     const engine = await openEngineOn(async () => connection, {
       store: new RecordStore(connection),
       network: network.accessFor(step, clock),
-      ...{ passphrase: "exchange test", scryptCostLog2: 4, signerFor: bareSigner },
+      ...{ passphrase: PASSPHRASE, scryptCostLog2: 4, signerFor: bareSigner },
       ...{ clock, pollInterval: 500, tombstoneDistance: TOMBSTONE_DISTANCE },
     });
     const servers = await serveEngine(engine, {

@@ -1,21 +1,19 @@
 /** The places in which the wallet service keeps its data. Both use the product's connections, backups and restores. */
 import { randomBytes } from "node:crypto";
-import { mkdirSync, rmSync } from "node:fs";
+import { rmSync } from "node:fs";
 import { PostgresServer } from "@mobilecoin-ts/service/postgres";
 import { restoreWalletService, type StoreLocation } from "@mobilecoin-ts/wallet-service";
-import {
-  databaseFileOf,
-  storeDirectoryOf,
-} from "../../../packages/wallet/service/src/backup/service-directory.ts";
+import { storeDirectoryOf } from "../../../packages/wallet/service/src/backup/service-directory.ts";
 import { acquireLease } from "../../../packages/wallet/service/src/database/acquire-lease.ts";
 import { builder, DERIVED_TABLES, qualify } from "../../../packages/wallet/service/src/database/builder.ts";
 import { LastWrite } from "../../../packages/wallet/service/src/database/last-write.ts";
 import { LeasedConnection } from "../../../packages/wallet/service/src/database/postgres.ts";
 import type { Connection } from "../../../packages/wallet/service/src/database/program.ts";
-import { migrate } from "../../../packages/wallet/service/src/database/schema.ts";
-import { SqliteConnection } from "../../../packages/wallet/service/src/database/sqlite.ts";
 import { WalletDatabase } from "../../../packages/wallet/service/src/database/wallet-database.ts";
+import { openDatabase } from "../../../packages/wallet/service/src/run/open-directory.ts";
 import { POSTGRES_SERVER, type Setup } from "../setup.ts";
+
+export const PASSPHRASE = "exchange test";
 
 /** The lease runs on real time, so it must outlast any pause of a busy machine. */
 const LEASE_MS = 600_000;
@@ -56,12 +54,7 @@ function createSqliteStorage(directory: string): Storage {
   const remove = async () => rmSync(store, { recursive: true, force: true });
   return {
     location: directory,
-    async connect(owner) {
-      mkdirSync(store, { recursive: true });
-      const connection = owner.use(new SqliteConnection(databaseFileOf(store)));
-      await connection.transact(() => migrate("sqlite"));
-      return connection;
-    },
+    connect: (owner) => openDatabase(directory, { passphrase: PASSPHRASE }, owner),
     reset: remove,
     remove,
   };

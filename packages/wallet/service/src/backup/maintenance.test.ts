@@ -2,12 +2,17 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { AccountKey } from "@mobilecoin-ts/account";
+import { lmdbStore, readLmdbStore } from "@mobilecoin-ts/sdk/files";
 import type { MemoryLedger } from "@mobilecoin-ts/sdk/testing";
 import { afterEach, beforeEach, expect, test } from "vitest";
+import { createSqliteFile } from "../database/sqlite.ts";
+import { openEngine } from "../engine/open-engine.ts";
 import { openDirectory } from "../run/open-directory.ts";
 import { startWalletService } from "../run/start-wallet-service.ts";
 import { FEE, inStep, ledgerOfStrangers, MOB } from "../testing/test-engine.ts";
+import { writeBackupFile } from "./backup-file.ts";
 import { backUpWalletService, changeWalletServicePassphrase, restoreWalletService } from "./maintenance.ts";
+import { databaseFileOf, storeDirectoryOf } from "./service-directory.ts";
 
 const exchange = AccountKey.random();
 const payees = [{ to: AccountKey.random().defaultSubaddress, amount: { value: MOB, tokenId: 0n } }];
@@ -85,4 +90,41 @@ test("a standby waits, then resumes the pending payment", async () => {
   while (next.engine.transactionLog(id).status !== "succeeded") await new Promise(setImmediate);
   await inStep(next.engine, network);
   expect(next.engine.account(account.id).balances().get(0n)?.unspent).toBe(left(1n));
+});
+
+test("a restored directory opens with `openEngine`, and then with the service", async () => {
+  const [original, restored] = [join(parent, "original"), join(parent, "restored")];
+  await using one = await openOn(original);
+  const { id } = await one.engine.importAccount({ accountKey: exchange });
+  await backUpWalletService(original, join(parent, "backup"));
+  await restoreWalletService(join(parent, "backup"), restored);
+  const store = lmdbStore(storeDirectoryOf(restored));
+  {
+    await using engine = await openEngine({ store, network, passphrase: "correct horse" });
+    await engine.account(id).rename("renamed");
+  }
+  await store.close();
+  await using other = await openOn(restored);
+  expect(other.engine.account(id).name).toBe("renamed");
+});
+
+test("the backup that an older release makes of a migrated directory is rejected", async () => {
+  const [directory, backup] = [join(parent, "folder"), join(parent, "backup")];
+  await (await openOn(directory))[Symbol.asyncDispose]();
+  await writeBackupFile(backup, readLmdbStore(storeDirectoryOf(directory)));
+  await expect(restoreWalletService(backup, join(parent, "restored"))).rejects.toMatchObject({
+    code: "BackupDamaged",
+  });
+});
+
+test("a move to SQLite that was killed before it removed the old file is finished", async () => {
+  const [original, restored] = [join(parent, "original"), join(parent, "restored")];
+  await using one = await openOn(original);
+  const { id } = await one.engine.importAccount({ accountKey: exchange });
+  await backUpWalletService(original, join(parent, "backup"));
+  await restoreWalletService(join(parent, "backup"), restored);
+  const directory = storeDirectoryOf(restored);
+  await createSqliteFile(databaseFileOf(directory), readLmdbStore(directory));
+  await using other = await openOn(restored);
+  expect(other.engine.accounts).toMatchObject([{ id }]);
 });

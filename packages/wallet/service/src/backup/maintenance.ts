@@ -1,12 +1,12 @@
-import { existsSync, mkdirSync, renameSync, rmSync } from "node:fs";
+import { mkdirSync, renameSync, rmSync } from "node:fs";
 import { syncDirectory } from "@mobilecoin-ts/runtime/files";
-import { lmdbStore, readLmdbStore } from "@mobilecoin-ts/sdk/files";
-import { retireReleasedStore } from "../compat/released-directory.ts";
+import { fillLmdbStore, lmdbStore, readLmdbStore, type StoredRecord } from "@mobilecoin-ts/sdk/files";
+import { isInSqlite, rejectRetiredStore } from "../compat/released-directory.ts";
 import { exportDatabase } from "../database/database-copy.ts";
 import { fillDatabase, readDatabase } from "../database/postgres.ts";
 import { stream } from "../database/program.ts";
 import { RecordStore } from "../database/record-store.ts";
-import { createSqliteFile, SqliteConnection } from "../database/sqlite.ts";
+import { SqliteConnection } from "../database/sqlite.ts";
 import { WalletDatabase } from "../database/wallet-database.ts";
 import { WalletServiceError } from "../engine/error.ts";
 import { changePassphrase, KEYRING_NAME, reencryptKeyring } from "../engine/store/keyring.ts";
@@ -33,7 +33,7 @@ export async function walletServiceExists(location: StoreLocation): Promise<bool
 export async function backUpWalletService(location: StoreLocation, file: string): Promise<number> {
   await requireStore(location);
   if (typeof location === "string") {
-    using connection = openIfMigrated(location);
+    using connection = await openIfMigrated(location);
     connection?.freeze();
     const records = connection
       ? stream(connection, exportDatabase("sqlite"))
@@ -52,12 +52,14 @@ export async function backUpWalletService(location: StoreLocation, file: string)
  * @throws WalletServiceError `BackupDamaged`, `FolderTaken`, `InUse`
  */
 export async function restoreWalletService(file: string, location: StoreLocation): Promise<void> {
-  if (typeof location === "string") return restoreDirectory(file, location);
+  const records = rejectRetiredStore(readBackupFile(file));
+  if (typeof location === "string") return restoreDirectory(records, location);
   await using database = new WalletDatabase(location.databaseUrl);
-  await fillDatabase(database, readBackupFile(file));
+  await fillDatabase(database, records);
 }
 
-async function restoreDirectory(file: string, directory: string): Promise<void> {
+/** Writes the records to LMDB, where `openEngine` can use them too. The service moves them to SQLite when it starts. */
+async function restoreDirectory(records: AsyncIterable<StoredRecord>, directory: string): Promise<void> {
   using lock = new DisposableStack();
   lock.adopt(lockDirectory(directory), (taken) => taken.close());
   const target = storeDirectoryOf(directory);
@@ -70,8 +72,7 @@ async function restoreDirectory(file: string, directory: string): Promise<void> 
   const partial = `${target}.partial`;
   rmSync(partial, { recursive: true, force: true });
   mkdirSync(partial, { mode: 0o700 });
-  await createSqliteFile(databaseFileOf(partial), readBackupFile(file));
-  await retireReleasedStore(partial);
+  await fillLmdbStore(partial, records);
   renameSync(partial, target);
   await syncDirectory(directory);
 }
@@ -97,7 +98,7 @@ export async function changeWalletServicePassphrase(
     );
     return;
   }
-  using connection = openIfMigrated(location);
+  using connection = await openIfMigrated(location);
   const store = connection ? new RecordStore(connection) : lmdbStore(storeDirectoryOf(location));
   try {
     await changePassphrase(store, current, next);
@@ -124,10 +125,10 @@ export async function acceptLostWrites(databaseUrl: string): Promise<boolean> {
   return accepted.length > 0;
 }
 
-/** Opens a directory's database, or returns undefined if the directory still has the store of an older release. */
-function openIfMigrated(directory: string): SqliteConnection | undefined {
-  const path = databaseFileOf(storeDirectoryOf(directory));
-  return existsSync(path) ? new SqliteConnection(path) : undefined;
+/** Opens a directory's database, or returns undefined if its records are still in LMDB. */
+async function openIfMigrated(directory: string): Promise<SqliteConnection | undefined> {
+  const store = storeDirectoryOf(directory);
+  return (await isInSqlite(store)) ? new SqliteConnection(databaseFileOf(store)) : undefined;
 }
 
 /** @throws WalletServiceError `FolderEmpty` if the location does not contain a store. */

@@ -1,7 +1,7 @@
-import { existsSync, mkdirSync } from "node:fs";
+import { mkdirSync } from "node:fs";
 import { silentLogger } from "@mobilecoin-ts/service";
 import { databaseFileOf, storeDirectoryOf } from "../backup/service-directory.ts";
-import { copyReleasedStore, retireReleasedStore } from "../compat/released-directory.ts";
+import { copyReleasedStore, isInSqlite, retireReleasedStore } from "../compat/released-directory.ts";
 import { RecordStore } from "../database/record-store.ts";
 import { migrate } from "../database/schema.ts";
 import { SqliteConnection } from "../database/sqlite.ts";
@@ -19,18 +19,26 @@ export async function openDirectory(
   options: Omit<EngineOptions, "store">,
   owner: AsyncDisposableStack,
 ): Promise<WalletEngine> {
-  const directory = storeDirectoryOf(folder);
-  const path = databaseFileOf(directory);
-  mkdirSync(directory, { recursive: true, mode: 0o700 });
-  if (!existsSync(path))
-    await copyReleasedStore(directory, path, options.passphrase, options.logger ?? silentLogger);
   await using parts = new AsyncDisposableStack();
-  const connection = parts.use(new SqliteConnection(path));
-  await connection.transact(() => migrate("sqlite"));
+  const connection = await openDatabase(folder, options, parts);
   const engine = parts.use(
     await openEngineOn(async () => connection, { ...options, store: new RecordStore(connection) }),
   );
-  await retireReleasedStore(directory);
   owner.use(parts.move());
   return engine;
+}
+
+/** Opens or creates the SQLite database in a service's directory, and moves any LMDB records to it. */
+export async function openDatabase(
+  folder: string,
+  { passphrase, logger = silentLogger }: Pick<EngineOptions, "passphrase" | "logger">,
+  owner: AsyncDisposableStack,
+): Promise<SqliteConnection> {
+  const directory = storeDirectoryOf(folder);
+  mkdirSync(directory, { recursive: true, mode: 0o700 });
+  if (!(await isInSqlite(directory))) await copyReleasedStore(directory, passphrase, logger);
+  const connection = owner.use(new SqliteConnection(databaseFileOf(directory)));
+  await connection.transact(() => migrate("sqlite"));
+  await retireReleasedStore(directory);
+  return connection;
 }

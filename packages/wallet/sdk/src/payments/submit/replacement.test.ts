@@ -6,8 +6,8 @@ import { memoryStore } from "../../store/memory-store.ts";
 import { MemoryFogNetwork } from "../../testing/memory-fog-network.ts";
 import type { MemoryLedger } from "../../testing/memory-ledger.ts";
 import { FEE, ledgerOfStrangers, MOB, QUICKLY, walletOf } from "../../testing/people.ts";
+import type { UnsignedOptions } from "../../wallet/offline-methods.ts";
 import { openWallet } from "../../wallet/open-wallet.ts";
-import type { PayOptions } from "../payee.ts";
 
 const shop = AccountKey.random();
 const invoice = { to: AccountKey.random().defaultSubaddress, amount: MOB };
@@ -98,11 +98,13 @@ test("a replacement keeps its own input, even if another pending payment spends 
   expect((await wallet.pay(invoice, { ...key, inputs, fee: 2n * FEE })).fee).toBe(2n * FEE);
 });
 
+/** Prepares an unsigned attempt, and returns the signer's response. */
+async function sign(options: UnsignedOptions): Promise<string> {
+  const payment = await wallet.prepareUnsigned(invoice, { ...key, ...options });
+  return wallet.fulfillSignerRequest(await payment.signingRequest());
+}
+
 test("the signature of an older attempt is accepted while the payment is unsigned", async () => {
-  const sign = async (options: PayOptions) =>
-    wallet.fulfillSignerRequest(
-      await (await wallet.prepareUnsigned(invoice, { ...key, ...options })).signingRequest(),
-    );
   const [older, newer] = [await sign({ changeTo: 1n }), await sign({ fee: 2n * FEE })];
   const payment = await wallet.acceptSigned(older);
   expect(payment).toMatchObject({ status: { state: "prepared" }, fee: FEE, changeSubaddress: 1n });
@@ -116,10 +118,6 @@ test.each([
   ["accepts", false],
   ["rejects", true],
 ])("after an attempt has expired, a payment %s another signature (discarded: %s)", async (_, isDiscarded) => {
-  const sign = async (options: PayOptions) =>
-    wallet.fulfillSignerRequest(
-      await (await wallet.prepareUnsigned(invoice, { ...key, ...options })).signingRequest(),
-    );
   const [brief, lasting] = [await sign({ tombstoneDistance: 2n }), await sign({ fee: 2n * FEE })];
   const { id } = await wallet.acceptSigned(brief);
   if (isDiscarded) await wallet.discard(id);
