@@ -4,12 +4,13 @@ import { join } from "node:path";
 import { AccountKey } from "@mobilecoin-ts/account";
 import { lmdbStore, readLmdbStore } from "@mobilecoin-ts/sdk/files";
 import type { MemoryLedger } from "@mobilecoin-ts/sdk/testing";
+import { keyImagesOf } from "@mobilecoin-ts/transaction";
 import { afterEach, beforeEach, expect, test } from "vitest";
 import { createSqliteFile } from "../database/sqlite.ts";
 import { openEngine } from "../engine/open-engine.ts";
 import { openDirectory } from "../run/open-directory.ts";
 import { startWalletService } from "../run/start-wallet-service.ts";
-import { FEE, inStep, ledgerOfStrangers, MOB } from "../testing/test-engine.ts";
+import { FEE, inStep, ledgerOfStrangers, MOB, synced } from "../testing/test-engine.ts";
 import { writeBackupFile } from "./backup-file.ts";
 import { backUpWalletService, changeWalletServicePassphrase, restoreWalletService } from "./maintenance.ts";
 import { databaseFileOf, storeDirectoryOf } from "./service-directory.ts";
@@ -127,4 +128,35 @@ test("a move to SQLite that was killed before it removed the old file is finishe
   await createSqliteFile(databaseFileOf(directory), readLmdbStore(directory));
   await using other = await openOn(restored);
   expect(other.engine.accounts).toMatchObject([{ id }]);
+});
+
+test("a restored payment whose input was spent stays pending while a replacement may still land", async () => {
+  const [original, restored, backup] = [
+    join(parent, "original"),
+    join(parent, "restored"),
+    join(parent, "backup"),
+  ];
+  const pay = async () => {
+    await using one = await openOn(original);
+    const account = await one.engine.importAccount({ accountKey: exchange });
+    await inStep(one.engine, network);
+    network.fate = "forgotten";
+    const log = await account.pay({ payees });
+    await backUpWalletService(original, backup);
+    return log;
+  };
+  const { id, submittedBlockIndex, tombstoneBlockIndex } = await pay();
+  const appendBlock = (keyImages: readonly Uint8Array[] = []) => network.append([], keyImages);
+  appendBlock(keyImagesOf(network.proposed[0]!.signature));
+  await restoreWalletService(backup, restored);
+  await using other = await openOn(restored);
+  const readStatus = async () => {
+    await synced(other.engine, network);
+    return (await other.engine.reads.transactionLog(id)).status;
+  };
+  expect(await readStatus()).toBe("pending");
+  for (let block = submittedBlockIndex!; block < tombstoneBlockIndex! - 1n; block++) appendBlock();
+  expect(await readStatus()).toBe("pending");
+  appendBlock();
+  await expect.poll(readStatus).toBe("failed");
 });

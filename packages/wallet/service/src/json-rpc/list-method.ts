@@ -11,7 +11,7 @@ import type { Parameters, ValuesOf } from "./values/parameters.ts";
 import { listOf, mapOf, object, type Result, text } from "./values/results.ts";
 
 /** Describes the result of a list method. */
-export interface ListResult<T> {
+interface ListResult<T> {
   /** The camelCase name of the list of ids. If omitted, the result has only the map. */
   readonly ids?: string | undefined;
   /** The camelCase name of the map. */

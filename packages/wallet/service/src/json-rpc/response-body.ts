@@ -5,7 +5,7 @@ import type { JsonText } from "./values/json.ts";
 export type ResponseBody = string | JsonText;
 
 /** The number of characters up to which a response is sent whole. It is also the size of a longer response's chunks. */
-export const CHUNK_LENGTH = 1024 * 1024;
+const CHUNK_LENGTH = 1024 * 1024;
 
 /** The time after which a long response lets other calls run, in milliseconds. */
 const MAX_TURN_MS = 10;

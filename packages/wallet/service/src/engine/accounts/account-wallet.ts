@@ -16,6 +16,7 @@ import { MigratedRows } from "../../takeover/migrated-rows.ts";
 import { AccountDeposits } from "../deposits/account-deposits.ts";
 import type { EngineHeights, RecoveryProgress } from "../engine.ts";
 import type { HardwareWallet } from "../hardware-wallet.ts";
+import { InheritedPayments } from "../payments/inherited-payments.ts";
 import type { AccountKeys } from "../store/account-record.ts";
 import type { Totals } from "../store/tables.ts";
 import { AccountIndex, type Update } from "../views/account-index.ts";
@@ -83,6 +84,7 @@ export class AccountWallet {
   readonly deposits: AccountDeposits;
   readonly payments: PaymentIndexer;
   readonly #context: AccountContext;
+  readonly #inherited: InheritedPayments;
   readonly #syncs = new TaskQueue();
   readonly #recoveries = new TaskQueue();
   #recoveryProgress: RecoveryProgress | undefined;
@@ -105,6 +107,7 @@ export class AccountWallet {
     this.owner = owner;
     this.wallet = wallet;
     this.#context = context;
+    this.#inherited = new InheritedPayments(wallet);
     this.deposits = new AccountDeposits(owner);
     this.index = new AccountIndex(
       owner,
@@ -211,7 +214,7 @@ export class AccountWallet {
   /** Returns whether a payment's log may be outdated, because of an unindexed change or a restored backup. */
   mayRevise(idempotencyKey: string): boolean {
     const state = this.payments.findUnindexed(idempotencyKey)?.status.state ?? "void";
-    return !this.#isCurrent || state !== "void";
+    return !this.#isCurrent || state !== "void" || this.#inherited.mayLand(idempotencyKey);
   }
 
   /** Starts tracking these subaddresses. Earlier payments to them are found no later than the next sync. */
@@ -246,7 +249,10 @@ export class AccountWallet {
       await this.payments.retryAll(this.#context.onFailure);
       await this.#context.writer.flush();
       if (this.index.totals.hasExternalSpend) await this.#reconcileFailures();
-      this.#isCurrent ||= blockCount >= target;
+      if (!this.#isCurrent && blockCount >= target) {
+        await this.#inherited.check();
+        this.#isCurrent = true;
+      }
       this.#settledCount = blockCount;
       this.#needsSync = this.#lookups !== lookups || !this.#isCurrent;
     });
@@ -346,8 +352,10 @@ export class AccountWallet {
         if (this.payments.findUnindexed(idempotencyKey) === undefined) throw error;
       });
     for (const status of ["built", "signed", "pending"]) {
-      for await (const { idempotencyKey } of this.#listLogs(status))
-        if (!open.has(idempotencyKey)) await reindex(idempotencyKey);
+      for await (const log of this.#listLogs(status)) {
+        if (status === "pending") this.#inherited.add(log);
+        if (!open.has(log.idempotencyKey)) await reindex(log.idempotencyKey);
+      }
     }
     for (const idempotencyKey of skipped) await reindex(idempotencyKey);
   }

@@ -7,7 +7,7 @@ import type { OwnTxo } from "../views/own-txo.ts";
 import type { OpenedAccount } from "./account-wallet.ts";
 
 /** The size of an account's pool of spendable outputs in one token. */
-export interface PoolSize {
+interface PoolSize {
   /** The number of outputs, which is the number of payments that can share a block. */
   readonly outputs: number;
   /** The value, in smallest units, below which an output does not count. Choose a typical payment plus its fee. */
