@@ -35,12 +35,21 @@ import { receivedTxo } from "../views/txo-views.ts";
 import { findAttempt } from "./find-payment.ts";
 import { toNotSynced } from "./not-synced.ts";
 import { findOwnOutputs, type Movement, readOutflow, type Spender } from "./outflow.ts";
-import { ANY_CLAIM, type PaymentHolds } from "./payment-holds.ts";
-import { generatedKey, isKeyOfClaim, isKeyOfTransaction, keyOfTransaction } from "./payment-ids.ts";
+import type { PaymentHolds } from "./payment-holds.ts";
+import {
+  generatedKey,
+  isKeyOfClaim,
+  isKeyOfTransaction,
+  keyOfClaim,
+  keyOfTransaction,
+} from "./payment-ids.ts";
 import { toUnknownOutcome } from "./unknown-outcome.ts";
 
 /** The error codes that may no longer occur once the account has more key images. */
 const FUNDS_ERRORS: ReadonlySet<string> = new Set(["InsufficientFunds", "WouldNeedDefragmentation"]);
+
+/** The error codes of a request that was not sent, because another payment has its key or its gift. */
+const CONFLICT_ERRORS: ReadonlySet<string> = new Set(["IdempotencyKeyReused", "GiftUnavailable"]);
 
 /** The states of a payment that may have been sent and has not failed. */
 const SENT_STATES: ReadonlySet<string> = new Set(["underWay", "refused", "abandoned", "undecided", "paid"]);
@@ -188,8 +197,7 @@ export abstract class AccountPayments extends AccountListMethods implements Spen
 
   /** Throws the error of a call that sends a payment, with a warning if the payment may be made nevertheless. */
   async #reportFailure(error: unknown, idempotencyKey: string): Promise<never> {
-    // This error concerns a request for another payment, which was not sent.
-    if (error instanceof SdkError && error.code === "IdempotencyKeyReused") throw error;
+    if (error instanceof SdkError && CONFLICT_ERRORS.has(error.code)) throw error;
     const maySucceed = await this.opened.wallet.payment(idempotencyKey).then(
       (payment) => SENT_STATES.has(payment?.status.state ?? ""),
       // An unreadable journal does not show that nothing was sent.
@@ -203,9 +211,12 @@ export abstract class AccountPayments extends AccountListMethods implements Spen
 
   async claimGift(code: string, { subaddress = 0n }: ClaimOptions = {}): Promise<TransactionLog> {
     if (this.kind !== "full") throw viewOnly();
-    using _hold = this.#hold(ANY_CLAIM);
+    const idempotencyKey = keyOfClaim(code);
+    using _hold = this.#hold(idempotencyKey);
     await this.#track(subaddress);
-    return await this.#logged("", undefined, (wallet) => wallet.gifts.claim(code, { subaddress }));
+    return await this.#logged(idempotencyKey, undefined, (wallet) =>
+      wallet.gifts.claim(code, { subaddress }),
+    ).catch((error: unknown) => this.#reportFailure(error, idempotencyKey));
   }
 
   async acceptSigned(logId: string, tx: Tx): Promise<TransactionLog> {

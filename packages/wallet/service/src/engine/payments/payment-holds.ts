@@ -1,10 +1,6 @@
 import { bytesToHex } from "@mobilecoin-ts/crypto";
 import type { PaymentHold } from "../engine.ts";
 import type { LogRecord } from "../views/log-record.ts";
-import { isKeyOfClaim } from "./payment-ids.ts";
-
-/** Stands for all gift claims of an account, because a claim's key is unknown until the gift has been found. */
-export const ANY_CLAIM = "";
 
 /** The payments for which a call in progress may store a new transaction. Their failures are not final. */
 export class PaymentHolds {
@@ -35,7 +31,7 @@ export class PaymentHolds {
 
   /** Returns whether a failed log must be shown as pending, and remembers it until the holds end. */
   hide(log: LogRecord): boolean {
-    const idempotencyKey = isKeyOfClaim(log.idempotencyKey) ? ANY_CLAIM : log.idempotencyKey;
+    const { idempotencyKey } = log;
     const holds = [
       { idempotencyKey },
       { idempotencyKey, accountId: log.accountId },

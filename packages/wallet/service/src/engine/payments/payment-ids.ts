@@ -1,6 +1,14 @@
+import { DEFAULT_SUBADDRESS, readPrintable, transferPayloadAccountKey } from "@mobilecoin-ts/account";
 import { bytesToHex } from "@mobilecoin-ts/crypto";
-import { systemRandom } from "@mobilecoin-ts/curve";
-import { type Tx, txHash } from "@mobilecoin-ts/transaction";
+import { Point, systemRandom } from "@mobilecoin-ts/curve";
+import { SdkError } from "@mobilecoin-ts/sdk";
+import {
+  keyImageOf,
+  recoverOnetimePrivateKey,
+  recoverSharedSecret,
+  type Tx,
+  txHash,
+} from "@mobilecoin-ts/transaction";
 
 /**
  * Generates an idempotency key for a request that does not specify one. The SDK recognizes keys in this format. For
@@ -23,9 +31,24 @@ export function isKeyOfTransaction(key: string): boolean {
   return /^transaction-[0-9a-f]{64}$/.test(key);
 }
 
-/** Returns the payment id that the SDK assigns when it claims the gift with this key image. */
-export function keyOfClaim(keyImage: Uint8Array): string {
-  return `claimGift ${bytesToHex(keyImage)}`;
+/**
+ * Returns the payment id that the SDK assigns when it claims a gift. All codes of one gift have the same id.
+ *
+ * @throws SdkError `InvalidGift`, or AccountError if the code is malformed.
+ */
+export function keyOfClaim(code: string): string {
+  return `claimGift ${bytesToHex(keyImageOf(readOnetimeKey(code)))}`;
+}
+
+function readOnetimeKey(code: string) {
+  const content = readPrintable(code);
+  if (content.kind === "txOutGiftCode") return content.giftCode.onetimePrivateKey;
+  const publicKey = content.kind === "transferPayload" && Point.tryDecode(content.payload.txOutPublicKey);
+  if (!publicKey)
+    throw new SdkError("InvalidGift", "this code is not a gift code; ask the sender for a new one");
+  const account = transferPayloadAccountKey(content.payload);
+  const sharedSecret = recoverSharedSecret(account.viewPrivateKey, publicKey);
+  return recoverOnetimePrivateKey(sharedSecret, account.subaddressSpendPrivateKey(DEFAULT_SUBADDRESS));
 }
 
 export function isKeyOfClaim(key: string): boolean {

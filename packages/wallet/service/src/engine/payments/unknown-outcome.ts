@@ -2,7 +2,7 @@ import { CodedError, type ErrorData } from "@mobilecoin-ts/runtime";
 import { SdkError } from "@mobilecoin-ts/sdk";
 import type { TransactionLog } from "../engine.ts";
 import { WalletServiceError } from "../error.ts";
-import { isGeneratedKey, isKeyOfTransaction } from "./payment-ids.ts";
+import { isGeneratedKey, isKeyOfClaim, isKeyOfTransaction } from "./payment-ids.ts";
 
 /** The payment whose transaction has been sent. A relayed transaction has neither field. */
 export type SentPayment = Partial<Pick<TransactionLog, "id" | "idempotencyKey">>;
@@ -15,10 +15,12 @@ export function toUnknownOutcome(
   cause: unknown,
   { id, idempotencyKey }: SentPayment = {},
 ): SdkError | WalletServiceError {
-  const hasKey = idempotencyKey !== undefined && !isKeyOfTransaction(idempotencyKey);
+  const isClaim = isKeyOfClaim(idempotencyKey ?? "");
+  const repetition = isClaim ? "repeat the same claim" : "submit only the same transaction again";
+  const hasKey = idempotencyKey !== undefined && !isClaim && !isKeyOfTransaction(idempotencyKey);
   const remedies = [
     `check ${id === undefined ? "the ledger" : `transaction log ${id}`}`,
-    hasKey ? `retry only with idempotency_key "${idempotencyKey}"` : "submit only the same transaction again",
+    hasKey ? `retry only with idempotency_key "${idempotencyKey}"` : repetition,
   ];
   const known: CodedError<string> | undefined = cause instanceof CodedError ? cause : undefined;
   const problem = known?.message ?? "the call was interrupted";

@@ -8,7 +8,7 @@ import {
 } from "@mobilecoin-ts/account";
 import { SdkError } from "@mobilecoin-ts/sdk";
 import { txoIdOf } from "../../engine/accounts/txo-id.ts";
-import type { ServiceAccount, WalletEngine } from "../../engine/engine.ts";
+import type { ServiceAccount, TransactionLog, WalletEngine } from "../../engine/engine.ts";
 import { keyOfClaim } from "../../engine/payments/payment-ids.ts";
 import { submitTransaction } from "../../engine/payments/submit-transaction.ts";
 import { buildProposal } from "../../mobilecoind/building/build-proposal.ts";
@@ -19,10 +19,13 @@ import type { UnspentTxOut } from "../../mobilecoind/unspent-tx-out.ts";
 import { findAssigned } from "../methods/addresses.ts";
 import { giftLabel, statusOfGift } from "./gift-status.ts";
 
+/** The calls in progress, by claim key. They run one at a time for each gift, so that each finds the earlier claims. */
+const running = new Map<string, Promise<string>>();
+
 /**
- * Pays the value of a gift, minus the fee, to `address` and returns the id of the new output. If `address` is
- * undefined, a new address is assigned in `account`. Callers credit a customer when this call succeeds, so it fails if
- * the ledger already shows the gift as claimed.
+ * Submits a payment of a gift's value, minus the fee, to `address` and returns the id of the new output. If `address` is
+ * undefined, a new address is assigned in `account`. As in full-service, the call returns before the claim is in the
+ * ledger, and fails once the ledger shows a transfer code as claimed, because callers credit a customer on success.
  *
  * @throws SdkError `GiftUnavailable`, `InsufficientFunds`, and any error from `ServiceAccount.claimGift`
  */
@@ -32,22 +35,44 @@ export async function claimGift(
   code: string,
   address: PublicAddress | undefined,
 ): Promise<string> {
+  const key = keyOfClaim(code);
+  // The earlier call reports its error to its own caller.
+  while (running.has(key)) await running.get(key)?.catch(() => {});
+  const call = submitClaim(engine, account, code, address, key).finally(() => running.delete(key));
+  running.set(key, call);
+  return call;
+}
+
+async function submitClaim(
+  engine: WalletEngine,
+  account: ServiceAccount,
+  code: string,
+  address: PublicAddress | undefined,
+  key: string,
+): Promise<string> {
+  const logs = await Promise.all(engine.accounts.map(({ id }) => engine.reads.findPaymentLog(id, key)));
+  const claims = logs.filter((log) => log !== undefined);
+  const earlier = claims.find(({ accountId, outputs }) =>
+    address ? outputs.some(({ recipient }) => addressesEqual(recipient, address)) : accountId === account.id,
+  );
+  const isContested = claims.some((log) => log !== earlier && canLand(log, engine.heights.network));
   const content = readPrintable(code);
   if (content.kind !== "transferPayload") {
     // This is a gift code in the SDK's own format, which full-service cannot read. Only an account with a spend key can
     // claim it.
+    if (isContested && earlier?.status !== "succeeded") throw unavailable("contested");
     const assigned = address && (await findAssigned(engine, address));
     return claimInto(engine.account(assigned?.accountId ?? account.id), code, assigned?.subaddressIndex);
   }
   const { payload } = content;
   const { state, output } = await statusOfGift(engine.ledger, payload);
   if (output === undefined) throw unavailable("pending");
-  if (state === "GiftCodeClaimed") throw unavailable("claimed");
+  if (state === "GiftCodeClaimed") throw await alreadyClaimed(engine, earlier);
+  if (isContested) throw unavailable("contested");
 
+  // A retry must not assign a second address.
   const recipient =
-    address ??
-    (await earlierRecipient(engine, account, output)) ??
-    (await account.assignAddress(giftLabel(payload))).address;
+    address ?? earlier?.outputs[0]?.recipient ?? (await account.assignAddress(giftLabel(payload))).address;
   const assigned = await engine.reads.findAddress(recipient);
   const owner = assigned && engine.account(assigned.accountId);
   return owner?.kind === "full"
@@ -55,17 +80,31 @@ export async function claimGift(
     : sweep(engine, payload, output, recipient);
 }
 
-/**
- * Returns the recipient address of the account's earlier claim of this gift, if any, so that a retry does not assign a
- * second address.
- */
-async function earlierRecipient(
-  engine: WalletEngine,
-  { id: accountId }: ServiceAccount,
-  { keyImage }: UnspentTxOut,
-): Promise<PublicAddress | undefined> {
-  const log = await engine.reads.findPaymentLog(accountId, keyOfClaim(keyImage));
-  return log?.outputs[0]?.recipient;
+/** Returns whether a claim may still be paid. A rejected claim is `signed`, and a node may have forwarded it. */
+function canLand({ status, tombstoneBlockIndex }: TransactionLog, blockCount: bigint): boolean {
+  return status === "pending" || (status === "signed" && blockCount < (tombstoneBlockIndex ?? 0n));
+}
+
+/** Returns the error for a spent gift. It reports the outcome of the caller's earlier claim, if there is one. */
+async function alreadyClaimed(
+  { ledger }: WalletEngine,
+  earlier: TransactionLog | undefined,
+): Promise<SdkError> {
+  if (earlier === undefined || earlier.status === "failed") return unavailable("claimed");
+  // The log's status can lag behind the ledger, so look for the output itself.
+  const { publicKey, txoId } = earlier.outputs[0] ?? {};
+  const blockIndex = publicKey && (await ledger.blockOfTxOut(publicKey));
+  const outputs = blockIndex === undefined ? [] : (await ledger.blockOutputs(blockIndex)).outputs;
+  if (txoId === undefined || !outputs.some((txOut) => txoIdOf(txOut) === txoId)) {
+    const message = "it is not known yet whether your earlier claim received the gift; retry shortly";
+    return new SdkError("GiftUnavailable", message, {
+      data: { state: "claimed", outcome: "unknown" },
+      retryable: true,
+    });
+  }
+  return new SdkError("GiftUnavailable", `your earlier claim received the gift, in output ${txoId}`, {
+    data: { state: "claimed", outcome: "paid", txoId },
+  });
 }
 
 /** Claims a gift through an account's payment journal, which resubmits the claim until it is final. */
@@ -114,10 +153,12 @@ async function sweep(
   return txoIdOf(payment.payees[0]!.txOut);
 }
 
-function unavailable(state: "pending" | "claimed"): SdkError {
-  const message =
-    state === "pending"
-      ? "the gift is not in the ledger yet; retry shortly"
-      : "the gift has already been claimed";
+function unavailable(reason: "pending" | "contested" | "claimed"): SdkError {
+  const message = {
+    pending: "the gift is not in the ledger yet; retry shortly",
+    contested: "a claim of this gift to another address is pending; retry shortly",
+    claimed: "the gift has already been claimed",
+  }[reason];
+  const state = reason === "claimed" ? reason : "pending";
   return new SdkError("GiftUnavailable", message, { data: { state }, retryable: state === "pending" });
 }

@@ -1,7 +1,7 @@
 import { AccountKey, generateMnemonic } from "@mobilecoin-ts/account";
 import { expect, test, vi } from "vitest";
 import { ApiClient } from "../../testing/api-client.ts";
-import { FEE, inStep, ledgerOfStrangers, MOB, testEngine } from "../../testing/test-engine.ts";
+import { FEE, inStep, ledgerOfStrangers, MOB, synced, testEngine } from "../../testing/test-engine.ts";
 import { openV1Wallet } from "../../testing/v1-wallet.ts";
 import { METHODS_V1 } from "./methods-v1.ts";
 
@@ -163,3 +163,58 @@ test("a gift code cannot be submitted with another gift's transaction, or claime
   expect(await client.call("get_all_gift_codes")).toEqual({ gift_codes: [] });
   expect(await wallet.unspent(owner)).toBe(10n * MOB);
 });
+
+test("of concurrent claims by two accounts, only one succeeds", async () => {
+  await using wallet = await openV1Wallet();
+  const gift_code_b58 = await fundedGift(wallet);
+  const accounts = [await wallet.account(), await wallet.account()];
+  wallet.ledger.fate = "forgotten";
+  const [, { data }] = await Promise.all([
+    wallet.client.call("claim_gift_code", { gift_code_b58, account_id: accounts[0]!.account_id }),
+    wallet.client.refusal("claim_gift_code", { gift_code_b58, account_id: accounts[1]!.account_id }),
+  ]);
+  expect(data).toMatchObject({ code: "GiftUnavailable", retryable: true, facts: { state: "pending" } });
+});
+
+test("a rejected claim has an unknown outcome, and a retry reports that it was paid", async () => {
+  await using wallet = await openV1Wallet();
+  const { client, ledger } = wallet;
+  const { account_id } = await wallet.account();
+  const claim = { account_id, gift_code_b58: await fundedGift(wallet) };
+  const other = { ...claim, account_id: (await wallet.account()).account_id };
+  const propose = vi
+    .spyOn(ledger, "propose")
+    .mockResolvedValue({ accepted: false, result: "InvalidInputRules", message: "rejected", blockCount: 1n });
+  const { data } = await client.refusal("claim_gift_code", claim);
+  expect(data.facts.outcome).toBe("unknown");
+  expect(data.details).not.toContain("idempotency_key");
+  expect((await client.refusal("claim_gift_code", other)).data.code).toBe("GiftUnavailable");
+
+  const [tx] = propose.mock.calls[0]!;
+  propose.mockRestore();
+  await ledger.propose(tx);
+  await synced(wallet.engine, ledger);
+  const [deposit] = (await wallet.engine.reads.deposits()).filter(
+    ({ accountId }) => accountId === account_id,
+  );
+  expect((await client.refusal("claim_gift_code", claim)).data).toMatchObject({
+    server_error: "GiftCodeClaimed",
+    facts: { outcome: "paid", txo_id: deposit!.txoId },
+  });
+  expect((await client.refusal("claim_gift_code", other)).data.facts).toEqual({ state: "claimed" });
+});
+
+test("after a fee increase, a repeated claim reports the output that was paid", async () => {
+  await using wallet = await openV1Wallet();
+  const { client, ledger } = wallet;
+  const { account_id } = await wallet.account();
+  const claim = { account_id, gift_code_b58: await fundedGift(wallet) };
+  ledger.fate = "forgotten";
+  const first = await client.call("claim_gift_code", claim);
+  ledger.minimumFees = new Map([[0n, 2n * FEE]]);
+  ledger.fate = "appended";
+  await expect.poll(() => wallet.unspent({ account_id }), { timeout: 15_000 }).toBe(2n * MOB - 2n * FEE);
+  const { txo_id } = (await client.refusal("claim_gift_code", claim)).data.facts;
+  expect(txo_id).not.toBe(first.txo_id);
+  expect((await client.call("get_txo", { txo_id })).txo.value_pmob).toBe(`${2n * MOB - 2n * FEE}`);
+}, 30_000);
