@@ -155,6 +155,7 @@ test("a restored payment whose input was spent stays pending while a replacement
     return (await other.engine.reads.transactionLog(id)).status;
   };
   expect(await readStatus()).toBe("pending");
+  await other.engine.accounts[0]!.resync();
   for (let block = submittedBlockIndex!; block < tombstoneBlockIndex! - 1n; block++) appendBlock();
   expect(await readStatus()).toBe("pending");
   appendBlock();

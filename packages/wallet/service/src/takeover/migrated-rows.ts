@@ -25,7 +25,23 @@ export class MigratedRows {
   }
 
   toKeyImageEntry({ txOutPublicKey, keyImage }: SyncedTxo): Entry<Uint8Array> {
-    return { key: this.#hash("key image", txOutPublicKey), account: this.#account, value: keyImage };
+    const key = this.#hash("key image", txOutPublicKey);
+    return {
+      key,
+      account: this.#account,
+      hashes: { state: this.#hash("kind", "key image") },
+      value: keyImage,
+    };
+  }
+
+  async removeKeyImages(connection: Connection): Promise<void> {
+    const { migrated } = this.#tables;
+    const where = { account: this.#account, state: this.#hash("kind", "key image") };
+    for (;;) {
+      const keys = (await read(connection, migrated.take(where, BATCH_SIZE))).map(({ key }) => key);
+      if (keys.length === 0) return;
+      await connection.transact(() => migrated.remove(this.#account, keys));
+    }
   }
 
   /** Returns the stored key images of the outputs with these public keys. */

@@ -155,16 +155,16 @@ test.each([
   expect(engine.accounts).toEqual([]);
 });
 
-test("a view-only account keeps its key images, even after a restart and a rescan", async () => {
+test("a view-only account keeps its key images after a restart, until a resync discards them", async () => {
   makeViewOnly();
   await (await migrate()).close();
   await using engine = await open();
-  for (const rescans of [false, true]) {
-    if (rescans) await engine.account(id).resync();
-    await synced(engine, network);
-    expect(engine.account(id).balances().get(0n)).toMatchObject({ unspent: BALANCE, unverified: 0n });
-  }
+  await synced(engine, network);
+  expect(engine.account(id).balances().get(0n)).toMatchObject({ unspent: BALANCE, unverified: 0n });
   await expectMessage("info: balance verified");
+  await engine.account(id).resync();
+  await synced(engine, network);
+  expect(engine.account(id).balances().get(0n)?.unspent).toBe(0n);
 });
 
 test("a view-only account with Fog keeps its id", async () => {

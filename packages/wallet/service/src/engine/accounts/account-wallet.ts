@@ -12,6 +12,7 @@ import type { BlockCount } from "@mobilecoin-ts/transaction";
 import { txoSyncResponseFile } from "@mobilecoin-ts/transaction/offline";
 import { collect, read, stream } from "../../database/program.ts";
 import { mapEntries } from "../../database/table.ts";
+import type { EngineRecords } from "../../records/stored-value.ts";
 import { MigratedRows } from "../../takeover/migrated-rows.ts";
 import { AccountDeposits } from "../deposits/account-deposits.ts";
 import type { EngineHeights, RecoveryProgress } from "../engine.ts";
@@ -44,6 +45,7 @@ export interface AccountContext extends RebuildContext {
       "account" | "firstBlock" | "knownBlockCount" | "rescan" | "signer" | "subaddresses" | "throttle"
     >,
   ) => Promise<OpenWallet>;
+  readonly records: EngineRecords;
   readonly hardwareWallet: HardwareWallet;
   readonly clock: Clock;
   readonly heights: () => EngineHeights;
@@ -107,7 +109,7 @@ export class AccountWallet {
     this.owner = owner;
     this.wallet = wallet;
     this.#context = context;
-    this.#inherited = new InheritedPayments(wallet);
+    this.#inherited = new InheritedPayments(context.records, owner.id, wallet);
     this.deposits = new AccountDeposits(owner);
     this.index = new AccountIndex(
       owner,

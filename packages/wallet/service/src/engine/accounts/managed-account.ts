@@ -5,6 +5,7 @@ import type { Coverage, Subaddresses } from "@mobilecoin-ts/sdk";
 import type { BlockIndex } from "@mobilecoin-ts/transaction";
 import { decryptMemo, validateSenderMemo } from "@mobilecoin-ts/transaction/memos";
 import { type SyncedTxo, txoSyncResponseFile, type UnsyncedTxo } from "@mobilecoin-ts/transaction/offline";
+import { MigratedRows } from "../../takeover/migrated-rows.ts";
 import type {
   AccountSecrets,
   AssignedAddress,
@@ -154,7 +155,12 @@ export class ManagedAccount extends AccountPayments implements ServiceAccount {
   }
 
   resync(): Promise<void> {
-    return this.#queue.run(() => this.#rescan({}));
+    return this.#queue.run(async () => {
+      // A resync is how an operator removes wrong key images, so the migrated ones must not return.
+      const { connection, tables } = this.#context;
+      await new MigratedRows(tables, this.id).removeKeyImages(connection);
+      await this.#rescan({});
+    });
   }
 
   get coverage(): Coverage {

@@ -1,6 +1,12 @@
+import { record } from "@mobilecoin-ts/documents";
 import type { OpenWallet } from "@mobilecoin-ts/sdk";
 import type { BlockCount } from "@mobilecoin-ts/transaction";
+import { decimal } from "../../records/shapes.ts";
+import { type EngineRecords, StoredValue } from "../../records/stored-value.ts";
 import type { LogRecord } from "../views/log-record.ts";
+
+/** Block counts by idempotency key. */
+type Expiries = ReadonlyMap<string, BlockCount>;
 
 /**
  * The payments that were pending when an account was opened. If another transaction spent the input of one while the
@@ -8,12 +14,14 @@ import type { LogRecord } from "../views/log-record.ts";
  */
 export class InheritedPayments {
   readonly #wallet: OpenWallet;
+  readonly #stored: StoredValue<Expiries>;
   readonly #unchecked: LogRecord[] = [];
-  /** The block count at which any replacement has expired, by idempotency key. */
-  readonly #expiries = new Map<string, BlockCount>();
+  /** The block count at which any replacement of each payment has expired. */
+  #expiries: Expiries = new Map();
 
-  constructor(wallet: OpenWallet) {
+  constructor(records: EngineRecords, accountId: string, wallet: OpenWallet) {
     this.#wallet = wallet;
+    this.#stored = new StoredValue<Expiries>(records, ["inherited-payments", accountId], record(decimal));
   }
 
   add(log: LogRecord): void {
@@ -23,14 +31,20 @@ export class InheritedPayments {
   /** Finds the payments that may have been replaced. Call it once the wallet has caught up with the network. */
   async check(): Promise<void> {
     const { blockCount } = this.#wallet;
+    const stored = (await this.#stored.get()) ?? [];
+    const expiries = new Map([...stored].filter(([, expiry]) => blockCount < expiry));
+    let hasNew = false;
     for (const { idempotencyKey, submittedBlockIndex: start, tombstoneBlockIndex: end } of this.#unchecked) {
       const status = (await this.#wallet.payment(idempotencyKey))?.status;
       const isOvertaken = status?.state === "void" && status.reason === "inputSpent";
       if (!isOvertaken || start === undefined || end === undefined) continue;
       // A replacement is built before the original expires, and lasts equally long.
       const isExpired = blockCount >= end;
-      this.#expiries.set(idempotencyKey, (isExpired ? end : blockCount) + end - start);
+      expiries.set(idempotencyKey, (isExpired ? end : blockCount) + end - start);
+      hasNew = true;
     }
+    if (hasNew) await this.#stored.update(() => expiries);
+    this.#expiries = expiries;
     this.#unchecked.length = 0;
   }
 
