@@ -53,13 +53,6 @@ const accountStatus: Members = {
   network_block_height: "decimal",
   local_block_height: "decimal",
   balance_per_token: balances,
-  coverage: members({
-    kind: "text",
-    first_block_index: maybe("decimal"),
-    block_count: maybe("decimal"),
-    tracks_all_addresses: "bool",
-    recovery: maybe(members({ scanned_block_count: "decimal", target_block_count: "decimal" })),
-  }),
 };
 
 const paymentIds: Members = { payment_request_id: maybe("decimal"), payment_intent_id: maybe("decimal") };

@@ -4,7 +4,7 @@ import { accountModel, coverageModel } from "../models/account.ts";
 import { balancesModel } from "../models/amounts.ts";
 import { blockHeights } from "../models/network-status.ts";
 import * as take from "../values/parameters.ts";
-import { bool, decimal } from "../values/results.ts";
+import { bool, decimal, omitIfUndefined } from "../values/results.ts";
 import { settled } from "./settled.ts";
 
 const accountStatus = (name: "get_account_status" | "get_balance", summary: string) =>
@@ -16,11 +16,13 @@ const accountStatus = (name: "get_account_status" | "get_balance", summary: stri
       networkBlockHeight: decimal,
       localBlockHeight: decimal,
       balancePerToken: balancesModel,
-      coverage: coverageModel,
+      coverage: omitIfUndefined(coverageModel),
     },
     run(context, { accountId }) {
       const account = settled(context.engine, accountId);
-      return { account, ...blockHeights(context), balancePerToken: account.balances(), coverage: account };
+      // Some clients of full-service, which always has a ledger, reject additional members.
+      const coverage = context.engine.ledger.isOverFog ? account : undefined;
+      return { account, ...blockHeights(context), balancePerToken: account.balances(), coverage };
     },
   });
 

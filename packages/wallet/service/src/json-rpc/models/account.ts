@@ -34,10 +34,6 @@ export const accountModel = model(
   }),
 );
 
-/**
- * The serializer for an account's coverage. It is a separate member of a result, because full-service clients require
- * the account to have exactly the expected members.
- */
 export const coverageModel = model(
   "Coverage",
   {
