@@ -6,6 +6,7 @@ import {
   type TransferPayload,
   transferPayloadAccountKey,
 } from "@mobilecoin-ts/account";
+import { bytesToHex } from "@mobilecoin-ts/crypto";
 import { SdkError } from "@mobilecoin-ts/sdk";
 import { txoIdOf } from "../../engine/accounts/txo-id.ts";
 import type { ServiceAccount, TransactionLog, WalletEngine } from "../../engine/engine.ts";
@@ -95,7 +96,8 @@ async function alreadyClaimed(
   const { publicKey, txoId } = earlier.outputs[0] ?? {};
   const blockIndex = publicKey && (await ledger.blockOfTxOut(publicKey));
   const outputs = blockIndex === undefined ? [] : (await ledger.blockOutputs(blockIndex)).outputs;
-  if (txoId === undefined || !outputs.some((txOut) => txoIdOf(txOut) === txoId)) {
+  const paid = outputs.find((txOut) => txoIdOf(txOut) === txoId);
+  if (paid === undefined || txoId === undefined) {
     const message = "it is not known yet whether your earlier claim received the gift; retry shortly";
     return new SdkError("GiftUnavailable", message, {
       data: { state: "claimed", outcome: "unknown" },
@@ -103,7 +105,7 @@ async function alreadyClaimed(
     });
   }
   return new SdkError("GiftUnavailable", `your earlier claim received the gift, in output ${txoId}`, {
-    data: { state: "claimed", outcome: "paid", txoId },
+    data: { state: "claimed", outcome: "paid", txoId, publicKey: bytesToHex(paid.publicKey) },
   });
 }
 

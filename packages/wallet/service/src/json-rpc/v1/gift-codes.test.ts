@@ -1,4 +1,5 @@
 import { AccountKey, generateMnemonic } from "@mobilecoin-ts/account";
+import { bytesToHex } from "@mobilecoin-ts/crypto";
 import { expect, test, vi } from "vitest";
 import { ApiClient } from "../../testing/api-client.ts";
 import { FEE, inStep, ledgerOfStrangers, MOB, synced, testEngine } from "../../testing/test-engine.ts";
@@ -184,7 +185,7 @@ test("a rejected claim has an unknown outcome, and a retry reports that it was p
   const other = { ...claim, account_id: (await wallet.account()).account_id };
   const propose = vi
     .spyOn(ledger, "propose")
-    .mockResolvedValue({ accepted: false, result: "InvalidInputRules", message: "rejected", blockCount: 1n });
+    .mockResolvedValue({ accepted: false, result: "InvalidInputRules", message: "rejected" });
   const { data } = await client.refusal("claim_gift_code", claim);
   expect(data.facts.outcome).toBe("unknown");
   expect(data.details).not.toContain("idempotency_key");
@@ -199,7 +200,7 @@ test("a rejected claim has an unknown outcome, and a retry reports that it was p
   );
   expect((await client.refusal("claim_gift_code", claim)).data).toMatchObject({
     server_error: "GiftCodeClaimed",
-    facts: { outcome: "paid", txo_id: deposit!.txoId },
+    facts: { outcome: "paid", txo_id: deposit!.txoId, public_key: bytesToHex(deposit!.publicKey) },
   });
   expect((await client.refusal("claim_gift_code", other)).data.facts).toEqual({ state: "claimed" });
 });
