@@ -21,7 +21,7 @@ export const addressRecordCodec: Codec<AddressRecord> = message("Address", {
 /** The facts about a payment that its wallet's journal does not have. */
 export interface PaymentFacts
   extends Pick<LogRecord, "idempotencyKey" | "comment" | "submittedBlockIndex" | "isSubmittedElsewhere"> {
-  /** The description of a transaction that was built elsewhere, or the log that was migrated from another store. */
+  /** A log with details that the journal lacks, because its transaction was built elsewhere, migrated or deleted. */
   readonly declared?: LogRecord | undefined;
 }
 

@@ -11,10 +11,10 @@ import type { Table } from "../../database/table.ts";
 import type { AddressOwner } from "../accounts/assigned-addresses.ts";
 import type { PaymentFacts, Tables, Totals } from "../store/tables.ts";
 import { LogIndex } from "./log-index.ts";
-import type { LogRecord } from "./log-record.ts";
+import { type LogRecord, logRecordCodec } from "./log-record.ts";
 import { OutputIndex } from "./output-index.ts";
 import type { OwnTxo, PlacedTxo } from "./own-txo.ts";
-import { describePayment, inputKeysOf, type PaymentSource } from "./payment-view.ts";
+import { type Description, describePayment, inputKeysOf, type PaymentSource } from "./payment-view.ts";
 import type { TableWriter, UpdateTarget } from "./table-writer.ts";
 import { addToTotals, writeTotals } from "./totals.ts";
 
@@ -127,7 +127,7 @@ export class AccountIndex implements UpdateTarget<Update> {
     const stored = yield* this.#logs.findPayment(accountId, idempotencyKey);
     const before = stored?.entry?.value.log;
     let facts = stored?.facts ?? { idempotencyKey, comment: "", submittedBlockIndex: undefined };
-    let described: ReturnType<typeof describePayment>;
+    let described: Description | undefined;
     if ("declared" in update) {
       if (before !== undefined) return undefined;
       described = update.declared;
@@ -135,23 +135,18 @@ export class AccountIndex implements UpdateTarget<Update> {
     } else {
       const { source, blockCount, comment = facts.comment } = update;
       const earlier = before ?? facts.declared;
-      const { state } = source.payment.status;
-      // A log describes a transaction, and a payment that waits for change gets one only when the wait succeeds.
-      if (earlier === undefined && source.built === undefined && (state === "waiting" || state === "void"))
-        return undefined;
-      described = describePayment(
-        this.#owner,
-        source,
-        source.built ? yield* this.findInputs(source.built) : [],
-        earlier,
-      );
-      // Release 0.3 recorded only in the log that an equivalent transaction had paid a void payment.
-      if (earlier?.status === "succeeded" && state !== "paid") described = earlier;
+      const spent = source.built ? yield* this.findInputs(source.built) : [];
+      described = describePayment(this.#owner, source, spent, earlier);
+      if (described === undefined) return undefined;
+      // The journal deletes some transactions. If a rebuild would lack details of the log, they become stored facts.
+      const rebuilt = before ? describePayment(this.#owner, source, spent, facts.declared) : described;
+      const encode = (log: Description) => logRecordCodec.encode(applyFacts(log, facts));
+      if (rebuilt === undefined || !equalBytes(encode(rebuilt), encode(described)))
+        facts = { ...facts, declared: applyFacts(described, facts) };
       if (blockCount !== undefined)
         facts = { ...facts, comment, ...recordSubmission(facts, earlier, described, blockCount) };
     }
-    const { comment, submittedBlockIndex, isSubmittedElsewhere } = facts;
-    const log = { ...described, comment, submittedBlockIndex, isSubmittedElsewhere };
+    const log = applyFacts(described, facts);
     const number =
       facts === stored?.facts ? stored.number : yield* this.#logs.putFacts(accountId, facts, stored);
     return { log, secreted: yield* this.#logs.put(log, number, stored?.entry) };
@@ -168,6 +163,11 @@ export class AccountIndex implements UpdateTarget<Update> {
         ) ?? [],
     );
   }
+}
+
+function applyFacts(described: Description, facts: PaymentFacts): LogRecord {
+  const { idempotencyKey, comment, submittedBlockIndex, isSubmittedElsewhere } = facts;
+  return { ...described, idempotencyKey, comment, submittedBlockIndex, isSubmittedElsewhere };
 }
 
 /** Returns when a payment was submitted, given its log before and after a change at the height `blockCount`. */

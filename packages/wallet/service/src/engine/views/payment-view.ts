@@ -27,6 +27,9 @@ import type { OwnTxo } from "./own-txo.ts";
 
 export type BuiltPayment = PreparedPayment | UnsignedPayment;
 
+/** The part of a log that is derived from the journal. */
+export type Description = Omit<LogRecord, Exclude<keyof PaymentFacts, "idempotencyKey">>;
+
 /** Only `void` maps to `failed`, because in every other state a transaction can still land or be built. */
 const STATUSES: Record<PaymentStatus["state"], TransactionStatus> = {
   unsigned: "built",
@@ -65,7 +68,7 @@ export async function readPaymentSource(
 }
 
 /**
- * Returns a payment's log.
+ * Returns a payment's log, or undefined if the payment has never had a transaction.
  *
  * @param spent The account's outputs that the transaction is known to spend.
  * @param earlier The payment's last log, or else its declared one. It supplies the details that the journal lacks.
@@ -75,8 +78,12 @@ export function describePayment(
   { payment, built, paid, txOuts }: PaymentSource,
   spent: readonly OwnTxo[],
   earlier: LogRecord | undefined,
-): Omit<LogRecord, Exclude<keyof PaymentFacts, "idempotencyKey">> {
+): Description | undefined {
   const { status, attempts, transactionOutputs } = payment;
+  // A log describes a transaction, and a payment that waits for change gets one only when the wait succeeds.
+  if (!earlier && !built && (status.state === "waiting" || status.state === "void")) return undefined;
+  // Release 0.3 recorded only in the log that an equivalent transaction had paid a void payment.
+  if (earlier?.status === "succeeded" && status.state !== "paid") return earlier;
   const candidates = txOuts ?? earlier?.outputs.map(({ txOut }) => txOut) ?? [];
   const own = candidates.filter((txOut) =>
     transactionOutputs.some((one) => equalBytes(one.publicKey, txOut.publicKey)),

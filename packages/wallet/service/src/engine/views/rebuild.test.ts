@@ -3,6 +3,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { DatabaseSync } from "node:sqlite";
 import { AccountKey } from "@mobilecoin-ts/account";
+import type { MemoryLedger } from "@mobilecoin-ts/sdk/testing";
 import { syncTxos } from "@mobilecoin-ts/transaction/offline";
 import { expect, onTestFinished, test } from "vitest";
 import { databaseFileOf, storeDirectoryOf } from "../../backup/service-directory.ts";
@@ -35,7 +36,7 @@ async function readAll({ reads, accounts, audit }: WalletEngine) {
 }
 
 /** Creates a directory with a full and a view-only account, and with payments in every status. */
-async function createHistory() {
+async function createHistory(extend?: (engine: WalletEngine, network: MemoryLedger) => Promise<void>) {
   const folder = mkdtempSync(join(tmpdir(), "rebuild-"));
   onTestFinished(() => rmSync(folder, { recursive: true }));
   const network = ledgerOfStrangers(120);
@@ -69,6 +70,7 @@ async function createHistory() {
   const request = { accountId: new Uint8Array(32), txos: watching.unsyncedTxos() };
   await watching.acceptKeyImages(syncTxos(cold, request).txos);
   await engine.audit.append("an audit entry");
+  await extend?.(engine, network);
   await synced(engine, network);
   return { open, directory: storeDirectoryOf(folder), before: await readAll(engine) };
 }
@@ -91,6 +93,31 @@ test("the derived tables can be dropped, and are rebuilt with the same content",
     expect(await readAll(reopened.engine)).toEqual(before);
     for (const log of before.logs) expect(await reopened.engine.reads.transactionLog(log.id)).toEqual(log);
   }
+});
+
+test("a failed log is rebuilt after an interrupted retry has removed its transaction from the journal", async () => {
+  const { open, directory, before } = await createHistory(async (engine, network) => {
+    const accountKey = AccountKey.random();
+    network.fund(accountKey.defaultSubaddress, [5n * MOB]);
+    const account = await engine.importAccount({ accountKey });
+    await synced(engine, network);
+    const order = { payees, idempotencyKey: "retried" };
+    const { id } = await account.pay({ ...order, tombstoneBlock: account.nextBlockIndex + 2n });
+    const failed = () =>
+      eventually(async () => expect((await engine.reads.transactionLog(id)).status).toBe("failed"));
+    for (let i = 0; i < 3; i++) network.append([]);
+    await failed();
+    // The retry waits for this payment's change until it times out.
+    await account.pay({ payees });
+    await expect(account.pay(order, { signal: AbortSignal.timeout(500) })).rejects.toThrow();
+    await failed();
+  });
+  {
+    using database = new DatabaseSync(databaseFileOf(directory));
+    for (const table of DERIVED_TABLES) database.exec(`DROP TABLE ${qualify(table)}`);
+  }
+  await using reopened = await open();
+  expect(await readAll(reopened.engine)).toEqual(before);
 });
 
 test("the files contain no text, id or key of the history", async () => {
