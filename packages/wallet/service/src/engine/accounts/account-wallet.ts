@@ -217,6 +217,11 @@ export class AccountWallet {
     return !this.#isCurrent || state !== "void" || this.#inherited.mayLand(idempotencyKey);
   }
 
+  /** Returns the idempotency keys for which `mayRevise` can be true, or undefined if it is true for every key. */
+  listRevisable(): readonly string[] | undefined {
+    return this.#isCurrent ? [...this.payments.unindexedKeys, ...this.#inherited.keys] : undefined;
+  }
+
   /** Starts tracking these subaddresses. Earlier payments to them are found no later than the next sync. */
   lookAt(subaddresses: Subaddresses): void {
     this.wallet.trackSubaddresses(subaddresses);

@@ -34,6 +34,11 @@ export class InheritedPayments {
     this.#unchecked.length = 0;
   }
 
+  /** The idempotency keys of the payments that may have been replaced. */
+  get keys(): Iterable<string> {
+    return this.#expiries.keys();
+  }
+
   mayLand(idempotencyKey: string): boolean {
     return this.#wallet.blockCount < (this.#expiries.get(idempotencyKey) ?? 0n);
   }

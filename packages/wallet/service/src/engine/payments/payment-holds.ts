@@ -10,6 +10,7 @@ export const ANY_CLAIM = "";
 export class PaymentHolds {
   /** The holds by name, each with the logs whose failure it has hidden, keyed by log id. */
   readonly #holds = new Map<string, Set<Map<string, LogRecord>>>();
+  readonly #payments = new Map<object, PaymentHold>();
   readonly #onReleased: (log: LogRecord) => void;
 
   /** @param onReleased Called for each failure that a hold had hidden, once that hold ends. */
@@ -17,12 +18,18 @@ export class PaymentHolds {
     this.#onReleased = onReleased;
   }
 
+  get payments(): Iterable<PaymentHold> {
+    return this.#payments.values();
+  }
+
   add(payment: PaymentHold): Disposable {
     const hidden = new Map<string, LogRecord>();
     const names = listNames(payment);
+    this.#payments.set(hidden, payment);
     for (const name of names) this.#holds.set(name, (this.#holds.get(name) ?? new Set()).add(hidden));
     return {
       [Symbol.dispose]: () => {
+        this.#payments.delete(hidden);
         for (const name of names) {
           const holds = this.#holds.get(name);
           if (holds?.delete(hidden) && holds.size === 0) this.#holds.delete(name);

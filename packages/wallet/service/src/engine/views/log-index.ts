@@ -9,7 +9,7 @@ import { bytesToHex } from "@mobilecoin-ts/crypto";
 import type { Amount } from "@mobilecoin-ts/transaction";
 import type { Listing, Read, Write } from "../../database/program.ts";
 import { BATCH_SIZE, type FoundEntry, mapEntries, type Where, Window } from "../../database/table.ts";
-import type { LogFilter } from "../engine.ts";
+import type { LogFilter, PaymentHold } from "../engine.ts";
 import { isKeyOfClaim, isKeyOfTransaction } from "../payments/payment-ids.ts";
 import type { IndexedLog, PaymentFacts, Tables } from "../store/tables.ts";
 import { type LogOutput, type LogRecord, paysSame } from "./log-record.ts";
@@ -26,6 +26,13 @@ export interface StoredPayment {
   readonly facts: PaymentFacts;
   readonly number: number;
   readonly entry: FoundEntry<IndexedLog> | undefined;
+}
+
+/** The logs that are stored as failed but shown as pending. */
+export interface UnconfirmedFailures {
+  /** The keys of the rows that may qualify, or undefined if any row may. */
+  readonly keys: readonly string[] | undefined;
+  readonly includes: (log: LogRecord) => boolean;
 }
 
 /** The statuses in ascending order of progress. */
@@ -162,11 +169,32 @@ export class LogIndex {
     return [...found.values()].filter(({ inputs }) => inputs.some(({ txoId }) => wanted.has(txoId)));
   }
 
-  /** Lists logs, most recently submitted first. Unsubmitted logs come last. */
+  /** Returns the row keys of the failed logs that belong to these payments or have these outputs. */
+  *findFailedKeys(payments: readonly PaymentHold[], accountIds: readonly string[]): Read<readonly string[]> {
+    const found: FoundEntry<IndexedLog>[] = [];
+    const keys: string[] = [];
+    for (const payment of payments) {
+      if ("publicKeys" in payment)
+        found.push(...(yield* this.#findNamed(payment.publicKeys.map((key) => bytesToHex(key)))));
+      else
+        for (const id of payment.accountId === undefined ? accountIds : [payment.accountId])
+          keys.push(this.#hashPayment(id, payment.idempotencyKey));
+    }
+    while (keys.length > 0)
+      found.push(...(yield* this.#tables.logs.find({ key: keys.splice(0, BATCH_SIZE) })));
+    return found.filter(({ value }) => value.log.status === "failed").map(({ key }) => key);
+  }
+
+  /**
+   * Lists logs, most recently submitted first. Unsubmitted logs come last.
+   *
+   * @param unconfirmed The logs to add to a list of pending logs, or to omit from a list of failed ones.
+   */
   *list<Item>(
     filter: LogFilter,
     convert: (logs: readonly LogRecord[]) => Read<readonly Item[]>,
     window = new Window(filter),
+    unconfirmed?: UnconfirmedFailures,
   ): Listing<Item> {
     const { logs } = this.#tables;
     const { accountId, status, minBlockIndex: min, maxBlockIndex: max } = filter;
@@ -182,7 +210,23 @@ export class LogIndex {
       ...value.log,
       id: value.listedId ?? value.log.id,
     });
-    yield* logs.list(where, (entries) => convert(entries.map(show)), window, "desc");
+    let { before } = where;
+    const listDownTo = (after: number | undefined) =>
+      logs.list({ ...where, after, before }, (entries) => convert(entries.map(show)), window, "desc");
+    // The unconfirmed failures divide the list into ranges, which share the window.
+    let candidates: Where = { ...where, ...this.#select(accountId, "failed"), key: unconfirmed?.keys };
+    while (unconfirmed !== undefined && unconfirmed.keys?.length !== 0 && window.limit > 0) {
+      const batch = yield* logs.take(candidates, BATCH_SIZE, "desc");
+      for (const entry of batch) {
+        if (!unconfirmed.includes(show(entry))) continue;
+        yield* listDownTo(entry.seq);
+        if (status === "pending") yield { page: yield* convert(window.take([show(entry)])) };
+        before = entry.seq;
+      }
+      if (batch.length < BATCH_SIZE) break;
+      candidates = { ...candidates, before: batch.at(-1)?.seq };
+    }
+    yield* listDownTo(where.after);
   }
 
   /** Lists an account's logs, or only those that have a status. It includes the logs that `list` omits. */

@@ -43,6 +43,11 @@ export class PaymentIndexer {
     return this.#unindexed.size > 0;
   }
 
+  /** The idempotency keys of the payments whose latest state is not in the tables yet. */
+  get unindexedKeys(): Iterable<string> {
+    return this.#unindexed.keys();
+  }
+
   /** Returns a payment as the wallet last reported it, if the tables do not have that state yet. */
   findUnindexed(idempotencyKey: string): Payment | undefined {
     return this.#unindexed.get(idempotencyKey)?.payment;

@@ -25,7 +25,7 @@ import { WalletServiceError } from "../error.ts";
 import { readOutflow } from "../payments/outflow.ts";
 import type { PaymentHolds } from "../payments/payment-holds.ts";
 import type { StoredDeposit, Tables } from "../store/tables.ts";
-import { LogIndex } from "./log-index.ts";
+import { LogIndex, type UnconfirmedFailures } from "./log-index.ts";
 import { type LogRecord, transactionLogOf } from "./log-record.ts";
 import { findOutput } from "./output-index.ts";
 import { type AccountTxo, listReceived } from "./received-outputs.ts";
@@ -175,15 +175,18 @@ export class Queries {
     const { accountId, idempotencyKey, status, minBlockIndex: min, maxBlockIndex: max } = filter;
     const matches = (log: TransactionLog | undefined): log is TransactionLog =>
       log !== undefined && log.status === (status ?? log.status);
+    const window = new Window(filter);
     if (idempotencyKey === undefined) {
       const describe = (logs: readonly LogRecord[]) =>
         logs.map((log) => this.describeLog(log)).filter(matches);
-      return yield* this.logs.list(filter, function* (logs) {
+      const isAffected = status === "pending" || status === "failed";
+      const unconfirmed = isAffected ? yield* this.#findUnconfirmed(accountId) : undefined;
+      function* convert(logs: readonly LogRecord[]): Read<readonly TransactionLog[]> {
         yield* [];
         return describe(logs);
-      });
+      }
+      return yield* this.logs.list(filter, convert, window, unconfirmed);
     }
-    const window = new Window(filter);
     const isInRange = ({ submittedBlockIndex: block }: TransactionLog) =>
       block === undefined
         ? min === undefined && max === undefined
@@ -268,6 +271,20 @@ export class Queries {
       }
     }
     return entries.map((entry) => depositOf(entry.record, entry.cursor, comments.get(entry) ?? ""));
+  }
+
+  /** Finds the failed logs that `describeLog` shows as pending. Before an account's first sync, any of them may be. */
+  *#findUnconfirmed(accountId: string | undefined): Read<UnconfirmedFailures> {
+    const { accounts, holds } = this.#context;
+    const includes = (log: LogRecord) => this.describeLog(log).status === "pending";
+    const ids = accountId === undefined ? [...accounts.keys()] : [accountId];
+    const payments = [...holds.payments];
+    for (const id of ids) {
+      const revisable = accounts.get(id)?.opened.listRevisable();
+      if (revisable === undefined) return { keys: undefined, includes };
+      for (const idempotencyKey of revisable) payments.push({ accountId: id, idempotencyKey });
+    }
+    return { keys: yield* this.logs.findFailedKeys(payments, ids), includes };
   }
 
   *#describeReceived(found: readonly AccountTxo[]): Read<readonly Txo[]> {
