@@ -148,7 +148,7 @@ async function createTemplate() {
     deposit: deposit!,
     change: wallet.snapshot.unspent[0]!,
     record: decodeRecord(EXCHANGE, bytes!).summary,
-    log: describePayment(OWNER, source, [], undefined),
+    log: describePayment(OWNER, source, [], undefined)!,
   };
 }
 
