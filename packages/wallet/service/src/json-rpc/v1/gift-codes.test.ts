@@ -215,7 +215,11 @@ test("after a fee increase, a repeated claim reports the output that was paid", 
   ledger.minimumFees = new Map([[0n, 2n * FEE]]);
   ledger.fate = "appended";
   await expect.poll(() => wallet.unspent({ account_id }), { timeout: 15_000 }).toBe(2n * MOB - 2n * FEE);
-  const { txo_id } = (await client.refusal("claim_gift_code", claim)).data.facts;
+  const repeat = async () => (await client.refusal("claim_gift_code", claim)).data.facts;
+  // The outcome is unknown until the log has the rebuilt transaction.
+  await expect.poll(async () => (await repeat()).outcome, { timeout: 5000 }).not.toBe("unknown");
+  const { txo_id, outcome } = await repeat();
+  expect(outcome).toBe("paid");
   expect(txo_id).not.toBe(first.txo_id);
   expect((await client.call("get_txo", { txo_id })).txo.value_pmob).toBe(`${2n * MOB - 2n * FEE}`);
 }, 30_000);
