@@ -18,9 +18,11 @@ export class ApiClient {
   /** All log lines and error responses. */
   readonly output: string[] = [];
   readonly #api: JsonRpcApi;
+  readonly #isOverFog: boolean;
   readonly #facts: typeof FULL_SERVICE_RESULTS;
 
   constructor(engine: WalletEngine, methods: readonly Method[] = METHODS_V2) {
+    this.#isOverFog = engine.ledger.isOverFog;
     this.#facts = methods === METHODS_V2 ? FULL_SERVICE_RESULTS : {};
     const destination = { write: (line: string) => this.output.push(line) };
     this.#api = new JsonRpcApi({
@@ -42,7 +44,9 @@ export class ApiClient {
     this.called.add(method);
     expect(this.#api.methods.get(method)?.result.safeParse(result).error).toBeUndefined();
     const fact = this.#facts[method];
-    if (fact !== undefined) expect(mismatch(result, fact, method)).toBeUndefined();
+    // full-service cannot run over Fog, so it has no counterpart of `coverage`.
+    const { coverage: _, ...shared } = result;
+    if (fact !== undefined) expect(mismatch(this.#isOverFog ? shared : result, fact, method)).toBeUndefined();
     return result;
   }
 
