@@ -45,7 +45,7 @@ export class ApiClient {
     expect(this.#api.methods.get(method)?.result.safeParse(result).error).toBeUndefined();
     const fact = this.#facts[method];
     // full-service cannot run over Fog, so it has no counterpart of `coverage`.
-    const { coverage: _, ...shared } = result;
+    const { coverage: _, ...shared } = result ?? {};
     if (fact !== undefined) expect(mismatch(this.#isOverFog ? shared : result, fact, method)).toBeUndefined();
     return result;
   }
