@@ -40,6 +40,7 @@ const config: KnipConfig = {
         "bench/fog/{main,run-benchmark,startup-server,throughput-server}.ts",
         "bench/ledger/{main,part-worker,verify-process}.ts",
         "bench/wallet-{history,service}/main.ts",
+        "bench/wallet-service/soak-service.ts",
         "bench/browser/{main,page}.ts",
         "bench/apps/main.ts",
         "bench/react-native/main.ts",

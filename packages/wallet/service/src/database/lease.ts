@@ -26,6 +26,7 @@ import type { WalletDatabase } from "./wallet-database.ts";
 const RENEWALS_PER_DURATION = 15;
 const USABLE_SHARE = 2 / 3;
 const RETRY_MS = 250;
+const MAX_PARAMETERS = 65_535;
 /** The time after which closing gives up on releasing the lease. The lease then expires instead. */
 const RELEASE_TIMEOUT_MS = 2_000;
 
@@ -89,6 +90,8 @@ export class Lease implements AsyncDisposable {
 
   /** Returns the rows of a query, in its order. */
   async read({ sql, parameters }: Statement): Promise<readonly PostgresRow[]> {
+    // The server would end the session, which looks like an outage, so the statement would be retried forever.
+    if (parameters.length + 2 > MAX_PARAMETERS) throw new RangeError("the query has too many parameters");
     const text = `SELECT found.* FROM wallet_service_lease AS lease
       LEFT JOIN (SELECT row_number() OVER () AS ordinal, * FROM (${sql}) AS query) AS found ON true
       WHERE lease.holder = $${parameters.length + 1} AND lease.version >= $${parameters.length + 2} ORDER BY ordinal`;

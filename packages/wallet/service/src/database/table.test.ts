@@ -95,3 +95,10 @@ test("a filter with an empty list matches no rows, and compiles to SQL that Post
   // SQLite accepts an empty list, but in PostgreSQL it is a syntax error.
   expect(step.done ? "" : compile("postgres", step.value).sql).not.toContain("()");
 });
+
+test("finds rows by more keys than one statement can hold", () => {
+  using rows = openTable();
+  rows.insert([5n, 6n]);
+  const key = ["0", ...Array.from({ length: 70_000 }, (_, i) => `absent ${i}`), "1", "0"];
+  expect(rows.run(table.find({ key })).map(({ value }) => value)).toEqual([5n, 6n]);
+});

@@ -10,6 +10,9 @@ import type { RowCipher } from "./row-cipher.ts";
 /** The maximum number of rows in one statement. */
 export const BATCH_SIZE = 200;
 
+/** The number of values that one statement compares a column with. Databases limit the number of parameters. */
+const MAX_LIST_LENGTH = 1_000;
+
 /** The number of rows that one statement skips for an offset. */
 const SKIP_SIZE = 10_000;
 
@@ -74,6 +77,14 @@ export class Table<T> {
   /** Returns all matching rows, in no particular order. A value is decrypted when it is first used. */
   *find(where: Where): Read<FoundEntry<T>[]> {
     if (Object.entries(where).some(([name, value]) => name !== "exceptKeys" && isEmptyList(value))) return [];
+    for (const [name, values] of Object.entries(where)) {
+      if (name === "exceptKeys" || typeof values !== "object" || values.length <= MAX_LIST_LENGTH) continue;
+      const distinct = [...new Set(values)];
+      const found: FoundEntry<T>[][] = [];
+      while (distinct.length > 0)
+        found.push(yield* this.find({ ...where, [name]: distinct.splice(0, MAX_LIST_LENGTH) }));
+      return found.flat();
+    }
     return (yield this.#select(where).selectAll()).map((row) => this.#open(parseRow(row)));
   }
 

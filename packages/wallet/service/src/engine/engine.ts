@@ -280,6 +280,8 @@ export interface ServiceAccount extends AccountLists {
   lookAt(subaddresses: Subaddresses, firstBlockIndex?: BlockIndex): Promise<void>;
   /** Returns whether a subaddress is assigned, was passed to `lookAt`, or is the change subaddress. */
   isTracked(subaddressIndex: bigint): boolean;
+  /** Returns whether a subaddress was passed to `lookAt`, as those of a monitor are. */
+  isWatched(subaddressIndex: bigint): boolean;
   /**
    * Returns the address at a subaddress index, whether or not that address is assigned.
    *

@@ -169,6 +169,7 @@ function accountForKey(context: KeyContext, account: ServiceAccount): ServiceAcc
     },
 
     isTracked: (index) => account.isTracked(index),
+    isWatched: (index) => account.isWatched(index),
     rename: (name) => account.rename(name),
     requireSpendSubaddress: (isRequired) => account.requireSpendSubaddress(isRequired),
     async resync() {

@@ -33,7 +33,8 @@ export class Monitors {
     const monitors = new Monitors(engine);
     for (const monitor of bytes === undefined ? [] : monitorsCodec.decode(bytes).monitors) {
       const account = engine.accounts.find(({ id }) => id === monitor.accountId);
-      if (account === undefined) continue;
+      // An account that was removed and imported again has lost its monitors.
+      if (!account?.isWatched(monitor.firstSubaddress)) continue;
       await monitors.#watch(monitor, account).catch((problem: unknown) => {
         if (!(problem instanceof WalletServiceError && problem.code === "InvalidArgument")) throw problem;
         // The monitor may have been added over a ledger. It stays stored, and only its own calls fail.

@@ -22,7 +22,7 @@ export class ApiClient {
   readonly #facts: typeof FULL_SERVICE_RESULTS;
 
   constructor(engine: WalletEngine, methods: readonly Method[] = METHODS_V2) {
-    this.#isOverFog = engine.ledger.isOverFog;
+    this.#isOverFog = engine.ledger.isOverFog === true;
     this.#facts = methods === METHODS_V2 ? FULL_SERVICE_RESULTS : {};
     const destination = { write: (line: string) => this.output.push(line) };
     this.#api = new JsonRpcApi({

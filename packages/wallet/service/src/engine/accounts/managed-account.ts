@@ -239,7 +239,10 @@ export class ManagedAccount extends AccountPayments implements ServiceAccount {
   }
 
   isTracked(index: bigint): boolean {
-    if (index < this.assigned.next || index === CHANGE_SUBADDRESS) return true;
+    return index < this.assigned.next || index === CHANGE_SUBADDRESS || this.isWatched(index);
+  }
+
+  isWatched(index: bigint): boolean {
     return this.#record.lookedAt.some(({ first, last }) => first <= index && index <= last);
   }
 

@@ -17,7 +17,7 @@ interface PoolSize {
 /** The pool sizes by token id. */
 export type PoolSizes = ReadonlyMap<bigint, PoolSize>;
 
-type PooledAccount = OpenedAccount & Pick<ServiceAccount, "kind" | "requiresSpendSubaddress">;
+type PooledAccount = OpenedAccount & Pick<ServiceAccount, "kind" | "isWatched" | "requiresSpendSubaddress">;
 
 /** A pool is refilled once it has fewer than this share of its outputs, so that a payment rarely causes a split. */
 const REFILL_SHARE = 0.75;
@@ -70,7 +70,9 @@ export class OutputPool {
         if (syncsFirst) await wallet.catchUp({ signal });
         const usable = listUsable();
         const missing = size.outputs - usable.length;
-        const free = usable.filter((txo) => !txos.isHeld(txo));
+        // A monitor can spend only what stays on its own subaddresses.
+        const mayMove = ({ subaddressIndex: index }: OwnTxo) => index === 0n || !account.isWatched(index);
+        const free = usable.filter((txo) => !txos.isHeld(txo) && mayMove(txo));
         for (const { txo, pieces } of planSplits(free, missing, size.minValue, fee)) {
           const payee = {
             to: account.mainAddress,

@@ -63,6 +63,15 @@ export class Queries {
     return this.#context.accounts.get(id) ?? accountNotFound(id);
   }
 
+  /** Returns a function that throws `AccountNotFound` if the account has been removed since this call. */
+  trackAccount(id = ""): () => void {
+    const { accounts } = this.#context;
+    const account = accounts.get(id);
+    return () => {
+      if (account !== undefined && accounts.get(id) !== account) accountNotFound(id);
+    };
+  }
+
   address(accountId: string, subaddressIndex: bigint): Read<AssignedAddress> {
     return this.account(accountId).assigned.at(subaddressIndex);
   }
