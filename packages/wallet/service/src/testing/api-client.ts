@@ -24,11 +24,12 @@ export class ApiClient {
   constructor(engine: WalletEngine, methods: readonly Method[] = METHODS_V2) {
     this.#isOverFog = engine.ledger.isOverFog === true;
     this.#facts = methods === METHODS_V2 ? FULL_SERVICE_RESULTS : {};
+    const admitted = withHeaders(engine);
     const destination = { write: (line: string) => this.output.push(line) };
     this.#api = new JsonRpcApi({
       methods,
       logger: createLogger({ name: "wallet", level: "trace", destination }),
-      guard: { admit: async () => withHeaders(engine) },
+      guard: { admit: async () => admitted },
       facts: {
         ...{ version: "1.2.3-pre.0", commit: "abc" },
         network: { chainId: "test", peers: [], txSources: [] },

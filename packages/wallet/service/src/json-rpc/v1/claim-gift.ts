@@ -20,8 +20,11 @@ import type { UnspentTxOut } from "../../mobilecoind/unspent-tx-out.ts";
 import { findAssigned } from "../methods/addresses.ts";
 import { giftLabel, statusOfGift } from "./gift-status.ts";
 
-/** The calls in progress, by claim key. They run one at a time for each gift, so that each finds the earlier claims. */
-const running = new Map<string, Promise<string>>();
+/**
+ * The calls in progress, by claim key. They run one at a time for each gift, so that each finds the earlier claims. Each
+ * API key has its own view of an engine, so the engine is identified by its `ledger`.
+ */
+const callsByEngine = new WeakMap<WalletEngine["ledger"], Map<string, Promise<string>>>();
 
 /**
  * Submits a payment of a gift's value, minus the fee, to `address` and returns the id of the new output. If `address` is
@@ -37,6 +40,8 @@ export async function claimGift(
   address: PublicAddress | undefined,
 ): Promise<string> {
   const key = keyOfClaim(code);
+  const running = callsByEngine.get(engine.ledger) ?? new Map<string, Promise<string>>();
+  callsByEngine.set(engine.ledger, running);
   // The earlier call reports its error to its own caller.
   while (running.has(key)) await running.get(key)?.catch(() => {});
   const call = submitClaim(engine, account, code, address, key).finally(() => running.delete(key));

@@ -223,3 +223,18 @@ test("after a fee increase, a repeated claim reports the output that was paid", 
   expect(txo_id).not.toBe(first.txo_id);
   expect((await client.call("get_txo", { txo_id })).txo.value_pmob).toBe(`${2n * MOB - 2n * FEE}`);
 }, 30_000);
+
+test("a claim that hangs in one engine does not block another engine", async () => {
+  await using stalled = await openV1Wallet();
+  await using other = await openV1Wallet();
+  const gift_code_b58 = await fundedGift(stalled);
+  const [first, second] = [await stalled.account([]), await other.account([])];
+  const read = vi.spyOn(stalled.engine.reads, "findPaymentLog").mockReturnValue(new Promise(() => {}));
+  void stalled.client.call("claim_gift_code", { gift_code_b58, account_id: first.account_id });
+  await expect.poll(() => read.mock.calls.length).toBeGreaterThan(0);
+  const { data } = await other.client.refusal("claim_gift_code", {
+    gift_code_b58,
+    account_id: second.account_id,
+  });
+  expect(data.code).toBe("GiftUnavailable");
+});
