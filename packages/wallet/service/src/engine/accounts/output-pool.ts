@@ -71,7 +71,8 @@ export class OutputPool {
         const usable = listUsable();
         const missing = size.outputs - usable.length;
         // A monitor can spend only what stays on its own subaddresses.
-        const mayMove = ({ subaddressIndex: index }: OwnTxo) => index === 0n || !account.isWatched(index);
+        const mayMove = ({ subaddressIndex: index = 0n }: OwnTxo) =>
+          index === 0n || !account.isWatched(index);
         const free = usable.filter((txo) => !txos.isHeld(txo) && mayMove(txo));
         for (const { txo, pieces } of planSplits(free, missing, size.minValue, fee)) {
           const payee = {

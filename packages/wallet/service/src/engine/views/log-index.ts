@@ -117,10 +117,11 @@ export class LogIndex {
     );
 
     if (log.status !== "succeeded" || before?.value.log.status === "succeeded") return [];
+    // Equivalent outputs have different ids, because their Fog hints are random. The ledger holds each public key once.
     const counted = related.flatMap(({ value: { log: other } }) =>
-      other.accountId === log.accountId && other.status === "succeeded" ? other.outputs : [],
+      other.accountId === log.accountId && other.status === "succeeded" ? listPayees(other) : [],
     );
-    return log.outputs.filter(({ isOwn, txoId }) => !isOwn && !counted.some((one) => one.txoId === txoId));
+    return log.outputs.filter(({ isOwn, txOut }) => !isOwn && !counted.includes(bytesToHex(txOut.publicKey)));
   }
 
   /** Returns the log of the payment that has this id, or had it with an earlier transaction. */

@@ -17,12 +17,12 @@ export function createReads(context: IndexContext, queries: Queries): WalletRead
       readCurrent(context, () => query.apply(queries, args));
   const many = <Args extends unknown[], T>(
     query: (...args: Args) => Listing<T>,
-    accountIdOf: (...args: NoInfer<Args>) => string | undefined,
+    accountIdOf: (args: NoInfer<Args>) => string | undefined,
   ) =>
     async function* (...args: Args) {
       // As in `readCurrent`, a failed write must not prevent reads.
       await context.writer.flush().catch(() => {});
-      const requireAccount = queries.trackAccount(accountIdOf(...args));
+      const requireAccount = queries.trackAccount(accountIdOf(args));
       yield* stream(context.connection, query.apply(queries, args));
       // Removing the account deletes the rows that were not read yet.
       requireAccount();
@@ -30,12 +30,12 @@ export function createReads(context: IndexContext, queries: Queries): WalletRead
   const finder = new PaymentFinder(queries, (start) => readCurrent(context, start));
   return {
     address: one(queries.address),
-    addresses: many(queries.addresses, (accountId) => accountId),
+    addresses: many(queries.addresses, ([accountId]) => accountId),
     findAddress: one(queries.findAddress),
     balancesOf: one(queries.balancesOf),
     txo: one(queries.txo),
     findTxo: one(queries.findTxo),
-    txos: many(queries.txos, (accountId) => accountId),
+    txos: many(queries.txos, ([accountId]) => accountId),
     transactionLog: one(queries.transactionLog),
     findTransactionLog: one(queries.findTransactionLog),
     findPaymentLog: one(queries.findPaymentLog),
@@ -47,7 +47,7 @@ export function createReads(context: IndexContext, queries: Queries): WalletRead
     }),
     findLogOfTransaction: (tx) => finder.findLogOfTransaction(tx),
     findLogOfReceipt: (receipt) => finder.findLogOfReceipt(receipt),
-    transactionLogs: many(queries.transactionLogs, (filter) => filter?.accountId),
+    transactionLogs: many(queries.transactionLogs, ([filter]) => filter?.accountId),
     outflow: one(queries.outflow),
     deposits: one(queries.deposits),
     uncertainDeposits: one(queries.uncertainDeposits),
