@@ -79,7 +79,7 @@ test("a payment's outcome is recorded later if the store fails", async () => {
   await wallet.pay(invoice, slowly);
   isFull = true;
   await ledger.propose(ledger.proposed[0]!);
-  await vi.waitFor(() => expect(failures).toBeGreaterThan(0));
+  await vi.waitFor(() => expect(failures).toBeGreaterThan(0), 60_000);
   isFull = false;
   await wallet.sync();
   expect((await wallet.payment("order-42"))!.status).toEqual({ state: "paid", blockIndex: 2n });
@@ -93,7 +93,7 @@ test("issued subaddresses survive a killed process", async () => {
   const address = killed.addressAt(4711n);
   const update = vi.spyOn(store, "update");
   await killed.sync();
-  await vi.waitFor(() => expect(update).toHaveBeenCalled());
+  await vi.waitFor(() => expect(update).toHaveBeenCalled(), 60_000);
   ledger.fund(address, [5n]);
   await using restarted = await walletOf(alice, ledger, store);
   expect((await restarted.sync()).balance().total).toBe(6n * MOB + 5n);

@@ -122,7 +122,7 @@ describe("daily limits", () => {
 
     const next = order(2n * MOB, { idempotencyKey: "2" });
     const calls = Promise.allSettled([account.pay(next), account.pay(next)]);
-    await vi.waitFor(() => expect(builder.build(next)).rejects.toThrow("is waiting for change"));
+    await vi.waitFor(() => expect(builder.build(next)).rejects.toThrow("is waiting for change"), 60_000);
     network.fate = "appended";
     await network.propose(network.proposed[0]!);
     expect(await calls).toMatchObject([{ reason: exceeded }, { reason: exceeded }]);

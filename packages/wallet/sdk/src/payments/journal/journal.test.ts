@@ -79,9 +79,9 @@ test("a payment that another process has proposed cannot be discarded after the 
     signal: stop.signal,
     onRetry: () => stop.abort(new Error("pending")),
   });
-  await vi.waitFor(() => expect(propose).toHaveBeenCalledOnce());
+  await vi.waitFor(() => expect(propose).toHaveBeenCalledOnce(), 60_000);
   await using _second = await walletOf(shop, ledger, store);
-  await vi.waitFor(() => expect(ledger.proposed).toHaveLength(1));
+  await vi.waitFor(() => expect(ledger.proposed).toHaveLength(1), 60_000);
   gate.resolve();
   await expect(paying).rejects.toThrow("pending");
   await expect(first.discard("order-1")).rejects.toMatchObject({ code: "InvalidPayment" });

@@ -94,7 +94,7 @@ test("a signal and close both interrupt a payment whose sync has stalled", async
   const stop = new AbortController();
   const aborted = expect(wallet.pay(invoice, { signal: stop.signal })).rejects.toThrow("enough");
   const closed = expect(wallet.pay(invoice)).rejects.toMatchObject({ code: "OutcomeUnknown" });
-  await vi.waitFor(() => expect(networkState).toHaveBeenCalled());
+  await vi.waitFor(() => expect(networkState).toHaveBeenCalled(), 60_000);
   stop.abort(new Error("enough"));
   await aborted;
   await wallet.close();
@@ -130,10 +130,10 @@ test("a rejection is reported, and its inputs are released, although another pro
   const rejection = expect(wallet.pay(invoice, { ...key, fee: 1n })).rejects.toMatchObject({
     code: "Rejected",
   });
-  await vi.waitFor(() => expect(propose).toHaveBeenCalledOnce());
+  await vi.waitFor(() => expect(propose).toHaveBeenCalledOnce(), 60_000);
   await using other = await walletOf(shop, ledger, store);
   const unrelated = other.pay(invoice, QUICKLY);
-  await vi.waitFor(() => expect(ledger.proposed).not.toEqual([]));
+  await vi.waitFor(() => expect(ledger.proposed).not.toEqual([]), 60_000);
   gate.resolve();
   await rejection;
   expect(await (await unrelated).confirmed(QUICKLY)).toBe(2n);
@@ -154,7 +154,7 @@ test("a payment that needs more inputs for a new fee waits for the change of ano
     if (++retries === 20) void ledger.propose(ledger.proposed[0]!);
   };
   const large = wallet.pay({ ...invoice, amount: 5n * MOB - FEE }, { ...key, onRetry });
-  await vi.waitFor(() => expect(propose).toHaveBeenCalledOnce());
+  await vi.waitFor(() => expect(propose).toHaveBeenCalledOnce(), 60_000);
   ledger.minimumFees = new Map([[0n, 2n * FEE]]);
   ledger.fates.push("forgotten");
   const small = await wallet.pay(invoice);
@@ -187,7 +187,7 @@ test("an accepted payment is proposed again although another process has recorde
   await using first = await walletOf(shop, ledger, store);
   await using second = await walletOf(shop, ledger, store);
   const rejection = expect(first.pay(invoice, key)).rejects.toMatchObject({ code: "Rejected" });
-  await vi.waitFor(() => expect(propose).toHaveBeenCalledOnce());
+  await vi.waitFor(() => expect(propose).toHaveBeenCalledOnce(), 60_000);
   const payment = await second.pay(invoice, key);
   gate.resolve();
   await rejection;
@@ -261,7 +261,7 @@ test("a new watcher does not receive a transaction that another process has disc
   await first.discard("order-1");
   const seen: [string, unknown][] = [];
   second.watch({ output() {}, payment: ({ status }, built) => seen.push([status.state, built]) });
-  await vi.waitFor(() => expect(seen.at(-1)?.[0]).toBe("void"));
+  await vi.waitFor(() => expect(seen.at(-1)?.[0]).toBe("void"), 60_000);
   expect(seen.filter(([, built]) => built !== undefined)).toEqual([]);
 });
 

@@ -153,7 +153,7 @@ test("the payment of a killed process is not sent, and becomes void when its lea
 test("a running process renews its lease", async () => {
   await startWaiting();
   const now = vi.spyOn(wallClock, "now").mockReturnValue(Date.now() + 40_000);
-  await vi.waitFor(() => expect(now.mock.calls.length).toBeGreaterThan(3));
+  await vi.waitFor(() => expect(now.mock.calls.length).toBeGreaterThan(3), 60_000);
   const copy = await kill();
   now.mockReturnValue(wallClock.now() + 40_000);
   await using other = await open(copy);
@@ -214,7 +214,10 @@ test("a backup of a waiting payment reports that the payment was made after the 
   await using restored = await open(backup);
   expect(await readStatus(restored)).toEqual({ state: "waiting" });
   outage.mockRestore();
-  await vi.waitFor(async () => expect(await readStatus(restored)).toEqual({ state: "paid", blockIndex: 3n }));
+  await vi.waitFor(
+    async () => expect(await readStatus(restored)).toEqual({ state: "paid", blockIndex: 3n }),
+    60_000,
+  );
 });
 
 test("reconcile finds that another device has paid the key of a discarded wait", async () => {

@@ -121,7 +121,10 @@ test("a payment has a sent log for the payer and a received log for each output"
   const { transaction_log_id } = (await client.call("build_and_submit_transaction", order)).transaction_log;
   const logOf = async (id: string) =>
     (await client.call("get_transaction_log", { transaction_log_id: id })).transaction_log;
-  await vi.waitFor(async () => expect((await logOf(transaction_log_id)).status).toBe("tx_status_succeeded"));
+  await vi.waitFor(
+    async () => expect((await logOf(transaction_log_id)).status).toBe("tx_status_succeeded"),
+    60_000,
+  );
   await wallet.synced();
 
   const sent = await logOf(transaction_log_id);

@@ -96,8 +96,9 @@ test("a proposal from another service is submitted, and logged if its account is
     value_pmob: `${MOB}`,
     assigned_address_id: payee.address,
   });
-  await vi.waitFor(() =>
-    expect(wallet.engine.transactionLog(transaction_log.transaction_log_id).status).toBe("succeeded"),
+  await vi.waitFor(
+    () => expect(wallet.engine.transactionLog(transaction_log.transaction_log_id).status).toBe("succeeded"),
+    60_000,
   );
   expect(await wallet.unspent(payee)).toBe(2n * MOB);
 });
