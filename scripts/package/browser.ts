@@ -6,6 +6,7 @@ import { readFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { build, type Plugin } from "esbuild";
 import { rolldown } from "rolldown";
+import { minifySync } from "rolldown/utils";
 import { DISPOSE_SYMBOLS } from "./dispose-symbols.ts";
 import { dropUnusedConstants } from "./unused-constants.ts";
 import { packWords } from "./word-packing.ts";
@@ -95,7 +96,13 @@ export async function bundleForPages(entry: string, target: string[]): Promise<U
     entryPoints: [entry],
     plugins: [workerInside(target)],
   });
-  return outputFiles[0]!.contents;
+  // The two minifiers find different savings. Together they save about 1 KB after gzip.
+  const { code, errors } = minifySync(entry.replace(/\.ts$/, ".js"), outputFiles[0]!.text, {
+    module: true,
+    compress: { target },
+  });
+  if (errors.length > 0) throw new Error(`cannot minify ${entry}: ${errors[0]?.message}`);
+  return new TextEncoder().encode(code);
 }
 
 /** Bundles the browser SDK into a single file. */

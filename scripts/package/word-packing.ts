@@ -20,7 +20,7 @@ const CODES = [
 ];
 
 const IDIOMS =
-  /(?:function|return|for\(let|let|throw new|new|await|async) |(?:[!=]==)?void 0|this\.#?|Uint8Array|\.length|if\(|=>|\.{3}|[!=]==|&&|\|\||\$\{/;
+  /(?:\}?function|return|for\(let|let|throw new|new|await|async) |(?:[!=]==)?void 0|this\.#?|Uint8Array|\.length|if\(|=>|\.{3}|[!=]==|&&|\|\||\$\{/;
 const WORD = new RegExp(`[${LEADS}]|${IDIOMS.source}|[A-Z]?[a-z]{3,}`, "g");
 
 const GZIP_WINDOW = 32_768;
