@@ -155,7 +155,7 @@ function respectingDiscards<Result>(id: string, call: PaymentCall<Result>) {
   let discardsAtStart: number | undefined;
   return async ({ methods, countDiscards }: Instance): Promise<Result> => {
     if (discardsAtStart !== undefined) return call(methods, { discardsAtStart });
-    // If the engine stops before it has answered, nobody knows which discards came first, so the repeat respects all.
+    // If the engine stops during this read, the count stays 0, so a repeated call does not reopen a discarded payment.
     discardsAtStart = 0;
     discardsAtStart = await countDiscards(id);
     return call(methods, { discardsAtStart });

@@ -98,8 +98,8 @@ export function paymentCalls(daemon: Daemon) {
 }
 
 /**
- * Returns a signal that aborts shortly before a call's deadline. The client then learns whether a transaction was sent,
- * which its own timeout could not tell it, and a payment that is still waiting is never sent.
+ * Returns a signal that aborts shortly before a call's deadline. This leaves time for a response that says whether a
+ * transaction was sent. It also cancels a payment that is still waiting.
  */
 function watchDeadline(context: HandlerContext): Disposable & { readonly signal: AbortSignal } {
   const controller = new AbortController();
