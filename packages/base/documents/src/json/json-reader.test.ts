@@ -13,7 +13,9 @@ function engineParses(text: string): { readonly value: unknown } | undefined {
   }
 }
 
+/** Converts a document to the built-in parser's representation, which rounds large integers. */
 function plain(document: Document): unknown {
+  if (typeof document === "bigint") return Number(document);
   if (document instanceof Map) {
     return Object.fromEntries([...document].map(([name, value]) => [name, plain(value)]));
   }
@@ -57,7 +59,7 @@ describe("parseJson", () => {
         else if (!/[.eE]/.test(text)) expect(plain(parseJson(text))).toEqual(expected.value);
         else expect(() => parseJson(text)).not.toThrow();
       }),
-      { numRuns: 1000 },
+      { numRuns: 1000, examples: [["9007199254740992"]] },
     );
   });
 
