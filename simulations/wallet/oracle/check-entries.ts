@@ -140,6 +140,8 @@ function* checkEntry(block: ListedBlock, entry: HistoryEntry): Iterable<string> 
   }
   const related = transactions.filter((one) => sharesOutput(entry, one));
   const landed = related.find((one) => one.spent.length > 0) ?? related[0];
+  const isIncome = entry.kind === "received" && !entry.isIncomplete && entry.counterparties.length === 0;
+  if (isIncome && entry.origin === "thisStore" && landed?.spent.length) yield "lists change as income";
   if (entry.origin === "thisStore") {
     if (landed === undefined) yield "has no transaction";
     else yield* checkStored(block, entry, landed);

@@ -112,13 +112,13 @@ test("a key that another device paid is not guessed among equal payments", async
   expect((await readSpends(wallet)).map(({ paymentId }) => paymentId)).toEqual([undefined, undefined]);
 });
 
-test("a destination memo without inputs is income, even in the block of a real payment", async () => {
+test("a destination memo without inputs is not a spend, even in the block of a real payment", async () => {
   await using wallet = await walletOf(alice, ledger);
   const [real, unsent] = [await prepare(wallet, 0), await prepare(wallet, 1)];
   ledger.append([...unsent.outputs("change"), ...real.tx.prefix.outputs], keyImagesOf(real.tx.signature));
   const entries = (await readSpends(wallet)).map(({ kind, origin, paymentId }) => [kind, origin, paymentId]);
   expect(entries.sort()).toEqual([
-    ["received", "thirdParty", undefined],
+    ["selfTransfer", "unknown", undefined],
     ["sent", "thisStore", real.payment.id],
   ]);
 });
@@ -232,3 +232,38 @@ test.each([{}, { changeTo: 1n }])(
     expect((await readSpends(wallet))[0]).toMatchObject({ kind: "sent", amount: toMob(MOB) });
   },
 );
+
+test.each<[PayOptions, string]>([
+  [{}, "selfTransfer"],
+  [{ changeTo: 1n }, "received"],
+  [{ changeTo: 1n, memos: "none" }, "received"],
+])("the change of a spend without any known input is marked as incomplete (%o)", async (options, kind) => {
+  const hidden = outputTo(alice.subaddress(5000n), 20n * MOB);
+  ledger.append([hidden]);
+  await using wallet = await walletOf(alice, ledger);
+  await using other = await walletOf(alice, ledger);
+  other.trackSubaddresses(5000n);
+  await (await other.pay(toBob, { inputs: [hidden.publicKey], ...options })).confirmed();
+  const incomplete = { isIncomplete: true, balanceChanges: [toMob(19n * MOB - FEE)] };
+  // Without a memo, only the journal can distinguish change from a payment.
+  const unadopted =
+    options.memos === "none" ? { origin: "thirdParty" } : { ...incomplete, origin: "unknown" };
+  expect(await readSpends(wallet)).toMatchObject([{ ...unadopted, kind }]);
+  await wallet.adopt("copy", ledger.proposed[0]!, { isSent: false });
+  expect(await readSpends(wallet)).toMatchObject([
+    { ...incomplete, kind: "selfTransfer", origin: "thisStore", paymentId: "copy" },
+  ]);
+});
+
+test.each([false, true])("a net outflow with an unseen input is incomplete (adopted: %s)", async (adopts) => {
+  const hidden = outputTo(alice.subaddress(5000n), MOB / 2n);
+  ledger.append([hidden]);
+  await using wallet = await walletOf(alice, ledger);
+  await using other = await walletOf(alice, ledger);
+  other.trackSubaddresses(5000n);
+  await (await other.pay(toBob, { inputs: [coins[0]!, hidden.publicKey] })).confirmed();
+  if (adopts) await wallet.adopt("copy", ledger.proposed[0]!, { isSent: false });
+  expect(await readSpends(wallet)).toMatchObject([
+    { kind: "sent", isIncomplete: true, balanceChanges: [toMob(-MOB / 2n - FEE)] },
+  ]);
+});

@@ -36,7 +36,8 @@ export type HistoryKind =
  * - `thirdParty`: the transaction did not need the account's spend key, as for an incoming payment or a claimed gift.
  * - `unsettled`: the block has the inputs and the change of an open payment in this store, but the wallet has not
  * verified the payees' outputs yet. The next successful sync decides.
- * - `unknown`: a spend without a memo that release 0.2 or 0.3 synced. It may be an offer that this store made and deleted.
+ * - `unknown`: the evidence fits several origins. The entry is change without any known input, whose memo may be forged, or a
+ * spend without a memo that release 0.2 or 0.3 synced, which may be an offer that this store made and deleted.
  */
 export type HistoryOrigin = "thisStore" | "otherDevice" | "thirdParty" | "unsettled" | "unknown";
 

@@ -1,7 +1,7 @@
 import { burnAddress, shortAddressHash } from "@mobilecoin-ts/account";
 import { equalBytes } from "@mobilecoin-ts/crypto";
 import { isGift } from "../gifts/gift.ts";
-import type { MemoReader, MemoReading } from "../sync/activity.ts";
+import { hasChangeMemo, type MemoReader, type MemoReading } from "../sync/activity.ts";
 import type { UnverifiedTxOut } from "../sync/wallet-tx-out.ts";
 import { type Flows, locateEntry } from "./block-flows.ts";
 import type { HistoryEntry, HistoryKind } from "./entry.ts";
@@ -68,11 +68,15 @@ function toEntry(flows: Flows, reading: MemoReading): HistoryEntry {
     paymentRequestId: entry.paymentRequestId,
     outputKeys: created.map(({ txOut }) => txOut.publicKey),
   };
-  if (!hasUnseenInputs(reading)) return described;
+  const isPartlyFunded = hasUnseenInputs(reading);
+  if (!isPartlyFunded && (stated !== undefined || !created.some(hasChangeMemo))) return described;
+  // The known inputs do not cover this change.
+  if (sent !== undefined) return { ...described, isIncomplete: true };
   return {
     ...described,
-    kind: "selfTransfer",
-    origin: "otherDevice",
+    // A payer must not be able to disguise a payment to an ordinary subaddress by forging its memo.
+    kind: source === undefined ? "selfTransfer" : kind,
+    origin: isPartlyFunded ? "otherDevice" : "unknown",
     amount: { value: sumValues(created), tokenId },
     isIncomplete: true,
   };

@@ -118,7 +118,7 @@ function describeAdopted(
   memos: MemoReader,
   flows: Flows,
   attempt: AttemptSummary,
-  isIncomplete: boolean,
+  isUnverified: boolean,
 ): Description {
   const entries = readMemoEntries(memos, flows, true);
   const balanceChanges = sumFlows({
@@ -130,19 +130,22 @@ function describeAdopted(
   const loss = balanceChanges.find(({ value }) => value < 0n);
   const gain = balanceChanges.find(({ value }) => value > 0n);
   const tokenId = loss?.tokenId ?? attempt.feeTokenId;
+  const hasAllInputs = flows.spent.length === attempt.keyImages.length;
   const unnamed = {
     ...locateEntry(flows, attempt.outputs[0]?.publicKey ?? tokenId),
     counterparties: [],
     balanceChanges,
-    isIncomplete,
+    // Only a swap is expected to have an input from another account.
+    isIncomplete: isUnverified || !(hasAllInputs || (loss && gain)),
   };
   if (loss === undefined && gain !== undefined) {
-    return entries.length === 1
-      ? { isIncomplete, ...entries[0]! }
-      : { ...unnamed, kind: "received", amount: gain };
+    const sole = entries.length === 1 ? entries[0] : undefined;
+    // An adopted transaction is the account's own, so its gain is income only if a memo names a gift or a sender.
+    if (sole?.kind === "giftReceived" || sole?.counterparties.length) return sole;
+    return { ...unnamed, id: sole?.id ?? unnamed.id, kind: "selfTransfer", amount: sole?.amount ?? gain };
   }
   // If another account supplied an input, the ledger does not show who paid the fee.
-  const paysFee = flows.spent.length === attempt.keyImages.length && tokenId === attempt.feeTokenId;
+  const paysFee = hasAllInputs && tokenId === attempt.feeTokenId;
   const fee = paysFee ? { value: attempt.fee, tokenId } : undefined;
   const amount = { value: loss === undefined ? 0n : -loss.value - (fee?.value ?? 0n), tokenId };
   return { ...unnamed, kind: gain === undefined ? "sent" : "swap", amount, proceeds: gain, fee };

@@ -305,6 +305,11 @@ export function returnMemoOf({ subaddressIndex, memoPayload }: UnverifiedTxOut):
   return memo !== undefined && "totalOutlay" in memo ? memo : undefined;
 }
 
+/** Returns whether an output's memo claims that the output is change. The memo may be forged. */
+export function hasChangeMemo(output: UnverifiedTxOut): boolean {
+  return statedPayment(output.memo ?? returnMemoOf(output)) !== undefined;
+}
+
 /** Returns whether an output is on a reserved subaddress that only the account itself pays to. */
 function isChange({ subaddressIndex, memo }: UnverifiedTxOut): boolean {
   // A claimed gift arrives at the change subaddress, but it is income from another account.
