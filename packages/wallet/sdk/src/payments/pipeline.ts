@@ -179,7 +179,9 @@ export class Pipeline {
     // Another process may have recorded a rejection, which this submission must not erase.
     const mustRead = this.tracker.find(id) === undefined || attemptId !== undefined;
     const stored = mustRead ? await this.journal.read(id) : this.journal.open.get(id);
-    if (stored !== undefined && (await this.planner.spendsOffered(stored, attemptId))) throw outputReserved();
+    if (stored?.state.kind === "prepared") await this.reload();
+    if (stored !== undefined && (await this.planner.spendsReserved(stored, attemptId)))
+      throw outputReserved();
     if (stored?.state.kind === "waiting") throw notSendable("the payment is still waiting for change");
     const running = this.tracker.find(id);
     if (attemptId !== undefined && stored !== undefined) {
@@ -311,7 +313,7 @@ export class Pipeline {
         hasOtherOptions(intent, record) ||
         intent.terms.changeSubaddress !== record.terms.changeSubaddress ||
         !hasRequestedMemos(record, intent, account) ||
-        this.planner.spendsOffered(record)
+        this.planner.spendsReserved(record)
       );
     }
     if (kind !== "pending" || !built || !("tx" in built)) return false;

@@ -40,6 +40,19 @@ test("a planned merge cannot spend the input of a later unsigned payment", async
   await expect(step?.approve()).rejects.toMatchObject(RESERVED);
 });
 
+test("no other payment spends the input of an unsigned payment until that one is discarded", async () => {
+  const { network, payer, maker } = await open([3n]);
+  const inputs = [network.newest.publicKey];
+  const earlier = await payer.prepare(invoice);
+  const unsigned = await maker.prepareUnsigned(invoice);
+  await expect(payer.submit(earlier)).rejects.toMatchObject(RESERVED);
+  for (const method of ["pay", "prepare", "prepareUnsigned", "quote"] as const)
+    await expect(payer[method](invoice, { inputs })).rejects.toMatchObject(RESERVED);
+  expect(network.proposed).toEqual([]);
+  await maker.discard(unsigned);
+  await (await payer.submit(earlier)).confirmed(QUICKLY);
+});
+
 test.each([false, true])(
   "offers and merges avoid prepared inputs (soft reservations: %s)",
   async (isSoft) => {

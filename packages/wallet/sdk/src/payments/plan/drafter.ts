@@ -200,7 +200,7 @@ export class Drafter {
 
   /** Returns the id of another pending payment from which a transaction with these inputs would take one. */
   #findHolder({ intent, request }: Job, record: PaymentRecord, inputs: readonly PaymentInput[]) {
-    // Preparing sends nothing, so the caller may name any input.
+    // Preparing sends nothing, so the caller may name the input of a pending payment.
     if (request.type === "prepared" && intent.inputs !== undefined) return undefined;
     const held = request.type === "rebuilt" ? liveAttempts(record).flatMap(({ keyImages }) => keyImages) : [];
     const added = inputs.filter(
@@ -264,7 +264,7 @@ export class Drafter {
     const selected = plan.inputs.filter((input) => !fixed.includes(input));
     if (this.#findHolder(job, record, selected) !== undefined) return undefined;
     await this.#options.earmarks?.refresh();
-    if (planner.breaksEarmark(plan.inputs, intent.terms)) return undefined;
+    if (planner.breaksReservation(plan.inputs, intent)) return undefined;
     await this.distrustIfInherited(journal.open.get(intent.id) ?? record);
     signal?.throwIfAborted();
     job.isStoring = true;

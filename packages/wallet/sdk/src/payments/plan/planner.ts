@@ -115,22 +115,30 @@ export class Planner {
     return this.#options.reservations.filterUnused(this.available(tokenId));
   }
 
-  /** Returns whether spending these inputs would cancel an offer or a gift, although that is not the purpose. */
-  breaksEarmark(inputs: readonly PaymentInput[], { purpose }: Intent["terms"]): boolean {
+  /**
+   * Returns whether spending these inputs would cancel an offer, a gift or a payment that uses an offline signer, although
+   * that is not the purpose. Unlike the reservation of a pending payment, these last too long to wait for.
+   */
+  breaksReservation(inputs: readonly PaymentInput[], { id, terms }: Intent): boolean {
     const { ledger, earmarks } = this.#options;
-    if (SWEEPS.includes(purpose)) return false;
+    if (SWEEPS.includes(terms.purpose)) return false;
     return inputs.some((input) => {
       const output = "keyImage" in input ? ledger.owned.findUnspent(input.keyImage) : undefined;
-      return output !== undefined && earmarks?.has(output) === true;
+      return output !== undefined && (earmarks?.has(output) || this.#isHeldOffline(output, id));
     });
   }
 
+  #isHeldOffline(output: WalletTxOut, id: string): boolean {
+    const holder = this.#options.reservations.holderOf(output);
+    return holder !== undefined && holder.id !== id && holder.state.kind !== "pending";
+  }
+
   /**
-   * Returns whether a stored transaction that is not pending spends an output that any process has offered since.
+   * Returns whether a stored transaction that is not pending breaks a reservation that was made after it was built.
    *
    * @param attemptId The transaction to check. Defaults to the newest one.
    */
-  async spendsOffered(record: PaymentRecord, attemptId = record.attempts.at(-1)?.id): Promise<boolean> {
+  async spendsReserved(record: PaymentRecord, attemptId = record.attempts.at(-1)?.id): Promise<boolean> {
     const {
       ledger: { owned },
       earmarks,
@@ -146,6 +154,9 @@ export class Planner {
     const inputs = spentKeyImages(attempt.built, owned).flatMap(
       (keyImage) => owned.findUnspent(keyImage) ?? [],
     );
+    // An adopted transaction may be the signed form of the unsigned payment.
+    if (record.terms.purpose !== "adopted" && inputs.some((input) => this.#isHeldOffline(input, record.id)))
+      return true;
     // A gift is reserved from its creation, so an adopted transaction that spends one does so deliberately.
     return inputs.some((input) => !isGift(input) && earmarks?.has(input, offerTombstone));
   }
@@ -250,7 +261,7 @@ export class Planner {
             targetOutputCount: this.#options.targetOutputCount,
           })
         : [...named, ...fixed.filter((input) => !named.some((one) => one.globalIndex === input.globalIndex))];
-    this.#requireUnreserved(inputs, intent);
+    if (this.breaksReservation(inputs, intent)) throw outputReserved();
     const change = sumOf(inputs) - cost.amount - cost.fee;
     if (change < 0n) {
       const values = inputs.map((input) => input.amount.value);
@@ -294,14 +305,6 @@ export class Planner {
       free: isContested ? shuffled(free, random) : free,
       fallbacks: [freeUnverified, held.map(({ output }) => output)].filter((group) => group.length > 0),
     };
-  }
-
-  #requireUnreserved(inputs: readonly PaymentInput[], { terms }: Intent): void {
-    if (this.breaksEarmark(inputs, terms)) throw outputReserved();
-    if (terms.purpose !== "merge") return;
-    // A merge's inputs were selected before its approval. It waits for pending payments, but not for an offline signer.
-    const holders = inputs.flatMap((input) => this.#options.reservations.holderOf(input) ?? []);
-    if (holders.some(({ state }) => state.kind !== "pending")) throw outputReserved();
   }
 
   async #requireUnspent(inputs: readonly PaymentInput[], { taken }: Intent): Promise<void> {

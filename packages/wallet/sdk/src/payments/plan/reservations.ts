@@ -17,6 +17,8 @@ class HolderIndex {
   readonly #prefixes = new Set<number>();
 
   add(key: Uint8Array, record: PaymentRecord): void {
+    // A pending payment must be able to spend its inputs again in a replacement.
+    if (record.state.kind !== "pending" && this.get(key)?.state.kind === "pending") return;
     this.#records.set(bytesToHex(key), record);
     this.#prefixes.add(prefixOf(key));
   }
