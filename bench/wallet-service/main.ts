@@ -19,6 +19,7 @@ with status 1 if a target is missed. Run it on an idle machine.
   --accounts N         the number of empty accounts (default: 10000; 0 skips this measurement)
   --unpaged-seconds N  stop reading each unpaged list after this time (default: read all of it)
   --directory PATH     store the generated services here, and reuse those from an earlier run (default: a temporary directory)
+  --generate-only      generate the services in --directory, and exit without measuring them
   --json               print the results as JSON
   --soak MINUTES       instead apply steady deposits, withdrawals and reads to a service on a one-node network, and print its
                        heap after garbage collection, its external memory and its resident memory over time, in MB
@@ -32,6 +33,7 @@ const { values: options } = parseArgs({
     accounts: { type: "string", default: "10000" },
     "unpaged-seconds": { type: "string", default: "Infinity" },
     directory: { type: "string" },
+    "generate-only": { type: "boolean", default: false },
     soak: { type: "string" },
     json: { type: "boolean", default: false },
     help: { type: "boolean", short: "h", default: false },
@@ -46,6 +48,7 @@ const minutes = Number(options.soak ?? 1);
 const isValid =
   [history, baseline, outputs, accounts].every((count) => Number.isSafeInteger(count) && count >= 0) &&
   (history === 0 || (1000 <= baseline && baseline < history && history < PAST_BLOCKS && outputs >= 100)) &&
+  (!options["generate-only"] || options.directory !== undefined) &&
   unpagedMs > 0 &&
   Number.isFinite(minutes) &&
   minutes > 0;
@@ -66,6 +69,13 @@ if (options.soak !== undefined) {
     printRow(Object.values(sample));
   });
   if (options.json) console.log(JSON.stringify({ minutes, samples }));
+  process.exit(0);
+}
+
+if (options["generate-only"]) {
+  const root = resolve(options.directory!);
+  if (history > 0) for (const count of [baseline, history]) await prepareExchange(root, count, outputs);
+  if (accounts > 0) await prepareAccounts(root, accounts);
   process.exit(0);
 }
 

@@ -8,7 +8,6 @@ import { Point } from "@mobilecoin-ts/curve";
 import { memoryStore, openWallet, SealedStore } from "@mobilecoin-ts/sdk";
 import { MemoryLedger } from "@mobilecoin-ts/sdk/testing";
 import type { TxOut } from "@mobilecoin-ts/transaction";
-import { sql } from "kysely";
 import { JournalIndex, PAYMENT } from "../../packages/wallet/sdk/src/payments/journal/journal-index.ts";
 import { matchKeys } from "../../packages/wallet/sdk/src/payments/journal/payment-keys-index.ts";
 import { decodeRecord, encodeRecord } from "../../packages/wallet/sdk/src/payments/journal/record-codec.ts";
@@ -23,9 +22,7 @@ import {
   databaseFileOf,
   storeDirectoryOf,
 } from "../../packages/wallet/service/src/backup/service-directory.ts";
-import { type Connection, runSync, type Write } from "../../packages/wallet/service/src/database/program.ts";
-import { RecordStore } from "../../packages/wallet/service/src/database/record-store.ts";
-import { SqliteConnection } from "../../packages/wallet/service/src/database/sqlite.ts";
+import { runSync, type Write } from "../../packages/wallet/service/src/database/program.ts";
 import { accountIdOf, txoIdOf } from "../../packages/wallet/service/src/engine/accounts/txo-id.ts";
 import { depositRecordOf } from "../../packages/wallet/service/src/engine/deposits/deposit-record.ts";
 import { FeedOrder } from "../../packages/wallet/service/src/engine/deposits/feed-order.ts";
@@ -40,6 +37,7 @@ import {
   txOutsOf,
 } from "../../packages/wallet/service/src/engine/views/payment-view.ts";
 import { CUSTOMERS, EXCHANGE, MOB, PASSPHRASE, STRANGER } from "./bench-service.ts";
+import { BulkLoader } from "./bulk-loader.ts";
 
 /** The number of blocks whose rows are written together. */
 const BATCH_SIZE = 500;
@@ -64,11 +62,13 @@ type PastBlock = ReturnType<typeof createBlock>;
 
 /** Adds `count` deposits and `count` withdrawals to the exchange's account, which must have neither yet. */
 export async function writePastHistory(directory: string, count: number): Promise<void> {
-  using database = new SqliteConnection(databaseFileOf(storeDirectoryOf(directory)));
-  const connection = startBulkLoad(database);
-  const store = new RecordStore(connection);
+  const store = new BulkLoader(databaseFileOf(storeDirectoryOf(directory)));
   const tables = skipLogQueries(new Tables(await openKeyring(store, PASSPHRASE)));
-  const records = new SealedStore({ store, secret: storeSecretOf(EXCHANGE) });
+  const secret = storeSecretOf(EXCHANGE);
+  const records = new SealedStore({ store, secret });
+  // Each of these stores encrypts one record at a time, and waits for another thread to do it.
+  const writers = Array.from({ length: BATCH_SIZE }, () => new SealedStore({ store, secret }));
+  const hashes = cacheHashes(tables);
   const template = await createTemplate();
   await listPayments(records, template, count);
 
@@ -82,14 +82,17 @@ export async function writePastHistory(directory: string, count: number): Promis
     for (let index = BigInt(start + 1); index <= end; index++) {
       const block = createBlock(template, index, inputs);
       const { record, received, lock } = block;
-      await records.update(PAYMENT, record.id, () => encodeRecord(record));
       for (const key of matchKeys(record).keys()) keys.push([hexToBytes(key), record.id]);
       for (const output of received) history.addSpent(output, index + 1n);
       history.addLock({ publicKey: lock, blockIndex: index });
       blocks.push(block);
       inputs = received;
     }
-    await connection.transact(() => writeRows(tables, blocks));
+    await Promise.all(
+      blocks.map(({ record }, i) => writers[i]!.update(PAYMENT, record.id, () => encodeRecord(record))),
+    );
+    runSync(writeRows(tables, blocks), (step) => store.execute(step));
+    hashes.clear();
     if (end % INDEX_BATCH_SIZE !== 0 && end < count) continue;
     await new KeyIndex(records, "payment-keys").add(keys, { start: 0, end });
     keys = [];
@@ -101,20 +104,19 @@ export async function writePastHistory(directory: string, count: number): Promis
   const state = decodeStoredState(view, (await records.get(ACCOUNT_STATE, recordIdOf(false)))!);
   const pieces = new StateEncoder(view).piecesOf({ ...state, history: history.stored });
   await records.replace(ACCOUNT_STATE, recordIdOf(false), pieces);
-  database.execute(sql`COMMIT`);
+  await store.close();
 }
 
-/** Returns a connection that writes everything in one transaction, with a cache of 4 GB and no journal. */
-function startBulkLoad(database: SqliteConnection): Connection {
-  for (const setting of ["journal_mode = OFF", "synchronous = OFF", "cache_size = -4000000"])
-    database.execute(sql.raw(`PRAGMA ${setting}`));
-  database.execute(sql`BEGIN`);
-  return {
-    dialect: "sqlite",
-    read: (query) => database.read(query),
-    readSync: (query) => database.readSync(query),
-    transact: async (program) => runSync(program(), (step) => database.execute(step)),
+/** Caches the keyed hashes, many of which are the same in every row. Returns the cache. */
+function cacheHashes({ cipher }: Tables): Map<string, string> {
+  const cache = new Map<string, string>();
+  const hash = cipher.hash.bind(cipher);
+  cipher.hash = (...values) => {
+    const key = values.join("\n");
+    if (!cache.has(key)) cache.set(key, hash(...values));
+    return cache.get(key)!;
   };
+  return cache;
 }
 
 /** Replaces the queries that precede each new log with their known results: the log is the last one, and has no twin. */
@@ -154,13 +156,16 @@ async function createTemplate() {
 
 /** Builds the journal's list of payments. The SDK would otherwise read and decrypt every record to rebuild it. */
 async function listPayments(records: SealedStore, { record }: Template, count: number): Promise<void> {
+  // The list needs only the headers.
+  const state = { kind: "paid", blockIndex: 0n, outputs: [] } as const;
+  const header = { ...record, state, attempts: [], allAttempts: [] };
   const listing = {
     get: records.get.bind(records),
     update: records.update.bind(records),
     replace: records.replace.bind(records),
     async *each() {
       for (let index = 1n; index <= count; index++)
-        yield encodeRecord({ ...record, id: `withdrawal-${index}`, createdAt: index });
+        yield encodeRecord({ ...header, id: `withdrawal-${index}`, createdAt: index });
     },
   };
   await new JournalIndex(
