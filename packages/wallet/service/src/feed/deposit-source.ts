@@ -1,14 +1,9 @@
 import { bytesToHex } from "@mobilecoin-ts/crypto";
-import type { Deposit, UncertaintyReason, WalletEngine } from "../engine/engine.ts";
+import type { Deposit, WalletEngine } from "../engine/engine.ts";
 import type { FeedSource } from "./feed-source.ts";
 
 /** The maximum number of deposits that one message to full-service's webhook covers. */
 const MAX_DEPOSITS_PER_MESSAGE = 1000;
-
-const REASONS: Readonly<Record<UncertaintyReason, string>> = {
-  unknownSpends: "unknown_spends",
-  ambiguous: "ambiguous",
-};
 
 /** Returns the feed of an engine's deposits. */
 export function depositSource(engine: WalletEngine): FeedSource {
@@ -43,17 +38,8 @@ export function accountSource(engine: WalletEngine): FeedSource {
   };
 }
 
-/** Returns a page of the outputs that may be either deposits or change. @throws WalletServiceError `UnknownCursor` */
-export async function uncertainDepositsPage(engine: WalletEngine, after: string | undefined, limit: number) {
-  const deposits = (await engine.reads.uncertainDeposits(after, limit)).map((deposit) => ({
-    ...depositModel(deposit),
-    reason: REASONS[deposit.reason],
-  }));
-  return { deposits, cursor: deposits.at(-1)?.cursor ?? after ?? null };
-}
-
 /** Returns the JSON form of a deposit. As in full-service, 64-bit integers are strings. */
-function depositModel(deposit: Deposit) {
+export function depositModel(deposit: Deposit) {
   const { cursor, accountId, txoId, subaddressIndex, comment, amount, blockIndex, receivedAt } = deposit;
   return {
     cursor,

@@ -1,14 +1,24 @@
-import type { WalletEngine } from "../engine/engine.ts";
+import type { UncertaintyReason, WalletEngine } from "../engine/engine.ts";
 import { type GuardedRoutes, queryOf } from "../pages/guarded-routes.ts";
-import { uncertainDepositsPage } from "./deposit-source.ts";
+import { depositModel } from "./deposit-source.ts";
 import { pageQuery } from "./feeds.ts";
+
+const REASONS: Readonly<Record<UncertaintyReason, string>> = {
+  unknownSpends: "unknown_spends",
+  ambiguous: "ambiguous",
+};
 
 /** Returns the route that lists outputs that may be either deposits or change. It has no stream and no webhook. */
 export function uncertainDepositRoutes(engine: WalletEngine): GuardedRoutes {
   return {
     "GET /deposits/uncertain": async (c) => {
       const { after, limit } = queryOf(c.env.incoming, pageQuery);
-      return JSON.stringify(await uncertainDepositsPage(engine, after, limit));
+      const found = await engine.reads.uncertainDeposits(after, limit);
+      const deposits = found.map((deposit) => ({
+        ...depositModel(deposit),
+        reason: REASONS[deposit.reason],
+      }));
+      return JSON.stringify({ deposits, cursor: deposits.at(-1)?.cursor ?? after ?? null });
     },
   };
 }

@@ -15,7 +15,6 @@ import type { Approval } from "./approval.ts";
 import { AuditLog } from "./audit-log.ts";
 import { countCall } from "./count-call.ts";
 import { engineForKey } from "./engine-for-key.ts";
-import type { GuardEntry } from "./guard-entry.ts";
 import { accessOf } from "./method-access.ts";
 import { OfflineSpending } from "./offline-spending.ts";
 import { PayoutGuard } from "./payout-guard.ts";
@@ -188,26 +187,22 @@ export class Guard implements Disposable {
    */
   async createKey(by: ApiKey, settings: ApiKeySettings): Promise<NewApiKey> {
     const created = await this.#keys.create(settings);
-    await this.#note(by, "key_created", created.key.id);
+    await this.log.add({ by: by.id, action: "key_created", subject: created.key.id });
     return created;
   }
 
   /** Replaces a key's settings. @throws WalletServiceError `ApiKeyNotFound`, and any error from `createKey`. */
   async changeKey(by: ApiKey, id: string, settings: ApiKeySettings): Promise<ApiKey> {
     const changed = await this.#keys.change(id, settings);
-    await this.#note(by, "key_changed", id);
+    await this.log.add({ by: by.id, action: "key_changed", subject: id });
     return changed;
   }
 
   /** Revokes a key permanently. @throws WalletServiceError `ApiKeyNotFound`, and any error from `createKey`. */
   async revokeKey(by: ApiKey, id: string): Promise<ApiKey> {
     const revoked = await this.#keys.revoke(id);
-    await this.#note(by, "key_revoked", id);
+    await this.log.add({ by: by.id, action: "key_revoked", subject: id });
     return revoked;
-  }
-
-  async #note(by: ApiKey, action: GuardEntry["action"], subject: string): Promise<void> {
-    await this.log.add({ by: by.id, action, subject });
   }
 
   /**

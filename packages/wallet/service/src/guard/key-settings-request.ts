@@ -1,17 +1,12 @@
-import { AccountError, decodePrintable } from "@mobilecoin-ts/account";
 import { u64String } from "@mobilecoin-ts/service/http";
 import { z } from "zod";
-import { printableAddress } from "../records/shapes.ts";
+import { printableAddress, readAddress } from "../records/shapes.ts";
 import { type ApiKeySettings, SCOPES } from "./api-key.ts";
 
 /** The schema for a public address. Parsing converts the address to its canonical encoding. */
 const address = z.string().transform((code, context) => {
-  try {
-    const content = decodePrintable(code);
-    if (content.kind === "publicAddress") return printableAddress(content.address);
-  } catch (error) {
-    if (!(error instanceof AccountError)) throw error;
-  }
+  const found = readAddress(code);
+  if (found !== undefined) return printableAddress(found);
   context.addIssue({ code: "custom", message: "is not a public address", continue: false });
   return z.NEVER;
 });

@@ -1,23 +1,27 @@
 import { setImmediate } from "node:timers/promises";
 import { beforeEach, expect, test, vi } from "vitest";
-import type { EngineEvent, TxoFilter, WalletEngine } from "../engine/engine.ts";
+import type { EngineEvent, SyncState, TxoFilter, WalletEngine } from "../engine/engine.ts";
+import { BLANK_BALANCE, BLANK_LOG, BLANK_NETWORK, BLANK_TXO } from "../testing/engine-values.ts";
 import { AuditLog } from "./audit-log.ts";
 import { DAY_MS } from "./limit-usage.ts";
 import { OfflineSpending } from "./offline-spending.ts";
 import { payoutOf } from "./payout.ts";
 
 const clock = { time: 0, now: () => clock.time, sleep: async () => {} };
-const stored = new Map<string, Uint8Array>();
+const stored = new Map<string, Uint8Array | undefined>();
 /** Records that never wait for the event loop, so that one turn of it completes a checkpoint. */
-const records = {
-  get: async (kind: string, id: string) => stored.get(`${kind}/${id}`),
-  update: async (kind: string, id: string, change: (current?: Uint8Array) => Uint8Array) =>
-    stored.set(`${kind}/${id}`, change(stored.get(`${kind}/${id}`))),
+const records: WalletEngine["records"] = {
+  get: async (kind, id) => stored.get(`${kind}/${id}`),
+  async update(kind, id, change) {
+    const content = change(stored.get(`${kind}/${id}`));
+    stored.set(`${kind}/${id}`, content);
+    return content;
+  },
 };
 let entries: string[];
 /** The account's unlogged spending, by block. */
 let spends: Map<bigint, bigint>;
-let network: { blockCount: bigint; state: string; isReady: boolean };
+let network: { blockCount: bigint; state: SyncState; isReady: boolean };
 let lastSubmitted: bigint | undefined;
 
 beforeEach(() => {
@@ -31,29 +35,35 @@ async function start(hasLimits = true) {
   const createAccount = (id: string, nextBlockIndex: bigint) => ({
     id,
     nextBlockIndex,
-    balances: () => new Map([[0n, { spent: [...spends.values()].reduce((a, b) => a + b, 0n) }]]),
+    balances: () =>
+      new Map([[0n, { ...BLANK_BALANCE, spent: [...spends.values()].reduce((a, b) => a + b, 0n) }]]),
   });
   const account = createAccount("hot", network.blockCount);
   const accounts = [account];
-  const watch = vi.fn((_: (event: Partial<EngineEvent>) => void) => () => {});
+  const watch = vi.fn((_: (event: EngineEvent) => void) => () => {});
   const reads = {
     findSpendingLogs: async () => [],
-    transactionLogs: () => (lastSubmitted === undefined ? [] : [{ submittedBlockIndex: lastSubmitted }]),
-    txos: (_: string, { spentBlockIndex = [] }: TxoFilter) =>
-      [spentBlockIndex]
-        .flat()
-        .filter((block) => spends.has(block))
-        .map((block) => ({ spentBlockIndex: block, amount: { value: spends.get(block), tokenId: 0n } })),
+    findTxo: async () => undefined,
+    async *transactionLogs() {
+      if (lastSubmitted !== undefined) yield { ...BLANK_LOG, submittedBlockIndex: lastSubmitted };
+    },
+    async *txos(_: string, { spentBlockIndex = [] }: TxoFilter = {}) {
+      for (const block of [spentBlockIndex].flat()) {
+        const value = spends.get(block);
+        if (value !== undefined)
+          yield { ...BLANK_TXO, spentBlockIndex: block, amount: { value, tokenId: 0n } };
+      }
+    },
   };
   const engine = {
     records,
     accounts,
     reads,
     watch,
-    heights: { local: network.blockCount },
+    heights: { local: network.blockCount, network: network.blockCount },
     syncStatus: network,
-    networkState: async () => network,
-  } as unknown as WalletEngine;
+    networkState: async () => ({ ...BLANK_NETWORK, blockCount: network.blockCount }),
+  };
   const audit = {
     length: entries.length,
     append: async (entry: string) => entries.push(entry) - 1,

@@ -1,6 +1,6 @@
 import { list, struct, u64 } from "@mobilecoin-ts/documents";
 import { type Clock, TaskQueue } from "@mobilecoin-ts/runtime";
-import type { ServiceAccount, WalletEngine } from "../engine/engine.ts";
+import type { WalletEngine, WalletReads } from "../engine/engine.ts";
 import { WalletServiceError } from "../engine/error.ts";
 import { milliseconds } from "../records/shapes.ts";
 import { StoredValue } from "../records/stored-value.ts";
@@ -8,7 +8,7 @@ import { APPROVAL_MS } from "./approvals.ts";
 import type { AuditLog } from "./audit-log.ts";
 import { dayOf, LEDGER } from "./limit-usage.ts";
 import { amountsOf, hasSameTerms, isAtMost, payoutOf } from "./payout.ts";
-import { UnloggedSpending } from "./unlogged-spending.ts";
+import { type SpendingAccount, type SpendingReads, UnloggedSpending } from "./unlogged-spending.ts";
 
 /** The interval at which the block count is persisted, in milliseconds. */
 const CHECKPOINT_INTERVAL_MS = 10_000;
@@ -28,11 +28,15 @@ const gap = struct<Gap>({ from: ["from", u64], to: ["to", u64], foundAt: ["found
 
 interface TrackedGap extends Gap {
   /** The accounts whose spending since the start of the gap has been counted. */
-  readonly counted: WeakMap<ServiceAccount, UnloggedSpending>;
+  readonly counted: WeakMap<SpendingAccount, UnloggedSpending>;
 }
 
 interface Options {
-  readonly engine: WalletEngine;
+  readonly engine: Pick<WalletEngine, "records" | "heights" | "networkState" | "watch"> & {
+    readonly accounts: readonly SpendingAccount[];
+    readonly reads: SpendingReads & Pick<WalletReads, "transactionLogs">;
+    readonly syncStatus: Pick<WalletEngine["syncStatus"], "state" | "isReady">;
+  };
   readonly log: AuditLog;
   readonly clock: Clock;
   /** Whether any API key has a daily limit or needs approvals. */
@@ -56,7 +60,7 @@ export class OfflineSpending implements Disposable {
   readonly #storedGaps: StoredValue<readonly Gap[]>;
   readonly #queue = new TaskQueue();
   /** The accounts that the store had at startup. */
-  readonly #restored: ReadonlySet<ServiceAccount>;
+  readonly #restored: ReadonlySet<SpendingAccount>;
   #unwatch = () => {};
   #gaps: readonly TrackedGap[] = [];
   /** The block count at the start of the latest offline period. Cleared once the network's height is known. */
@@ -146,7 +150,7 @@ export class OfflineSpending implements Disposable {
     await this.#storeCheckpoint(engine.heights.local);
   }
 
-  async #countAccount(account: ServiceAccount, gap: TrackedGap, blockCount: bigint): Promise<void> {
+  async #countAccount(account: SpendingAccount, gap: TrackedGap, blockCount: bigint): Promise<void> {
     const { engine, log, clock } = this.#options;
     const { from, foundAt, counted } = gap;
     const isSynced = account.nextBlockIndex >= blockCount;

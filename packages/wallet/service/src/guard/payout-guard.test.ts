@@ -1,8 +1,9 @@
 import { SdkError } from "@mobilecoin-ts/sdk";
 import { beforeEach, describe, expect, test, vi } from "vitest";
-import type { TransactionStatus, WalletEngine } from "../engine/engine.ts";
+import type { TransactionStatus } from "../engine/engine.ts";
 import { WalletServiceError } from "../engine/error.ts";
 import { approvalSource } from "../feed/approval-source.ts";
+import { BLANK_LOG, BLANK_NETWORK } from "../testing/engine-values.ts";
 import type { ApiKey } from "./api-key.ts";
 import { OPERATOR } from "./api-keys.ts";
 import { AuditLog } from "./audit-log.ts";
@@ -14,7 +15,7 @@ const NOON = Date.UTC(2026, 0, 5, 12);
 const clock = { time: 0, now: () => clock.time, sleep: async () => {} };
 const statuses = new Map<string, TransactionStatus>();
 const findPaymentLog = vi.fn(async (accountId: string, id: string) =>
-  accountId === "hot" && statuses.has(id) ? { status: statuses.get(id) } : undefined,
+  accountId === "hot" && statuses.has(id) ? { ...BLANK_LOG, status: statuses.get(id)! } : undefined,
 );
 const count = vi.fn(async () => {});
 let entries: string[];
@@ -30,8 +31,8 @@ async function restart(): Promise<void> {
     append: async (entry: string) => entries.push(entry) - 1,
     read: async (from: number, limit: number) => entries.slice(from, from + limit),
   };
-  const networkState = async () => ({ minimumFees: new Map([[0n, 2n]]) });
-  const engine = { reads: { findPaymentLog }, networkState } as unknown as WalletEngine;
+  const networkState = async () => ({ ...BLANK_NETWORK, minimumFees: new Map([[0n, 2n]]) });
+  const engine = { reads: { findPaymentLog }, networkState };
   log = await AuditLog.open(audit, clock);
   guard = new PayoutGuard({ engine, log, offlineSpending: { count }, clock });
 }
@@ -194,7 +195,7 @@ describe("a daily limit of 100", () => {
   test("ignores a failed status that was outdated by the time it was read", async () => {
     await pay("a", 60n);
     findPaymentLog.mockImplementationOnce(() =>
-      after(setStatus("a", "pending"), async () => ({ status: "failed" })),
+      after(setStatus("a", "pending"), async () => ({ ...BLANK_LOG, status: "failed" })),
     );
     expect(await pay("b", 41n)).toBe("LimitExceeded");
   });

@@ -1,6 +1,6 @@
 import { type Clock, TaskQueue } from "@mobilecoin-ts/runtime";
 import { SdkError } from "@mobilecoin-ts/sdk";
-import type { Authorize, Outflow, TransactionStatus, WalletEngine } from "../engine/engine.ts";
+import type { Authorize, Outflow, TransactionStatus, WalletEngine, WalletReads } from "../engine/engine.ts";
 import { WalletServiceError } from "../engine/error.ts";
 import { type ApiKey, dependsOnHistory, hasPayoutRules } from "./api-key.ts";
 import { type Approval, createId } from "./approval.ts";
@@ -44,7 +44,9 @@ interface PaymentCall {
 }
 
 interface Options {
-  readonly engine: WalletEngine;
+  readonly engine: Pick<WalletEngine, "networkState"> & {
+    readonly reads: Pick<WalletReads, "findPaymentLog">;
+  };
   readonly log: AuditLog;
   readonly offlineSpending: Pick<OfflineSpending, "count">;
   readonly clock: Clock;

@@ -2,6 +2,7 @@ import type { PublicAddress } from "@mobilecoin-ts/account";
 import { bytesToHex } from "@mobilecoin-ts/crypto";
 import { list, optional, type Shape, struct, text } from "@mobilecoin-ts/documents";
 import type { Amount } from "@mobilecoin-ts/transaction";
+import { sumByToken } from "../engine/amounts.ts";
 import type { Outflow, ServiceOrder } from "../engine/engine.ts";
 import { amount, jsonLine, printableAddress, shortText } from "../records/shapes.ts";
 
@@ -69,12 +70,6 @@ export function amountsOf({ payees, fee }: Payout): readonly Amount[] {
 /** Returns the total of a payout in each token, including the fee. */
 export function valuesOf(payout: Payout): ReadonlyMap<bigint, bigint> {
   return sumByToken(amountsOf(payout));
-}
-
-export function sumByToken(amounts: readonly Amount[]): ReadonlyMap<bigint, bigint> {
-  const values = new Map<bigint, bigint>();
-  for (const { tokenId, value } of amounts) values.set(tokenId, (values.get(tokenId) ?? 0n) + value);
-  return values;
 }
 
 /**

@@ -1,20 +1,15 @@
-import { FIRST_RESERVED_SUBADDRESS } from "@mobilecoin-ts/account";
+import { burnAddress, FIRST_RESERVED_SUBADDRESS } from "@mobilecoin-ts/account";
 import { equalBytes, utf8 } from "@mobilecoin-ts/crypto";
 import { beforeEach, expect, test } from "vitest";
-import type {
-  ServiceAccount,
-  TransactionLog,
-  Txo,
-  TxoFilter,
-  TxoKey,
-  WalletReads,
-} from "../engine/engine.ts";
+import type { TransactionLog, Txo, TxoFilter, TxoKey } from "../engine/engine.ts";
+import { BLANK_BALANCE, BLANK_LOG, BLANK_TXO } from "../testing/engine-values.ts";
 import { DAY_MS } from "./limit-usage.ts";
 import { UnloggedSpending } from "./unlogged-spending.ts";
 
 const TODAY = 20_000;
-let txos: Partial<Txo>[];
-let logs: Partial<TransactionLog>[];
+const OUTPUT = { amount: BLANK_TXO.amount, recipient: burnAddress(), confirmationNumber: new Uint8Array(32) };
+let txos: Txo[];
+let logs: TransactionLog[];
 let blocksRead: bigint[];
 let nextBlockIndex: bigint;
 let spending: UnloggedSpending;
@@ -22,7 +17,7 @@ let spending: UnloggedSpending;
 beforeEach(() => {
   [txos, logs, blocksRead, nextBlockIndex] = [[], [], [], 300n];
   const reads = {
-    async *txos(_: string, { spentBlockIndex = [], minReceivedBlockIndex: block }: TxoFilter) {
+    async *txos(_: string, { spentBlockIndex = [], minReceivedBlockIndex: block }: TxoFilter = {}) {
       const blocks = [spentBlockIndex].flat();
       blocksRead.push(...blocks);
       yield* txos.filter((txo) =>
@@ -30,33 +25,28 @@ beforeEach(() => {
       );
     },
     findTxo: async (by: TxoKey) =>
-      txos.find(({ id, txOut }) =>
-        "id" in by ? id === by.id : txOut && equalBytes(txOut.publicKey, by.publicKey),
-      ),
-    findSpendingLogs: async (ids: string[]) =>
-      logs.filter(({ inputs }) => inputs?.some(({ txoId }) => ids.includes(txoId))),
+      txos.find(({ id, txOut }) => ("id" in by ? id === by.id : equalBytes(txOut.publicKey, by.publicKey))),
+    findSpendingLogs: async (ids: readonly string[]) =>
+      logs.filter(({ inputs }) => inputs.some(({ txoId }) => ids.includes(txoId))),
   };
-  const sumSpent = () => txos.reduce((sum, txo) => sum + (txo.spentBlockIndex ? txo.amount!.value : 0n), 0n);
+  const sumSpent = () => txos.reduce((sum, txo) => sum + (txo.spentBlockIndex ? txo.amount.value : 0n), 0n);
   const account = {
+    id: "hot",
     get nextBlockIndex() {
       return nextBlockIndex;
     },
-    balances: () => new Map([[0n, { spent: sumSpent() }]]),
+    balances: () => new Map([[0n, { ...BLANK_BALANCE, spent: sumSpent() }]]),
   };
-  spending = new UnloggedSpending(
-    reads as unknown as WalletReads,
-    account as unknown as ServiceAccount,
-    100n,
-    TODAY,
-  );
+  spending = new UnloggedSpending(reads, account, 100n, TODAY);
 });
 
 const spend = (id: string, value: bigint, spentBlockIndex: bigint) =>
-  txos.push({ id, amount: { value, tokenId: 0n }, spentBlockIndex });
+  txos.push({ ...BLANK_TXO, id, amount: { value, tokenId: 0n }, spentBlockIndex });
 const receive = (id: string, value: bigint, receivedBlockIndex: bigint, more: Partial<Txo> = {}) =>
   txos.push({
+    ...BLANK_TXO,
     id,
-    txOut: { publicKey: utf8(id) } as Txo["txOut"],
+    txOut: { ...BLANK_TXO.txOut, publicKey: utf8(id) },
     amount: { value, tokenId: 0n },
     receivedBlockIndex,
     subaddressIndex: FIRST_RESERVED_SUBADDRESS,
@@ -65,15 +55,16 @@ const receive = (id: string, value: bigint, receivedBlockIndex: bigint, more: Pa
   });
 const addLog = (more: Partial<TransactionLog>, change = "change") =>
   logs.push({
+    ...BLANK_LOG,
     status: "succeeded",
-    inputs: [{ txoId: "input" }],
+    inputs: [{ ...OUTPUT, txoId: "input" }],
     outputs: [],
     // Over Fog, a received output has a different id than the output that was built.
-    change: [{ txoId: `built ${change}`, publicKey: utf8(change) }],
+    change: [{ ...OUTPUT, txoId: `built ${change}`, publicKey: utf8(change) }],
     submittedBlockIndex: 210n,
     finalizedBlockIndex: 210n,
     ...more,
-  } as Partial<TransactionLog>);
+  });
 const readTotal = async () => (await spending.read())?.reduce((sum, { value }) => sum + value, 0n);
 
 test.each<[string, bigint | undefined, () => unknown]>([
@@ -94,7 +85,7 @@ test.each<[string, bigint | undefined, () => unknown]>([
   ["a deposit in its block", 7n, () => receive("deposit", 4n, 210n, { subaddressIndex: 2n })],
   ["change in another token", 7n, () => receive("other", 4n, 210n, { amount: { value: 4n, tokenId: 1n } })],
   ["more change than inputs", 0n, () => receive("other", 40n, 210n)],
-  ["yesterday's timestamp", 0n, () => (txos[1] = { ...txos[1], receivedAt: txos[1]!.receivedAt! - 1n })],
+  ["yesterday's timestamp", 0n, () => (txos[1] = { ...txos[1]!, receivedAt: txos[1]!.receivedAt! - 1n })],
 ])("an input of 10 with change of 3 and %s counts as %s", async (_, total, arrange) => {
   spend("input", 10n, 210n);
   receive("change", 3n, 210n);
@@ -135,6 +126,6 @@ test("stops counting spending once its pending log has succeeded", async () => {
   spend("input", 10n, 210n);
   addLog({ status: "pending" });
   expect(await readTotal()).toBe(10n);
-  logs[0] = { ...logs[0], status: "succeeded" };
+  logs[0] = { ...logs[0]!, status: "succeeded" };
   expect(await readTotal()).toBeUndefined();
 });

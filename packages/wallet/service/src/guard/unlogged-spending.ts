@@ -1,12 +1,16 @@
 import { setImmediate } from "node:timers/promises";
 import { FIRST_RESERVED_SUBADDRESS } from "@mobilecoin-ts/account";
 import { bytesToHex } from "@mobilecoin-ts/crypto";
-import { type Amount, decryptMemo, parseMemo, TransactionError } from "@mobilecoin-ts/transaction";
+import { type Amount, decryptMemo } from "@mobilecoin-ts/transaction";
+import { sumByToken, sumValues } from "../engine/amounts.ts";
 import type { ServiceAccount, TransactionLog, Txo, WalletReads } from "../engine/engine.ts";
+import { readMemo, readOutlay } from "../engine/memos.ts";
 import { dayOf } from "./limit-usage.ts";
-import { sumByToken } from "./payout.ts";
 
 const BLOCKS_PER_READ = 100n;
+
+export type SpendingReads = Pick<WalletReads, "txos" | "findTxo" | "findSpendingLogs">;
+export type SpendingAccount = Pick<ServiceAccount, "id" | "nextBlockIndex" | "balances">;
 
 /** A block's spending that no log accounts for. */
 interface BlockSpending {
@@ -22,8 +26,8 @@ interface BlockSpending {
  * A log's outputs are matched by public key. Fog omits part of an output, so its id changes when it is received.
  */
 export class UnloggedSpending {
-  readonly #reads: WalletReads;
-  readonly #account: ServiceAccount;
+  readonly #reads: SpendingReads;
+  readonly #account: SpendingAccount;
   readonly #from: bigint;
   readonly #day: number;
   readonly #found = new Map<bigint, BlockSpending>();
@@ -34,7 +38,7 @@ export class UnloggedSpending {
   /** Whether the checksum may include a block that was still being indexed. The next blocks must then be read anyway. */
   #isProvisional = false;
 
-  constructor(reads: WalletReads, account: ServiceAccount, from: bigint, day: number) {
+  constructor(reads: SpendingReads, account: SpendingAccount, from: bigint, day: number) {
     this.#reads = reads;
     this.#account = account;
     this.#from = from;
@@ -87,7 +91,7 @@ export class UnloggedSpending {
     }
     // SQLite never waits for the event loop.
     await setImmediate();
-    return totalOf(spent);
+    return sumValues(spent);
   }
 
   async #examine(block: bigint, spent: readonly Txo[]): Promise<BlockSpending | undefined> {
@@ -115,7 +119,7 @@ export class UnloggedSpending {
       const outputs = received.filter(
         ({ txOut, amount }) => amount.tokenId === tokenId && !logged.has(bytesToHex(txOut.publicKey)),
       );
-      const value = totalOf(ofToken) - changeAmong(outputs, totalOf(ofToken));
+      const value = sumValues(ofToken) - changeAmong(outputs, sumValues(ofToken));
       if (value > 0n) amounts.push({ tokenId, value });
     }
     return { amounts, mayChange };
@@ -147,24 +151,9 @@ function changeAmong(outputs: readonly Txo[], spent: bigint): bigint {
   const isReserved = ({ subaddressIndex = 0n }: Txo) => subaddressIndex >= FIRST_RESERVED_SUBADDRESS;
   const change = outputs.filter((txo) => isReserved(txo) || outlayOf(txo) !== undefined);
   const stated = change.reduce((sum, txo) => sum + txo.amount.value + (outlayOf(txo) ?? 0n), 0n);
-  return totalOf(stated === spent ? change : change.filter(isReserved));
+  return sumValues(stated === spent ? change : change.filter(isReserved));
 }
 
-/**
- * Returns the amount that a transaction spent, excluding this output's own value, according to the output's change or
- * merge memo.
- */
 function outlayOf({ txOut, sharedSecret }: Txo): bigint | undefined {
-  try {
-    const memo = sharedSecret && parseMemo(decryptMemo(txOut.eMemo, sharedSecret));
-    if (memo === undefined || !("totalOutlay" in memo)) return undefined;
-    return memo.kind === "defragmentation" ? memo.fee : memo.totalOutlay;
-  } catch (error) {
-    if (error instanceof TransactionError) return undefined;
-    throw error;
-  }
-}
-
-function totalOf(txos: readonly Txo[]): bigint {
-  return txos.reduce((sum, { amount }) => sum + amount.value, 0n);
+  return sharedSecret && readOutlay(readMemo(decryptMemo(txOut.eMemo, sharedSecret)));
 }

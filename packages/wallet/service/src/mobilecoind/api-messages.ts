@@ -1,4 +1,4 @@
-import { fromBinary, toBinary } from "@bufbuild/protobuf";
+import { create, fromBinary, toBinary } from "@bufbuild/protobuf";
 import {
   type AccountKey,
   decodeApiAccountKey,
@@ -28,14 +28,9 @@ export function accountKeyFromApi(message: Api.AccountKey): AccountKey {
 }
 
 /** Converts an API address. @throws AccountError `Key` if the address is invalid or missing. */
-export function addressFromApi(message: Api.PublicAddress | undefined): PublicAddress {
-  return publicAddressFromApi({
-    viewPublicKey: message?.viewPublicKey,
-    spendPublicKey: message?.spendPublicKey,
-    fogReportUrl: message?.fogReportUrl ?? "",
-    fogReportId: message?.fogReportId ?? "",
-    fogAuthoritySig: message?.fogAuthoritySig ?? new Uint8Array(0),
-  });
+export function addressFromApi(message = create(Api.PublicAddressSchema)): PublicAddress {
+  const { viewPublicKey, spendPublicKey } = message;
+  return publicAddressFromApi({ ...message, viewPublicKey, spendPublicKey });
 }
 
 export function txOutToApi(txOut: TxOut): Api.TxOut {

@@ -1,3 +1,4 @@
+import { sumValues } from "../engine/amounts.ts";
 import type { Txo, TxoFilter, WalletEngine } from "../engine/engine.ts";
 import type { OpenDaemon } from "./daemon.ts";
 import { isWatched, type Monitor } from "./monitor.ts";
@@ -36,8 +37,7 @@ export async function balanceOf(
 ): Promise<bigint> {
   if (!isWatched(monitor, subaddressIndex)) return 0n;
   if (engine.account(monitor.accountId).firstBlockIndex < monitor.firstBlock) {
-    const outputs = await listUnspent(engine, monitor, { subaddressIndex, tokenId });
-    return outputs.reduce((sum, { amount }) => sum + amount.value, 0n);
+    return sumValues(await listUnspent(engine, monitor, { subaddressIndex, tokenId }));
   }
   const balance = (await engine.reads.balancesOf(monitor.accountId, subaddressIndex)).get(tokenId);
   return balance === undefined ? 0n : balance.unspent + balance.pending;

@@ -1,6 +1,7 @@
 import { type PublicAddress, publicAddressToApi } from "@mobilecoin-ts/account";
+import { equalBytes } from "@mobilecoin-ts/crypto";
 import { Scalar } from "@mobilecoin-ts/curve";
-import { type Amount, type Tx, txFromApi, txOutHash } from "@mobilecoin-ts/transaction";
+import { type Amount, type Tx, type TxOut, txFromApi, txOutHash } from "@mobilecoin-ts/transaction";
 import type { SignedContingentInput } from "@mobilecoin-ts/transaction/swaps";
 import type * as Api from "@mobilecoin-ts/wire/gen/mobilecoind_api_pb";
 import type { FinishedTransaction } from "../engine/engine.ts";
@@ -16,7 +17,7 @@ export interface Outlay {
    * The key that determines the output's public key. Setting it ensures that the ledger accepts the outlay only once.
    * Defaults to a random key.
    */
-  readonly txPrivateKey: Scalar | undefined;
+  readonly txPrivateKey?: Scalar | undefined;
 }
 
 /** Another party's offer that a transaction accepts. */
@@ -122,6 +123,11 @@ export function txProposalFromApi(message: Api.TxProposal | undefined): TxPropos
     tx,
     offers: message.scis.map(takenOfferFromApi),
   };
+}
+
+/** Returns the position of an output in its transaction. */
+export function findOutputIndex({ prefix }: Tx, { publicKey }: TxOut): number {
+  return prefix.outputs.findIndex((txOut) => equalBytes(txOut.publicKey, publicKey));
 }
 
 /** Returns a proposal's transaction and the outputs that correspond to its outlays. */

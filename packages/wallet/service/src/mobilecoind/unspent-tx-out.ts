@@ -7,9 +7,10 @@ import {
   type TxOut,
   txOutFromApi,
 } from "@mobilecoin-ts/transaction";
-import { decryptMemo, type Memo, parseMemo } from "@mobilecoin-ts/transaction/memos";
+import { decryptMemo } from "@mobilecoin-ts/transaction/memos";
 import type * as Api from "@mobilecoin-ts/wire/gen/mobilecoind_api_pb";
 import type { Txo } from "../engine/engine.ts";
+import { readMemo } from "../engine/memos.ts";
 import { txOutToApi } from "./api-messages.ts";
 import { failed } from "./errors.ts";
 import type { SpendAttempt } from "./spend-attempts.ts";
@@ -101,34 +102,10 @@ export function unspentTxOutFromApi(message: Api.UnspentTxOut, field: string): U
   };
 }
 
-/** Parses a memo payload. Returns undefined if it is malformed or of an unknown type. */
-export function readMemo(payload: Uint8Array): Memo | undefined {
-  try {
-    return parseMemo(payload);
-  } catch {
-    return undefined;
-  }
-}
-
 function decodedMemo(payload: Uint8Array) {
   const memo = readMemo(payload);
-  switch (memo?.kind) {
-    case "unused":
-      return { case: undefined };
-    case "authenticatedSender":
-    case "authenticatedSenderWithPaymentRequestId":
-    case "authenticatedSenderWithPaymentIntentId": {
-      const { senderHash, ...ids } = memo;
-      return {
-        case: "authenticatedSenderMemo",
-        value: {
-          senderHash,
-          ...("paymentRequestId" in ids ? { paymentRequestId: ids.paymentRequestId } : {}),
-          ...("paymentIntentId" in ids ? { paymentIntentId: ids.paymentIntentId } : {}),
-        },
-      } as const;
-    }
-    default:
-      return { case: "unknownMemo", value: { typeBytes: payload.subarray(0, 2) } } as const;
-  }
+  if (memo?.kind === "unused") return { case: undefined };
+  // The API's message has the same field names as the three kinds of sender memo.
+  if (memo && "senderHash" in memo) return { case: "authenticatedSenderMemo", value: memo } as const;
+  return { case: "unknownMemo", value: { typeBytes: payload.subarray(0, 2) } } as const;
 }

@@ -1,4 +1,4 @@
-import { encodePrintable, type PublicAddress } from "@mobilecoin-ts/account";
+import { AccountError, decodePrintable, encodePrintable, type PublicAddress } from "@mobilecoin-ts/account";
 import {
   type Document,
   mapped,
@@ -51,6 +51,17 @@ export function shortText(limit: number): Shape<string> {
 /** Returns the canonical printable code of an address, so that equal addresses compare equal. */
 export function printableAddress(address: PublicAddress): string {
   return encodePrintable({ kind: "publicAddress", address });
+}
+
+/** Decodes a printable address. Returns undefined if the string is not a valid address. */
+export function readAddress(code: string): PublicAddress | undefined {
+  try {
+    const content = decodePrintable(code);
+    return content.kind === "publicAddress" ? content.address : undefined;
+  } catch (error) {
+    if (error instanceof AccountError) return undefined;
+    throw error;
+  }
 }
 
 export const amount: Shape<Amount> = struct<Amount>({

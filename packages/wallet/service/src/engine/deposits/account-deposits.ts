@@ -90,7 +90,7 @@ export class AccountDeposits {
       this.#unknownFunds.get(`${tokenId} ${scope}`)?.before(blockIndex) ?? 0n;
     return new BlockClassifier({
       inputs,
-      outputs: () => outputs,
+      outputs,
       unverified: (subaddressIndex) => before(subaddressIndex ?? "unverified"),
       orphaned: before("orphaned"),
       hasUnscannedPast: this.#owner.hasUnscannedPast,

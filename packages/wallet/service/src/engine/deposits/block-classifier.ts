@@ -9,8 +9,10 @@ import {
   GIFT_CODE_SUBADDRESS,
 } from "@mobilecoin-ts/account";
 import { equalBytes } from "@mobilecoin-ts/crypto";
-import { MAX_INPUTS, type Memo, parseMemo, TransactionError } from "@mobilecoin-ts/transaction";
+import { MAX_INPUTS, type Memo } from "@mobilecoin-ts/transaction";
+import { sumValues } from "../amounts.ts";
 import type { UncertaintyReason } from "../engine.ts";
+import { readMemo, readOutlay } from "../memos.ts";
 import type { PlacedTxo } from "../views/own-txo.ts";
 
 /**
@@ -28,8 +30,8 @@ export type Verdict = "deposit" | "internal" | UncertaintyReason;
 export interface BlockFacts {
   /** The account's outputs that are known to have been spent in the block. */
   readonly inputs: readonly PlacedTxo[];
-  /** Lists the outputs that the account received in the block. */
-  readonly outputs: () => readonly PlacedTxo[];
+  /** The outputs that the account received in the block. Empty if there are no inputs to account for. */
+  readonly outputs: readonly PlacedTxo[];
   /**
    * Returns the total value of earlier outputs whose key images are still unknown. If `subaddressIndex` is set, only
    * the outputs of that subaddress count.
@@ -85,7 +87,7 @@ export class BlockClassifier {
 
   constructor(facts: BlockFacts) {
     this.#facts = facts;
-    this.#spent = sum(facts.inputs.map(({ amount }) => amount.value));
+    this.#spent = sumValues(facts.inputs);
     this.#unknown = facts.unverified() + facts.orphaned;
   }
 
@@ -201,7 +203,7 @@ export class BlockClassifier {
   #account(): Accounting {
     if (this.#accounting !== undefined) return this.#accounting;
     const { inputs } = this.#facts;
-    const outputs = inputs.length === 0 ? [] : this.#facts.outputs().map(readOutput);
+    const outputs = this.#facts.outputs.map(readOutput);
     const reserved = outputs.filter(({ subaddressIndex }) => subaddressIndex >= FIRST_RESERVED_SUBADDRESS);
     const ordinary = outputs.filter(({ subaddressIndex }) => subaddressIndex < FIRST_RESERVED_SUBADDRESS);
     const costs = reserved.map(trustedCost);
@@ -229,8 +231,7 @@ export class BlockClassifier {
   }
 
   #spentFrom(subaddressIndex: bigint): bigint {
-    const inputs = this.#facts.inputs.filter((input) => input.subaddressIndex === subaddressIndex);
-    return sum(inputs.map(({ amount }) => amount.value));
+    return sumValues(this.#facts.inputs.filter((input) => input.subaddressIndex === subaddressIndex));
   }
 
   /** Returns whether some subset of the inputs may add up to `total`. Returns false only if no such subset exists. */
@@ -258,18 +259,13 @@ export function mayBeDeposit({ subaddressIndex, memo }: PlacedTxo): boolean {
  * not on the change subaddress.
  */
 function readOutput({ subaddressIndex, amount: { value }, memo, memoPayload }: PlacedTxo): ReadOutput {
-  try {
-    return { subaddressIndex, value, memo: memo ?? parseMemo(memoPayload) };
-  } catch (error) {
-    if (error instanceof TransactionError) return { subaddressIndex, value, memo: undefined };
-    throw error;
-  }
+  return { subaddressIndex, value, memo: memo ?? readMemo(memoPayload) };
 }
 
 /** Returns the total of a transaction's inputs according to a change or merge memo, or undefined for other memos. */
 function claimedCost({ value, memo }: ReadOutput): bigint | undefined {
-  if (memo === undefined || !("totalOutlay" in memo)) return undefined;
-  return value + (memo.kind === "defragmentation" ? memo.fee : memo.totalOutlay);
+  const outlay = readOutlay(memo);
+  return outlay === undefined ? undefined : value + outlay;
 }
 
 /**

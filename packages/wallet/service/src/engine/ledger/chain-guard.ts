@@ -3,22 +3,13 @@
  * compares the ledger with the network. This module compares the store with the ledger, by looking up outputs that the
  * store has seen.
  */
-import { bytesToHex, hexToBytes, utf8 } from "@mobilecoin-ts/crypto";
+import { hexBytes, struct, text } from "@mobilecoin-ts/documents";
 import { TaskQueue } from "@mobilecoin-ts/runtime";
 import { type LedgerHeights, SdkError } from "@mobilecoin-ts/sdk";
 import type { LedgerConnection } from "@mobilecoin-ts/sdk/files";
-import { z } from "zod";
-import type { EngineRecords } from "../../records/stored-value.ts";
+import { decimal } from "../../records/shapes.ts";
+import { type EngineRecords, StoredValue } from "../../records/stored-value.ts";
 import { WalletServiceError } from "../error.ts";
-
-const CHECKPOINT = "chain";
-
-/** The newest output of the ledger when a network last confirmed it, and the identity of that network. */
-const checkpointSchema = z.object({
-  networkId: z.string(),
-  blockIndex: z.coerce.bigint(),
-  publicKey: z.hex(),
-});
 
 /** An output that the store's chain contains. */
 interface Landmark {
@@ -26,12 +17,21 @@ interface Landmark {
   readonly publicKey: Uint8Array;
 }
 
+/** The newest output of the ledger when a network last confirmed it, and the identity of that network. */
+type Checkpoint = Landmark & { readonly networkId: string };
+
+const checkpointShape = struct<Checkpoint>({
+  networkId: ["networkId", text],
+  blockIndex: ["blockIndex", decimal],
+  publicKey: ["publicKey", hexBytes(32)],
+});
+
 export type ChainProblem = SdkError | WalletServiceError;
 
 /** Decides whether the service may scan its local ledger and report the funds in its store. */
 export class ChainGuard {
   readonly #connection: LedgerConnection;
-  readonly #records: EngineRecords;
+  readonly #checkpoint: StoredValue<Checkpoint>;
   readonly #writes = new TaskQueue();
   /** The landmarks that have not been found in the ledger yet. */
   #landmarks: readonly Landmark[] = [];
@@ -45,7 +45,7 @@ export class ChainGuard {
 
   constructor(connection: LedgerConnection, records: EngineRecords) {
     this.#connection = connection;
-    this.#records = records;
+    this.#checkpoint = new StoredValue(records, ["chain", ""], checkpointShape);
   }
 
   /** The result of the last comparison: `LedgerMismatch`, `NotSynced`, or undefined if the service may proceed. */
@@ -60,14 +60,9 @@ export class ChainGuard {
    * over Fog, or by an earlier release.
    */
   async start(deposits: readonly (Landmark | undefined)[]): Promise<void> {
-    const stored = await this.#records.get(CHECKPOINT, "");
-    const checkpoint = stored && checkpointSchema.parse(JSON.parse(new TextDecoder().decode(stored)));
+    const checkpoint = await this.#checkpoint.get();
     const newest = deposits.reduce((a, b) => (b && b.blockIndex >= (a?.blockIndex ?? 0n) ? b : a), undefined);
-    const last = checkpoint && {
-      blockIndex: checkpoint.blockIndex,
-      publicKey: hexToBytes(checkpoint.publicKey),
-    };
-    this.#landmarks = [newest, last].filter((landmark) => landmark !== undefined);
+    this.#landmarks = [newest, checkpoint].filter((landmark) => landmark !== undefined);
     this.#isKnownNetwork = checkpoint?.networkId === this.#connection.networkId;
     this.#problem = await this.#findProblem();
   }
@@ -130,11 +125,10 @@ export class ChainGuard {
     if (txOutCount <= this.#storedTxOutCount) return;
     this.#storedTxOutCount = txOutCount;
     const { store, networkId } = this.#connection;
-    const blockIndex = String(store.blockIndexOfTxOut(txOutCount - 1n));
-    const publicKey = bytesToHex(store.txOut(txOutCount - 1n).publicKey);
-    const content = utf8(JSON.stringify({ networkId, blockIndex, publicKey }));
+    const blockIndex = store.blockIndexOfTxOut(txOutCount - 1n);
+    const checkpoint = { networkId, blockIndex, publicKey: store.txOut(txOutCount - 1n).publicKey };
     // If the write fails, the previous checkpoint is still true, and the next block replaces it.
-    await this.#writes.run(() => this.#records.update(CHECKPOINT, "", () => content)).catch(() => {});
+    await this.#writes.run(() => this.#checkpoint.update(() => checkpoint)).catch(() => {});
   }
 }
 

@@ -12,7 +12,7 @@ import type { BlockCount, BlockIndex } from "@mobilecoin-ts/transaction";
 import { WalletServiceError } from "../error.ts";
 import type { BlockOutputs, LedgerBlock, LedgerReads, SignatureSource } from "../ledger-reads.ts";
 import { chooseOutputs, outputsNeeded } from "./choose-outputs.ts";
-import { nodeIsBehind } from "./shared-ledger.ts";
+import { nodeIsBehind, readBlock } from "./shared-ledger.ts";
 
 const CACHED_RANGES = 1024;
 
@@ -104,12 +104,10 @@ export class LedgerLookups implements LedgerReads {
     const cached = this.#ranges.get(String(index));
     if (cached !== undefined) return cached;
     if (!("blocks" in this.#network)) throw noBlocksOverFog(index);
-    for await (const { firstTxOutIndex: first, outputs } of this.#network.blocks(index, index + 1n)) {
-      const range = { first, end: first + BigInt(outputs.length) };
-      this.#ranges.set(String(index), range);
-      return range;
-    }
-    throw nodeIsBehind();
+    const { firstTxOutIndex: first, outputs } = await readBlock(this.#network, index);
+    const range = { first, end: first + BigInt(outputs.length) };
+    this.#ranges.set(String(index), range);
+    return range;
   }
 
   async spentIn(keyImage: Uint8Array, blockCount?: BlockCount): Promise<BlockIndex | undefined> {

@@ -1,4 +1,4 @@
-import { bool, optional, type Shape, struct, text, u32 } from "@mobilecoin-ts/documents";
+import { bool, mapped, optional, type Shape, struct, text, u32, withDefault } from "@mobilecoin-ts/documents";
 import { milliseconds, oneOf, shortText } from "../../records/shapes.ts";
 
 /** The webhook topics. `accounts` is full-service's format, which reports only which accounts have received funds. */
@@ -47,25 +47,14 @@ export interface Progress {
 
 export const MAX_REDIRECTS = 10;
 
-const redirects: Shape<number> = {
-  read: (value) => (value === undefined ? 0 : Math.min(u32.read(value), MAX_REDIRECTS)),
-  write: u32.write,
-};
-const flag: Shape<boolean> = {
-  read: (value) => (value === undefined ? false : bool.read(value)),
-  write: bool.write,
-};
-
-const targetFields = {
-  url: ["url", shortText(2_000)],
-  topic: ["topic", oneOf(...TOPICS)],
-  allowPrivate: ["allow_private", flag],
-  redirects: ["redirects", redirects],
-} as const;
+const redirects = mapped(u32, (count) => Math.min(count, MAX_REDIRECTS), Number);
 
 const webhookFields = {
   id: ["id", text],
-  ...targetFields,
+  url: ["url", shortText(2_000)],
+  topic: ["topic", oneOf(...TOPICS)],
+  allowPrivate: ["allow_private", withDefault(bool, () => false)],
+  redirects: ["redirects", withDefault(redirects, () => 0)],
   createdAt: ["created_at", milliseconds],
 } as const;
 

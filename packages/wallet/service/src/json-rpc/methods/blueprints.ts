@@ -1,13 +1,18 @@
 import { equalBytes } from "@mobilecoin-ts/crypto";
 import { txPrefixCodec, txPrefixHash } from "@mobilecoin-ts/transaction";
 import { z } from "zod";
-import type { BuiltOutput, OrderMemo, ServiceAccount } from "../../engine/engine.ts";
 import { RpcError } from "../error.ts";
 import { method } from "../method.ts";
 import { amountModel } from "../models/amounts.ts";
 import { decoded, encoded } from "../models/encoded.ts";
 import { transactionLogModel } from "../models/transaction-log.ts";
-import { logIdOf, MAX_TX_BYTES, type SignedTransaction, unsignedInputModel } from "../models/tx-proposal.ts";
+import {
+  logIdOf,
+  MAX_TX_BYTES,
+  type SignedTransaction,
+  unsignedInputModel,
+  viewOfBuilt,
+} from "../models/tx-proposal.ts";
 import type { Json } from "../values/json.ts";
 import * as take from "../values/parameters.ts";
 import {
@@ -20,21 +25,8 @@ import {
   type Result,
   text,
 } from "../values/results.ts";
-import {
-  historyMemo,
-  memoParameters,
-  orderOf,
-  orderParameters,
-  payeeParameters,
-  payeesOf,
-} from "./orders.ts";
+import { type AccountOrder, paymentParameters, readPaymentOrder } from "./orders.ts";
 import { buildSigned } from "./transactions.ts";
-
-interface Blueprint {
-  readonly account: ServiceAccount;
-  readonly memo: OrderMemo;
-  readonly built: SignedTransaction;
-}
 
 const outputContextModel = model(
   "OutputContext",
@@ -45,18 +37,14 @@ const outputContextModel = model(
     recipientPublicAddressB58: address,
     amount: amountModel,
   },
-  ({ txOut, recipient, ...output }: BuiltOutput) => ({
-    ...output,
-    txOutPublicKey: txOut.publicKey,
-    recipientPublicAddressB58: recipient,
-  }),
+  viewOfBuilt,
 );
 
 /** The memos that the outputs will carry, in the reference implementation's format. */
-const memoPlanModel: Result<Pick<Blueprint, "account" | "memo">> = {
+const memoPlanModel: Result<AccountOrder> = {
   schema: z.xor([z.literal("Empty"), z.looseObject({})]).meta({ title: "MemoPlan" }),
-  write({ account, memo }): Json {
-    if (memo.kind !== "history") return "Empty";
+  write({ account, order: { memo } }): Json {
+    if (memo?.kind !== "history") return "Empty";
     const { senderSubaddress = 0n, paymentRequestId } = memo;
     const sender = {
       subaddress_index: senderSubaddress,
@@ -78,10 +66,10 @@ const blueprintModel = model(
     payloadTxoContexts: listOf(outputContextModel),
     changeTxoContexts: listOf(outputContextModel),
   },
-  ({ account, memo, built }: Blueprint) => ({
+  ({ account, order, built }: AccountOrder & { readonly built: SignedTransaction }) => ({
     txBlueprintProtoBytesHex: built.tx.prefix,
     accountIdHex: account.id,
-    memo: { account, memo },
+    memo: { account, order },
     unsignedInputTxos: built.inputs,
     payloadTxoContexts: built.outputs,
     changeTxoContexts: built.change,
@@ -103,16 +91,12 @@ const blueprintParameter = take.object(
 export const blueprintMethods = [
   method("build_tx_blueprint", {
     summary: "Builds a payment for review, which sign_and_submit_tx_blueprint submits.",
-    params: { ...orderParameters, ...payeeParameters, ...memoParameters },
+    params: paymentParameters,
     result: { accountId: text, txBlueprintProposal: blueprintModel },
     async run({ engine }, params) {
-      const memo = historyMemo(params);
-      const order = await orderOf(engine, params, payeesOf(params), memo);
-      const { account } = order;
-      return {
-        accountId: account.id,
-        txBlueprintProposal: { account, memo, built: await buildSigned(order) },
-      };
+      const order = await readPaymentOrder(engine, params);
+      const built = await buildSigned(order);
+      return { accountId: order.account.id, txBlueprintProposal: { ...order, built } };
     },
   }),
   method("sign_and_submit_tx_blueprint", {

@@ -1,4 +1,4 @@
-import { compareBytes } from "@mobilecoin-ts/crypto";
+import { equalBytes } from "@mobilecoin-ts/crypto";
 import type { Block } from "@mobilecoin-ts/ledger";
 import type { BlockIndex } from "@mobilecoin-ts/transaction";
 import type { WalletEngine } from "../../engine/engine.ts";
@@ -82,7 +82,7 @@ async function search(engine: WalletEngine, query: Uint8Array) {
   ]);
   if (received !== undefined) {
     const block = await blockAt(engine, received);
-    const index = block.outputs.findIndex(({ publicKey }) => compareBytes(publicKey, query) === 0);
+    const index = block.outputs.findIndex(({ publicKey }) => equalBytes(publicKey, query));
     const position = {
       blockContentsTxOutIndex: index,
       globalTxOutIndex: block.firstTxOutIndex + BigInt(index),
@@ -91,7 +91,7 @@ async function search(engine: WalletEngine, query: Uint8Array) {
   }
   if (spent !== undefined) {
     const block = await blockAt(engine, spent);
-    const index = block.keyImages.findIndex((keyImage) => compareBytes(keyImage, query) === 0);
+    const index = block.keyImages.findIndex((keyImage) => equalBytes(keyImage, query));
     const position = { blockContentsKeyImageIndex: index };
     results.push({ ...foundIn(block), resultType: "KeyImage", txOut: undefined, keyImage: position });
   }

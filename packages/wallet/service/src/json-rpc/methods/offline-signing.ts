@@ -1,19 +1,18 @@
-import type { UnsyncedTxo } from "@mobilecoin-ts/transaction/offline";
 import { accountIdOf } from "../../engine/accounts/txo-id.ts";
 import { WalletServiceError } from "../../engine/error.ts";
 import { RpcError } from "../error.ts";
 import { method } from "../method.ts";
 import { unsignedTxProposalModel } from "../models/tx-proposal.ts";
 import * as take from "../values/parameters.ts";
-import { decimal, hex, listOf, model, omitIfUndefined, text } from "../values/results.ts";
+import { decimal, hex, listOf, named, omitIfUndefined, text } from "../values/results.ts";
 import {
   type AccountOrder,
-  burnOrder,
   burnParameters,
   orderOf,
   orderParameters,
   payeeParameters,
   payeesOf,
+  readBurnOrder,
 } from "./orders.ts";
 
 const unsignedResult = { accountId: text, unsignedTxProposal: unsignedTxProposalModel };
@@ -30,21 +29,11 @@ async function buildUnsigned({ account, order }: AccountOrder) {
   return { accountId: account.id, unsignedTxProposal: { ...built, unsigned } };
 }
 
-const syncRequestModel = model(
-  "TxoSyncRequest",
-  {
-    accountId: text,
-    signerAccountId: omitIfUndefined(text),
-    txos: listOf(
-      model("UnsyncedTxo", { subaddress: decimal, txOutPublicKey: hex }, (txo: UnsyncedTxo) => txo),
-    ),
-  },
-  (request: {
-    readonly accountId: string;
-    readonly signerAccountId: string | undefined;
-    readonly txos: readonly UnsyncedTxo[];
-  }) => request,
-);
+const syncRequestModel = named("TxoSyncRequest", {
+  accountId: text,
+  signerAccountId: omitIfUndefined(text),
+  txos: listOf(named("UnsyncedTxo", { subaddress: decimal, txOutPublicKey: hex })),
+});
 
 export const offlineSigningMethods = [
   method("build_unsigned_transaction", {
@@ -56,12 +45,9 @@ export const offlineSigningMethods = [
   }),
   method("build_unsigned_burn_transaction", {
     summary: "Builds an unsigned transaction that burns funds, for offline signing.",
-    params: { ...orderParameters, ...burnParameters },
+    params: burnParameters,
     result: unsignedResult,
-    async run({ engine }, params) {
-      const { payees, memo } = burnOrder(params);
-      return buildUnsigned(await orderOf(engine, params, payees, memo));
-    },
+    run: async ({ engine }, params) => buildUnsigned(await readBurnOrder(engine, params)),
   }),
   method("create_view_only_account_sync_request", {
     summary: "Lists the outputs of a view-only account that need key images from the signer.",

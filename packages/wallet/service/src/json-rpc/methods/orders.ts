@@ -29,12 +29,18 @@ export const payeeParameters = {
   amount: take.optional(amountParameter),
 };
 
-export const memoParameters = {
+export const paymentParameters = {
+  ...orderParameters,
+  ...payeeParameters,
   senderMemoCredentialSubaddressIndex: take.optional(take.u64),
   paymentRequestId: take.optional(take.u64),
 };
 
-export const burnParameters = { amount: amountParameter, redemptionMemoHex: take.optional(take.bytes(64)) };
+export const burnParameters = {
+  ...orderParameters,
+  amount: amountParameter,
+  redemptionMemoHex: take.optional(take.bytes(64)),
+};
 
 type Payee = ServiceOrder["payees"][number];
 
@@ -55,22 +61,21 @@ export function payeesOf(params: ValuesOf<typeof payeeParameters>): readonly Pay
   );
 }
 
-export function historyMemo(params: ValuesOf<typeof memoParameters>): OrderMemo {
+/** Returns the order of a payment with transaction history memos. Throws the same errors as `orderOf`. */
+export function readPaymentOrder(engine: WalletEngine, params: ValuesOf<typeof paymentParameters>) {
   const { senderMemoCredentialSubaddressIndex: senderSubaddress, paymentRequestId } = params;
-  return { kind: "history", ...known({ senderSubaddress, paymentRequestId }) };
+  const memo: OrderMemo = { kind: "history", ...known({ senderSubaddress, paymentRequestId }) };
+  return orderOf(engine, params, payeesOf(params), memo);
 }
 
-/** Returns the payee and memo of a burn. @throws RpcError `InvalidParams` if the memo is not 64 bytes long */
-export function burnOrder({ amount, redemptionMemoHex }: ValuesOf<typeof burnParameters>): {
-  readonly payees: readonly Payee[];
-  readonly memo: OrderMemo;
-} {
-  const redemptionMemo = redemptionMemoHex ?? new Uint8Array(64);
+/** Returns the order of a burn. @throws RpcError `InvalidParams` if the memo is not 64 bytes long; see also `orderOf` */
+export function readBurnOrder(engine: WalletEngine, params: ValuesOf<typeof burnParameters>) {
+  const { amount, redemptionMemoHex: redemptionMemo = new Uint8Array(64) } = params;
   if (redemptionMemo.length !== 64) {
     const message = `Invalid redemption memo length: ${2 * redemptionMemo.length}. Must be 128 characters (64 bytes).`;
     throw new RpcError("InvalidParams", message, { fullService: plainText(message) });
   }
-  return { payees: [{ to: burnAddress(), amount }], memo: { kind: "burn", redemptionMemo } };
+  return orderOf(engine, params, [{ to: burnAddress(), amount }], { kind: "burn", redemptionMemo });
 }
 
 type OrderValues = ValuesOf<typeof orderParameters>;

@@ -15,7 +15,17 @@ import { method } from "../method.ts";
 import { txProposalParameter } from "../models/tx-proposal.ts";
 import { txoModel } from "../models/txo.ts";
 import * as take from "../values/parameters.ts";
-import { decimal, hex, listOf, model, nullable, plain, serialized, wrappedHex } from "../values/results.ts";
+import {
+  decimal,
+  hex,
+  listOf,
+  model,
+  named,
+  nullable,
+  plain,
+  serialized,
+  wrappedHex,
+} from "../values/results.ts";
 import { findAssigned } from "./addresses.ts";
 import { settled } from "./settled.ts";
 
@@ -26,7 +36,7 @@ export const maskedAmountFields = {
   version: serialized(z.enum(["V1", "V2"]), (version: MaskedAmount["version"]) => `V${version}` as const),
 };
 
-const maskedAmountModel = model("MaskedAmount", maskedAmountFields, (amount: MaskedAmount) => amount);
+const maskedAmountModel = named("MaskedAmount", maskedAmountFields);
 
 const receiptModel = model(
   "ReceiverReceipt",

@@ -13,17 +13,11 @@ import * as take from "../values/parameters.ts";
 import { nullable, text } from "../values/results.ts";
 import {
   type AccountOrder,
-  burnOrder,
   burnParameters,
-  historyMemo,
-  memoParameters,
-  orderOf,
-  orderParameters,
-  payeeParameters,
-  payeesOf,
+  paymentParameters,
+  readBurnOrder,
+  readPaymentOrder,
 } from "./orders.ts";
-
-const paymentParameters = { ...orderParameters, ...payeeParameters, ...memoParameters };
 
 const submitParameters = {
   txProposal: txProposalParameter,
@@ -83,24 +77,20 @@ export const transactionMethods = [
     summary: "Builds and signs a payment, which submit_transaction sends.",
     params: paymentParameters,
     result: proposal,
-    run: async ({ engine }, params) =>
-      build(await orderOf(engine, params, payeesOf(params), historyMemo(params))),
+    run: async ({ engine }, params) => build(await readPaymentOrder(engine, params)),
   }),
   method("build_burn_transaction", {
     summary: "Builds and signs a transaction that burns funds, with an optional redemption memo.",
-    params: { ...orderParameters, ...burnParameters },
+    params: burnParameters,
     result: proposal,
-    async run({ engine }, params) {
-      const { payees, memo } = burnOrder(params);
-      return build(await orderOf(engine, params, payees, memo));
-    },
+    run: async ({ engine }, params) => build(await readBurnOrder(engine, params)),
   }),
   method("build_and_submit_transaction", {
     summary: "Builds and submits a payment; retries with the same idempotency_key pay only once.",
     params: { ...paymentParameters, comment: take.optional(take.text) },
     result: { transactionLog: transactionLogModel, txProposal: nullable(txProposalModel) },
     async run({ engine }, { comment, ...params }) {
-      const order = await orderOf(engine, params, payeesOf(params), historyMemo(params));
+      const order = await readPaymentOrder(engine, params);
       return buildAndSubmit(order, comment);
     },
   }),

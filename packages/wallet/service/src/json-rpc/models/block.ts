@@ -2,7 +2,7 @@ import type { Block } from "@mobilecoin-ts/ledger";
 import type { TxOut } from "@mobilecoin-ts/transaction";
 import { txoIdOf } from "../../engine/accounts/txo-id.ts";
 import type { ArchivedSignature, LedgerBlock } from "../../engine/ledger-reads.ts";
-import { decimal, hex, listOf, model, nullable, object, text, wrappedHex } from "../values/results.ts";
+import { decimal, hex, listOf, model, named, nullable, object, text, wrappedHex } from "../values/results.ts";
 import { membershipElementModel, txOutFields, viewOfTxOut } from "./protocol.ts";
 
 export const blockModel = model(
@@ -24,11 +24,10 @@ const identifiedTxOutModel = model("IdentifiedTxOut", { id: text, ...txOutFields
   ...viewOfTxOut(txOut),
 }));
 
-export const blockContentsModel = model(
-  "BlockContents",
-  { keyImages: listOf(wrappedHex), outputs: listOf(identifiedTxOutModel) },
-  (block: LedgerBlock) => block,
-);
+export const blockContentsModel = named("BlockContents", {
+  keyImages: listOf(wrappedHex),
+  outputs: listOf(identifiedTxOutModel),
+});
 
 const signatureModel = model(
   "BlockSignature",
@@ -46,23 +45,10 @@ const signatureModel = model(
 
 /** A block's signing time and signers, if the ledger has them. */
 export const watcherInfoModel = nullable(
-  model(
-    "WatcherInfo",
-    { timestamp: decimal, timestampResultCode: text, signatures: listOf(signatureModel) },
-    ({
-      signedAt,
-      signatures,
-    }: {
-      readonly signedAt: bigint;
-      readonly signatures: readonly ArchivedSignature[];
-    }) => ({
-      timestamp: signedAt,
-      timestampResultCode: "TimestampFound",
-      signatures,
-    }),
-  ),
+  named("WatcherInfo", { timestamp: decimal, timestampResultCode: text, signatures: listOf(signatureModel) }),
 );
 
 export function watcherInfoOf({ signedAt, signatures = [] }: LedgerBlock) {
-  return signedAt === undefined ? undefined : { signedAt, signatures };
+  if (signedAt === undefined) return undefined;
+  return { timestamp: signedAt, timestampResultCode: "TimestampFound", signatures };
 }

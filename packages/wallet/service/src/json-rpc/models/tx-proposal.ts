@@ -30,6 +30,13 @@ const inputModel = model("InputTxo", { ...spentTxo, keyImage: nullable(hex) }, (
   keyImage: txo.keyImage,
 }));
 
+export const viewOfBuilt = ({ txOut, recipient, ...output }: BuiltOutput) => ({
+  ...output,
+  txOutProto: txOut,
+  txOutPublicKey: txOut.publicKey,
+  recipientPublicAddressB58: recipient,
+});
+
 const outputModel = model(
   "OutputTxo",
   {
@@ -40,14 +47,7 @@ const outputModel = model(
     confirmationNumber: hex,
     sharedSecret: hex,
   },
-  ({ txOut, amount, recipient, confirmationNumber, sharedSecret }: BuiltOutput) => ({
-    txOutProto: txOut,
-    txOutPublicKey: txOut.publicKey,
-    amount,
-    recipientPublicAddressB58: recipient,
-    confirmationNumber,
-    sharedSecret,
-  }),
+  viewOfBuilt,
 );
 
 /** A signed transaction, with its inputs and outputs. */
@@ -76,16 +76,13 @@ export const txProposalModel = model(
 export const unsignedTxProposalModel = model(
   "UnsignedTxProposal",
   {
-    unsignedTxProtoBytesHex: {
-      schema: hex.schema,
-      write: (unsigned: UnsignedTx) => bytesToHex(encodeUnsignedTx(unsigned)),
-    },
+    unsignedTxProtoBytesHex: hex,
     unsignedInputTxos: listOf(unsignedInputModel),
     payloadTxos: listOf(outputModel),
     changeTxos: listOf(outputModel),
   },
   ({ inputs, outputs, change, unsigned }: BuiltTransaction & { readonly unsigned: UnsignedTx }) => ({
-    unsignedTxProtoBytesHex: unsigned,
+    unsignedTxProtoBytesHex: encodeUnsignedTx(unsigned),
     unsignedInputTxos: inputs,
     payloadTxos: outputs,
     changeTxos: change,

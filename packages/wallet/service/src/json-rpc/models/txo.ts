@@ -36,28 +36,20 @@ const memoSchema = z.xor([
 const memoModel = serialized(
   memoSchema.meta({ title: "Memo" }),
   (memo: Memo | undefined): z.output<typeof memoSchema> => {
-    switch (memo?.kind) {
-      case "authenticatedSender":
-      case "authenticatedSenderWithPaymentRequestId":
-      case "authenticatedSenderWithPaymentIntentId":
-        return {
-          AuthenticatedSender: { sender_address_hash: bytesToHex(memo.senderHash), ...paymentIds(memo) },
-        };
-      case "destination":
-      case "destinationWithPaymentRequestId":
-      case "destinationWithPaymentIntentId":
-        return {
-          Destination: {
-            recipient_address_hash: bytesToHex(memo.recipientHash),
-            num_recipients: memo.recipientCount.toString(),
-            fee: memo.fee.toString(),
-            total_outlay: memo.totalOutlay.toString(),
-            ...paymentIds(memo),
-          },
-        };
-      default:
-        return "Unused";
-    }
+    if (memo !== undefined && "senderHash" in memo)
+      return {
+        AuthenticatedSender: { sender_address_hash: bytesToHex(memo.senderHash), ...paymentIds(memo) },
+      };
+    if (memo === undefined || !("recipientHash" in memo)) return "Unused";
+    return {
+      Destination: {
+        recipient_address_hash: bytesToHex(memo.recipientHash),
+        num_recipients: memo.recipientCount.toString(),
+        fee: memo.fee.toString(),
+        total_outlay: memo.totalOutlay.toString(),
+        ...paymentIds(memo),
+      },
+    };
   },
 );
 

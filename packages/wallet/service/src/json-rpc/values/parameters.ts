@@ -1,7 +1,8 @@
-import { AccountError, decodePrintable, type PublicAddress } from "@mobilecoin-ts/account";
+import type { PublicAddress } from "@mobilecoin-ts/account";
 import { hexToBytes } from "@mobilecoin-ts/crypto";
 import { nearestNames } from "@mobilecoin-ts/documents";
 import { z } from "zod";
+import { readAddress } from "../../records/shapes.ts";
 import { RpcError } from "../error.ts";
 import { variant } from "../full-service-errors.ts";
 import { jsonName } from "./json.ts";
@@ -109,17 +110,6 @@ const NOT_AN_ADDRESS = "is not a valid address: it is incomplete or has a wrong 
 export const address: Parameter<PublicAddress> = converted(code, readAddress, NOT_AN_ADDRESS).meta({
   description: "A public address as a printable code.",
 });
-
-/** Decodes a printable address. Returns undefined if the string is not a valid address. */
-function readAddress(text: string): PublicAddress | undefined {
-  try {
-    const content = decodePrintable(text);
-    return content.kind === "publicAddress" ? content.address : undefined;
-  } catch (error) {
-    if (error instanceof AccountError) return undefined;
-    throw error;
-  }
-}
 
 export function oneOf<const Value extends string>(...values: readonly Value[]): Parameter<Value> {
   return z.enum(values, `is not one of ${values.join(", ")}`);

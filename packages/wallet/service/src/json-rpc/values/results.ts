@@ -1,6 +1,6 @@
-import { encodePrintable, type PublicAddress } from "@mobilecoin-ts/account";
 import { bytesToHex } from "@mobilecoin-ts/crypto";
 import { z } from "zod";
+import { printableAddress as formatAddress } from "../../records/shapes.ts";
 import { type Json, jsonName } from "./json.ts";
 import { documentedAs } from "./json-schema.ts";
 
@@ -65,9 +65,7 @@ export const address = serialized(
   formatAddress,
 );
 
-export function formatAddress(address: PublicAddress): string {
-  return encodePrintable({ kind: "publicAddress", address });
-}
+export { formatAddress };
 
 /** Makes a result nullable, so that undefined is serialized as null. */
 export function nullable<T>({ schema, write }: Result<T>): Result<T | undefined> {
@@ -108,15 +106,18 @@ export function object<Fields extends Results>(fields: Fields): Result<WrittenBy
   };
 }
 
-/**
- * Returns the serializer for an object that is published as a named component of the OpenRPC document. `view` extracts
- * the object's members from the value.
- */
+/** Returns the serializer for an object that is published as a named component of the OpenRPC document. */
+export function named<Fields extends Results>(title: string, fields: Fields): Result<WrittenBy<Fields>> {
+  const { schema, write } = object(fields);
+  return { schema: schema.meta({ title }), write };
+}
+
+/** Returns a `named` serializer for a value from which `view` extracts the members. Unlisted members are not written. */
 export function model<Fields extends Results, T>(
   title: string,
   fields: Fields,
   view: (value: T) => WrittenBy<Fields>,
 ): Result<T> {
-  const { schema, write } = object(fields);
-  return { schema: schema.meta({ title }), write: (value) => write(view(value)) };
+  const { schema, write } = named(title, fields);
+  return { schema, write: (value) => write(view(value)) };
 }

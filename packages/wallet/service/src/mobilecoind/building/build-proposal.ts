@@ -16,9 +16,10 @@ import {
   validateSignedContingentInput,
   withMembershipProofs,
 } from "@mobilecoin-ts/transaction/swaps";
+import { sumByToken } from "../../engine/amounts.ts";
 import type { WalletEngine } from "../../engine/engine.ts";
 import { failed } from "../errors.ts";
-import type { Outlay, TakenOffer, TxProposal } from "../tx-proposal.ts";
+import { findOutputIndex, type Outlay, type TakenOffer, type TxProposal } from "../tx-proposal.ts";
 import type { UnspentTxOut } from "../unspent-tx-out.ts";
 import { chooseUtxos } from "./choose-utxos.ts";
 import { fogResolverFor, type NetworkTerms } from "./network-terms.ts";
@@ -84,11 +85,7 @@ export async function buildProposal(
 ): Promise<TxProposal> {
   const { account, outlays, offers = [], feeTokenId, terms, changeSubaddress, memoBuilder } = order;
   const fee = { value: terms.fee, tokenId: feeTokenId };
-  const { rings, offerProofs } = await ringsOf(
-    engine,
-    inputs,
-    offers.map(({ offer }) => offer),
-  );
+  const { rings, offerProofs } = await ringsOf(engine, inputs, offers);
   // Include the account's own address, because the change output also needs a Fog hint.
   const addresses = [account.defaultSubaddress, ...outlays.map(({ receiver }) => receiver)];
   const builder = new TransactionBuilder({
@@ -110,14 +107,11 @@ export async function buildProposal(
   }
   builder.setTombstoneBlock(terms.tombstoneBlock);
   const tx = builder.build(new LocalRingSigner(account));
-  const outputIndices = new Map(
-    tx.prefix.outputs.map(({ publicKey }, index) => [bytesToHex(publicKey), index]),
-  );
   return {
     inputs,
     outlays: paid.map(({ outlay, txOut, confirmationNumber }) => ({
       ...outlay,
-      txOutIndex: outputIndices.get(bytesToHex(txOut.publicKey))!,
+      txOutIndex: findOutputIndex(tx, txOut),
       confirmationNumber,
     })),
     tx,
@@ -141,11 +135,8 @@ function balance(
     ...offers.flatMap(({ offer, partialFillValue }) => sciBalance(offer, partialFillValue)),
     ...inputs.map(({ amount: { value, tokenId } }) => ({ value: -value, tokenId })),
   ];
-  const sums = new Map<bigint, bigint>();
-  for (const { value, tokenId } of owed) sums.set(tokenId, (sums.get(tokenId) ?? 0n) + value);
-  return [...sums]
-    .map(([tokenId, value]) => ({ tokenId, value }))
-    .sort((a, b) => Number(a.tokenId > b.tokenId) - Number(a.tokenId < b.tokenId));
+  const sums = Array.from(sumByToken(owed), ([tokenId, value]) => ({ tokenId, value }));
+  return sums.sort((a, b) => Number(a.tokenId - b.tokenId));
 }
 
 function takeOffer(

@@ -1,4 +1,5 @@
 import { MAX_INPUTS } from "@mobilecoin-ts/transaction";
+import { sumValues } from "../../engine/amounts.ts";
 import { failed } from "../errors.ts";
 import type { UnspentTxOut } from "../unspent-tx-out.ts";
 
@@ -14,8 +15,8 @@ export function chooseUtxos(
   maxInputs: number,
 ): readonly UnspentTxOut[] {
   const ascending = byValue(utxos);
-  if (sumOf(ascending.slice(-maxInputs)) < need) {
-    throw sumOf(ascending) < need
+  if (sumValues(ascending.slice(-maxInputs)) < need) {
+    throw sumValues(ascending) < need
       ? failed("InsufficientFunds", "Insufficient funds: the inputs do not cover the amount and the fee")
       : failed(
           "InsufficientFundsFragmentedUtxos",
@@ -46,17 +47,11 @@ export function chooseUtxosToMerge(utxos: readonly UnspentTxOut[], fee: bigint):
   const largest = ascending.pop()!;
   for (let start = 0; start < ascending.length; start++) {
     const small = ascending.slice(start, start + MAX_INPUTS - 1);
-    if (sumOf(small) > fee) return [...small, largest];
+    if (sumValues(small) > fee) return [...small, largest];
   }
   throw failed("OptimizationNotBeneficial", "Merging UTXOs would result in a loss");
 }
 
-export function sumOf(utxos: readonly UnspentTxOut[]): bigint {
-  return utxos.reduce((sum, { amount }) => sum + amount.value, 0n);
-}
-
 function byValue(utxos: readonly UnspentTxOut[]): UnspentTxOut[] {
-  return utxos.toSorted(
-    (a, b) => Number(a.amount.value > b.amount.value) - Number(a.amount.value < b.amount.value),
-  );
+  return utxos.toSorted((a, b) => Number(a.amount.value - b.amount.value));
 }

@@ -6,8 +6,8 @@ import {
   RING_SIZE,
   type TxOutMembershipProof,
 } from "@mobilecoin-ts/transaction";
-import type { SignedContingentInput } from "@mobilecoin-ts/transaction/swaps";
 import type { WalletEngine } from "../../engine/engine.ts";
+import type { TakenOffer } from "../tx-proposal.ts";
 import type { UnspentTxOut } from "../unspent-tx-out.ts";
 
 export interface Rings {
@@ -25,22 +25,23 @@ export interface Rings {
 export async function ringsOf(
   engine: WalletEngine,
   inputs: readonly UnspentTxOut[],
-  offers: readonly SignedContingentInput[],
+  offers: readonly TakenOffer[],
 ): Promise<Rings> {
   const { ledger, network } = engine;
   const keys = inputs.map(({ txOut }) => txOut.publicKey);
-  const taken = offers.flatMap(({ txIn }) => txIn.ring.map(({ publicKey }) => publicKey));
+  const taken = offers.flatMap(({ offer }) => offer.txIn.ring.map(({ publicKey }) => publicKey));
   const real = await ledger.proofs(keys);
   const mixins = await ledger.mixins(inputs.length * (RING_SIZE - 1), [...keys, ...taken]);
   const rings = real.map(({ index }, i) => [
     index,
     ...mixins.slice(i * (RING_SIZE - 1), (i + 1) * (RING_SIZE - 1)).map((mixin) => mixin.index),
   ]);
-  const proven = (await network.provenTxOuts([...rings, ...offers.map(offerIndices)].flat())).values();
+  const offerRings = offers.map(({ offer }) => offer.txOutGlobalIndices);
+  const proven = (await network.provenTxOuts([...rings, ...offerRings].flat())).values();
   const next = () => proven.next().value!;
   return {
     rings: rings.map((ring) => ring.map(next)),
-    offerProofs: offers.map((offer) => offerIndices(offer).map(() => next().proof)),
+    offerProofs: offerRings.map((ring) => ring.map(() => next().proof)),
   };
 }
 
@@ -57,8 +58,4 @@ export function credentialsOf(
     onetimeKeyDeriveData: { kind: "subaddressIndex", index: subaddressIndex },
     opening: { viewPrivateKey: account.viewPrivateKey },
   });
-}
-
-function offerIndices({ txOutGlobalIndices }: SignedContingentInput): readonly bigint[] {
-  return txOutGlobalIndices;
 }

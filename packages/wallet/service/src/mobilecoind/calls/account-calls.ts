@@ -3,10 +3,11 @@ import { Scalar, systemRandom } from "@mobilecoin-ts/curve";
 import { CodedError } from "@mobilecoin-ts/runtime";
 import { matchViewKey, txOutFromApi } from "@mobilecoin-ts/transaction";
 import { validateSenderMemo } from "@mobilecoin-ts/transaction/memos";
+import { readMemo } from "../../engine/memos.ts";
 import { accountKeyToApi, addressFromApi } from "../api-messages.ts";
 import type { Daemon } from "../daemon.ts";
 import { failed, invalidArgument } from "../errors.ts";
-import { readMemo, unspentTxOutFromApi } from "../unspent-tx-out.ts";
+import { unspentTxOutFromApi } from "../unspent-tx-out.ts";
 import type { Calls } from "./calls.ts";
 
 /** Returns the handlers that generate, derive and use keys. */

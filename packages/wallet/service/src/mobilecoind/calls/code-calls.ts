@@ -3,11 +3,13 @@ import {
   decodePrintable,
   encodePrintable,
   MNEMONIC_ENTROPY_LENGTHS,
+  type PublicAddress,
   publicAddressToApi,
   type TransferEntropy,
   transferPayloadAccountKey,
 } from "@mobilecoin-ts/account";
 import type { CreateTransferCodeRequest } from "@mobilecoin-ts/wire/gen/mobilecoind_api_pb";
+import { printableAddress } from "../../records/shapes.ts";
 import { addressFromApi } from "../api-messages.ts";
 import type { Daemon } from "../daemon.ts";
 import { failed, invalidArgument, notFound } from "../errors.ts";
@@ -67,15 +69,20 @@ export function codeCalls(daemon: Daemon) {
     },
 
     parseAddressCode({ b58Code }) {
-      const address = valid("b58_code", () => addressOfPrintable(b58Code));
-      if (address === undefined) throw invalidArgument(NO_ADDRESS);
-      return { receiver: publicAddressToApi(address) };
+      return { receiver: publicAddressToApi(parseAddressCode("b58_code", b58Code)) };
     },
 
     createAddressCode({ receiver }) {
-      return { b58Code: encodePrintable({ kind: "publicAddress", address: addressFromApi(receiver) }) };
+      return { b58Code: printableAddress(addressFromApi(receiver)) };
     },
   } satisfies Calls;
+}
+
+/** Returns the address in an address code or a payment request. @throws ConnectError INVALID_ARGUMENT */
+export function parseAddressCode(field: string, code: string): PublicAddress {
+  const address = valid(field, () => addressOfPrintable(code));
+  if (address === undefined) throw invalidArgument(NO_ADDRESS);
+  return address;
 }
 
 function entropyOf({ bip39Entropy, rootEntropy }: CreateTransferCodeRequest): TransferEntropy {

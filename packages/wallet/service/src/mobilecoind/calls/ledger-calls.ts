@@ -1,13 +1,14 @@
 import { fromBinary } from "@bufbuild/protobuf";
 import { equalBytes } from "@mobilecoin-ts/crypto";
 import { blockSignatureCodec, encodeArchiveBlock } from "@mobilecoin-ts/ledger";
-import { type TxOut, txOutEquals, txOutFromApi } from "@mobilecoin-ts/transaction";
+import { txOutEquals, txOutFromApi } from "@mobilecoin-ts/transaction";
 import { ArchiveBlockSchema, BlockSignatureSchema } from "@mobilecoin-ts/wire/gen/blockchain_pb";
+import type { TxOut } from "@mobilecoin-ts/wire/gen/external_pb";
 import { TxOutResultCode } from "@mobilecoin-ts/wire/gen/fog_ledger_pb";
 import { TimestampResultCode } from "@mobilecoin-ts/wire/gen/watcher_pb";
 import type { WalletEngine } from "../../engine/engine.ts";
 import { outputsNeeded } from "../../engine/ledger/choose-outputs.ts";
-import type { BlockOutputs, LedgerBlock } from "../../engine/ledger-reads.ts";
+import type { BlockOutputs, LedgerBlock, LedgerReads } from "../../engine/ledger-reads.ts";
 import { blockToApi, provenTxOutToApi, txOutToApi } from "../api-messages.ts";
 import type { Daemon } from "../daemon.ts";
 import { failed, invalidArgument, notFound } from "../errors.ts";
@@ -80,17 +81,14 @@ export function ledgerCalls(daemon: Daemon) {
         });
       }
       const { header } = await readLatest(from);
-      return { results, ...(header === undefined ? {} : { latestBlock: blockToApi(header) }) };
+      return { results, latestBlock: header && blockToApi(header) };
     },
 
     async getMixins({ numMixins, excluded }) {
       const { ledger } = await engine();
-      const known = excluded.map((txOut, i) => txOutFromApi(txOut, `excluded[${i}]`));
-      await requireInLedger(ledger, known);
-      const count = Number(numMixins);
       const mixins = await ledger.mixins(
-        count,
-        known.map(({ publicKey }) => publicKey),
+        Number(numMixins),
+        await requireInLedger(ledger, excluded, "excluded"),
       );
       return { mixins: mixins.map(provenTxOutToApi) };
     },
@@ -106,9 +104,7 @@ export function ledgerCalls(daemon: Daemon) {
         if (beyond !== undefined) throw notFound(`tx_out ${beyond} not found`);
         return { outputList: (await ledger.proofsAt(indices)).map(provenTxOutToApi) };
       }
-      const known = outputs.map((txOut, i) => txOutFromApi(txOut, `outputs[${i}]`));
-      await requireInLedger(ledger, known);
-      const proven = await ledger.proofs(known.map(({ publicKey }) => publicKey));
+      const proven = await ledger.proofs(await requireInLedger(ledger, outputs, "outputs"));
       return { outputList: proven.map(provenTxOutToApi) };
     },
   } satisfies Calls;
@@ -167,8 +163,9 @@ function timestampOf({ signedAt, watchedTimestamp: watched }: BlockOutputs) {
     : { timestampResultCode: TimestampResultCode.TimestampFound, timestamp: signedAt };
 }
 
-/** Checks that all of the outputs are in the ledger. @throws ConnectError NOT_FOUND */
-async function requireInLedger(ledger: WalletEngine["ledger"], txOuts: readonly TxOut[]): Promise<void> {
+/** Checks that all of a request's outputs are in the ledger, and returns their public keys. @throws ConnectError NOT_FOUND */
+async function requireInLedger(ledger: LedgerReads, messages: readonly TxOut[], field: string) {
+  const txOuts = messages.map((message, i) => txOutFromApi(message, `${field}[${i}]`));
   for (const [i, txOut] of txOuts.entries()) {
     const exists = (await ledger.blockOfTxOut(txOut.publicKey)) !== undefined;
     const [found] = exists ? await ledger.proofs([txOut.publicKey]) : [];
@@ -177,4 +174,5 @@ async function requireInLedger(ledger: WalletEngine["ledger"], txOuts: readonly 
     const expected = found && (hasHint ? found.txOut : { ...found.txOut, eFogHint: txOut.eFogHint });
     if (expected === undefined || !txOutEquals(expected, txOut)) throw notFound(`tx_out ${i} not found`);
   }
+  return txOuts.map(({ publicKey }) => publicKey);
 }

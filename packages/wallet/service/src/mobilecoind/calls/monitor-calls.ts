@@ -1,7 +1,8 @@
-import { encodePrintable, publicAddressToApi } from "@mobilecoin-ts/account";
+import { publicAddressToApi } from "@mobilecoin-ts/account";
 import { ProcessedTxOutDirection } from "@mobilecoin-ts/wire/gen/mobilecoind_api_pb";
 import { requirePayable } from "../../engine/accounts/admission.ts";
 import type { Txo, TxoFilter } from "../../engine/engine.ts";
+import { printableAddress } from "../../records/shapes.ts";
 import { accountKeyFromApi, accountKeyToApi } from "../api-messages.ts";
 import type { Daemon } from "../daemon.ts";
 import { failed, invalidArgument } from "../errors.ts";
@@ -74,10 +75,7 @@ export function monitorCalls(daemon: Daemon) {
       const account = monitors.accountOf(monitor);
       requirePayable(account, subaddressIndex);
       const address = account.addressAt(subaddressIndex);
-      return {
-        publicAddress: publicAddressToApi(address),
-        b58Code: encodePrintable({ kind: "publicAddress", address }),
-      };
+      return { publicAddress: publicAddressToApi(address), b58Code: printableAddress(address) };
     },
 
     async getProcessedBlock({ monitorId, block }) {
@@ -99,10 +97,7 @@ export function monitorCalls(daemon: Daemon) {
           keyImage: { data: keyImage ?? new Uint8Array(0) },
           ...amount,
           direction,
-          addressCode: encodePrintable({
-            kind: "publicAddress",
-            address: account.addressAt(subaddressIndex),
-          }),
+          addressCode: printableAddress(account.addressAt(subaddressIndex)),
         };
       };
       const watched = ({ subaddressIndex, receivedBlockIndex }: Txo) =>

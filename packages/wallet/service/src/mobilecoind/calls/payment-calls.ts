@@ -1,6 +1,5 @@
 import { ConnectError, type HandlerContext } from "@connectrpc/connect";
-import { addressesEqual, addressOfPrintable } from "@mobilecoin-ts/account";
-import { equalBytes } from "@mobilecoin-ts/crypto";
+import { addressesEqual } from "@mobilecoin-ts/account";
 import { Point } from "@mobilecoin-ts/curve";
 import { TaskQueue } from "@mobilecoin-ts/runtime";
 import type { SendPaymentRequest } from "@mobilecoin-ts/wire/gen/mobilecoind_api_pb";
@@ -23,6 +22,7 @@ import { defaultSender, memoBuilderOf, memoFromApi } from "../memo.ts";
 import { isWatched, type Monitor } from "../monitor.ts";
 import { unspentOutputs } from "../monitor-outputs.ts";
 import {
+  findOutputIndex,
   type Outlay,
   outlayFromApi,
   paymentOf,
@@ -32,8 +32,8 @@ import {
   txProposalToApi,
 } from "../tx-proposal.ts";
 import { unspentTxOutOf } from "../unspent-tx-out.ts";
-import { valid } from "./account-calls.ts";
 import type { Calls } from "./calls.ts";
+import { parseAddressCode } from "./code-calls.ts";
 
 type PaymentOptions = Omit<SendPaymentRequest, "$typeName" | "$unknown" | "outlayList">;
 
@@ -78,13 +78,8 @@ export function paymentCalls(daemon: Daemon) {
 
     async payAddressCode({ amount: value, receiverB58Code, ...options }, context) {
       if (value === 0n) throw invalidArgument("amount");
-      const receiver = valid("receiver_b58_code", () => addressOfPrintable(receiverB58Code));
-      if (receiver === undefined) throw invalidArgument("Neither payment request nor public address");
-      return send(
-        options,
-        [{ amount: { value, tokenId: options.tokenId }, receiver, txPrivateKey: undefined }],
-        context,
-      );
+      const receiver = parseAddressCode("receiver_b58_code", receiverB58Code);
+      return send(options, [{ amount: { value, tokenId: options.tokenId }, receiver }], context);
     },
 
     async submitTx({ txProposal }, context) {
@@ -214,11 +209,8 @@ async function proposalOf(
       );
       const [output] = outputs.splice(index, 1);
       if (output === undefined) throw new TypeError("expected the payment to have an output for each payee");
-      const { confirmationNumber } = output;
-      const txOutIndex = tx.prefix.outputs.findIndex((txOut) =>
-        equalBytes(txOut.publicKey, output.txOut.publicKey),
-      );
-      return { ...outlay, txOutIndex, confirmationNumber };
+      const { txOut, confirmationNumber } = output;
+      return { ...outlay, txOutIndex: findOutputIndex(tx, txOut), confirmationNumber };
     }),
     tx,
     offers: [],

@@ -14,11 +14,12 @@ import {
   type MemoBuilder,
 } from "@mobilecoin-ts/transaction/memos";
 import type * as Api from "@mobilecoin-ts/wire/gen/mobilecoind_api_pb";
+import { sumValues } from "../../engine/amounts.ts";
 import type { FinishedTransaction, OrderMemo, Txo, WalletEngine } from "../../engine/engine.ts";
 import { accountKeyFromApi, addressFromApi, offerToApi } from "../api-messages.ts";
 import { buildFromSome, buildProposal, type ProposalOrder } from "../building/build-proposal.ts";
 import { buildSwap } from "../building/build-swap.ts";
-import { chooseUtxosToMerge, sumOf } from "../building/choose-utxos.ts";
+import { chooseUtxosToMerge } from "../building/choose-utxos.ts";
 import { requireClaimableGift } from "../building/claimable-gift.ts";
 import { networkTerms } from "../building/network-terms.ts";
 import type { Daemon, OpenDaemon } from "../daemon.ts";
@@ -78,7 +79,7 @@ export function transactionCalls(daemon: Daemon) {
       const { burnAmount: value, tokenId, redemptionMemo, enableDestinationMemo } = request;
       const memo = redemptionMemo.length === 0 ? new Uint8Array(REDEMPTION_MEMO_LENGTH) : redemptionMemo;
       if (memo.length !== REDEMPTION_MEMO_LENGTH) throw invalidArgument("redemption_memo");
-      const outlay = { amount: { value, tokenId }, receiver: burnAddress(), txPrivateKey: undefined };
+      const outlay = { amount: { value, tokenId }, receiver: burnAddress() };
       const options = { destinationMemo: enableDestinationMemo };
       const proposal = await generate(
         request,
@@ -94,7 +95,7 @@ export function transactionCalls(daemon: Daemon) {
       const { value, tokenId, memo } = request;
       const mnemonic = generateMnemonic();
       const receiver = AccountKey.fromMnemonic(mnemonic).defaultSubaddress;
-      const outlay = { amount: { value, tokenId }, receiver, txPrivateKey: undefined };
+      const outlay = { amount: { value, tokenId }, receiver };
       const proposal = await generate(request, context, [outlay], {
         memo: memoFromApi(undefined),
         isGift: true,
@@ -140,7 +141,7 @@ export function transactionCalls(daemon: Daemon) {
       const receiver = account.subaddress(subaddressIndex);
       // The memo marks the output as a merge, so a service with these keys does not list it as a deposit.
       const memoBuilder = new DefragmentationMemoBuilder();
-      const order = { account, terms, tokenId, memoBuilder, changeSubaddress: subaddressIndex };
+      const order = { account, terms, feeTokenId: tokenId, memoBuilder, changeSubaddress: subaddressIndex };
       const proposal = await spendAll(engine, order, inputs, receiver);
       await release(payingEngine(context, engine), monitor, proposal, {});
       return { txProposal: txProposalToApi(proposal) };
@@ -162,7 +163,7 @@ export function transactionCalls(daemon: Daemon) {
       const terms = await networkTerms(engine, tokenId, fee);
       const senderSubaddress = inputs[0]?.subaddressIndex ?? 0n;
       const memoBuilder = memoBuilderOf({ kind: "history", senderSubaddress }, account);
-      const order = { account, terms, tokenId, memoBuilder, changeSubaddress: 0n };
+      const order = { account, terms, feeTokenId: tokenId, memoBuilder, changeSubaddress: 0n };
       return { txProposal: txProposalToApi(await spendAll(engine, order, inputs, addressFromApi(receiver))) };
     },
 
@@ -190,17 +191,15 @@ export function transactionCalls(daemon: Daemon) {
 /** Builds a transaction that pays the total of the inputs, minus the fee, to one address. */
 async function spendAll(
   engine: WalletEngine,
-  from: Pick<ProposalOrder, "account" | "terms" | "changeSubaddress" | "memoBuilder"> & {
-    readonly tokenId: bigint;
-  },
+  order: Omit<ProposalOrder, "outlays" | "offers">,
   inputs: readonly UnspentTxOut[],
   receiver: PublicAddress,
 ): Promise<TxProposal> {
-  const { tokenId, terms, ...order } = from;
-  const value = sumOf(inputs) - terms.fee;
+  const { feeTokenId: tokenId, terms } = order;
+  const value = sumValues(inputs) - terms.fee;
   if (value < 0n) throw failed("InsufficientFunds", "the inputs are worth less than the fee");
-  const outlays = [{ amount: { value, tokenId }, receiver, txPrivateKey: undefined }];
-  return buildProposal(engine, { ...order, terms, outlays, feeTokenId: tokenId }, inputs);
+  const outlays = [{ amount: { value, tokenId }, receiver }];
+  return buildProposal(engine, { ...order, outlays }, inputs);
 }
 
 /**

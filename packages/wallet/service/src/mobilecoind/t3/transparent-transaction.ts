@@ -3,7 +3,7 @@ import { bytesToHex, equalBytes } from "@mobilecoin-ts/crypto";
 import { decryptMemo } from "@mobilecoin-ts/transaction/memos";
 import { ReportedDirection } from "@mobilecoin-ts/wire/gen/t3_pb";
 import type { Txo } from "../../engine/engine.ts";
-import { readMemo } from "../unspent-tx-out.ts";
+import { readMemo } from "../../engine/memos.ts";
 
 /**
  * Returns the T3 report for a received output, or undefined if its memo identifies neither the sender nor the recipient

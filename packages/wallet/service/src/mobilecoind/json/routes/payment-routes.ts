@@ -28,10 +28,7 @@ function senderOf(values: PathValues, choice: z.output<typeof inputChoice>) {
   };
 }
 
-const outlayOf = ({ receiver, value }: Api.ParseRequestCodeResponse) => ({
-  value,
-  ...(receiver === undefined ? {} : { receiver }),
-});
+const outlayOf = ({ receiver, value }: Api.ParseRequestCodeResponse) => ({ receiver, value });
 
 const proposedJson = { txProposal: ["tx_proposal", txProposalJson] } as const;
 
@@ -93,8 +90,5 @@ export const paymentRoutes: readonly Route[] = [
 /** Waits for a payment and returns its receipts, without the rest of the response. */
 async function paid(payment: Promise<Api.SendPaymentResponse>): Promise<Api.SubmitTxResponse> {
   const { senderTxReceipt, receiverTxReceiptList } = await payment;
-  return create(Api.SubmitTxResponseSchema, {
-    receiverTxReceiptList,
-    ...(senderTxReceipt === undefined ? {} : { senderTxReceipt }),
-  });
+  return create(Api.SubmitTxResponseSchema, { senderTxReceipt, receiverTxReceiptList });
 }
