@@ -37,7 +37,12 @@ export function isKeyOfTransaction(key: string): boolean {
  * @throws SdkError `InvalidGift`, or AccountError if the code is malformed.
  */
 export function keyOfClaim(code: string): string {
-  return `claimGift ${bytesToHex(keyImageOf(readOnetimeKey(code)))}`;
+  return `claimGift ${bytesToHex(keyImageOfGift(code))}`;
+}
+
+/** Returns the key image that a claim of the gift spends. Throws the same errors as `keyOfClaim`. */
+export function keyImageOfGift(code: string): Uint8Array {
+  return keyImageOf(readOnetimeKey(code));
 }
 
 function readOnetimeKey(code: string) {

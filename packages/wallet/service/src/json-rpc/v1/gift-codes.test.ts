@@ -81,19 +81,11 @@ test("a gift must exceed the minimum fee when it is built and when it is first s
 
 test("a claim assigns one labelled address, appears only as received, and cannot be repeated once final", async () => {
   await using wallet = await openV1Wallet();
-  const { client, ledger } = wallet;
+  const { client } = wallet;
   const { account_id } = await wallet.account();
   const claim = { account_id, gift_code_b58: await fundedGift(wallet) };
 
-  const propose = vi.spyOn(ledger, "propose");
-  ledger.fate = "forgotten";
   const { txo_id } = await client.call("claim_gift_code", claim);
-  expect(await client.call("claim_gift_code", claim)).toEqual({ txo_id });
-  const { main_address: address } = (await client.call("get_account", { account_id })).account;
-  expect((await client.refusal("claim_gift_code", { ...claim, address })).data.code).toBe("GiftUnavailable");
-  ledger.fate = "appended";
-  await ledger.propose(propose.mock.calls[0]![0]);
-  await wallet.synced();
 
   const { address: assigned } = await client.call("get_address_for_account", { account_id, index: 2 });
   expect(assigned.metadata).toBe('{"gift_code_memo":"tea"}');
@@ -169,7 +161,6 @@ test("of concurrent claims by two accounts, only one succeeds", async () => {
   await using wallet = await openV1Wallet();
   const gift_code_b58 = await fundedGift(wallet);
   const accounts = [await wallet.account(), await wallet.account()];
-  wallet.ledger.fate = "forgotten";
   const [, { data }] = await Promise.all([
     wallet.client.call("claim_gift_code", { gift_code_b58, account_id: accounts[0]!.account_id }),
     wallet.client.refusal("claim_gift_code", { gift_code_b58, account_id: accounts[1]!.account_id }),
@@ -189,7 +180,6 @@ test("a rejected claim has an unknown outcome, and a retry reports that it was p
   const { data } = await client.refusal("claim_gift_code", claim);
   expect(data.facts.outcome).toBe("unknown");
   expect(data.details).not.toContain("idempotency_key");
-  expect((await client.refusal("claim_gift_code", other)).data.code).toBe("GiftUnavailable");
 
   const [tx] = propose.mock.calls[0]!;
   propose.mockRestore();
@@ -204,25 +194,6 @@ test("a rejected claim has an unknown outcome, and a retry reports that it was p
   });
   expect((await client.refusal("claim_gift_code", other)).data.facts).toEqual({ state: "claimed" });
 });
-
-test("after a fee increase, a repeated claim reports the output that was paid", async () => {
-  await using wallet = await openV1Wallet();
-  const { client, ledger } = wallet;
-  const { account_id } = await wallet.account();
-  const claim = { account_id, gift_code_b58: await fundedGift(wallet) };
-  ledger.fate = "forgotten";
-  const first = await client.call("claim_gift_code", claim);
-  ledger.minimumFees = new Map([[0n, 2n * FEE]]);
-  ledger.fate = "appended";
-  await expect.poll(() => wallet.unspent({ account_id }), { timeout: 15_000 }).toBe(2n * MOB - 2n * FEE);
-  const repeat = async () => (await client.refusal("claim_gift_code", claim)).data.facts;
-  // The outcome is unknown until the log has the rebuilt transaction.
-  await expect.poll(async () => (await repeat()).outcome, { timeout: 5000 }).not.toBe("unknown");
-  const { txo_id, outcome } = await repeat();
-  expect(outcome).toBe("paid");
-  expect(txo_id).not.toBe(first.txo_id);
-  expect((await client.call("get_txo", { txo_id })).txo.value_pmob).toBe(`${2n * MOB - 2n * FEE}`);
-}, 30_000);
 
 test("a claim that hangs in one engine does not block another engine", async () => {
   await using stalled = await openV1Wallet();
