@@ -131,6 +131,25 @@ describe.skipIf(!hasPostgres())("a wallet service store in PostgreSQL", () => {
     },
   );
 
+  test("keeps the lease if a read times out or a write has an invalid value", async () => {
+    const url = (await newDatabase())();
+    await using held = await holdLease(url);
+    const read = (sql: string) => held.lease.read({ sql, parameters: [] });
+    const rejected = { code: "StoreUnavailable" };
+    await read("SELECT set_config('statement_timeout', '500', false)");
+    await expect(read("SELECT pg_sleep(60)")).rejects.toMatchObject(rejected);
+    const invalid = held.lease.write((queries) => queries.query("SELECT $1::text", ["\0"]));
+    await expect(invalid).rejects.toMatchObject(rejected);
+    await held.store.update("a", () => utf8("written"));
+    expect(await held.store.get("a")).toEqual(utf8("written"));
+  });
+
+  test("gives up the lease if the database's disk is full", async () => {
+    await using held = await holdLease((await newDatabase())());
+    const write = held.lease.write((queries) => queries.query("DO 'BEGIN RAISE disk_full; END'"));
+    await expect(write).rejects.toMatchObject({ code: "LeaseLost" });
+  });
+
   test("stops a holder that is cut off before its standby starts", async () => {
     const urlOn = await newDatabase();
     using relay = await startRelay(port);

@@ -12,6 +12,7 @@
 
 import { setMaxListeners } from "node:events";
 import { abortable, pause, reasonOf, systemClock, TaskQueue } from "@mobilecoin-ts/runtime";
+import { SdkError } from "@mobilecoin-ts/sdk";
 import {
   PostgresError,
   type PostgresQueries,
@@ -32,6 +33,12 @@ const RELEASE_TIMEOUT_MS = 2_000;
 
 /** The time after which the server ends a stalled transaction, whose lock on the lease would block a standby. */
 const MAX_IDLE_TRANSACTION_MS = 5_000;
+
+/**
+ * The SQLSTATE classes of an invalid value, a violated constraint and an exceeded size limit. Unlike a full disk or a
+ * missing privilege, they do not affect other writes.
+ */
+const INVALID_DATA = /^(22|23|54)/;
 
 /** The new version is accepted too, because an attempt whose response was lost may have been applied. */
 const RENEW = `UPDATE wallet_service_lease SET version = $2
@@ -55,8 +62,9 @@ interface Holder {
 }
 
 /**
- * A held lease, which renews itself. Its statements are retried until they succeed or the lease is lost, so after one
- * has failed, all later ones fail too. They throw WalletServiceError `LeaseLost`, or `Closed` after disposal.
+ * A held lease, which renews itself. Its statements are retried until they succeed or the lease is lost, and then
+ * throw WalletServiceError `LeaseLost`, or `Closed` after disposal. If the database rejects a read, or the values of a
+ * write, only that call fails, with SdkError `StoreUnavailable`.
  */
 export class Lease implements AsyncDisposable {
   readonly #database: WalletDatabase;
@@ -166,7 +174,13 @@ export class Lease implements AsyncDisposable {
       } catch (error) {
         if (!(error instanceof PostgresError)) throw error;
         if (error.retryable) this.#lastFailure = error;
-        else this.#lose(reasonOf(error));
+        else if (
+          error.code === "Statement" &&
+          (purpose === "read" || INVALID_DATA.test(`${error.data.sqlState}`))
+        ) {
+          const message = `the wallet database rejected a statement (SQLSTATE ${error.data.sqlState}): see the database's log`;
+          throw new SdkError("StoreUnavailable", message, { cause: error });
+        } else this.#lose(reasonOf(error));
         await pause(systemClock, RETRY_MS, this.#ended);
       }
     }

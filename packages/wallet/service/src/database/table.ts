@@ -142,7 +142,8 @@ export class Table<T> {
   }
 
   *remove(account: string, keys: readonly string[]): Write<void> {
-    if (keys.length > 0) yield { table: this.name, account, remove: keys };
+    for (let start = 0; start < keys.length; start += MAX_LIST_LENGTH)
+      yield { table: this.name, account, remove: keys.slice(start, start + MAX_LIST_LENGTH) };
   }
 
   /** Removes a batch of an account's rows, and returns whether more may remain. */
