@@ -289,6 +289,14 @@ groups:
         annotations:
           summary: The wallet service {{ $labels.instance }} cannot find payments to {{ $value }} accounts
           runbook_url: "{{ with $externalLabels.manual }}{{ . }}{{ else }}docs/operators{{ end }}/alerts.md#accountisnotserved"
+      - alert: MigratedBalanceDiffers
+        expr: wallet_service_migration_mismatches > 0 unless wallet_service_migration_mismatches <= max_over_time(wallet_service_migration_mismatches[1d] offset 1d)
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: The wallet service {{ $labels.instance }} has {{ $value }} migrated accounts whose balance differs from the old database
+          runbook_url: "{{ with $externalLabels.manual }}{{ . }}{{ else }}docs/operators{{ end }}/alerts.md#migratedbalancediffers"
       - alert: DepositsAreUncertain
         expr: delta(wallet_service_uncertain_deposits[1h]) > 0
         for: 15m

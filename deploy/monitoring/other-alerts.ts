@@ -108,6 +108,16 @@ export const walletAlerts: AlertGroup = {
       example: { 'wallet_service_unserved_accounts{instance="s"}': "1x30" },
     },
     {
+      name: "MigratedBalanceDiffers",
+      when: "wallet_service_migration_mismatches > 0 unless wallet_service_migration_mismatches <= max_over_time(wallet_service_migration_mismatches[1d] offset 1d)",
+      lasting: "5m",
+      severity: "warning",
+      summary:
+        "The wallet service {{ $labels.instance }} has {{ $value }} migrated accounts whose balance differs from the old database",
+      todo: "Keep the old database. `sync_status.migration` in `get_wallet_status` lists the accounts, and the log has the amounts. Some differences are legitimate, so the alert ends after a day.",
+      example: { 'wallet_service_migration_mismatches{instance="s"}': "1x30" },
+    },
+    {
       name: "DepositsAreUncertain",
       when: "delta(wallet_service_uncertain_deposits[1h]) > 0",
       lasting: "15m",

@@ -217,7 +217,8 @@ export class OpenedEngine extends EngineListMethods implements WalletEngine {
   }
 
   get syncStatus(): SyncStatus {
-    return { ...this.#follower.updateStatus(), unservedAccountIds: [...this.#admitted.unserved] };
+    const migration = this.#balanceChecks.summarize(this.#accounts.values());
+    return { ...this.#follower.updateStatus(), unservedAccountIds: [...this.#admitted.unserved], migration };
   }
 
   networkState(): Promise<NetworkState> {

@@ -52,6 +52,11 @@ export function observeEngine(engine: WalletEngine, metrics: MetricsRegistry, lo
       "this account has no Fog or too many subaddresses, so payments to it may not be found: start the service with --ledger-db",
     );
   }
+  gauge(
+    "migration_mismatches",
+    "Migrated accounts whose balance differed from the old database",
+    () => status().migration?.mismatchedAccountIds.length ?? 0,
+  );
   gauge("accounts", "Number of accounts in the service", () => engine.accounts.length);
   gauge("pending_payments", "Number of submitted payments that are not in a block yet", () => pending.size);
   const deposits = metrics.counter({

@@ -7,7 +7,7 @@ import type { Logger } from "@mobilecoin-ts/service";
 import { type Codec, f, message } from "@mobilecoin-ts/wire";
 import { type Connection, read, stream } from "../database/program.ts";
 import type { OpenedAccount } from "../engine/accounts/account-wallet.ts";
-import type { SourceSnapshot } from "../engine/engine.ts";
+import type { MigrationStatus, SourceSnapshot } from "../engine/engine.ts";
 import type { Tables } from "../engine/store/tables.ts";
 import { addAmount, type Balances } from "./balances.ts";
 
@@ -40,6 +40,11 @@ const snapshotCodec: Pick<Codec<SourceSnapshot>, "encode" | "decode"> = {
   },
 };
 
+interface Check {
+  readonly snapshot: SourceSnapshot;
+  state: CheckState | "running";
+}
+
 interface Context {
   readonly connection: Connection;
   readonly tables: Tables;
@@ -48,18 +53,31 @@ interface Context {
 
 export class BalanceChecks {
   readonly #context: Context;
-  /** The checks that are due, by the keyed hash of their account's id and then by their row's key. */
-  readonly #due = new Map<string, Map<string, SourceSnapshot>>();
+  /** The checks that have not matched, by the keyed hash of their account's id and then by their row's key. */
+  readonly #open = new Map<string, Map<string, Check>>();
 
   constructor(context: Context) {
     this.#context = context;
   }
 
-  /** Loads the checks that are due. */
+  /** Loads the checks that have not matched. */
   async load(): Promise<void> {
     const { connection, tables } = this.#context;
-    for (const { account, key, value } of await read(connection, tables.migrated.find(this.#select("due"))))
-      this.#remember(account, key, snapshotCodec.decode(value));
+    for (const state of ["due", "mismatched"] as const) {
+      for (const { account, key, value } of await read(connection, tables.migrated.find(this.#select(state))))
+        this.#remember(account, key, { snapshot: snapshotCodec.decode(value), state });
+    }
+  }
+
+  /** Returns the accounts whose balances have not matched, or undefined if there are none. */
+  summarize(accounts: Iterable<OpenedAccount>): MigrationStatus | undefined {
+    if (this.#open.size === 0) return undefined;
+    const [unverified, mismatched] = [new Set<string>(), new Set<string>()];
+    for (const { id, opened } of accounts) {
+      for (const { state } of this.#open.get(opened.index.key)?.values() ?? [])
+        (state === "mismatched" ? mismatched : unverified).add(id);
+    }
+    return { unverifiedAccountIds: [...unverified], mismatchedAccountIds: [...mismatched] };
   }
 
   /** Returns the state of a check, or undefined if the account has not been migrated from this snapshot. */
@@ -75,7 +93,7 @@ export class BalanceChecks {
   async add(account: OpenedAccount, snapshot: SourceSnapshot): Promise<void> {
     const { key } = account.opened.index;
     await this.#store(key, snapshot, "due");
-    this.#remember(key, this.#hash(key, snapshot), snapshot);
+    this.#remember(key, this.#hash(key, snapshot), { snapshot, state: "due" });
     this.#context.logger.info(
       `migrated ${snapshot.label}; its balance will be verified once it has scanned ${snapshot.blockCount} blocks`,
     );
@@ -85,26 +103,30 @@ export class BalanceChecks {
   /** Runs the account's checks whose blocks it has scanned, and logs their results. */
   async run(account: OpenedAccount): Promise<void> {
     const { opened } = account;
-    const due = this.#due.get(opened.index.key);
-    if (due === undefined || opened.needsSync) return;
-    for (const [key, snapshot] of [...due]) {
-      // Deleting the check keeps a concurrent call from running it too.
-      if (account.nextBlockIndex < snapshot.blockCount || !due.delete(key)) continue;
+    const checks = this.#open.get(opened.index.key);
+    if (checks === undefined || opened.needsSync) return;
+    for (const [key, check] of [...checks]) {
+      const { snapshot } = check;
+      if (check.state !== "due" || account.nextBlockIndex < snapshot.blockCount) continue;
+      check.state = "running";
       try {
         const found = await this.#sumUnspent(account, snapshot);
         // A rescan or a removal deletes the rows that were being read.
-        if (opened.isClosed) due.set(key, snapshot);
-        else await this.#store(opened.index.key, snapshot, this.#report(account.id, snapshot, found));
-      } catch (error) {
-        due.set(key, snapshot);
-        throw error;
+        if (opened.isClosed) return;
+        const state = this.#report(account.id, snapshot, found);
+        await this.#store(opened.index.key, snapshot, state);
+        check.state = state;
+        if (state === "matched") checks.delete(key);
+        if (checks.size === 0) this.forget(opened.index.key);
+      } finally {
+        if (check.state === "running") check.state = "due";
       }
     }
   }
 
-  /** Drops the checks of a removed account, given the keyed hash of its id. */
+  /** Drops the checks of an account, given the keyed hash of its id. */
   forget(account: string): void {
-    this.#due.delete(account);
+    this.#open.delete(account);
   }
 
   /** Returns the account's balances at the snapshot's block, by token id. */
@@ -153,8 +175,8 @@ export class BalanceChecks {
     return connection.transact(() => tables.migrated.put([entry]));
   }
 
-  #remember(account: string, key: string, snapshot: SourceSnapshot): void {
-    this.#due.set(account, (this.#due.get(account) ?? new Map()).set(key, snapshot));
+  #remember(account: string, key: string, check: Check): void {
+    this.#open.set(account, (this.#open.get(account) ?? new Map()).set(key, check));
   }
 
   #select(state: CheckState) {

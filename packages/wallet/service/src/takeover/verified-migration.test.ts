@@ -6,11 +6,14 @@ import { DatabaseSync, type SQLInputValue } from "node:sqlite";
 import { setTimeout } from "node:timers/promises";
 import { AccountKey, encodePrintable, encodeViewAccountKey } from "@mobilecoin-ts/account";
 import { memoryStore } from "@mobilecoin-ts/sdk";
-import { silentLogger } from "@mobilecoin-ts/service";
+import { MetricsRegistry, silentLogger } from "@mobilecoin-ts/service";
 import { type Tx, txCodec } from "@mobilecoin-ts/transaction";
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from "vitest";
 import type { TransactionLog, WalletEngine } from "../engine/engine.ts";
+import { networkMethods } from "../json-rpc/methods/network.ts";
 import { GiftStore } from "../json-rpc/v1/gift-store.ts";
+import { observeEngine } from "../run/engine-metrics.ts";
+import { ApiClient } from "../testing/api-client.ts";
 import { writeFullServiceDatabase } from "../testing/full-service-database.ts";
 import { FEE, ledgerOfStrangers, MOB, synced, testEngine } from "../testing/test-engine.ts";
 import { readFullService } from "./full-service/read-full-service.ts";
@@ -238,7 +241,8 @@ describe("the balance", () => {
 
   test("is compared even if the source was resyncing", async () => {
     change("UPDATE accounts SET next_block_index = 0");
-    await using _engine = await migrate();
+    await using engine = await migrate();
+    await expect.poll(() => engine.syncStatus.migration).toBeUndefined();
     await expectMessage(`matches the old database at ${second!.finalizedBlockIndex! + 1n} blocks`);
   });
 
@@ -250,6 +254,25 @@ describe("the balance", () => {
       await expectMessage(`(token 0: expected ${BALANCE + 1n}, found ${BALANCE})`);
       expect(messages.join("\n")).toContain("error: balance mismatch");
     }
+  });
+
+  test("stays in the status and the metrics after a mismatch, without blocking the service", async () => {
+    change("UPDATE txos SET value = value + 1 WHERE account_id = ? AND spent_block_index IS NULL", id);
+    {
+      await using engine = await migrate();
+      await expect
+        .poll(() => engine.syncStatus.migration)
+        .toEqual({ unverifiedAccountIds: [], mismatchedAccountIds: [id] });
+    }
+    await using engine = await open();
+    const { sync_status } = await new ApiClient(engine, networkMethods).call("get_wallet_status");
+    expect(sync_status.migration).toEqual({ unverified_account_ids: [], mismatched_account_ids: [id] });
+    const metrics = new MetricsRegistry();
+    observeEngine(engine, metrics, silentLogger);
+    expect(await metrics.text()).toContain("wallet_service_migration_mismatches 1");
+    await expect.poll(() => engine.syncStatus.isReady).toBe(true);
+    await engine.removeAccount(id);
+    expect(engine.syncStatus.migration).toBeUndefined();
   });
 
   test.each([

@@ -47,4 +47,13 @@ export interface SyncStatus {
    * and those with more subaddresses than the service can search.
    */
   readonly unservedAccountIds: readonly string[];
+  /** Present unless every migrated balance has matched its source. It does not affect readiness. */
+  readonly migration?: MigrationStatus | undefined;
+}
+
+/** The accounts that were migrated from other software, and whose balances have not matched the old database. */
+export interface MigrationStatus {
+  /** The accounts whose balances have not been compared yet. */
+  readonly unverifiedAccountIds: readonly string[];
+  readonly mismatchedAccountIds: readonly string[];
 }

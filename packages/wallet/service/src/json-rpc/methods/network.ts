@@ -3,7 +3,7 @@ import type { TokenBalance, WalletEngine } from "../../engine/engine.ts";
 import { method } from "../method.ts";
 import { balancesModel } from "../models/amounts.ts";
 import { blockHeights, networkStatus, networkStatusModel } from "../models/network-status.ts";
-import { bool, decimal, listOf, model, object, plain, text } from "../values/results.ts";
+import { bool, decimal, listOf, model, object, omitIfUndefined, plain, text } from "../values/results.ts";
 
 /**
  * Returns the total balances of all accounts. A payment can spend from only one account, so `maxSpendable` is the
@@ -65,8 +65,15 @@ const syncStatusModel = model(
     ),
     blocksBehind: decimal,
     lagSeconds: decimal,
+    migration: omitIfUndefined(
+      object({ unverifiedAccountIds: listOf(text), mismatchedAccountIds: listOf(text) }),
+    ),
   },
-  (status: WalletEngine["syncStatus"]) => ({ ...status, lagSeconds: Math.floor(status.lagSeconds) }),
+  (status: WalletEngine["syncStatus"]) => ({
+    ...status,
+    migration: status.migration,
+    lagSeconds: Math.floor(status.lagSeconds),
+  }),
 );
 
 export const networkMethods = [
