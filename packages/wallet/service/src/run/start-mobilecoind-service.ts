@@ -4,7 +4,6 @@ import { hexToBytes } from "@mobilecoin-ts/crypto";
 import { type ListenAddress, type Logger, type MetricsRegistry, silentLogger } from "@mobilecoin-ts/service";
 import type { ServiceUri } from "@mobilecoin-ts/wire";
 import { lockDirectory } from "../backup/service-directory.ts";
-import type { WalletEngine } from "../engine/engine.ts";
 import { WalletServiceError } from "../engine/error.ts";
 import type { EngineOptions } from "../engine/open-engine.ts";
 import { EngineLock } from "../mobilecoind/engine-lock.ts";
@@ -62,8 +61,13 @@ export async function startMobilecoindService(
   const lock = new EngineLock({
     async open(passphrase) {
       const unmigrated = readUnmigratedDatabase(folder, passphrase);
-      const engine = await openDirectory(folder, { ...options, passphrase }, engineParts);
-      if (unmigrated !== undefined) await finishMigration(engine, unmigrated, folder);
+      await using opening = new AsyncDisposableStack();
+      const engine = await openDirectory(folder, { ...options, passphrase }, opening);
+      if (unmigrated !== undefined) {
+        await takeOver(engine, unmigrated);
+        writeFileSync(join(folder, MIGRATED_MARKER), "");
+      }
+      engineParts.use(opening.move());
       return engine;
     },
   });
@@ -106,18 +110,4 @@ function readUnmigratedDatabase(directory: string, passphrase: string) {
   if (!existsSync(join(directory, REFERENCE_DATABASE_FILE)) || existsSync(join(directory, MIGRATED_MARKER)))
     return undefined;
   return readMobilecoind(directory, hexToBytes(passphrase));
-}
-
-async function finishMigration(
-  engine: WalletEngine,
-  unmigrated: ReturnType<typeof readMobilecoind>,
-  directory: string,
-): Promise<void> {
-  try {
-    await takeOver(engine, unmigrated);
-    writeFileSync(join(directory, MIGRATED_MARKER), "");
-  } catch (error) {
-    await engine[Symbol.asyncDispose]();
-    throw error;
-  }
 }

@@ -26,6 +26,19 @@ const accountStatus = (name: "get_account_status" | "get_balance", summary: stri
     },
   });
 
+/** Defines `update_account_name` for an API version's account format. */
+export const defineRename = (format: typeof accountModel) =>
+  method("update_account_name", {
+    summary: "Renames an account.",
+    params: { accountId: take.code, name: take.text },
+    result: { account: format },
+    async run({ engine }, { accountId, name }) {
+      const account = engine.account(accountId);
+      await account.rename(name);
+      return { account };
+    },
+  });
+
 export const accountMethods = [
   listMethod("get_accounts", {
     summary: "Lists the accounts, oldest first.",
@@ -36,16 +49,7 @@ export const accountMethods = [
   }),
   accountStatus("get_account_status", "Returns an account, its balances by token and its sync progress."),
   accountStatus("get_balance", "An alias of get_account_status."),
-  method("update_account_name", {
-    summary: "Renames an account.",
-    params: { accountId: take.code, name: take.text },
-    result: { account: accountModel },
-    async run({ engine }, { accountId, name }) {
-      const account = engine.account(accountId);
-      await account.rename(name);
-      return { account };
-    },
-  }),
+  defineRename(accountModel),
   method("set_require_spend_subaddress", {
     summary: "Sets whether every payment from an account must specify spend_subaddress.",
     params: { accountId: take.code, requireSpendSubaddress: take.bool },

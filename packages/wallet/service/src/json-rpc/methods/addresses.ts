@@ -54,29 +54,34 @@ const detailsModel = model(
   }),
 );
 
-export const addressMethods = [
+/** Defines the methods that assign an address and read it by index, for an API version's address format. */
+export const defineAssignmentMethods = (format: typeof addressModel) => [
   method("assign_address_for_account", {
     summary: "Assigns the next subaddress of an account, for example to a customer.",
     params: { accountId: take.code, metadata: take.optional(take.text) },
-    result: { address: addressModel },
+    result: { address: format },
     run: async ({ engine }, { accountId, metadata }) => ({
       address: await engine.account(accountId).assignAddress(metadata),
     }),
   }),
+  method("get_address_for_account", {
+    summary: "Returns the assigned address of an account at a subaddress index.",
+    params: { accountId: take.code, index: take.subaddressIndex },
+    result: { address: format },
+    run: async ({ engine }, { accountId, index }) => ({
+      address: await readPayable(engine, accountId, index),
+    }),
+  }),
+];
+
+export const addressMethods = [
+  ...defineAssignmentMethods(addressModel),
   method("get_address", {
     summary: "Returns the account, index and metadata of an assigned address.",
     params: { publicAddressB58: take.address },
     result: { address: addressModel },
     run: async ({ engine }, { publicAddressB58 }) => ({
       address: await findAssigned(engine, publicAddressB58),
-    }),
-  }),
-  method("get_address_for_account", {
-    summary: "Returns the assigned address of an account at a subaddress index.",
-    params: { accountId: take.code, index: take.subaddressIndex },
-    result: { address: addressModel },
-    run: async ({ engine }, { accountId, index }) => ({
-      address: await readPayable(engine, accountId, index),
     }),
   }),
   listMethod("get_addresses", {

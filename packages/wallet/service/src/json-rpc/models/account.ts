@@ -2,33 +2,37 @@ import { z } from "zod";
 import type { AssignedAddress, ServiceAccount } from "../../engine/engine.ts";
 import { address, bool, decimal, model, nullable, object, plain, text } from "../values/results.ts";
 
+/** The members of an account that both API versions have. */
+export const accountFields = {
+  name: text,
+  keyDerivationVersion: decimal,
+  mainAddress: address,
+  nextSubaddressIndex: decimal,
+  firstBlockIndex: decimal,
+  nextBlockIndex: decimal,
+  recoveryMode: bool,
+  fogEnabled: bool,
+  viewOnly: bool,
+};
+
+export const describeAccount = (account: ServiceAccount) => ({
+  name: account.name,
+  keyDerivationVersion: account.keyDerivationVersion,
+  mainAddress: account.mainAddress,
+  nextSubaddressIndex: account.nextSubaddressIndex,
+  firstBlockIndex: account.firstBlockIndex,
+  nextBlockIndex: account.nextBlockIndex,
+  recoveryMode: false,
+  fogEnabled: account.hasFog,
+  viewOnly: account.kind === "viewOnly",
+});
+
 export const accountModel = model(
   "Account",
-  {
-    id: text,
-    name: text,
-    keyDerivationVersion: decimal,
-    mainAddress: address,
-    nextSubaddressIndex: decimal,
-    firstBlockIndex: decimal,
-    nextBlockIndex: decimal,
-    recoveryMode: bool,
-    fogEnabled: bool,
-    viewOnly: bool,
-    managedByHardwareWallet: bool,
-    requireSpendSubaddress: bool,
-  },
+  { id: text, ...accountFields, managedByHardwareWallet: bool, requireSpendSubaddress: bool },
   (account: ServiceAccount) => ({
     id: account.id,
-    name: account.name,
-    keyDerivationVersion: account.keyDerivationVersion,
-    mainAddress: account.mainAddress,
-    nextSubaddressIndex: account.nextSubaddressIndex,
-    firstBlockIndex: account.firstBlockIndex,
-    nextBlockIndex: account.nextBlockIndex,
-    recoveryMode: false,
-    fogEnabled: account.hasFog,
-    viewOnly: account.kind === "viewOnly",
+    ...describeAccount(account),
     managedByHardwareWallet: account.isManagedByHardwareWallet,
     requireSpendSubaddress: account.requiresSpendSubaddress,
   }),

@@ -1,7 +1,8 @@
 import { MOB_TOKEN_ID } from "@mobilecoin-ts/transaction";
-import type { ServiceAccount, TokenBalance, WalletEngine } from "../../engine/engine.ts";
+import type { ServiceAccount, WalletEngine } from "../../engine/engine.ts";
 import { listMethod } from "../list-method.ts";
 import { method } from "../method.ts";
+import { defineRename } from "../methods/accounts.ts";
 import { findAssigned } from "../methods/addresses.ts";
 import { knownBlocks, totalBalances } from "../methods/network.ts";
 import { settled } from "../methods/settled.ts";
@@ -24,18 +25,14 @@ const balanceModel = object({
   orphanedPmob: decimal,
 });
 
-function balanceOf(
-  { heights }: WalletEngine,
-  { nextBlockIndex }: ServiceAccount,
-  balances: ReadonlyMap<bigint, TokenBalance>,
-) {
+function balanceOf({ heights }: WalletEngine, account: ServiceAccount, balances = account.balances()) {
   const balance = mobBalance(balances);
   return {
     object: "balance",
     networkBlockHeight: heights.network,
     localBlockHeight: heights.local,
-    accountBlockHeight: nextBlockIndex,
-    isSynced: nextBlockIndex >= heights.network,
+    accountBlockHeight: account.nextBlockIndex,
+    isSynced: account.nextBlockIndex >= heights.network,
     unspentPmob: balance.unspent,
     maxSpendablePmob: balance.maxSpendable,
     pendingPmob: balance.pending,
@@ -63,27 +60,15 @@ export const accountMethodsV1 = [
     result: { account: accountV1Model, balance: balanceModel },
     run({ engine }, { accountId }) {
       const account = settled(engine, accountId);
-      return { account, balance: balanceOf(engine, account, account.balances()) };
+      return { account, balance: balanceOf(engine, account) };
     },
   }),
-  method("update_account_name", {
-    summary: "Renames an account.",
-    params: { accountId: take.code, name: take.text },
-    result: { account: accountV1Model },
-    async run({ engine }, { accountId, name }) {
-      const account = engine.account(accountId);
-      await account.rename(name);
-      return { account };
-    },
-  }),
+  defineRename(accountV1Model),
   method("get_balance_for_account", {
     summary: "Returns an account's MOB balance.",
     params: { accountId: take.code },
     result: { balance: balanceModel },
-    run({ engine }, { accountId }) {
-      const account = settled(engine, accountId);
-      return { balance: balanceOf(engine, account, account.balances()) };
-    },
+    run: ({ engine }, { accountId }) => ({ balance: balanceOf(engine, settled(engine, accountId)) }),
   }),
   method("get_balance_for_address", {
     summary: "Returns the MOB balance of an assigned address.",

@@ -3,7 +3,7 @@ import { MOB_TOKEN_ID } from "@mobilecoin-ts/transaction";
 import type { AssignedAddress } from "../../engine/engine.ts";
 import { listMethod } from "../list-method.ts";
 import { method } from "../method.ts";
-import { readPayable } from "../methods/addresses.ts";
+import { defineAssignmentMethods } from "../methods/addresses.ts";
 import { describeCode, paymentRequestCode } from "../methods/codes.ts";
 import * as take from "../values/parameters.ts";
 import { address, decimal, formatAddress, mapOf, model, text } from "../values/results.ts";
@@ -23,22 +23,7 @@ const addressModel = model(
 );
 
 export const addressMethodsV1 = [
-  method("assign_address_for_account", {
-    summary: "Assigns the account's next address.",
-    params: { accountId: take.code, metadata: take.optional(take.text) },
-    result: { address: addressModel },
-    run: async ({ engine }, { accountId, metadata }) => ({
-      address: await engine.account(accountId).assignAddress(metadata),
-    }),
-  }),
-  method("get_address_for_account", {
-    summary: "Returns the account's assigned address with the given subaddress index.",
-    params: { accountId: take.code, index: take.subaddressIndex },
-    result: { address: addressModel },
-    run: async ({ engine }, { accountId, index }) => ({
-      address: await readPayable(engine, accountId, index),
-    }),
-  }),
+  ...defineAssignmentMethods(addressModel),
   listMethod("get_addresses_for_account", {
     summary: "Lists an account's assigned addresses, 100 at a time by default.",
     params: { accountId: take.code, ...pageParameters },

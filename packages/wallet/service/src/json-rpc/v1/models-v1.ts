@@ -1,44 +1,11 @@
 import type { ServiceAccount, Txo, TxoStatus } from "../../engine/engine.ts";
-import {
-  address,
-  bool,
-  decimal,
-  mapOf,
-  model,
-  nullable,
-  object,
-  text,
-  wrappedHex,
-} from "../values/results.ts";
+import { accountFields, describeAccount } from "../models/account.ts";
+import { bool, decimal, mapOf, model, nullable, object, text, wrappedHex } from "../values/results.ts";
 
 export const accountV1Model = model(
   "AccountV1",
-  {
-    object: text,
-    accountId: text,
-    name: text,
-    keyDerivationVersion: decimal,
-    mainAddress: address,
-    nextSubaddressIndex: decimal,
-    firstBlockIndex: decimal,
-    nextBlockIndex: decimal,
-    recoveryMode: bool,
-    fogEnabled: bool,
-    viewOnly: bool,
-  },
-  (account: ServiceAccount) => ({
-    object: "account",
-    accountId: account.id,
-    name: account.name,
-    keyDerivationVersion: account.keyDerivationVersion,
-    mainAddress: account.mainAddress,
-    nextSubaddressIndex: account.nextSubaddressIndex,
-    firstBlockIndex: account.firstBlockIndex,
-    nextBlockIndex: account.nextBlockIndex,
-    recoveryMode: false,
-    fogEnabled: account.hasFog,
-    viewOnly: account.kind === "viewOnly",
-  }),
+  { object: text, accountId: text, ...accountFields },
+  (account: ServiceAccount) => ({ object: "account", accountId: account.id, ...describeAccount(account) }),
 );
 
 /**

@@ -1,5 +1,5 @@
 import type { PublicAddress } from "@mobilecoin-ts/account";
-import { compareBytes } from "@mobilecoin-ts/crypto";
+import { equalBytes } from "@mobilecoin-ts/crypto";
 import { CodedError } from "@mobilecoin-ts/runtime";
 import { plainJson } from "@mobilecoin-ts/service/http";
 import { txFromApi } from "@mobilecoin-ts/transaction";
@@ -62,15 +62,11 @@ export const txProposalV1Model = model(
     fee: tx.prefix.fee,
     outlayIndexToTxOutIndex: outputs.map(({ txOut }, i) => [
       i,
-      outputIndex(tx.prefix.outputs, txOut.publicKey),
+      tx.prefix.outputs.findIndex(({ publicKey }) => equalBytes(publicKey, txOut.publicKey)),
     ]),
     outlayConfirmationNumbers: outputs.map(({ confirmationNumber }) => [...confirmationNumber]),
   }),
 );
-
-function outputIndex(outputs: readonly { readonly publicKey: Uint8Array }[], wanted: Uint8Array): number {
-  return outputs.findIndex(({ publicKey }) => compareBytes(publicKey, wanted) === 0);
-}
 
 /** Returns a parameter that parses a message of mobilecoind's JSON API and validates it with `fromApi`. */
 function gatewayParameter<Message, T>(
