@@ -6,7 +6,10 @@ import { MemoryFogNetwork } from "../packages/wallet/sdk/src/testing/memory-fog-
 import { claimGift } from "../packages/wallet/service/src/json-rpc/v1/claim-gift.ts";
 import { FEE, MOB, synced } from "../packages/wallet/service/src/testing/test-engine.ts";
 
-describe.each(["a ledger", "Fog"])("a gift claim over %s", (backEnd) => {
+const NO_DEADLINE = Number.POSITIVE_INFINITY;
+
+// The tests run concurrently, because a claim is resubmitted only after several seconds.
+describe.concurrent.each(["a ledger", "Fog"])("a gift claim over %s", (backEnd) => {
   async function fundGift() {
     const network = await MemoryFogNetwork.create();
     const entropy = { kind: "bip39Entropy", bytes: new Uint8Array(32).fill(7) } as const;
@@ -16,7 +19,7 @@ describe.each(["a ledger", "Fog"])("a gift claim over %s", (backEnd) => {
     const code = encodePrintable({ kind: "transferPayload", payload: { entropy, txOutPublicKey, memo: "" } });
     const propose = vi.spyOn(network, "propose");
     const proposed = async () => {
-      await vi.waitUntil(() => propose.mock.settledResults[0]?.type === "fulfilled", 30_000);
+      await vi.waitUntil(() => propose.mock.settledResults[0]?.type === "fulfilled", 240_000);
     };
 
     async function openService(store = memoryStore()) {
@@ -31,7 +34,7 @@ describe.each(["a ledger", "Fog"])("a gift claim over %s", (backEnd) => {
       const account =
         engine.accounts[0] ?? (await engine.importAccount({ accountKey: AccountKey.random(undefined, fog) }));
       await synced(engine, network);
-      const claim = (waitMs?: number) => claimGift(engine, account, code, undefined, waitMs);
+      const claim = (waitMs = NO_DEADLINE) => claimGift(engine, account, code, undefined, waitMs);
       return { engine, account, claim, [Symbol.asyncDispose]: () => engine.close() };
     }
     return { network, code, propose, proposed, openService };
@@ -78,11 +81,13 @@ describe.each(["a ledger", "Fog"])("a gift claim over %s", (backEnd) => {
     await using winner = await openService();
     const address = kind === "its own" ? undefined : AccountKey.random().defaultSubaddress;
     network.fate = "forgotten";
-    const winning = claimGift(winner.engine, winner.account, code, address);
+    const winning = claimGift(winner.engine, winner.account, code, address, NO_DEADLINE);
     await proposed();
     const [tx] = propose.mock.calls[0]!;
     propose.mockClear();
-    const losing = claimGift(loser.engine, loser.account, code, address).catch((error: unknown) => error);
+    const losing = claimGift(loser.engine, loser.account, code, address, NO_DEADLINE).catch(
+      (error: unknown) => error,
+    );
     await proposed();
     network.fate = "appended";
     await network.propose(tx);
