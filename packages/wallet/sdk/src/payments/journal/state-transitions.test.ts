@@ -6,6 +6,7 @@ import { otherOutput } from "../outputs.ts";
 import type { Attempt, AttemptFailure, AttemptSummary } from "./attempt.ts";
 import {
   failureOf,
+  isDiscardedSince,
   isOpen,
   liveAttempts,
   needsTransaction,
@@ -14,6 +15,7 @@ import {
   type PaymentEvent,
   type PaymentRecord,
   type PaymentState,
+  requireNotDiscarded,
   transition,
   type Verdict,
   type VoidReason,
@@ -162,6 +164,10 @@ test.each<[string, PaymentRecord, PaymentEvent, string]>([
   ["signature after a rejection", refused(expose(u), expose(a)), sign, "prepared [a exposed, c]"],
   ["signature while another attempt is pending", pending(expose(u), a), sign, "unchanged"],
   ["signature after discard", abandoned(expose(u)), sign, "unchanged"],
+  ["signature after a newer attempt failed", abandoned(expose(u), expose(a), fail(b)), sign, "prepared [a exposed, b inputSpent, c]"],
+  ["signature after an older attempt failed", abandoned(fail(a), expose(u)), sign, "unchanged"],
+  ["signature after a failure and a discard", transition(abandoned(expose(u), fail(a)), discard), sign, "unchanged"],
+  ["signature without an attempt", abandoned(), sign, "unchanged"],
   ["export", prepared(expose(a), b), { type: "exported" }, "prepared [a exposed, b exposed]"],
 
   ["pay a prepared payment", prepared(expose(a), b), start, "pending A [a exposed, c]"],
@@ -243,8 +249,9 @@ test("a payment reports the outputs and change subaddress of the attempt that is
 });
 
 test("a signed attempt replaces the unsigned one, and keeps its options", () => {
-  const { allAttempts } = transition(unsigned({ ...u, requestedTombstone: 9n }), sign);
-  expect(allAttempts).toMatchObject([
+  const signed = transition(unsigned({ ...u, requestedTombstone: 9n, changeSubaddress: 5n }), sign);
+  expect(signed.terms).toEqual({ ...terms, changeSubaddress: 5n });
+  expect(signed.allAttempts).toMatchObject([
     { id: "c", unsignedId: "u", requestedTombstone: 9n, isSignedOffline: true },
   ]);
 });
@@ -315,4 +322,34 @@ test("a cancelled wait is not retryable after its earlier transaction has expire
 test("discarding a stopped payment changes only the number of discards", () => {
   for (const record of [abandoned(expose(a)), voided("expired")])
     expect(transition(record, discard)).toEqual({ ...record, discards: 1 });
+});
+
+// biome-ignore format: one row per line
+test.each<[string, PaymentRecord, PaymentEvent[], string]>([
+  ["a wait whose attempts expire separately", waiting(expose(a), expose(b)), [observe({ a: "expired" }), observe({ b: "expired" })], "UnknownPayment"],
+  ["a wait whose contested lock was forged", waiting(expose(a)), [observe({ a: "outputTaken" }, { key: "contested" }), observe({}, { skipped })], "UnknownPayment"],
+  ["a wait whose key is contested", waiting(expose(a)), [observe({ a: "outputTaken" }, { key: "contested" })], "IdempotencyKeyContested"],
+  ["a wait whose key was reused", waiting(expose(a)), [observe({ a: "outputTaken" }, { key: "reused" })], "IdempotencyKeyReused"],
+  ["an exported payment that expires", prepared(expose(a)), [observe({ a: "expired" })], "TombstonePassed"],
+])("the error after discarding %s", (_, record, events, expected) => {
+  expect(failureOf([discard, ...events].reduce(transition, record))?.code).toBe(expected);
+});
+
+test.each([
+  [0, "new waiting unsigned prepared refused abandoned undecided void"],
+  [1, "new waiting unsigned prepared refused abandoned undecided void"],
+  [2, ""],
+  [undefined, ""],
+])("after two discards, a call that started after %s stops in the states %j", (discardsAtStart, expected) => {
+  const call = discardsAtStart === undefined ? {} : { discardsAtStart };
+  expect(listStates((record) => isDiscardedSince({ ...record, discards: 2 }, call))).toBe(expected);
+});
+
+test.each([
+  ["while it was waiting", waiting()],
+  ["during this call", prepared(a)],
+])("only a new call may reopen a payment that was discarded %s", (message, record) => {
+  const discarded = transition(record, discard);
+  expect(() => requireNotDiscarded(discarded, { discardsAtStart: 0 })).toThrow(message);
+  expect(() => requireNotDiscarded(discarded, { discardsAtStart: 1 })).not.toThrow();
 });

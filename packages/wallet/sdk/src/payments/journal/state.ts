@@ -223,7 +223,7 @@ export function transition(record: PaymentRecord, event: PaymentEvent): PaymentR
   const discards = record.discards + Number(isDiscard);
   if (changes === undefined) return isDiscard ? { ...record, discards } : record;
   const { state = record.state, attempts = record.attempts } = changes;
-  const isStopped = state.kind === "void" || state.kind === "abandoned";
+  const isStopped = state.kind === "void" || state.kind === "abandoned" || state.kind === "undecided";
   const isCancelled = isDiscard ? record.state.kind === "waiting" : record.isCancelled && isStopped;
   const wasPending = record.state.kind === "pending";
   const allAttempts = recordAttempts(record.allAttempts, record.attempts, attempts, wasPending);
