@@ -5,7 +5,7 @@ import { expect, test } from "vitest";
 import { createTx } from "../../testing/attempts.ts";
 import { outputTo } from "../../testing/forgery.ts";
 import { externalAttempt, preparedPaymentOf } from "../journal/attempt.ts";
-import { examineAttempt } from "./attempt-evidence.ts";
+import { examineAttempt, findEarliest } from "./attempt-evidence.ts";
 import type { LedgerReader } from "./ledger-reader.ts";
 
 const account = AccountKey.random();
@@ -90,4 +90,13 @@ test("a transaction expires exactly at its tombstone block, unless it is confirm
   expect(await examine({ outputs: [], spends: [], blockCount: blockCount - 1n })).toBeUndefined();
   expect(await examine({ outputs: [], spends: [], blockCount })).toBe("expired");
   expect(await examine({ blockCount })).toBe(BLOCK);
+});
+
+test.each([
+  [[9n, 10n], 9n],
+  [[10n, undefined, 9n], 9n],
+  [[undefined, 1n, 0n], 0n],
+  [[undefined], undefined],
+])("the earliest spend among %s is %s", (spends, expected) => {
+  expect(findEarliest(spends)).toBe(expected);
 });

@@ -1,6 +1,6 @@
 /** The outputs of an adopted transaction that an equivalent transaction may lack. See docs/adr/0007. */
 import { formatMemo, type InputRules } from "@mobilecoin-ts/transaction";
-import { expect, test } from "vitest";
+import { expect, test, vi } from "vitest";
 import { createTx } from "../../testing/attempts.ts";
 import {
   changeAddress,
@@ -9,6 +9,7 @@ import {
   openLedger,
   payee,
   payer,
+  unrelated,
 } from "../../testing/evidence.ts";
 import { otherOutput } from "../outputs.ts";
 import { findEquivalentPayment } from "./equivalent-evidence.ts";
@@ -75,4 +76,35 @@ test("a swap has no equivalent transaction", async () => {
     minPartialFillValue: 0n,
   };
   expect((await examine(["payee"], [], rules)).paid).toBeUndefined();
+});
+
+test.each<[Kind[], number[]]>([
+  [["change", "lock", "payee", "payee"], [2]],
+  [["ownWithoutMemo", "payee", "payee"], [1]],
+  [["change", "ownWithoutMemo", "ownWithoutMemo"], [1]],
+  [
+    ["lock", "ownWithoutMemo", "ownWithoutMemo", "ownWithoutMemo"],
+    [1, 2],
+  ],
+])("a search for %j reveals only the keys at %j", async (kinds, positions) => {
+  const { remote, source } = await openLedger();
+  const query = vi.spyOn(remote, "txOutIndex");
+  const outputs = kinds.map((kind) => OUTPUTS[kind]());
+  await findEquivalentPayment(payer, new LedgerReader(source, remote), createTx(outputs).prefix);
+  expect(query.mock.calls.map(([key]) => key)).toEqual(positions.map((i) => outputs[i]!.publicKey));
+});
+
+const [first, second] = [OUTPUTS.ownWithoutMemo(), OUTPUTS.ownWithoutMemo()];
+
+test.each([
+  ["the first of two outputs", true, [first, second], first],
+  ["the second of two outputs", true, [first, second], second],
+  ["only the public key of the sole output", false, [first], { ...unrelated, publicKey: first.publicKey }],
+])("a block with a spend and %s of a self-payment is equivalent: %s", async (_, isPaid, outputs, found) => {
+  const { ledger, source, input, appendAndSync } = await openLedger();
+  await appendAndSync([found], [input.keyImage]);
+  const paid = await findEquivalentPayment(payer, new LedgerReader(source, ledger), createTx(outputs).prefix);
+  expect(paid).toEqual(
+    isPaid ? { blockIndex: 2n, outputs: [otherOutput("unknown", found.publicKey)] } : undefined,
+  );
 });

@@ -58,4 +58,5 @@ test("with a source that cannot read blocks, outputs are fetched individually", 
   expect(await contents(unrelated.publicKey)).toBe(unrelated);
   expect(await contents(UNKNOWN)).toBeUndefined();
   expect(await reader.locate(unrelated.publicKey)).toBeUndefined();
+  expect(await reader.findOwn(UNKNOWN, [0n])).toBeUndefined();
 });

@@ -280,3 +280,39 @@ test("a transaction that is synced in the middle of a check is not credited to a
   });
   expect(await settle(record, { isThorough: true })).toBe("paid by own: payee change lock");
 });
+
+test.each([
+  [false, []],
+  [true, [occupy(lock)]],
+])(
+  "before the first build, a taken lock key is found only by a probe (probes: %s)",
+  async (probes, expected) => {
+    const { settler, appendAndSync } = await openSettler();
+    await appendAndSync([occupy(lock)]);
+    const { verdict } = await settler.settle(newRecord(order, 0n), { ...FINAL, probes });
+    expect(verdict.skipped).toEqual(expected);
+  },
+);
+
+test("a lagging server cannot hide a taken lock key in the block that spent the input", async () => {
+  const { store, settle, remote, appendAndSync, input } = await openSettler();
+  await appendAndSync([occupy(lock)], [input.keyImage]);
+  vi.spyOn(remote, "txOutIndex").mockResolvedValue(undefined);
+  expect(await settle(await store(), { probes: true })).toBe("inputSpent, generation 1");
+});
+
+test.each([
+  ["inputSpent", true, [2n]],
+  ["inputSpent", false, []],
+  ["expired", true, []],
+] as const)(
+  "after the failure %s (spend synced: %s), the key check reads the blocks %s",
+  async (failure, spends, expected) => {
+    const { store, settle, source, appendAndSync, input } = await openSettler();
+    const record = await store();
+    await appendAndSync([leg], spends ? [input.keyImage] : []);
+    const read = vi.spyOn(source, "readBlock");
+    await settle({ ...record, attempts: record.attempts.map((attempt) => ({ ...attempt, failure })) });
+    expect(read.mock.calls.map(([blockIndex]) => blockIndex)).toEqual(expected);
+  },
+);
