@@ -1,6 +1,7 @@
 /** Measures how the service's costs depend on the length of its history and on its number of accounts. */
 import { encodePrintable } from "@mobilecoin-ts/account";
 import { sleep } from "@mobilecoin-ts/runtime";
+import { MAX_INPUTS, MAX_OUTPUTS } from "@mobilecoin-ts/transaction";
 import { z } from "zod";
 import { accountIdOf } from "../../packages/wallet/service/src/engine/accounts/txo-id.ts";
 import { median } from "../median.ts";
@@ -31,6 +32,10 @@ export interface Result {
 }
 
 const logResult = z.object({ transaction_log: z.object({ id: z.string(), status: z.string() }) });
+const inputsResult = z.object({
+  txo_ids: z.array(z.string()).length(MAX_INPUTS),
+  txo_map: z.record(z.string(), z.object({ value: z.string() })),
+});
 const fullPage = z.array(z.unknown()).length(PAGE_SIZE);
 
 /** The timed steps. Each returns its duration in milliseconds. The pages of outputs and logs are from the past history. */
@@ -85,6 +90,8 @@ export async function compareHistories(directories: readonly string[], unpagedMs
       const [memory, heap] = await measure(service, "memory");
       note(side, "private memory (MB)", memory);
       note(side, "heap (MB)", heap);
+      await payLargest(service);
+      await noteDelay(side, service, `pay with ${MAX_INPUTS} inputs and ${MAX_OUTPUTS} outputs`);
       if (session < SESSIONS) continue;
       for (const method of ["get_txos", "get_transaction_logs"]) {
         process.stderr.write(`reading all of ${method} ...\n`);
@@ -145,14 +152,32 @@ async function time(work: () => Promise<unknown>): Promise<number> {
   return performance.now() - start;
 }
 
-/** Returns the time until a withdrawal was submitted, once that withdrawal has succeeded. */
-async function withdraw(service: ServiceProcess): Promise<number> {
-  const order = {
-    ...ACCOUNT,
+function withdraw(service: ServiceProcess): Promise<number> {
+  return pay(service, {
     recipient_public_address: encodePrintable({ kind: "publicAddress", address: STRANGER }),
     amount: { value: String(MOB / 100n), token_id: "0" },
-    idempotency_key: crypto.randomUUID(),
-  };
+  });
+}
+
+/** Makes the largest possible payment. The exchange pays itself, so that it keeps its number of unspent outputs. */
+async function payLargest(service: ServiceProcess): Promise<void> {
+  const params = { ...ACCOUNT, status: "unspent", limit: MAX_INPUTS };
+  const inputs = await service.call("get_txos", params, inputsResult);
+  const total = Object.values(inputs.txo_map).reduce((sum, { value }) => sum + BigInt(value), 0n);
+  // The remainder pays the fee, and leaves some change as the last output.
+  const value = String((total - MOB / 1000n) / BigInt(MAX_OUTPUTS - 1));
+  await pay(service, {
+    input_txo_ids: inputs.txo_ids,
+    addresses_and_amounts: Array.from({ length: MAX_OUTPUTS - 1 }, (_, i) => [
+      encodePrintable({ kind: "publicAddress", address: EXCHANGE.subaddress(BigInt(i)) }),
+      { value, token_id: "0" },
+    ]),
+  });
+}
+
+/** Returns the time until a payment was submitted, once that payment has succeeded. */
+async function pay(service: ServiceProcess, terms: object): Promise<number> {
+  const order = { ...ACCOUNT, ...terms, idempotency_key: crypto.randomUUID() };
   const start = performance.now();
   let log = (await service.call("build_and_submit_transaction", order, logResult)).transaction_log;
   const duration = performance.now() - start;

@@ -5,3 +5,4 @@ export { lmdbStore } from "./lmdb-store.ts";
 export { nodeThreads } from "./node-threads.ts";
 export { StoreAccess } from "./store-access.ts";
 export { fillLmdbStore, readLmdbStore, type StoredRecord } from "./store-copy.ts";
+export { threadSigner } from "./thread-signer.ts";

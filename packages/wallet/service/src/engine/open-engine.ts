@@ -7,7 +7,7 @@ import {
   type Store,
   type TransactionSigner,
 } from "@mobilecoin-ts/sdk";
-import { LedgerConnection, StoreAccess } from "@mobilecoin-ts/sdk/files";
+import { LedgerConnection, StoreAccess, threadSigner } from "@mobilecoin-ts/sdk/files";
 import type { LedgerTransport } from "@mobilecoin-ts/sdk/ledger-device";
 import { type Logger, silentLogger } from "@mobilecoin-ts/service";
 import { MAX_INPUTS } from "@mobilecoin-ts/transaction";
@@ -61,7 +61,7 @@ export interface EngineOptions {
   readonly scryptCostLog2?: number;
   /**
    * Returns the signer to use for an account that has a spend key. By default, the service signs with the spend key
-   * directly.
+   * directly, and uses a worker thread for large transactions.
    */
   readonly signerFor?: (account: AccountKey) => TransactionSigner;
   /** Opens a connection to the Ledger device that hardware wallet accounts use. Defaults to USB. */
@@ -101,7 +101,7 @@ export async function openEngineOn(
     passphrase,
     network,
     tombstoneDistance,
-    signerFor,
+    signerFor = threadSigner,
     clock = systemClock,
     logger = silentLogger,
   } = options;
@@ -140,9 +140,7 @@ export async function openEngineOn(
         targetOutputCount,
         softReservations: true,
         spendsUnverified: true,
-        ...(signerFor !== undefined && account.account instanceof AccountKey
-          ? { signer: signerFor(account.account) }
-          : {}),
+        ...(account.account instanceof AccountKey ? { signer: signerFor(account.account) } : {}),
         ...(tombstoneDistance === undefined ? {} : { tombstoneDistance }),
       }),
     isStalled: () => options.syncStall?.() !== undefined,

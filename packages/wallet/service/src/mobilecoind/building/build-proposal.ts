@@ -1,8 +1,10 @@
 import type { AccountKey } from "@mobilecoin-ts/account";
 import { bytesToHex } from "@mobilecoin-ts/crypto";
+import { threadSigner } from "@mobilecoin-ts/sdk/files";
 import {
   type Amount,
   blockVersion,
+  feeMapDigest,
   MAX_INPUTS,
   reservedSubaddresses,
   revealAmount,
@@ -10,7 +12,6 @@ import {
   type TxOutMembershipProof,
 } from "@mobilecoin-ts/transaction";
 import type { MemoBuilder } from "@mobilecoin-ts/transaction/memos";
-import { LocalRingSigner } from "@mobilecoin-ts/transaction/offline";
 import {
   sciBalance,
   validateSignedContingentInput,
@@ -93,7 +94,6 @@ export async function buildProposal(
     fee,
     memoBuilder,
     fogResolver: await fogResolverFor(engine, terms, addresses),
-    feeMap: terms.network.minimumFees,
   });
   for (const [i, input] of inputs.entries()) builder.addInput(credentialsOf(account, input, rings[i]!));
   for (const [i, offer] of offers.entries()) takeOffer(builder, offer, offerProofs[i]!);
@@ -106,7 +106,8 @@ export async function buildProposal(
     if (value < 0n) builder.addChangeOutput({ value: -value, tokenId }, change);
   }
   builder.setTombstoneBlock(terms.tombstoneBlock);
-  const tx = builder.build(new LocalRingSigner(account));
+  const signed = await threadSigner(account).sign(builder.buildUnsigned());
+  const tx = { ...signed, feeMapDigest: feeMapDigest(terms.network.minimumFees) };
   return {
     inputs,
     outlays: paid.map(({ outlay, txOut, confirmationNumber }) => ({
