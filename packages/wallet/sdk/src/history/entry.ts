@@ -65,7 +65,7 @@ export interface HistoryEntry {
    * gave. If `fee` is undefined, the amount of a `sent` entry includes the fee.
    */
   readonly amount: Amount;
-  /** Whether the wallet cannot identify all of the transaction's inputs. If so, show `balanceChanges` instead of `kind` and `amount`. */
+  /** Whether the wallet cannot identify all of the transaction's inputs, or its change. If so, show `balanceChanges` instead of `kind` and `amount`. */
   readonly isIncomplete?: boolean | undefined;
   /** The amount that a swap returned, after the fee. */
   readonly proceeds?: Amount | undefined;

@@ -1,6 +1,7 @@
 import { burnAddress, shortAddressHash } from "@mobilecoin-ts/account";
 import { equalBytes } from "@mobilecoin-ts/crypto";
 import { isGift } from "../gifts/gift.ts";
+import { sumOf } from "../payments/plan/inputs.ts";
 import { hasChangeMemo, type MemoReader, type MemoReading } from "../sync/activity.ts";
 import type { UnverifiedTxOut } from "../sync/wallet-tx-out.ts";
 import { type Flows, locateEntry } from "./block-flows.ts";
@@ -77,18 +78,14 @@ function toEntry(flows: Flows, reading: MemoReading): HistoryEntry {
     // A payer must not be able to disguise a payment to an ordinary subaddress by forging its memo.
     kind: source === undefined ? "selfTransfer" : kind,
     origin: isPartlyFunded ? "otherDevice" : "unknown",
-    amount: { value: sumValues(created), tokenId },
+    amount: { value: sumOf(created), tokenId },
     isIncomplete: true,
   };
 }
 
 /** Returns whether a reading describes change that exceeds the inputs that the wallet has found. */
 function hasUnseenInputs({ entry, created }: MemoReading): boolean {
-  return entry.kind === "received" && sumValues(created) > entry.amount;
-}
-
-function sumValues(outputs: readonly UnverifiedTxOut[]): bigint {
-  return outputs.reduce((sum, { amount }) => sum + amount.value, 0n);
+  return entry.kind === "received" && sumOf(created) > entry.amount;
 }
 
 let burnHash: Uint8Array | undefined;

@@ -156,3 +156,22 @@ test("an adopted transaction without a memo is incomplete until its inputs are k
   await wallet.acceptKeyImages(signer.fulfillSignerRequest((await wallet.keyImageRequest())!));
   expect((await wallet.history()).entries[0]).toMatchObject({ amount: toMob(MOB), isIncomplete: false });
 });
+
+test.each([
+  [{ to: alice.subaddress(1n), amount: MOB }, {}, { kind: "selfTransfer", amount: toMob(MOB) }],
+  [
+    { to: alice.subaddress(1n), amount: MOB },
+    { memos: "none" },
+    { kind: "selfTransfer", amount: toMob(MOB) },
+  ],
+  [toBob, { changeTo: 5000n }, { kind: "sent", isIncomplete: true }],
+] as const)(
+  "an adopted transaction is described by what stayed in the account (%#)",
+  async (payee, options, entry) => {
+    await using builder = await walletOf(alice, ledger);
+    await using wallet = await walletOf(alice, ledger);
+    await builder.pay(payee, options);
+    await wallet.adopt("copy", ledger.proposed[0]!, { isSent: false });
+    expect((await readCheckedHistory(wallet))[0]).toMatchObject({ ...entry, paymentId: "copy" });
+  },
+);

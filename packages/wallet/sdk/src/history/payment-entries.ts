@@ -1,8 +1,9 @@
-import { shortAddressHash } from "@mobilecoin-ts/account";
+import { CHANGE_SUBADDRESS, shortAddressHash } from "@mobilecoin-ts/account";
 import { equalBytes } from "@mobilecoin-ts/crypto";
 import type { AttemptSummary } from "../payments/journal/attempt.ts";
 import { isOpen, type PaymentSummary } from "../payments/journal/state.ts";
 import type { PaymentOutput } from "../payments/outputs.ts";
+import { sumOf } from "../payments/plan/inputs.ts";
 import { type MemoReader, returnMemoOf } from "../sync/activity.ts";
 import { type Explanation, type Flows, locateEntry, selectFlows, sumFlows } from "./block-flows.ts";
 import type { HistoryCounterparty, HistoryEntry } from "./entry.ts";
@@ -126,17 +127,22 @@ function describeAdopted(
     spent: [],
   });
   const stated = entries.find(({ fee }) => fee !== undefined);
-  if (stated !== undefined) return { ...stated, balanceChanges };
   const loss = balanceChanges.find(({ value }) => value < 0n);
   const gain = balanceChanges.find(({ value }) => value > 0n);
+  const losesOnlyFee = gain === undefined && loss?.value === -attempt.fee;
+  if (stated !== undefined) {
+    const isReturned = losesOnlyFee && stated.kind === "sent" && stated.amount.value > 0n;
+    return { ...stated, kind: isReturned ? "selfTransfer" : stated.kind, balanceChanges };
+  }
   const tokenId = loss?.tokenId ?? attempt.feeTokenId;
   const hasAllInputs = flows.spent.length === attempt.keyImages.length;
+  const hasChange = flows.received.length + flows.locks.length > 0;
   const unnamed = {
     ...locateEntry(flows, attempt.outputs[0]?.publicKey ?? tokenId),
     counterparties: [],
     balanceChanges,
-    // Only a swap is expected to have an input from another account.
-    isIncomplete: isUnverified || !(hasAllInputs || (loss && gain)),
+    // Only a swap is expected to have an input from another account. Without change, the loss may include it.
+    isIncomplete: isUnverified || !hasChange || !(hasAllInputs || (loss && gain)),
   };
   if (loss === undefined && gain !== undefined) {
     const sole = entries.length === 1 ? entries[0] : undefined;
@@ -147,6 +153,11 @@ function describeAdopted(
   // If another account supplied an input, the ledger does not show who paid the fee.
   const paysFee = hasAllInputs && tokenId === attempt.feeTokenId;
   const fee = paysFee ? { value: attempt.fee, tokenId } : undefined;
+  if (paysFee && losesOnlyFee) {
+    const moved = flows.received.filter(({ subaddressIndex }) => subaddressIndex !== CHANGE_SUBADDRESS);
+    const value = sumOf(moved.length > 0 ? moved : flows.received);
+    return { ...unnamed, kind: "selfTransfer", amount: { value, tokenId }, fee };
+  }
   const amount = { value: loss === undefined ? 0n : -loss.value - (fee?.value ?? 0n), tokenId };
   return { ...unnamed, kind: gain === undefined ? "sent" : "swap", amount, proceeds: gain, fee };
 }
