@@ -179,9 +179,7 @@ export class Pipeline {
     // Another process may have recorded a rejection, which this submission must not erase.
     const mustRead = this.tracker.find(id) === undefined || attemptId !== undefined;
     const stored = mustRead ? await this.journal.read(id) : this.journal.open.get(id);
-    if (stored?.state.kind === "prepared") await this.reload();
-    if (stored !== undefined && (await this.planner.spendsReserved(stored, attemptId)))
-      throw outputReserved();
+    if (stored !== undefined && (await this.#spendsReserved(stored, attemptId))) throw outputReserved();
     if (stored?.state.kind === "waiting") throw notSendable("the payment is still waiting for change");
     const running = this.tracker.find(id);
     if (attemptId !== undefined && stored !== undefined) {
@@ -313,13 +311,20 @@ export class Pipeline {
         hasOtherOptions(intent, record) ||
         intent.terms.changeSubaddress !== record.terms.changeSubaddress ||
         !hasRequestedMemos(record, intent, account) ||
-        this.planner.spendsReserved(record)
+        this.#spendsReserved(record)
       );
     }
     if (kind !== "pending" || !built || !("tx" in built)) return false;
     // Only a call to `pay` rebuilds a transaction automatically, and it cannot if the transaction was signed offline.
     if (this.tracker.find(record.id)?.canRebuild && !isSignedOffline) return false;
     return hasOutdatedFees(built, await network.networkState());
+  }
+
+  /** Returns whether sending a stored transaction would break a reservation that any process has made since. */
+  async #spendsReserved(record: PaymentRecord, attemptId?: string): Promise<boolean> {
+    if (record.state.kind === "pending" || record.state.kind === "paid") return false;
+    await this.reload();
+    return this.planner.spendsReserved(record, attemptId);
   }
 
   #requireSigner(): void {

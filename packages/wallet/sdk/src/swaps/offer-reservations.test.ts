@@ -2,6 +2,7 @@ import { AccountKey } from "@mobilecoin-ts/account";
 import { expect, onTestFinished, test, vi } from "vitest";
 import { createIdempotencyKey } from "../payments/random-key.ts";
 import { memoryStore } from "../store/memory-store.ts";
+import { transactionOf } from "../testing/forgery.ts";
 import { ledgerOfStrangers, MOB, QUICKLY } from "../testing/people.ts";
 import { openWallet } from "../wallet/open-wallet.ts";
 import type { SwapOffer } from "./swaps.ts";
@@ -51,6 +52,29 @@ test("no other payment spends the input of an unsigned payment until that one is
   expect(network.proposed).toEqual([]);
   await maker.discard(unsigned);
   await (await payer.submit(earlier)).confirmed(QUICKLY);
+});
+
+test.each([
+  ["forgotten", "underWay"],
+  ["rejected", "refused"],
+] as const)("an offline payment keeps its input after its proposal was %s", async (fate, state) => {
+  const { network, payer, maker } = await open([3n]);
+  const earlier = await payer.prepare(invoice);
+  const copy = await payer.adopt("copy", (await transactionOf(payer, earlier.id)).tx, { isSent: false });
+  const unsigned = await maker.prepareUnsigned(invoice);
+  await maker.acceptSigned(maker.fulfillSignerRequest(await unsigned.signingRequest()));
+  network.fate = fate;
+  await Promise.allSettled([maker.submit(unsigned)]);
+  expect((await maker.payment(unsigned.id))?.status.state).toBe(state);
+  for (const payment of [earlier, copy]) await expect(payer.submit(payment)).rejects.toMatchObject(RESERVED);
+});
+
+test("an unsigned payment avoids the inputs of a prepared payment", async () => {
+  const { payer } = await open([3n, 3n]);
+  const earlier = await payer.prepare(invoice);
+  const unsigned = await payer.prepareUnsigned(invoice);
+  await (await payer.submit(earlier)).confirmed(QUICKLY);
+  expect((await payer.payment(unsigned.id))?.status.state).toBe("unsigned");
 });
 
 test.each([false, true])(

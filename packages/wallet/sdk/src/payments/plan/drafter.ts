@@ -249,7 +249,14 @@ export class Drafter {
     const fixed = this.#inputsToRespend(record, choice);
     const isContested = request.type === "rebuilt" && liveAttempts(record).length === 0;
     const expiry = request.type === "rebuilt" ? record.attempts.at(-1)?.built.tombstoneBlock : undefined;
-    const plan = await planner.plan(intent, { fixed, isContested, expiry, reads, ...unsigned });
+    const plan = await planner.plan(intent, {
+      fixed,
+      isContested,
+      expiry,
+      reads,
+      ...unsigned,
+      isUnsigned: unsigned !== undefined,
+    });
     if (request.type !== "prepared") request.checkPlan?.(plan);
     const { payment, outputs } = await buildUnsigned(this.#options, plan, choice, reads, signal);
     await intent.authorize?.(payment, outputs);

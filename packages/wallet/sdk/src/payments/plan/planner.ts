@@ -1,3 +1,4 @@
+import { equalBytes } from "@mobilecoin-ts/crypto";
 import type { RandomBytes } from "@mobilecoin-ts/curve";
 import { sciKeyImage } from "@mobilecoin-ts/transaction";
 import { formatTokenAmount } from "../../amounts.ts";
@@ -15,7 +16,7 @@ import { requireFitsOutput } from "../arguments.ts";
 import { insufficientFunds, outputReserved, spentByAnother } from "../errors.ts";
 import type { LedgerReader } from "../evidence/ledger-reader.ts";
 import type { Intent } from "../intent.ts";
-import { spentKeyImages } from "../journal/attempt.ts";
+import { type Attempt, spentKeyImages } from "../journal/attempt.ts";
 import { liveAttempts, type PaymentRecord } from "../journal/state.ts";
 import { isRandomKey } from "../random-key.ts";
 import { chooseInputs } from "./coin-selection.ts";
@@ -72,6 +73,8 @@ export interface PlanOptions {
    * first.
    */
   readonly isContested?: boolean;
+  /** Whether an offline signer will sign the transaction. If so, it avoids the inputs of prepared payments. */
+  readonly isUnsigned?: boolean;
   readonly tombstoneDistance?: bigint | undefined;
   /**
    * The tombstone (expiry) block of the transaction being replaced. Existing receipts contain this block, so the new
@@ -117,7 +120,7 @@ export class Planner {
 
   /**
    * Returns whether spending these inputs would cancel an offer, a gift or a payment that uses an offline signer, although
-   * that is not the purpose. Unlike the reservation of a pending payment, these last too long to wait for.
+   * that is not the purpose.
    */
   breaksReservation(inputs: readonly PaymentInput[], { id, terms }: Intent): boolean {
     const { ledger, earmarks } = this.#options;
@@ -128,13 +131,16 @@ export class Planner {
     });
   }
 
-  #isHeldOffline(output: WalletTxOut, id: string): boolean {
-    const holder = this.#options.reservations.holderOf(output);
-    return holder !== undefined && holder.id !== id && holder.state.kind !== "pending";
+  /** @param created The spending transaction's outputs. If the holder shares one, the transaction is its signed form. */
+  #isHeldOffline(input: WalletTxOut, id: string, created: Attempt["outputs"] = []): boolean {
+    const holder = this.#options.reservations.findOfflineHolder(input);
+    if (holder === undefined || holder.id === id) return false;
+    const held = holder.attempts.flatMap(({ outputs }) => outputs);
+    return !held.some(({ publicKey }) => created.some((output) => equalBytes(output.publicKey, publicKey)));
   }
 
   /**
-   * Returns whether a stored transaction that is not pending breaks a reservation that was made after it was built.
+   * Returns whether a stored transaction breaks a reservation that was made after it was built.
    *
    * @param attemptId The transaction to check. Defaults to the newest one.
    */
@@ -143,7 +149,6 @@ export class Planner {
       ledger: { owned },
       earmarks,
     } = this.#options;
-    if (record.state.kind === "pending" || record.state.kind === "paid") return false;
     const attempt = liveAttempts(record).find(({ id }) => id === attemptId);
     if (attempt === undefined) return false;
     const { offerTombstone } = attempt;
@@ -154,9 +159,7 @@ export class Planner {
     const inputs = spentKeyImages(attempt.built, owned).flatMap(
       (keyImage) => owned.findUnspent(keyImage) ?? [],
     );
-    // An adopted transaction may be the signed form of the unsigned payment.
-    if (record.terms.purpose !== "adopted" && inputs.some((input) => this.#isHeldOffline(input, record.id)))
-      return true;
+    if (inputs.some((input) => this.#isHeldOffline(input, record.id, attempt.outputs))) return true;
     // A gift is reserved from its creation, so an adopted transaction that spends one does so deliberately.
     return inputs.some((input) => !isGift(input) && earmarks?.has(input, offerTombstone));
   }
@@ -234,7 +237,7 @@ export class Planner {
    * `SpentByAnotherPayment`, `OutputReserved`.
    */
   async plan(intent: Intent, options: PlanOptions = {}): Promise<PaymentPlan> {
-    const { fixed = [], isContested = false, tombstoneDistance = this.#options.tombstoneDistance } = options;
+    const { fixed = [], tombstoneDistance = this.#options.tombstoneDistance } = options;
     const { terms, taken } = intent;
     const { tokenId, purpose } = terms;
     await this.#options.ledger.owned.load(intent.inputKeys ?? []);
@@ -253,7 +256,7 @@ export class Planner {
       named === undefined
         ? chooseInputs({
             ...{ ...cost, fixed, txOutCount: network.txOutCount },
-            ...this.#candidates(intent, isContested),
+            ...this.#candidates(intent, options),
             mergeFee: taken === undefined ? fee : (network.minimumFees.get(tokenId) ?? 0n),
             locks:
               intent.isUnkeyed || isRandomKey(intent.id) ? 0 : terms.changeSubaddress === undefined ? 1 : 2,
@@ -282,7 +285,7 @@ export class Planner {
    */
   #candidates(
     { id, terms: { tokenId }, isSelectable = () => true, spendsUnverified }: Intent,
-    isContested: boolean,
+    { isContested, isUnsigned }: PlanOptions,
   ) {
     const { ledger, reservations, random } = this.#options;
     // The older an unverified output is, the more likely it has been spent.
@@ -297,13 +300,19 @@ export class Planner {
         held.push({ output, since: holder.createdAt });
         return false;
       });
-    const free = unreserved(this.available(tokenId, id));
+    const available = this.available(tokenId, id);
+    const unused = isUnsigned
+      ? new Set<UnverifiedTxOut>(reservations.filterUnused(available, id))
+      : undefined;
+    const verified = unreserved(available);
+    const free = unused ? verified.filter((output) => unused.has(output)) : verified;
+    const used = unused ? verified.filter((output) => !unused.has(output)) : [];
     const freeUnverified = unreserved(unverified);
     // The older a reservation is, the more likely its transaction has been abandoned.
     held.sort((a, b) => Number(a.since - b.since));
     return {
       free: isContested ? shuffled(free, random) : free,
-      fallbacks: [freeUnverified, held.map(({ output }) => output)].filter((group) => group.length > 0),
+      fallbacks: [used, freeUnverified, held.map(({ output }) => output)].filter((group) => group.length > 0),
     };
   }
 

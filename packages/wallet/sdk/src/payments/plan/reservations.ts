@@ -70,6 +70,17 @@ export class Reservations {
     return "keyImage" in input ? this.#current.exclusive.get(input.keyImage) : undefined;
   }
 
+  /** Returns the holder of an exclusive reservation if it uses an offline signer, and so cannot select other inputs. */
+  findOfflineHolder(input: PaymentInput): PaymentRecord | undefined {
+    const holder = this.holderOf(input);
+    return holder !== undefined && this.#reservesOffline(holder) ? holder : undefined;
+  }
+
+  #reservesOffline({ state: { kind }, attempts }: PaymentRecord): boolean {
+    if (this.#isSoft || kind === "abandoned") return false;
+    return kind === "unsigned" || attempts.at(-1)?.isSignedOffline === true;
+  }
+
   /** Returns the most recent payment that holds a soft reservation on an output. */
   softHolderOf(input: PaymentInput): PaymentRecord | undefined {
     const { soft } = this.#current;
@@ -77,10 +88,11 @@ export class Reservations {
     return signed ?? ("txOut" in input ? soft.get(input.txOut.publicKey) : undefined);
   }
 
-  /** Returns the outputs that are not inputs of any open payment, whether or not that payment reserves them. */
-  filterUnused(outputs: readonly WalletTxOut[]): readonly WalletTxOut[] {
+  /** Returns the outputs that are not inputs of any open payment except `id`, whether or not that payment reserves them. */
+  filterUnused(outputs: readonly WalletTxOut[], id?: string): readonly WalletTxOut[] {
     const used = new HolderIndex();
     for (const record of this.#journal.open.values()) {
+      if (record.id === id) continue;
       for (const { built } of liveAttempts(record))
         for (const keyImage of this.#listKeyImages(built)) used.add(keyImage, record);
     }
@@ -106,8 +118,7 @@ export class Reservations {
     for (const record of this.#journal.open.values()) {
       const { kind } = record.state;
       const isSoft = this.#isSoft && (kind === "prepared" || kind === "unsigned");
-      const isSigned = kind === "prepared" && record.attempts.at(-1)?.isSignedOffline === true;
-      if (!isSoft && kind !== "pending" && kind !== "unsigned" && !isSigned) continue;
+      if (!isSoft && kind !== "pending" && !this.#reservesOffline(record)) continue;
       for (const { built } of liveAttempts(record)) {
         if (built.tombstoneBlock <= blockCount) continue;
         const keys = isSoft && "unsigned" in built ? built.inputs : this.#listKeyImages(built);
