@@ -278,7 +278,8 @@ describe.skipIf(!hasPostgres())("a wallet service store in PostgreSQL", () => {
     expect(await walletServiceExists({ databaseUrl })).toBe(false);
     writeFileSync(file, backup);
     await restoreWalletService(file, { databaseUrl });
-    expect(await backUpWalletService({ databaseUrl }, file)).toBe(count);
+    // The restore adds its mark.
+    expect(await backUpWalletService({ databaseUrl }, file)).toBe(count + 1);
 
     await using moved = await start(databaseUrl, { folder });
     await expect(restoreWalletService(file, { databaseUrl })).rejects.toMatchObject({ code: "FolderTaken" });

@@ -31,6 +31,18 @@ export const MUTATIONS: readonly Mutation<Property>[] = [
     "account.submit(log.id, { tx,",
     "account.submit(log.id, {",
   ]),
+  // A restored service reports a failure while the lost service's retry can still land.
+  mutation("restore-trusts-failure", "wrongPayout", [
+    "engine/payments/failure-finality.ts",
+    "blockCount + readLifetime(mark)",
+    "blockCount",
+  ]),
+  // Submitting a transaction that cannot land returns the status of its payment.
+  mutation("superseded-is-accepted", "wrongPayout", [
+    "engine/payments/account-payments.ts",
+    "!(await this.#hasLanded(options.tx, shown))",
+    "false",
+  ]),
   // Over Fog, a payment that failed before a backup stays failed after the restore, although a retry has paid it.
   mutation("fog-paid-stays-failed", "wrongPayout", [
     "engine/accounts/account-wallet.ts",

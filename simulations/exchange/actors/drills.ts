@@ -1,6 +1,6 @@
 /**
  * Sequences of events that random faults produce too rarely. The drills run one after another on a network without
- * other faults. They only act; the bookkeeper judges the results.
+ * other faults. The bookkeeper judges the payments that result.
  */
 import { CHANGE_SUBADDRESS } from "@mobilecoin-ts/account";
 import { bytesToHex } from "@mobilecoin-ts/crypto";
@@ -11,6 +11,7 @@ import { readLedger } from "../bookkeeper/read-ledger.ts";
 import { type ApiClient, ApiError, anything, attempt } from "../world/api-client.ts";
 import { addressOf, b58, HOT, OUTSIDE, SUPERVISED_KEY, TOP_UP, UNIT } from "../world/parties.ts";
 import type { Order } from "../world/records.ts";
+import { LONGEST_LIFETIME } from "../world/storage.ts";
 import { HIGHEST_MINIMUM_FEE } from "../world/unreliable-network.ts";
 import { NotYet, type World } from "../world/world.ts";
 import { deposit, outputTo } from "./depositors.ts";
@@ -51,7 +52,9 @@ export class Drills {
     const world = this.#world;
     world.isDrilling = true;
     await this.#submitOutdatedProposal();
-    await this.#restore(await this.#outage());
+    const expired = await this.#outage();
+    await this.#loseRetry();
+    await this.#restore(expired);
     world.isDrilling = false;
     world.count("drills");
   }
@@ -96,7 +99,7 @@ export class Drills {
     network.dropped = dropped;
     const blocking = { ...toPayment(first, "the till's payment"), from: TILL, keepsKey: true };
     await world.until(blocking.key, () =>
-      sendWithKey(world, { ...blocking, tombstone: this.#blockAfter(60n) }),
+      sendWithKey(world, { ...blocking, tombstone: this.#blockAfter(LONGEST_LIFETIME) }),
     );
     const expired = await this.#sendExpiring(expiring);
     const { id, api } = await createApiKey(world, "withdrawals", { scopes: ["submit"] });
@@ -168,11 +171,67 @@ export class Drills {
     }
   }
 
+  /** Restores a backup that lacks the pending retry of an expired payment. The retry lands after the service has synced. */
+  async #loseRetry(): Promise<void> {
+    const world = this.#world;
+    const { network, service } = world;
+    const order = await this.#takeOrder();
+    const payment = toPayment(order, "the payment whose retry is lost");
+    const submit = (built: object) =>
+      world.api.rpc(
+        "v2",
+        "submit_transaction",
+        { ...built, account_id: world.accountIds.get(HOT) },
+        loggedStatus,
+      );
+    const send = (lifetime: bigint) =>
+      world.until(payment.key, async () => {
+        const params = createParams(world, { ...payment, tombstone: this.#blockAfter(lifetime) });
+        const built = await world.api.rpc("v2", "build_transaction", params, builtPayment);
+        return { built, logId: (await submit(built)).id };
+      });
+    const dropped: Tx[] = [];
+    network.dropped = dropped;
+    const { built: expired, logId } = await send(4n);
+    const submitExpired = async () => {
+      const result = await attempt(submit(expired));
+      if (!(result instanceof ApiError) || result.code === "TransactionFailed")
+        world.report("wrongPayout", "submitting a superseded transaction returned a payment status");
+    };
+    await this.#awaitOutcome(payment.key, logId);
+    const backup = await service.backUp();
+    const retry = await send(LONGEST_LIFETIME);
+    await submitExpired();
+    await service.restart({ backup });
+    await this.#awaitSync();
+    await submitExpired();
+    // The client's first status request precedes the block.
+    const settled = this.#repayIfFailed({ order, payment, logId });
+    await world.clock.sleep(1_000);
+    network.dropped = undefined;
+    for (const tx of dropped) network.broadcast(tx);
+    await settled;
+    if ((await this.#awaitOutcome(payment.key, logId)) === "failed") return;
+    await submitExpired();
+    await world.until("the landed retry to be accepted again", () => submit(retry.built));
+    world.count("lostRetries");
+  }
+
+  /** Waits for a payment's outcome, and pays its order under a new key if it fails. */
+  #repayIfFailed({ order, payment, logId }: Expired): Promise<void> {
+    let isRepayment = false;
+    return this.#teller.settle([order], (name) => {
+      if (isRepayment) return payWithKey(this.#world, this.#random, toPayment(order, name));
+      isRepayment = true;
+      return this.#awaitOutcome(payment.key, logId);
+    });
+  }
+
   /**
    * Restores a backup that lacks two things: the retry that paid an expired payment, and approval requests that the
    * operator has reviewed but not yet approved.
    */
-  async #restore({ order, payment, logId }: Expired): Promise<void> {
+  async #restore(expired: Expired): Promise<void> {
     const world = this.#world;
     const { service } = world;
     const { api } = await createApiKey(world, "large payments", {
@@ -182,16 +241,11 @@ export class Drills {
     const backup = await service.backUp();
     await this.#requestLargePayments(api, 110n * UNIT);
     const reviewed = await this.#operator.listApprovalRequests();
-    await payWithKey(world, this.#random, { ...payment, keepsKey: true });
+    await payWithKey(world, this.#random, { ...expired.payment, keepsKey: true });
     await service.restart({ backup, dropsDerivedTables: this.#random.once(2) });
     await this.#awaitSync();
 
-    let isRepayment = false;
-    const checkWithdrawal = this.#teller.settle([order], (name) => {
-      if (isRepayment) return payWithKey(world, this.#random, toPayment(order, name));
-      isRepayment = true;
-      return this.#awaitOutcome(payment.key, logId);
-    });
+    const checkWithdrawal = this.#repayIfFailed(expired);
     const approveLate = async () => {
       await this.#requestLargePayments(api, 900n * UNIT, 2);
       for (const request of reviewed) await attempt(this.#operator.decide(request, true));

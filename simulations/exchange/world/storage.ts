@@ -15,6 +15,9 @@ import { POSTGRES_SERVER, type Setup } from "../setup.ts";
 
 export const PASSPHRASE = "exchange test";
 
+/** The longest lifetime that the exchange requests for a transaction, in blocks. */
+export const LONGEST_LIFETIME = 60n;
+
 /** The lease runs on real time, so it must outlast any pause of a busy machine. */
 const LEASE_MS = 600_000;
 
@@ -37,7 +40,7 @@ export async function createStorage(kind: Setup["database"], directory: string):
 /** Replaces the data of a stopped service with a backup. */
 export async function restore(storage: Storage, backup: string): Promise<void> {
   await storage.reset();
-  await restoreWalletService(backup, storage.location);
+  await restoreWalletService(backup, storage.location, { transactionLifetime: LONGEST_LIFETIME });
 }
 
 /** Drops the derived tables of a stopped service, which must rebuild them at its next start. */

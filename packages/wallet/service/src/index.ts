@@ -2,10 +2,12 @@ export {
   acceptLostWrites,
   backUpWalletService,
   changeWalletServicePassphrase,
+  markWalletServiceRestored,
   restoreWalletService,
   type StoreLocation,
   walletServiceExists,
 } from "./backup/maintenance.ts";
+export type { RestoreOptions } from "./backup/restore-mark.ts";
 export type * from "./engine/engine.ts";
 export { WalletServiceError, type WalletServiceErrorCode } from "./engine/error.ts";
 export type { BlockOutputs, LedgerBlock, LedgerReads, WatchedTimestamp } from "./engine/ledger-reads.ts";

@@ -36,6 +36,10 @@ test("backs up a running service, restores the backup, and changes its passphras
   const { id } = await service.engine.createAccount();
   expect(await run("backup", file!, "--wallet-db", original!)).toContain(`records in ${file}`);
   await run("--wallet-db", copy!, "restore", file!);
+  const mark = (blocks: string) =>
+    run("mark-restored", "--wallet-db", copy!, "--transaction-lifetime", blocks);
+  await expect(mark("20161")).rejects.toThrow("from 0 to 20160 blocks");
+  await mark("50");
   vi.stubEnv("MC_PASSWORD", "first");
   vi.stubEnv("MC_CHANGED_PASSWORD", "second");
   await run("change-passphrase", "--wallet-db", copy!);

@@ -2,9 +2,11 @@ import {
   acceptLostWrites,
   backUpWalletService,
   changeWalletServicePassphrase,
+  markWalletServiceRestored,
+  type RestoreOptions,
   restoreWalletService,
 } from "@mobilecoin-ts/wallet-service";
-import type { Command } from "commander";
+import { type Command, InvalidArgumentError, Option } from "commander";
 import { printLine, type Terminal } from "../../terminal/terminal.ts";
 import { previewMigration } from "./migration-source.ts";
 import { readNewPassphrase, readPassphrases, tryPassphrases } from "./passphrase.ts";
@@ -33,10 +35,21 @@ export function addMaintenanceCommands(service: Command, terminal: Terminal): vo
     });
   add("restore", "restore a backup into a directory or database that has no wallet")
     .argument("<file>", "backup file to restore")
-    .action(async (file: string, _options: unknown, command: Command) => {
+    .addOption(createLifetimeOption())
+    .action(async (file: string, restore: RestoreOptions, command: Command) => {
       const options = command.optsWithGlobals<StoreOptions>();
-      await restoreWalletService(file, storeLocationOf(options));
+      await restoreWalletService(file, storeLocationOf(options), restore);
       printLine(terminal, `restored to ${storeNameOf(options)}`);
+    });
+  add(
+    "mark-restored",
+    "mark a copied directory or a restored database as outdated, before a service starts on it",
+  )
+    .addOption(createLifetimeOption())
+    .action(async (restore: RestoreOptions, command: Command) => {
+      const options = command.optsWithGlobals<StoreOptions>();
+      await markWalletServiceRestored(storeLocationOf(options), restore);
+      printLine(terminal, `marked ${storeNameOf(options)} as restored; this applies from the next start`);
     });
   add("change-passphrase", "change the passphrase of the wallet store, even while the service is running")
     .option(
@@ -60,6 +73,7 @@ export function addMaintenanceCommands(service: Command, terminal: Terminal): vo
     .command("accept-lost-writes")
     .description("resume after the wallet database has failed over to a replica that lacks recent writes")
     .addOption(databaseUrlOption())
+    .addOption(createLifetimeOption())
     .addHelpText(
       "after",
       `
@@ -67,11 +81,11 @@ The effect is that of restoring a backup: recent accounts, address assignments a
 Stop your clients first, and repeat those changes before you assign an address to a new customer.
 `,
     )
-    .action(async (_options: unknown, command: Command) => {
+    .action(async (restore: RestoreOptions, command: Command) => {
       const { walletDatabaseUrl } = command.optsWithGlobals<StoreOptions>();
       if (walletDatabaseUrl === undefined)
         return command.error("error: required option '--wallet-database-url <url>' not specified");
-      const isAccepted = await acceptLostWrites(walletDatabaseUrl);
+      const isAccepted = await acceptLostWrites(walletDatabaseUrl, restore);
       printLine(
         terminal,
         isAccepted
@@ -84,4 +98,14 @@ Stop your clients first, and repeat those changes before you assign an address t
     .description("run the checks of --take-over and show what it would migrate, without changing anything")
     .argument("<path>", "full-service's database file, or mobilecoind's database directory")
     .action((path: string) => previewMigration(path, terminal));
+}
+
+function createLifetimeOption(): Option {
+  return new Option(
+    "--transaction-lifetime <blocks>",
+    "longest lifetime of a transaction that the store lacks; failed payments appear as pending for this many blocks (default: 20160, the network's limit)",
+  ).argParser((text) => {
+    if (!/^\d+$/.test(text)) throw new InvalidArgumentError("expected a number of blocks");
+    return BigInt(text);
+  });
 }

@@ -1,4 +1,4 @@
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { AccountKey } from "@mobilecoin-ts/account";
@@ -12,7 +12,12 @@ import { openDirectory } from "../run/open-directory.ts";
 import { startWalletService } from "../run/start-wallet-service.ts";
 import { FEE, inStep, ledgerOfStrangers, MOB, synced } from "../testing/test-engine.ts";
 import { writeBackupFile } from "./backup-file.ts";
-import { backUpWalletService, changeWalletServicePassphrase, restoreWalletService } from "./maintenance.ts";
+import {
+  backUpWalletService,
+  changeWalletServicePassphrase,
+  markWalletServiceRestored,
+  restoreWalletService,
+} from "./maintenance.ts";
 import { databaseFileOf, storeDirectoryOf } from "./service-directory.ts";
 
 const exchange = AccountKey.random();
@@ -130,25 +135,19 @@ test("a move to SQLite that was killed before it removed the old file is finishe
   expect(other.engine.accounts).toMatchObject([{ id }]);
 });
 
-test("a restored payment whose input was spent stays pending while a replacement may still land", async () => {
-  const [original, restored, backup] = [
-    join(parent, "original"),
-    join(parent, "restored"),
-    join(parent, "backup"),
-  ];
+test("a copied payment whose input was spent stays pending while a replacement may still land", async () => {
+  const [original, restored] = [join(parent, "original"), join(parent, "restored")];
   const pay = async () => {
     await using one = await openOn(original);
     const account = await one.engine.importAccount({ accountKey: exchange });
     await inStep(one.engine, network);
     network.fate = "forgotten";
-    const log = await account.pay({ payees });
-    await backUpWalletService(original, backup);
-    return log;
+    return await account.pay({ payees });
   };
   const { id, submittedBlockIndex, tombstoneBlockIndex } = await pay();
   const appendBlock = (keyImages: readonly Uint8Array[] = []) => network.append([], keyImages);
   appendBlock(keyImagesOf(network.proposed[0]!.signature));
-  await restoreWalletService(backup, restored);
+  cpSync(original, restored, { recursive: true });
   await using other = await openOn(restored);
   const readStatus = async () => {
     await synced(other.engine, network);
@@ -160,4 +159,47 @@ test("a restored payment whose input was spent stays pending while a replacement
   expect(await readStatus()).toBe("pending");
   appendBlock();
   await expect.poll(readStatus).toBe("failed");
+});
+
+test.each(["restored", "marked"])("a %s store shows no failure while a lost retry can land", async (kind) => {
+  const [original, copy, backup] = [join(parent, "original"), join(parent, "copy"), join(parent, "backup")];
+  const readStatus = async ({ engine }: Awaited<ReturnType<typeof openOn>>) => {
+    await synced(engine, network);
+    return (await Array.fromAsync(engine.reads.transactionLogs()))[0]?.status;
+  };
+  const withdrawal = { payees, idempotencyKey: "withdrawal 1" };
+  {
+    await using service = await openOn(original);
+    const account = await service.engine.importAccount({ accountKey: exchange });
+    await synced(service.engine, network);
+    await account.build({ ...withdrawal, tombstoneBlock: account.nextBlockIndex + 1n });
+    network.append([]);
+  }
+  if (kind === "marked") {
+    cpSync(original, copy, { recursive: true });
+    await markWalletServiceRestored(copy, { transactionLifetime: 61n });
+  } else {
+    await backUpWalletService(original, backup);
+    await restoreWalletService(backup, copy);
+  }
+  {
+    await using restarted = await openOn(original);
+    await expect.poll(() => readStatus(restarted)).toBe("failed");
+    network.fate = "forgotten";
+    const account = restarted.engine.accounts[0]!;
+    await account.pay({ ...withdrawal, tombstoneBlock: account.nextBlockIndex + 61n });
+    await using service = await openOn(copy);
+    expect(await readStatus(service)).toBe("pending");
+  }
+  for (let i = 0; i < 60; i++) network.append([]);
+  await using service = await openOn(copy);
+  expect(await readStatus(service)).toBe("pending");
+  const events = new Set<string>();
+  service.engine.watch((event) => event.type === "transactionLog" && events.add(event.log.status));
+  const { prefix, signature } = network.proposed[0]!;
+  if (kind === "marked") network.append([]);
+  else network.append(prefix.outputs, keyImagesOf(signature));
+  const outcome = kind === "marked" ? "failed" : "succeeded";
+  await expect.poll(() => [...events]).toEqual([outcome]);
+  expect(await readStatus(service)).toBe(outcome);
 });

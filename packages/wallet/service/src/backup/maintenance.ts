@@ -1,5 +1,6 @@
 import { mkdirSync, renameSync, rmSync } from "node:fs";
 import { syncDirectory } from "@mobilecoin-ts/runtime/files";
+import type { Store } from "@mobilecoin-ts/sdk";
 import { fillLmdbStore, lmdbStore, readLmdbStore, type StoredRecord } from "@mobilecoin-ts/sdk/files";
 import { isInSqlite, rejectRetiredStore } from "../compat/released-directory.ts";
 import { exportDatabase } from "../database/database-copy.ts";
@@ -11,10 +12,15 @@ import { WalletDatabase } from "../database/wallet-database.ts";
 import { WalletServiceError } from "../engine/error.ts";
 import { changePassphrase, KEYRING_NAME, reencryptKeyring } from "../engine/store/keyring.ts";
 import { readBackupFile, writeBackupFile } from "./backup-file.ts";
+import { createMark, RESTORE_MARK, type RestoreOptions } from "./restore-mark.ts";
 import { databaseFileOf, hasStore, lockDirectory, storeDirectoryOf } from "./service-directory.ts";
 
 /** A service's directory, or the PostgreSQL database that holds its store. Functions throw PostgresError for a database. */
 export type StoreLocation = string | { readonly databaseUrl: string };
+
+/** Stores a record in a PostgreSQL database, unless the database has no wallet. */
+const PUT_RECORD = `INSERT INTO wallet_service_records (name, bytes) SELECT $1, $2
+  WHERE EXISTS (SELECT FROM wallet_service_records) ON CONFLICT (name) DO UPDATE SET bytes = excluded.bytes`;
 
 /** Returns whether a directory or database contains a wallet service's store. */
 export async function walletServiceExists(location: StoreLocation): Promise<boolean> {
@@ -49,13 +55,39 @@ export async function backUpWalletService(location: StoreLocation, file: string)
  * immediately, regardless of the backup's age: the service catches up from the ledger, and does not repeat payments
  * that were sent with an idempotency key.
  *
- * @throws WalletServiceError `BackupDamaged`, `FolderTaken`, `InUse`
+ * @throws WalletServiceError `BackupDamaged`, `FolderTaken`, `InUse`, `InvalidArgument`
  */
-export async function restoreWalletService(file: string, location: StoreLocation): Promise<void> {
-  const records = rejectRetiredStore(readBackupFile(file));
-  if (typeof location === "string") return restoreDirectory(records, location);
+export async function restoreWalletService(
+  file: string,
+  location: StoreLocation,
+  options: RestoreOptions = {},
+): Promise<void> {
+  const mark = createMark(options);
+  async function* listRecords() {
+    for await (const record of rejectRetiredStore(readBackupFile(file)))
+      if (record.name !== RESTORE_MARK) yield record;
+    yield mark;
+  }
+  if (typeof location === "string") return restoreDirectory(listRecords(), location);
   await using database = new WalletDatabase(location.databaseUrl);
-  await fillDatabase(database, records);
+  await fillDatabase(database, listRecords());
+}
+
+/**
+ * Marks a store as restored by other means, such as a copied directory or a database dump. It takes effect when a
+ * service next starts, and replaces the transaction lifetime of an earlier restore.
+ *
+ * @throws WalletServiceError `FolderEmpty`, `InvalidArgument`
+ */
+export async function markWalletServiceRestored(
+  location: StoreLocation,
+  options: RestoreOptions = {},
+): Promise<void> {
+  const { name, bytes } = createMark(options);
+  await requireStore(location);
+  if (typeof location === "string") return useStore(location, (store) => store.update(name, () => bytes));
+  await using database = new WalletDatabase(location.databaseUrl);
+  await database.use("write", (session) => session.query(PUT_RECORD, [name, bytes]));
 }
 
 /** Writes the records to LMDB, where `openEngine` can use them too. The service moves them to SQLite when it starts. */
@@ -89,22 +121,18 @@ export async function changeWalletServicePassphrase(
   next: string,
 ): Promise<void> {
   await requireStore(location);
-  if (typeof location !== "string") {
-    await using database = new WalletDatabase(location.databaseUrl);
-    // This write needs no lease, because the master key stays the same and no other record changes.
-    const keyring = await reencryptKeyring(await database.get(KEYRING_NAME), current, next);
-    await database.use("write", (session) =>
-      session.query("UPDATE wallet_service_records SET bytes = $2 WHERE name = $1", [KEYRING_NAME, keyring]),
-    );
-    return;
-  }
-  using connection = await openIfMigrated(location);
-  const store = connection ? new RecordStore(connection) : lmdbStore(storeDirectoryOf(location));
-  try {
-    await changePassphrase(store, current, next);
-  } finally {
-    await store.close();
-  }
+  if (typeof location === "string")
+    return useStore(location, (store) => changePassphrase(store, current, next));
+  await using database = new WalletDatabase(location.databaseUrl);
+  // This write needs no lease, because the master key stays the same and no other record changes.
+  const keyring = await reencryptKeyring(await database.get(KEYRING_NAME), current, next);
+  await database.use("write", (session) => session.query(PUT_RECORD, [KEYRING_NAME, keyring]));
+}
+
+async function useStore(directory: string, use: (store: Store) => Promise<unknown>): Promise<void> {
+  using connection = await openIfMigrated(directory);
+  const store = connection ? new RecordStore(connection) : lmdbStore(storeDirectoryOf(directory));
+  await use(store).finally(() => store.close());
 }
 
 /**
@@ -113,16 +141,20 @@ export async function changeWalletServicePassphrase(
  * @returns False if no service has reported lost writes.
  * @throws WalletServiceError `StoreTooNew`; PostgresError
  */
-export async function acceptLostWrites(databaseUrl: string): Promise<boolean> {
+export async function acceptLostWrites(databaseUrl: string, options: RestoreOptions = {}): Promise<boolean> {
+  const { name, bytes } = createMark(options);
   await using database = new WalletDatabase(databaseUrl);
   if (!(await database.hasTables())) return false;
-  const accepted = await database.use("write", (session) =>
-    session.query(
-      `WITH accepted AS (UPDATE wallet_service_terms SET state = 'accepted' WHERE state = 'lost')
+  return await database.use("write", (session) =>
+    session.transaction(async (queries) => {
+      const accepted = await queries.query(
+        `WITH accepted AS (UPDATE wallet_service_terms SET state = 'accepted' WHERE state = 'lost')
        UPDATE wallet_service_lease SET has_lost_writes = false WHERE has_lost_writes RETURNING 1`,
-    ),
+      );
+      if (accepted.length > 0) await queries.query(PUT_RECORD, [name, bytes]);
+      return accepted.length > 0;
+    }),
   );
-  return accepted.length > 0;
 }
 
 /** Opens a directory's database, or returns undefined if its records are still in LMDB. */

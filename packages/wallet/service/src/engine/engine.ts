@@ -304,10 +304,10 @@ export interface ServiceAccount extends AccountLists {
   acceptSigned(logId: string, tx: Tx): Promise<TransactionLog>;
   /**
    * Submits a built transaction, and resolves when a node has accepted it. Repeating the call never pays twice. If
-   * the payment was already made, nothing is sent.
+   * the transaction has already landed, nothing is sent.
    *
-   * @throws WalletServiceError `TransactionLogNotFound`, `TransactionFailed`, `InvalidArgument`. An error from this method
-   * or from `pay` has `data.outcome` set to `unknown` if one of the payment's transactions was sent and may still land.
+   * @throws WalletServiceError `TransactionLogNotFound`, `TransactionFailed`, `TransactionSuperseded`, `InvalidArgument`.
+   * An error from this method or from `pay` has `data.outcome` set to `unknown` if the payment may be made nevertheless.
    */
   submit(logId: string, options?: SubmitOptions): Promise<TransactionLog>;
   /**

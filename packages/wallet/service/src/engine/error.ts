@@ -21,6 +21,8 @@ export type WalletServiceErrorCode =
   | "NotSynced"
   /** The transaction has failed permanently. Build a new one. */
   | "TransactionFailed"
+  /** The transaction cannot land, but another one has made its payment or may still make it. Do not pay again. */
+  | "TransactionSuperseded"
   /** The caller's deadline passed. Unless `data.outcome` is `unknown`, nothing was sent and nothing will be. */
   | "DeadlineExceeded"
   /** The cursor is malformed, or resuming from it would skip or repeat events. */

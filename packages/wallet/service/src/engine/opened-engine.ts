@@ -43,7 +43,7 @@ import type {
 import { WalletServiceError } from "./error.ts";
 import type { HardwareWallet } from "./hardware-wallet.ts";
 import type { LedgerReads } from "./ledger-reads.ts";
-import { PaymentHolds } from "./payments/payment-holds.ts";
+import { FailureFinality } from "./payments/failure-finality.ts";
 import { storeOutcomes } from "./payments/removed-payments.ts";
 import { type AccountKeys, type AccountRecord, keysOf, storedKeys } from "./store/account-record.ts";
 import { openAuditEntries } from "./store/audit-entries.ts";
@@ -115,8 +115,8 @@ export class OpenedEngine extends EngineListMethods implements WalletEngine {
     };
     const writer = new TableWriter<Update>(connection, onFailure);
     const feed = new DepositFeed({ connection, tables, writer }, lastCursor, () => this.syncStatus.isSynced);
-    // A call that stores no transaction changes no log, so listeners would never see the failure that it has hidden.
-    const holds = new PaymentHolds(({ accountId, idempotencyKey }) => {
+    const findAccount = (id: string) => accounts.get(id)?.opened;
+    const finality = new FailureFinality(options, findAccount, ({ accountId, idempotencyKey }) => {
       this.reads
         .findPaymentLog(accountId, idempotencyKey)
         .then((log) => {
@@ -125,7 +125,7 @@ export class OpenedEngine extends EngineListMethods implements WalletEngine {
         .catch(onFailure);
     });
     const queries = new Queries({
-      holds,
+      finality,
       tables,
       feed,
       accounts,
@@ -146,7 +146,7 @@ export class OpenedEngine extends EngineListMethods implements WalletEngine {
       ...options,
       writer,
       queries,
-      holds,
+      finality,
       openWallet: (wallet) =>
         options.openWallet({ ...wallet, store: walletStore, knownBlockCount: () => this.heights.network }),
       heights: () => this.heights,
@@ -170,12 +170,14 @@ export class OpenedEngine extends EngineListMethods implements WalletEngine {
       accounts,
       feed,
       context: this.#context,
-      onSynced: (account) =>
+      onSynced: (account) => {
+        finality.reportFinal(account.id);
         void Promise.all([
           merging.run(account, signal),
           pool.refill(account, signal),
           this.#balanceChecks.run(account),
-        ]).catch(onFailure),
+        ]).catch(onFailure);
+      },
       emit: (event) => this.#emit(event),
     });
   }
@@ -265,13 +267,13 @@ export class OpenedEngine extends EngineListMethods implements WalletEngine {
       this.#admitted.remove(account);
       this.#follower.activate(id);
       await account.opened.close();
-      await storeOutcomes(this.#options, this.#context.queries.logs, account.opened);
+      await storeOutcomes(this.#context, this.#context.queries.logs, account.opened);
       await this.#erase(id);
     });
   }
 
   holdPayment(payment: PaymentHold): Disposable {
-    return this.#context.holds.add(payment);
+    return this.#context.finality.hold(payment);
   }
 
   async transaction(logId: string): Promise<Tx | undefined> {
@@ -406,13 +408,7 @@ export class OpenedEngine extends EngineListMethods implements WalletEngine {
       tables.outputs,
       tables.unclassified,
     ]);
-    await connection.transact(function* () {
-      const stored = yield* tables.accounts.find({ key: account });
-      yield* tables.accounts.remove(
-        "",
-        stored.map(({ key }) => key),
-      );
-    });
+    await connection.transact(() => tables.accounts.remove("", [account]));
     await removeRows(connection, account, [tables.migrated, tables.addresses, tables.payments]);
     this.#balanceChecks.forget(account);
   }

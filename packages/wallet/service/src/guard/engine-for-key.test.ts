@@ -536,8 +536,8 @@ test.each(["here", "elsewhere"])(
     await eventually(() => expect(restored.engine.transactionLogs().filter(isOpen)).toEqual([]));
     expect(restored.engine.transactionLog(log.id).status).toBe("succeeded");
     expect(restored.engine.transactionLogs()).toMatchObject([{ status: "succeeded" }]);
-    expect(await submitTransaction(restored.engine, { tx: tx!, payees })).toMatchObject({
-      status: "succeeded",
+    await expect(submitTransaction(restored.engine, { tx: tx!, payees })).rejects.toMatchObject({
+      code: "TransactionSuperseded",
     });
   },
 );
@@ -551,7 +551,10 @@ test("a log is not failed while a saved proposal with the same payee output can 
   await restored.account.build({ ...withdrawal, tombstoneBlock: 3n });
   network.append([]);
   const own = { accountId: log.accountId, idempotencyKey: "1" };
-  await eventually(() => expect(restored.engine.transactionLogs(own)).toMatchObject([{ status: "failed" }]));
+  await expect
+    .poll(() => restored.engine.reads.findPaymentLog(log.accountId, "1"))
+    .toMatchObject({ status: "failed" });
+  expect(restored.engine.transactionLogs(own)).toMatchObject([{ status: "pending" }]);
   expect(restored.engine.transactionLog(log.id).status).toBe("pending");
   expect(await submitTransaction(restored.engine, { tx: tx!, payees })).toMatchObject({ id: log.id });
   network.append(tx!.prefix.outputs, keyImagesOf(tx!.signature));

@@ -17,7 +17,7 @@ import { MigratedRows } from "../../takeover/migrated-rows.ts";
 import { AccountDeposits } from "../deposits/account-deposits.ts";
 import type { EngineHeights, RecoveryProgress } from "../engine.ts";
 import type { HardwareWallet } from "../hardware-wallet.ts";
-import { InheritedPayments } from "../payments/inherited-payments.ts";
+import type { FailureFinality } from "../payments/failure-finality.ts";
 import type { AccountKeys } from "../store/account-record.ts";
 import type { Totals } from "../store/tables.ts";
 import { AccountIndex, type Update } from "../views/account-index.ts";
@@ -46,6 +46,7 @@ export interface AccountContext extends RebuildContext {
     >,
   ) => Promise<OpenWallet>;
   readonly records: EngineRecords;
+  readonly finality: FailureFinality;
   readonly hardwareWallet: HardwareWallet;
   readonly clock: Clock;
   readonly heights: () => EngineHeights;
@@ -86,7 +87,8 @@ export class AccountWallet {
   readonly deposits: AccountDeposits;
   readonly payments: PaymentIndexer;
   readonly #context: AccountContext;
-  readonly #inherited: InheritedPayments;
+  /** The logs that were pending when the account was opened. The first complete sync clears them. */
+  #inherited: LogRecord[] = [];
   readonly #syncs = new TaskQueue();
   readonly #recoveries = new TaskQueue();
   #recoveryProgress: RecoveryProgress | undefined;
@@ -96,12 +98,10 @@ export class AccountWallet {
   /** The updates that wait for a rebuild of the account's rows, which they would otherwise precede. */
   #deferred: Update[] | undefined = [];
   #needsSync = true;
-  /** The wallet's block count when the last `sync` finished. */
+  /** The wallet's block count when the last `sync` finished, or undefined until one has reached the network's. */
   #settledCount: BlockCount | undefined;
   /** The number of `lookAt` calls so far, by which a sync detects calls that were made while it was running. */
   #lookups = 0;
-  /** Whether the account has been synced with the network since it was opened. Until then, its store may be outdated. */
-  #isCurrent = false;
   /** The hex public keys of the unverified outputs that have not been looked up among the migrated key images. */
   readonly #unverified = new Set<string>();
 
@@ -109,7 +109,6 @@ export class AccountWallet {
     this.owner = owner;
     this.wallet = wallet;
     this.#context = context;
-    this.#inherited = new InheritedPayments(context.records, owner.id, wallet);
     this.deposits = new AccountDeposits(owner);
     this.index = new AccountIndex(
       owner,
@@ -213,15 +212,8 @@ export class AccountWallet {
     for (const { txOut } of this.txos.unverified) this.#unverified.add(bytesToHex(txOut.publicKey));
   }
 
-  /** Returns whether a payment's log may be outdated, because of an unindexed change or a restored backup. */
-  mayRevise(idempotencyKey: string): boolean {
-    const state = this.payments.findUnindexed(idempotencyKey)?.status.state ?? "void";
-    return !this.#isCurrent || state !== "void" || this.#inherited.mayLand(idempotencyKey);
-  }
-
-  /** Returns the idempotency keys for which `mayRevise` can be true, or undefined if it is true for every key. */
-  listRevisable(): readonly string[] | undefined {
-    return this.#isCurrent ? [...this.payments.unindexedKeys, ...this.#inherited.keys] : undefined;
+  get settledCount(): BlockCount | undefined {
+    return this.#settledCount;
   }
 
   /** Starts tracking these subaddresses. Earlier payments to them are found no later than the next sync. */
@@ -256,12 +248,13 @@ export class AccountWallet {
       await this.payments.retryAll(this.#context.onFailure);
       await this.#context.writer.flush();
       if (this.index.totals.hasExternalSpend) await this.#reconcileFailures();
-      if (!this.#isCurrent && blockCount >= target) {
-        await this.#inherited.check();
-        this.#isCurrent = true;
+      if (this.#settledCount === undefined) {
+        if (blockCount < target) return;
+        await this.#context.finality.setHorizons(blockCount, await Array.fromAsync(this.#listOvertaken()));
+        this.#inherited = [];
       }
       this.#settledCount = blockCount;
-      this.#needsSync = this.#lookups !== lookups || !this.#isCurrent;
+      this.#needsSync = this.#lookups !== lookups;
     });
   }
 
@@ -360,7 +353,7 @@ export class AccountWallet {
       });
     for (const status of ["built", "signed", "pending"]) {
       for await (const log of this.#listLogs(status)) {
-        if (status === "pending") this.#inherited.add(log);
+        if (status === "pending") this.#inherited.push(log);
         if (!open.has(log.idempotencyKey)) await reindex(log.idempotencyKey);
       }
     }
@@ -379,6 +372,13 @@ export class AccountWallet {
     }
     if (this.wallet.blockCount === blockCount) this.index.add({ totals: { hasExternalSpend: false } });
     await this.#context.writer.flush();
+  }
+
+  async *#listOvertaken(): AsyncIterable<LogRecord> {
+    for (const log of this.#inherited) {
+      const status = (await this.wallet.payment(log.idempotencyKey))?.status;
+      if (status?.state === "void" && status.reason === "inputSpent") yield log;
+    }
   }
 
   #listLogs(status: string): AsyncIterable<LogRecord> {

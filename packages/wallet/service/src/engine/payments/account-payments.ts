@@ -14,6 +14,7 @@ import { AccountListMethods, type ListSource } from "../../compat/sync-lists.ts"
 import type { Read } from "../../database/program.ts";
 import type { AccountContext, AccountWallet } from "../accounts/account-wallet.ts";
 import { walletOrderOf } from "../accounts/order-options.ts";
+import { txoIdOf } from "../accounts/txo-id.ts";
 import type {
   BuiltTransaction,
   ClaimOptions,
@@ -35,7 +36,6 @@ import { receivedTxo } from "../views/txo-views.ts";
 import { findAttempt } from "./find-payment.ts";
 import { toNotSynced } from "./not-synced.ts";
 import { findOwnOutputs, type Movement, readOutflow, type Spender } from "./outflow.ts";
-import type { PaymentHolds } from "./payment-holds.ts";
 import {
   generatedKey,
   isKeyOfClaim,
@@ -56,7 +56,6 @@ const SENT_STATES: ReadonlySet<string> = new Set(["underWay", "refused", "abando
 
 export interface PaymentsContext extends AccountContext {
   readonly queries: Queries;
-  readonly holds: PaymentHolds;
   /** Splits an account's outputs if its pool is short. It never throws. */
   readonly refillPool: (accountId: string) => Promise<void>;
 }
@@ -151,7 +150,7 @@ export abstract class AccountPayments extends AccountListMethods implements Spen
     }
     // Another transaction may have created the same payee outputs, or may still create them.
     const show = ({ id }: TransactionLog) => this.#read((queries) => queries.transactionLog(id));
-    const shown = await show(log);
+    let shown = await show(log);
     if (shown.status === "failed") {
       throw new WalletServiceError(
         "TransactionFailed",
@@ -159,17 +158,37 @@ export abstract class AccountPayments extends AccountListMethods implements Spen
         { data: { id: logId } },
       );
     }
-    if (shown.status === "succeeded" || payment?.status.state === "void") return shown;
     const attempt = found?.attempt ?? payment?.attempts.find(({ id }) => id === payment.txHash);
-    if (payment === undefined || attempt === undefined) {
-      throw new SdkError(
-        payment ? "SpendKeyNeeded" : "UnknownPayment",
-        "this log has no signed transaction; submit the signed transaction itself",
-      );
+    try {
+      if (shown.status !== "succeeded") {
+        if (payment?.status.state === "void" || attempt?.state === "failed") throw superseded(shown);
+        if (payment === undefined || attempt === undefined) {
+          throw new SdkError(
+            payment ? "SpendKeyNeeded" : "UnknownPayment",
+            "this log has no signed transaction; submit the signed transaction itself",
+          );
+        }
+        shown = await show(await this.#send(log, payment, attempt, options));
+      }
+      if (shown.status === "succeeded" && options.tx && !(await this.#hasLanded(options.tx, shown)))
+        throw superseded(shown);
+      return shown;
+    } catch (error) {
+      if (shown.status === "succeeded" || shown.status === "pending") throw toUnknownOutcome(error, shown);
+      return this.#reportFailure(error, idempotencyKey);
     }
-    return this.#send(log, payment, attempt, options)
-      .then(show)
-      .catch((error: unknown) => this.#reportFailure(error, idempotencyKey));
+  }
+
+  /** Returns whether a succeeded log was paid by this transaction, and not by an equivalent one. */
+  async #hasLanded(tx: Tx, { outputs, finalizedBlockIndex }: TransactionLog): Promise<boolean> {
+    const found = await findAttempt(this.opened.wallet, tx);
+    if (found?.attempt?.state === "paid") return true;
+    const ids = new Set(tx.prefix.outputs.map((txOut) => txoIdOf(txOut)));
+    // A migrated log has no payment, and its outputs are those that landed.
+    if (found === undefined || finalizedBlockIndex === undefined)
+      return outputs.every(({ txoId }) => ids.has(txoId));
+    const block = await this.#context.ledger.blockOutputs(finalizedBlockIndex);
+    return block.outputs.filter((txOut) => ids.has(txoIdOf(txOut))).length === ids.size;
   }
 
   /** Sends exactly one attempt of a payment, even if the payment is rebuilt in the meantime. */
@@ -199,7 +218,10 @@ export abstract class AccountPayments extends AccountListMethods implements Spen
   async #reportFailure(error: unknown, idempotencyKey: string): Promise<never> {
     if (error instanceof SdkError && CONFLICT_ERRORS.has(error.code)) throw error;
     const maySucceed = await this.opened.wallet.payment(idempotencyKey).then(
-      (payment) => SENT_STATES.has(payment?.status.state ?? ""),
+      (payment) =>
+        payment?.status.state === "void"
+          ? !this.#context.finality.isPastHorizon(this.opened, idempotencyKey)
+          : SENT_STATES.has(payment?.status.state ?? ""),
       // An unreadable journal does not show that nothing was sent.
       () => true,
     );
@@ -402,7 +424,7 @@ export abstract class AccountPayments extends AccountListMethods implements Spen
   /** Hides a payment's failure during a call that may retry it. A call without a key starts a new payment. */
   #hold(idempotencyKey: string | undefined): Disposable | undefined {
     if (idempotencyKey === undefined) return undefined;
-    return this.#context.holds.add({ accountId: this.id, idempotencyKey });
+    return this.#context.finality.hold({ accountId: this.id, idempotencyKey });
   }
 
   #read<T>(start: (queries: Queries) => Read<T>): Promise<T> {
@@ -456,7 +478,7 @@ export abstract class AccountPayments extends AccountListMethods implements Spen
         return await this.#context.hardwareWallet.withSigning(this.id, () => this.#logged(...step));
       } catch (error) {
         const isBehind = error instanceof WalletServiceError && error.code === "NotSynced";
-        if (!isBehind && !isAboutFunds(error)) throw error;
+        if (!isBehind && !(error instanceof SdkError && FUNDS_ERRORS.has(error.code))) throw error;
         // Coin selection skips outputs without key images, such as the change that this payment waited for. Retry if
         // this call or a concurrent one has imported key images since the attempt started.
         await this.syncWithHardwareWallet();
@@ -471,8 +493,10 @@ export function canSign(account: Pick<ServiceAccount, "kind" | "isManagedByHardw
   return account.kind === "full" || account.isManagedByHardwareWallet;
 }
 
-function isAboutFunds(error: unknown): error is SdkError {
-  return error instanceof SdkError && FUNDS_ERRORS.has(error.code);
+function superseded({ id, status }: TransactionLog): WalletServiceError {
+  const outcome = status === "succeeded" ? "has made" : "may still make";
+  const message = `this transaction cannot enter the ledger, but another one ${outcome} its payment`;
+  return new WalletServiceError("TransactionSuperseded", message, { data: { id } });
 }
 
 function viewOnly(): WalletServiceError {

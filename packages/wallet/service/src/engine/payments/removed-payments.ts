@@ -4,9 +4,9 @@
  */
 import { bytesToHex } from "@mobilecoin-ts/crypto";
 import type { OpenWallet } from "@mobilecoin-ts/sdk";
-import { type Connection, read, stream } from "../../database/program.ts";
+import { read, stream } from "../../database/program.ts";
 import type { EngineRecords } from "../../records/stored-value.ts";
-import type { AccountWallet } from "../accounts/account-wallet.ts";
+import type { AccountContext, AccountWallet } from "../accounts/account-wallet.ts";
 import type { LogIndex } from "../views/log-index.ts";
 import type { LogRecord } from "../views/log-record.ts";
 import { isKeyOfTransaction } from "./payment-ids.ts";
@@ -18,12 +18,14 @@ const OUTCOMES = ["failed", "pending", "succeeded"] as const;
 
 /** Stores the outcomes that the ledger would misreport for an account's payments. */
 export async function storeOutcomes(
-  { connection, records }: { readonly connection: Connection; readonly records: EngineRecords },
+  { connection, records, finality }: AccountContext,
   logs: LogIndex,
-  { owner, wallet }: AccountWallet,
+  account: AccountWallet,
 ): Promise<void> {
+  const { owner, wallet } = account;
   for await (const log of stream(connection, logs.listByStatus(owner.id))) {
-    const { status } = (log.status === "failed" && (await read(connection, logs.show(log.id)))) || log;
+    let { status } = (log.status === "failed" && (await read(connection, logs.show(log.id)))) || log;
+    if (status === "failed" && !finality.isPastHorizon(account, log.idempotencyKey)) status = "pending";
     if (status !== "failed" && status === log.status && (await hasOneTransaction(wallet, log))) continue;
     const outcome = OUTCOMES.indexOf(status === "failed" || status === "succeeded" ? status : "pending");
     for (const name of [...log.otherIds, ...log.outputs.map(({ txOut }) => bytesToHex(txOut.publicKey))]) {

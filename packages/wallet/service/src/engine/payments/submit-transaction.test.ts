@@ -82,6 +82,28 @@ describe("a submitted transaction", () => {
     expect(network.proposed).not.toContainEqual(older.tx);
   });
 
+  test.each(["the same", "a restored"])(
+    "is rejected if it has expired, and %s service has its retry",
+    async (kind) => {
+      const original = await openService();
+      const { engine, paid } = kind === "the same" ? original : await openService();
+      network.fate = "forgotten";
+      const expired = await original.build({ tombstoneBlock: engine.heights.network + 1n });
+      await submitTransaction(engine, expired);
+      network.append([]);
+      for (const each of [engine, original.engine]) await synced(each, network);
+      const retry = await original.build();
+      await submitTransaction(engine, retry);
+      const rejection = { code: "TransactionSuperseded", data: { outcome: "unknown" } };
+      await expect(submitTransaction(engine, expired)).rejects.toMatchObject(rejection);
+      network.fate = "appended";
+      await network.propose(retry.tx);
+      await paid(retry.id);
+      await expect(submitTransaction(engine, expired)).rejects.toMatchObject(rejection);
+      expect(await submitTransaction(engine, retry)).toMatchObject({ status: "succeeded" });
+    },
+  );
+
   test("is authorized with its own fee", async () => {
     const { account, build } = await openService();
     const { id, tx } = await build({ fee: mob(40n * MOB) });

@@ -22,8 +22,8 @@ import type {
   UncertainDeposit,
 } from "../engine.ts";
 import { WalletServiceError } from "../error.ts";
+import type { FailureFinality } from "../payments/failure-finality.ts";
 import { readOutflow } from "../payments/outflow.ts";
-import type { PaymentHolds } from "../payments/payment-holds.ts";
 import type { StoredDeposit, Tables } from "../store/tables.ts";
 import { LogIndex, type UnconfirmedFailures } from "./log-index.ts";
 import { type LogRecord, transactionLogOf } from "./log-record.ts";
@@ -40,7 +40,7 @@ const UNCERTAIN_CURSOR = /^uncertain-(\d{1,20})$/;
 export interface QueryContext {
   readonly tables: Tables;
   readonly feed: DepositFeed;
-  readonly holds: PaymentHolds;
+  readonly finality: FailureFinality;
   /** The accounts by id, in the order in which they were added. */
   readonly accounts: ReadonlyMap<string, OpenedAccount>;
   /** Returns the transaction fee for each token, keyed by token id. */
@@ -201,7 +201,9 @@ export class Queries {
         ? min === undefined && max === undefined
         : (min ?? block) <= block && block <= (max ?? block);
     for (const id of accountId === undefined ? this.#context.accounts.keys() : [accountId]) {
-      const log = yield* this.findPaymentLog(id, idempotencyKey);
+      let log = yield* this.findPaymentLog(id, idempotencyKey);
+      // Another transaction may have created the same payee outputs, or may still create them.
+      if (log?.status === "failed") log = { ...(yield* this.transactionLog(log.id)), idempotencyKey };
       if (matches(log) && isInRange(log)) yield { page: window.take([log]) };
     }
   }
@@ -229,12 +231,9 @@ export class Queries {
     });
   }
 
-  /** Converts a stored log. A failure is reported only if the account's wallet can vouch for it and no call may retry it. */
+  /** Converts a stored log. A failure is shown as pending until it is final. */
   describeLog(log: LogRecord): TransactionLog {
-    if (log.status !== "failed") return transactionLogOf(log);
-    const { accounts, holds } = this.#context;
-    const wallet = accounts.get(log.accountId)?.opened;
-    const isUnconfirmed = holds.hide(log) || wallet === undefined || wallet.mayRevise(log.idempotencyKey);
+    const isUnconfirmed = log.status === "failed" && !this.#context.finality.isFinal(log);
     return transactionLogOf(isUnconfirmed ? { ...log, status: "pending" } : log);
   }
 
@@ -282,18 +281,13 @@ export class Queries {
     return entries.map((entry) => depositOf(entry.record, entry.cursor, comments.get(entry) ?? ""));
   }
 
-  /** Finds the failed logs that `describeLog` shows as pending. Before an account's first sync, any of them may be. */
+  /** Finds the failed logs that `describeLog` shows as pending. */
   *#findUnconfirmed(accountId: string | undefined): Read<UnconfirmedFailures> {
-    const { accounts, holds } = this.#context;
+    const { accounts, finality } = this.#context;
     const includes = (log: LogRecord) => this.describeLog(log).status === "pending";
     const ids = accountId === undefined ? [...accounts.keys()] : [accountId];
-    const payments = [...holds.payments];
-    for (const id of ids) {
-      const revisable = accounts.get(id)?.opened.listRevisable();
-      if (revisable === undefined) return { keys: undefined, includes };
-      for (const idempotencyKey of revisable) payments.push({ accountId: id, idempotencyKey });
-    }
-    return { keys: yield* this.logs.findFailedKeys(payments, ids), includes };
+    const payments = finality.listCandidates(ids);
+    return { keys: payments && (yield* this.logs.findFailedKeys(payments, ids)), includes };
   }
 
   *#describeReceived(found: readonly AccountTxo[]): Read<readonly Txo[]> {
