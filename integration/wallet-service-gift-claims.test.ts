@@ -1,12 +1,22 @@
 import { AccountKey, encodePrintable, mnemonicFromEntropy } from "@mobilecoin-ts/account";
-import { memoryStore } from "@mobilecoin-ts/sdk";
+import { memoryStore, type Store } from "@mobilecoin-ts/sdk";
 import { openEngine } from "@mobilecoin-ts/wallet-service";
 import { describe, expect, test, vi } from "vitest";
 import { MemoryFogNetwork } from "../packages/wallet/sdk/src/testing/memory-fog-network.ts";
+import { keyOfClaim } from "../packages/wallet/service/src/engine/payments/payment-ids.ts";
 import { claimGift } from "../packages/wallet/service/src/json-rpc/v1/claim-gift.ts";
 import { FEE, MOB, synced } from "../packages/wallet/service/src/testing/test-engine.ts";
 
 const NO_DEADLINE = Number.POSITIVE_INFINITY;
+
+async function backUp(store: Store): Promise<Store> {
+  const copy = memoryStore();
+  for (const name of await store.names("")) {
+    const value = await store.get(name);
+    await copy.update(name, () => value);
+  }
+  return copy;
+}
 
 // The tests run concurrently, because a claim is resubmitted only after several seconds.
 describe.concurrent.each(["a ledger", "Fog"])("a gift claim over %s", (backEnd) => {
@@ -23,7 +33,9 @@ describe.concurrent.each(["a ledger", "Fog"])("a gift claim over %s", (backEnd) 
     };
 
     async function openService(store = memoryStore()) {
+      const shutdown = new AbortController();
       const engine = await openEngine({
+        shutdown: shutdown.signal,
         store,
         passphrase: "correct horse",
         scryptCostLog2: 4,
@@ -35,7 +47,7 @@ describe.concurrent.each(["a ledger", "Fog"])("a gift claim over %s", (backEnd) 
         engine.accounts[0] ?? (await engine.importAccount({ accountKey: AccountKey.random(undefined, fog) }));
       await synced(engine, network);
       const claim = (waitMs = NO_DEADLINE) => claimGift(engine, account, code, undefined, waitMs);
-      return { engine, account, claim, [Symbol.asyncDispose]: () => engine.close() };
+      return { engine, account, claim, shutdown, [Symbol.asyncDispose]: () => engine.close() };
     }
     return { network, code, propose, proposed, openService };
   }
@@ -73,6 +85,58 @@ describe.concurrent.each(["a ledger", "Fog"])("a gift claim over %s", (backEnd) 
       { txoId, amount: { value: MOB - 2n * FEE } },
     ]);
     expect(service.account.nextSubaddressIndex).toBe(3n);
+  });
+
+  test("has an unknown outcome at shutdown, and a restored log describes the replacement", async () => {
+    const { network, code, proposed, openService } = await fundGift();
+    const store = memoryStore();
+    network.fate = "forgotten";
+    {
+      await using service = await openService(store);
+      const claiming = service.claim();
+      await proposed();
+      service.shutdown.abort();
+      await expect(claiming).rejects.toMatchObject({ retryable: true, data: { outcome: "unknown" } });
+    }
+    const backup = await backUp(store);
+    network.minimumFees = new Map([[0n, 2n * FEE]]);
+    network.fate = "appended";
+    await using original = await openService(store);
+    const txoId = await original.claim();
+    await using restored = await openService(backup);
+    await expect(restored.claim()).rejects.toMatchObject({ data: { outcome: "paid", txoId } });
+    expect(await restored.engine.reads.findPaymentLog(restored.account.id, keyOfClaim(code))).toMatchObject({
+      status: "succeeded",
+      fee: { value: 2n * FEE },
+      outputs: [{ amount: { value: MOB - 2n * FEE } }],
+    });
+  });
+
+  test("regains its address after a restore, and a payment from it regains its fee", async () => {
+    const { openService } = await fundGift();
+    const store = memoryStore();
+    await (await openService(store)).engine.close();
+    const backup = await backUp(store);
+    await using original = await openService(store);
+    await original.account.assignAddress("customer");
+    const txoId = await original.claim();
+    const payees = [{ to: AccountKey.random().defaultSubaddress, amount: { value: FEE, tokenId: 0n } }];
+    const order = { payees, idempotencyKey: "withdrawal" };
+    await original.account.pay(order);
+
+    await using restored = await openService(backup);
+    const { account, engine } = restored;
+    await expect(restored.claim()).rejects.toThrow("assign the addresses below index 3");
+    expect(await account.assignAddress("customer")).toMatchObject({ subaddressIndex: 2n });
+    await expect(restored.claim()).rejects.toMatchObject({ data: { outcome: "paid", txoId } });
+    await expect(restored.claim()).rejects.toMatchObject({ data: { outcome: "paid", txoId } });
+    expect(await engine.reads.address(account.id, 3n)).toMatchObject({ comment: '{"gift_code_memo":""}' });
+    expect(account.nextSubaddressIndex).toBe(4n);
+    await account.pay(order);
+    expect(await engine.reads.findPaymentLog(account.id, order.idempotencyKey)).toMatchObject({
+      status: "succeeded",
+      fee: { value: FEE },
+    });
   });
 
   test.each(["its own", "an external"])("to %s address fails if a competing claim wins", async (kind) => {

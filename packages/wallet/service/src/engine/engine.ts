@@ -102,6 +102,8 @@ export interface WalletEngine extends EngineLists, AsyncDisposable {
   readonly records: Pick<SealedStore, "get" | "update">;
   /** The entries of the guard's audit log. They are encrypted and backed up like `records`. */
   readonly audit: AuditEntries;
+  /** Aborts when the engine is about to close. Calls that wait for the ledger must then respond. */
+  readonly shutdown?: AbortSignal | undefined;
 
   /**
    * The cursor at the end of the feed. Resuming from it returns only future deposits. Undefined while the feed is

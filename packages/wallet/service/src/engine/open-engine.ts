@@ -127,6 +127,7 @@ export async function openEngineOn(
       options.watcher,
     ),
     hardwareWallet: new HardwareWallet(options.connectLedgerDevice, options.shutdown),
+    shutdown: options.shutdown,
     clock,
     pollInterval: options.pollInterval ?? ("openAccount" in network ? 1_000 : 200),
     // Each account's wallet keeps its own records in the same store.

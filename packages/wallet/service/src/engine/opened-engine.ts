@@ -79,6 +79,7 @@ export interface OpenedEngineOptions
     options: Parameters<AccountContext["openWallet"]>[0] & Pick<Required<OpenWalletOptions>, "store">,
   ) => Promise<OpenWallet>;
   readonly hardwareWallet: HardwareWallet;
+  readonly shutdown: AbortSignal | undefined;
   readonly merging: MergingLimits;
   readonly pool: PoolSizes;
   readonly logger: Logger;
@@ -293,6 +294,10 @@ export class OpenedEngine extends EngineListMethods implements WalletEngine {
 
   get network(): LedgerAccess | FogAccess {
     return this.#options.network;
+  }
+
+  get shutdown(): AbortSignal | undefined {
+    return this.#options.shutdown;
   }
 
   get records(): EngineRecords {

@@ -32,6 +32,7 @@ export function engineForKey(engine: WalletEngine, guard: PayoutGuard, payer: Pa
     ...forwardEngineLists(engine),
     reads: engine.reads,
     audit: engine.audit,
+    shutdown: engine.shutdown,
     get syncStatus() {
       return engine.syncStatus;
     },

@@ -42,7 +42,8 @@ export interface WalletService extends AsyncDisposable {
   readonly leaseLost: AbortSignal;
   /**
    * Stops accepting calls, waits for in-flight calls to finish and stores the state. Calls that are waiting for a
-   * Ledger device fail with `Closed`. Pending payments resume at the next start.
+   * Ledger device fail with `Closed`, and waiting gift claims report an unknown outcome.
+   * Pending payments resume at the next start.
    */
   close(): Promise<void>;
 }

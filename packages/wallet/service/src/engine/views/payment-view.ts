@@ -1,5 +1,5 @@
 /** Describes a payment in the SDK's journal as one of full-service's transaction logs. */
-import { CHANGE_SUBADDRESS, type PublicAddress } from "@mobilecoin-ts/account";
+import { CHANGE_SUBADDRESS, type PublicAddress, shortAddressHash } from "@mobilecoin-ts/account";
 import { blake2b256, bytesToHex, compareBytes, equalBytes, utf8 } from "@mobilecoin-ts/crypto";
 import { Point } from "@mobilecoin-ts/curve";
 import type {
@@ -11,9 +11,12 @@ import type {
 } from "@mobilecoin-ts/sdk";
 import {
   confirmationNumber,
+  decryptMemo,
   keyImagesOf,
+  parseMemo,
   recoverAmount,
   recoverSharedSecret,
+  recoverSubaddressSpendKey,
   TransactionError,
   type TxOut,
 } from "@mobilecoin-ts/transaction";
@@ -96,11 +99,13 @@ export function describePayment(
     inputs: spent.map(loggedInputOf),
     outputs: outputs.map((output) => loggedOutputOf(output, isAddressOf(owner, output.recipient))),
     change: change.map((output) => loggedOutputOf(output, true)),
-    fee: payment.fee ?? 0n,
+    fee: payment.fee ?? findLandedFee(owner, payment, txOuts ?? []) ?? 0n,
     feeTokenId: payment.tokenId,
     tombstoneBlockIndex: payment.tombstoneBlock,
   };
-  const isUndescribed = payment.purpose === "adopted" || (built === undefined && outputs.length === 0);
+  // Claims and merges have no payees, so any output that was found in the ledger describes the transaction.
+  const hasTransaction = built !== undefined || (txOuts !== undefined && own.length > 0);
+  const isUndescribed = payment.purpose === "adopted" || (!hasTransaction && outputs.length === 0);
   const details = isUndescribed && earlier ? earlier : described;
   // After a rescan, a view-only account cannot identify the inputs until it has their key images again.
   const hasLostInputs =
@@ -127,6 +132,40 @@ export function describePayment(
     isMerge: payment.purpose === "merge",
     isPaidByOther: status.state === "paid" && built === undefined,
   };
+}
+
+/** Returns the fee of a transaction that another store built, or undefined if its block's outputs do not determine it. */
+function findLandedFee(owner: AddressOwner, payment: Payment, block: readonly TxOut[]): bigint | undefined {
+  if (block.length === 0) return undefined;
+  const swept = payment.transactionOutputs.find(({ role }) => role === "proceeds" || role === "merged");
+  if (swept?.amount !== undefined) return payment.amount - swept.amount.value;
+  const change = addressOf(owner, payment.changeSubaddress ?? CHANGE_SUBADDRESS);
+  const payees = payment.recipients.map(shortAddressHash);
+  const fees = new Set<bigint>();
+  for (const { amount, memo, spendPublicKey } of openMemos(owner, block)) {
+    if (!equalBytes(spendPublicKey, change.spendPublicKey) || amount.tokenId !== payment.tokenId) continue;
+    if (!("recipientHash" in memo) || memo.totalOutlay - memo.fee !== payment.amount) continue;
+    if (payees.some((hash) => equalBytes(hash, memo.recipientHash))) fees.add(memo.fee);
+  }
+  return fees.size === 1 ? [...fees][0] : undefined;
+}
+
+/** Returns the outputs that the view key decrypts, each with its unauthenticated memo and its recipient's spend key. */
+export function openMemos(owner: Pick<AddressOwner, "keys">, txOuts: readonly TxOut[]) {
+  return txOuts.flatMap((txOut) => {
+    const opened = openWithViewKey(owner, txOut);
+    const targetKey = opened && Point.tryDecode(txOut.targetKey);
+    if (opened === undefined || targetKey === undefined) return [];
+    const { amount, sharedSecret } = opened;
+    const spendPublicKey = recoverSubaddressSpendKey(sharedSecret, targetKey).encode();
+    try {
+      return { txOut, amount, spendPublicKey, memo: parseMemo(decryptMemo(txOut.eMemo, sharedSecret)) };
+    } catch (error) {
+      // Any sender can write an invalid memo.
+      if (error instanceof TransactionError) return [];
+      throw error;
+    }
+  });
 }
 
 /** Returns full-service's id for a transaction with these payee outputs, which is the lowest public key in hex. */
@@ -167,7 +206,7 @@ export function builtOutputsOf(
 }
 
 /** Decrypts an output with the account's view key. Returns undefined if the output was created for a different key. */
-export function openWithViewKey({ keys }: AddressOwner, { maskedAmount, publicKey }: TxOut) {
+export function openWithViewKey({ keys }: Pick<AddressOwner, "keys">, { maskedAmount, publicKey }: TxOut) {
   if (maskedAmount === undefined) return undefined;
   const sharedSecret = recoverSharedSecret(keys.viewPrivateKey, Point.decode(publicKey));
   try {

@@ -27,6 +27,7 @@ import { paymentOf } from "../../mobilecoind/tx-proposal.ts";
 import type { UnspentTxOut } from "../../mobilecoind/unspent-tx-out.ts";
 import { findAssigned } from "../methods/addresses.ts";
 import { giftLabel, statusOfGift } from "./gift-status.ts";
+import { recoverClaim } from "./recover-claim.ts";
 
 /** How long a call waits for the ledger. It is below the 30 seconds after which many HTTP clients give up. */
 const WAIT_MS = 20_000;
@@ -84,11 +85,25 @@ async function payClaim(claim: Claim, account: ServiceAccount, address?: PublicA
   const ownerId = (address && (await engine.reads.findAddress(address)))?.accountId ?? account.id;
   const earlier = (await engine.reads.findPaymentLog(ownerId, key))?.outputs[0]?.recipient;
   if (state === "GiftCodeClaimed") {
-    if (earlier === undefined || !addressesEqual(earlier, address ?? earlier)) throw unavailable("claimed");
-    const { id: txoId, txOut } = await confirm(claim, ownerId);
-    throw new SdkError("GiftUnavailable", `your earlier claim received the gift, in output ${txoId}`, {
-      data: { state: "claimed", outcome: "paid", txoId, publicKey: bytesToHex(txOut.publicKey) },
-    });
+    const claimant = engine.account(ownerId);
+    const paid =
+      earlier ?? (await recoverClaim(engine, claimant, code, output, address))?.outputs[0]?.recipient;
+    if (paid === undefined || !addressesEqual(paid, address ?? paid)) throw unavailable("claimed");
+    // A restore can lose the assignment. Lower addresses are never skipped, because only the caller has their comments.
+    if (address === undefined && addressesEqual(paid, claimant.addressAt(claimant.nextSubaddressIndex)))
+      await claimant.assignAddress(giftLabel(payload));
+    const { id: txoId, txOut, subaddressIndex = DEFAULT_SUBADDRESS } = await confirm(claim, ownerId);
+    const advice =
+      address === undefined && subaddressIndex > claimant.nextSubaddressIndex
+        ? `; its address is unassigned, so assign the addresses below index ${subaddressIndex} and repeat the claim`
+        : "";
+    throw new SdkError(
+      "GiftUnavailable",
+      `your earlier claim received the gift, in output ${txoId}${advice}`,
+      {
+        data: { state: "claimed", outcome: "paid", txoId, publicKey: bytesToHex(txOut.publicKey) },
+      },
+    );
   }
 
   // A retry must not assign a second address.
@@ -134,7 +149,7 @@ async function findReceived({ reads }: WalletEngine, { publicKey }: Pick<TxOut, 
   return txo?.receivedBlockIndex === undefined ? undefined : txo;
 }
 
-/** Repeats `find` until it has a result, and returns that result. Its errors report an unknown outcome. */
+/** Repeats `find` until it has a result, and returns that result. Errors, timeouts and shutdown report an unknown outcome. */
 async function waitFor<T>({ engine, key, deadline }: Claim, find: () => Promise<T | undefined>): Promise<T> {
   let cause: unknown = new SdkError("OutcomeUnknown", "the claim is not confirmed yet", { retryable: true });
   do {
@@ -146,6 +161,7 @@ async function waitFor<T>({ engine, key, deadline }: Claim, find: () => Promise<
     } catch (error) {
       cause = error;
     }
+    if (engine.shutdown?.aborted) break;
     await pause(systemClock, POLL_MS, changed.signal);
   } while (cause instanceof CodedError && cause.retryable && systemClock.now() < deadline);
   throw toUnknownOutcome(cause, { idempotencyKey: key });
