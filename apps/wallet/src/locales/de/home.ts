@@ -1,6 +1,9 @@
 import type { Catalog } from "../catalog.ts";
 
-export const home: Pick<Catalog, "contacts" | "home" | "home/history" | "notifications" | "receive"> = {
+export const home: Pick<
+  Catalog,
+  "contacts" | "home" | "home/history" | "notifications" | "receive" | "settings/devices" | "settings/privacy"
+> = {
   contacts: {
     title: "Kontakte",
     add: "Kontakt hinzufügen",
@@ -376,5 +379,92 @@ export const home: Pick<Catalog, "contacts" | "home" | "home/history" | "notific
     offlineAdvice:
       "Der QR-Code funktioniert trotzdem. Neue Zahlungen erscheinen, sobald die Wallet wieder verbunden ist.",
     lagging: "Neue Zahlungen können verzögert erscheinen",
+  },
+  "settings/devices": {
+    title: "Andere Geräte",
+    intro:
+      "Du kannst dieselbe Wiederherstellungsphrase auf mehreren Geräten nutzen. Jedes davon hat vollen Zugriff auf das Guthaben des Kontos.",
+    detected: "Von einem anderen Gerät wurde Geld gesendet",
+    detectedText:
+      "Wenn du das nicht warst, hat jemand anderes deine Wiederherstellungsphrase. Erstelle sofort ein neues Konto und sende dein gesamtes Guthaben dorthin.",
+    sent: "Gesendet",
+    sentTo: (name) => `An ${name} gesendet`,
+    wasMe: "Das war ich",
+    wasNotMe: "Das war ich nicht",
+    none: "Keine Zahlungen von anderen Geräten erkannt",
+    detection: "So funktioniert die Erkennung",
+    detectionText:
+      "Diese Wallet merkt sich die Zahlungen, die sie sendet. Jede andere Zahlung seit dem Hinzufügen des Kontos muss von einem anderen Gerät stammen. Ob jemand dein Konto nur einsieht, kann die Wallet nicht erkennen.",
+    syncing: "Was zwischen Geräten synchronisiert wird",
+    syncedBalance: "Guthaben und Aktivitäten werden automatisch über die Blockchain synchronisiert.",
+    notSynced:
+      "Kontakte und Notizen werden nicht synchronisiert. Du kannst sie mit einer Backup-Datei übertragen.",
+    conflict:
+      "Wenn zwei Geräte gleichzeitig dieselben Coins ausgeben, wird eine Zahlung ausgeführt und die andere automatisch erneut versucht.",
+  },
+  "settings/privacy": {
+    title: "Datenschutzprotokoll",
+    intro:
+      "Hier siehst du, was Server und andere Personen erfahren können, wenn du die Wallet nutzt. Das Protokoll ist verschlüsselt und wird nur in diesem Browser gespeichert.",
+    simulated: "Dies ist ein Entwicklungsnetzwerk",
+    simulatedDetail:
+      "Es hat keine sicheren Enklaven. Der Betreiber kann daher alle Anfragen deiner Wallet mitlesen.",
+    empty: "Noch keine Einträge.",
+    clear: "Protokoll löschen",
+    clearTitle: "Protokoll löschen?",
+    clearDetail:
+      "Das Protokoll wird aus diesem Browser gelöscht. Was andere bereits erfahren haben, ändert sich dadurch nicht.",
+    cancel: "Abbrechen",
+    // These names have no article because they appear both as headings and after "Sichtbar für".
+    roles: {
+      fog: (host) => `Fog (${host})`,
+      node: (host) => `Node (${host})`,
+      reports: (host) => `Fog des Empfängers (${host})`,
+      server: (host) => host,
+      rates: (host) => host,
+      recipient: (_host) => "Empfänger",
+      ledger: (_host) => "Öffentlichkeit (Blockchain)",
+    },
+    giftSender: "Absender des Geschenks",
+    actions: {
+      sync: "Konto synchronisiert",
+      pay: "Zahlung gesendet",
+      createGift: "Geschenk erstellt",
+      inspectGift: "Geschenk geprüft",
+      claimGift: "Geschenk eingelöst",
+      cancelGift: "Geschenk storniert",
+      takeOffer: "Tauschangebot angenommen",
+      cancelOffer: "Tauschangebot storniert",
+      merge: "Guthaben gebündelt",
+      rates: "Kurs aktualisiert",
+    },
+    visibleTo: (names) => `Sichtbar für: ${names}`,
+    times: (times) => `${times}-mal`,
+    learned: "Sichtbar",
+    notLearned: "Nicht sichtbar",
+    facts: {
+      internetAddress: "Deine IP-Adresse und dein ungefährer Standort",
+      connectionTimes: "Wann und wie oft du dich verbindest",
+      rateTimes: "Wann und wie oft du Kurse abrufst",
+      paymentCount:
+        "Wie viele Zahlungen du seit der letzten Synchronisierung ungefähr erhalten hast (bis auf den Faktor 2 genau)",
+      thatYouPay: "Dass jemand mit deiner IP-Adresse eine Zahlung sendet",
+      ringMembers: "11 mögliche Coins für jeden Coin, den du ausgibst",
+      someonePays: "Dass jemand mit deiner IP-Adresse gleich an einen Nutzer dieses Servers zahlt",
+      amount: "Betrag und Zeitpunkt der Zahlung",
+      sender: "Deine Adresse, die dich als Absender ausweist",
+      transaction: "Dass es eine Zahlung gab, in welchem Block und mit welcher Gebühr",
+      giftClaimed: "Dass und wann das Geschenk eingelöst wurde",
+      site: "Die Website, über die du deine Wallet nutzt",
+      allRequests: "Welche Zahlungen dir gehören, da dieses Netzwerk keine sicheren Enklaven hat",
+      balance: "Dein Guthaben",
+      ownPayments: "Welche Zahlungen dir gehören",
+      payer: "Der Absender",
+      payee: "Der Empfänger",
+      amounts: "Sämtliche Beträge",
+      whichIsReal: "Welcher der 11 Coins dir gehört",
+      otherPayments: "Deine anderen Zahlungen",
+      accounts: "Sämtliche Angaben zu deinen Konten",
+    },
   },
 };

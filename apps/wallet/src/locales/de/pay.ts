@@ -2,58 +2,12 @@ import type { Catalog } from "../catalog.ts";
 
 export const pay: Pick<
   Catalog,
-  "gateway" | "ledger-device" | "pay" | "pay/amount" | "pay/gifts" | "pay/scan" | "pay/swaps" | "payments"
+  "gateway" | "pay" | "pay/amount" | "pay/gifts" | "pay/scan" | "pay/swaps" | "payments" | "settings/signing"
 > = {
   gateway: {
     unsupportedRecipient: "Über diese Website kannst du nicht an diese Adresse senden",
     unsupportedRecipientDetail: (host) =>
       `Die Wallet des Empfängers nutzt den Server ${host}, mit dem sich diese Website nicht verbindet. Bitte den Betreiber der Website, ihn hinzuzufügen, oder frag den Empfänger nach einer anderen Adresse.`,
-  },
-  "ledger-device": {
-    connect: "Ledger verbinden",
-    connectText: "Dein Ausgabeschlüssel bleibt auf deinem Ledger, und du bestätigst dort jede Zahlung.",
-    steps: {
-      plugIn: "Schließe deinen Ledger an und entsperre ihn.",
-      openApp: "Öffne darauf die MobileCoin-App und beende Ledger Live.",
-      allow: "Wähle „Verbinden“, dann deinen Ledger, und erlaube die Synchronisierung auf dem Gerät.",
-    },
-    connectNote:
-      "Dieser Browser speichert einen View-Key, der dein Guthaben und deine Aktivität zeigt. Die erste Synchronisierung liest alle Blöcke und kann lange dauern.",
-    connectAction: "Verbinden",
-    connectFailed: "Verbindung zum Ledger fehlgeschlagen",
-    unsupported: "Dieser Browser kann sich nicht mit einem Ledger verbinden",
-    passwordText: "Dein Passwort verschlüsselt den View-Key deines Kontos in diesem Browser.",
-    prompts: {
-      connecting: "Verbindung zum Ledger wird hergestellt",
-      keyImages: "Dein Guthaben wird auf dem Ledger geprüft",
-      approveSync: "Erlaube die Synchronisierung auf deinem Ledger",
-      approveTransaction: "Prüfe die Zahlung auf deinem Ledger",
-      signing: "Wird signiert. Lass deinen Ledger angeschlossen.",
-    },
-    progress: (current, total) => `${current} von ${total}`,
-    blindAdvice:
-      "In diesem Netzwerk kann dein Ledger weder Betrag noch Empfänger anzeigen. Er zeigt nur diesen Hash. Bestätige die Zahlung nur, wenn du diesem Computer vertraust.",
-    hash: "Transaktions-Hash",
-    alteredAddress: (address) =>
-      `Dein Ledger kennt den Fog-Server des Empfängers nicht und zeigt die Adresse deshalb als ${address} an.`,
-    reviewAdvice: "Bestätige sie nur, wenn Betrag, Empfänger und Gebühr auf dem Gerät stimmen.",
-    cancel: "Abbrechen",
-    confirm: "Auf dem Ledger bestätigen",
-    notSent: "Nicht gesendet. Von deinem Konto wurde nichts abgebucht.",
-    unverifiedTitle: "Dein Guthaben ist möglicherweise unvollständig",
-    unverified: (amounts) =>
-      `Dieses Konto hat einschließlich Wechselgeld ${amounts} erhalten, die noch nicht im Guthaben enthalten sind. Dein Ledger muss prüfen, ob sie schon ausgegeben wurden.`,
-    unverifiedHidden:
-      "Dieses Konto hat Beträge erhalten, die noch nicht im Guthaben enthalten sind. Dein Ledger muss prüfen, ob sie schon ausgegeben wurden.",
-    verify: "Mit Ledger prüfen",
-    verifyFailed: "Guthaben konnte nicht geprüft werden",
-    account: "Ledger-Konto",
-    accountText:
-      "Die Wiederherstellungsphrase hast du beim Einrichten deines Ledgers aufgeschrieben. Gib sie niemals in dieser Wallet ein.",
-    removeText:
-      "Das Konto wird aus diesem Browser entfernt. Du kannst es mit deinem Ledger wieder hinzufügen.",
-    unavailable:
-      "Geschenke, Tauschangebote und Offline-Signieren sind für ein Ledger-Konto nicht verfügbar. Wechsle zu einem anderen Konto.",
   },
   pay: {
     send: "Senden",
@@ -537,5 +491,91 @@ export const pay: Pick<
     sendAnother: "Weitere Zahlung senden",
     notFound: "Diese Zahlung wurde nicht mit diesem Konto auf diesem Gerät gesendet.",
     goHome: "Zur Startseite",
+  },
+  "settings/signing": {
+    title: "Offline-Signieren",
+    intro:
+      "Bewahre deinen Spend-Key auf einem Gerät auf, das nie online geht. Zahlungen bereitest du mit einem Lesekonto auf einem anderen Gerät vor. Zum Signieren überträgst du Dateien zwischen den beiden Geräten.",
+    fileHint: "Füge den Inhalt der Datei ein oder zieh die Datei hierher.",
+    chooseFile: "Datei auswählen",
+
+    sign: "Anfrage signieren",
+    signText: "Öffne eine Anfrage deines Lesekontos. Du kannst sie vor dem Signieren prüfen.",
+    requestFile: "Anfragedatei",
+    invalidRequest:
+      "Das ist keine gültige Anfrage für dieses Konto. Wechsle zum passenden Konto und verwende die neueste Anfragedatei.",
+    syncRequest: (outputs) => `Sync-Anfrage für erhaltene Zahlungen (${outputs})`,
+    syncRequestText:
+      "Die Antwort zeigt, welche dieser Zahlungen bereits ausgegeben wurden. Guthaben lässt sich damit nicht bewegen.",
+    downloadResponse: "Antwort herunterladen",
+    review: "Zahlung prüfen",
+    to: "An",
+    thisAccount: "Dieses Konto",
+    amount: "Betrag",
+    fee: "Netzwerkgebühr",
+    total: "Gesamt",
+    expiry: "Läuft ab bei Block",
+    unknownRecipient:
+      "Nicht in deinen Kontakten. Gleiche diesen Fingerabdruck der Adresse mit dem Empfänger ab:",
+    swap: "Token-Tausch",
+    unusualOutput: (index) => `Diese Zahlung überträgt Guthaben auf die Unteradresse ${index}`,
+    unusualOutputText: (amount) =>
+      `Der Betrag von ${amount} fehlt danach in deinem Guthaben, sofern deine Wallet diese Unteradresse nicht überwacht. Signiere nur, wenn du sie nutzt.`,
+    holdToSign: "Zum Signieren halten",
+    signReason:
+      "Laut deinen Sicherheitseinstellungen ist für eine Zahlung in dieser Höhe dein Passwort erforderlich.",
+    signed:
+      "Zahlung signiert. Importiere die heruntergeladene Datei in dein Lesekonto, um die Zahlung zu senden.",
+    responseSaved: "Antwort heruntergeladen. Importiere sie in dein Lesekonto.",
+
+    exportKeys: "View-Key exportieren",
+    exportKeysText:
+      "Wer diese Datei hat, kann alle bisherigen und künftigen Zahlungen an dieses Konto sehen. Diesen Zugriff kannst du nicht widerrufen. Dein Guthaben lässt sich damit nicht ausgeben.",
+    exportKeysReason: "Der View-Key gewährt dauerhaft Einblick in die Zahlungseingänge dieses Kontos.",
+    downloadKeys: "View-Key herunterladen",
+
+    addViewOnly: "Lesekonto hinzufügen",
+    addViewOnlyText:
+      "Importiere einen View-Key, um das Guthaben eines Kontos zu sehen und Zahlungen zum Signieren vorzubereiten. Die erste Synchronisierung durchsucht die gesamte Blockchain und kann eine Weile dauern. Du kannst sie pausieren.",
+    name: "Kontoname",
+    nameRequired: "Gib einen Namen für dieses Konto ein.",
+    keysFile: "View-Key-Datei",
+    invalidKeys: "Das ist keine gültige View-Key-Datei.",
+    accountExists: "Dieses Konto ist bereits in deiner Wallet.",
+    addAccount: "Konto hinzufügen",
+
+    viewOnly: "Dieses Konto ist ein Lesekonto",
+    viewOnlyText:
+      "Hier kannst du Zahlungseingänge sehen und neue Zahlungen vorbereiten. Signieren musst du sie auf deinem Signiergerät.",
+    sync: "Mit Signiergerät synchronisieren",
+    synced: "Dein Guthaben ist aktuell. Es gibt nichts zu synchronisieren.",
+    unsynced: (amount) =>
+      `Du hast ${amount} erhalten. Der Betrag ist noch nicht in deinem Guthaben enthalten, denn nur dein Signiergerät kann bestätigen, dass er nicht ausgegeben wurde.`,
+    downloadSyncRequest: "Sync-Anfrage herunterladen",
+
+    prepare: "Zahlung vorbereiten",
+    recipient: "Empfängeradresse",
+    invalidRecipient: "Gib eine gültige MobileCoin-Adresse ein.",
+    invalidAmount: "Gib einen Betrag ein, z. B. 12,5.",
+    preparePayment: "Zahlung vorbereiten",
+    prepareFailed: "Zahlung konnte nicht vorbereitet werden",
+    errors: {
+      SpendKeyNeeded:
+        "Dein bestätigtes Guthaben reicht nicht aus. Synchronisiere zuerst mit deinem Signiergerät.",
+      InsufficientFunds: "Dein Guthaben reicht nicht für den Betrag und die Netzwerkgebühr.",
+      other: "Prüfe deine Verbindung und versuche es erneut.",
+    },
+
+    prepared: "Vorbereitete Zahlungen",
+    awaitingSignature: (amount) => `${amount}, wartet auf Signatur`,
+    readyToSend: (amount) => `${amount}, signiert und bereit zum Senden`,
+    downloadRequest: "Signieranfrage herunterladen",
+    cancelPayment: "Zahlung stornieren",
+    reviewAndSend: "Prüfen und senden",
+
+    importResponse: "Antwort importieren",
+    responseFile: "Datei von deinem Signiergerät",
+    invalidResponse: "Diese Datei passt zu keiner Anfrage dieses Kontos.",
+    responseImported: "Antwort importiert",
   },
 };

@@ -4,15 +4,11 @@ export const settings: Pick<
   Catalog,
   | "settings"
   | "settings/about"
-  | "settings/accounts"
   | "settings/appearance"
-  | "settings/devices"
   | "settings/install"
   | "settings/lock"
   | "settings/network"
-  | "settings/privacy"
   | "settings/rates"
-  | "settings/signing"
   | "settings/verification"
 > = {
   settings: {
@@ -100,100 +96,6 @@ export const settings: Pick<
     save: "Bericht herunterladen",
     fileName: "wallet-bericht",
   },
-  "settings/accounts": {
-    title: "Konten und Backup",
-    continue: "Weiter",
-    phraseVerified: (date) => `Wiederherstellungsphrase am ${date} bestätigt`,
-    phraseDue: (date) => `Bestätige deine Wiederherstellungsphrase erneut. Zuletzt bestätigt am ${date}`,
-    phraseUnverified: "Wiederherstellungsphrase nicht bestätigt",
-    viewOnly: "Lesekonto. Der Spend-Key ist auf einem anderen Gerät",
-    addAccount: "Konto hinzufügen",
-    notFound: "Konto nicht gefunden",
-    notFoundText: "Vielleicht wurde dieses Konto entfernt.",
-    allAccounts: "Alle Konten anzeigen",
-
-    backup: "Backup-Datei",
-    backupText:
-      "Ein Backup enthält alle deine Konten und die Daten, die sich mit einer Wiederherstellungsphrase nicht zurückholen lassen: Kontakte, Notizen, von dir erstellte Geschenke und Einstellungen. Es wird mit deinem aktuellen Passwort verschlüsselt.",
-
-    wallet: "Diese Wallet",
-    changePassword: "Passwort ändern",
-    changePasswordDetail: "Entsperrt die Wallet in diesem Browser",
-    currentPassword: "Gib dein aktuelles Passwort ein.",
-    newPassword: "Neues Passwort",
-    passwordChanged: "Passwort geändert",
-    passwordChangedText:
-      "Für vorhandene Backup-Dateien gilt weiterhin dein altes Passwort. Falls du einen Passkey genutzt hast, richte ihn unter „Sicherheit“ neu ein.",
-
-    erase: "Wallet löschen",
-    eraseDetail: "Alle Wallet-Daten aus diesem Browser entfernen",
-    eraseText:
-      "Alle Konten, Kontakte, Notizen und Einstellungen außer Sprache und Design werden aus diesem Browser entfernt. Dein Guthaben bleibt im Netzwerk. Um darauf zuzugreifen, brauchst du deine Wiederherstellungsphrasen oder ein Backup.",
-    eraseWarningTitle: "Du könntest dein Guthaben verlieren",
-    eraseWarning: (accounts) =>
-      `Du hast die Wiederherstellungsphrase für ${accounts} nicht bestätigt. Ohne die Phrase oder ein Backup ist dieses Guthaben für immer verloren.`,
-    eraseAcknowledge: (accounts) =>
-      `Ich kann ${accounts} auf anderem Weg wiederherstellen oder habe dort kein Guthaben`,
-    holdToErase: "Halten, um die Wallet zu löschen",
-
-    name: "Kontoname",
-    nameHint: "Nur du siehst diesen Namen.",
-    nameRequired: "Gib einen Namen für dieses Konto ein.",
-    phrase: "Wiederherstellungs\u00adphrase",
-    viewPhrase: "Phrase anzeigen",
-    viewPhraseDetail: "Passwort erforderlich",
-    verifyPhrase: "Phrase bestätigen",
-    accountLabel: (name) => `Konto: ${name}`,
-
-    remove: "Konto entfernen",
-    removeText:
-      "Das Konto und seine Daten werden aus diesem Browser entfernt. Das Guthaben bleibt im Netzwerk, und mit der Wiederherstellungsphrase kannst du das Konto wiederherstellen.",
-    removeViewOnlyText:
-      "Das Konto wird aus diesem Browser entfernt. Das Signiergerät ist davon nicht betroffen.",
-    removeLastText: "Das ist dein einziges Konto. Um es zu entfernen, lösche die Wallet.",
-
-    addText:
-      "Jedes Konto hat eine eigene Adresse, ein eigenes Guthaben und eine eigene Wiederherstellungsphrase. In der Blockchain sind deine Konten nicht miteinander verknüpft.",
-    addNameHint: "Zum Beispiel „Sparen“ oder „Miete“. Nur du siehst diesen Namen.",
-    createAccount: "Konto erstellen",
-    restoreAccount: "Konto wiederherstellen",
-    importBackupText:
-      "Gib das Passwort für dieses Backup ein. Konten und Daten, die in dieser Wallet noch fehlen, werden hinzugefügt. Deine Einstellungen bleiben unverändert.",
-
-    scan: {
-      title: "Guthabensuche",
-      detail: "Guthaben aus Signal oder einer anderen Wallet finden",
-      offerTitle: "Hast du diese Wiederherstellungsphrase schon in einer anderen Wallet genutzt?",
-      offerText:
-        "Guthaben, das du in Signal oder der Desktop-Wallet erhalten hast, erscheint möglicherweise erst nach einer Guthabensuche.",
-      providerTitle: "Dein Fog-Anbieter hat sich geändert",
-      providerText:
-        "Guthaben, das an deine alte Adresse gesendet wurde, erscheint möglicherweise erst nach einer Guthabensuche.",
-      offerAction: "Guthaben suchen",
-      dismiss: "Ausblenden",
-      view: "Suche anzeigen",
-      intro:
-        "Zahlungen an die Adresse dieser Wallet erscheinen automatisch. Die Guthabensuche prüft die gesamte Blockchain auf Beträge, die du mit derselben Wiederherstellungsphrase in anderen Wallets erhalten hast.",
-      cost: "Die Suche kann lange dauern und viel Datenvolumen verbrauchen. Nutze am besten WLAN. Die Suche läuft auf diesem Gerät und verrät nicht, welche Zahlungen dir gehören.",
-      pausing:
-        "Du kannst die Wallet währenddessen nutzen. Wenn du sie sperrst oder das Konto wechselst, stoppt die Suche und geht beim nächsten Mal an derselben Stelle weiter.",
-      start: "Suche starten",
-      starting: "Suche wird gestartet …",
-      progress: (blocks, total) => `${blocks} von ${total} Blöcken durchsucht`,
-      running: "Guthabensuche läuft",
-      paused: "Guthabensuche pausiert",
-      pause: "Pausieren",
-      resume: "Fortsetzen",
-      failed: "Guthabensuche unterbrochen",
-      failedText: "Prüfe deine Verbindung und setze die Suche fort. Sie geht an derselben Stelle weiter.",
-      complete: "Guthabensuche abgeschlossen",
-      completeText: (blocks) =>
-        `${blocks} ${blocks === "1" ? "Block" : "Blöcke"} durchsucht. Gefundene Beträge sind jetzt in deinem Guthaben enthalten. Wiederhole die Suche, wenn weitere Zahlungen an eine alte Adresse gehen.`,
-      scanAgain: "Neue Blöcke durchsuchen",
-      notNeeded: "Keine Suche nötig",
-      notNeededText: "Dieses Konto prüft bereits jeden Block auf Zahlungen.",
-    },
-  },
   "settings/appearance": {
     title: "Sprache und Design",
     theme: "Design",
@@ -203,28 +105,6 @@ export const settings: Pick<
     dark: "Dunkel",
     storageNote:
       "Diese Einstellungen werden unverschlüsselt in diesem Browser gespeichert und gelten daher auch, wenn die Wallet gesperrt ist.",
-  },
-  "settings/devices": {
-    title: "Andere Geräte",
-    intro:
-      "Du kannst dieselbe Wiederherstellungsphrase auf mehreren Geräten nutzen. Jedes davon hat vollen Zugriff auf das Guthaben des Kontos.",
-    detected: "Von einem anderen Gerät wurde Geld gesendet",
-    detectedText:
-      "Wenn du das nicht warst, hat jemand anderes deine Wiederherstellungsphrase. Erstelle sofort ein neues Konto und sende dein gesamtes Guthaben dorthin.",
-    sent: "Gesendet",
-    sentTo: (name) => `An ${name} gesendet`,
-    wasMe: "Das war ich",
-    wasNotMe: "Das war ich nicht",
-    none: "Keine Zahlungen von anderen Geräten erkannt",
-    detection: "So funktioniert die Erkennung",
-    detectionText:
-      "Diese Wallet merkt sich die Zahlungen, die sie sendet. Jede andere Zahlung seit dem Hinzufügen des Kontos muss von einem anderen Gerät stammen. Ob jemand dein Konto nur einsieht, kann die Wallet nicht erkennen.",
-    syncing: "Was zwischen Geräten synchronisiert wird",
-    syncedBalance: "Guthaben und Aktivitäten werden automatisch über die Blockchain synchronisiert.",
-    notSynced:
-      "Kontakte und Notizen werden nicht synchronisiert. Du kannst sie mit einer Backup-Datei übertragen.",
-    conflict:
-      "Wenn zwei Geräte gleichzeitig dieselben Coins ausgeben, wird eine Zahlung ausgeführt und die andere automatisch erneut versucht.",
   },
   "settings/install": {
     title: "App installieren",
@@ -345,71 +225,6 @@ export const settings: Pick<
     useServers: "Diese Server verwenden",
     insecure: "Auf HTTPS-Websites blockieren Browser Adressen, die mit „insecure-“ beginnen.",
   },
-  "settings/privacy": {
-    title: "Datenschutzprotokoll",
-    intro:
-      "Hier siehst du, was Server und andere Personen erfahren können, wenn du die Wallet nutzt. Das Protokoll ist verschlüsselt und wird nur in diesem Browser gespeichert.",
-    simulated: "Dies ist ein Entwicklungsnetzwerk",
-    simulatedDetail:
-      "Es hat keine sicheren Enklaven. Der Betreiber kann daher alle Anfragen deiner Wallet mitlesen.",
-    empty: "Noch keine Einträge.",
-    clear: "Protokoll löschen",
-    clearTitle: "Protokoll löschen?",
-    clearDetail:
-      "Das Protokoll wird aus diesem Browser gelöscht. Was andere bereits erfahren haben, ändert sich dadurch nicht.",
-    cancel: "Abbrechen",
-    // These names have no article because they appear both as headings and after "Sichtbar für".
-    roles: {
-      fog: (host) => `Fog (${host})`,
-      node: (host) => `Node (${host})`,
-      reports: (host) => `Fog des Empfängers (${host})`,
-      server: (host) => host,
-      rates: (host) => host,
-      recipient: (_host) => "Empfänger",
-      ledger: (_host) => "Öffentlichkeit (Blockchain)",
-    },
-    giftSender: "Absender des Geschenks",
-    actions: {
-      sync: "Konto synchronisiert",
-      pay: "Zahlung gesendet",
-      createGift: "Geschenk erstellt",
-      inspectGift: "Geschenk geprüft",
-      claimGift: "Geschenk eingelöst",
-      cancelGift: "Geschenk storniert",
-      takeOffer: "Tauschangebot angenommen",
-      cancelOffer: "Tauschangebot storniert",
-      merge: "Guthaben gebündelt",
-      rates: "Kurs aktualisiert",
-    },
-    visibleTo: (names) => `Sichtbar für: ${names}`,
-    times: (times) => `${times}-mal`,
-    learned: "Sichtbar",
-    notLearned: "Nicht sichtbar",
-    facts: {
-      internetAddress: "Deine IP-Adresse und dein ungefährer Standort",
-      connectionTimes: "Wann und wie oft du dich verbindest",
-      rateTimes: "Wann und wie oft du Kurse abrufst",
-      paymentCount:
-        "Wie viele Zahlungen du seit der letzten Synchronisierung ungefähr erhalten hast (bis auf den Faktor 2 genau)",
-      thatYouPay: "Dass jemand mit deiner IP-Adresse eine Zahlung sendet",
-      ringMembers: "11 mögliche Coins für jeden Coin, den du ausgibst",
-      someonePays: "Dass jemand mit deiner IP-Adresse gleich an einen Nutzer dieses Servers zahlt",
-      amount: "Betrag und Zeitpunkt der Zahlung",
-      sender: "Deine Adresse, die dich als Absender ausweist",
-      transaction: "Dass es eine Zahlung gab, in welchem Block und mit welcher Gebühr",
-      giftClaimed: "Dass und wann das Geschenk eingelöst wurde",
-      site: "Die Website, über die du deine Wallet nutzt",
-      allRequests: "Welche Zahlungen dir gehören, da dieses Netzwerk keine sicheren Enklaven hat",
-      balance: "Dein Guthaben",
-      ownPayments: "Welche Zahlungen dir gehören",
-      payer: "Der Absender",
-      payee: "Der Empfänger",
-      amounts: "Sämtliche Beträge",
-      whichIsReal: "Welcher der 11 Coins dir gehört",
-      otherPayments: "Deine anderen Zahlungen",
-      accounts: "Sämtliche Angaben zu deinen Konten",
-    },
-  },
   "settings/rates": {
     title: "Landeswährung",
     intro: "Sieh, was deine MOB wert sind, und gib Beträge in deiner Währung ein. Kurse gibt es nur für MOB.",
@@ -454,92 +269,6 @@ export const settings: Pick<
       NoJson: "Die Antwort ist kein JSON. Verwende die API-URL des Anbieters, keine Webseite.",
       NoNumber: "Die Antwort enthält den gewählten Kurs nicht mehr. Wähle ihn erneut aus.",
     },
-  },
-  "settings/signing": {
-    title: "Offline-Signieren",
-    intro:
-      "Bewahre deinen Spend-Key auf einem Gerät auf, das nie online geht. Zahlungen bereitest du mit einem Lesekonto auf einem anderen Gerät vor. Zum Signieren überträgst du Dateien zwischen den beiden Geräten.",
-    fileHint: "Füge den Inhalt der Datei ein oder zieh die Datei hierher.",
-    chooseFile: "Datei auswählen",
-
-    sign: "Anfrage signieren",
-    signText: "Öffne eine Anfrage deines Lesekontos. Du kannst sie vor dem Signieren prüfen.",
-    requestFile: "Anfragedatei",
-    invalidRequest:
-      "Das ist keine gültige Anfrage für dieses Konto. Wechsle zum passenden Konto und verwende die neueste Anfragedatei.",
-    syncRequest: (outputs) => `Sync-Anfrage für erhaltene Zahlungen (${outputs})`,
-    syncRequestText:
-      "Die Antwort zeigt, welche dieser Zahlungen bereits ausgegeben wurden. Guthaben lässt sich damit nicht bewegen.",
-    downloadResponse: "Antwort herunterladen",
-    review: "Zahlung prüfen",
-    to: "An",
-    thisAccount: "Dieses Konto",
-    amount: "Betrag",
-    fee: "Netzwerkgebühr",
-    total: "Gesamt",
-    expiry: "Läuft ab bei Block",
-    unknownRecipient:
-      "Nicht in deinen Kontakten. Gleiche diesen Fingerabdruck der Adresse mit dem Empfänger ab:",
-    swap: "Token-Tausch",
-    unusualOutput: (index) => `Diese Zahlung überträgt Guthaben auf die Unteradresse ${index}`,
-    unusualOutputText: (amount) =>
-      `Der Betrag von ${amount} fehlt danach in deinem Guthaben, sofern deine Wallet diese Unteradresse nicht überwacht. Signiere nur, wenn du sie nutzt.`,
-    holdToSign: "Zum Signieren halten",
-    signReason:
-      "Laut deinen Sicherheitseinstellungen ist für eine Zahlung in dieser Höhe dein Passwort erforderlich.",
-    signed:
-      "Zahlung signiert. Importiere die heruntergeladene Datei in dein Lesekonto, um die Zahlung zu senden.",
-    responseSaved: "Antwort heruntergeladen. Importiere sie in dein Lesekonto.",
-
-    exportKeys: "View-Key exportieren",
-    exportKeysText:
-      "Wer diese Datei hat, kann alle bisherigen und künftigen Zahlungen an dieses Konto sehen. Diesen Zugriff kannst du nicht widerrufen. Dein Guthaben lässt sich damit nicht ausgeben.",
-    exportKeysReason: "Der View-Key gewährt dauerhaft Einblick in die Zahlungseingänge dieses Kontos.",
-    downloadKeys: "View-Key herunterladen",
-
-    addViewOnly: "Lesekonto hinzufügen",
-    addViewOnlyText:
-      "Importiere einen View-Key, um das Guthaben eines Kontos zu sehen und Zahlungen zum Signieren vorzubereiten. Die erste Synchronisierung durchsucht die gesamte Blockchain und kann eine Weile dauern. Du kannst sie pausieren.",
-    name: "Kontoname",
-    nameRequired: "Gib einen Namen für dieses Konto ein.",
-    keysFile: "View-Key-Datei",
-    invalidKeys: "Das ist keine gültige View-Key-Datei.",
-    accountExists: "Dieses Konto ist bereits in deiner Wallet.",
-    addAccount: "Konto hinzufügen",
-
-    viewOnly: "Dieses Konto ist ein Lesekonto",
-    viewOnlyText:
-      "Hier kannst du Zahlungseingänge sehen und neue Zahlungen vorbereiten. Signieren musst du sie auf deinem Signiergerät.",
-    sync: "Mit Signiergerät synchronisieren",
-    synced: "Dein Guthaben ist aktuell. Es gibt nichts zu synchronisieren.",
-    unsynced: (amount) =>
-      `Du hast ${amount} erhalten. Der Betrag ist noch nicht in deinem Guthaben enthalten, denn nur dein Signiergerät kann bestätigen, dass er nicht ausgegeben wurde.`,
-    downloadSyncRequest: "Sync-Anfrage herunterladen",
-
-    prepare: "Zahlung vorbereiten",
-    recipient: "Empfängeradresse",
-    invalidRecipient: "Gib eine gültige MobileCoin-Adresse ein.",
-    invalidAmount: "Gib einen Betrag ein, z. B. 12,5.",
-    preparePayment: "Zahlung vorbereiten",
-    prepareFailed: "Zahlung konnte nicht vorbereitet werden",
-    errors: {
-      SpendKeyNeeded:
-        "Dein bestätigtes Guthaben reicht nicht aus. Synchronisiere zuerst mit deinem Signiergerät.",
-      InsufficientFunds: "Dein Guthaben reicht nicht für den Betrag und die Netzwerkgebühr.",
-      other: "Prüfe deine Verbindung und versuche es erneut.",
-    },
-
-    prepared: "Vorbereitete Zahlungen",
-    awaitingSignature: (amount) => `${amount}, wartet auf Signatur`,
-    readyToSend: (amount) => `${amount}, signiert und bereit zum Senden`,
-    downloadRequest: "Signieranfrage herunterladen",
-    cancelPayment: "Zahlung stornieren",
-    reviewAndSend: "Prüfen und senden",
-
-    importResponse: "Antwort importieren",
-    responseFile: "Datei von deinem Signiergerät",
-    invalidResponse: "Diese Datei passt zu keiner Anfrage dieses Kontos.",
-    responseImported: "Antwort importiert",
   },
   "settings/verification": {
     title: "Serverprüfung",

@@ -1,6 +1,52 @@
 import type { Catalog } from "../catalog.ts";
 
-export const start: Pick<Catalog, "shell" | "start"> = {
+export const start: Pick<Catalog, "ledger-device" | "shell" | "start"> = {
+  "ledger-device": {
+    connect: "Ledger verbinden",
+    connectText: "Dein Ausgabeschlüssel bleibt auf deinem Ledger, und du bestätigst dort jede Zahlung.",
+    steps: {
+      plugIn: "Schließe deinen Ledger an und entsperre ihn.",
+      openApp: "Öffne darauf die MobileCoin-App und beende Ledger Live.",
+      allow: "Wähle „Verbinden“, dann deinen Ledger, und erlaube die Synchronisierung auf dem Gerät.",
+    },
+    connectNote:
+      "Dieser Browser speichert einen View-Key, der dein Guthaben und deine Aktivität zeigt. Die erste Synchronisierung liest alle Blöcke und kann lange dauern.",
+    connectAction: "Verbinden",
+    connectFailed: "Verbindung zum Ledger fehlgeschlagen",
+    unsupported: "Dieser Browser kann sich nicht mit einem Ledger verbinden",
+    passwordText: "Dein Passwort verschlüsselt den View-Key deines Kontos in diesem Browser.",
+    prompts: {
+      connecting: "Verbindung zum Ledger wird hergestellt",
+      keyImages: "Dein Guthaben wird auf dem Ledger geprüft",
+      approveSync: "Erlaube die Synchronisierung auf deinem Ledger",
+      approveTransaction: "Prüfe die Zahlung auf deinem Ledger",
+      signing: "Wird signiert. Lass deinen Ledger angeschlossen.",
+    },
+    progress: (current, total) => `${current} von ${total}`,
+    blindAdvice:
+      "In diesem Netzwerk kann dein Ledger weder Betrag noch Empfänger anzeigen. Er zeigt nur diesen Hash. Bestätige die Zahlung nur, wenn du diesem Computer vertraust.",
+    hash: "Transaktions-Hash",
+    alteredAddress: (address) =>
+      `Dein Ledger kennt den Fog-Server des Empfängers nicht und zeigt die Adresse deshalb als ${address} an.`,
+    reviewAdvice: "Bestätige sie nur, wenn Betrag, Empfänger und Gebühr auf dem Gerät stimmen.",
+    cancel: "Abbrechen",
+    confirm: "Auf dem Ledger bestätigen",
+    notSent: "Nicht gesendet. Von deinem Konto wurde nichts abgebucht.",
+    unverifiedTitle: "Dein Guthaben ist möglicherweise unvollständig",
+    unverified: (amounts) =>
+      `Dieses Konto hat einschließlich Wechselgeld ${amounts} erhalten, die noch nicht im Guthaben enthalten sind. Dein Ledger muss prüfen, ob sie schon ausgegeben wurden.`,
+    unverifiedHidden:
+      "Dieses Konto hat Beträge erhalten, die noch nicht im Guthaben enthalten sind. Dein Ledger muss prüfen, ob sie schon ausgegeben wurden.",
+    verify: "Mit Ledger prüfen",
+    verifyFailed: "Guthaben konnte nicht geprüft werden",
+    account: "Ledger-Konto",
+    accountText:
+      "Die Wiederherstellungsphrase hast du beim Einrichten deines Ledgers aufgeschrieben. Gib sie niemals in dieser Wallet ein.",
+    removeText:
+      "Das Konto wird aus diesem Browser entfernt. Du kannst es mit deinem Ledger wieder hinzufügen.",
+    unavailable:
+      "Geschenke, Tauschangebote und Offline-Signieren sind für ein Ledger-Konto nicht verfügbar. Wechsle zu einem anderen Konto.",
+  },
   shell: {
     home: "Start",
     send: "Senden",

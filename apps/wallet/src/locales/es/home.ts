@@ -1,6 +1,9 @@
 import type { Catalog } from "../catalog.ts";
 
-export const home: Pick<Catalog, "contacts" | "home" | "home/history" | "notifications" | "receive"> = {
+export const home: Pick<
+  Catalog,
+  "contacts" | "home" | "home/history" | "notifications" | "receive" | "settings/devices" | "settings/privacy"
+> = {
   contacts: {
     title: "Contactos",
     add: "Agregar contacto",
@@ -366,5 +369,89 @@ export const home: Pick<Catalog, "contacts" | "home" | "home/history" | "notific
     offlineAdvice:
       "Este código QR sigue funcionando. Los pagos nuevos aparecerán cuando la billetera vuelva a conectarse.",
     lagging: "Los pagos nuevos pueden tardar más en aparecer",
+  },
+  "settings/devices": {
+    title: "Otros dispositivos",
+    intro:
+      "Puedes usar la misma frase de recuperación en varios dispositivos. Todos tienen acceso total a los fondos de la cuenta.",
+    detected: "Se enviaron fondos desde otro dispositivo",
+    detectedText:
+      "Si no fuiste tú, otra persona tiene tu frase de recuperación. Crea una cuenta nueva ahora y envía a ella todos tus fondos.",
+    sent: "Enviado",
+    sentTo: (name) => `Enviado a ${name}`,
+    wasMe: "Fui yo",
+    wasNotMe: "No fui yo",
+    none: "No se detectaron pagos desde otros dispositivos",
+    detection: "Cómo funciona la detección",
+    detectionText:
+      "Esta billetera registra los pagos que envía. Cualquier otro pago hecho desde que agregaste la cuenta tuvo que salir de otro dispositivo. La billetera no puede detectar a quien solo consulta tu cuenta.",
+    syncing: "Qué se sincroniza entre dispositivos",
+    syncedBalance: "Tu saldo y tu actividad se sincronizan automáticamente desde la cadena de bloques.",
+    notSynced: "Los contactos y las notas no se sincronizan. Usa una copia de seguridad para transferirlos.",
+    conflict:
+      "Si dos dispositivos gastan los mismos fondos a la vez, un pago se completa y el otro se reintenta automáticamente.",
+  },
+  "settings/privacy": {
+    title: "Registro de privacidad",
+    intro:
+      "Consulta qué pueden saber los servidores y otras personas cuando usas la billetera. Este registro está cifrado y solo se guarda en este navegador.",
+    simulated: "Esta es una red de desarrollo",
+    simulatedDetail:
+      "No tiene enclaves seguros, así que su operador puede leer todas las solicitudes de tu billetera.",
+    empty: "Aún no se ha registrado nada.",
+    clear: "Borrar registro",
+    clearTitle: "¿Borrar el registro de privacidad?",
+    clearDetail: "El registro se eliminará de este navegador. Esto no cambia lo que otros ya saben.",
+    cancel: "Cancelar",
+    roles: {
+      fog: (host) => `Fog en ${host}`,
+      node: (host) => `el nodo en ${host}`,
+      reports: (host) => `el Fog del destinatario en ${host}`,
+      server: (host) => host,
+      rates: (host) => host,
+      recipient: () => "el destinatario",
+      ledger: () => "cualquiera que consulte la cadena de bloques pública",
+    },
+    giftSender: "el remitente del regalo",
+    actions: {
+      sync: "Sincronizaste tu cuenta",
+      pay: "Enviaste un pago",
+      createGift: "Creaste un regalo",
+      inspectGift: "Comprobaste un regalo",
+      claimGift: "Canjeaste un regalo",
+      cancelGift: "Cancelaste un regalo",
+      takeOffer: "Aceptaste una oferta de intercambio",
+      cancelOffer: "Cancelaste una oferta de intercambio",
+      merge: "Consolidaste fondos",
+      rates: "Actualizaste el tipo de cambio",
+    },
+    visibleTo: (names) => `Visible para ${names}`,
+    times: (times) => `${times} veces`,
+    learned: "Puede ver",
+    notLearned: "No puede ver",
+    facts: {
+      internetAddress: "Tu dirección IP y tu ubicación aproximada",
+      connectionTimes: "Cuándo y con qué frecuencia te conectas",
+      rateTimes: "Cuándo y con qué frecuencia consultas precios",
+      paymentCount:
+        "Aproximadamente cuántos pagos recibiste desde la última sincronización (entre la mitad y el doble de la cifra real)",
+      thatYouPay: "Que alguien con tu dirección IP está enviando un pago",
+      ringMembers: "Un conjunto de 11 monedas posibles por cada moneda que gastas",
+      someonePays: "Que alguien con tu dirección IP va a pagar a uno de sus usuarios",
+      amount: "El importe y la hora del pago",
+      sender: "Tu dirección, que te identifica como remitente",
+      transaction: "Que se hizo un pago, su bloque y su comisión",
+      giftClaimed: "Que el regalo se canjeó y cuándo",
+      site: "El sitio web que aloja tu billetera",
+      allRequests: "Qué pagos son tuyos, porque esta red no tiene enclaves seguros",
+      balance: "Tu saldo",
+      ownPayments: "Qué pagos son tuyos",
+      payer: "El remitente",
+      payee: "El destinatario",
+      amounts: "Ningún importe",
+      whichIsReal: "Cuál de las 11 monedas es la tuya",
+      otherPayments: "Tus otros pagos",
+      accounts: "Ningún dato de tus cuentas",
+    },
   },
 };

@@ -3,58 +3,12 @@ import type { Catalog } from "../catalog.ts";
 
 export const pay: Pick<
   Catalog,
-  "gateway" | "ledger-device" | "pay" | "pay/amount" | "pay/gifts" | "pay/scan" | "pay/swaps" | "payments"
+  "gateway" | "pay" | "pay/amount" | "pay/gifts" | "pay/scan" | "pay/swaps" | "payments" | "settings/signing"
 > = {
   gateway: {
     unsupportedRecipient: "No puedes enviar a esta dirección desde este sitio",
     unsupportedRecipientDetail: (host) =>
       `La billetera del destinatario usa el servidor ${host}, al que este sitio no se conecta. Pide al operador del sitio que lo agregue, o pide otra dirección al destinatario.`,
-  },
-  "ledger-device": {
-    connect: "Conectar un Ledger",
-    connectText: "Tu clave de gasto permanece en tu Ledger, y apruebas cada pago en él.",
-    steps: {
-      plugIn: "Conecta tu Ledger y desbloquéalo.",
-      openApp: "Abre en él la app MobileCoin y cierra Ledger Live.",
-      allow: "Selecciona Conectar, elige tu Ledger y permite la sincronización en el dispositivo.",
-    },
-    connectNote:
-      "Este navegador guarda una clave de visualización que muestra tu saldo y tu actividad. La primera sincronización lee todos los bloques y puede tardar mucho.",
-    connectAction: "Conectar",
-    connectFailed: "No se pudo conectar con tu Ledger",
-    unsupported: "Este navegador no puede conectarse a un Ledger",
-    passwordText: "Tu contraseña cifra la clave de visualización de tu cuenta en este navegador.",
-    prompts: {
-      connecting: "Conectando con tu Ledger",
-      keyImages: "Comprobando tus fondos en tu Ledger",
-      approveSync: "Permite la sincronización en tu Ledger",
-      approveTransaction: "Revisa el pago en tu Ledger",
-      signing: "Firmando. No desconectes tu Ledger.",
-    },
-    progress: (current, total) => `${current} de ${total}`,
-    blindAdvice:
-      "En esta red, tu Ledger no puede mostrar el monto ni el destinatario. Solo muestra este hash, así que aprueba el pago solo si confías en esta computadora.",
-    hash: "Hash de la transacción",
-    alteredAddress: (address) =>
-      `Tu Ledger no conoce el servidor Fog del destinatario, por lo que muestra su dirección como ${address}.`,
-    reviewAdvice:
-      "Apruébalo solo si el monto, el destinatario y la comisión que muestra el dispositivo son correctos.",
-    cancel: "Cancelar",
-    confirm: "Confirmar en el Ledger",
-    notSent: "No se envió. No salieron fondos de tu cuenta.",
-    unverifiedTitle: "Tu saldo puede estar incompleto",
-    unverified: (amounts) =>
-      `Esta cuenta recibió ${amounts}, incluido el cambio, que aún no forman parte de tu saldo. Tu Ledger debe comprobar si ya se gastaron.`,
-    unverifiedHidden:
-      "Esta cuenta recibió fondos que aún no forman parte de tu saldo. Tu Ledger debe comprobar si ya se gastaron.",
-    verify: "Comprobar con el Ledger",
-    verifyFailed: "No se pudo comprobar tu saldo",
-    account: "Cuenta de Ledger",
-    accountText:
-      "La frase de recuperación es la que anotaste al configurar tu Ledger. Nunca la escribas en esta billetera.",
-    removeText: "Esto quita la cuenta de este navegador. Puedes volver a agregarla con tu Ledger.",
-    unavailable:
-      "Los regalos, los intercambios y la firma sin conexión no están disponibles en una cuenta de Ledger. Cambia a otra cuenta.",
   },
   pay: {
     send: "Enviar",
@@ -526,5 +480,90 @@ export const pay: Pick<
     sendAnother: "Enviar otro pago",
     notFound: "Este pago no se hizo desde esta cuenta en este dispositivo.",
     goHome: "Ir a Inicio",
+  },
+  "settings/signing": {
+    title: "Firma sin conexión",
+    intro:
+      "Guarda tu clave de gasto en un dispositivo que nunca se conecte a internet. Los pagos se preparan con una cuenta de solo lectura en otro dispositivo y, para firmarlos, transfieres archivos entre ambos.",
+    fileHint: "Pega el contenido del archivo o arrastra el archivo aquí.",
+    chooseFile: "Elegir archivo",
+
+    sign: "Firmar una solicitud",
+    signText: "Abre una solicitud de tu cuenta de solo lectura. Podrás revisarla antes de firmar.",
+    requestFile: "Archivo de solicitud",
+    invalidRequest:
+      "Esta solicitud no es válida para esta cuenta. Cambia a la cuenta correspondiente y usa el archivo de solicitud más reciente.",
+    syncRequest: (outputs) => `Solicitud de sincronización de pagos recibidos (${outputs})`,
+    syncRequestText:
+      "La respuesta indica cuáles de estos pagos se han gastado. No se puede usar para mover fondos.",
+    downloadResponse: "Descargar respuesta",
+    review: "Revisar pago",
+    to: "Para",
+    thisAccount: "Esta cuenta",
+    amount: "Importe",
+    fee: "Comisión de red",
+    total: "Total",
+    expiry: "Vence en el bloque",
+    unknownRecipient: "No está en tus contactos. Confirma con el destinatario esta huella de su dirección:",
+    swap: "Intercambio de tokens",
+    unusualOutput: (index) => `Este pago mueve fondos a la subdirección ${index}`,
+    unusualOutputText: (amount) =>
+      `El importe de ${amount} no aparecerá en tu saldo a menos que tu billetera haga seguimiento de esta subdirección. Firma solo si la usas.`,
+    holdToSign: "Mantén para firmar",
+    signReason: "Tus ajustes de seguridad exigen la contraseña para un pago de este importe.",
+    signed: "Pago firmado. Para enviarlo, importa el archivo descargado en tu cuenta de solo lectura.",
+    responseSaved: "Respuesta descargada. Impórtala en tu cuenta de solo lectura.",
+
+    exportKeys: "Exportar clave de visualización",
+    exportKeysText:
+      "Cualquiera que tenga este archivo puede ver todos los pagos pasados y futuros a esta cuenta, y no podrás revocar ese acceso. Esa persona no puede gastar tus fondos.",
+    exportKeysReason:
+      "La clave de visualización permite ver de forma permanente los pagos que recibe esta cuenta.",
+    downloadKeys: "Descargar clave",
+
+    addViewOnly: "Agregar una cuenta de solo lectura",
+    addViewOnlyText:
+      "Importa una clave de visualización para ver el saldo de una cuenta y preparar pagos para firmar. La primera sincronización revisa toda la cadena de bloques y puede tardar un rato. Puedes pausarla.",
+    name: "Nombre de la cuenta",
+    nameRequired: "Escribe un nombre para esta cuenta.",
+    keysFile: "Archivo de clave de visualización",
+    invalidKeys: "Este archivo de clave de visualización no es válido.",
+    accountExists: "Esta cuenta ya está en tu billetera.",
+    addAccount: "Agregar cuenta",
+
+    viewOnly: "Esta cuenta es de solo lectura",
+    viewOnlyText:
+      "Aquí puedes ver los pagos recibidos y preparar pagos nuevos, que deberás firmar en tu dispositivo de firma.",
+    sync: "Sincronizar con tu dispositivo de firma",
+    synced: "Tu saldo está al día. No hay nada que sincronizar.",
+    unsynced: (amount) =>
+      `Recibiste un importe de ${amount} que aún no está en tu saldo. Solo tu dispositivo de firma puede confirmar que no se ha gastado.`,
+    downloadSyncRequest: "Descargar solicitud",
+
+    prepare: "Preparar un pago",
+    recipient: "Dirección del destinatario",
+    invalidRecipient: "Escribe una dirección de MobileCoin válida.",
+    get invalidAmount() {
+      return `Escribe un importe, como ${number(12.5)}.`;
+    },
+    preparePayment: "Preparar pago",
+    prepareFailed: "No se pudo preparar el pago",
+    errors: {
+      SpendKeyNeeded: "Tu saldo confirmado es insuficiente. Primero sincroniza con tu dispositivo de firma.",
+      InsufficientFunds: "Tu saldo no cubre el importe y la comisión de red.",
+      other: "Revisa tu conexión e inténtalo de nuevo.",
+    },
+
+    prepared: "Pagos preparados",
+    awaitingSignature: (amount) => `${amount}, pendiente de firma`,
+    readyToSend: (amount) => `${amount}, firmado y listo para enviar`,
+    downloadRequest: "Descargar solicitud de firma",
+    cancelPayment: "Cancelar pago",
+    reviewAndSend: "Revisar y enviar",
+
+    importResponse: "Importar una respuesta",
+    responseFile: "Archivo de tu dispositivo de firma",
+    invalidResponse: "Este archivo no corresponde a ninguna solicitud de esta cuenta.",
+    responseImported: "Respuesta importada",
   },
 };

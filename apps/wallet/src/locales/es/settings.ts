@@ -5,15 +5,11 @@ export const settings: Pick<
   Catalog,
   | "settings"
   | "settings/about"
-  | "settings/accounts"
   | "settings/appearance"
-  | "settings/devices"
   | "settings/install"
   | "settings/lock"
   | "settings/network"
-  | "settings/privacy"
   | "settings/rates"
-  | "settings/signing"
   | "settings/verification"
 > = {
   settings: {
@@ -100,98 +96,6 @@ export const settings: Pick<
     save: "Descargar informe",
     fileName: "informe-billetera",
   },
-  "settings/accounts": {
-    title: "Cuentas y copia de seguridad",
-    continue: "Continuar",
-    phraseVerified: (date) => `Frase de recuperación verificada el ${date}`,
-    phraseDue: (date) => `Vuelve a verificar tu frase de recuperación. Última verificación: ${date}`,
-    phraseUnverified: "Frase de recuperación sin verificar",
-    viewOnly: "Cuenta de solo lectura. Su clave de gasto está en otro dispositivo",
-    addAccount: "Agregar cuenta",
-    notFound: "Cuenta no encontrada",
-    notFoundText: "Puede que esta cuenta se haya eliminado.",
-    allAccounts: "Ver todas las cuentas",
-
-    backup: "Copia de seguridad",
-    backupText:
-      "La copia de seguridad contiene todas tus cuentas y los datos que una frase de recuperación no puede restaurar: contactos, notas, regalos que creaste y ajustes. Se cifra con tu contraseña actual.",
-
-    wallet: "Esta billetera",
-    changePassword: "Cambiar contraseña",
-    changePasswordDetail: "Sirve para desbloquear la billetera en este navegador",
-    currentPassword: "Escribe tu contraseña actual.",
-    newPassword: "Nueva contraseña",
-    passwordChanged: "Contraseña cambiada",
-    passwordChangedText:
-      "Las copias de seguridad existentes siguen usando tu contraseña anterior. Si usabas una llave de acceso, vuelve a configurarla en Seguridad.",
-
-    erase: "Borrar billetera",
-    eraseDetail: "Elimina todos los datos de la billetera de este navegador",
-    eraseText:
-      "Se eliminarán de este navegador todas las cuentas, los contactos, las notas y los ajustes, excepto el idioma y el tema. Tus fondos seguirán en la red, y necesitarás tus frases de recuperación o una copia de seguridad para acceder a ellos.",
-    eraseWarningTitle: "Podrías perder tus fondos",
-    eraseWarning: (accounts) =>
-      `No has verificado la frase de recuperación de ${accounts}. Si no tienes la frase ni una copia de seguridad, esos fondos se perderán para siempre.`,
-    eraseAcknowledge: (accounts) => `Puedo restaurar ${accounts} de otra forma, o no hay fondos que perder`,
-    holdToErase: "Mantén para borrar la billetera",
-
-    name: "Nombre de la cuenta",
-    nameHint: "Solo tú puedes ver este nombre.",
-    nameRequired: "Escribe un nombre para esta cuenta.",
-    phrase: "Frase de recuperación",
-    viewPhrase: "Ver frase de recuperación",
-    viewPhraseDetail: "Requiere tu contraseña",
-    verifyPhrase: "Verificar frase de recuperación",
-    accountLabel: (name) => `Cuenta: ${name}`,
-
-    remove: "Eliminar cuenta",
-    removeText:
-      "La cuenta y sus datos se eliminarán de este navegador. Sus fondos seguirán en la red y podrás restaurarla con su frase de recuperación.",
-    removeViewOnlyText: "La cuenta se eliminará de este navegador. Esto no afecta al dispositivo de firma.",
-    removeLastText: "Esta es tu única cuenta. Para eliminarla, borra la billetera.",
-
-    addText:
-      "Cada cuenta tiene su propia dirección, saldo y frase de recuperación. La cadena de bloques no vincula tus cuentas entre sí.",
-    addNameHint: "Por ejemplo, Ahorros o Alquiler. Solo tú puedes ver este nombre.",
-    createAccount: "Crear cuenta",
-    restoreAccount: "Restaurar una cuenta",
-    importBackupText:
-      "Escribe la contraseña de esta copia de seguridad. Se agregarán las cuentas y los datos que aún no estén en esta billetera. Tus ajustes no cambiarán.",
-
-    scan: {
-      title: "Búsqueda de fondos",
-      detail: "Encuentra fondos recibidos en Signal o en otra billetera",
-      offerTitle: "¿Usaste esta frase de recuperación en otra billetera?",
-      offerText:
-        "Puede que los fondos recibidos en Signal o en la billetera de escritorio no aparezcan hasta que hagas una búsqueda de fondos.",
-      providerTitle: "Tu proveedor de Fog cambió",
-      providerText:
-        "Puede que los fondos enviados a tu dirección anterior no aparezcan hasta que hagas una búsqueda de fondos.",
-      offerAction: "Buscar fondos",
-      dismiss: "Descartar",
-      view: "Ver búsqueda",
-      intro:
-        "Los pagos a la dirección de esta billetera aparecen automáticamente. La búsqueda de fondos revisa toda la cadena de bloques para encontrar lo que recibiste en otras billeteras con la misma frase de recuperación.",
-      cost: "La búsqueda puede tardar mucho y consumir muchos datos, así que es mejor usar wifi. Se realiza en este dispositivo y no revela qué pagos son tuyos.",
-      pausing:
-        "Puedes usar la billetera durante la búsqueda. Si la bloqueas o cambias de cuenta, la búsqueda se detiene y la siguiente continúa desde ese punto.",
-      start: "Iniciar búsqueda",
-      starting: "Iniciando búsqueda…",
-      progress: (blocks, total) => `Bloques revisados: ${blocks} de ${total}`,
-      running: "Búsqueda de fondos en curso",
-      paused: "Búsqueda de fondos en pausa",
-      pause: "Pausar",
-      resume: "Reanudar",
-      failed: "Búsqueda de fondos interrumpida",
-      failedText: "Revisa tu conexión y reanuda la búsqueda. Continuará donde se detuvo.",
-      complete: "Búsqueda de fondos completada",
-      completeText: (blocks) =>
-        `Bloques revisados: ${blocks}. Si se encontraron fondos, ya están en tu saldo. Repite la búsqueda si recibes más en una dirección anterior.`,
-      scanAgain: "Buscar en bloques nuevos",
-      notNeeded: "No hace falta buscar",
-      notNeededText: "Esta cuenta ya revisa todos los bloques en busca de pagos.",
-    },
-  },
   "settings/appearance": {
     title: "Idioma y apariencia",
     theme: "Tema",
@@ -201,27 +105,6 @@ export const settings: Pick<
     dark: "Oscuro",
     storageNote:
       "Estas preferencias se guardan sin cifrar en este navegador, así que también se aplican cuando la billetera está bloqueada.",
-  },
-  "settings/devices": {
-    title: "Otros dispositivos",
-    intro:
-      "Puedes usar la misma frase de recuperación en varios dispositivos. Todos tienen acceso total a los fondos de la cuenta.",
-    detected: "Se enviaron fondos desde otro dispositivo",
-    detectedText:
-      "Si no fuiste tú, otra persona tiene tu frase de recuperación. Crea una cuenta nueva ahora y envía a ella todos tus fondos.",
-    sent: "Enviado",
-    sentTo: (name) => `Enviado a ${name}`,
-    wasMe: "Fui yo",
-    wasNotMe: "No fui yo",
-    none: "No se detectaron pagos desde otros dispositivos",
-    detection: "Cómo funciona la detección",
-    detectionText:
-      "Esta billetera registra los pagos que envía. Cualquier otro pago hecho desde que agregaste la cuenta tuvo que salir de otro dispositivo. La billetera no puede detectar a quien solo consulta tu cuenta.",
-    syncing: "Qué se sincroniza entre dispositivos",
-    syncedBalance: "Tu saldo y tu actividad se sincronizan automáticamente desde la cadena de bloques.",
-    notSynced: "Los contactos y las notas no se sincronizan. Usa una copia de seguridad para transferirlos.",
-    conflict:
-      "Si dos dispositivos gastan los mismos fondos a la vez, un pago se completa y el otro se reintenta automáticamente.",
   },
   "settings/install": {
     title: "Instalar app",
@@ -345,69 +228,6 @@ export const settings: Pick<
     useServers: "Usar estos servidores",
     insecure: "En los sitios HTTPS, los navegadores bloquean las direcciones que empiezan por “insecure-”.",
   },
-  "settings/privacy": {
-    title: "Registro de privacidad",
-    intro:
-      "Consulta qué pueden saber los servidores y otras personas cuando usas la billetera. Este registro está cifrado y solo se guarda en este navegador.",
-    simulated: "Esta es una red de desarrollo",
-    simulatedDetail:
-      "No tiene enclaves seguros, así que su operador puede leer todas las solicitudes de tu billetera.",
-    empty: "Aún no se ha registrado nada.",
-    clear: "Borrar registro",
-    clearTitle: "¿Borrar el registro de privacidad?",
-    clearDetail: "El registro se eliminará de este navegador. Esto no cambia lo que otros ya saben.",
-    cancel: "Cancelar",
-    roles: {
-      fog: (host) => `Fog en ${host}`,
-      node: (host) => `el nodo en ${host}`,
-      reports: (host) => `el Fog del destinatario en ${host}`,
-      server: (host) => host,
-      rates: (host) => host,
-      recipient: () => "el destinatario",
-      ledger: () => "cualquiera que consulte la cadena de bloques pública",
-    },
-    giftSender: "el remitente del regalo",
-    actions: {
-      sync: "Sincronizaste tu cuenta",
-      pay: "Enviaste un pago",
-      createGift: "Creaste un regalo",
-      inspectGift: "Comprobaste un regalo",
-      claimGift: "Canjeaste un regalo",
-      cancelGift: "Cancelaste un regalo",
-      takeOffer: "Aceptaste una oferta de intercambio",
-      cancelOffer: "Cancelaste una oferta de intercambio",
-      merge: "Consolidaste fondos",
-      rates: "Actualizaste el tipo de cambio",
-    },
-    visibleTo: (names) => `Visible para ${names}`,
-    times: (times) => `${times} veces`,
-    learned: "Puede ver",
-    notLearned: "No puede ver",
-    facts: {
-      internetAddress: "Tu dirección IP y tu ubicación aproximada",
-      connectionTimes: "Cuándo y con qué frecuencia te conectas",
-      rateTimes: "Cuándo y con qué frecuencia consultas precios",
-      paymentCount:
-        "Aproximadamente cuántos pagos recibiste desde la última sincronización (entre la mitad y el doble de la cifra real)",
-      thatYouPay: "Que alguien con tu dirección IP está enviando un pago",
-      ringMembers: "Un conjunto de 11 monedas posibles por cada moneda que gastas",
-      someonePays: "Que alguien con tu dirección IP va a pagar a uno de sus usuarios",
-      amount: "El importe y la hora del pago",
-      sender: "Tu dirección, que te identifica como remitente",
-      transaction: "Que se hizo un pago, su bloque y su comisión",
-      giftClaimed: "Que el regalo se canjeó y cuándo",
-      site: "El sitio web que aloja tu billetera",
-      allRequests: "Qué pagos son tuyos, porque esta red no tiene enclaves seguros",
-      balance: "Tu saldo",
-      ownPayments: "Qué pagos son tuyos",
-      payer: "El remitente",
-      payee: "El destinatario",
-      amounts: "Ningún importe",
-      whichIsReal: "Cuál de las 11 monedas es la tuya",
-      otherPayments: "Tus otros pagos",
-      accounts: "Ningún dato de tus cuentas",
-    },
-  },
   "settings/rates": {
     title: "Moneda local",
     intro: "Consulta cuánto valen tus MOB y escribe importes en tu moneda. Solo hay precios para MOB.",
@@ -451,91 +271,6 @@ export const settings: Pick<
       NoJson: "La respuesta no está en formato JSON. Usa la URL de la API del proveedor, no una página web.",
       NoNumber: "La respuesta ya no contiene el precio que seleccionaste. Vuelve a seleccionarlo.",
     },
-  },
-  "settings/signing": {
-    title: "Firma sin conexión",
-    intro:
-      "Guarda tu clave de gasto en un dispositivo que nunca se conecte a internet. Los pagos se preparan con una cuenta de solo lectura en otro dispositivo y, para firmarlos, transfieres archivos entre ambos.",
-    fileHint: "Pega el contenido del archivo o arrastra el archivo aquí.",
-    chooseFile: "Elegir archivo",
-
-    sign: "Firmar una solicitud",
-    signText: "Abre una solicitud de tu cuenta de solo lectura. Podrás revisarla antes de firmar.",
-    requestFile: "Archivo de solicitud",
-    invalidRequest:
-      "Esta solicitud no es válida para esta cuenta. Cambia a la cuenta correspondiente y usa el archivo de solicitud más reciente.",
-    syncRequest: (outputs) => `Solicitud de sincronización de pagos recibidos (${outputs})`,
-    syncRequestText:
-      "La respuesta indica cuáles de estos pagos se han gastado. No se puede usar para mover fondos.",
-    downloadResponse: "Descargar respuesta",
-    review: "Revisar pago",
-    to: "Para",
-    thisAccount: "Esta cuenta",
-    amount: "Importe",
-    fee: "Comisión de red",
-    total: "Total",
-    expiry: "Vence en el bloque",
-    unknownRecipient: "No está en tus contactos. Confirma con el destinatario esta huella de su dirección:",
-    swap: "Intercambio de tokens",
-    unusualOutput: (index) => `Este pago mueve fondos a la subdirección ${index}`,
-    unusualOutputText: (amount) =>
-      `El importe de ${amount} no aparecerá en tu saldo a menos que tu billetera haga seguimiento de esta subdirección. Firma solo si la usas.`,
-    holdToSign: "Mantén para firmar",
-    signReason: "Tus ajustes de seguridad exigen la contraseña para un pago de este importe.",
-    signed: "Pago firmado. Para enviarlo, importa el archivo descargado en tu cuenta de solo lectura.",
-    responseSaved: "Respuesta descargada. Impórtala en tu cuenta de solo lectura.",
-
-    exportKeys: "Exportar clave de visualización",
-    exportKeysText:
-      "Cualquiera que tenga este archivo puede ver todos los pagos pasados y futuros a esta cuenta, y no podrás revocar ese acceso. Esa persona no puede gastar tus fondos.",
-    exportKeysReason:
-      "La clave de visualización permite ver de forma permanente los pagos que recibe esta cuenta.",
-    downloadKeys: "Descargar clave",
-
-    addViewOnly: "Agregar una cuenta de solo lectura",
-    addViewOnlyText:
-      "Importa una clave de visualización para ver el saldo de una cuenta y preparar pagos para firmar. La primera sincronización revisa toda la cadena de bloques y puede tardar un rato. Puedes pausarla.",
-    name: "Nombre de la cuenta",
-    nameRequired: "Escribe un nombre para esta cuenta.",
-    keysFile: "Archivo de clave de visualización",
-    invalidKeys: "Este archivo de clave de visualización no es válido.",
-    accountExists: "Esta cuenta ya está en tu billetera.",
-    addAccount: "Agregar cuenta",
-
-    viewOnly: "Esta cuenta es de solo lectura",
-    viewOnlyText:
-      "Aquí puedes ver los pagos recibidos y preparar pagos nuevos, que deberás firmar en tu dispositivo de firma.",
-    sync: "Sincronizar con tu dispositivo de firma",
-    synced: "Tu saldo está al día. No hay nada que sincronizar.",
-    unsynced: (amount) =>
-      `Recibiste un importe de ${amount} que aún no está en tu saldo. Solo tu dispositivo de firma puede confirmar que no se ha gastado.`,
-    downloadSyncRequest: "Descargar solicitud",
-
-    prepare: "Preparar un pago",
-    recipient: "Dirección del destinatario",
-    invalidRecipient: "Escribe una dirección de MobileCoin válida.",
-    get invalidAmount() {
-      return `Escribe un importe, como ${number(12.5)}.`;
-    },
-    preparePayment: "Preparar pago",
-    prepareFailed: "No se pudo preparar el pago",
-    errors: {
-      SpendKeyNeeded: "Tu saldo confirmado es insuficiente. Primero sincroniza con tu dispositivo de firma.",
-      InsufficientFunds: "Tu saldo no cubre el importe y la comisión de red.",
-      other: "Revisa tu conexión e inténtalo de nuevo.",
-    },
-
-    prepared: "Pagos preparados",
-    awaitingSignature: (amount) => `${amount}, pendiente de firma`,
-    readyToSend: (amount) => `${amount}, firmado y listo para enviar`,
-    downloadRequest: "Descargar solicitud de firma",
-    cancelPayment: "Cancelar pago",
-    reviewAndSend: "Revisar y enviar",
-
-    importResponse: "Importar una respuesta",
-    responseFile: "Archivo de tu dispositivo de firma",
-    invalidResponse: "Este archivo no corresponde a ninguna solicitud de esta cuenta.",
-    responseImported: "Respuesta importada",
   },
   "settings/verification": {
     title: "Verificación de servidores",

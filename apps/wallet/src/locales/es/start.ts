@@ -1,6 +1,52 @@
 import type { Catalog } from "../catalog.ts";
 
-export const start: Pick<Catalog, "shell" | "start"> = {
+export const start: Pick<Catalog, "ledger-device" | "shell" | "start"> = {
+  "ledger-device": {
+    connect: "Conectar un Ledger",
+    connectText: "Tu clave de gasto permanece en tu Ledger, y apruebas cada pago en él.",
+    steps: {
+      plugIn: "Conecta tu Ledger y desbloquéalo.",
+      openApp: "Abre en él la app MobileCoin y cierra Ledger Live.",
+      allow: "Selecciona Conectar, elige tu Ledger y permite la sincronización en el dispositivo.",
+    },
+    connectNote:
+      "Este navegador guarda una clave de visualización que muestra tu saldo y tu actividad. La primera sincronización lee todos los bloques y puede tardar mucho.",
+    connectAction: "Conectar",
+    connectFailed: "No se pudo conectar con tu Ledger",
+    unsupported: "Este navegador no puede conectarse a un Ledger",
+    passwordText: "Tu contraseña cifra la clave de visualización de tu cuenta en este navegador.",
+    prompts: {
+      connecting: "Conectando con tu Ledger",
+      keyImages: "Comprobando tus fondos en tu Ledger",
+      approveSync: "Permite la sincronización en tu Ledger",
+      approveTransaction: "Revisa el pago en tu Ledger",
+      signing: "Firmando. No desconectes tu Ledger.",
+    },
+    progress: (current, total) => `${current} de ${total}`,
+    blindAdvice:
+      "En esta red, tu Ledger no puede mostrar el monto ni el destinatario. Solo muestra este hash, así que aprueba el pago solo si confías en esta computadora.",
+    hash: "Hash de la transacción",
+    alteredAddress: (address) =>
+      `Tu Ledger no conoce el servidor Fog del destinatario, por lo que muestra su dirección como ${address}.`,
+    reviewAdvice:
+      "Apruébalo solo si el monto, el destinatario y la comisión que muestra el dispositivo son correctos.",
+    cancel: "Cancelar",
+    confirm: "Confirmar en el Ledger",
+    notSent: "No se envió. No salieron fondos de tu cuenta.",
+    unverifiedTitle: "Tu saldo puede estar incompleto",
+    unverified: (amounts) =>
+      `Esta cuenta recibió ${amounts}, incluido el cambio, que aún no forman parte de tu saldo. Tu Ledger debe comprobar si ya se gastaron.`,
+    unverifiedHidden:
+      "Esta cuenta recibió fondos que aún no forman parte de tu saldo. Tu Ledger debe comprobar si ya se gastaron.",
+    verify: "Comprobar con el Ledger",
+    verifyFailed: "No se pudo comprobar tu saldo",
+    account: "Cuenta de Ledger",
+    accountText:
+      "La frase de recuperación es la que anotaste al configurar tu Ledger. Nunca la escribas en esta billetera.",
+    removeText: "Esto quita la cuenta de este navegador. Puedes volver a agregarla con tu Ledger.",
+    unavailable:
+      "Los regalos, los intercambios y la firma sin conexión no están disponibles en una cuenta de Ledger. Cambia a otra cuenta.",
+  },
   shell: {
     home: "Inicio",
     send: "Enviar",

@@ -7,7 +7,10 @@ const de = (name: string) => (/^[aeiouæœ]/i.test(name.normalize("NFD")) ? `d�
 /** Formats a count of transactions. In French, 0 takes the singular. */
 const transactions = (count: number) => `${number(count)} ${count < 2 ? "transaction" : "transactions"}`;
 
-export const home: Pick<Catalog, "contacts" | "home" | "home/history" | "notifications" | "receive"> = {
+export const home: Pick<
+  Catalog,
+  "contacts" | "home" | "home/history" | "notifications" | "receive" | "settings/devices" | "settings/privacy"
+> = {
   contacts: {
     title: "Contacts",
     add: "Ajouter un contact",
@@ -389,5 +392,92 @@ export const home: Pick<Catalog, "contacts" | "home" | "home/history" | "notific
     offlineAdvice:
       "Ce QR code fonctionne toujours. Les nouveaux paiements apparaîtront une fois le portefeuille reconnecté.",
     lagging: "Les nouveaux paiements peuvent tarder à apparaître",
+  },
+  "settings/devices": {
+    title: "Autres appareils",
+    intro:
+      "Vous pouvez utiliser la même phrase de récupération sur plusieurs appareils. Chacun dispose d’un accès complet aux fonds du compte.",
+    detected: "Des fonds ont été envoyés depuis un autre appareil",
+    detectedText:
+      "Si ce n’était pas vous, quelqu’un d’autre détient votre phrase de récupération. Créez immédiatement un nouveau compte et transférez-y tous vos fonds.",
+    sent: "Envoyé",
+    sentTo: (name) => `Envoyé à ${name}`,
+    wasMe: "C’était moi",
+    wasNotMe: "Ce n’était pas moi",
+    none: "Aucun paiement détecté depuis un autre appareil",
+    detection: "Fonctionnement de la détection",
+    detectionText:
+      "Ce portefeuille enregistre les paiements qu’il envoie. Tout autre paiement effectué depuis l’ajout du compte provient forcément d’un autre appareil. Le portefeuille ne peut pas détecter une personne qui se contente de consulter votre compte.",
+    syncing: "Synchronisation entre appareils",
+    syncedBalance: "Votre solde et votre historique se synchronisent automatiquement à partir du registre.",
+    notSynced:
+      "Les contacts et les notes ne sont pas synchronisés. Utilisez un fichier de sauvegarde pour les transférer.",
+    conflict:
+      "Si deux appareils dépensent les mêmes fonds en même temps, l’un des paiements aboutit et l’autre est relancé automatiquement.",
+  },
+
+  "settings/privacy": {
+    title: "Journal de confidentialité",
+    intro:
+      "Découvrez ce que les serveurs et d’autres personnes peuvent savoir lorsque vous utilisez le portefeuille. Ce journal est chiffré et stocké uniquement dans ce navigateur.",
+    simulated: "Vous êtes sur un réseau de développement",
+    simulatedDetail:
+      "Il n’a pas d’enclaves sécurisées. Son opérateur peut donc lire toutes les requêtes de votre portefeuille.",
+    empty: "Le journal est vide pour le moment.",
+    clear: "Effacer le journal",
+    clearTitle: "Effacer le journal de confidentialité ?",
+    clearDetail:
+      "Le journal sera supprimé de ce navigateur. Cela ne change rien à ce que des tiers ont déjà appris.",
+    cancel: "Annuler",
+    roles: {
+      fog: (host) => `Fog (${host})`,
+      node: (host) => `le nœud ${host}`,
+      reports: (host) => `le service Fog du destinataire (${host})`,
+      server: (host) => host,
+      rates: (host) => host,
+      recipient: () => "le destinataire",
+      ledger: () => "toute personne consultant le registre public",
+    },
+    giftSender: "l’expéditeur du cadeau",
+    actions: {
+      sync: "Compte synchronisé",
+      pay: "Paiement envoyé",
+      createGift: "Cadeau créé",
+      inspectGift: "Cadeau vérifié",
+      claimGift: "Cadeau récupéré",
+      cancelGift: "Cadeau annulé",
+      takeOffer: "Offre d’échange acceptée",
+      cancelOffer: "Offre d’échange annulée",
+      merge: "Fonds regroupés",
+      rates: "Cours mis à jour",
+    },
+    visibleTo: (names) => `Visible par ${names}`,
+    times: (times) => `${times} fois`,
+    learned: "Peut voir",
+    notLearned: "Ne peut pas voir",
+    facts: {
+      internetAddress: "Votre adresse IP et votre position approximative",
+      connectionTimes: "Quand et à quelle fréquence vous vous connectez",
+      rateTimes: "Quand et à quelle fréquence vous demandez les cours",
+      paymentCount:
+        "Le nombre approximatif de paiements reçus depuis la dernière synchronisation, à un facteur deux près",
+      thatYouPay: "Qu’une personne envoie un paiement depuis votre adresse IP",
+      ringMembers: "Un ensemble de 11 pièces possibles pour chaque pièce que vous dépensez",
+      someonePays: "Qu’une personne s’apprête à payer l’un de ses utilisateurs depuis votre adresse IP",
+      amount: "Le montant et l’heure du paiement",
+      sender: "Votre adresse, qui vous identifie comme expéditeur",
+      transaction: "L’existence d’un paiement, son bloc et ses frais",
+      giftClaimed: "Que le cadeau a été récupéré, et à quel moment",
+      site: "Le site web qui héberge votre portefeuille",
+      allRequests: "Quels paiements sont les vôtres, car ce réseau n’a pas d’enclaves sécurisées",
+      balance: "Votre solde",
+      ownPayments: "Quels paiements sont les vôtres",
+      payer: "L’expéditeur",
+      payee: "Le destinataire",
+      amounts: "Les montants",
+      whichIsReal: "Laquelle des 11 pièces est la vôtre",
+      otherPayments: "Vos autres paiements",
+      accounts: "La moindre information sur vos comptes",
+    },
   },
 };

@@ -2,7 +2,7 @@ import type { Catalog } from "../catalog.ts";
 
 export const pay: Pick<
   Catalog,
-  "gateway" | "ledger-device" | "pay" | "pay/amount" | "pay/gifts" | "pay/scan" | "pay/swaps" | "payments"
+  "gateway" | "pay" | "pay/amount" | "pay/gifts" | "pay/scan" | "pay/swaps" | "payments" | "settings/signing"
 > = {
   gateway: {
     unsupportedRecipient: "Envoi impossible à cette adresse depuis ce site",
@@ -10,54 +10,6 @@ export const pay: Pick<
       `Le portefeuille du destinataire utilise le serveur ${host}, auquel ce site ne se connecte pas. Demandez à l’opérateur du site de l’ajouter, ou demandez une autre adresse au destinataire.`,
   },
 
-  "ledger-device": {
-    connect: "Connecter un Ledger",
-    connectText: "Votre clé de dépense reste sur votre Ledger, où vous approuvez chaque paiement.",
-    steps: {
-      plugIn: "Branchez votre Ledger et déverrouillez-le.",
-      openApp: "Ouvrez-y l’application MobileCoin et fermez Ledger Live.",
-      allow:
-        "Sélectionnez Connecter, choisissez votre Ledger et autorisez la synchronisation sur l’appareil.",
-    },
-    connectNote:
-      "Ce navigateur enregistre une clé de lecture qui affiche votre solde et votre activité. La première synchronisation lit tous les blocs et peut être longue.",
-    connectAction: "Connecter",
-    connectFailed: "Connexion à votre Ledger impossible",
-    unsupported: "Ce navigateur ne peut pas se connecter à un Ledger",
-    passwordText: "Votre mot de passe chiffre la clé de lecture de votre compte dans ce navigateur.",
-    prompts: {
-      connecting: "Connexion à votre Ledger",
-      keyImages: "Vérification de vos fonds sur votre Ledger",
-      approveSync: "Autorisez la synchronisation sur votre Ledger",
-      approveTransaction: "Vérifiez le paiement sur votre Ledger",
-      signing: "Signature en cours. Laissez votre Ledger branché.",
-    },
-    progress: (current, total) => `${current} sur ${total}`,
-    blindAdvice:
-      "Sur ce réseau, votre Ledger ne peut afficher ni le montant ni le destinataire. Il n’affiche que ce hachage. N’approuvez le paiement que si vous faites confiance à cet ordinateur.",
-    hash: "Hachage de la transaction",
-    alteredAddress: (address) =>
-      `Votre Ledger ne connaît pas le serveur Fog du destinataire et affiche donc son adresse sous la forme ${address}.`,
-    reviewAdvice:
-      "Ne l’approuvez que si le montant, le destinataire et les frais affichés sur l’appareil sont corrects.",
-    cancel: "Annuler",
-    confirm: "Confirmer sur le Ledger",
-    notSent: "Non envoyé. Aucuns fonds n’ont quitté votre compte.",
-    unverifiedTitle: "Votre solde est peut-être incomplet",
-    unverified: (amounts) =>
-      `Ce compte a reçu ${amounts}, monnaie rendue comprise, qui ne figurent pas encore dans votre solde. Votre Ledger doit vérifier si ces fonds ont été dépensés.`,
-    unverifiedHidden:
-      "Ce compte a reçu des fonds qui ne figurent pas encore dans votre solde. Votre Ledger doit vérifier s’ils ont été dépensés.",
-    verify: "Vérifier avec le Ledger",
-    verifyFailed: "Impossible de vérifier votre solde",
-    account: "Compte Ledger",
-    accountText:
-      "La phrase de récupération est celle que vous avez notée en configurant votre Ledger. Ne la saisissez jamais dans ce portefeuille.",
-    removeText:
-      "Le compte sera supprimé de ce navigateur. Vous pourrez l’ajouter de nouveau avec votre Ledger.",
-    unavailable:
-      "Les cadeaux, les échanges et la signature hors ligne ne sont pas disponibles pour un compte Ledger. Changez de compte.",
-  },
   pay: {
     send: "Envoyer",
     viewOnly: "Ce compte est en lecture seule",
@@ -538,5 +490,92 @@ export const pay: Pick<
     sendAnother: "Envoyer un autre paiement",
     notFound: "Ce paiement n’a pas été effectué depuis ce compte sur cet appareil.",
     goHome: "Retour à l’accueil",
+  },
+  "settings/signing": {
+    title: "Signature hors ligne",
+    intro:
+      "Conservez votre clé de dépense sur un appareil qui ne se connecte jamais à Internet. Un compte en lecture seule prépare les paiements sur un autre appareil, et vous transférez des fichiers entre les deux pour les signer.",
+    fileHint: "Collez le contenu du fichier ou déposez le fichier ici.",
+    chooseFile: "Choisir un fichier",
+
+    sign: "Signer une demande",
+    signText:
+      "Ouvrez une demande provenant de votre compte en lecture seule. Vous pourrez la vérifier avant de signer.",
+    requestFile: "Fichier de demande",
+    invalidRequest:
+      "Cette demande n’est pas valide pour ce compte. Sélectionnez le compte correspondant et utilisez le fichier de demande le plus récent.",
+    syncRequest: (outputs) => `Demande de synchronisation des paiements reçus (${outputs})`,
+    syncRequestText:
+      "La réponse indique lesquels de ces paiements ont été dépensés. Elle ne permet pas de transférer des fonds.",
+    downloadResponse: "Télécharger la réponse",
+    review: "Vérifier le paiement",
+    to: "À",
+    thisAccount: "Ce compte",
+    amount: "Montant",
+    fee: "Frais de réseau",
+    total: "Total",
+    expiry: "Expire au bloc",
+    unknownRecipient:
+      "Ce destinataire ne figure pas dans vos contacts. Confirmez avec lui l’empreinte de son adresse :",
+    swap: "Échange de jetons",
+    unusualOutput: (index) => `Ce paiement transfère des fonds vers la sous-adresse ${index}`,
+    unusualOutputText: (amount) =>
+      `Il manquera ${amount} à votre solde, sauf si votre portefeuille suit cette sous-adresse. Ne signez que si vous l’utilisez.`,
+    holdToSign: "Maintenir pour signer",
+    signReason: "Vos réglages de sécurité exigent votre mot de passe pour un paiement de ce montant.",
+    signed:
+      "Paiement signé. Pour l’envoyer, importez le fichier téléchargé dans votre compte en lecture seule.",
+    responseSaved: "Réponse téléchargée. Importez-la dans votre compte en lecture seule.",
+
+    exportKeys: "Exporter la clé de lecture",
+    exportKeysText:
+      "Toute personne disposant de ce fichier peut voir tous les paiements passés et futurs reçus sur ce compte, et vous ne pouvez pas révoquer cet accès. Elle ne peut pas dépenser vos fonds.",
+    exportKeysReason:
+      "La clé de lecture permet de consulter de façon permanente les paiements reçus sur ce compte.",
+    downloadKeys: "Télécharger la clé de lecture",
+
+    addViewOnly: "Ajouter un compte en lecture seule",
+    addViewOnlyText:
+      "Importez une clé de lecture pour voir le solde d’un compte et préparer des paiements à signer. La première synchronisation analyse tout le registre, ce qui peut prendre du temps. Vous pouvez la suspendre.",
+    name: "Nom du compte",
+    nameRequired: "Donnez un nom à ce compte.",
+    keysFile: "Fichier de clé de lecture",
+    invalidKeys: "Ce fichier de clé de lecture n’est pas valide.",
+    accountExists: "Ce compte figure déjà dans votre portefeuille.",
+    addAccount: "Ajouter le compte",
+
+    viewOnly: "Ce compte est en lecture seule",
+    viewOnlyText:
+      "Ici, vous pouvez voir les paiements reçus et préparer des envois. Ceux-ci doivent ensuite être signés sur votre appareil de signature.",
+    sync: "Synchroniser avec votre appareil de signature",
+    synced: "Votre solde est à jour. Il n’y a rien à synchroniser.",
+    unsynced: (amount) =>
+      `Vous avez reçu ${amount}, mais ce montant ne figure pas encore dans votre solde. Seul votre appareil de signature peut confirmer qu’il n’a pas été dépensé.`,
+    downloadSyncRequest: "Télécharger la demande",
+
+    prepare: "Préparer un paiement",
+    recipient: "Adresse du destinataire",
+    invalidRecipient: "Saisissez une adresse MobileCoin valide.",
+    invalidAmount: "Saisissez un montant, par exemple 12,5.",
+    preparePayment: "Préparer le paiement",
+    prepareFailed: "Impossible de préparer le paiement",
+    errors: {
+      SpendKeyNeeded:
+        "Votre solde confirmé est insuffisant. Synchronisez d’abord le compte avec votre appareil de signature.",
+      InsufficientFunds: "Votre solde ne couvre pas le montant et les frais de réseau.",
+      other: "Vérifiez votre connexion et réessayez.",
+    },
+
+    prepared: "Paiements préparés",
+    awaitingSignature: (amount) => `${amount}, en attente de signature`,
+    readyToSend: (amount) => `${amount}, paiement signé et prêt à être envoyé`,
+    downloadRequest: "Télécharger la demande à signer",
+    cancelPayment: "Annuler le paiement",
+    reviewAndSend: "Vérifier et envoyer",
+
+    importResponse: "Importer une réponse",
+    responseFile: "Fichier de votre appareil de signature",
+    invalidResponse: "Ce fichier ne correspond à aucune demande de ce compte.",
+    responseImported: "Réponse importée",
   },
 };

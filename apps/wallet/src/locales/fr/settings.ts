@@ -4,15 +4,11 @@ export const settings: Pick<
   Catalog,
   | "settings"
   | "settings/about"
-  | "settings/accounts"
   | "settings/appearance"
-  | "settings/devices"
   | "settings/install"
   | "settings/lock"
   | "settings/network"
-  | "settings/privacy"
   | "settings/rates"
-  | "settings/signing"
   | "settings/verification"
 > = {
   settings: {
@@ -102,101 +98,6 @@ export const settings: Pick<
     fileName: "rapport-portefeuille",
   },
 
-  "settings/accounts": {
-    title: "Comptes et sauvegarde",
-    continue: "Continuer",
-    phraseVerified: (date) => `Phrase de récupération vérifiée le ${date}`,
-    phraseDue: (date) => `Vérifiez de nouveau votre phrase de récupération. Dernière vérification le ${date}`,
-    phraseUnverified: "Phrase de récupération non vérifiée",
-    viewOnly: "Compte en lecture seule. Sa clé de dépense se trouve sur un autre appareil",
-    addAccount: "Ajouter un compte",
-    notFound: "Compte introuvable",
-    notFoundText: "Ce compte a peut-être été retiré.",
-    allAccounts: "Voir tous les comptes",
-
-    backup: "Fichier de sauvegarde",
-    backupText:
-      "Une sauvegarde contient tous vos comptes, ainsi que les données qu’une phrase de récupération ne permet pas de restaurer : contacts, notes, cadeaux créés et réglages. Elle est chiffrée avec votre mot de passe actuel.",
-
-    wallet: "Ce portefeuille",
-    changePassword: "Modifier le mot de passe",
-    changePasswordDetail: "Il sert à déverrouiller le portefeuille dans ce navigateur",
-    currentPassword: "Saisissez votre mot de passe actuel.",
-    newPassword: "Nouveau mot de passe",
-    passwordChanged: "Mot de passe modifié",
-    passwordChangedText:
-      "Les fichiers de sauvegarde existants utilisent toujours votre ancien mot de passe. Si vous utilisiez une clé d’accès, configurez-la de nouveau dans « Sécurité ».",
-
-    erase: "Effacer le portefeuille",
-    eraseDetail: "Supprimer toutes les données du portefeuille de ce navigateur",
-    eraseText:
-      "Tous les comptes, contacts, notes et réglages seront supprimés de ce navigateur, à l’exception de la langue et du thème. Vos fonds restent sur le réseau, et vous aurez besoin de vos phrases de récupération ou d’une sauvegarde pour y accéder.",
-    eraseWarningTitle: "Vous risquez de perdre vos fonds",
-    eraseWarning: (accounts) =>
-      `Vous n’avez pas vérifié la phrase de récupération pour ${accounts}. Sans cette phrase ni sauvegarde, ces fonds seront définitivement perdus.`,
-    eraseAcknowledge: (accounts) =>
-      `Je peux restaurer ${accounts} autrement, ou il n’y a pas de fonds à perdre`,
-    holdToErase: "Maintenir pour tout effacer",
-
-    name: "Nom du compte",
-    nameHint: "Ce nom n’est visible que par vous.",
-    nameRequired: "Donnez un nom à ce compte.",
-    phrase: "Phrase de récupération",
-    viewPhrase: "Voir la phrase de récupération",
-    viewPhraseDetail: "Mot de passe requis",
-    verifyPhrase: "Vérifier la phrase de récupération",
-    accountLabel: (name) => `Compte : ${name}`,
-
-    remove: "Retirer le compte",
-    removeText:
-      "Le compte et ses données seront supprimés de ce navigateur. Ses fonds restent sur le réseau, et vous pouvez le restaurer avec sa phrase de récupération.",
-    removeViewOnlyText: "Le compte sera retiré de ce navigateur. L’appareil de signature n’est pas affecté.",
-    removeLastText: "C’est votre seul compte. Pour le retirer, effacez le portefeuille.",
-
-    addText:
-      "Chaque compte a sa propre adresse, son propre solde et sa propre phrase de récupération. Le registre n’établit aucun lien entre vos comptes.",
-    addNameHint: "Par exemple, Épargne ou Loyer. Ce nom n’est visible que par vous.",
-    createAccount: "Créer un compte",
-    restoreAccount: "Restaurer un compte",
-    importBackupText:
-      "Saisissez le mot de passe de cette sauvegarde. Les comptes et les données qui ne figurent pas encore dans ce portefeuille y seront ajoutés. Vos réglages ne changeront pas.",
-
-    scan: {
-      title: "Recherche de fonds",
-      detail: "Retrouver les fonds reçus dans Signal ou un autre portefeuille",
-      offerTitle: "Vous avez utilisé cette phrase de récupération dans un autre portefeuille ?",
-      offerText:
-        "Les fonds reçus dans Signal ou le portefeuille de bureau peuvent ne pas apparaître tant que vous n’avez pas lancé de recherche de fonds.",
-      providerTitle: "Votre fournisseur Fog a changé",
-      providerText:
-        "Les fonds envoyés à votre ancienne adresse peuvent ne pas apparaître tant que vous n’avez pas lancé de recherche de fonds.",
-      offerAction: "Rechercher des fonds",
-      dismiss: "Ignorer",
-      view: "Voir la recherche",
-      intro:
-        "Les paiements envoyés à l’adresse de ce portefeuille apparaissent automatiquement. La recherche de fonds parcourt tout le registre pour retrouver les fonds reçus dans d’autres portefeuilles avec la même phrase de récupération.",
-      cost: "La recherche peut être longue et consommer beaucoup de données : privilégiez le Wi-Fi. Elle s’effectue sur cet appareil et ne révèle pas quels paiements sont les vôtres.",
-      pausing:
-        "Vous pouvez utiliser le portefeuille pendant la recherche. Si vous le verrouillez ou changez de compte, elle s’arrête, et la suivante reprendra au même point.",
-      start: "Lancer la recherche",
-      starting: "Lancement de la recherche…",
-      progress: (blocks, total) => `Blocs analysés : ${blocks} sur ${total}`,
-      running: "Recherche de fonds en cours",
-      paused: "Recherche de fonds suspendue",
-      pause: "Suspendre",
-      resume: "Reprendre",
-      failed: "Recherche de fonds interrompue",
-      failedText:
-        "Vérifiez votre connexion, puis reprenez la recherche. Elle continuera là où elle s’est arrêtée.",
-      complete: "Recherche de fonds terminée",
-      completeText: (blocks) =>
-        `Blocs analysés : ${blocks}. Les éventuels fonds trouvés figurent désormais dans votre solde. Relancez la recherche si vous en recevez d’autres à une ancienne adresse.`,
-      scanAgain: "Analyser les nouveaux blocs",
-      notNeeded: "Aucune recherche nécessaire",
-      notNeededText: "Ce compte recherche déjà les paiements dans chaque bloc.",
-    },
-  },
-
   "settings/appearance": {
     title: "Langue et apparence",
     theme: "Thème",
@@ -206,29 +107,6 @@ export const settings: Pick<
     dark: "Sombre",
     storageNote:
       "Ces préférences sont enregistrées sans chiffrement dans ce navigateur. Elles s’appliquent donc aussi lorsque le portefeuille est verrouillé.",
-  },
-
-  "settings/devices": {
-    title: "Autres appareils",
-    intro:
-      "Vous pouvez utiliser la même phrase de récupération sur plusieurs appareils. Chacun dispose d’un accès complet aux fonds du compte.",
-    detected: "Des fonds ont été envoyés depuis un autre appareil",
-    detectedText:
-      "Si ce n’était pas vous, quelqu’un d’autre détient votre phrase de récupération. Créez immédiatement un nouveau compte et transférez-y tous vos fonds.",
-    sent: "Envoyé",
-    sentTo: (name) => `Envoyé à ${name}`,
-    wasMe: "C’était moi",
-    wasNotMe: "Ce n’était pas moi",
-    none: "Aucun paiement détecté depuis un autre appareil",
-    detection: "Fonctionnement de la détection",
-    detectionText:
-      "Ce portefeuille enregistre les paiements qu’il envoie. Tout autre paiement effectué depuis l’ajout du compte provient forcément d’un autre appareil. Le portefeuille ne peut pas détecter une personne qui se contente de consulter votre compte.",
-    syncing: "Synchronisation entre appareils",
-    syncedBalance: "Votre solde et votre historique se synchronisent automatiquement à partir du registre.",
-    notSynced:
-      "Les contacts et les notes ne sont pas synchronisés. Utilisez un fichier de sauvegarde pour les transférer.",
-    conflict:
-      "Si deux appareils dépensent les mêmes fonds en même temps, l’un des paiements aboutit et l’autre est relancé automatiquement.",
   },
 
   "settings/install": {
@@ -355,71 +233,6 @@ export const settings: Pick<
     insecure: "Sur les sites HTTPS, les navigateurs bloquent les adresses commençant par « insecure- ».",
   },
 
-  "settings/privacy": {
-    title: "Journal de confidentialité",
-    intro:
-      "Découvrez ce que les serveurs et d’autres personnes peuvent savoir lorsque vous utilisez le portefeuille. Ce journal est chiffré et stocké uniquement dans ce navigateur.",
-    simulated: "Vous êtes sur un réseau de développement",
-    simulatedDetail:
-      "Il n’a pas d’enclaves sécurisées. Son opérateur peut donc lire toutes les requêtes de votre portefeuille.",
-    empty: "Le journal est vide pour le moment.",
-    clear: "Effacer le journal",
-    clearTitle: "Effacer le journal de confidentialité ?",
-    clearDetail:
-      "Le journal sera supprimé de ce navigateur. Cela ne change rien à ce que des tiers ont déjà appris.",
-    cancel: "Annuler",
-    roles: {
-      fog: (host) => `Fog (${host})`,
-      node: (host) => `le nœud ${host}`,
-      reports: (host) => `le service Fog du destinataire (${host})`,
-      server: (host) => host,
-      rates: (host) => host,
-      recipient: () => "le destinataire",
-      ledger: () => "toute personne consultant le registre public",
-    },
-    giftSender: "l’expéditeur du cadeau",
-    actions: {
-      sync: "Compte synchronisé",
-      pay: "Paiement envoyé",
-      createGift: "Cadeau créé",
-      inspectGift: "Cadeau vérifié",
-      claimGift: "Cadeau récupéré",
-      cancelGift: "Cadeau annulé",
-      takeOffer: "Offre d’échange acceptée",
-      cancelOffer: "Offre d’échange annulée",
-      merge: "Fonds regroupés",
-      rates: "Cours mis à jour",
-    },
-    visibleTo: (names) => `Visible par ${names}`,
-    times: (times) => `${times} fois`,
-    learned: "Peut voir",
-    notLearned: "Ne peut pas voir",
-    facts: {
-      internetAddress: "Votre adresse IP et votre position approximative",
-      connectionTimes: "Quand et à quelle fréquence vous vous connectez",
-      rateTimes: "Quand et à quelle fréquence vous demandez les cours",
-      paymentCount:
-        "Le nombre approximatif de paiements reçus depuis la dernière synchronisation, à un facteur deux près",
-      thatYouPay: "Qu’une personne envoie un paiement depuis votre adresse IP",
-      ringMembers: "Un ensemble de 11 pièces possibles pour chaque pièce que vous dépensez",
-      someonePays: "Qu’une personne s’apprête à payer l’un de ses utilisateurs depuis votre adresse IP",
-      amount: "Le montant et l’heure du paiement",
-      sender: "Votre adresse, qui vous identifie comme expéditeur",
-      transaction: "L’existence d’un paiement, son bloc et ses frais",
-      giftClaimed: "Que le cadeau a été récupéré, et à quel moment",
-      site: "Le site web qui héberge votre portefeuille",
-      allRequests: "Quels paiements sont les vôtres, car ce réseau n’a pas d’enclaves sécurisées",
-      balance: "Votre solde",
-      ownPayments: "Quels paiements sont les vôtres",
-      payer: "L’expéditeur",
-      payee: "Le destinataire",
-      amounts: "Les montants",
-      whichIsReal: "Laquelle des 11 pièces est la vôtre",
-      otherPayments: "Vos autres paiements",
-      accounts: "La moindre information sur vos comptes",
-    },
-  },
-
   "settings/rates": {
     title: "Devise locale",
     intro:
@@ -467,94 +280,6 @@ export const settings: Pick<
       NoNumber:
         "La réponse ne contient plus le cours que vous aviez sélectionné. Sélectionnez-le de nouveau.",
     },
-  },
-
-  "settings/signing": {
-    title: "Signature hors ligne",
-    intro:
-      "Conservez votre clé de dépense sur un appareil qui ne se connecte jamais à Internet. Un compte en lecture seule prépare les paiements sur un autre appareil, et vous transférez des fichiers entre les deux pour les signer.",
-    fileHint: "Collez le contenu du fichier ou déposez le fichier ici.",
-    chooseFile: "Choisir un fichier",
-
-    sign: "Signer une demande",
-    signText:
-      "Ouvrez une demande provenant de votre compte en lecture seule. Vous pourrez la vérifier avant de signer.",
-    requestFile: "Fichier de demande",
-    invalidRequest:
-      "Cette demande n’est pas valide pour ce compte. Sélectionnez le compte correspondant et utilisez le fichier de demande le plus récent.",
-    syncRequest: (outputs) => `Demande de synchronisation des paiements reçus (${outputs})`,
-    syncRequestText:
-      "La réponse indique lesquels de ces paiements ont été dépensés. Elle ne permet pas de transférer des fonds.",
-    downloadResponse: "Télécharger la réponse",
-    review: "Vérifier le paiement",
-    to: "À",
-    thisAccount: "Ce compte",
-    amount: "Montant",
-    fee: "Frais de réseau",
-    total: "Total",
-    expiry: "Expire au bloc",
-    unknownRecipient:
-      "Ce destinataire ne figure pas dans vos contacts. Confirmez avec lui l’empreinte de son adresse :",
-    swap: "Échange de jetons",
-    unusualOutput: (index) => `Ce paiement transfère des fonds vers la sous-adresse ${index}`,
-    unusualOutputText: (amount) =>
-      `Il manquera ${amount} à votre solde, sauf si votre portefeuille suit cette sous-adresse. Ne signez que si vous l’utilisez.`,
-    holdToSign: "Maintenir pour signer",
-    signReason: "Vos réglages de sécurité exigent votre mot de passe pour un paiement de ce montant.",
-    signed:
-      "Paiement signé. Pour l’envoyer, importez le fichier téléchargé dans votre compte en lecture seule.",
-    responseSaved: "Réponse téléchargée. Importez-la dans votre compte en lecture seule.",
-
-    exportKeys: "Exporter la clé de lecture",
-    exportKeysText:
-      "Toute personne disposant de ce fichier peut voir tous les paiements passés et futurs reçus sur ce compte, et vous ne pouvez pas révoquer cet accès. Elle ne peut pas dépenser vos fonds.",
-    exportKeysReason:
-      "La clé de lecture permet de consulter de façon permanente les paiements reçus sur ce compte.",
-    downloadKeys: "Télécharger la clé de lecture",
-
-    addViewOnly: "Ajouter un compte en lecture seule",
-    addViewOnlyText:
-      "Importez une clé de lecture pour voir le solde d’un compte et préparer des paiements à signer. La première synchronisation analyse tout le registre, ce qui peut prendre du temps. Vous pouvez la suspendre.",
-    name: "Nom du compte",
-    nameRequired: "Donnez un nom à ce compte.",
-    keysFile: "Fichier de clé de lecture",
-    invalidKeys: "Ce fichier de clé de lecture n’est pas valide.",
-    accountExists: "Ce compte figure déjà dans votre portefeuille.",
-    addAccount: "Ajouter le compte",
-
-    viewOnly: "Ce compte est en lecture seule",
-    viewOnlyText:
-      "Ici, vous pouvez voir les paiements reçus et préparer des envois. Ceux-ci doivent ensuite être signés sur votre appareil de signature.",
-    sync: "Synchroniser avec votre appareil de signature",
-    synced: "Votre solde est à jour. Il n’y a rien à synchroniser.",
-    unsynced: (amount) =>
-      `Vous avez reçu ${amount}, mais ce montant ne figure pas encore dans votre solde. Seul votre appareil de signature peut confirmer qu’il n’a pas été dépensé.`,
-    downloadSyncRequest: "Télécharger la demande",
-
-    prepare: "Préparer un paiement",
-    recipient: "Adresse du destinataire",
-    invalidRecipient: "Saisissez une adresse MobileCoin valide.",
-    invalidAmount: "Saisissez un montant, par exemple 12,5.",
-    preparePayment: "Préparer le paiement",
-    prepareFailed: "Impossible de préparer le paiement",
-    errors: {
-      SpendKeyNeeded:
-        "Votre solde confirmé est insuffisant. Synchronisez d’abord le compte avec votre appareil de signature.",
-      InsufficientFunds: "Votre solde ne couvre pas le montant et les frais de réseau.",
-      other: "Vérifiez votre connexion et réessayez.",
-    },
-
-    prepared: "Paiements préparés",
-    awaitingSignature: (amount) => `${amount}, en attente de signature`,
-    readyToSend: (amount) => `${amount}, paiement signé et prêt à être envoyé`,
-    downloadRequest: "Télécharger la demande à signer",
-    cancelPayment: "Annuler le paiement",
-    reviewAndSend: "Vérifier et envoyer",
-
-    importResponse: "Importer une réponse",
-    responseFile: "Fichier de votre appareil de signature",
-    invalidResponse: "Ce fichier ne correspond à aucune demande de ce compte.",
-    responseImported: "Réponse importée",
   },
 
   "settings/verification": {

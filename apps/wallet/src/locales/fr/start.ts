@@ -1,6 +1,54 @@
 import type { Catalog } from "../catalog.ts";
 
-export const start: Pick<Catalog, "shell" | "start"> = {
+export const start: Pick<Catalog, "ledger-device" | "shell" | "start"> = {
+  "ledger-device": {
+    connect: "Connecter un Ledger",
+    connectText: "Votre clé de dépense reste sur votre Ledger, où vous approuvez chaque paiement.",
+    steps: {
+      plugIn: "Branchez votre Ledger et déverrouillez-le.",
+      openApp: "Ouvrez-y l’application MobileCoin et fermez Ledger Live.",
+      allow:
+        "Sélectionnez Connecter, choisissez votre Ledger et autorisez la synchronisation sur l’appareil.",
+    },
+    connectNote:
+      "Ce navigateur enregistre une clé de lecture qui affiche votre solde et votre activité. La première synchronisation lit tous les blocs et peut être longue.",
+    connectAction: "Connecter",
+    connectFailed: "Connexion à votre Ledger impossible",
+    unsupported: "Ce navigateur ne peut pas se connecter à un Ledger",
+    passwordText: "Votre mot de passe chiffre la clé de lecture de votre compte dans ce navigateur.",
+    prompts: {
+      connecting: "Connexion à votre Ledger",
+      keyImages: "Vérification de vos fonds sur votre Ledger",
+      approveSync: "Autorisez la synchronisation sur votre Ledger",
+      approveTransaction: "Vérifiez le paiement sur votre Ledger",
+      signing: "Signature en cours. Laissez votre Ledger branché.",
+    },
+    progress: (current, total) => `${current} sur ${total}`,
+    blindAdvice:
+      "Sur ce réseau, votre Ledger ne peut afficher ni le montant ni le destinataire. Il n’affiche que ce hachage. N’approuvez le paiement que si vous faites confiance à cet ordinateur.",
+    hash: "Hachage de la transaction",
+    alteredAddress: (address) =>
+      `Votre Ledger ne connaît pas le serveur Fog du destinataire et affiche donc son adresse sous la forme ${address}.`,
+    reviewAdvice:
+      "Ne l’approuvez que si le montant, le destinataire et les frais affichés sur l’appareil sont corrects.",
+    cancel: "Annuler",
+    confirm: "Confirmer sur le Ledger",
+    notSent: "Non envoyé. Aucuns fonds n’ont quitté votre compte.",
+    unverifiedTitle: "Votre solde est peut-être incomplet",
+    unverified: (amounts) =>
+      `Ce compte a reçu ${amounts}, monnaie rendue comprise, qui ne figurent pas encore dans votre solde. Votre Ledger doit vérifier si ces fonds ont été dépensés.`,
+    unverifiedHidden:
+      "Ce compte a reçu des fonds qui ne figurent pas encore dans votre solde. Votre Ledger doit vérifier s’ils ont été dépensés.",
+    verify: "Vérifier avec le Ledger",
+    verifyFailed: "Impossible de vérifier votre solde",
+    account: "Compte Ledger",
+    accountText:
+      "La phrase de récupération est celle que vous avez notée en configurant votre Ledger. Ne la saisissez jamais dans ce portefeuille.",
+    removeText:
+      "Le compte sera supprimé de ce navigateur. Vous pourrez l’ajouter de nouveau avec votre Ledger.",
+    unavailable:
+      "Les cadeaux, les échanges et la signature hors ligne ne sont pas disponibles pour un compte Ledger. Changez de compte.",
+  },
   shell: {
     home: "Accueil",
     send: "Envoyer",

@@ -1,6 +1,9 @@
 import type { Catalog } from "../catalog.ts";
 
-export const home: Pick<Catalog, "contacts" | "home" | "home/history" | "notifications" | "receive"> = {
+export const home: Pick<
+  Catalog,
+  "contacts" | "home" | "home/history" | "notifications" | "receive" | "settings/devices" | "settings/privacy"
+> = {
   contacts: {
     title: "Contatos",
     add: "Adicionar contato",
@@ -358,5 +361,89 @@ export const home: Pick<Catalog, "contacts" | "home" | "home/history" | "notific
     offlineAdvice:
       "Este QR Code continua funcionando. Novos pagamentos vão aparecer quando a carteira se reconectar.",
     lagging: "Novos pagamentos podem demorar mais para aparecer",
+  },
+  "settings/devices": {
+    title: "Outros dispositivos",
+    intro:
+      "Você pode usar a mesma frase de recuperação em vários dispositivos. Cada um tem acesso total ao dinheiro da conta.",
+    detected: "Houve envio de dinheiro por outro dispositivo",
+    detectedText:
+      "Se não foi você, outra pessoa está com sua frase de recuperação. Crie uma nova conta agora e envie todo o seu dinheiro para ela.",
+    sent: "Enviado",
+    sentTo: (name) => `Enviado para ${name}`,
+    wasMe: "Fui eu",
+    wasNotMe: "Não fui eu",
+    none: "Nenhum pagamento de outro dispositivo detectado",
+    detection: "Como funciona a detecção",
+    detectionText:
+      "Esta carteira registra os pagamentos que envia. Qualquer outro pagamento feito desde que você adicionou a conta só pode ter saído de outro dispositivo. A carteira não detecta quem apenas consulta sua conta.",
+    syncing: "O que é sincronizado entre dispositivos",
+    syncedBalance: "Seu saldo e seu extrato são sincronizados automaticamente pela blockchain.",
+    notSynced: "Contatos e anotações não são sincronizados. Use um arquivo de backup para transferi-los.",
+    conflict:
+      "Se dois dispositivos gastarem o mesmo dinheiro ao mesmo tempo, um pagamento é concluído e o outro é reenviado automaticamente.",
+  },
+  "settings/privacy": {
+    title: "Registro de privacidade",
+    intro:
+      "Veja o que servidores e outras pessoas podem saber quando você usa a carteira. Este registro é criptografado e fica só neste navegador.",
+    simulated: "Esta é uma rede de desenvolvimento",
+    simulatedDetail:
+      "Ela não tem enclaves seguros, então o operador pode ler todas as solicitações da sua carteira.",
+    empty: "Nada foi registrado ainda.",
+    clear: "Limpar registro",
+    clearTitle: "Limpar o registro de privacidade?",
+    clearDetail: "Isso apaga o registro deste navegador, mas não muda o que outras pessoas já sabem.",
+    cancel: "Cancelar",
+    roles: {
+      fog: (host) => `o Fog em ${host}`,
+      node: (host) => `o nó em ${host}`,
+      reports: (host) => `o Fog do destinatário em ${host}`,
+      server: (host) => host,
+      rates: (host) => host,
+      recipient: () => "o destinatário",
+      ledger: () => "qualquer pessoa que consulte a blockchain pública",
+    },
+    giftSender: "o remetente do presente",
+    actions: {
+      sync: "Conta sincronizada",
+      pay: "Pagamento enviado",
+      createGift: "Presente criado",
+      inspectGift: "Presente consultado",
+      claimGift: "Presente resgatado",
+      cancelGift: "Presente cancelado",
+      takeOffer: "Oferta de troca aceita",
+      cancelOffer: "Oferta de troca cancelada",
+      merge: "Saldo agrupado",
+      rates: "Cotação atualizada",
+    },
+    visibleTo: (names) => `Visível para ${names}`,
+    times: (times) => `${times} vezes`,
+    learned: "Pode ver",
+    notLearned: "Não pode ver",
+    facts: {
+      internetAddress: "Seu endereço IP e sua localização aproximada",
+      connectionTimes: "Quando e com que frequência você se conecta",
+      rateTimes: "Quando e com que frequência você consulta cotações",
+      paymentCount:
+        "Aproximadamente quantos pagamentos você recebeu desde a última sincronização (entre a metade e o dobro do número real)",
+      thatYouPay: "Que alguém no seu endereço IP está enviando um pagamento",
+      ringMembers: "Um conjunto de 11 moedas possíveis para cada moeda que você gasta",
+      someonePays: "Que alguém no seu endereço IP está prestes a pagar um usuário desse servidor",
+      amount: "O valor e o horário do pagamento",
+      sender: "Seu endereço, que identifica você como remetente",
+      transaction: "Que houve um pagamento, em qual bloco e com qual taxa",
+      giftClaimed: "Que o presente foi resgatado e quando",
+      site: "O site que hospeda sua carteira",
+      allRequests: "Quais pagamentos são seus, porque esta rede não tem enclaves seguros",
+      balance: "Seu saldo",
+      ownPayments: "Quais pagamentos são seus",
+      payer: "O remetente",
+      payee: "O destinatário",
+      amounts: "Nenhum valor",
+      whichIsReal: "Qual das 11 moedas é a sua",
+      otherPayments: "Seus outros pagamentos",
+      accounts: "Nada sobre suas contas",
+    },
   },
 };

@@ -2,57 +2,12 @@ import type { Catalog } from "../catalog.ts";
 
 export const pay: Pick<
   Catalog,
-  "gateway" | "ledger-device" | "pay" | "pay/amount" | "pay/gifts" | "pay/scan" | "pay/swaps" | "payments"
+  "gateway" | "pay" | "pay/amount" | "pay/gifts" | "pay/scan" | "pay/swaps" | "payments" | "settings/signing"
 > = {
   gateway: {
     unsupportedRecipient: "Não é possível enviar para este endereço por este site",
     unsupportedRecipientDetail: (host) =>
       `A carteira do destinatário usa o servidor ${host}, ao qual este site não se conecta. Peça ao responsável pelo site para adicionar o servidor ou peça outro endereço ao destinatário.`,
-  },
-  "ledger-device": {
-    connect: "Conectar uma Ledger",
-    connectText: "Sua chave de gasto fica na sua Ledger, e você aprova cada pagamento nela.",
-    steps: {
-      plugIn: "Conecte sua Ledger e desbloqueie-a.",
-      openApp: "Abra nela o app MobileCoin e feche o Ledger Live.",
-      allow: "Selecione Conectar, escolha sua Ledger e permita a sincronização no dispositivo.",
-    },
-    connectNote:
-      "Este navegador guarda uma chave de visualização que mostra seu saldo e sua atividade. A primeira sincronização lê todos os blocos e pode demorar bastante.",
-    connectAction: "Conectar",
-    connectFailed: "Não foi possível conectar à sua Ledger",
-    unsupported: "Este navegador não consegue se conectar a uma Ledger",
-    passwordText: "Sua senha criptografa a chave de visualização da sua conta neste navegador.",
-    prompts: {
-      connecting: "Conectando à sua Ledger",
-      keyImages: "Verificando seus fundos na sua Ledger",
-      approveSync: "Permita a sincronização na sua Ledger",
-      approveTransaction: "Revise o pagamento na sua Ledger",
-      signing: "Assinando. Mantenha sua Ledger conectada.",
-    },
-    progress: (current, total) => `${current} de ${total}`,
-    blindAdvice:
-      "Nesta rede, sua Ledger não consegue mostrar o valor nem o destinatário. Ela mostra apenas este hash, então só aprove o pagamento se confiar neste computador.",
-    hash: "Hash da transação",
-    alteredAddress: (address) =>
-      `Sua Ledger não conhece o servidor Fog do destinatário, por isso mostra o endereço como ${address}.`,
-    reviewAdvice: "Só aprove se o valor, o destinatário e a taxa no dispositivo estiverem corretos.",
-    cancel: "Cancelar",
-    confirm: "Confirmar na Ledger",
-    notSent: "Não enviado. Nenhum valor saiu da sua conta.",
-    unverifiedTitle: "Seu saldo pode estar incompleto",
-    unverified: (amounts) =>
-      `Esta conta recebeu ${amounts}, incluindo troco, que ainda não estão no seu saldo. Sua Ledger precisa verificar se esse valor já foi gasto.`,
-    unverifiedHidden:
-      "Esta conta recebeu valores que ainda não estão no seu saldo. Sua Ledger precisa verificar se eles já foram gastos.",
-    verify: "Verificar com a Ledger",
-    verifyFailed: "Não foi possível verificar seu saldo",
-    account: "Conta Ledger",
-    accountText:
-      "A frase de recuperação é a que você anotou ao configurar sua Ledger. Nunca a digite nesta carteira.",
-    removeText: "Isso remove a conta deste navegador. Você pode adicioná-la de novo com sua Ledger.",
-    unavailable:
-      "Presentes, trocas e assinatura offline não estão disponíveis em uma conta Ledger. Mude para outra conta.",
   },
   pay: {
     send: "Enviar",
@@ -504,5 +459,82 @@ export const pay: Pick<
     sendAnother: "Fazer outro pagamento",
     notFound: "Este pagamento não foi feito por esta conta neste dispositivo.",
     goHome: "Ir para o Início",
+  },
+  "settings/signing": {
+    title: "Assinatura offline",
+    intro:
+      "Guarde sua chave de gasto em um dispositivo que nunca se conecta à internet. Uma conta de consulta em outro dispositivo prepara os pagamentos, e você transfere arquivos entre os dois para assiná-los.",
+    fileHint: "Cole o conteúdo do arquivo ou arraste o arquivo para cá.",
+    chooseFile: "Escolher arquivo",
+    sign: "Assinar pedido",
+    signText: "Abra um pedido da sua conta de consulta. Você pode revisar antes de assinar.",
+    requestFile: "Arquivo do pedido",
+    invalidRequest:
+      "Este pedido não é válido para esta conta. Mude para a conta correspondente e use o arquivo de pedido mais recente.",
+    syncRequest: (outputs) => `Pedido de sincronização de pagamentos recebidos (${outputs})`,
+    syncRequestText:
+      "A resposta mostra quais desses pagamentos já foram gastos. Ela não pode ser usada para movimentar dinheiro.",
+    downloadResponse: "Baixar resposta",
+    review: "Revisar pagamento",
+    to: "Para",
+    thisAccount: "Esta conta",
+    amount: "Valor",
+    fee: "Taxa de rede",
+    total: "Total",
+    expiry: "Expira no bloco",
+    unknownRecipient:
+      "Não está nos seus contatos. Confirme este identificador de endereço com o destinatário:",
+    swap: "Troca de tokens",
+    unusualOutput: (index) => `Este pagamento transfere dinheiro para o subendereço ${index}`,
+    unusualOutputText: (amount) =>
+      `O valor de ${amount} não vai aparecer no seu saldo, a menos que sua carteira acompanhe esse subendereço. Só assine se você realmente o usa.`,
+    holdToSign: "Segure para assinar",
+    signReason: "Seus ajustes de segurança exigem a senha para um pagamento deste valor.",
+    signed: "Pagamento assinado. Para enviá-lo, importe o arquivo baixado na sua conta de consulta.",
+    responseSaved: "Resposta baixada. Importe o arquivo na sua conta de consulta.",
+    exportKeys: "Exportar chave de visualização",
+    exportKeysText:
+      "Quem tiver este arquivo pode ver todos os pagamentos que esta conta já recebeu e vier a receber, e não é possível revogar esse acesso. Essa pessoa não pode gastar seu dinheiro.",
+    exportKeysReason: "A chave de visualização permite ver para sempre os pagamentos recebidos nesta conta.",
+    downloadKeys: "Baixar chave de visualização",
+    addViewOnly: "Adicionar conta de consulta",
+    addViewOnlyText:
+      "Importe uma chave de visualização para ver o saldo de uma conta e preparar pagamentos para assinatura. A primeira sincronização analisa toda a blockchain e pode demorar. Você pode pausá-la.",
+    name: "Nome da conta",
+    nameRequired: "Digite um nome para esta conta.",
+    keysFile: "Arquivo da chave de visualização",
+    invalidKeys: "Este arquivo de chave de visualização não é válido.",
+    accountExists: "Esta conta já está na sua carteira.",
+    addAccount: "Adicionar conta",
+    viewOnly: "Esta é uma conta de consulta",
+    viewOnlyText:
+      "Aqui você pode ver os pagamentos recebidos e preparar novos pagamentos, que precisam ser assinados no seu dispositivo de assinatura.",
+    sync: "Sincronizar com o dispositivo de assinatura",
+    synced: "Seu saldo está atualizado. Não há nada para sincronizar.",
+    unsynced: (amount) =>
+      `Você recebeu ${amount}, mas esse valor ainda não está no seu saldo. Só o dispositivo de assinatura pode confirmar que ele não foi gasto.`,
+    downloadSyncRequest: "Baixar pedido de sincronização",
+    prepare: "Preparar pagamento",
+    recipient: "Endereço do destinatário",
+    invalidRecipient: "Informe um endereço MobileCoin válido.",
+    invalidAmount: "Digite um valor, como 12,5.",
+    preparePayment: "Preparar pagamento",
+    prepareFailed: "Não foi possível preparar o pagamento",
+    errors: {
+      SpendKeyNeeded:
+        "Seu saldo confirmado é insuficiente. Primeiro, sincronize com o dispositivo de assinatura.",
+      InsufficientFunds: "Seu saldo não cobre o valor mais a taxa de rede.",
+      other: "Confira sua conexão e tente de novo.",
+    },
+    prepared: "Pagamentos preparados",
+    awaitingSignature: (amount) => `${amount}, aguardando assinatura`,
+    readyToSend: (amount) => `${amount}, assinado e pronto para enviar`,
+    downloadRequest: "Baixar pedido de assinatura",
+    cancelPayment: "Cancelar pagamento",
+    reviewAndSend: "Revisar e enviar",
+    importResponse: "Importar resposta",
+    responseFile: "Arquivo do dispositivo de assinatura",
+    invalidResponse: "Este arquivo não corresponde a nenhum pedido desta conta.",
+    responseImported: "Resposta importada",
   },
 };

@@ -4,15 +4,11 @@ export const settings: Pick<
   Catalog,
   | "settings"
   | "settings/about"
-  | "settings/accounts"
   | "settings/appearance"
-  | "settings/devices"
   | "settings/install"
   | "settings/lock"
   | "settings/network"
-  | "settings/privacy"
   | "settings/rates"
-  | "settings/signing"
   | "settings/verification"
 > = {
   settings: {
@@ -100,92 +96,6 @@ export const settings: Pick<
     save: "Baixar relatório",
     fileName: "relatorio-da-carteira",
   },
-  "settings/accounts": {
-    title: "Contas e backup",
-    continue: "Continuar",
-    phraseVerified: (date) => `Frase de recuperação verificada em ${date}`,
-    phraseDue: (date) => `Verifique sua frase de recuperação de novo. Última verificação em ${date}`,
-    phraseUnverified: "Frase de recuperação não verificada",
-    viewOnly: "Conta de consulta. A chave de gasto está em outro dispositivo",
-    addAccount: "Adicionar conta",
-    notFound: "Conta não encontrada",
-    notFoundText: "Esta conta pode ter sido removida.",
-    allAccounts: "Ver todas as contas",
-    backup: "Arquivo de backup",
-    backupText:
-      "O backup contém todas as suas contas e os dados que a frase de recuperação não restaura: contatos, anotações, presentes que você criou e ajustes. Ele é criptografado com a sua senha atual.",
-    wallet: "Esta carteira",
-    changePassword: "Alterar senha",
-    changePasswordDetail: "Usada para desbloquear a carteira neste navegador",
-    currentPassword: "Digite sua senha atual.",
-    newPassword: "Nova senha",
-    passwordChanged: "Senha alterada",
-    passwordChangedText:
-      "Os arquivos de backup que você já tem continuam com a senha antiga. Se você usava uma chave de acesso, configure-a de novo em Segurança.",
-    erase: "Apagar carteira",
-    eraseDetail: "Remova todos os dados da carteira deste navegador",
-    eraseText:
-      "Isso remove deste navegador todas as contas, contatos, anotações e ajustes, exceto o idioma e o tema. Seu dinheiro continua na rede, e você vai precisar das frases de recuperação ou de um backup para acessá-lo.",
-    eraseWarningTitle: "Você pode perder seu dinheiro",
-    eraseWarning: (accounts) =>
-      `Você não verificou a frase de recuperação de ${accounts}. Sem a frase ou um backup, esse dinheiro será perdido para sempre.`,
-    eraseAcknowledge: (accounts) =>
-      `Consigo restaurar ${accounts} de outra forma ou não há dinheiro a perder`,
-    holdToErase: "Segure para apagar a carteira",
-    name: "Nome da conta",
-    nameHint: "Só você pode ver este nome.",
-    nameRequired: "Digite um nome para esta conta.",
-    phrase: "Frase de recuperação",
-    viewPhrase: "Ver frase de recuperação",
-    viewPhraseDetail: "Exige sua senha",
-    verifyPhrase: "Verificar frase de recuperação",
-    accountLabel: (name) => `Conta: ${name}`,
-    remove: "Remover conta",
-    removeText:
-      "Isso remove a conta e os dados dela deste navegador. O dinheiro continua na rede, e você pode restaurar a conta com a frase de recuperação.",
-    removeViewOnlyText: "Isso remove a conta deste navegador. O dispositivo de assinatura não é afetado.",
-    removeLastText: "Esta é sua única conta. Para removê-la, apague a carteira.",
-    addText:
-      "Cada conta tem seu próprio endereço, saldo e frase de recuperação. A blockchain não vincula suas contas entre si.",
-    addNameHint: "Por exemplo, Reserva ou Aluguel. Só você pode ver este nome.",
-    createAccount: "Criar conta",
-    restoreAccount: "Restaurar conta",
-    importBackupText:
-      "Digite a senha deste backup. As contas e os dados que ainda não estão nesta carteira serão adicionados. Seus ajustes não vão mudar.",
-    scan: {
-      title: "Busca de saldo",
-      detail: "Encontre valores recebidos no Signal ou em outra carteira",
-      offerTitle: "Já usou esta frase de recuperação em outra carteira?",
-      offerText:
-        "Valores recebidos no Signal ou na carteira para computador podem não aparecer até você fazer uma busca de saldo.",
-      providerTitle: "Seu provedor Fog mudou",
-      providerText:
-        "Valores enviados ao seu endereço antigo podem não aparecer até você fazer uma busca de saldo.",
-      offerAction: "Buscar saldo",
-      dismiss: "Dispensar",
-      view: "Ver busca",
-      intro:
-        "Os pagamentos para o endereço desta carteira aparecem automaticamente. A busca de saldo analisa toda a blockchain para encontrar valores recebidos em outras carteiras com a mesma frase de recuperação.",
-      cost: "A busca pode demorar bastante e consumir muitos dados, então prefira usar o Wi-Fi. Ela é feita neste dispositivo e não revela quais pagamentos são seus.",
-      pausing:
-        "Você pode usar a carteira durante a busca. Se bloquear a carteira ou trocar de conta, a busca é interrompida, e a próxima continua de onde parou.",
-      start: "Iniciar busca",
-      starting: "Iniciando a busca…",
-      progress: (blocks, total) => `Blocos analisados: ${blocks} de ${total}`,
-      running: "Busca de saldo em andamento",
-      paused: "Busca de saldo pausada",
-      pause: "Pausar",
-      resume: "Retomar",
-      failed: "Busca de saldo interrompida",
-      failedText: "Confira sua conexão e retome a busca. Ela continua de onde parou.",
-      complete: "Busca de saldo concluída",
-      completeText: (blocks) =>
-        `Blocos analisados: ${blocks}. Se algum valor foi encontrado, ele já está no seu saldo. Repita a busca se receber mais pagamentos em um endereço antigo.`,
-      scanAgain: "Buscar nos novos blocos",
-      notNeeded: "Não é preciso fazer a busca",
-      notNeededText: "Esta conta já procura pagamentos em todos os blocos.",
-    },
-  },
   "settings/appearance": {
     title: "Idioma e aparência",
     theme: "Tema",
@@ -195,27 +105,6 @@ export const settings: Pick<
     dark: "Escuro",
     storageNote:
       "Estas preferências ficam salvas neste navegador sem criptografia, por isso valem também com a carteira bloqueada.",
-  },
-  "settings/devices": {
-    title: "Outros dispositivos",
-    intro:
-      "Você pode usar a mesma frase de recuperação em vários dispositivos. Cada um tem acesso total ao dinheiro da conta.",
-    detected: "Houve envio de dinheiro por outro dispositivo",
-    detectedText:
-      "Se não foi você, outra pessoa está com sua frase de recuperação. Crie uma nova conta agora e envie todo o seu dinheiro para ela.",
-    sent: "Enviado",
-    sentTo: (name) => `Enviado para ${name}`,
-    wasMe: "Fui eu",
-    wasNotMe: "Não fui eu",
-    none: "Nenhum pagamento de outro dispositivo detectado",
-    detection: "Como funciona a detecção",
-    detectionText:
-      "Esta carteira registra os pagamentos que envia. Qualquer outro pagamento feito desde que você adicionou a conta só pode ter saído de outro dispositivo. A carteira não detecta quem apenas consulta sua conta.",
-    syncing: "O que é sincronizado entre dispositivos",
-    syncedBalance: "Seu saldo e seu extrato são sincronizados automaticamente pela blockchain.",
-    notSynced: "Contatos e anotações não são sincronizados. Use um arquivo de backup para transferi-los.",
-    conflict:
-      "Se dois dispositivos gastarem o mesmo dinheiro ao mesmo tempo, um pagamento é concluído e o outro é reenviado automaticamente.",
   },
   "settings/install": {
     title: "Instalar app",
@@ -333,69 +222,6 @@ export const settings: Pick<
     useServers: "Usar estes servidores",
     insecure: "Em sites HTTPS, os navegadores bloqueiam endereços que começam com “insecure-”.",
   },
-  "settings/privacy": {
-    title: "Registro de privacidade",
-    intro:
-      "Veja o que servidores e outras pessoas podem saber quando você usa a carteira. Este registro é criptografado e fica só neste navegador.",
-    simulated: "Esta é uma rede de desenvolvimento",
-    simulatedDetail:
-      "Ela não tem enclaves seguros, então o operador pode ler todas as solicitações da sua carteira.",
-    empty: "Nada foi registrado ainda.",
-    clear: "Limpar registro",
-    clearTitle: "Limpar o registro de privacidade?",
-    clearDetail: "Isso apaga o registro deste navegador, mas não muda o que outras pessoas já sabem.",
-    cancel: "Cancelar",
-    roles: {
-      fog: (host) => `o Fog em ${host}`,
-      node: (host) => `o nó em ${host}`,
-      reports: (host) => `o Fog do destinatário em ${host}`,
-      server: (host) => host,
-      rates: (host) => host,
-      recipient: () => "o destinatário",
-      ledger: () => "qualquer pessoa que consulte a blockchain pública",
-    },
-    giftSender: "o remetente do presente",
-    actions: {
-      sync: "Conta sincronizada",
-      pay: "Pagamento enviado",
-      createGift: "Presente criado",
-      inspectGift: "Presente consultado",
-      claimGift: "Presente resgatado",
-      cancelGift: "Presente cancelado",
-      takeOffer: "Oferta de troca aceita",
-      cancelOffer: "Oferta de troca cancelada",
-      merge: "Saldo agrupado",
-      rates: "Cotação atualizada",
-    },
-    visibleTo: (names) => `Visível para ${names}`,
-    times: (times) => `${times} vezes`,
-    learned: "Pode ver",
-    notLearned: "Não pode ver",
-    facts: {
-      internetAddress: "Seu endereço IP e sua localização aproximada",
-      connectionTimes: "Quando e com que frequência você se conecta",
-      rateTimes: "Quando e com que frequência você consulta cotações",
-      paymentCount:
-        "Aproximadamente quantos pagamentos você recebeu desde a última sincronização (entre a metade e o dobro do número real)",
-      thatYouPay: "Que alguém no seu endereço IP está enviando um pagamento",
-      ringMembers: "Um conjunto de 11 moedas possíveis para cada moeda que você gasta",
-      someonePays: "Que alguém no seu endereço IP está prestes a pagar um usuário desse servidor",
-      amount: "O valor e o horário do pagamento",
-      sender: "Seu endereço, que identifica você como remetente",
-      transaction: "Que houve um pagamento, em qual bloco e com qual taxa",
-      giftClaimed: "Que o presente foi resgatado e quando",
-      site: "O site que hospeda sua carteira",
-      allRequests: "Quais pagamentos são seus, porque esta rede não tem enclaves seguros",
-      balance: "Seu saldo",
-      ownPayments: "Quais pagamentos são seus",
-      payer: "O remetente",
-      payee: "O destinatário",
-      amounts: "Nenhum valor",
-      whichIsReal: "Qual das 11 moedas é a sua",
-      otherPayments: "Seus outros pagamentos",
-      accounts: "Nada sobre suas contas",
-    },
-  },
   "settings/rates": {
     title: "Moeda local",
     intro: "Veja quanto vale seu saldo em MOB e digite valores na sua moeda. Só há cotação para MOB.",
@@ -438,83 +264,6 @@ export const settings: Pick<
       NoJson: "A resposta não está em JSON. Use a URL da API do provedor, não a de uma página da web.",
       NoNumber: "A resposta não tem mais a cotação que você selecionou. Selecione de novo.",
     },
-  },
-  "settings/signing": {
-    title: "Assinatura offline",
-    intro:
-      "Guarde sua chave de gasto em um dispositivo que nunca se conecta à internet. Uma conta de consulta em outro dispositivo prepara os pagamentos, e você transfere arquivos entre os dois para assiná-los.",
-    fileHint: "Cole o conteúdo do arquivo ou arraste o arquivo para cá.",
-    chooseFile: "Escolher arquivo",
-    sign: "Assinar pedido",
-    signText: "Abra um pedido da sua conta de consulta. Você pode revisar antes de assinar.",
-    requestFile: "Arquivo do pedido",
-    invalidRequest:
-      "Este pedido não é válido para esta conta. Mude para a conta correspondente e use o arquivo de pedido mais recente.",
-    syncRequest: (outputs) => `Pedido de sincronização de pagamentos recebidos (${outputs})`,
-    syncRequestText:
-      "A resposta mostra quais desses pagamentos já foram gastos. Ela não pode ser usada para movimentar dinheiro.",
-    downloadResponse: "Baixar resposta",
-    review: "Revisar pagamento",
-    to: "Para",
-    thisAccount: "Esta conta",
-    amount: "Valor",
-    fee: "Taxa de rede",
-    total: "Total",
-    expiry: "Expira no bloco",
-    unknownRecipient:
-      "Não está nos seus contatos. Confirme este identificador de endereço com o destinatário:",
-    swap: "Troca de tokens",
-    unusualOutput: (index) => `Este pagamento transfere dinheiro para o subendereço ${index}`,
-    unusualOutputText: (amount) =>
-      `O valor de ${amount} não vai aparecer no seu saldo, a menos que sua carteira acompanhe esse subendereço. Só assine se você realmente o usa.`,
-    holdToSign: "Segure para assinar",
-    signReason: "Seus ajustes de segurança exigem a senha para um pagamento deste valor.",
-    signed: "Pagamento assinado. Para enviá-lo, importe o arquivo baixado na sua conta de consulta.",
-    responseSaved: "Resposta baixada. Importe o arquivo na sua conta de consulta.",
-    exportKeys: "Exportar chave de visualização",
-    exportKeysText:
-      "Quem tiver este arquivo pode ver todos os pagamentos que esta conta já recebeu e vier a receber, e não é possível revogar esse acesso. Essa pessoa não pode gastar seu dinheiro.",
-    exportKeysReason: "A chave de visualização permite ver para sempre os pagamentos recebidos nesta conta.",
-    downloadKeys: "Baixar chave de visualização",
-    addViewOnly: "Adicionar conta de consulta",
-    addViewOnlyText:
-      "Importe uma chave de visualização para ver o saldo de uma conta e preparar pagamentos para assinatura. A primeira sincronização analisa toda a blockchain e pode demorar. Você pode pausá-la.",
-    name: "Nome da conta",
-    nameRequired: "Digite um nome para esta conta.",
-    keysFile: "Arquivo da chave de visualização",
-    invalidKeys: "Este arquivo de chave de visualização não é válido.",
-    accountExists: "Esta conta já está na sua carteira.",
-    addAccount: "Adicionar conta",
-    viewOnly: "Esta é uma conta de consulta",
-    viewOnlyText:
-      "Aqui você pode ver os pagamentos recebidos e preparar novos pagamentos, que precisam ser assinados no seu dispositivo de assinatura.",
-    sync: "Sincronizar com o dispositivo de assinatura",
-    synced: "Seu saldo está atualizado. Não há nada para sincronizar.",
-    unsynced: (amount) =>
-      `Você recebeu ${amount}, mas esse valor ainda não está no seu saldo. Só o dispositivo de assinatura pode confirmar que ele não foi gasto.`,
-    downloadSyncRequest: "Baixar pedido de sincronização",
-    prepare: "Preparar pagamento",
-    recipient: "Endereço do destinatário",
-    invalidRecipient: "Informe um endereço MobileCoin válido.",
-    invalidAmount: "Digite um valor, como 12,5.",
-    preparePayment: "Preparar pagamento",
-    prepareFailed: "Não foi possível preparar o pagamento",
-    errors: {
-      SpendKeyNeeded:
-        "Seu saldo confirmado é insuficiente. Primeiro, sincronize com o dispositivo de assinatura.",
-      InsufficientFunds: "Seu saldo não cobre o valor mais a taxa de rede.",
-      other: "Confira sua conexão e tente de novo.",
-    },
-    prepared: "Pagamentos preparados",
-    awaitingSignature: (amount) => `${amount}, aguardando assinatura`,
-    readyToSend: (amount) => `${amount}, assinado e pronto para enviar`,
-    downloadRequest: "Baixar pedido de assinatura",
-    cancelPayment: "Cancelar pagamento",
-    reviewAndSend: "Revisar e enviar",
-    importResponse: "Importar resposta",
-    responseFile: "Arquivo do dispositivo de assinatura",
-    invalidResponse: "Este arquivo não corresponde a nenhum pedido desta conta.",
-    responseImported: "Resposta importada",
   },
   "settings/verification": {
     title: "Verificação de servidores",

@@ -1,6 +1,51 @@
 import type { Catalog } from "../catalog.ts";
 
-export const start: Pick<Catalog, "shell" | "start"> = {
+export const start: Pick<Catalog, "ledger-device" | "shell" | "start"> = {
+  "ledger-device": {
+    connect: "Conectar uma Ledger",
+    connectText: "Sua chave de gasto fica na sua Ledger, e você aprova cada pagamento nela.",
+    steps: {
+      plugIn: "Conecte sua Ledger e desbloqueie-a.",
+      openApp: "Abra nela o app MobileCoin e feche o Ledger Live.",
+      allow: "Selecione Conectar, escolha sua Ledger e permita a sincronização no dispositivo.",
+    },
+    connectNote:
+      "Este navegador guarda uma chave de visualização que mostra seu saldo e sua atividade. A primeira sincronização lê todos os blocos e pode demorar bastante.",
+    connectAction: "Conectar",
+    connectFailed: "Não foi possível conectar à sua Ledger",
+    unsupported: "Este navegador não consegue se conectar a uma Ledger",
+    passwordText: "Sua senha criptografa a chave de visualização da sua conta neste navegador.",
+    prompts: {
+      connecting: "Conectando à sua Ledger",
+      keyImages: "Verificando seus fundos na sua Ledger",
+      approveSync: "Permita a sincronização na sua Ledger",
+      approveTransaction: "Revise o pagamento na sua Ledger",
+      signing: "Assinando. Mantenha sua Ledger conectada.",
+    },
+    progress: (current, total) => `${current} de ${total}`,
+    blindAdvice:
+      "Nesta rede, sua Ledger não consegue mostrar o valor nem o destinatário. Ela mostra apenas este hash, então só aprove o pagamento se confiar neste computador.",
+    hash: "Hash da transação",
+    alteredAddress: (address) =>
+      `Sua Ledger não conhece o servidor Fog do destinatário, por isso mostra o endereço como ${address}.`,
+    reviewAdvice: "Só aprove se o valor, o destinatário e a taxa no dispositivo estiverem corretos.",
+    cancel: "Cancelar",
+    confirm: "Confirmar na Ledger",
+    notSent: "Não enviado. Nenhum valor saiu da sua conta.",
+    unverifiedTitle: "Seu saldo pode estar incompleto",
+    unverified: (amounts) =>
+      `Esta conta recebeu ${amounts}, incluindo troco, que ainda não estão no seu saldo. Sua Ledger precisa verificar se esse valor já foi gasto.`,
+    unverifiedHidden:
+      "Esta conta recebeu valores que ainda não estão no seu saldo. Sua Ledger precisa verificar se eles já foram gastos.",
+    verify: "Verificar com a Ledger",
+    verifyFailed: "Não foi possível verificar seu saldo",
+    account: "Conta Ledger",
+    accountText:
+      "A frase de recuperação é a que você anotou ao configurar sua Ledger. Nunca a digite nesta carteira.",
+    removeText: "Isso remove a conta deste navegador. Você pode adicioná-la de novo com sua Ledger.",
+    unavailable:
+      "Presentes, trocas e assinatura offline não estão disponíveis em uma conta Ledger. Mude para outra conta.",
+  },
   shell: {
     home: "Início",
     send: "Enviar",

@@ -1,0 +1,98 @@
+import type { Catalog } from "../catalog.ts";
+
+export const accounts: Pick<Catalog, "settings/accounts"> = {
+  "settings/accounts": {
+    title: "Comptes et sauvegarde",
+    continue: "Continuer",
+    phraseVerified: (date) => `Phrase de récupération vérifiée le ${date}`,
+    phraseDue: (date) => `Vérifiez de nouveau votre phrase de récupération. Dernière vérification le ${date}`,
+    phraseUnverified: "Phrase de récupération non vérifiée",
+    viewOnly: "Compte en lecture seule. Sa clé de dépense se trouve sur un autre appareil",
+    addAccount: "Ajouter un compte",
+    notFound: "Compte introuvable",
+    notFoundText: "Ce compte a peut-être été retiré.",
+    allAccounts: "Voir tous les comptes",
+
+    backup: "Fichier de sauvegarde",
+    backupText:
+      "Une sauvegarde contient tous vos comptes, ainsi que les données qu’une phrase de récupération ne permet pas de restaurer : contacts, notes, cadeaux créés et réglages. Elle est chiffrée avec votre mot de passe actuel.",
+
+    wallet: "Ce portefeuille",
+    changePassword: "Modifier le mot de passe",
+    changePasswordDetail: "Il sert à déverrouiller le portefeuille dans ce navigateur",
+    currentPassword: "Saisissez votre mot de passe actuel.",
+    newPassword: "Nouveau mot de passe",
+    passwordChanged: "Mot de passe modifié",
+    passwordChangedText:
+      "Les fichiers de sauvegarde existants utilisent toujours votre ancien mot de passe. Si vous utilisiez une clé d’accès, configurez-la de nouveau dans « Sécurité ».",
+
+    erase: "Effacer le portefeuille",
+    eraseDetail: "Supprimer toutes les données du portefeuille de ce navigateur",
+    eraseText:
+      "Tous les comptes, contacts, notes et réglages seront supprimés de ce navigateur, à l’exception de la langue et du thème. Vos fonds restent sur le réseau, et vous aurez besoin de vos phrases de récupération ou d’une sauvegarde pour y accéder.",
+    eraseWarningTitle: "Vous risquez de perdre vos fonds",
+    eraseWarning: (accounts) =>
+      `Vous n’avez pas vérifié la phrase de récupération pour ${accounts}. Sans cette phrase ni sauvegarde, ces fonds seront définitivement perdus.`,
+    eraseAcknowledge: (accounts) =>
+      `Je peux restaurer ${accounts} autrement, ou il n’y a pas de fonds à perdre`,
+    holdToErase: "Maintenir pour tout effacer",
+
+    name: "Nom du compte",
+    nameHint: "Ce nom n’est visible que par vous.",
+    nameRequired: "Donnez un nom à ce compte.",
+    phrase: "Phrase de récupération",
+    viewPhrase: "Voir la phrase de récupération",
+    viewPhraseDetail: "Mot de passe requis",
+    verifyPhrase: "Vérifier la phrase de récupération",
+    accountLabel: (name) => `Compte : ${name}`,
+
+    remove: "Retirer le compte",
+    removeText:
+      "Le compte et ses données seront supprimés de ce navigateur. Ses fonds restent sur le réseau, et vous pouvez le restaurer avec sa phrase de récupération.",
+    removeViewOnlyText: "Le compte sera retiré de ce navigateur. L’appareil de signature n’est pas affecté.",
+    removeLastText: "C’est votre seul compte. Pour le retirer, effacez le portefeuille.",
+
+    addText:
+      "Chaque compte a sa propre adresse, son propre solde et sa propre phrase de récupération. Le registre n’établit aucun lien entre vos comptes.",
+    addNameHint: "Par exemple, Épargne ou Loyer. Ce nom n’est visible que par vous.",
+    createAccount: "Créer un compte",
+    restoreAccount: "Restaurer un compte",
+    importBackupText:
+      "Saisissez le mot de passe de cette sauvegarde. Les comptes et les données qui ne figurent pas encore dans ce portefeuille y seront ajoutés. Vos réglages ne changeront pas.",
+
+    scan: {
+      title: "Recherche de fonds",
+      detail: "Retrouver les fonds reçus dans Signal ou un autre portefeuille",
+      offerTitle: "Vous avez utilisé cette phrase de récupération dans un autre portefeuille ?",
+      offerText:
+        "Les fonds reçus dans Signal ou le portefeuille de bureau peuvent ne pas apparaître tant que vous n’avez pas lancé de recherche de fonds.",
+      providerTitle: "Votre fournisseur Fog a changé",
+      providerText:
+        "Les fonds envoyés à votre ancienne adresse peuvent ne pas apparaître tant que vous n’avez pas lancé de recherche de fonds.",
+      offerAction: "Rechercher des fonds",
+      dismiss: "Ignorer",
+      view: "Voir la recherche",
+      intro:
+        "Les paiements envoyés à l’adresse de ce portefeuille apparaissent automatiquement. La recherche de fonds parcourt tout le registre pour retrouver les fonds reçus dans d’autres portefeuilles avec la même phrase de récupération.",
+      cost: "La recherche peut être longue et consommer beaucoup de données : privilégiez le Wi-Fi. Elle s’effectue sur cet appareil et ne révèle pas quels paiements sont les vôtres.",
+      pausing:
+        "Vous pouvez utiliser le portefeuille pendant la recherche. Si vous le verrouillez ou changez de compte, elle s’arrête, et la suivante reprendra au même point.",
+      start: "Lancer la recherche",
+      starting: "Lancement de la recherche…",
+      progress: (blocks, total) => `Blocs analysés : ${blocks} sur ${total}`,
+      running: "Recherche de fonds en cours",
+      paused: "Recherche de fonds suspendue",
+      pause: "Suspendre",
+      resume: "Reprendre",
+      failed: "Recherche de fonds interrompue",
+      failedText:
+        "Vérifiez votre connexion, puis reprenez la recherche. Elle continuera là où elle s’est arrêtée.",
+      complete: "Recherche de fonds terminée",
+      completeText: (blocks) =>
+        `Blocs analysés : ${blocks}. Les éventuels fonds trouvés figurent désormais dans votre solde. Relancez la recherche si vous en recevez d’autres à une ancienne adresse.`,
+      scanAgain: "Analyser les nouveaux blocs",
+      notNeeded: "Aucune recherche nécessaire",
+      notNeededText: "Ce compte recherche déjà les paiements dans chaque bloc.",
+    },
+  },
+};

@@ -1,0 +1,90 @@
+import type { Catalog } from "../catalog.ts";
+
+export const accounts: Pick<Catalog, "settings/accounts"> = {
+  "settings/accounts": {
+    title: "Contas e backup",
+    continue: "Continuar",
+    phraseVerified: (date) => `Frase de recuperação verificada em ${date}`,
+    phraseDue: (date) => `Verifique sua frase de recuperação de novo. Última verificação em ${date}`,
+    phraseUnverified: "Frase de recuperação não verificada",
+    viewOnly: "Conta de consulta. A chave de gasto está em outro dispositivo",
+    addAccount: "Adicionar conta",
+    notFound: "Conta não encontrada",
+    notFoundText: "Esta conta pode ter sido removida.",
+    allAccounts: "Ver todas as contas",
+    backup: "Arquivo de backup",
+    backupText:
+      "O backup contém todas as suas contas e os dados que a frase de recuperação não restaura: contatos, anotações, presentes que você criou e ajustes. Ele é criptografado com a sua senha atual.",
+    wallet: "Esta carteira",
+    changePassword: "Alterar senha",
+    changePasswordDetail: "Usada para desbloquear a carteira neste navegador",
+    currentPassword: "Digite sua senha atual.",
+    newPassword: "Nova senha",
+    passwordChanged: "Senha alterada",
+    passwordChangedText:
+      "Os arquivos de backup que você já tem continuam com a senha antiga. Se você usava uma chave de acesso, configure-a de novo em Segurança.",
+    erase: "Apagar carteira",
+    eraseDetail: "Remova todos os dados da carteira deste navegador",
+    eraseText:
+      "Isso remove deste navegador todas as contas, contatos, anotações e ajustes, exceto o idioma e o tema. Seu dinheiro continua na rede, e você vai precisar das frases de recuperação ou de um backup para acessá-lo.",
+    eraseWarningTitle: "Você pode perder seu dinheiro",
+    eraseWarning: (accounts) =>
+      `Você não verificou a frase de recuperação de ${accounts}. Sem a frase ou um backup, esse dinheiro será perdido para sempre.`,
+    eraseAcknowledge: (accounts) =>
+      `Consigo restaurar ${accounts} de outra forma ou não há dinheiro a perder`,
+    holdToErase: "Segure para apagar a carteira",
+    name: "Nome da conta",
+    nameHint: "Só você pode ver este nome.",
+    nameRequired: "Digite um nome para esta conta.",
+    phrase: "Frase de recuperação",
+    viewPhrase: "Ver frase de recuperação",
+    viewPhraseDetail: "Exige sua senha",
+    verifyPhrase: "Verificar frase de recuperação",
+    accountLabel: (name) => `Conta: ${name}`,
+    remove: "Remover conta",
+    removeText:
+      "Isso remove a conta e os dados dela deste navegador. O dinheiro continua na rede, e você pode restaurar a conta com a frase de recuperação.",
+    removeViewOnlyText: "Isso remove a conta deste navegador. O dispositivo de assinatura não é afetado.",
+    removeLastText: "Esta é sua única conta. Para removê-la, apague a carteira.",
+    addText:
+      "Cada conta tem seu próprio endereço, saldo e frase de recuperação. A blockchain não vincula suas contas entre si.",
+    addNameHint: "Por exemplo, Reserva ou Aluguel. Só você pode ver este nome.",
+    createAccount: "Criar conta",
+    restoreAccount: "Restaurar conta",
+    importBackupText:
+      "Digite a senha deste backup. As contas e os dados que ainda não estão nesta carteira serão adicionados. Seus ajustes não vão mudar.",
+    scan: {
+      title: "Busca de saldo",
+      detail: "Encontre valores recebidos no Signal ou em outra carteira",
+      offerTitle: "Já usou esta frase de recuperação em outra carteira?",
+      offerText:
+        "Valores recebidos no Signal ou na carteira para computador podem não aparecer até você fazer uma busca de saldo.",
+      providerTitle: "Seu provedor Fog mudou",
+      providerText:
+        "Valores enviados ao seu endereço antigo podem não aparecer até você fazer uma busca de saldo.",
+      offerAction: "Buscar saldo",
+      dismiss: "Dispensar",
+      view: "Ver busca",
+      intro:
+        "Os pagamentos para o endereço desta carteira aparecem automaticamente. A busca de saldo analisa toda a blockchain para encontrar valores recebidos em outras carteiras com a mesma frase de recuperação.",
+      cost: "A busca pode demorar bastante e consumir muitos dados, então prefira usar o Wi-Fi. Ela é feita neste dispositivo e não revela quais pagamentos são seus.",
+      pausing:
+        "Você pode usar a carteira durante a busca. Se bloquear a carteira ou trocar de conta, a busca é interrompida, e a próxima continua de onde parou.",
+      start: "Iniciar busca",
+      starting: "Iniciando a busca…",
+      progress: (blocks, total) => `Blocos analisados: ${blocks} de ${total}`,
+      running: "Busca de saldo em andamento",
+      paused: "Busca de saldo pausada",
+      pause: "Pausar",
+      resume: "Retomar",
+      failed: "Busca de saldo interrompida",
+      failedText: "Confira sua conexão e retome a busca. Ela continua de onde parou.",
+      complete: "Busca de saldo concluída",
+      completeText: (blocks) =>
+        `Blocos analisados: ${blocks}. Se algum valor foi encontrado, ele já está no seu saldo. Repita a busca se receber mais pagamentos em um endereço antigo.`,
+      scanAgain: "Buscar nos novos blocos",
+      notNeeded: "Não é preciso fazer a busca",
+      notNeededText: "Esta conta já procura pagamentos em todos os blocos.",
+    },
+  },
+};
