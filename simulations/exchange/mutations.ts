@@ -34,7 +34,7 @@ export const MUTATIONS: readonly Mutation<Property>[] = [
   // A restored service reports a failure while the lost service's retry can still land.
   mutation("restore-trusts-failure", "wrongPayout", [
     "engine/payments/failure-finality.ts",
-    "blockCount + readLifetime(mark)",
+    "(reported > blockCount ? reported : blockCount) + lifetime",
     "blockCount",
   ]),
   // Submitting a transaction that cannot land returns the status of its payment.

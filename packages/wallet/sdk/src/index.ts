@@ -70,6 +70,7 @@ export {
 export { testnet } from "./network/testnet.ts";
 export type { AmountInput } from "./payments/arguments.ts";
 export type { PaymentQuery } from "./payments/find-payment.ts";
+export { hasIdempotencyKey } from "./payments/lock.ts";
 export type { MergeGoal, MergeStep } from "./payments/merge.ts";
 export type { PaymentOutput } from "./payments/outputs.ts";
 export type { MemoOptions, Payee, PayOptions } from "./payments/payee.ts";

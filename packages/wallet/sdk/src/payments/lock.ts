@@ -5,9 +5,10 @@
  * output public key only once, so two transactions with the same lock cannot both be confirmed. If a third party takes
  * a lock's key, the payment uses the next key in a sequence, called the next generation. See docs/adr/0009.
  */
-import { AccountKey, CHANGE_SUBADDRESS } from "@mobilecoin-ts/account";
+import { AccountKey, CHANGE_SUBADDRESS, type ViewAccountKey } from "@mobilecoin-ts/account";
 import { bytesToHex, concat, equalBytes, hkdfSha512, utf8 } from "@mobilecoin-ts/crypto";
 import { type Point, Scalar } from "@mobilecoin-ts/curve";
+import type { Tx } from "@mobilecoin-ts/transaction";
 import { type AccountKeys, viewKeyOf } from "../signing/account-keys.ts";
 import { canonicalLeg, canonicalTerms, type Leg, type NamedTerms } from "./terms.ts";
 
@@ -59,9 +60,7 @@ export class PaymentKeys {
    * of lock keys. Generation 0 is the key that release 0.2 used for the change output.
    */
   lockKey(generation: number): Scalar {
-    return generation === 0
-      ? this.#legacyKey(utf8("change"))
-      : Scalar.fromBytesWide(this.#derive(64, "lock", generation));
+    return deriveLockKey(this.#account, this.#id, generation);
   }
 
   /** Returns the public key of a lock, which is the same for every subaddress that may receive the output. */
@@ -95,7 +94,14 @@ export class PaymentKeys {
    */
   legacyLegKey({ recipient, amount }: Leg, position: number): Scalar {
     const terms = utf8(` ${position} ${amount.value} ${amount.tokenId}`);
-    return this.#legacyKey(utf8("output"), recipient.viewPublicKey, recipient.spendPublicKey, terms);
+    return deriveLegacyKey(
+      this.#account,
+      this.#id,
+      utf8("output"),
+      recipient.viewPublicKey,
+      recipient.spendPublicKey,
+      terms,
+    );
   }
 
   /**
@@ -140,15 +146,39 @@ export class PaymentKeys {
   }
 
   #derive(length: number, ...parts: readonly (string | number)[]): Uint8Array {
-    const info = utf8(JSON.stringify([...parts, this.#id]));
-    return hkdfSha512({ salt: DOMAIN, key: this.#account.viewPrivateKey.toBytes(), info, length });
+    return derive(this.#account, length, ...parts, this.#id);
   }
+}
 
-  #legacyKey(...parts: readonly Uint8Array[]): Scalar {
-    const info = concat(...parts, utf8(` ${this.#id}`));
-    const key = this.#account.viewPrivateKey.toBytes();
-    return Scalar.fromBytesWide(hkdfSha512({ salt: LEGACY_DOMAIN, key, info, length: 64 }));
+/**
+ * Returns whether a transaction has the output that ties it to an idempotency key of an account. The check needs no
+ * journal, and covers the first eight public keys that this output can have. It does not validate the transaction.
+ */
+export function hasIdempotencyKey(tx: Tx, account: AccountKey | ViewAccountKey, key: string): boolean {
+  for (let generation = 0; generation < 8; generation++) {
+    const lock = changeSpendKeyOf(account)
+      .multiply(deriveLockKey(account, key, generation))
+      .encode();
+    if (tx.prefix.outputs.some(({ publicKey }) => equalBytes(publicKey, lock))) return true;
   }
+  return false;
+}
+
+function deriveLockKey(account: AccountKeys, id: string, generation: number): Scalar {
+  return generation === 0
+    ? deriveLegacyKey(account, id, utf8("change"))
+    : Scalar.fromBytesWide(derive(account, 64, "lock", generation, id));
+}
+
+function derive(account: AccountKeys, length: number, ...parts: readonly (string | number)[]): Uint8Array {
+  const info = utf8(JSON.stringify(parts));
+  return hkdfSha512({ salt: DOMAIN, key: account.viewPrivateKey.toBytes(), info, length });
+}
+
+function deriveLegacyKey(account: AccountKeys, id: string, ...parts: readonly Uint8Array[]): Scalar {
+  const info = concat(...parts, utf8(` ${id}`));
+  const key = account.viewPrivateKey.toBytes();
+  return Scalar.fromBytesWide(hkdfSha512({ salt: LEGACY_DOMAIN, key, info, length: 64 }));
 }
 
 const changeSpendKeys = new WeakMap<AccountKeys, Point>();

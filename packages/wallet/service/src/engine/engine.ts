@@ -79,6 +79,10 @@ export interface WalletEngine extends EngineLists, AsyncDisposable {
    * accepts a call that may retry the payment. The payment methods of an account hold their own payments.
    */
   holdPayment(payment: PaymentHold): Disposable;
+  /** Returns whether a transaction that was lost in a restore may pay, or have paid, a receipt that has no log. */
+  mayBeReplaced(publicKeys: readonly Uint8Array[], tombstone: bigint): Promise<boolean>;
+  /** Returns whether a transaction was built with an account's idempotency key, even if the store lacks the payment. */
+  hasIdempotencyKey(tx: Tx, accountId: string, key: string): boolean;
 
   /** The addresses, outputs, transaction logs and deposits of all accounts. */
   readonly reads: WalletReads;

@@ -1,12 +1,13 @@
 import { AccountKey, generateMnemonic } from "@mobilecoin-ts/account";
 import { TaskQueue } from "@mobilecoin-ts/runtime";
-import type {
-  FogAccess,
-  LedgerAccess,
-  NetworkState,
-  OpenWallet,
-  OpenWalletOptions,
-  Store,
+import {
+  type FogAccess,
+  hasIdempotencyKey,
+  type LedgerAccess,
+  type NetworkState,
+  type OpenWallet,
+  type OpenWalletOptions,
+  type Store,
 } from "@mobilecoin-ts/sdk";
 import type { Logger } from "@mobilecoin-ts/service";
 import type { Tx } from "@mobilecoin-ts/transaction";
@@ -117,7 +118,11 @@ export class OpenedEngine extends EngineListMethods implements WalletEngine {
     const writer = new TableWriter<Update>(connection, onFailure);
     const feed = new DepositFeed({ connection, tables, writer }, lastCursor, () => this.syncStatus.isSynced);
     const findAccount = (id: string) => accounts.get(id)?.opened;
-    const finality = new FailureFinality(options, findAccount, ({ accountId, idempotencyKey }) => {
+    const chain = {
+      readBlockCount: () => this.networkState().then(() => this.heights.network),
+      readTimestamp: async (index: bigint) => (await this.ledger.blockOutputs(index)).signedAt,
+    };
+    const finality = new FailureFinality(options, chain, findAccount, ({ accountId, idempotencyKey }) => {
       this.reads
         .findPaymentLog(accountId, idempotencyKey)
         .then((log) => {
@@ -193,6 +198,7 @@ export class OpenedEngine extends EngineListMethods implements WalletEngine {
       recent[0]?.value.cursor,
     );
     try {
+      await engine.#context.finality.load();
       await engine.#balanceChecks.load();
       for await (const record of stream(
         connection,
@@ -221,7 +227,9 @@ export class OpenedEngine extends EngineListMethods implements WalletEngine {
 
   get syncStatus(): SyncStatus {
     const migration = this.#balanceChecks.summarize(this.#accounts.values());
-    return { ...this.#follower.updateStatus(), unservedAccountIds: [...this.#admitted.unserved], migration };
+    const status = this.#follower.updateStatus();
+    const restoreBlocksRemaining = this.#context.finality.countRemaining(this.heights.local);
+    return { ...status, unservedAccountIds: [...this.#admitted.unserved], migration, restoreBlocksRemaining };
   }
 
   networkState(): Promise<NetworkState> {
@@ -275,6 +283,17 @@ export class OpenedEngine extends EngineListMethods implements WalletEngine {
 
   holdPayment(payment: PaymentHold): Disposable {
     return this.#context.finality.hold(payment);
+  }
+
+  mayBeReplaced(publicKeys: readonly Uint8Array[], tombstone: bigint): Promise<boolean> {
+    return this.#context.finality.mayBeReplaced(tombstone, this.heights.local, async () => {
+      for (const key of publicKeys) if ((await this.ledger.blockOfTxOut(key)) !== undefined) return true;
+      return false;
+    });
+  }
+
+  hasIdempotencyKey(tx: Tx, accountId: string, key: string): boolean {
+    return hasIdempotencyKey(tx, this.account(accountId).keys, key);
   }
 
   async transaction(logId: string): Promise<Tx | undefined> {

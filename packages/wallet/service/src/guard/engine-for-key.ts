@@ -76,6 +76,8 @@ export function engineForKey(engine: WalletEngine, guard: PayoutGuard, payer: Pa
     },
     transaction: async (logId) =>
       reveal(context, await engine.reads.transactionLog(logId), () => engine.transaction(logId)),
+    mayBeReplaced: (publicKeys, tombstone) => engine.mayBeReplaced(publicKeys, tombstone),
+    hasIdempotencyKey: (tx, accountId, key) => engine.hasIdempotencyKey(tx, accountId, key),
     holdPayment: (payment) => engine.holdPayment(payment),
     nextDeposit: (...args) => engine.nextDeposit(...args),
     watch: (listener) => engine.watch(listener),

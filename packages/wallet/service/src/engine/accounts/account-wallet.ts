@@ -37,6 +37,9 @@ const BLOCKS_PER_SAVE = 128n;
 /** The delay before a failed recovery scan continues, in milliseconds. */
 const RECOVERY_RETRY_MS = 2_000;
 
+/** The first type byte of all authenticated sender memos. */
+const SENDER_MEMO_CATEGORY = 0x01;
+
 /** The dependencies that all accounts of an engine share. */
 export interface AccountContext extends RebuildContext {
   readonly openWallet: (
@@ -141,7 +144,9 @@ export class AccountWallet {
         this.txos.put(txo);
         if (stateOf(txo) === "unverified") this.#unverified.add(bytesToHex(txo.txOut.publicKey));
         else if (this.#unverified.size > 0) this.#unverified.delete(bytesToHex(txo.txOut.publicKey));
-        this.#add({ txo, isExternal: txo.spentIn !== undefined && !this.txos.isHeld(txo) });
+        // Without key images, the only sign of a spend is its change, which never has a sender memo.
+        const mayBeChange = stateOf(txo) === "unverified" && txo.memoPayload?.[0] !== SENDER_MEMO_CATEGORY;
+        this.#add({ txo, isExternal: mayBeChange || (txo.spentIn !== undefined && !this.txos.isHeld(txo)) });
       },
       payment: (payment, built) => {
         const isPending = payment.status.state === "underWay" && built !== undefined;
@@ -228,7 +233,7 @@ export class AccountWallet {
   applyBlock(block: ScannedBlock, heights: LedgerHeights): boolean {
     if (this.blockCount > block.index) return this.isIdle;
     const isSaveDue = (block.index + this.#savePhase) % BLOCKS_PER_SAVE === 0n;
-    if (isSaveDue || !this.isIdle) return false;
+    if (isSaveDue || !this.isIdle || this.#context.finality.isProvisional) return false;
     if (!this.wallet.applyBlock(block, heights) || !this.index.isCommitted) return false;
     this.#settledCount = this.wallet.blockCount;
     return true;
@@ -253,6 +258,7 @@ export class AccountWallet {
         await this.#context.finality.setHorizons(blockCount, await Array.fromAsync(this.#listOvertaken()));
         this.#inherited = [];
       }
+      await this.#context.finality.correctHorizon(blockCount);
       this.#settledCount = blockCount;
       this.#needsSync = this.#lookups !== lookups;
     });

@@ -27,6 +27,13 @@ interface Account {
   readonly payments: PaymentIndexer;
 }
 
+interface Chain {
+  /** Queries the node, and returns the highest block count that it or the ledger has reported. */
+  readBlockCount(): Promise<BlockCount>;
+  /** Returns the time at which a block was signed, in Unix seconds, if it is known. */
+  readTimestamp(index: bigint): Promise<bigint | undefined>;
+}
+
 export class FailureFinality {
   readonly #store: Store;
   readonly #stored: StoredValue<Horizons>;
@@ -36,18 +43,79 @@ export class FailureFinality {
   readonly #holds = new Set<PaymentHold>();
   /** The failures that were shown as pending, by account and idempotency key. */
   readonly #hidden = new Map<string, Map<string, LogRecord>>();
-  #horizons: Horizons | undefined;
+  readonly #chain: Chain;
+  readonly #storedStart: StoredValue<ReadonlyMap<string, bigint>>;
+  /** The `time` and `lifetime` with which the horizon was set. It is empty once a later block has been seen. */
+  #start: ReadonlyMap<string, bigint> = new Map();
+  /** The lifetime in a restore mark that has not become a horizon yet. */
+  #markedLifetime: bigint | undefined;
+  #horizons: Horizons = new Map();
 
   /** @param onFinal Called once a failure that was shown as pending is no longer hidden. */
   constructor(
     { store, records }: { readonly store: Store; readonly records: EngineRecords },
+    chain: Chain,
     findAccount: (id: string) => Account | undefined,
     onFinal: (log: LogRecord) => void,
   ) {
     this.#store = store;
+    this.#chain = chain;
+    this.#storedStart = new StoredValue<ReadonlyMap<string, bigint>>(
+      records,
+      ["restore-start", ""],
+      record(decimal),
+    );
     this.#stored = new StoredValue<Horizons>(records, ["failure-horizons", ""], record(decimal));
     this.#findAccount = findAccount;
     this.#onFinal = onFinal;
+  }
+
+  async load(): Promise<void> {
+    const mark = await this.#store.get(RESTORE_MARK);
+    this.#markedLifetime = mark && readLifetime(mark);
+    this.#horizons = new Map(await this.#stored.get());
+    this.#start = new Map(await this.#storedStart.get());
+  }
+
+  /** Whether the horizon may be based on a lagging node. If so, call `correctHorizon` before settling a block. */
+  get isProvisional(): boolean {
+    return this.#start.size > 0;
+  }
+
+  /** Returns the number of blocks until the horizon of a restore, or undefined if there is no wait. */
+  countRemaining(blockCount: BlockCount): bigint | undefined {
+    const remaining = this.#markedLifetime ?? (this.#horizons.get(ALL) ?? 0n) - blockCount;
+    return remaining > 0n ? remaining : undefined;
+  }
+
+  /**
+   * Returns whether a receipt without a log may belong to a lost payment that a replacement has paid or can still pay.
+   *
+   * @param hasOutput Looks up the receipt's public keys, which a replacement shares, in at least `blockCount` blocks.
+   */
+  async mayBeReplaced(
+    tombstone: bigint,
+    blockCount: BlockCount,
+    hasOutput: () => Promise<boolean>,
+  ): Promise<boolean> {
+    await this.correctHorizon(blockCount);
+    if (this.countRemaining(blockCount) !== undefined) return true;
+    return tombstone <= (this.#horizons.get(ALL) ?? 0n) && hasOutput();
+  }
+
+  /** Postpones the horizon by the blocks that already existed when it was set, but that the node did not have. */
+  async correctHorizon(blockCount: BlockCount): Promise<void> {
+    if (!this.isProvisional) return;
+    await this.#updates.run(async () => {
+      const { time, lifetime } = Object.fromEntries(this.#start);
+      const horizon = this.#horizons.get(ALL);
+      if (time === undefined || lifetime === undefined || horizon === undefined) return;
+      let next = horizon > lifetime ? horizon - lifetime : 0n;
+      while (next < blockCount && ((await this.#chain.readTimestamp(next)) || time) < time) next++;
+      if (next + lifetime > horizon)
+        await this.#saveHorizons(new Map(this.#horizons).set(ALL, next + lifetime));
+      if (next < blockCount) await this.#saveStart({});
+    });
   }
 
   /** Returns whether a failed log may be shown as failed. */
@@ -67,7 +135,7 @@ export class FailureFinality {
   /** Returns whether an account has checked every block in which a lost transaction of a payment could land. */
   isPastHorizon({ settledCount }: Account, idempotencyKey = ALL): boolean {
     if (settledCount === undefined) return false;
-    return [ALL, idempotencyKey].every((key) => settledCount >= (this.#horizons?.get(key) ?? 0n));
+    return [ALL, idempotencyKey].every((key) => settledCount >= (this.#horizons.get(key) ?? 0n));
   }
 
   /** Returns the payments of these accounts for which `isFinal` can be false, or undefined if it can be for any. */
@@ -76,7 +144,7 @@ export class FailureFinality {
     for (const accountId of accountIds) {
       const account = this.#findAccount(accountId);
       if (account === undefined || !this.isPastHorizon(account)) return undefined;
-      const open = [...(this.#horizons?.keys() ?? [])].filter((key) => !this.isPastHorizon(account, key));
+      const open = [...this.#horizons.keys()].filter((key) => !this.isPastHorizon(account, key));
       for (const idempotencyKey of [...open, ...account.payments.unindexedKeys])
         payments.push({ accountId, idempotencyKey });
     }
@@ -108,19 +176,36 @@ export class FailureFinality {
    */
   setHorizons(blockCount: BlockCount, overtaken: readonly LogRecord[]): Promise<void> {
     return this.#updates.run(async () => {
-      const mark = this.#horizons ? undefined : await this.#store.get(RESTORE_MARK);
-      const horizons = new Map(this.#horizons ?? (await this.#stored.get()));
-      if (mark) horizons.set(ALL, blockCount + readLifetime(mark));
+      const lifetime = this.#markedLifetime;
+      const isMarked = lifetime !== undefined;
+      const horizons = new Map(this.#horizons);
+      if (isMarked) {
+        // An account can catch up with an outdated local ledger before the node has responded.
+        const reported = lifetime > 0n ? await this.#chain.readBlockCount() : 0n;
+        horizons.set(ALL, (reported > blockCount ? reported : blockCount) + lifetime);
+        await this.#saveStart(lifetime > 0n ? { lifetime, time: BigInt(Date.now()) / 1000n } : {});
+      }
       for (const { idempotencyKey, submittedBlockIndex: start, tombstoneBlockIndex: end } of overtaken) {
         if (start === undefined || end === undefined) continue;
         // A replacement is built before the original expires, and lasts equally long.
         const horizon = (blockCount >= end ? end : blockCount) + end - start;
         if (horizon > (horizons.get(idempotencyKey) ?? blockCount)) horizons.set(idempotencyKey, horizon);
       }
-      if (mark || overtaken.length > 0) await this.#stored.update(() => horizons);
-      if (mark) await this.#store.update(RESTORE_MARK, () => undefined);
-      this.#horizons = horizons;
+      if (isMarked || overtaken.length > 0) await this.#saveHorizons(horizons);
+      if (isMarked) await this.#store.update(RESTORE_MARK, () => undefined);
+      this.#markedLifetime = undefined;
     });
+  }
+
+  async #saveHorizons(horizons: Horizons): Promise<void> {
+    await this.#stored.update(() => horizons);
+    this.#horizons = horizons;
+  }
+
+  async #saveStart(fields: Readonly<Record<string, bigint>>): Promise<void> {
+    const start = new Map(Object.entries(fields));
+    await this.#storedStart.update(() => start);
+    this.#start = start;
   }
 }
 

@@ -65,6 +65,17 @@ describe("a submitted transaction", () => {
     expect(network.proposed).toEqual([lost.tx]);
   });
 
+  test("is accepted only with its own key if the journal lacks its payment", async () => {
+    const [original, restored] = [await openService(), await openService()];
+    const lost = await original.build();
+    await submitTransaction(original.engine, lost);
+    await synced(restored.engine, network);
+    const submit = (idempotencyKey: string) =>
+      submitTransaction(restored.engine, { ...lost, idempotencyKey });
+    await expect(submit("withdrawal 8")).rejects.toThrow("not built with this idempotency_key");
+    expect(await submit("withdrawal 7")).toMatchObject({ status: "succeeded" });
+  });
+
   test("gets no log of its own if it is a lost build, with other memos, of a paid payment", async () => {
     const [original, restored] = [await openService(), await openService()];
     const lost = await original.build(otherMemo);

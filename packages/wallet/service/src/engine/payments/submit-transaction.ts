@@ -43,9 +43,13 @@ export async function submitTransaction(
   const payer = known?.accountId ?? (await ownerOfInputs(engine, tx));
   const accountId = submission.accountId ?? payer;
   if (idempotencyKey !== undefined && idempotencyKey !== known?.idempotencyKey) {
-    // After a restore, the journal may lack this build of the key's payment.
-    const keyed = payer === undefined ? undefined : await engine.reads.findPaymentLog(payer, idempotencyKey);
-    if (keyed === undefined || !createsOutputs(tx, keyed))
+    // After a restore, the journal may lack the key's payment, or this build of it.
+    const keyed =
+      accountId === undefined ? undefined : await engine.reads.findPaymentLog(accountId, idempotencyKey);
+    const hasKey = keyed
+      ? createsOutputs(tx, keyed)
+      : accountId !== undefined && engine.hasIdempotencyKey(tx, accountId, idempotencyKey);
+    if (!hasKey)
       throw new WalletServiceError(
         "InvalidArgument",
         "the transaction was not built with this idempotency_key",

@@ -65,7 +65,7 @@ export interface Totals {
   readonly outputSource: string;
   /** Whether all of the account's payments have a log. */
   readonly hasLogs: boolean;
-  /** Whether another store has spent from the account since its failed payments were last compared with the ledger. */
+  /** Whether another store may have spent from the account since its failed payments were last compared with the ledger. */
   readonly hasExternalSpend: boolean;
 }
 

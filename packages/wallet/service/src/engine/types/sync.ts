@@ -49,6 +49,8 @@ export interface SyncStatus {
   readonly unservedAccountIds: readonly string[];
   /** Present unless every migrated balance has matched its source. It does not affect readiness. */
   readonly migration?: MigrationStatus | undefined;
+  /** The number of blocks for which failed payments still read as pending. Present only during that wait after a restore. */
+  readonly restoreBlocksRemaining?: bigint | undefined;
 }
 
 /** The accounts that were migrated from other software, and whose balances have not matched the old database. */

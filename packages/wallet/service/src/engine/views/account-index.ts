@@ -22,7 +22,7 @@ import { addToTotals, writeTotals } from "./totals.ts";
 const PAYMENT_COST = 10;
 
 export type Update =
-  /** `isExternal` is set if the output was spent by a transaction that this store is not tracking. */
+  /** `isExternal` is set if the output was spent, or may be the change that was created, by a transaction that this store is not tracking. */
   | { readonly txo: OwnTxo; readonly isExternal?: boolean }
   /** `blockCount` is the height of the network when the change occurred. It is omitted in a rebuild. */
   | {

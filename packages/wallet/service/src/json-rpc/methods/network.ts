@@ -65,6 +65,7 @@ const syncStatusModel = model(
     ),
     blocksBehind: decimal,
     lagSeconds: decimal,
+    restoreBlocksRemaining: omitIfUndefined(decimal),
     migration: omitIfUndefined(
       object({ unverifiedAccountIds: listOf(text), mismatchedAccountIds: listOf(text) }),
     ),
@@ -72,6 +73,7 @@ const syncStatusModel = model(
   (status: WalletEngine["syncStatus"]) => ({
     ...status,
     migration: status.migration,
+    restoreBlocksRemaining: status.restoreBlocksRemaining,
     lagSeconds: Math.floor(status.lagSeconds),
   }),
 );

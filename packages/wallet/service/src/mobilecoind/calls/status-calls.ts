@@ -36,7 +36,9 @@ export function statusCalls(daemon: Daemon) {
       const log = await engine.reads.findLogOfReceipt(receipt);
       if (log === undefined)
         return {
-          status: await readUnlogged(engine, receipt.publicKeys, () => readSenderStatus(engine, receipt)),
+          status: await readUnlogged(engine, receipt.publicKeys, tombstone, () =>
+            readSenderStatus(engine, receipt),
+          ),
         };
       const hasLostInput = log.status === "failed" && (await hasSpentInput(engine, log));
       return {
@@ -55,7 +57,7 @@ export function statusCalls(daemon: Daemon) {
       const log = await engine.reads.findLogOfReceipt({ publicKeys: [publicKey], txOutHash: hash });
       const status = log
         ? toStatus(engine, log, tombstone)
-        : await readUnlogged(engine, [publicKey], () =>
+        : await readUnlogged(engine, [publicKey], tombstone, () =>
             readReceiverStatus(engine, publicKey, hash, tombstone),
           );
       if (status !== TxStatus.Verified || monitorId.length === 0) return { status };
@@ -81,16 +83,20 @@ async function hasSpentInput({ reads }: WalletEngine, { inputs }: TransactionLog
   return false;
 }
 
-/** Returns the status of a receipt that has no log. It may belong to a payment of an account that was removed. */
+/** Returns the status of a receipt that has no log. Its payment may have been removed with its account, or lost in a restore. */
 async function readUnlogged(
-  { records }: WalletEngine,
+  engine: WalletEngine,
   publicKeys: readonly Uint8Array[],
+  tombstone: bigint,
   readLedger: () => Promise<TxStatus>,
 ): Promise<TxStatus> {
-  const outcome = await findOutcome(records, publicKeys);
+  const outcome = await findOutcome(engine.records, publicKeys);
   if (outcome === "succeeded") return TxStatus.Verified;
   const status = await readLedger();
-  return outcome === "pending" && status !== TxStatus.Verified ? TxStatus.Unknown : status;
+  if (status === TxStatus.Verified || status === TxStatus.Unknown) return status;
+  return outcome === "pending" || (await engine.mayBeReplaced(publicKeys, tombstone))
+    ? TxStatus.Unknown
+    : status;
 }
 
 async function readSenderStatus(
