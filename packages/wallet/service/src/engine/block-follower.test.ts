@@ -119,3 +119,18 @@ test("a scan pauses while the tables are behind", async () => {
   await synced(engine, network);
   expect(account.balances().get(0n)?.unspent).toBe(15n * 128n);
 });
+
+test("removing an account during its sync is not reported as a network failure", async () => {
+  const network = ledgerOfStrangers(1);
+  await using engine = await testEngine({ network });
+  const events: string[] = [];
+  engine.watch(({ type }) => events.push(type));
+  const { promise, reject } = Promise.withResolvers<void>();
+  const sync = vi.spyOn(AccountWallet.prototype, "sync").mockReturnValue(promise);
+  const { id } = await engine.createAccount();
+  await expect.poll(() => sync).toHaveBeenCalled();
+  await engine.removeAccount(id);
+  reject(new DOMException("the account was closed", "AbortError"));
+  await addBlocks(engine, network, 1);
+  expect(events).not.toContain("unreachable");
+});

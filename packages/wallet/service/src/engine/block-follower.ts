@@ -265,6 +265,8 @@ export class BlockFollower {
       if (!this.#syncs.hasWaiting) await this.#publishProgress();
       onSynced(account);
     } catch (error) {
+      // Removing or rescanning an account aborts its sync.
+      if (opened.isClosed) return;
       if (error instanceof SdkError && error.is("StoredState")) this.#mismatched.add(opened);
       context.onFailure(error);
     }
