@@ -104,6 +104,8 @@ export class Payment implements PaymentTerms {
   declare readonly status: PaymentStatus;
   /** The fee in smallest units, or undefined if another device built the transaction. */
   declare readonly fee: bigint | undefined;
+  /** The fee that another device's transaction paid, in smallest units, if its memo records it. */
+  declare readonly externalFee: bigint | undefined;
   /**
    * The confirmed transaction's hash in hex. If no transaction has been confirmed, this is the newest transaction's
    * hash.
@@ -215,6 +217,7 @@ function progressOf(record: PaymentSummary) {
   return {
     status: statusOf(record),
     fee: newest?.fee,
+    externalFee: record.state.kind === "paid" ? record.state.fee : undefined,
     txHash: newest?.isSigned ? newest.id : undefined,
     tombstoneBlock: newest?.tombstoneBlock,
     keyImages: [...(newest?.keyImages ?? [])],

@@ -152,7 +152,8 @@ export class KeyEvidence {
     const occupant = { publicKey, blockIndex, contents, amount: opened.amount, memo, stamp };
 
     const outputs = await this.#paidLegs(occupant);
-    if (outputs !== undefined) return { blockIndex, outputs, attemptId: undefined, lock: publicKey };
+    const fee = memo !== undefined && "fee" in memo ? memo.fee : stamp?.fee || undefined;
+    if (outputs !== undefined) return { blockIndex, outputs, attemptId: undefined, lock: publicKey, fee };
     const hasLockFormat = hasRoomForStamp || memo?.kind === "giftCodeFunding";
     if (!dependsOnKey(this.#payment.terms) || !hasLockFormat) return thirdParty;
 

@@ -66,6 +66,8 @@ interface StoredRecord {
   readonly keyImage: Uint8Array;
   readonly hasGeneratedId: boolean;
   readonly paidLock: Uint8Array;
+  /** The fee that the lock records, or 0 if it is unknown. */
+  readonly paidFee: bigint;
   readonly discards: number;
   readonly isCancelled: boolean;
 }
@@ -119,6 +121,7 @@ const recordCodec = message<StoredRecord>("PaymentRecord", {
   paidLock: f.bytes(21),
   discards: f.uint32(22),
   isCancelled: f.bool(23),
+  paidFee: f.uint64(24),
 });
 
 export function encodeRecord(record: PaymentSummary): Uint8Array {
@@ -136,6 +139,7 @@ export function encodeRecord(record: PaymentSummary): Uint8Array {
     paidIn: state.kind === "paid" ? state.blockIndex : undefined,
     paidOutputs: state.kind === "paid" ? state.outputs.map(toStoredOutput) : [],
     paidLock: (state.kind === "paid" && state.lock) || new Uint8Array(0),
+    paidFee: (state.kind === "paid" && state.fee) || 0n,
     attempts: record.allAttempts.map((attempt) => ({
       ...attempt,
       outputs: attempt.outputs.map(toStoredOutput),
@@ -200,6 +204,7 @@ function readState(stored: StoredRecord): PaymentState {
       blockIndex: paidIn,
       outputs: stored.paidOutputs.map(readOutput),
       lock: splitKeys(stored.paidLock)[0],
+      fee: stored.paidFee || undefined,
     };
   if (voidReason !== "") return { kind: "void", reason: requireOneOf(VOID_REASONS, voidReason) };
   if (refusal !== undefined) return { kind: "refused", result: refusal };

@@ -56,6 +56,8 @@ export type PaymentState =
       readonly outputs: readonly RecordedOutput[];
       /** The public key of the lock, if the transaction was built elsewhere. */
       readonly lock?: Uint8Array | undefined;
+      /** The fee that the lock's memo records. */
+      readonly fee?: bigint | undefined;
     };
 
 /** A payment together with the transactions of its current attempts. */
@@ -104,6 +106,7 @@ export interface Verdict {
     /** The id of the confirmed attempt, or undefined if the transaction was built elsewhere. */
     readonly attemptId: string | undefined;
     readonly lock?: Uint8Array;
+    readonly fee?: bigint | undefined;
   };
   /** The failure reason of each failed attempt, keyed by attempt id. */
   readonly failures: ReadonlyMap<string, AttemptFailure>;
@@ -413,7 +416,7 @@ function observe(
     // subaddress.
     const landed = attempts[0] && { ...record.terms, changeSubaddress: attempts[0].changeSubaddress };
     return {
-      state: { kind: "paid", blockIndex, outputs, lock },
+      state: { kind: "paid", blockIndex, outputs, lock, fee: paid.fee },
       attempts,
       terms: landed ?? terms,
     };

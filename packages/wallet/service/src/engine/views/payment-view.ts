@@ -1,5 +1,5 @@
 /** Describes a payment in the SDK's journal as one of full-service's transaction logs. */
-import { CHANGE_SUBADDRESS, type PublicAddress, shortAddressHash } from "@mobilecoin-ts/account";
+import { CHANGE_SUBADDRESS, type PublicAddress } from "@mobilecoin-ts/account";
 import { blake2b256, bytesToHex, compareBytes, equalBytes, utf8 } from "@mobilecoin-ts/crypto";
 import { Point } from "@mobilecoin-ts/curve";
 import type {
@@ -99,7 +99,7 @@ export function describePayment(
     inputs: spent.map(loggedInputOf),
     outputs: outputs.map((output) => loggedOutputOf(output, isAddressOf(owner, output.recipient))),
     change: change.map((output) => loggedOutputOf(output, true)),
-    fee: payment.fee ?? findLandedFee(owner, payment, txOuts ?? []) ?? 0n,
+    fee: payment.fee ?? payment.externalFee ?? 0n,
     feeTokenId: payment.tokenId,
     tombstoneBlockIndex: payment.tombstoneBlock,
   };
@@ -132,22 +132,6 @@ export function describePayment(
     isMerge: payment.purpose === "merge",
     isPaidByOther: status.state === "paid" && built === undefined,
   };
-}
-
-/** Returns the fee of a transaction that another store built, or undefined if its block's outputs do not determine it. */
-function findLandedFee(owner: AddressOwner, payment: Payment, block: readonly TxOut[]): bigint | undefined {
-  if (block.length === 0) return undefined;
-  const swept = payment.transactionOutputs.find(({ role }) => role === "proceeds" || role === "merged");
-  if (swept?.amount !== undefined) return payment.amount - swept.amount.value;
-  const change = addressOf(owner, payment.changeSubaddress ?? CHANGE_SUBADDRESS);
-  const payees = payment.recipients.map(shortAddressHash);
-  const fees = new Set<bigint>();
-  for (const { amount, memo, spendPublicKey } of openMemos(owner, block)) {
-    if (!equalBytes(spendPublicKey, change.spendPublicKey) || amount.tokenId !== payment.tokenId) continue;
-    if (!("recipientHash" in memo) || memo.totalOutlay - memo.fee !== payment.amount) continue;
-    if (payees.some((hash) => equalBytes(hash, memo.recipientHash))) fees.add(memo.fee);
-  }
-  return fees.size === 1 ? [...fees][0] : undefined;
 }
 
 /** Returns the outputs that the view key decrypts, each with its unauthenticated memo and its recipient's spend key. */
