@@ -1,5 +1,5 @@
 import { CodedError, reasonOf } from "@mobilecoin-ts/runtime";
-import type { Network } from "@mobilecoin-ts/sdk";
+import type { Network, RestorableOutputs, ScanPlan } from "@mobilecoin-ts/sdk";
 import { type FromWorker, openWallet, type PageWallet } from "@mobilecoin-ts/sdk/worker";
 import { Link } from "@mobilecoin-ts/sdk/worker/link";
 import { type LocalValues, readLocalStorage, restoreLocalStorage } from "../local-storage.ts";
@@ -11,6 +11,7 @@ import type {
   NewAccount,
   Passkey,
   PhraseReading,
+  ScanStart,
   Vault,
   VaultAccount,
   VaultChange,
@@ -254,6 +255,19 @@ export class PageVault implements Vault {
     return () => {
       this.#listeners.delete(listener);
     };
+  }
+
+  planScan(network: Network, since: string, signal: AbortSignal): Promise<ScanPlan> {
+    return this.#call((calls) => calls.planScan(network, since, signal));
+  }
+
+  async setScanStart(id: string, start: ScanStart): Promise<void> {
+    await this.#call((calls) => calls.setScanStart(id, start));
+    this.#broadcast({ type: "accounts" });
+  }
+
+  listRestorableOutputs(id: string, network: Network): Promise<RestorableOutputs> {
+    return this.#call((calls) => calls.listRestorableOutputs(id, network));
   }
 
   backup(): Promise<Uint8Array> {

@@ -1,7 +1,13 @@
-import type { Network } from "@mobilecoin-ts/sdk";
+import type { Network, RestorableOutputs, ScanPlan } from "@mobilecoin-ts/sdk";
 import type { PageWallet, PageWalletOptions } from "@mobilecoin-ts/sdk/worker";
 import type { DeviceGate } from "./device-gate.ts";
 import type { VaultIdentity } from "./identity.ts";
+
+/** The block at which an account's scans start. On any other chain, they start at the default block. */
+export interface ScanStart {
+  readonly chainId: string;
+  readonly firstBlock: bigint;
+}
 
 export interface VaultAccount {
   readonly id: string;
@@ -19,10 +25,12 @@ export interface VaultAccount {
   readonly isLedgerDevice?: boolean;
   /** The number of words in the phrase. Legacy root entropy accounts have 16 groups of four digits instead. */
   readonly wordCount: number;
+  readonly scanStart?: ScanStart;
 }
 
 export interface NewAccount {
   readonly name: string;
+  readonly scanStart?: ScanStart | undefined;
   /**
    * A recovery phrase in any common format, 64 hex digits of root entropy, or a view key file for a view-only account.
    * Defaults to a new phrase.
@@ -144,6 +152,12 @@ export interface Vault {
   addressOf(id: string, network: Pick<Network, "fog">): Promise<string>;
   /** Returns the view key file of a Ledger device's account. Works while the vault is locked. Throws `SdkError`. */
   readDeviceKeys(gate: DeviceGate): Promise<string>;
+  /** Runs the SDK's `planScan`. Works while the vault is locked. */
+  planScan(network: Network, since: string, signal: AbortSignal): Promise<ScanPlan>;
+  /** Stores an account's scan start, which applies to wallets that are opened afterwards. */
+  setScanStart(id: string, start: ScanStart): Promise<void>;
+  /** Runs the SDK's `listRestorableOutputs` for an account. */
+  listRestorableOutputs(id: string, network: Network): Promise<RestorableOutputs>;
   /** Adds an account. Throws `AccountExists`, `InvalidPhrase` or `UnsupportedAccountIndex`. */
   addAccount(account: NewAccount): Promise<VaultAccount>;
   renameAccount(id: string, name: string): Promise<void>;

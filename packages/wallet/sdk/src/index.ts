@@ -90,6 +90,8 @@ export { createIdempotencyKey } from "./payments/random-key.ts";
 export type { PaidOutput, PaymentReceipt, ReceiptStatus } from "./payments/receipts.ts";
 export type { PaymentPurpose, PaymentTerms } from "./payments/terms.ts";
 export type { UnsignedPayment } from "./payments/unsigned-payment.ts";
+export { type PlanScanOptions, planScan, type ScanPlan } from "./scan/plan-scan.ts";
+export { listRestorableOutputs, type RestorableOutputs } from "./scan/restorable-outputs.ts";
 export type { SignerRequest } from "./signing/offline-signer.ts";
 export type { SignerCallOptions, TransactionSigner } from "./signing/transaction-signer.ts";
 export { formatViewKeys, parseViewKeys, type ViewKeys } from "./signing/view-keys.ts";
@@ -100,7 +102,12 @@ export type { Store } from "./store/store.ts";
 export { type ReserveStatus, verifyReserve } from "./swaps/reserve-proof.ts";
 export type { SwapTerms } from "./swaps/swap-terms.ts";
 export type { OfferOptions, SwapOffer, SwapStatus, Swaps } from "./swaps/swaps.ts";
-export type { AccountSource, AccountSourceOptions, SyncOptions } from "./sync/account-source.ts";
+export type {
+  AccountSource,
+  AccountSourceOptions,
+  RecoverOptions,
+  SyncOptions,
+} from "./sync/account-source.ts";
 export { type ActivityEntry, activityOf, type Counterparty, returnMemoOf } from "./sync/activity.ts";
 export type { Coverage } from "./sync/coverage.ts";
 export type { IndexRange } from "./sync/index-ranges.ts";

@@ -2,7 +2,7 @@ import { ViewAccountKey } from "@mobilecoin-ts/account";
 import { accountKeysOf, type WalletAccount } from "@mobilecoin-ts/sdk";
 import { type Codec, f, message } from "@mobilecoin-ts/wire";
 import { VaultError } from "../error.ts";
-import type { NewAccount, VaultAccount } from "../vault.ts";
+import type { NewAccount, ScanStart, VaultAccount } from "../vault.ts";
 import {
   type AccountSecret,
   accountIdOf,
@@ -28,6 +28,7 @@ interface AccountRecord {
   readonly viewKeys: string | undefined;
   /** Whether the view keys come from a Ledger device, which signs for the account. */
   readonly isLedgerDevice: boolean;
+  readonly scanStart: ScanStart | undefined;
 }
 
 interface AccountsRecord {
@@ -54,6 +55,11 @@ const accountsCodec: Codec<AccountsRecord> = message("Accounts", {
       rootEntropy: f.bytes(7, { optional: true }),
       viewKeys: f.string(8, { optional: true }),
       isLedgerDevice: f.bool(9),
+      scanStart: f.message(
+        15,
+        message<ScanStart>("ScanStart", { chainId: f.string(1), firstBlock: f.uint64(2) }),
+        { optional: true },
+      ),
     }),
   ),
 });
@@ -70,7 +76,13 @@ export class Accounts {
     return (await this.#read()).map(publicAccount);
   }
 
-  async add({ name, words, isViewOnly, isLedgerDevice = false }: NewAccount): Promise<VaultAccount> {
+  async add({
+    name,
+    words,
+    isViewOnly,
+    isLedgerDevice = false,
+    scanStart,
+  }: NewAccount): Promise<VaultAccount> {
     const secret = words === undefined ? newSecret() : readSecret(words);
     if (isViewOnly || isLedgerDevice || secret.kind === "viewKeys") await requireViewKeys(secret);
     const now = BigInt(Date.now());
@@ -78,6 +90,7 @@ export class Accounts {
       id: accountIdOf(secret),
       name,
       createdAt: now,
+      scanStart,
       // Entering the phrase proves that the user has it.
       provenAt: words === undefined ? undefined : now,
       mnemonic: secret.kind === "mnemonic" ? secret.mnemonic : undefined,
@@ -99,6 +112,16 @@ export class Accounts {
 
   async rename(id: string, name: string): Promise<void> {
     await this.#changeOne(id, (account) => ({ ...account, name }));
+  }
+
+  async setScanStart(id: string, scanStart: ScanStart): Promise<void> {
+    await this.#changeOne(id, (account) => ({ ...account, scanStart }));
+  }
+
+  /** Returns the wallet option that applies the account's scan start, if it was chosen for this chain. */
+  async readScanOptions(id: string, chainId: string): Promise<{ firstBlock?: bigint }> {
+    const { scanStart } = await this.#find(id);
+    return scanStart?.chainId === chainId ? { firstBlock: scanStart.firstBlock } : {};
   }
 
   async remove(id: string): Promise<void> {
@@ -190,6 +213,7 @@ function publicAccount(account: AccountRecord): VaultAccount {
   const { id, name, createdAt, provenAt } = account;
   return {
     ...{ id, name, createdAt: Number(createdAt), wordCount: wordsOf(secretOf(account)).length },
+    ...(account.scanStart === undefined ? {} : { scanStart: account.scanStart }),
     ...(provenAt === undefined ? {} : { provenAt: Number(provenAt) }),
     ...(account.viewKeys === undefined ? {} : { isWatched: true }),
     ...(account.isLedgerDevice ? { isLedgerDevice: true } : {}),

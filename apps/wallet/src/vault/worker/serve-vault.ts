@@ -1,9 +1,11 @@
 import { encodePrintable, mnemonicWords } from "@mobilecoin-ts/account";
 import {
   accountKeysOf,
+  listRestorableOutputs,
   memoryStore,
   type Network,
   type OpenWalletOptions,
+  planScan,
   type Store,
 } from "@mobilecoin-ts/sdk";
 import { Link } from "@mobilecoin-ts/sdk/worker/link";
@@ -11,7 +13,7 @@ import { type MessageTarget, serveWallets } from "@mobilecoin-ts/sdk/worker/serv
 import type { DeviceGate } from "../device-gate.ts";
 import { VaultError } from "../error.ts";
 import { isSameVault, type VaultIdentity } from "../identity.ts";
-import type { NewAccount, Passkey } from "../vault.ts";
+import type { NewAccount, Passkey, ScanStart } from "../vault.ts";
 import { Accounts } from "./accounts.ts";
 import { readBackup, writeBackup } from "./backup-file.ts";
 import { deviceSigner, readDeviceKeys } from "./device-signer.ts";
@@ -49,12 +51,14 @@ export function serveVault({ store, cost, wallets, scope = globalThis }: ServeVa
   });
   serveWallets(
     // A string names one of the vault's accounts. Gift previews pass the keys of a temporary account instead.
-    async ({ account }) => {
+    async ({ account, network }) => {
       if (typeof account !== "string") return { ...wallets, account };
+      const scan =
+        typeof network === "string" ? {} : await accounts.readScanOptions(account, network.chainId);
       const keys = await accounts.deviceKeys(account);
       if (keys === undefined || deviceGate === undefined)
-        return { ...wallets, account: await accounts.walletAccount(account) };
-      return { ...wallets, account: keys, signer: deviceSigner(deviceGate, keys) };
+        return { ...wallets, ...scan, account: await accounts.walletAccount(account) };
+      return { ...wallets, ...scan, account: keys, signer: deviceSigner(deviceGate, keys) };
     },
     scope,
   );
@@ -113,6 +117,10 @@ function vaultCalls(
     readDeviceKeys,
     setDeviceGate,
     addAccount: (account: NewAccount) => accounts.add(account),
+    planScan: (network: Network, since: string, signal: AbortSignal) => planScan({ network, since, signal }),
+    setScanStart: (id: string, start: ScanStart) => accounts.setScanStart(id, start),
+    listRestorableOutputs: async (id: string, network: Network) =>
+      listRestorableOutputs({ account: await accounts.walletAccount(id), network }),
     renameAccount: (id: string, name: string) => accounts.rename(id, name),
     removeAccount: async (id: string, password: string) => {
       await lock.confirm(password);

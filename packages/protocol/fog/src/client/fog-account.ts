@@ -194,6 +194,12 @@ export class FogAccount {
     this.#recoveredBlockCount = blockCount;
   }
 
+  /** Applies the `restartsRecovery` option to an account that is already open. */
+  restartRecovery(): void {
+    this.#recoveredBlockCount = 0n;
+    this.#snapshot = { ...this.#snapshot, recoveredBlockCount: 0n };
+  }
+
   /**
    * Removes the current snapshot's spent outputs and markers from the snapshot and from the stored state. The caller
    * becomes responsible for storing them, and must provide `isPruned`.

@@ -13,6 +13,15 @@ export interface SyncOptions {
   readonly onProgress?: (progress: { readonly blocks: bigint; readonly of: bigint }) => void;
 }
 
+export interface RecoverOptions extends SyncOptions {
+  /**
+   * The first block to scan, such as the result of `planScan`. Defaults to the start of the previous scan, then to the
+   * wallet's `firstBlock`. An earlier block restarts the scan. A later block skips ahead, unless a scan has completed.
+   * A wallet that already scans blocks to sync ignores this option: reopen it with an earlier `firstBlock` instead.
+   */
+  readonly firstBlock?: BlockIndex | undefined;
+}
+
 export interface SourceSyncOptions extends SyncOptions {
   /** Called between batches of scanned blocks. The scan continues once the result has resolved. */
   readonly throttle?: (() => Promise<void>) | undefined;
@@ -71,7 +80,7 @@ export interface AccountSource {
    * those outputs. This method can run concurrently with `sync`. It is omitted by sources that already read every
    * block.
    */
-  recover?(options: SyncOptions): Promise<BlockCount>;
+  recover?(options: RecoverOptions): Promise<BlockCount>;
   /** Returns all outputs in a synced block. The wallet uses them to check that a payment reached its payees. */
   readBlock?(index: BlockIndex): Promise<BlockOutputs>;
   /**

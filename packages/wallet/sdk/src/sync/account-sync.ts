@@ -7,7 +7,7 @@ import type { AccountKeys } from "../signing/account-keys.ts";
 import { signerCall, type TransactionSigner } from "../signing/transaction-signer.ts";
 import type { WalletRecords } from "../store/wallet-records.ts";
 import { ACCOUNT_STATE, loadIssued, recordIdOf, saveIssued } from "./account-records.ts";
-import type { AccountSource, SourceSyncOptions, SyncOptions } from "./account-source.ts";
+import type { AccountSource, RecoverOptions, SourceSyncOptions, SyncOptions } from "./account-source.ts";
 import type { LedgerBinding } from "./ledger-binding.ts";
 import { recoveryIsBehind } from "./recovery-scan.ts";
 import { askKeyImages } from "./signer-key-images.ts";
@@ -141,11 +141,14 @@ export class AccountSync {
    * @throws SdkError `FogUnavailable`, or the signal's abort reason. The next call continues from the last scanned
    * block.
    */
-  recover(options: SyncOptions = {}): Promise<void> {
+  recover(options: RecoverOptions = {}): Promise<void> {
     const { source } = this;
     return this.#recoveries.run(async () => {
       await this.#options.binding?.check(options.signal);
-      const scanned = await source.recover?.({ ...options, onProgress: this.#savingProgress(options, true) });
+      const scan = source.recover?.({ ...options, onProgress: this.#savingProgress(options, true) });
+      // A new start resets the coverage immediately.
+      if (options.firstBlock !== undefined) this.markChanged();
+      const scanned = await scan;
       if (scanned === undefined) return this.sync(options);
       await this.sync({ ...options, onProgress: () => {} });
       this.markUnsaved();

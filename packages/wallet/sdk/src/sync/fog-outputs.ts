@@ -17,7 +17,7 @@ const NO_HINT = new Uint8Array(ENCRYPTED_FOG_HINT_LENGTH);
 /** An account's outputs, as Fog and recovery scans report them. */
 export class FogOutputs extends OwnedOutputs {
   /** The block at which recovery scans start. */
-  readonly firstBlock: BlockIndex;
+  firstBlock: BlockIndex;
   #blockCount: BlockCount;
   #recoveredBlockCount: BlockCount;
   /** The key images, in hex, of outputs that were spent after the synced `blockCount`. */
@@ -53,6 +53,13 @@ export class FogOutputs extends OwnedOutputs {
 
   override spendable(tokenId?: bigint): WalletTxOut[] {
     return this.unspent(tokenId).filter(({ keyImage }) => !this.#spentSince.has(bytesToHex(keyImage)));
+  }
+
+  /** Resets the coverage for a scan that starts over. Outputs that were already recovered are kept. */
+  restartRecovery(firstBlock: BlockIndex): void {
+    this.firstBlock = firstBlock;
+    this.#recoveredBlockCount = 0n;
+    this.revise();
   }
 
   takeLocks(locks: readonly Lock[]): void {

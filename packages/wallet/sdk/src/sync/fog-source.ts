@@ -3,7 +3,13 @@ import { type CallOptions, FogAccount, type FogAccountOptions } from "@mobilecoi
 import { type BlockCount, decryptMemo } from "@mobilecoin-ts/transaction";
 import { fogUnavailable } from "../network/call-failure.ts";
 import type { ContentPiece } from "../store/content-pieces.ts";
-import type { AccountSource, AccountSourceOptions, ServiceHeights, SyncOptions } from "./account-source.ts";
+import type {
+  AccountSource,
+  AccountSourceOptions,
+  RecoverOptions,
+  ServiceHeights,
+  SyncOptions,
+} from "./account-source.ts";
 import { FogOutputs } from "./fog-outputs.ts";
 import type { IndexRange } from "./index-ranges.ts";
 import { isLockOutput } from "./lock-output.ts";
@@ -74,12 +80,8 @@ export class FogSource implements AccountSource {
   ) {
     const { account, subaddresses, gapLimit = 0n, stored, firstBlock, issued } = options;
     this.#view = account.viewAccountKey();
-    const loaded = stored === undefined ? EMPTY_STATE : decodeStoredState(this.#view, stored);
-    if (stored !== undefined && loaded.fog === undefined) throw unusableState("it was not synced over Fog");
-    const restartsRecovery = firstBlock !== undefined && firstBlock < (loaded.firstBlock ?? 0n);
-    const known = restartsRecovery
-      ? { ...loaded, firstBlock, recoveredBlockCount: 0n, recovery: [] }
-      : loaded;
+    const known = stored === undefined ? EMPTY_STATE : decodeStoredState(this.#view, stored);
+    if (stored !== undefined && known.fog === undefined) throw unusableState("it was not synced over Fog");
     this.outputs = new FogOutputs(this.#view, known, known.firstBlock ?? firstBlock ?? 0n);
     this.#ledger = fogLedger;
     this.#attestLedger = attestLedger;
@@ -92,13 +94,10 @@ export class FogSource implements AccountSource {
     this.#issuedOverLedger = issued?.overLedger ?? [];
     this.#recoveryGapLimit = gapLimit > GAP_LIMIT ? options.gapLimit : undefined;
     if (known.recovery.length > 0) this.#scan = this.#openScan(joinPieces(known.recovery));
-    // Open an empty scan, so that the next save stores the corrected `firstBlock`.
-    else if (restartsRecovery) this.#scan = this.#openScan();
     this.#fog = new FogAccount({
       account,
       // The first query of a sync has no search keys, and nothing else happens until it returns.
       queryView: async (...call) => (await Promise.all([queryView(...call), this.#preconditions]))[0],
-      restartsRecovery,
       ledger: fogLedger,
       isMarker: ({ amount, eMemo, sharedSecret }, subaddressIndex) =>
         amount.value === 0n &&
@@ -109,6 +108,7 @@ export class FogSource implements AccountSource {
       ...(known.fog === undefined ? {} : { stored: known.fog }),
       ...(onProblem === undefined ? {} : { onProblem }),
     });
+    if (firstBlock !== undefined && firstBlock < this.outputs.firstBlock) this.#restartScan(firstBlock);
     // Release 0.2 stored the tracked subaddresses only in the Fog client's state.
     if (known.subaddresses.length === 0) {
       for (const index of this.#fog.searchedSubaddresses)
@@ -143,10 +143,13 @@ export class FogSource implements AccountSource {
     onProgress?.({ blocks: this.outputs.blockCount, of: this.heights.known });
   }
 
-  async recover(options: SyncOptions): Promise<BlockCount> {
-    const { signal } = options;
+  async recover(options: RecoverOptions): Promise<BlockCount> {
+    const { signal, firstBlock = this.outputs.firstBlock } = options;
+    if (firstBlock < 0n) throw new RangeError("firstBlock must not be negative");
     this.#isScanComplete = false;
-    const scan = this.#scan ?? this.#openScan();
+    let scan = this.#scan ?? this.#openScan();
+    const skipsAhead = this.outputs.coverage.kind === "fogOnly" && firstBlock > scan.blockCount;
+    if (skipsAhead || firstBlock < this.outputs.firstBlock) scan = this.#restartScan(firstBlock);
     this.#scan = scan;
     scan.track([...this.#subaddresses.ranges, ...this.#issuedOverLedger]);
     try {
@@ -163,6 +166,13 @@ export class FogSource implements AccountSource {
     return scan.blockCount;
   }
 
+  #restartScan(firstBlock: bigint): WalletState {
+    this.#fog.restartRecovery();
+    this.outputs.restartRecovery(firstBlock);
+    this.#scan = this.#openScan();
+    return this.#scan;
+  }
+
   #openScan(stored?: Uint8Array): WalletState {
     return new WalletState(this.#view, [], this.#recoveryGapLimit, stored, this.outputs.firstBlock);
   }
@@ -172,11 +182,12 @@ export class FogSource implements AccountSource {
    * are spent.
    */
   async #adoptFindings(): Promise<void> {
-    if (this.#scan === undefined) return;
-    const findings = findingsOf(this.#view, this.#scan);
+    const scan = this.#scan;
+    if (scan === undefined) return;
+    const findings = findingsOf(this.#view, scan);
     await this.outputs.load([...findings.records, ...findings.locks].map(({ publicKey }) => publicKey));
-    // If the scan has resumed in the meantime, a later sync adopts its findings.
-    if (!this.#isScanComplete || this.#scan.blockCount !== findings.blockCount) return;
+    // If the scan has resumed or restarted in the meantime, a later sync adopts its findings.
+    if (!this.#isScanComplete || this.#scan !== scan || scan.blockCount !== findings.blockCount) return;
     const records = findings.records.filter(({ publicKey }) => !this.outputs.has(publicKey));
     this.#fog.adopt({ ...findings, records });
     this.#trackWithinLimit([...findings.subaddresses].map(rangeOf));

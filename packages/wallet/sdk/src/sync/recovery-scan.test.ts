@@ -3,6 +3,7 @@ import { AccountKey, CHANGE_SUBADDRESS } from "@mobilecoin-ts/account";
 import { KeyImagePoller } from "@mobilecoin-ts/fog/client";
 import { blockVersion, createTxOut, fakeFogHint } from "@mobilecoin-ts/transaction";
 import { beforeEach, expect, test, vi } from "vitest";
+import { listRestorableOutputs } from "../scan/restorable-outputs.ts";
 import { memoryStore } from "../store/memory-store.ts";
 import type { Store } from "../store/store.ts";
 import { MemoryFogNetwork } from "../testing/memory-fog-network.ts";
@@ -120,7 +121,13 @@ test("an aborted recovery shows nothing, and continues after a restart", async (
   const onProgress = vi.fn();
   expect((await wallet.recover({ onProgress })).balance().total).toBe(3n);
   expect(onProgress).toHaveBeenLastCalledWith({ blocks: 253n, of: 253n });
-  expect(reads.mock.calls.map(([[range]]) => range?.startBlock)).toEqual([0n, stoppedAt, stoppedAt + 100n]);
+  expect(reads.mock.calls.map(([[range]]) => range?.startBlock)).toEqual([
+    0n,
+    100n,
+    200n,
+    stoppedAt,
+    stoppedAt + 100n,
+  ]);
 });
 
 test("a later recovery reads only new blocks, and claims earlier outputs that come within the gap limit", async () => {
@@ -179,6 +186,48 @@ test("recovery respects the server's size limit, and fails if the server is behi
   await expect(wallet.recover()).rejects.toMatchObject({ code: "FogUnavailable", retryable: true });
   available = 42n;
   expect((await wallet.recover()).balance().total).toBe(1n);
+});
+
+test("an unfinished recovery can skip ahead, and a finished one can only start earlier", async () => {
+  payWithoutHint(0n, 1n);
+  appendEmptyBlocks(250);
+  payWithoutHint(0n, 2n);
+  {
+    await using wallet = await open();
+    const interrupt = async (firstBlock: bigint) => {
+      const stop = new AbortController();
+      const recovery = wallet.recover({ firstBlock, signal: stop.signal, onProgress: () => stop.abort() });
+      await expect(recovery).rejects.toMatchObject({ name: "AbortError" });
+      await wallet.save();
+    };
+    await interrupt(2n);
+    expect((await wallet.recover({ firstBlock: 200n })).balance().total).toBe(2n);
+    appendEmptyBlocks(5);
+    expect((await wallet.recover({ firstBlock: 256n })).coverage).toMatchObject({ firstBlock: 200n });
+    await interrupt(1n);
+    expect((await wallet.sync()).coverage.kind).toBe("fogOnly");
+  }
+  await using wallet = await open();
+  const snapshot = await wallet.recover();
+  expect(snapshot.coverage).toEqual({ kind: "recovered", firstBlock: 1n, blockCount: 258n });
+  expect(snapshot.balance().total).toBe(3n);
+});
+
+test("recovered funds survive a restore once they are paid to the Fog address", async () => {
+  const inputs = [payWithoutHint(7n, MOB)];
+  network.fund(account.defaultSubaddress, [MOB]);
+  await using wallet = await open();
+  await wallet.recover();
+  const listMissing = async () => {
+    const { publicKeys } = await listRestorableOutputs({ account, network: network.fog });
+    const unspent = (await wallet.sync()).unspent.map(({ txOut }) => txOut.publicKey);
+    return unspent.filter((key) => !publicKeys.map(String).includes(String(key)));
+  };
+  expect(await listMissing()).toEqual(inputs);
+  await (await wallet.pay({ to: wallet.address, amount: MOB / 2n }, { inputs })).confirmed({
+    pollInterval: 1,
+  });
+  expect(await listMissing()).toEqual([]);
 });
 
 test("recovery remembers locks without a Fog hint", async () => {

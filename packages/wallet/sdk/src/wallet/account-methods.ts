@@ -9,7 +9,7 @@ import {
 } from "../payments/payment-request.ts";
 import { type ReceiptStatus, verifyReceipt } from "../payments/receipts.ts";
 import { proveReserve } from "../swaps/reserve-proof.ts";
-import type { SyncOptions } from "../sync/account-source.ts";
+import type { RecoverOptions, SyncOptions } from "../sync/account-source.ts";
 import { type Coverage, limitCoverage } from "../sync/coverage.ts";
 import type { Snapshot } from "../sync/snapshot.ts";
 import type { Subaddresses } from "../sync/subaddress-book.ts";
@@ -126,7 +126,7 @@ export abstract class AccountMethods {
   }
 
   /**
-   * Scans all blocks for funds that Fog cannot find, such as funds received by a non-Fog wallet with the same recovery
+   * Scans blocks for funds that Fog cannot find, such as funds received by a non-Fog wallet with the same recovery
    * phrase. Returns a snapshot in which those funds are spendable. Progress is saved, so the next call continues where
    * this one stopped, even after a restart. If the wallet reads the ledger itself, this is equivalent to `sync`.
    *
@@ -138,7 +138,7 @@ export abstract class AccountMethods {
    * if (wallet.snapshot.coverage.kind === "fogOnly") await wallet.recover({ onProgress: console.log });
    * ```
    */
-  async recover(options: SyncOptions = {}): Promise<Snapshot> {
+  async recover(options: RecoverOptions = {}): Promise<Snapshot> {
     const { closing } = this.#core.pipeline.tracker;
     const signal = AbortSignal.any([closing, options.signal ?? closing]);
     await this.#core.sync.recover({ ...options, signal });
