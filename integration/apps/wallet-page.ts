@@ -276,6 +276,7 @@ export class WalletPage {
     const found = await this.screen.first({ review, closed: byRole("link", swaps.otherOffer) });
     if (found === "closed") return undefined;
     await this.screen.click(review);
+    await this.screen.first({ HOLD });
     return () => this.confirm();
   }
 
@@ -300,7 +301,7 @@ export class WalletPage {
   /** Clicks a cancel button. The sheet that opens has a button with the same name. */
   async #askToCancel(cancel: Query): Promise<Confirm> {
     await this.screen.click(cancel);
-    await this.screen.find(inSheet(cancel));
+    await this.screen.first({ cancel: inSheet(cancel) });
     return () => this.screen.click(inSheet(cancel));
   }
 

@@ -21,6 +21,9 @@ export const STORAGE_KEYS = {
   activity: "mobilecoin-wallet activity",
 } as const;
 
+/** The prefix of the keys that mark confirmed payments until the journal has them. */
+export const CONFIRMED_PREFIX = "mobilecoin-wallet confirmed ";
+
 export type LocalValues = ReadonlyMap<string, string>;
 
 /** Returns the wallet's values, or undefined if they have been cleared. Startup always stores one of the network keys. */
@@ -44,5 +47,6 @@ export function restoreLocalStorage(values: LocalValues): void {
 
 /** Removes the wallet's keys from `localStorage`. Language and theme are shared with other pages, so they remain. */
 export function clearLocalStorage(): void {
-  for (const name of Object.values(STORAGE_KEYS)) localStorage.removeItem(name);
+  const markers = Object.keys(localStorage).filter((name) => name.startsWith(CONFIRMED_PREFIX));
+  for (const name of [...Object.values(STORAGE_KEYS), ...markers]) localStorage.removeItem(name);
 }

@@ -1,11 +1,12 @@
 import { AccountKey, encodePrintable, generateMnemonic } from "@mobilecoin-ts/account";
 import { openWallet } from "@mobilecoin-ts/sdk";
 import { type SimulatedLedgerDevice, simulatedLedgerDevice } from "@mobilecoin-ts/sdk/ledger-device/testing";
+import { createIdempotencyKey } from "@mobilecoin-ts/sdk/worker";
 import { expect, test, vi } from "vitest";
 import { failureReasonOf } from "../pay/failure.ts";
 import { Merging } from "../pay/merging.ts";
-import { PayFlow } from "../pay/pay-flow.ts";
-import { understand } from "../pay/payee.ts";
+import { paymentSpend } from "../pay/spend/payment-spend.ts";
+import { SpendReview } from "../pay/spend/spend-review.ts";
 import { ledgerWithDecoys } from "../session/testing/decoys.ts";
 import { PASSWORD, TestBrowser } from "../session/testing/test-browser.ts";
 import { DeviceAccess } from "./device-access.ts";
@@ -32,19 +33,16 @@ async function openAccount(values: readonly bigint[] = [3n * MOB]) {
   const account = session.account.value;
   const { wallet, payments, view } = account;
   await account.refresh();
-  const flow = new PayFlow({ wallet, payments, notes: session.notes, device: access });
+  const spender = { wallet, payments, notes: session.notes, device: access, scope: id };
   /** Reviews and sends 1 MOB. Returns the reason if it was not sent. */
   const pay = async () => {
-    const read = await understand(recipient, wallet, []);
-    if (read.kind !== "payee") throw new Error(`expected a payee, got ${read.kind}`);
-    flow.begin(read.payee);
-    await flow.review(MOB);
-    const order = flow.check.value?.order;
-    if (order === undefined) throw new Error("expected a review");
-    await flow.signOnDevice(order);
-    const state = flow.check.value?.state;
-    const isAccepted = await flow.confirm(order)?.isAccepted;
-    return state?.is === "failed" ? state.reason : isAccepted;
+    const order = { id: createIdempotencyKey(), to: recipient, amount: MOB, tokenId: 0n };
+    const review = new SpendReview(paymentSpend(spender, order));
+    await review.quote();
+    await review.confirm(review.state.value);
+    if (review.state.value.is === "failed") return review.state.value.reason;
+    await expect.poll(() => payments.attempts.value.get(order.id)?.isRunning).toBe(false);
+    return payments.attempts.value.get(order.id)?.error === undefined;
   };
   const balance = async () => {
     await account.refresh();

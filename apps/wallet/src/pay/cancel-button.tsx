@@ -1,52 +1,37 @@
-import { Button, Notice, Sheet } from "@mobilecoin-ts/ui";
+import type { Amount } from "@mobilecoin-ts/sdk/worker";
+import { Button } from "@mobilecoin-ts/ui";
 import { useState } from "preact/hooks";
-import type { Disclosure } from "../session/index.ts";
-import type { PaymentCall } from "./journaled.ts";
-import { messages } from "./messages.ts";
-import { usePaymentCall } from "./use-payment-call.ts";
+import type { Spend } from "./spend/spend-review.ts";
+import { SpendSheet } from "./spend/spend-sheet.tsx";
 
 export interface CancelButtonProps {
-  /** The text of the button and its confirmation sheet. */
-  readonly text: Readonly<Record<"label" | "title" | "details" | "keep" | "failed", string>>;
-  readonly action: Disclosure["action"];
-  readonly call: PaymentCall;
+  /** The text of the button and its review. */
+  readonly text: Readonly<Record<"label" | "title" | "details" | "failed", string>>;
+  readonly spend: Spend;
+  /** The amount that returns to the balance, before the fee. */
+  readonly receives?: Amount;
 }
 
-/** Renders a button that cancels a gift or swap offer after a confirmation. */
-export function CancelButton({ text, action, call }: CancelButtonProps) {
-  const { isBusy, failure, run } = usePaymentCall(action);
+/** Renders a button that cancels a gift or swap offer after a review. */
+export function CancelButton({ text, spend, receives }: CancelButtonProps) {
   const [isOpen, setOpen] = useState(false);
-  const close = () => setOpen(false);
-  const failureNotice = failure !== undefined && (
-    <Notice tone="failed" title={text.failed}>
-      {messages.failures[failure]}
-    </Notice>
-  );
   return (
     <>
-      {!isOpen && failureNotice}
-      <Button full busy={isBusy && !isOpen} onClick={() => setOpen(true)}>
+      <Button full onClick={() => setOpen(true)}>
         {text.label}
       </Button>
       {isOpen && (
-        <Sheet
-          open
+        <SpendSheet
+          spend={spend}
+          receives={receives}
           title={text.title}
-          onClose={close}
-          actions={
-            <>
-              <Button disabled={isBusy} onClick={close}>
-                {text.keep}
-              </Button>
-              <Button kind="main" busy={isBusy} onClick={() => run(call)}>
-                {text.label}
-              </Button>
-            </>
-          }
+          label={text.label}
+          failed={text.failed}
+          isClick
+          onClose={() => setOpen(false)}
         >
           <p>{text.details}</p>
-          {failureNotice}
-        </Sheet>
+        </SpendSheet>
       )}
     </>
   );

@@ -7,6 +7,10 @@ export type FailureReason =
   | "unreachable"
   | "notEnough"
   | "feeTooHigh"
+  /** The fee rose above the one that the user reviewed. */
+  | "feeChanged"
+  /** The amount needs funds that the offline signer has not checked yet. */
+  | "signerSyncNeeded"
   /** The recipient's Fog report server did not provide a usable key. */
   | "recipientUnreachable"
   | "refused"
@@ -41,6 +45,7 @@ export type FailureReason =
 const REASONS: Readonly<Partial<Record<SdkErrorCode, FailureReason>>> = {
   InsufficientFunds: "notEnough",
   WouldNeedDefragmentation: "inPieces",
+  SpendKeyNeeded: "signerSyncNeeded",
   FeeTooHigh: "feeTooHigh",
   FogKeyUnavailable: "recipientUnreachable",
   Rejected: "refused",

@@ -1,13 +1,14 @@
-import type { Quote } from "@mobilecoin-ts/sdk";
 import { useEffect, useMemo, useState } from "preact/hooks";
 import { ledgerDevice } from "../ledger-device/this-browser.ts";
 import { useAccount, useSession } from "../session/index.ts";
 import { MergePage } from "./merge-page.tsx";
-import { hasCompletedPlan, Merging } from "./merging.ts";
+import { Merging } from "./merging.ts";
 import { serversOf } from "./servers.ts";
+import type { Cost } from "./spend/spend-review.ts";
 
 export interface MergeForProps {
-  readonly quote: Quote;
+  readonly amount: bigint;
+  readonly cost: Cost;
   readonly back: string;
   /** The maximum number of outputs that may hold the amount. Defaults to the most that one payment can spend. */
   readonly outputs?: number | undefined;
@@ -15,13 +16,13 @@ export interface MergeForProps {
 }
 
 /** Merges the account's outputs until an amount can be paid. Leaving the page stops merging after the current step. */
-export function MergeFor({ quote, back, outputs, onMerged }: MergeForProps) {
+export function MergeFor({ amount, cost, back, outputs, onMerged }: MergeForProps) {
   const { wallet, isLedgerDevice } = useAccount();
   const { disclosures, network } = useSession();
   // Progress is counted against the quote, so a new quote starts a new merge.
-  const merging = useMemo(() => new Merging(wallet, isLedgerDevice ? ledgerDevice : undefined), [quote]);
+  const merging = useMemo(() => new Merging(wallet, isLedgerDevice ? ledgerDevice : undefined), [cost]);
   const [maxWithoutMerging, setMaxWithoutMerging] = useState<bigint | undefined>();
-  const { amount, tokenId, fee } = quote;
+  const { tokenId } = cost;
   useEffect(() => {
     if (outputs !== undefined) return;
     wallet.maxSpendable(tokenId).then(
@@ -30,17 +31,26 @@ export function MergeFor({ quote, back, outputs, onMerged }: MergeForProps) {
     );
   }, [merging.state.value.is]);
   useEffect(() => () => merging.stop(), [merging]);
-  const merge = async () => {
-    if (hasCompletedPlan(merging.state.value, quote.merges)) return onMerged();
+  const merge = async (maxFee: bigint) => {
     for (const who of ["ledger", ...serversOf(network)]) disclosures.note("merge", who);
-    await merging.run({ amount, tokenId, maxFee: fee, ...(outputs === undefined ? {} : { outputs }) });
+    await merging.run({
+      amount,
+      tokenId,
+      maxFee,
+      maxSteps: cost.merges,
+      ...(outputs === undefined ? {} : { outputs }),
+    });
     if (merging.state.value.is === "merged") onMerged();
   };
   return (
     <MergePage
-      {...{ quote, back, maxWithoutMerging }}
+      amount={amount}
+      cost={cost}
+      back={back}
+      maxWithoutMerging={maxWithoutMerging}
       state={merging.state.value}
-      onMerge={() => void merge()}
+      onMerge={merge}
+      onContinue={onMerged}
       onStop={() => merging.stop()}
     />
   );

@@ -1,60 +1,38 @@
-import type { Quote } from "@mobilecoin-ts/sdk";
-import { amount as amountText, Button, Facts, Money, Notice, number, Page } from "@mobilecoin-ts/ui";
+import { amount as amountText, Button, Money, Notice, number, Page } from "@mobilecoin-ts/ui";
 import { DevicePrompt } from "../ledger-device/device-prompt.tsx";
-import { tokenOf, useSession } from "../session/index.ts";
+import { tokenOf, useAccount, useSession } from "../session/index.ts";
 import { completedSteps, hasCompletedPlan, type MergeState } from "./merging.ts";
 import { messages } from "./messages.ts";
-import { usePasswordGate } from "./password-gate.tsx";
+import { ConfirmButton, ReviewFacts } from "./spend/review-parts.tsx";
+import { type Cost, quoteFee } from "./spend/spend-review.ts";
+import { useSpendReview } from "./spend/use-spend-review.ts";
 import "./merge-page.css";
 
 /** The estimated time for one merge payment, from building it to its inclusion in the ledger. */
 const SECONDS_PER_STEP = 8;
 
 export interface MergePageProps {
-  readonly quote: Quote;
+  readonly amount: bigint;
+  readonly cost: Cost;
   readonly back: string;
   readonly state: MergeState;
   /** The largest amount payable without merging, if known. */
   readonly maxWithoutMerging: bigint | undefined;
-  readonly onMerge: () => void;
+  readonly onMerge: (maxFee: bigint) => Promise<void>;
+  /** Returns to the review of the spend that needed the merge. */
+  readonly onContinue: () => void;
   readonly onStop: () => void;
 }
 
 /** Explains merging before it starts, then shows its progress. */
-export function MergePage({ quote, back, state, maxWithoutMerging, onMerge, onStop }: MergePageProps) {
-  const { network } = useSession();
-  const { fee, amount, tokenId } = quote;
-  const isComplete = hasCompletedPlan(state, quote.merges);
-  const merges = Math.max(quote.merges - completedSteps(state), 1);
-  const token = tokenOf(network, tokenId);
-  // Merged funds stay in the account, so only the fees count toward the password threshold.
-  const fees = fee * BigInt(merges);
-  const gate = usePasswordGate(fees, token, onMerge);
-  const seconds = merges * SECONDS_PER_STEP;
+export function MergePage(props: MergePageProps) {
+  const { cost, back, state, onStop, onContinue } = props;
   return (
     <Page title={messages.mergeTitle} back={back}>
       {state.is === "merging" ? (
         <MergeProgress state={state} onStop={onStop} />
       ) : (
         <div class="stack merge-plan">
-          {!isComplete && (
-            <>
-              <p>{messages.mergeReason(amountText(amount, token))}</p>
-              <Facts
-                facts={[
-                  { name: messages.mergeSteps, value: number(merges) },
-                  { name: messages.mergeFees, value: <Money value={fees} token={token} /> },
-                  {
-                    name: messages.mergeTime,
-                    value:
-                      seconds < 90
-                        ? messages.seconds(number(seconds))
-                        : messages.minutes(number(Math.ceil(seconds / 60))),
-                  },
-                ]}
-              />
-            </>
-          )}
           {state.is === "failed" && (
             <Notice tone="failed" title={messages.mergeStopped}>
               <p>{messages.failures[state.reason]}</p>
@@ -64,19 +42,57 @@ export function MergePage({ quote, back, state, maxWithoutMerging, onMerge, onSt
           {state.is === "stopped" && (
             <Notice title={messages.mergeStopped}>{messages.mergeProgress(state.done)}</Notice>
           )}
-          <div class="stack stack-close">
-            <Button kind="main" full onClick={gate.confirm}>
-              {state.is === "idle" ? messages.merge : isComplete ? messages.continue : messages.resumeMerging}
+          {hasCompletedPlan(state, cost.merges) ? (
+            <Button kind="main" full onClick={onContinue}>
+              {messages.continue}
             </Button>
-            {maxWithoutMerging !== undefined && maxWithoutMerging > 0n && (
-              <p class="quiet small">{messages.withoutMerging(amountText(maxWithoutMerging, token))}</p>
-            )}
-          </div>
+          ) : (
+            <MergeReview key={state} {...props} />
+          )}
         </div>
       )}
       <DevicePrompt />
-      {gate.prompt}
     </Page>
+  );
+}
+
+/** Reviews the remaining steps at the current fee. */
+function MergeReview({ amount, cost, state, maxWithoutMerging, onMerge }: MergePageProps) {
+  const { wallet } = useAccount();
+  const { tokenId } = cost;
+  const token = tokenOf(useSession().network, tokenId);
+  const merges = cost.merges - completedSteps(state);
+  const review = useSpendReview({
+    quote: () => quoteFee(wallet, tokenId),
+    send: (maxFee) => onMerge(maxFee).then(() => undefined),
+  });
+  const fees = ("cost" in review.state ? review.state.cost : cost).fee * BigInt(merges);
+  const seconds = merges * SECONDS_PER_STEP;
+  const time =
+    seconds < 90 ? messages.seconds(number(seconds)) : messages.minutes(number(Math.ceil(seconds / 60)));
+  return (
+    <>
+      <p>{messages.mergeReason(amountText(amount, token))}</p>
+      <ReviewFacts
+        review={review}
+        facts={[
+          { name: messages.mergeSteps, value: number(merges) },
+          { name: messages.mergeFees, value: <Money value={fees} token={token} /> },
+          { name: messages.mergeTime, value: time },
+        ]}
+      />
+      <div class="stack stack-close">
+        <ConfirmButton
+          // Merged funds stay in the account, so only the fees count toward the password threshold.
+          review={{ ...review, outflow: { value: fees, tokenId } }}
+          label={state.is === "idle" ? messages.merge : messages.resumeMerging}
+          isClick
+        />
+        {maxWithoutMerging !== undefined && maxWithoutMerging > 0n && (
+          <p class="quiet small">{messages.withoutMerging(amountText(maxWithoutMerging, token))}</p>
+        )}
+      </div>
+    </>
   );
 }
 

@@ -43,6 +43,7 @@ export class Merging {
    * Merges until the goal is reached, and reports progress and failures through `state`.
    *
    * @param maxFee the fee per step that was shown to the user
+   * @param maxSteps the number of steps that was shown to the user. More steps need another review.
    * @param outputs the maximum number of outputs that may hold the amount afterwards. Defaults to the most that one
    * payment can spend.
    */
@@ -50,16 +51,17 @@ export class Merging {
     readonly amount: bigint;
     readonly tokenId: bigint;
     readonly maxFee: bigint;
+    readonly maxSteps?: number;
     readonly outputs?: number;
   }): Promise<void> {
-    const { maxFee, ...target } = goal;
+    const { maxFee, maxSteps = Number.POSITIVE_INFINITY, ...target } = goal;
     let done = completedSteps(this.#state.value);
     const isStopping = () => this.#state.value.is === "merging" && this.#state.value.isStopping;
     this.#state.value = { is: "merging", done, left: 1, isStopping: false };
     const merge = async () => {
       for await (const step of this.#wallet.merge(target)) {
-        if (isStopping()) return this.#setState({ is: "stopped", done });
-        if (step.fee > maxFee) return this.#setState({ is: "failed", done, reason: "feeTooHigh" });
+        if (isStopping() || done >= maxSteps) return this.#setState({ is: "stopped", done });
+        if (step.fee > maxFee) return this.#setState({ is: "failed", done, reason: "feeChanged" });
         this.#setState({ is: "merging", done, left: step.stepsLeft, isStopping: false });
         const payment = await step.approve();
         await payment.confirmed();

@@ -75,6 +75,7 @@ export const messages = defineMessages("pay", {
   review: "Review",
   fee: "Network fee",
   total: "Total",
+  youReceive: "You receive",
   remaining: "Remaining balance",
   holdToSend: (amount: string) => `Hold to send ${amount}`,
   holdToBurn: (amount: string) => `Hold to burn ${amount}`,
@@ -103,6 +104,9 @@ export const messages = defineMessages("pay", {
   failures: {
     unreachable: "The wallet can’t reach the network. Check your connection.",
     notEnough: "Your balance doesn’t cover the amount and the network fee.",
+    signerSyncNeeded: "Your confirmed balance is too low. Sync with your signing device first.",
+    feeChanged:
+      "The network fee went up after your review, so this transaction wasn’t sent. Review the new fee to continue.",
     feeTooHigh: "The network fee is unusually high right now. Try again later.",
     recipientUnreachable:
       "The recipient’s server didn’t provide the key needed to pay them. Try again later, or ask them for another address.",
@@ -145,7 +149,7 @@ export const messages = defineMessages("pay", {
   mergeReason: (amount: string) =>
     `Your balance is split across too many small deposits to send ${amount} in one payment. Merging combines them by sending them back to your account.`,
   mergeSteps: "Transactions",
-  mergeFees: "Network fees",
+  mergeFees: "Total fees",
   mergeTime: "Estimated time",
   seconds: (count: string) => `${count} seconds`,
   minutes: (count: string) => `${count} minutes`,

@@ -4,10 +4,17 @@ import type { MemoryLedger } from "@mobilecoin-ts/sdk/test-ledger";
 import { beforeEach, expect, test, vi } from "vitest";
 import { statusOf } from "../payments/status.ts";
 import { ledgerWithDecoys } from "../session/testing/decoys.ts";
+import { memoryVault } from "../session/testing/memory-vault.ts";
 import { TestBrowser } from "../session/testing/test-browser.ts";
+import { GiftList } from "./gifts/gift-list.ts";
+import { openGiftRecords } from "./gifts/gift-records.ts";
 import { Merging } from "./merging.ts";
-import { PayFlow, type PayFlowOptions } from "./pay-flow.ts";
+import { PayFlow } from "./pay-flow.ts";
 import { BURN, understand } from "./payee.ts";
+import { sendTracked } from "./spend/journaled.ts";
+import { cancelOfferSpend, giftSpend, swapSpend } from "./spend/link-spends.ts";
+import type { Spender } from "./spend/payment-spend.ts";
+import { type Spend, SpendReview } from "./spend/spend-review.ts";
 
 const MOB = 10n ** 12n;
 
@@ -23,72 +30,114 @@ beforeEach(() => {
   fund([3n * MOB]);
 });
 
-async function openTab(overrides: Partial<PayFlowOptions["wallet"]> = {}) {
+async function openTab(overrides: Partial<Spender["wallet"]> = {}) {
   const { session } = await browser.openTab();
   const account = session.account.value;
   const { wallet, payments, view } = account;
   await account.refresh();
-  const flow = new PayFlow({ wallet: { ...wallet, ...overrides }, payments, notes: session.notes });
+  const flow = new PayFlow();
+  const spender = { wallet: { ...wallet, ...overrides }, payments, notes: session.notes, scope: "test" };
+  const reviewDraft = (amount: bigint) => {
+    flow.review(amount);
+    return open(flow.createSpend(spender, flow.order.value!));
+  };
   const review = async (amount = MOB) => {
     const read = await understand((await wallet.paymentRequest({ note: "Tea" })).uri, wallet, []);
     if (read.kind !== "payee") throw new Error(`expected a payee, got ${read.kind}`);
     flow.begin(read.payee);
-    await flow.review(amount);
-    return flow.check.value?.order.id ?? "";
+    return reviewDraft(amount);
   };
   const status = (id: string) => {
     const payment = view.value.payments.get(id);
     return payment && statusOf(payment, payments.attempts.value.get(id), view.value.syncStatus, Date.now());
   };
-  return { ...account, session, flow, review, status };
+  return { ...account, session, flow, review, reviewDraft, status };
 }
 
-/** Confirms the order that is under review, if any. */
-function confirm(flow: PayFlow) {
-  const order = flow.check.value?.order;
-  return order && flow.confirm(order);
+async function open(spend: Spend) {
+  const review = new SpendReview(spend);
+  await review.quote();
+  return review;
 }
 
-test("sends a reviewed payment once, with its note", async () => {
-  const { flow, review, status, view } = await openTab();
-  const id = await review();
-  expect([flow.check.value?.isPrepared, ledger.proposed, view.value.outbox]).toEqual([true, [], []]);
-  const sent = confirm(flow);
-  expect(confirm(flow)).toBeUndefined();
-  expect(await sent?.isAccepted).toBe(true);
-  await vi.waitFor(() => expect(status(id)).toBe("confirmed"));
-  await vi.waitFor(() =>
-    expect(view.value.history.find(({ paymentId }) => paymentId === id)?.note).toBe("Tea"),
-  );
-  expect([ledger.proposed.length, view.value.outbox]).toEqual([1, []]);
-});
+/** Confirms a review. Returns the payment's id, or an empty string if nothing was sent. */
+const confirm = async (review: SpendReview) => (await review.confirm(review.state.value))?.id ?? "";
 
-test("cannot be confirmed before the payment is in the journal", async () => {
-  const building = Promise.withResolvers<void>();
-  const { flow, review } = await openTab({
-    prepare: () => building.promise.then(() => Promise.reject(new SdkError("FogUnavailable", "offline"))),
-  });
-  const reviewing = review();
-  await vi.waitFor(() => expect(flow.check.value?.state.is).toBe("ready"));
-  expect(confirm(flow)).toBeUndefined();
-  building.resolve();
-  await reviewing;
-  expect(flow.check.value?.state).toEqual({ is: "failed", reason: "unreachable" });
-});
-
-test("a callback from an earlier review can neither replace nor send the current one", async () => {
-  const { flow, review } = await openTab();
-  await review(2n * MOB);
-  const earlier = flow.check.value?.order;
-  if (earlier === undefined) throw new Error("expected a review");
-  const id = await review(MOB);
-  await flow.reviewAgain(earlier);
-  expect([flow.confirm(earlier), flow.check.value?.order, ledger.proposed]).toMatchObject([
+test("sends a reviewed payment once, with its note, two outputs and no extra sync", async () => {
+  const { flow, review, status, view, wallet } = await openTab();
+  const catchUp = vi.spyOn(wallet, "catchUp");
+  const shown = await review();
+  const [id, repeated] = await Promise.all([confirm(shown), confirm(shown)]);
+  await expect.poll(() => status(id)).toBe("confirmed");
+  await expect.poll(() => view.value.history.find(({ paymentId }) => paymentId === id)?.note).toBe("Tea");
+  expect(ledger.proposed.map(({ prefix }) => prefix.outputs.length)).toEqual([2]);
+  expect([repeated, flow.draft.value, view.value.outbox, catchUp.mock.calls]).toEqual([
+    "",
     undefined,
-    { id, amount: MOB },
+    [],
     [],
   ]);
-  await flow.leaveReview();
+});
+
+test("a review stores nothing, and cannot be confirmed after it is replaced or left", async () => {
+  const { review, wallet, session } = await openTab();
+  const shown = await review();
+  const earlier = shown.state.value;
+  await shown.quote();
+  await shown.confirm(earlier);
+  shown.leave();
+  await confirm(shown);
+  expect([earlier.is, (await wallet.payments()).payments, session.notes.all.value.size]).toEqual([
+    "ready",
+    [],
+    0,
+  ]);
+});
+
+test("no spend pays more than its reviewed fee, and a new review shows the new fee", async () => {
+  fund([3n * MOB, 3n * MOB]);
+  ledger.fund(AccountKey.fromMnemonic(browser.words).defaultSubaddress, [MOB], 1n);
+  const tab = await openTab();
+  const { wallet } = tab;
+  const gift = await wallet.gifts.create(MOB);
+  const offer = await wallet.swaps.offer(MOB, { value: 5000n, tokenId: 1n });
+  const list = new GiftList(wallet, await openGiftRecords(memoryVault(), "test"));
+  const payment = await tab.review();
+  const spends: Spend[] = [
+    {
+      quote: payment.spend.quote,
+      send: (maxFee) => sendTracked(tab, list.funding({ ...gift, remindAt: undefined }, maxFee)),
+    },
+    giftSpend(tab, "claimGift", gift),
+    giftSpend(tab, "cancelGift", gift),
+    swapSpend(tab, offer),
+    cancelOfferSpend(tab, offer),
+  ];
+  const reviews = [payment, ...(await Promise.all(spends.map(open)))];
+  const fee = 2n * ledger.minimumFees.get(0n)!;
+  ledger.minimumFees = new Map([...ledger.minimumFees, [0n, fee]]);
+  for (const review of reviews) {
+    await confirm(review);
+    expect(review.state.value).toEqual({ is: "failed", reason: "feeChanged" });
+    await review.quote();
+    expect(review.state.value).toMatchObject({ is: "ready", cost: { fee } });
+  }
+  expect(ledger.proposed).toHaveLength(1);
+  expect(await wallet.payment(await confirm(payment))).toMatchObject({ fee });
+});
+
+test("a wallet without the journal finds a gift that was pending, and keeps its reminder", async () => {
+  const records = await openGiftRecords(memoryVault(), "test");
+  const gift = { value: 2n * MOB, tokenId: 0n, note: "", remindAt: new Date(1) };
+  await new GiftList((await openTab()).wallet, records).funding(gift, MOB).send();
+  browser = new TestBrowser(ledger, browser.words);
+  const list = new GiftList((await openTab()).wallet, records);
+  await list.refresh();
+  expect([list.interrupted.value, list.gifts.value, ledger.proposed.length]).toMatchObject([
+    [],
+    [{ isDue: true }],
+    1,
+  ]);
 });
 
 test("stopping during the last merge does not continue the payment", async () => {
@@ -103,53 +152,33 @@ test("stopping during the last merge does not continue the payment", async () =>
   expect(merging.state.value).toEqual({ is: "stopped", done: 1 });
 });
 
-test("leaving the review releases the funds and leaves nothing behind", async () => {
-  const { flow, review, view, refresh, session } = await openTab();
-  await review();
-  await flow.leaveReview();
-  await refresh();
-  expect([view.value.outbox, view.value.balances.get(0n)?.spendable, session.notes.all.value.size]).toEqual([
-    [],
-    3n * MOB,
-    0,
-  ]);
+test("a payment that is confirmed offline stores nothing, and keeps its draft", async () => {
+  const { review, wallet, flow } = await openTab();
+  const shown = await review();
+  vi.spyOn(ledger, "networkState").mockRejectedValue(new SdkError("NodeUnavailable", "offline"));
+  await confirm(shown);
+  expect(shown.state.value).toEqual({ is: "failed", reason: "unreachable" });
+  expect([(await wallet.payments()).payments, flow.draft.value?.note]).toEqual([[], "Tea"]);
 });
 
-test("a review that expired is not reported as a failed payment", async () => {
-  const { flow, review, view, refresh } = await openTab();
-  await review();
-  for (let block = 0; block < 60; block++) ledger.append([]);
-  await refresh();
-  await flow.leaveReview();
-  expect(view.value.outbox).toEqual([]);
+test("a stored transaction stays unsent while the network is unreachable", async () => {
+  const { wallet, payments, status, code } = await openTab();
+  const { id } = await wallet.prepare({ to: code, amount: MOB });
+  vi.spyOn(ledger, "networkState").mockRejectedValue(new SdkError("NodeUnavailable", "offline"));
+  await expect(payments.send(id, () => wallet.submit(id))).rejects.toThrow("offline");
+  expect([status(id), ledger.proposed]).toEqual(["notSent", []]);
 });
 
-test("another tab does not list a payment that is under review", async () => {
-  const [first, second] = [await openTab(), await openTab()];
-  const id = await first.review();
-  await second.refresh();
-  await vi.waitFor(() => expect(second.view.value.payments.has(id)).toBe(true));
-  expect(second.view.value.outbox).toEqual([]);
-  await first.flow.leaveReview();
-});
-
-test("a payment that is confirmed offline stays unsent until the user sends it", async () => {
-  const offline = await openTab();
-  const id = await offline.review();
-  const outage = vi
-    .spyOn(ledger, "networkState")
-    .mockRejectedValue(new SdkError("NodeUnavailable", "offline"));
-  ledger.fate = "neverHeard";
-  expect(await confirm(offline.flow)?.isAccepted).toBe(false);
-  expect(offline.status(id)).toBe("notSent");
-  await offline.session.lock();
-  outage.mockRestore();
-  ledger.fate = "appended";
-
-  const { status, view, wallet, payments } = await openTab();
-  expect([status(id), view.value.outbox.length, ledger.proposed]).toEqual(["notSent", 1, []]);
-  await payments.send(id, () => wallet.submit(id));
-  await vi.waitFor(() => expect(status(id)).toBe("confirmed"));
+test("a canceled transaction that left the wallet is listed until the ledger decides, and never fails", async () => {
+  const { wallet, payments, view, review, refresh, code } = await openTab();
+  const { id } = await wallet.prepare({ to: code, amount: MOB });
+  await wallet.transaction(id);
+  await payments.cancel(id);
+  expect(view.value.outbox).toMatchObject([{ status: { state: "abandoned" } }]);
+  await confirm(await review());
+  await expect.poll(() => refresh().then(() => view.value.payments.get(id)?.status.state)).toBe("void");
+  expect(view.value.payments.get(id)?.status).toEqual({ state: "void", reason: "discarded" });
+  expect(view.value.outbox.map((payment) => payment.id)).not.toContain(id);
 });
 
 test.each([
@@ -157,18 +186,17 @@ test.each([
   ["answerLost", "confirmed"],
   ["rejected", "rejected"],
 ] as const)("a proposal that is %s is shown as %s", async (fate, expected) => {
-  const { flow, review, status } = await openTab();
-  const id = await review();
+  const { review, status } = await openTab();
   ledger.fate = fate;
-  await confirm(flow)?.isAccepted;
+  const id = await confirm(await review());
   await vi.waitFor(() => expect(status(id)).toBe(expected));
 });
 
 test("an expired payment stays in the outbox across a reload until it is dismissed", async () => {
   const tab = await openTab();
-  const id = await tab.review();
   ledger.fate = "forgotten";
-  await confirm(tab.flow)?.isAccepted;
+  const id = await confirm(await tab.review());
+  await expect.poll(() => ledger.proposed.length).toBeGreaterThan(0);
   await tab.session.lock();
   for (let block = 0; block < 60; block++) ledger.append([]);
   const { status, view, payments } = await openTab();
@@ -177,99 +205,54 @@ test("an expired payment stays in the outbox across a reload until it is dismiss
   expect(view.value.outbox).toEqual([]);
 });
 
-test("rejects an unusual fee before building the payment", async () => {
-  const prepare = vi.fn();
+test("rejects an unusual fee", async () => {
   const quote = async () => ({ tokenId: 0n, amount: MOB, fee: MOB, merges: 0, total: 2n * MOB });
-  const { flow, review } = await openTab({ quote, prepare });
-  await review();
-  expect(flow.check.value?.state).toEqual({ is: "failed", reason: "feeTooHigh" });
-  expect([confirm(flow), prepare.mock.calls]).toEqual([undefined, []]);
+  const shown = await (await openTab({ quote })).review();
+  expect([shown.state.value, await confirm(shown)]).toEqual([{ is: "failed", reason: "feeTooHigh" }, ""]);
 });
 
 test("reports insufficient funds", async () => {
-  const { flow, review } = await openTab();
-  await review(50n * MOB);
-  expect(flow.check.value?.state).toEqual({ is: "failed", reason: "notEnough" });
+  const shown = await (await openTab()).review(50n * MOB);
+  expect(shown.state.value).toEqual({ is: "failed", reason: "notEnough" });
 });
 
-test("a burn carries the redemption text instead of the sender", async () => {
-  const { wallet, payments, session } = await openTab();
-  const pay = vi.fn(wallet.pay);
-  const flow = new PayFlow({ wallet: { ...wallet, pay }, payments, notes: session.notes });
-  flow.begin(BURN);
+test("a burn has the reviewed token, fee and key, and the redemption text instead of the sender", async () => {
+  ledger.fund(AccountKey.fromMnemonic(browser.words).defaultSubaddress, [MOB], 1n);
+  const pay = vi.fn<Spender["wallet"]["pay"]>();
+  const { wallet, flow, reviewDraft } = await openTab({ pay });
+  pay.mockImplementation(wallet.pay);
+  flow.begin(BURN, "", 1n);
   flow.change({ redemption: "for my dollars" });
-  await flow.review(MOB);
-  expect(await confirm(flow)?.isAccepted).toBe(true);
+  const id = await confirm(await reviewDraft(5000n));
   const redemption = new TextEncoder().encode("for my dollars".padEnd(64, "\0"));
-  expect(pay.mock.calls[0]?.[1]?.memos).toEqual({ redemption });
+  expect(pay.mock.calls).toEqual([
+    [
+      { to: BURN.code, amount: 5000n, tokenId: 1n },
+      { idempotencyKey: id, maxFee: ledger.minimumFees.get(1n), memos: { redemption } },
+    ],
+  ]);
 });
 
 test("merges outputs step by step, can stop and resume, and raises no alert", async () => {
   fund(Array<bigint>(18).fill(MOB));
-  const { flow, review, wallet, view, refresh } = await openTab();
-  await review(20n * MOB);
-  const state = flow.check.value?.state;
+  const { review, wallet, view, refresh } = await openTab();
+  const shown = await review(20n * MOB);
+  const state = shown.state.value;
   if (state?.is !== "inPieces") throw new Error(`expected a merge, got ${state?.is}`);
   const merging = new Merging(wallet);
-  const goal = { amount: 20n * MOB, tokenId: 0n, maxFee: state.quote.fee };
+  const goal = { amount: 20n * MOB, tokenId: 0n, maxFee: state.cost.fee };
   const run = merging.run(goal);
   merging.stop();
   await run;
   expect(merging.state.value).toEqual({ is: "stopped", done: 0 });
   await merging.run({ ...goal, maxFee: goal.maxFee - 1n });
-  expect(merging.state.value).toEqual({ is: "failed", done: 0, reason: "feeTooHigh" });
+  expect(merging.state.value).toEqual({ is: "failed", done: 0, reason: "feeChanged" });
+  await merging.run({ ...goal, maxSteps: 0 });
+  expect(merging.state.value).toEqual({ is: "stopped", done: 0 });
   await merging.run(goal);
   expect(merging.state.value).toEqual({ is: "merged" });
   await refresh();
   expect([view.value.history[0]?.category, view.value.madeElsewhere]).toEqual(["merged", []]);
-  await flow.review(20n * MOB);
-  expect(flow.check.value?.state.is).toBe("ready");
-  await flow.leaveReview();
-});
-
-test("does not build a payment with a higher fee than the review shows", async () => {
-  const fee = ledger.minimumFees.get(0n)! - 1n;
-  const quote = async () => ({ tokenId: 0n, amount: MOB, fee, merges: 0, total: MOB + fee });
-  const { flow, review } = await openTab({ quote });
-  await review();
-  expect(flow.check.value?.state).toEqual({ is: "failed", reason: "feeTooHigh" });
-  expect([confirm(flow), ledger.proposed]).toEqual([undefined, []]);
-});
-
-test.each(["payment", "burn"])(
-  "a %s is prepared and sent with the reviewed token, fee and key",
-  async (kind) => {
-    ledger.fund(AccountKey.fromMnemonic(browser.words).defaultSubaddress, [MOB], 1n);
-    const { wallet, payments, session } = await openTab();
-    const [prepare, pay] = [vi.fn(wallet.prepare), vi.fn(wallet.pay)];
-    const flow = new PayFlow({ wallet: { ...wallet, prepare, pay }, payments, notes: session.notes });
-    const read = await understand((await wallet.paymentRequest({})).uri, wallet, []);
-    if (read.kind !== "payee") throw new Error(`expected a payee, got ${read.kind}`);
-    const payee = kind === "burn" ? BURN : read.payee;
-    flow.begin(payee, "", 1n);
-    await flow.review(5000n);
-    const sent = confirm(flow);
-    expect([await sent?.isAccepted, flow.draft.value]).toEqual([true, undefined]);
-    const memos = kind === "burn" ? { redemption: new Uint8Array(64) } : undefined;
-    const expected = [
-      { to: payee.code, amount: 5000n, tokenId: 1n },
-      { idempotencyKey: sent?.id, maxFee: ledger.minimumFees.get(1n), memos },
-    ];
-    expect([...prepare.mock.calls, ...pay.mock.calls]).toEqual([expected, expected]);
-  },
-);
-
-test("a device signs only the order under review, once, and its transaction is never rebuilt", async () => {
-  const { wallet, payments, session } = await openTab();
-  const pay = vi.fn(wallet.pay);
-  const use = vi.fn().mockImplementation((sign: () => unknown) => sign());
-  const flow = new PayFlow({ wallet: { ...wallet, pay }, payments, notes: session.notes, device: { use } });
-  flow.begin(BURN);
-  await flow.review(MOB);
-  const { order } = flow.check.value!;
-  await flow.signOnDevice({ ...order, amount: 2n * MOB });
-  expect([confirm(flow), use.mock.calls]).toEqual([undefined, []]);
-  await Promise.all([flow.signOnDevice(order), flow.signOnDevice(order)]);
-  expect(await confirm(flow)?.isAccepted).toBe(true);
-  expect([use.mock.calls.length, pay.mock.calls.length, ledger.proposed.length]).toEqual([1, 0, 1]);
+  await shown.quote();
+  expect(shown.state.value.is).toBe("ready");
 });

@@ -1,17 +1,16 @@
 import { go, route } from "@mobilecoin-ts/ui";
-import { useEffect, useRef } from "preact/hooks";
-import { notePayment } from "../payments/disclose.ts";
-import { statusPath } from "../payments/payment-status.tsx";
+import { useEffect } from "preact/hooks";
 import { StatusPage } from "../payments/status-page.tsx";
 import { useAccount, useSession } from "../session/index.ts";
 import { AmountPage } from "./amount-page.tsx";
 import { claimPath } from "./gifts/gift-link.ts";
 import { MergeFor } from "./merge-for.tsx";
 import { MorePage } from "./more-page.tsx";
-import type { PayFlow } from "./pay-flow.ts";
+import type { Order, PayFlow } from "./pay-flow.ts";
 import { BURN } from "./payee.ts";
 import { RecipientPage } from "./recipient-page.tsx";
 import { ReviewPage } from "./review-page.tsx";
+import { useSpender, useSpendReview } from "./spend/use-spend-review.ts";
 import { offerPath } from "./swaps/offer-text.ts";
 import { SwapPage } from "./swaps/swap-page.tsx";
 import { usePayFlow } from "./use-pay-flow.ts";
@@ -78,7 +77,7 @@ function Amount({ flow }: { readonly flow: PayFlow }) {
       draft={draft}
       onChange={(change) => flow.change(change)}
       onNext={(amount) => {
-        void flow.review(amount);
+        flow.review(amount);
         go("/pay/check");
       }}
     />
@@ -86,24 +85,19 @@ function Amount({ flow }: { readonly flow: PayFlow }) {
 }
 
 function Review({ flow }: { readonly flow: PayFlow }) {
-  const session = useSession();
-  const { isLedgerDevice } = useAccount();
-  const check = flow.check.value;
-  const isSent = useRef(false);
-  useEffect(() => () => void flow.leaveReview(), [flow]);
-  if (check === undefined) return isSent.current ? null : <ToStart />;
-  const { order } = check;
-  const again = () => void flow.reviewAgain(order);
-  if (check.state.is === "inPieces") {
-    return <MergeFor key={order.id} quote={check.state.quote} back="/pay/amount" onMerged={again} />;
-  }
-  const send = () => {
-    const sent = flow.confirm(order);
-    if (sent === undefined) return;
-    isSent.current = true;
-    go(statusPath(sent.id), { replace: true });
-    void sent.isAccepted.then((isAccepted) => isAccepted && notePayment(session));
-  };
-  const pay = isLedgerDevice ? () => void flow.signOnDevice(order).then(send) : send;
-  return <ReviewPage key={order.id} check={check} onAgain={again} onPay={pay} />;
+  const order = flow.order.value;
+  useEffect(() => () => flow.leaveReview(), [flow]);
+  return order === undefined ? <ToStart /> : <OrderReview key={order.id} flow={flow} order={order} />;
+}
+
+function OrderReview({ flow, order }: { readonly flow: PayFlow; readonly order: Order }) {
+  const spender = useSpender();
+  const review = useSpendReview(flow.createSpend(spender, order));
+  const { state } = review;
+  useEffect(() => {
+    // This only saves time later. Sending repeats any step that fails here, and reports its error.
+    if (state.is === "ready") spender.wallet.warmUp().catch(() => {});
+  }, [state.is]);
+  if (state.is !== "inPieces") return <ReviewPage order={order} review={review} />;
+  return <MergeFor amount={order.amount} cost={state.cost} back="/pay/amount" onMerged={review.quoteAgain} />;
 }

@@ -1,4 +1,4 @@
-import { mainnet, type Quote, testnet } from "@mobilecoin-ts/sdk";
+import { mainnet, testnet } from "@mobilecoin-ts/sdk";
 import type { ComponentChildren } from "preact";
 import { SessionProvider, tokenOf } from "../session/index.ts";
 import { presetSource } from "../session/rate-preset.ts";
@@ -15,11 +15,12 @@ import { AmountPage } from "./amount-page.tsx";
 import { MergePage } from "./merge-page.tsx";
 import type { MergeState } from "./merging.ts";
 import { PasswordSheet } from "./password-sheet.tsx";
-import type { Check, Draft, Order } from "./pay-flow.ts";
+import type { Draft, Order } from "./pay-flow.ts";
 import { BURN, type Payee } from "./payee.ts";
 import { RecipientPage } from "./recipient-page.tsx";
 import { ReviewPage } from "./review-page.tsx";
 import { ScanView } from "./scan/scan-sheet.tsx";
+import type { Cost, ReviewState } from "./spend/spend-review.ts";
 
 const MOB = 10n ** 12n;
 const noop = () => {};
@@ -47,10 +48,7 @@ const order: Order = {
   ...{ note: "Lunch", redemption: "" },
 };
 
-const quoteOf = (amount: bigint, merges = 0): Quote => {
-  const fee = 400_000_000n;
-  return { tokenId: 0n, amount, fee, merges, total: amount + fee * BigInt(merges + 1) };
-};
+const cost: Cost = { tokenId: 0n, fee: 400_000_000n, merges: 0 };
 
 const inSession = (children: ComponentChildren, options: SampleSessionOptions = {}) => (
   <SessionProvider
@@ -66,26 +64,27 @@ const recipient = (text: string, options: SampleSessionOptions = {}) =>
 const amount = (change: Partial<Draft>, options: SampleSessionOptions = {}) =>
   inSession(<AmountPage draft={{ ...draft, ...change }} onChange={noop} onNext={noop} />, options);
 
-const review = (state: Check["state"], change: Partial<Order> = {}, options: SampleSessionOptions = {}) =>
+const review = (state: ReviewState, change: Partial<Order> = {}, options: SampleSessionOptions = {}) =>
   inSession(
     <ReviewPage
-      check={{ order: { ...order, ...change }, state, isPrepared: state.is === "ready" }}
-      onPay={noop}
-      onAgain={noop}
+      order={{ ...order, ...change }}
+      review={{ state, outflow: undefined, confirm: noop, quoteAgain: noop }}
     />,
     options,
   );
 
-const ready = (value = order.amount): Check["state"] => ({ is: "ready", quote: quoteOf(value) });
+const ready: ReviewState = { is: "ready", cost };
 
 const merge = (state: MergeState) =>
   inSession(
     <MergePage
-      quote={quoteOf(120n * MOB, 7)}
+      amount={120n * MOB}
+      cost={{ ...cost, merges: 7 }}
       back="/pay/amount"
       maxWithoutMerging={48n * MOB}
       state={state}
-      onMerge={noop}
+      onMerge={async () => {}}
+      onContinue={noop}
       onStop={noop}
     />,
   );
@@ -122,21 +121,23 @@ export const stories = {
   "pay/amount-offline": () =>
     amount({}, { view: { syncStatus: { state: "offline", since: SAMPLE_NOW, error: undefined } } }),
   "pay/amount-lagging": () => amount({}, { view: { syncStatus: { state: "lagging", behind: 12n } } }),
-  "pay/review": () => review(ready()),
-  "pay/review-fiat": () => review(ready(), {}, priced),
-  "pay/review-loading": () => review({ is: "asking" }),
+  "pay/review": () => review(ready),
+  "pay/review-fiat": () => review(ready, {}, priced),
+  "pay/review-loading": () => review({ is: "quoting" }),
+  "pay/review-sending": () => review({ is: "sending", cost }),
+  "pay/review-fee-changed": () => review({ is: "failed", reason: "feeChanged" }),
   "pay/review-failed": () => review({ is: "failed", reason: "unreachable" }),
   "pay/review-fee": () => review({ is: "failed", reason: "feeTooHigh" }),
   "pay/review-long": () =>
     review(
-      ready(maxAmount),
+      ready,
       { amount: maxAmount, payee: toLongName, note: "Rent for the whole year, and the deposit" },
       { view: { balances: new Map([[0n, sampleBalance(2n * maxAmount)]]) } },
     ),
   "pay/review-new-recipient": () =>
-    review(ready(), { payee: { ...toNewRecipient, fogHost: "fog.example.com" } }),
-  "pay/review-burn": () => review(ready(), { payee: BURN }),
-  "pay/review-ledger-device": () => review(ready(), {}, onLedgerDevice),
+    review(ready, { payee: { ...toNewRecipient, fogHost: "fog.example.com" } }),
+  "pay/review-burn": () => review(ready, { payee: BURN }),
+  "pay/review-ledger-device": () => review(ready, {}, onLedgerDevice),
   "pay/review-ledger-device-failed": () =>
     review({ is: "failed", reason: "deviceWrongAccount" }, {}, onLedgerDevice),
   "pay/password": () =>

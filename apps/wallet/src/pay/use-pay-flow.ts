@@ -1,5 +1,4 @@
-import { ledgerDevice } from "../ledger-device/this-browser.ts";
-import { useAccount, useSession } from "../session/index.ts";
+import { useAccount } from "../session/index.ts";
 import type { OpenAccount } from "../session/session.ts";
 import { PayFlow } from "./pay-flow.ts";
 
@@ -8,10 +7,8 @@ const flows = new WeakMap<OpenAccount["wallet"], PayFlow>();
 
 /** Returns the current account's payment flow, which all pages share. */
 export function usePayFlow(): PayFlow {
-  const { notes } = useSession();
-  const { wallet, payments, isLedgerDevice } = useAccount();
-  const device = isLedgerDevice ? ledgerDevice : undefined;
-  const flow = flows.get(wallet) ?? new PayFlow({ wallet, payments, notes, device });
+  const { wallet } = useAccount();
+  const flow = flows.get(wallet) ?? new PayFlow();
   flows.set(wallet, flow);
   return flow;
 }

@@ -1,7 +1,7 @@
 import { amount, LinkButton, Notice } from "@mobilecoin-ts/ui";
 import { type PagePayment, tokenOf, useAccount, useSession } from "../session/index.ts";
 import { messages } from "./messages.ts";
-import { statusPath } from "./payment-status.tsx";
+import { statusPath } from "./status.ts";
 import { usePayee } from "./use-payee.ts";
 
 interface InProgressNoticeProps {

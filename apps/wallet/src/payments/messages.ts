@@ -2,6 +2,8 @@ import { defineMessages } from "@mobilecoin-ts/ui/i18n";
 
 export const messages = defineMessages("payments", {
   outbox: "In progress",
+  needsAttention: "Needs attention",
+  interrupted: "A payment stopped before it could be sent. No funds left your account.",
   payment: "Payment",
   to: (name: string) => `To ${name}`,
   toSeveral: (count: number) => `To ${count} recipients`,
@@ -46,7 +48,8 @@ export const messages = defineMessages("payments", {
     unsigned: "No funds have left your account. Sign this payment on your offline device.",
   },
   confirmedIn: (block: string) => `Included in block ${block}.`,
-  expiresAt: (block: string) => `It expires if it isn’t confirmed by block ${block}.`,
+  expiresAt: (block: string, time: string) =>
+    `It expires if it isn’t confirmed by block ${block} (about ${time} from now).`,
   failures: {
     expired: "This payment expired before it was confirmed. No funds left your account.",
     inputSpent: "The funds for this payment were used elsewhere first, so it wasn’t sent.",
@@ -64,7 +67,6 @@ export const messages = defineMessages("payments", {
   note: "Note",
   review: "Review",
   holdToSend: "Hold to send",
-  tryAgain: "Try again",
   cancel: "Cancel payment",
   cancelFailed: "Couldn’t cancel this payment. Check its status.",
   dismiss: "Dismiss",

@@ -1,13 +1,15 @@
-import { Button, HoldButton, Icon, type IconName, LinkButton, number, toast } from "@mobilecoin-ts/ui";
+import { Button, Icon, type IconName, LinkButton, number, toast } from "@mobilecoin-ts/ui";
 import { useEffect, useState } from "preact/hooks";
 import { failureReasonOf } from "../pay/failure.ts";
 import { messages as payMessages } from "../pay/messages.ts";
-import { usePasswordGate } from "../pay/password-gate.tsx";
-import { type PagePayment, tokenOf, useAccount, useSession } from "../session/index.ts";
+import { ConfirmButton, ReviewFacts } from "../pay/spend/review-parts.tsx";
+import { useSpendReview } from "../pay/spend/use-spend-review.ts";
+import { type PagePayment, useAccount } from "../session/index.ts";
 import { isDismissible } from "../session/payment-journal.ts";
-import { notePayment } from "./disclose.ts";
+import { amountsOf } from "./amounts.ts";
+import { estimateDuration } from "./block-time.ts";
 import { messages } from "./messages.ts";
-import { type Status, statusOf } from "./status.ts";
+import { type Status, statusOf, statusPath } from "./status.ts";
 import "./payment-status.css";
 
 const ICONS: Readonly<Record<Status, IconName>> = {
@@ -38,6 +40,7 @@ export function PaymentStatus({ payment, isReviewed = false }: PaymentStatusProp
   const status = statusOf(payment, attempt, view.value.syncStatus, now);
   const { tombstoneBlock } = payment;
   const canExpire = tombstoneBlock !== undefined && ["delayed", "rejected", "canceled"].includes(status);
+  const blocksLeft = (tombstoneBlock ?? 0n) - 1n - (view.value.blockIndex ?? 0n);
   const isInterrupted = payment.status.state === "void" && payment.status.reason === "interrupted";
   const reason =
     attempt?.error !== undefined && (status === "notSent" || isInterrupted)
@@ -57,7 +60,9 @@ export function PaymentStatus({ payment, isReviewed = false }: PaymentStatusProp
         </p>
         {reason !== undefined && <p>{payMessages.failures[reason]}</p>}
         <p class="payment-status-detail">
-          {detailOf(payment, status)} {canExpire && messages.expiresAt(number(tombstoneBlock - 1n))}
+          {detailOf(payment, status)}{" "}
+          {canExpire &&
+            messages.expiresAt(number(tombstoneBlock - 1n), estimateDuration(blocksLeft, view.value))}
         </p>
       </div>
       <Actions payment={payment} status={status} isReviewed={isReviewed} />
@@ -76,25 +81,15 @@ function Actions({
   status,
   isReviewed,
 }: Required<PaymentStatusProps> & { readonly status: Status }) {
-  const session = useSession();
-  const { wallet, payments, view } = useAccount();
+  const { payments, view } = useAccount();
   const { id } = payment;
-  // The stored transaction is sent unchanged, so it keeps its memos and cannot revive a canceled payment.
-  const send = () =>
-    payments
-      .send(id, () => wallet.submit(id))
-      .then(
-        () => notePayment(session),
-        () => {},
-      );
-  const gate = usePasswordGate(payment.amount, tokenOf(session.network, payment.tokenId), () => void send());
+  const resend = isReviewed ? (
+    <Resend key={`${payment.txHash} ${payments.attempts.value.get(id)?.startedAt}`} payment={payment} />
+  ) : (
+    <LinkButton to={statusPath(id)}>{messages.review}</LinkButton>
+  );
   if (status === "unsigned") return <LinkButton to="/settings/signing">{messages.openSigning}</LinkButton>;
-  if (status === "rejected")
-    return (
-      <Button kind={isReviewed ? "main" : "plain"} full={isReviewed} onClick={() => void send()}>
-        {messages.tryAgain}
-      </Button>
-    );
+  if (status === "rejected") return resend;
   const cancelButton = (
     <Button
       kind="quiet"
@@ -108,15 +103,8 @@ function Actions({
   if (status === "notSent") {
     return (
       <div class={isReviewed ? "stack stack-close" : "button-row"}>
-        {isReviewed ? (
-          <HoldButton kind="main" onConfirm={gate.confirm}>
-            {messages.holdToSend}
-          </HoldButton>
-        ) : (
-          <LinkButton to={statusPath(id)}>{messages.review}</LinkButton>
-        )}
+        {resend}
         {cancelButton}
-        {gate.prompt}
       </div>
     );
   }
@@ -129,9 +117,25 @@ function Actions({
   );
 }
 
-/** Returns the route of a payment's status page. */
-export function statusPath(id: string): string {
-  return `/pay/status/${encodeURIComponent(id)}`;
+/** Confirms a stored transaction. It is sent unchanged, so it keeps its memos and the fee that the page shows. */
+function Resend({ payment }: { readonly payment: PagePayment }) {
+  const { wallet, payments } = useAccount();
+  const { id, amount, tokenId, txHash, fee = 0n } = payment;
+  const review = useSpendReview({
+    action: "pay",
+    outflow: { value: amount, tokenId },
+    quote: async () => ({ fee, tokenId: (amountsOf(payment).received ?? payment).tokenId, merges: 0 }),
+    send: () =>
+      payments
+        .send(id, () => wallet.submit(id, txHash === undefined ? {} : { attempt: txHash }))
+        .then(() => undefined),
+  });
+  return (
+    <>
+      {review.state.is === "failed" && <ReviewFacts review={review} />}
+      <ConfirmButton review={review} label={messages.holdToSend} />
+    </>
+  );
 }
 
 /** Returns the current time, and re-renders every few seconds while `isTicking` is set. */

@@ -1,4 +1,4 @@
-import { Button, Empty, Facts, go, LinkButton, Money, Page, Waiting } from "@mobilecoin-ts/ui";
+import { Button, Empty, Facts, go, LinkButton, Money, Page, toast, Waiting } from "@mobilecoin-ts/ui";
 import { PayeeHead } from "../pay/payee-head.tsx";
 import { type PagePayment, tokenOf, useAccount, useSession } from "../session/index.ts";
 import { isDismissible } from "../session/payment-journal.ts";
@@ -30,9 +30,8 @@ function PaymentDetails({ payment }: { readonly payment: PagePayment }) {
   const note = notes.all.value.get(id) ?? view.value.history.find(({ paymentId }) => paymentId === id)?.note;
   const isSettled = status.state === "paid" || isDismissible(payment);
   const leave = (path: string) => {
-    // The user has seen the outcome. If this cannot be stored, Home shows it once more.
     if (view.value.outbox.includes(payment) && isDismissible(payment))
-      void payments.dismiss(id).catch(() => {});
+      void payments.dismiss(id).catch(() => toast(messages.dismissFailed));
     go(path, { replace: true });
   };
   const { amount, received } = amountsOf(payment);

@@ -46,3 +46,8 @@ export function statusOf(
   } as const;
   return statuses[status.state];
 }
+
+/** Returns the route of a payment's status page. */
+export function statusPath(id: string): string {
+  return `/pay/status/${encodeURIComponent(id)}`;
+}

@@ -28,6 +28,8 @@ export interface AccountRecord {
   readonly vault: readonly string[];
   /** The ids of the failed and canceled payments that the user has dismissed. */
   readonly dismissed: readonly string[];
+  /** The ids of the payments that the user canceled after their transactions may have left the wallet. */
+  readonly canceled: readonly string[];
   readonly offers: readonly OwnOffer[];
 }
 
@@ -57,6 +59,7 @@ export const accountRecordShape: Shape<AccountRecord> = struct<AccountRecord>({
   recognized: ["recognized", withDefault(list(text), () => [])],
   vault: ["vault", withDefault(list(text), () => [])],
   dismissed: ["dismissed", list(text)],
+  canceled: ["canceled", withDefault(list(text), () => [])],
   offers: ["offers", list(offerShape)],
 });
 
@@ -65,6 +68,7 @@ export const NEW_ACCOUNT_RECORD: AccountRecord = {
   recognized: [],
   vault: [],
   dismissed: [],
+  canceled: [],
   offers: [],
 };
 

@@ -6,7 +6,7 @@ import type { PagePayment, Payments, SendAttempt } from "./session.ts";
 import { ignoreAbsentSigner } from "./signer-absence.ts";
 import type { VaultRecord } from "./vault-record.ts";
 
-/** The prefixes of the locks that a tab holds while it reviews or sends a payment, and only while it sends one. */
+/** The prefixes of the locks that a tab holds while it signs or sends a payment, and only while it sends one. */
 const HOLD_LOCK = "mobilecoin-wallet payment ";
 const SEND_LOCK = "mobilecoin-wallet sending ";
 /** The channel on which a tab announces that it has started or finished sending a payment. */
@@ -26,7 +26,7 @@ export class PaymentJournal implements Payments {
   readonly #wallet: JournalWallet;
   readonly #record: VaultRecord<AccountRecord>;
   readonly #all = signal<ReadonlyMap<string, PagePayment>>(new Map());
-  /** The ids of the payments that some tab is reviewing or sending. */
+  /** The ids of the payments that some tab is signing or sending. */
   readonly #held = signal<ReadonlySet<string>>(new Set());
   /** The ids of the payments that some tab is sending. */
   readonly #sending = signal<ReadonlySet<string>>(new Set());
@@ -137,12 +137,14 @@ export class PaymentJournal implements Payments {
       this.#ownAttempts.value = new Map(this.#ownAttempts.value).set(id, { startedAt, ...attempt });
     };
     setAttempt({ isRunning: true, error: undefined });
-    // A retried claim or swap has the same id as before, and its next failure must be shown again.
-    if (this.#record.value.value.dismissed.includes(id)) this.#setDismissed(id, false).catch(() => {});
     const [release, unlock] = await Promise.all([this.hold(id), lock(SEND_LOCK + id)]);
     this.#channel?.postMessage(null);
     let error: unknown;
     try {
+      // A retried claim or swap has the same id as before, and its next failure must be shown again.
+      for (const list of ["dismissed", "canceled"] as const) {
+        if (this.#record.value.value[list].includes(id)) await this.#setListed(list, id, false);
+      }
       return await send();
     } catch (cause) {
       error = cause;
@@ -174,7 +176,8 @@ export class PaymentJournal implements Payments {
 
   async cancel(id: string): Promise<void> {
     try {
-      await this.#wallet.discard(id);
+      const { status } = await this.#wallet.discard(id);
+      if (status.state === "abandoned") await this.#setListed("canceled", id, true);
     } finally {
       await this.read(id);
     }
@@ -183,14 +186,21 @@ export class PaymentJournal implements Payments {
   async dismiss(id: string): Promise<void> {
     const payment = this.#all.value.get(id);
     if (payment !== undefined && isDismissible(payment) && !isDiscarded(payment))
-      await this.#setDismissed(id, true);
+      await this.#setListed("dismissed", id, true);
   }
 
-  #setDismissed(id: string, isDismissed: boolean): Promise<void> {
+  #setListed(list: "dismissed" | "canceled", id: string, isListed: boolean): Promise<void> {
     return this.#record.change((record) => {
-      const others = record.dismissed.filter((other) => other !== id);
-      return { ...record, dismissed: isDismissed ? [...others, id] : others };
+      const others = record[list].filter((other) => other !== id);
+      return { ...record, [list]: isListed ? [...others, id] : others };
     });
+  }
+
+  /** Reports a canceled payment as discarded once the ledger has ruled it out, because it did not fail. */
+  #applyCancellation(payment: PagePayment): PagePayment {
+    const isCanceled =
+      payment.status.state === "void" && this.#record.value.value.canceled.includes(payment.id);
+    return isCanceled ? { ...payment, status: { state: "void", reason: "discarded" } } : payment;
   }
 
   async #fetch(isWanted: (payment: PagePayment) => boolean): Promise<PagePayment[]> {
@@ -201,7 +211,7 @@ export class PaymentJournal implements Payments {
 
   #read(fetch: () => Promise<readonly PagePayment[]>): Promise<void> {
     return this.#reads.run(async () => {
-      // Query the locks on both sides of the read, because a review can start or end during it.
+      // Query the locks on both sides of the read, because a hold can start or end during it.
       const locksBefore = await heldLocks();
       const payments = await fetch();
       const locks = [...locksBefore, ...(await heldLocks())];
@@ -213,7 +223,7 @@ export class PaymentJournal implements Payments {
         if (payments.length === 0) return;
         this.#all.value = new Map([
           ...this.#all.value,
-          ...payments.map((payment) => [payment.id, payment] as const),
+          ...payments.map((payment) => [payment.id, this.#applyCancellation(payment)] as const),
         ]);
       });
     });
@@ -238,6 +248,7 @@ async function lock(name: string): Promise<() => Promise<void>> {
       acquired.resolve();
       return done.promise;
     })
+    // Without the lock, other tabs only show the stored status instead of "Sending".
     .catch(() => acquired.resolve());
   await acquired.promise;
   return async () => {

@@ -1,4 +1,5 @@
 import { date, exactDecimal } from "@mobilecoin-ts/ui/format";
+import { toAsciiDigits } from "../../pay/amount/digits.ts";
 import type { HistoryEntry } from "../../session/session.ts";
 import { timeOf } from "../entry-facts.ts";
 import { listedAmount } from "../listed-amount.ts";
@@ -62,9 +63,10 @@ export class EntryFinder {
 
   /** Returns the forms of a search term: as typed and, for a localized number, as it appears in the searchable text. */
   #formsOf(term: string): readonly string[] {
-    if (!/^[+\-−]?[\d.,'’]*\d[\d.,'’]*$/.test(term)) return [term];
     const { decimalPoint } = this.#options;
-    const plain = [...term].flatMap((character) =>
+    const number = toAsciiDigits(term).replace("\u066b", decimalPoint);
+    if (!/^[+\-−]?[\d.,'’]*\d[\d.,'’]*$/.test(number)) return [term];
+    const plain = [...number].flatMap((character) =>
       character === decimalPoint ? "." : /\d/.test(character) ? character : [],
     );
     return [term, plain.join("")];

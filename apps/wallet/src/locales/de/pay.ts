@@ -91,6 +91,7 @@ export const pay: Pick<
     review: "Prüfen",
     fee: "Netzwerkgebühr",
     total: "Gesamt",
+    youReceive: "Du erhältst",
     remaining: "Restguthaben",
     holdToSend: (amount) => `Halten, um ${amount} zu senden`,
     holdToBurn: (amount) => `Halten, um ${amount} zu verbrennen`,
@@ -115,6 +116,10 @@ export const pay: Pick<
     failures: {
       unreachable: "Die Wallet kann das Netzwerk nicht erreichen. Prüfe deine Verbindung.",
       notEnough: "Dein Guthaben reicht nicht für den Betrag und die Netzwerkgebühr.",
+      signerSyncNeeded:
+        "Dein bestätigtes Guthaben reicht nicht aus. Synchronisiere zuerst mit deinem Signiergerät.",
+      feeChanged:
+        "Die Netzwerkgebühr ist seit der Prüfung gestiegen, daher wurde diese Transaktion nicht gesendet. Die neue Gebühr muss erst bestätigt werden.",
       feeTooHigh: "Die Netzwerkgebühr ist gerade ungewöhnlich hoch. Versuche es später erneut.",
       recipientUnreachable:
         "Der Server des Empfängers hat den nötigen Schlüssel nicht geliefert. Versuche es später erneut oder frag den Empfänger nach einer anderen Adresse.",
@@ -166,7 +171,7 @@ export const pay: Pick<
     mergeReason: (amount) =>
       `Dein Guthaben verteilt sich auf zu viele kleine Eingänge, um ${amount} in einer Zahlung zu senden. Beim Bündeln werden sie an dein eigenes Konto gesendet und so zusammengefasst.`,
     mergeSteps: "Transaktionen",
-    mergeFees: "Netzwerkgebühren",
+    mergeFees: "Gebühren insgesamt",
     mergeTime: "Geschätzte Dauer",
     seconds: (count) => (count === "1" ? "1 Sekunde" : `${count} Sekunden`),
     minutes: (count) => (count === "1" ? "1 Minute" : `${count} Minuten`),
@@ -242,9 +247,6 @@ export const pay: Pick<
     showLink: "Geschenklink anzeigen",
     review: "Prüfen",
     reviewGift: "Geschenk prüfen",
-    fee: "Netzwerkgebühr",
-    total: "Gesamt",
-    remaining: "Restguthaben",
     reminder: "Erinnerung",
     holdToCreate: "Zum Erstellen halten",
     loadingLink: "Dein Geschenk ist bestätigt, aber der Link konnte noch nicht geladen werden",
@@ -261,7 +263,6 @@ export const pay: Pick<
       title: "Geschenk stornieren?",
       details:
         "Der Betrag wird dir abzüglich einer Netzwerkgebühr wieder gutgeschrieben. Bis die Stornierung bestätigt ist, kann das Geschenk noch eingelöst werden.",
-      keep: "Nicht stornieren",
       failed: "Das Geschenk wurde nicht storniert",
     },
     outcomes: {
@@ -276,7 +277,6 @@ export const pay: Pick<
     scan: "QR-Code scannen",
     checking: "Geschenk wird geprüft …",
     notGift: "Das ist kein Geschenklink oder -code",
-    claimFee: "Die Netzwerkgebühr wird vom Geschenk abgezogen.",
     claimFailed: "Geschenk konnte nicht eingelöst werden",
     viewOnly:
       "Mit einem Lesekonto kannst du Geschenke weder erstellen noch einlösen. Wechsle zu einem anderen Konto.",
@@ -353,6 +353,7 @@ export const pay: Pick<
     expiresIn: "Restlaufzeit",
     blocks: (count) => (count === "1" ? "1 Block" : `${count} Blöcke`),
     atMostBlocks: (count) => `Höchstens ${count} Blöcke`,
+    withTime: (blocks, time) => `${blocks} (etwa ${time})`,
     earlyExpiry:
       "Das Netzwerk kann einen früheren Ablauf festlegen. Die genaue Anzahl der Blöcke siehst du, sobald das Angebot erstellt ist.",
     minimum: "Mindestbetrag",
@@ -365,7 +366,6 @@ export const pay: Pick<
       title: "Angebot stornieren?",
       details:
         "Für die Stornierung fällt eine Netzwerkgebühr an. Bis zur Bestätigung kann das Angebot noch angenommen werden.",
-      keep: "Nicht stornieren",
       failed: "Das Angebot wurde nicht storniert",
     },
 
@@ -377,11 +377,6 @@ export const pay: Pick<
     minimumTooHigh: "Gib höchstens den Betrag ein, den du anbietest",
     expiryHint:
       "Angebote laufen nach einer bestimmten Anzahl von Blöcken ab. Wie lange das dauert, hängt von der Aktivität im Netzwerk ab.",
-    lifetimes: {
-      short: (blocks) => `Minuten (${blocks} Blöcke)`,
-      medium: (blocks) => `Stunden (${blocks} Blöcke)`,
-      long: (blocks) => `Ein Tag oder länger (${blocks} Blöcke)`,
-    },
     review: "Prüfen",
     reviewOffer: "Angebot prüfen",
     holdToOffer: (amount) => `Halten, um ${amount} anzubieten`,
@@ -413,6 +408,8 @@ export const pay: Pick<
   },
   payments: {
     outbox: "In Bearbeitung",
+    needsAttention: "Bitte prüfen",
+    interrupted: "Eine Zahlung wurde vor dem Senden unterbrochen. Es wurde nichts abgebucht.",
     payment: "Zahlung",
     to: (name) => `An ${name}`,
     toSeveral: (count) => `An ${count} Empfänger`,
@@ -458,7 +455,8 @@ export const pay: Pick<
       unsigned: "Von deinem Konto wurde nichts abgebucht. Signiere diese Zahlung auf deinem Offline-Gerät.",
     },
     confirmedIn: (block) => `In Block ${block} enthalten.`,
-    expiresAt: (block) => `Die Zahlung läuft ab, wenn sie nicht bis Block ${block} bestätigt wird.`,
+    expiresAt: (block, time) =>
+      `Die Zahlung läuft ab, wenn sie nicht bis Block ${block} bestätigt wird (noch etwa ${time}).`,
     failures: {
       expired:
         "Diese Zahlung ist abgelaufen, bevor sie bestätigt wurde. Von deinem Konto wurde nichts abgebucht.",
@@ -481,7 +479,6 @@ export const pay: Pick<
     note: "Notiz",
     review: "Prüfen",
     holdToSend: "Zum Senden halten",
-    tryAgain: "Erneut versuchen",
     cancel: "Zahlung stornieren",
     cancelFailed: "Die Zahlung konnte nicht storniert werden. Prüfe ihren Status.",
     dismiss: "Ausblenden",
@@ -515,6 +512,7 @@ export const pay: Pick<
     fee: "Netzwerkgebühr",
     total: "Gesamt",
     expiry: "Läuft ab bei Block",
+    timeLeft: "Geschätzte Restzeit",
     unknownRecipient:
       "Nicht in deinen Kontakten. Gleiche diesen Fingerabdruck der Adresse mit dem Empfänger ab:",
     swap: "Token-Tausch",
@@ -560,9 +558,6 @@ export const pay: Pick<
     preparePayment: "Zahlung vorbereiten",
     prepareFailed: "Zahlung konnte nicht vorbereitet werden",
     errors: {
-      SpendKeyNeeded:
-        "Dein bestätigtes Guthaben reicht nicht aus. Synchronisiere zuerst mit deinem Signiergerät.",
-      InsufficientFunds: "Dein Guthaben reicht nicht für den Betrag und die Netzwerkgebühr.",
       other: "Prüfe deine Verbindung und versuche es erneut.",
     },
 

@@ -91,6 +91,7 @@ export const pay: Pick<
     review: "Revisar",
     fee: "Comisión de red",
     total: "Total",
+    youReceive: "Recibes",
     remaining: "Saldo restante",
     holdToSend: (amount) => `Mantén para enviar ${amount}`,
     holdToBurn: (amount) => `Mantén para quemar ${amount}`,
@@ -115,6 +116,10 @@ export const pay: Pick<
     failures: {
       unreachable: "La billetera no puede conectarse a la red. Revisa tu conexión.",
       notEnough: "Tu saldo no cubre el importe y la comisión de red.",
+      signerSyncNeeded:
+        "Tu saldo confirmado es insuficiente. Primero sincroniza con tu dispositivo de firma.",
+      feeChanged:
+        "La comisión de red subió después de la revisión, por lo que esta transacción no se envió. Es necesario revisar la nueva comisión.",
       feeTooHigh:
         "En este momento, la comisión de red es mucho más alta de lo habitual. Inténtalo más tarde.",
       recipientUnreachable:
@@ -164,7 +169,7 @@ export const pay: Pick<
     mergeReason: (amount) =>
       `Tu saldo está repartido en demasiados depósitos pequeños para enviar ${amount} en un solo pago. Al consolidarlos, se combinan y se envían de vuelta a tu cuenta.`,
     mergeSteps: "Transacciones",
-    mergeFees: "Comisiones de red",
+    mergeFees: "Comisiones totales",
     mergeTime: "Tiempo estimado",
     seconds: (count) => (count === "1" ? "1 segundo" : `${count} segundos`),
     minutes: (count) => (count === "1" ? "1 minuto" : `${count} minutos`),
@@ -242,9 +247,6 @@ export const pay: Pick<
     showLink: "Mostrar enlace de regalo",
     review: "Revisar",
     reviewGift: "Revisar regalo",
-    fee: "Comisión de red",
-    total: "Total",
-    remaining: "Saldo restante",
     reminder: "Recordatorio",
     holdToCreate: "Mantén para crear el regalo",
     loadingLink: "Tu regalo está confirmado, pero aún no se pudo cargar su enlace",
@@ -261,7 +263,6 @@ export const pay: Pick<
       title: "¿Cancelar este regalo?",
       details:
         "Los fondos volverán a tu saldo, menos una comisión de red. Hasta que se confirme la cancelación, alguien todavía puede canjear el regalo.",
-      keep: "Conservar regalo",
       failed: "El regalo no se canceló",
     },
     outcomes: {
@@ -275,7 +276,6 @@ export const pay: Pick<
     scan: "Escanear código QR",
     checking: "Comprobando el regalo…",
     notGift: "Esto no es un enlace ni un código de regalo",
-    claimFee: "La comisión de red se descuenta del regalo.",
     claimFailed: "No se pudo canjear este regalo",
     viewOnly: "Una cuenta de solo lectura no puede crear ni canjear regalos. Cambia a otra cuenta.",
     otherGift: "Canjear otro regalo",
@@ -348,6 +348,7 @@ export const pay: Pick<
     expiresIn: "Vence en",
     blocks: (count) => (count === "1" ? "1 bloque" : `${count} bloques`),
     atMostBlocks: (count) => `${count} bloques como máximo`,
+    withTime: (blocks, time) => `${blocks} (aprox. ${time})`,
     earlyExpiry:
       "La red puede fijar un vencimiento anterior. Verás el número exacto de bloques cuando se cree la oferta.",
     minimum: "Importe mínimo",
@@ -360,7 +361,6 @@ export const pay: Pick<
       title: "¿Cancelar esta oferta?",
       details:
         "Al cancelar se cobra una comisión de red. Hasta que se confirme la cancelación, alguien todavía puede aceptar la oferta.",
-      keep: "Conservar oferta",
       failed: "La oferta no se canceló",
     },
 
@@ -372,11 +372,6 @@ export const pay: Pick<
     minimumTooHigh: "No puede superar el importe que entregas",
     expiryHint:
       "Las ofertas vencen tras cierto número de bloques, así que el plazo depende de la actividad de la red.",
-    lifetimes: {
-      short: (blocks) => `Minutos (${blocks} bloques)`,
-      medium: (blocks) => `Horas (${blocks} bloques)`,
-      long: (blocks) => `Un día o más (${blocks} bloques)`,
-    },
     review: "Revisar",
     reviewOffer: "Revisar oferta",
     holdToOffer: (amount) => `Mantén para ofrecer ${amount}`,
@@ -408,6 +403,8 @@ export const pay: Pick<
   },
   payments: {
     outbox: "En curso",
+    needsAttention: "Requiere atención",
+    interrupted: "Un pago se interrumpió antes de enviarse. No salieron fondos de la cuenta.",
     payment: "Pago",
     to: (name) => `Para ${name}`,
     toSeveral: (count) => `Para ${count} destinatarios`,
@@ -452,7 +449,8 @@ export const pay: Pick<
       unsigned: "No han salido fondos de tu cuenta. Firma este pago en tu dispositivo sin conexión.",
     },
     confirmedIn: (block) => `Incluido en el bloque ${block}.`,
-    expiresAt: (block) => `Vence si no se ha confirmado al llegar al bloque ${block}.`,
+    expiresAt: (block, time) =>
+      `Vence si no se ha confirmado al llegar al bloque ${block} (dentro de aprox. ${time}).`,
     failures: {
       expired: "Este pago venció antes de confirmarse. No salieron fondos de tu cuenta.",
       inputSpent: "Los fondos de este pago se usaron antes en otra operación, así que no se envió.",
@@ -470,7 +468,6 @@ export const pay: Pick<
     note: "Nota",
     review: "Revisar",
     holdToSend: "Mantén para enviar",
-    tryAgain: "Reintentar",
     cancel: "Cancelar pago",
     cancelFailed: "No se pudo cancelar este pago. Consulta su estado.",
     dismiss: "Descartar",
@@ -504,6 +501,7 @@ export const pay: Pick<
     fee: "Comisión de red",
     total: "Total",
     expiry: "Vence en el bloque",
+    timeLeft: "Tiempo restante estimado",
     unknownRecipient: "No está en tus contactos. Confirma con el destinatario esta huella de su dirección:",
     swap: "Intercambio de tokens",
     unusualOutput: (index) => `Este pago mueve fondos a la subdirección ${index}`,
@@ -549,8 +547,6 @@ export const pay: Pick<
     preparePayment: "Preparar pago",
     prepareFailed: "No se pudo preparar el pago",
     errors: {
-      SpendKeyNeeded: "Tu saldo confirmado es insuficiente. Primero sincroniza con tu dispositivo de firma.",
-      InsufficientFunds: "Tu saldo no cubre el importe y la comisión de red.",
       other: "Revisa tu conexión e inténtalo de nuevo.",
     },
 

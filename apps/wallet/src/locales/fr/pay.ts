@@ -95,6 +95,7 @@ export const pay: Pick<
     review: "Récapitulatif",
     fee: "Frais de réseau",
     total: "Total",
+    youReceive: "Vous recevez",
     remaining: "Solde restant",
     holdToSend: (amount) => `Maintenir pour envoyer ${amount}`,
     holdToBurn: (amount) => `Maintenir pour détruire ${amount}`,
@@ -119,6 +120,10 @@ export const pay: Pick<
     failures: {
       unreachable: "Le portefeuille ne parvient pas à joindre le réseau. Vérifiez votre connexion.",
       notEnough: "Votre solde ne couvre pas le montant et les frais de réseau.",
+      signerSyncNeeded:
+        "Votre solde confirmé est insuffisant. Synchronisez d’abord le compte avec votre appareil de signature.",
+      feeChanged:
+        "Les frais de réseau ont augmenté depuis la vérification. Cette transaction n’a donc pas été envoyée. Vérifiez les nouveaux frais pour continuer.",
       feeTooHigh: "Les frais de réseau sont anormalement élevés en ce moment. Réessayez plus tard.",
       recipientUnreachable:
         "Le serveur du destinataire n’a pas fourni la clé nécessaire au paiement. Réessayez plus tard ou demandez une autre adresse au destinataire.",
@@ -170,7 +175,7 @@ export const pay: Pick<
     mergeReason: (amount) =>
       `Votre solde est réparti sur un trop grand nombre de petits dépôts pour envoyer ${amount} en une seule fois. Le regroupement les réunit en les renvoyant sur votre compte.`,
     mergeSteps: "Transactions",
-    mergeFees: "Frais de réseau",
+    mergeFees: "Total des frais",
     mergeTime: "Durée estimée",
     seconds: (count) => `${count} secondes`,
     minutes: (count) => `${count} minutes`,
@@ -246,9 +251,6 @@ export const pay: Pick<
     showLink: "Afficher le lien cadeau",
     review: "Continuer",
     reviewGift: "Récapitulatif du cadeau",
-    fee: "Frais de réseau",
-    total: "Total",
-    remaining: "Solde restant",
     reminder: "Rappel",
     holdToCreate: "Maintenir pour créer le cadeau",
     loadingLink: "Votre cadeau est confirmé, mais son lien n’a pas encore pu être chargé",
@@ -265,7 +267,6 @@ export const pay: Pick<
       title: "Annuler ce cadeau ?",
       details:
         "Les fonds seront recrédités sur votre solde, déduction faite des frais de réseau. Le cadeau peut encore être récupéré tant que l’annulation n’est pas confirmée.",
-      keep: "Conserver le cadeau",
       failed: "Le cadeau n’a pas été annulé",
     },
     outcomes: {
@@ -280,7 +281,6 @@ export const pay: Pick<
     scan: "Scanner un QR code",
     checking: "Vérification du cadeau…",
     notGift: "Ce n’est ni un lien cadeau ni un code cadeau",
-    claimFee: "Les frais de réseau sont déduits du cadeau.",
     claimFailed: "Impossible de récupérer ce cadeau",
     viewOnly: "Un compte en lecture seule ne peut ni créer ni récupérer de cadeaux. Changez de compte.",
     otherGift: "Saisir un autre cadeau",
@@ -355,6 +355,7 @@ export const pay: Pick<
     expiresIn: "Expire dans",
     blocks: (count) => `${count} ${count === "1" ? "bloc" : "blocs"}`,
     atMostBlocks: (count) => `${count} blocs au maximum`,
+    withTime: (blocks, time) => `${blocks} (environ ${time})`,
     earlyExpiry:
       "Le réseau peut fixer une expiration plus proche. Le nombre exact de blocs s’affichera une fois l’offre créée.",
     minimum: "Montant minimum",
@@ -367,7 +368,6 @@ export const pay: Pick<
       title: "Annuler cette offre ?",
       details:
         "L’annulation entraîne des frais de réseau. L’offre peut encore être acceptée tant que l’annulation n’est pas confirmée.",
-      keep: "Conserver l’offre",
       failed: "L’offre n’a pas été annulée",
     },
 
@@ -379,11 +379,6 @@ export const pay: Pick<
     minimumTooHigh: "Ne dépassez pas le montant que vous donnez",
     expiryHint:
       "Les offres expirent après un certain nombre de blocs. Le délai dépend donc de l’activité du réseau.",
-    lifetimes: {
-      short: (blocks) => `Quelques minutes (${blocks} blocs)`,
-      medium: (blocks) => `Quelques heures (${blocks} blocs)`,
-      long: (blocks) => `Un jour ou plus (${blocks} blocs)`,
-    },
     review: "Continuer",
     reviewOffer: "Récapitulatif de l’offre",
     holdToOffer: (amount) => `Maintenir pour proposer ${amount}`,
@@ -416,6 +411,8 @@ export const pay: Pick<
 
   payments: {
     outbox: "En cours",
+    needsAttention: "À vérifier",
+    interrupted: "Un paiement a été interrompu avant son envoi. Votre compte n’a pas été débité.",
     payment: "Paiement",
     to: (name) => `À ${name}`,
     toSeveral: (count) => `À ${count} destinataires`,
@@ -460,7 +457,8 @@ export const pay: Pick<
       unsigned: "Votre compte n’a pas été débité. Signez ce paiement sur votre appareil hors ligne.",
     },
     confirmedIn: (block) => `Inclus dans le bloc ${block}.`,
-    expiresAt: (block) => `Il expirera s’il n’est pas confirmé d’ici le bloc ${block}.`,
+    expiresAt: (block, time) =>
+      `Il expirera s’il n’est pas confirmé d’ici le bloc ${block} (dans environ ${time}).`,
     failures: {
       expired: "Ce paiement a expiré avant d’être confirmé. Votre compte n’a pas été débité.",
       inputSpent:
@@ -480,7 +478,6 @@ export const pay: Pick<
     note: "Note",
     review: "Vérifier",
     holdToSend: "Maintenir pour envoyer",
-    tryAgain: "Réessayer",
     cancel: "Annuler le paiement",
     cancelFailed: "Impossible d’annuler ce paiement. Vérifiez son statut.",
     dismiss: "Masquer",
@@ -515,6 +512,7 @@ export const pay: Pick<
     fee: "Frais de réseau",
     total: "Total",
     expiry: "Expire au bloc",
+    timeLeft: "Temps restant estimé",
     unknownRecipient:
       "Ce destinataire ne figure pas dans vos contacts. Confirmez avec lui l’empreinte de son adresse :",
     swap: "Échange de jetons",
@@ -560,9 +558,6 @@ export const pay: Pick<
     preparePayment: "Préparer le paiement",
     prepareFailed: "Impossible de préparer le paiement",
     errors: {
-      SpendKeyNeeded:
-        "Votre solde confirmé est insuffisant. Synchronisez d’abord le compte avec votre appareil de signature.",
-      InsufficientFunds: "Votre solde ne couvre pas le montant et les frais de réseau.",
       other: "Vérifiez votre connexion et réessayez.",
     },
 

@@ -84,6 +84,7 @@ export const pay: Pick<
     review: "Revisar",
     fee: "Taxa de rede",
     total: "Total",
+    youReceive: "Você recebe",
     remaining: "Saldo restante",
     holdToSend: (amount) => `Segure para enviar ${amount}`,
     holdToBurn: (amount) => `Segure para queimar ${amount}`,
@@ -105,6 +106,10 @@ export const pay: Pick<
     failures: {
       unreachable: "A carteira não consegue acessar a rede. Confira sua conexão.",
       notEnough: "Seu saldo não cobre o valor mais a taxa de rede.",
+      signerSyncNeeded:
+        "Seu saldo confirmado é insuficiente. Primeiro, sincronize com o dispositivo de assinatura.",
+      feeChanged:
+        "A taxa de rede aumentou após a revisão, por isso esta transação não foi enviada. Revise a nova taxa para continuar.",
       feeTooHigh: "A taxa de rede está muito acima do normal agora. Tente de novo mais tarde.",
       recipientUnreachable:
         "O servidor do destinatário não forneceu a chave necessária para o pagamento. Tente de novo mais tarde ou peça outro endereço ao destinatário.",
@@ -153,7 +158,7 @@ export const pay: Pick<
     mergeReason: (amount) =>
       `Seu saldo está dividido em muitos depósitos pequenos, e não é possível enviar ${amount} em um só pagamento. Para agrupá-los, a carteira envia esses valores de volta para a sua conta.`,
     mergeSteps: "Transações",
-    mergeFees: "Taxas de rede",
+    mergeFees: "Total de taxas",
     mergeTime: "Tempo estimado",
     seconds: (count) => (count === "1" ? "1 segundo" : `${count} segundos`),
     minutes: (count) => (count === "1" ? "1 minuto" : `${count} minutos`),
@@ -225,9 +230,6 @@ export const pay: Pick<
     showLink: "Mostrar link do presente",
     review: "Revisar",
     reviewGift: "Revisar presente",
-    fee: "Taxa de rede",
-    total: "Total",
-    remaining: "Saldo restante",
     reminder: "Lembrete",
     holdToCreate: "Segure para criar o presente",
     loadingLink: "Seu presente está confirmado, mas ainda não foi possível carregar o link",
@@ -243,7 +245,6 @@ export const pay: Pick<
       title: "Cancelar este presente?",
       details:
         "O dinheiro volta para o seu saldo, descontada a taxa de rede. Até o cancelamento ser confirmado, alguém ainda pode resgatar o presente.",
-      keep: "Manter presente",
       failed: "O presente não foi cancelado",
     },
     outcomes: {
@@ -257,7 +258,6 @@ export const pay: Pick<
     scan: "Ler QR Code",
     checking: "Consultando o presente…",
     notGift: "Isto não é um link nem um código de presente",
-    claimFee: "A taxa de rede é descontada do presente.",
     claimFailed: "Não foi possível resgatar o presente",
     viewOnly: "Uma conta de consulta não pode criar nem resgatar presentes. Troque de conta.",
     otherGift: "Informar outro presente",
@@ -328,6 +328,7 @@ export const pay: Pick<
     expiresIn: "Expira em",
     blocks: (count) => (count === "1" ? "1 bloco" : `${count} blocos`),
     atMostBlocks: (count) => `No máximo ${count} blocos`,
+    withTime: (blocks, time) => `${blocks} (cerca de ${time})`,
     earlyExpiry:
       "A rede pode definir um prazo menor. Você verá o número exato de blocos assim que a oferta for criada.",
     minimum: "Valor mínimo",
@@ -340,7 +341,6 @@ export const pay: Pick<
       title: "Cancelar esta oferta?",
       details:
         "Para cancelar, você paga uma taxa de rede. Até o cancelamento ser confirmado, alguém ainda pode aceitar a oferta.",
-      keep: "Manter oferta",
       failed: "A oferta não foi cancelada",
     },
     newOffer: "Criar oferta de troca",
@@ -351,11 +351,6 @@ export const pay: Pick<
     minimumTooHigh: "O mínimo não pode passar do valor que você paga",
     expiryHint:
       "As ofertas expiram após um certo número de blocos, então o prazo depende do movimento da rede.",
-    lifetimes: {
-      short: (blocks) => `Minutos (${blocks} blocos)`,
-      medium: (blocks) => `Horas (${blocks} blocos)`,
-      long: (blocks) => `Um dia ou mais (${blocks} blocos)`,
-    },
     review: "Revisar",
     reviewOffer: "Revisar oferta",
     holdToOffer: (amount) => `Segure para oferecer ${amount}`,
@@ -386,6 +381,8 @@ export const pay: Pick<
   },
   payments: {
     outbox: "Em andamento",
+    needsAttention: "Requer atenção",
+    interrupted: "Um pagamento foi interrompido antes do envio. Nenhum valor saiu da conta.",
     payment: "Pagamento",
     to: (name) => `Para ${name}`,
     toSeveral: (count) => `Para ${count} destinatários`,
@@ -430,7 +427,8 @@ export const pay: Pick<
       unsigned: "Nenhum valor saiu da sua conta. Assine este pagamento no seu dispositivo offline.",
     },
     confirmedIn: (block) => `Incluído no bloco ${block}.`,
-    expiresAt: (block) => `Ele expira se não for confirmado até o bloco ${block}.`,
+    expiresAt: (block, time) =>
+      `Ele expira se não for confirmado até o bloco ${block} (daqui a cerca de ${time}).`,
     failures: {
       expired: "Este pagamento expirou antes de ser confirmado. Nenhum valor saiu da sua conta.",
       inputSpent:
@@ -449,7 +447,6 @@ export const pay: Pick<
     note: "Anotação",
     review: "Revisar",
     holdToSend: "Segure para enviar",
-    tryAgain: "Tentar de novo",
     cancel: "Cancelar pagamento",
     cancelFailed: "Não foi possível cancelar este pagamento. Confira o status dele.",
     dismiss: "Dispensar",
@@ -482,6 +479,7 @@ export const pay: Pick<
     fee: "Taxa de rede",
     total: "Total",
     expiry: "Expira no bloco",
+    timeLeft: "Tempo restante estimado",
     unknownRecipient:
       "Não está nos seus contatos. Confirme este identificador de endereço com o destinatário:",
     swap: "Troca de tokens",
@@ -521,9 +519,6 @@ export const pay: Pick<
     preparePayment: "Preparar pagamento",
     prepareFailed: "Não foi possível preparar o pagamento",
     errors: {
-      SpendKeyNeeded:
-        "Seu saldo confirmado é insuficiente. Primeiro, sincronize com o dispositivo de assinatura.",
-      InsufficientFunds: "Seu saldo não cobre o valor mais a taxa de rede.",
       other: "Confira sua conexão e tente de novo.",
     },
     prepared: "Pagamentos preparados",

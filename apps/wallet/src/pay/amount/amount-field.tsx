@@ -2,6 +2,7 @@ import type { Token } from "@mobilecoin-ts/sdk/worker";
 import { language, list } from "@mobilecoin-ts/ui";
 import type { ComponentChildren } from "preact";
 import { useEffect, useId, useRef, useState } from "preact/hooks";
+import { toAsciiDigits } from "./digits.ts";
 import { messages } from "./messages.ts";
 import { type ReadAmount, readAmount } from "./read-amount.ts";
 import "./amount-field.css";
@@ -37,7 +38,7 @@ export function AmountField(props: AmountFieldProps) {
   const read = readAmount(typed, token, language.value);
   const [isFocused, setFocused] = useState(false);
   // Text such as "0." is the start of a valid amount, so it is not an error while the user is typing.
-  const isIncomplete = isFocused && /^0*[.,]?0*$/.test(typed);
+  const isIncomplete = isFocused && /^0*[.,\u066b]?0*$/.test(toAsciiDigits(typed));
   const error = (isIncomplete ? undefined : amountProblem(read)) ?? props.error;
   return (
     <div class="amount" data-wrong={error !== undefined || undefined}>

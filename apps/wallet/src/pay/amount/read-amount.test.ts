@@ -69,3 +69,11 @@ test("round-trips an amount formatted for an input field", () => {
   }
   expect(typedAmount(12_500_000_000_000n, MOB, "de")).toBe("12,5");
 });
+
+test.each(["arab", "arabext", "deva", "beng", "thai", "mymr", "adlm", "mathmono"])(
+  "reads %s digits",
+  (numberingSystem) => {
+    const text = (1_234_567_890.125).toLocaleString("en", { numberingSystem });
+    expect(readAmount(text, { symbol: "MOB", decimals: 3 }, "de")).toEqual({ amount: 1_234_567_890_125n });
+  },
+);

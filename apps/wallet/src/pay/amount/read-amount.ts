@@ -1,5 +1,6 @@
 import type { Token } from "@mobilecoin-ts/sdk/worker";
 import { locale } from "@mobilecoin-ts/ui/i18n";
+import { toAsciiDigits } from "./digits.ts";
 
 /** The result of parsing an amount that the user typed. */
 export type ReadAmount =
@@ -8,6 +9,7 @@ export type ReadAmount =
   /** The input has two interpretations. `readings` holds an unambiguous form of each. */
   | { readonly problem: "ambiguous"; readonly readings: readonly string[] };
 
+const ARABIC_DECIMAL = "\u066b";
 const U64_LIMIT = 1n << 64n;
 
 /**
@@ -20,8 +22,9 @@ export function readAmount(
   language: string,
 ): ReadAmount {
   // Normalize Unicode spaces and digits to ASCII.
-  const plain = text
-    .normalize("NFKC")
+  const plain = toAsciiDigits(text.normalize("NFKC"))
+    // The Arabic thousands separator.
+    .replaceAll("\u066c", " ")
     .replace(/\p{Cf}/gu, "")
     .trim();
   if (plain === "") return { problem: "empty" };
@@ -62,7 +65,7 @@ interface Reading {
 
 /** Returns every number that a string could represent. Any separator other than the decimal one may group thousands. */
 function readingsOf(number: string): readonly Reading[] {
-  const readings = [".", ","].flatMap((separator) => {
+  const readings = [".", ",", ARABIC_DECIMAL].flatMap((separator) => {
     const parts = number.split(separator);
     const [whole = "", fraction = ""] = parts;
     if (parts.length > 2 || !/^\d*$/.test(fraction)) return [];

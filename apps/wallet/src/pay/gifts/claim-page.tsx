@@ -1,3 +1,4 @@
+import type { Amount } from "@mobilecoin-ts/sdk/worker";
 import { Button, Field, go, LinkButton, Notice, Page, route, Waiting } from "@mobilecoin-ts/ui";
 import { useEffect, useState } from "preact/hooks";
 import { tokenOf, useAccount, useSession } from "../../session/index.ts";
@@ -5,7 +6,9 @@ import { messages as payMessages } from "../messages.ts";
 import { understand } from "../payee.ts";
 import { ScanSheet } from "../scan/scan-sheet.tsx";
 import { serversOf } from "../servers.ts";
-import { usePaymentCall } from "../use-payment-call.ts";
+import { giftSpend } from "../spend/link-spends.ts";
+import { ConfirmButton, ReviewFacts } from "../spend/review-parts.tsx";
+import { useSpendReview } from "../spend/use-spend-review.ts";
 import { claimPath } from "./gift-link.ts";
 import { type GiftPreview, lookUpGift } from "./gift-preview.ts";
 import { GiftSummary } from "./gift-summary.tsx";
@@ -84,8 +87,6 @@ export interface ClaimViewProps {
 
 export function ClaimView({ code, preview, onRetry }: ClaimViewProps) {
   const { network } = useSession();
-  const { wallet } = useAccount();
-  const { isBusy, failure, run } = usePaymentCall("claimGift");
   const { state } = preview;
   const canRetry = state === "pending" || state === "unavailable";
   return (
@@ -120,29 +121,17 @@ export function ClaimView({ code, preview, onRetry }: ClaimViewProps) {
             : messages.problems[state].text}
         </Notice>
       )}
-      {failure !== undefined && (
-        <Notice tone="failed" title={messages.claimFailed}>
-          {payMessages.failures[failure]}
-        </Notice>
-      )}
-      {preview.state === "claimable" && (
-        <div class="stack stack-close">
-          <Button
-            kind="main"
-            full
-            busy={isBusy}
-            onClick={() =>
-              run({
-                terms: { purpose: "claimGift", tokenId: preview.tokenId, amount: preview.value },
-                send: () => wallet.gifts.claim(code),
-              })
-            }
-          >
-            {messages.claimGift}
-          </Button>
-          <p class="quiet small">{messages.claimFee}</p>
-        </div>
-      )}
+      {preview.state === "claimable" && <ClaimReview code={code} gift={preview} />}
     </Page>
+  );
+}
+
+function ClaimReview({ code, gift }: { readonly code: string; readonly gift: Amount }) {
+  const review = useSpendReview(giftSpend(useAccount(), "claimGift", { ...gift, code }));
+  return (
+    <>
+      <ReviewFacts review={review} receives={gift} failed={messages.claimFailed} />
+      <ConfirmButton review={review} label={messages.claimGift} isClick />
+    </>
   );
 }

@@ -30,7 +30,7 @@ const newGift = { value: MOB, tokenId: 0n, note: "For Ann\u202e", remindAt: unde
 
 test("finds the gift that a payment funded, and lists it as canceled after a cancellation", async () => {
   const list = await openList();
-  const { id } = await list.funding({ ...newGift, remindAt: new Date(0) }).send();
+  const { id } = await list.funding({ ...newGift, remindAt: new Date(0) }, MOB).send();
   const number = await list.numberOf((await wallet.payment(id))!);
   const [gift] = list.gifts.value!;
   expect(gift).toMatchObject({ number, value: MOB, note: "For Ann", state: "claimable" });
@@ -43,7 +43,7 @@ test("finds the gift that a payment funded, and lists it as canceled after a can
 test("marks a reminder as due if the gift is unclaimed at the reminder time", async () => {
   const vault = memoryVault();
   const list = await openList(vault);
-  await list.funding({ ...newGift, remindAt: new Date(Date.now() + DAY_MS) }).send();
+  await list.funding({ ...newGift, remindAt: new Date(Date.now() + DAY_MS) }, MOB).send();
   await list.refresh();
   expect(list.gifts.value?.[0]).toMatchObject({ isDue: false });
   const later = await openList(vault, wallet.gifts, new Date(Date.now() + 2 * DAY_MS));
@@ -56,11 +56,11 @@ test("marks a reminder as due if the gift is unclaimed at the reminder time", as
 });
 
 test("reports a gift that never reached the journal, and does not fund it", async () => {
-  const create = vi.fn(wallet.gifts.create);
-  const list = await openList(await vaultWithUnconfirmedGift("lost"), { ...wallet.gifts, create });
+  const { length } = await wallet.gifts.list();
+  const list = await openList(await vaultWithUnconfirmedGift("lost"));
   await list.refresh();
   expect(list.interrupted.value).toMatchObject([{ id: "lost", note: "For Tom" }]);
-  expect(create).not.toHaveBeenCalled();
+  expect([list.gifts.value?.length, await wallet.payment("lost")]).toEqual([length, undefined]);
   await list.dismiss("lost");
   expect(list.interrupted.value).toEqual([]);
 });
@@ -79,7 +79,7 @@ test("does not report a gift that another tab is still creating", async () => {
   const vault = memoryVault();
   const building = Promise.withResolvers<never>();
   const create = vi.fn(() => building.promise);
-  const sending = (await openList(vault, { ...wallet.gifts, create })).funding(newGift).send();
+  const sending = (await openList(vault, { ...wallet.gifts, create })).funding(newGift, MOB).send();
   await expect.poll(() => create.mock.calls.length).toBe(1);
   const otherTab = await openList(vault);
   await otherTab.refresh();
@@ -93,7 +93,7 @@ test("does not report a gift that another tab is still creating", async () => {
 test("links a funding payment only to its own gift, not to an older one of the same amount", async () => {
   await wallet.gifts.create(MOB / 10n);
   const list = await openList();
-  const { id } = await list.funding({ ...newGift, value: MOB / 10n }).send();
+  const { id } = await list.funding({ ...newGift, value: MOB / 10n }, MOB).send();
   await list.numberOf((await wallet.payment(id))!);
   expect(list.gifts.value?.slice(0, 2).map(({ fundingId }) => fundingId)).toEqual([id, undefined]);
 });

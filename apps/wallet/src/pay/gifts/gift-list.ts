@@ -4,7 +4,7 @@ import { computed, type ReadonlySignal, signal } from "@preact/signals";
 import type { PagePayment } from "../../session/index.ts";
 import { sanitizeText } from "../../untrusted-text.ts";
 import { type FailureReason, failureReasonOf } from "../failure.ts";
-import type { PaymentCall } from "../journaled.ts";
+import type { PaymentCall } from "../spend/journaled.ts";
 import type { GiftRecord, GiftRecords } from "./gift-records.ts";
 
 type PageGift = FromWorker<Gift>;
@@ -87,13 +87,13 @@ export class GiftList {
   }
 
   /** Returns the call that funds a new gift. It throws the same errors as `gifts.create`. */
-  funding(gift: NewGift): PaymentCall {
+  funding(gift: NewGift, maxFee: bigint): PaymentCall {
     const { value, tokenId, note } = gift;
     const id = createIdempotencyKey();
     const send = async () => {
       await this.#records.change((all) => [...all, { ...gift, id, createdAt: this.#now(), code: undefined }]);
       try {
-        await this.#wallet.gifts.create(value, { tokenId, note, idempotencyKey: id });
+        await this.#wallet.gifts.create(value, { tokenId, note, idempotencyKey: id, maxFee });
         return { id };
       } catch (error) {
         if ((await this.#wallet.payment(id)) === undefined) await this.dismiss(id);
@@ -129,9 +129,15 @@ export class GiftList {
     const unconfirmed = this.#records.value.value.filter(({ code }) => code === undefined);
     // Query the locks before the journal, because a tab releases its lock only after storing the payment.
     const { held = [] } = await navigator.locks.query();
-    const payments = await Promise.all(unconfirmed.map(({ id }) => this.#wallet.payment(id)));
-    const isInterrupted = (id: string, index: number) =>
-      payments[index] === undefined && !held.some(({ name }) => name === LOCK_PREFIX + id);
+    const isRunning = (id: string) => held.some(({ name }) => name === LOCK_PREFIX + id);
+    const payments = await Promise.all(
+      unconfirmed.map(
+        async (record) =>
+          (await this.#wallet.payment(record.id)) ??
+          (isRunning(record.id) ? undefined : this.#findInLedger(record)),
+      ),
+    );
+    const isInterrupted = (id: string, index: number) => payments[index] === undefined && !isRunning(id);
     this.#interruptedIds.value = new Set(unconfirmed.map(({ id }) => id).filter(isInterrupted));
     for (const [index, { id, remindAt }] of unconfirmed.entries()) {
       const payment = payments[index];
@@ -146,6 +152,17 @@ export class GiftList {
     }
   }
 
+  /** Looks up a gift's payment by its idempotency key. A restored backup has the record, but not the journal. */
+  async #findInLedger({ id, value, tokenId, note }: GiftRecord): Promise<PagePayment | undefined> {
+    try {
+      // Every transaction has a fee, so this call can find the gift but can never fund it.
+      await this.#wallet.gifts.create(value, { tokenId, note, idempotencyKey: id, maxFee: 0n });
+    } catch (error) {
+      if (failureReasonOf(error) !== "feeTooHigh") throw error;
+    }
+    return this.#wallet.payment(id);
+  }
+
   async #removeObsoleteReminders(): Promise<void> {
     for (const { code, state, remindAt } of this.gifts.value ?? []) {
       if (state !== "claimable" && remindAt !== undefined) await this.dismissReminder(code);
@@ -155,7 +172,12 @@ export class GiftList {
   async #codeOf({ id, purpose, status, amount, tokenId, detail }: PagePayment): Promise<string | undefined> {
     if (purpose !== "fundGift" || status.state !== "paid") return undefined;
     // Repeating the call for a paid payment sends nothing, and returns the gift that it funded.
-    const gift = await this.#wallet.gifts.create(amount, { tokenId, note: detail, idempotencyKey: id });
+    const gift = await this.#wallet.gifts.create(amount, {
+      tokenId,
+      note: detail,
+      idempotencyKey: id,
+      maxFee: 0n,
+    });
     this.#fundingIds.set(gift.code, id);
     return gift.code;
   }

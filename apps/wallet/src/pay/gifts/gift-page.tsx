@@ -7,6 +7,7 @@ import { tokenOf, useAccount, useSession } from "../../session/index.ts";
 import { CancelButton } from "../cancel-button.tsx";
 import { needsPassword } from "../needs-password.ts";
 import { usePasswordGate } from "../password-gate.tsx";
+import { giftSpend } from "../spend/link-spends.ts";
 import { claimPath } from "./gift-link.ts";
 import type { ListedGift } from "./gift-list.ts";
 import { GiftSummary } from "./gift-summary.tsx";
@@ -38,8 +39,8 @@ export function GiftPage({ gift, onDismissReminder }: GiftPageProps) {
 }
 
 function UnclaimedGift({ gift, onDismissReminder }: GiftPageProps) {
-  const { wallet } = useAccount();
-  const { value, tokenId, code, isDue, remindAt } = gift;
+  const account = useAccount();
+  const { code, isDue, remindAt } = gift;
   return (
     <>
       {isDue && (
@@ -56,14 +57,7 @@ function UnclaimedGift({ gift, onDismissReminder }: GiftPageProps) {
       </Notice>
       <GiftLink key={code} gift={gift} />
       {!isDue && remindAt !== undefined && <p class="quiet small">{messages.remindsOn(date(remindAt))}</p>}
-      <CancelButton
-        text={messages.cancel}
-        action="cancelGift"
-        call={{
-          terms: { purpose: "cancelGift", tokenId, amount: value },
-          send: () => wallet.gifts.cancel(code),
-        }}
-      />
+      <CancelButton text={messages.cancel} spend={giftSpend(account, "cancelGift", gift)} receives={gift} />
     </>
   );
 }

@@ -35,6 +35,7 @@ export function GiftWelcome({ link, onContinue, onRestore }: GiftWelcomeProps) {
     const stop = () => {
       isActive = false;
       clearTimeout(timeout);
+      // A worker that failed to start needs no cleanup, and `lookUp` reports the failure.
       starting.then((worker) => worker.terminate()).catch(() => {});
     };
     const report = (next: GiftPreview) => {

@@ -34,9 +34,6 @@ export const messages = defineMessages("pay/gifts", {
   showLink: "Show gift link",
   review: "Review",
   reviewGift: "Review gift",
-  fee: "Network fee",
-  total: "Total",
-  remaining: "Remaining balance",
   reminder: "Reminder",
   holdToCreate: "Hold to create gift",
   loadingLink: "Your gift is confirmed, but its link couldn’t be loaded yet",
@@ -52,7 +49,6 @@ export const messages = defineMessages("pay/gifts", {
     title: "Cancel this gift?",
     details:
       "The funds return to your balance, minus a network fee. Someone can still claim the gift until the cancellation is confirmed.",
-    keep: "Keep gift",
     failed: "The gift wasn’t canceled",
   },
   outcomes: {
@@ -66,7 +62,6 @@ export const messages = defineMessages("pay/gifts", {
   scan: "Scan QR code",
   checking: "Checking this gift…",
   notGift: "This isn’t a gift link or code",
-  claimFee: "The network fee is deducted from the gift.",
   claimFailed: "Couldn’t claim this gift",
   viewOnly: "A view-only account can’t create or claim gifts. Switch to another account.",
   otherGift: "Enter another gift",

@@ -1,18 +1,16 @@
-import type { Quote } from "@mobilecoin-ts/sdk";
-import { Button, date, Field, language, Money, Notice, Page } from "@mobilecoin-ts/ui";
-import { useRef, useState } from "preact/hooks";
+import { Button, date, Field, go, language, Notice, Page } from "@mobilecoin-ts/ui";
+import { useState } from "preact/hooks";
 import { tokenOf, useAccount, useSession } from "../../session/index.ts";
 import { AmountField } from "../amount/amount-field.tsx";
 import { Available } from "../amount/available.tsx";
 import { useBalanceCheck } from "../amount/balance-check.ts";
 import { useOwnTokens } from "../amount/own-tokens.ts";
 import { readAmount } from "../amount/read-amount.ts";
-import { ConfirmSheet } from "../confirm-sheet.tsx";
-import { type FailureReason, failureReasonOf } from "../failure.ts";
-import { estimateMax, isUnusualFee } from "../fees.ts";
+import { estimateMax } from "../fees.ts";
 import { MergeFor } from "../merge-for.tsx";
-import { messages as payMessages } from "../messages.ts";
-import { usePaymentCall } from "../use-payment-call.ts";
+import { sendTracked } from "../spend/journaled.ts";
+import type { Cost } from "../spend/spend-review.ts";
+import { SpendSheet } from "../spend/spend-sheet.tsx";
 import { fundingPath } from "./funding-page.tsx";
 import type { GiftList } from "./gift-list.ts";
 import { messages } from "./messages.ts";
@@ -22,16 +20,14 @@ const MAX_NOTE_BYTES = 53;
 
 /** Renders the form and the review for a new gift. */
 export function NewGiftPage({ list }: { readonly list: Pick<GiftList, "funding"> }) {
-  const { network, settings } = useSession();
-  const { wallet, code, view } = useAccount();
+  const { network } = useSession();
+  const account = useAccount();
   const [typed, setTyped] = useState("");
   const [tokenId, setTokenId] = useState(0n);
   const [note, setNote] = useState("");
   const [day, setDay] = useState("");
-  const [quote, setQuote] = useState<Quote | undefined>();
-  const [isQuoting, setQuoting] = useState(false);
-  const [quoteFailure, setQuoteFailure] = useState<FailureReason | undefined>();
-  const { isBusy, failure, run } = usePaymentCall("createGift", fundingPath);
+  const [isReviewing, setReviewing] = useState(false);
+  const [mergeCost, setMergeCost] = useState<Cost>();
   const token = tokenOf(network, tokenId);
   const tokens = useOwnTokens();
   const read = readAmount(typed, token, language.value);
@@ -44,28 +40,10 @@ export function NewGiftPage({ list }: { readonly list: Pick<GiftList, "funding">
   const isReady = value !== undefined && amountError === undefined && !isTooLong;
   const remindAt = day === "" ? undefined : new Date(`${day}T09:00`);
 
-  const entry = `${value} ${tokenId} ${note}`;
-  const latestEntry = useRef(entry);
-  latestEntry.current = entry;
-
-  const review = async () => {
-    setQuoting(true);
-    setQuoteFailure(undefined);
-    try {
-      // A gift has the same fee as any other payment.
-      const quoted = await wallet.quote({ to: code, amount: value ?? 0n, tokenId });
-      const isFeeUnusual = isUnusualFee(quoted.fee, tokenId);
-      // The form stays editable while the quote loads. An amount must never be reviewed or sent in another token.
-      setQuote(isFeeUnusual || latestEntry.current !== entry ? undefined : quoted);
-      if (isFeeUnusual) setQuoteFailure("feeTooHigh");
-    } catch (error) {
-      setQuote(undefined);
-      setQuoteFailure(failureReasonOf(error));
-    }
-    setQuoting(false);
-  };
-  if (quote !== undefined && quote.merges > 0) {
-    return <MergeFor quote={quote} back="/gifts" onMerged={() => void review()} />;
+  if (value !== undefined && mergeCost !== undefined) {
+    return (
+      <MergeFor amount={value} cost={mergeCost} back="/gifts" onMerged={() => setMergeCost(undefined)} />
+    );
   }
   return (
     <Page title={messages.createGift} back="/gifts">
@@ -73,7 +51,7 @@ export function NewGiftPage({ list }: { readonly list: Pick<GiftList, "funding">
         class="stack"
         onSubmit={(event) => {
           event.preventDefault();
-          if (isReady && !isQuoting) void review();
+          if (isReady) setReviewing(true);
         }}
       >
         <AmountField
@@ -101,56 +79,34 @@ export function NewGiftPage({ list }: { readonly list: Pick<GiftList, "funding">
           onInput={setDay}
           hint={messages.remindHint}
         />
-        {quoteFailure !== undefined && (
-          <Notice tone="failed" title={messages.notCreatedTitle}>
-            {payMessages.failures[quoteFailure]}
-          </Notice>
-        )}
-        <Button type="submit" kind="main" full busy={isQuoting} disabled={!isReady}>
+        <Button type="submit" kind="main" full disabled={!isReady}>
           {messages.review}
         </Button>
       </form>
-      {quote !== undefined && (
-        <ConfirmSheet
+      {isReviewing && value !== undefined && (
+        <SpendSheet
+          key={`${value} ${tokenId}`}
           title={messages.reviewGift}
-          amount={quote.amount}
-          token={tokenOf(network, quote.tokenId)}
-          facts={[
-            { name: messages.fee, value: <Money value={quote.fee} token={token} /> },
-            {
-              name: messages.total,
-              value: (
-                <strong>
-                  <Money value={quote.total} token={token} />
-                </strong>
-              ),
-            },
-            settings.values.value.hidesBalances
-              ? undefined
-              : {
-                  name: messages.remaining,
-                  value: (
-                    <Money
-                      value={(view.value.balances.get(tokenId)?.total ?? 0n) - quote.total}
-                      token={token}
-                    />
-                  ),
-                },
-            remindAt === undefined ? undefined : { name: messages.reminder, value: date(remindAt) },
-          ]}
-          hold={messages.holdToCreate}
-          {...{ isBusy, failure }}
-          onConfirm={() =>
-            run(list.funding({ value: quote.amount, tokenId: quote.tokenId, note: note.trim(), remindAt }))
-          }
-          onClose={() => {
-            if (!isBusy) setQuote(undefined);
+          amount={{ value, tokenId }}
+          pays={{ value, tokenId }}
+          spend={{
+            action: "createGift",
+            outflow: { value, tokenId },
+            // A gift has the same fee as any other payment.
+            quote: () => account.wallet.quote({ to: account.code, amount: value, tokenId }),
+            send: (maxFee) =>
+              sendTracked(account, list.funding({ value, tokenId, note: note.trim(), remindAt }, maxFee)),
           }}
+          facts={[remindAt && { name: messages.reminder, value: date(remindAt) }]}
+          label={messages.holdToCreate}
+          onInPieces={setMergeCost}
+          onSent={(id = "") => go(fundingPath(id), { replace: true })}
+          onClose={() => setReviewing(false)}
         >
           <Notice tone="warning" title={messages.viewKeyTitle}>
             {messages.viewKeyText}
           </Notice>
-        </ConfirmSheet>
+        </SpendSheet>
       )}
     </Page>
   );

@@ -15,6 +15,7 @@ export const messages = defineMessages("pay/swaps", {
   expiresIn: "Expires in",
   blocks: (count: string) => (count === "1" ? "1 block" : `${count} blocks`),
   atMostBlocks: (count: string) => `At most ${count} blocks`,
+  withTime: (blocks: string, time: string) => `${blocks} (about ${time})`,
   earlyExpiry:
     "The network may set an earlier expiration. You’ll see the exact number of blocks once the offer is created.",
   minimum: "Minimum amount",
@@ -27,7 +28,6 @@ export const messages = defineMessages("pay/swaps", {
     title: "Cancel this offer?",
     details:
       "Canceling costs a network fee. Someone can still accept the offer until the cancellation is confirmed.",
-    keep: "Keep offer",
     failed: "The offer wasn’t canceled",
   },
 
@@ -38,11 +38,6 @@ export const messages = defineMessages("pay/swaps", {
     "Lets someone accept part of the offer at the same rate. The first swap closes the offer.",
   minimumTooHigh: "Enter no more than the amount you give",
   expiryHint: "Offers expire after a number of blocks, so the time depends on network activity.",
-  lifetimes: {
-    short: (blocks: string) => `Minutes (${blocks} blocks)`,
-    medium: (blocks: string) => `Hours (${blocks} blocks)`,
-    long: (blocks: string) => `A day or more (${blocks} blocks)`,
-  },
   review: "Review",
   reviewOffer: "Review offer",
   holdToOffer: (amount: string) => `Hold to offer ${amount}`,

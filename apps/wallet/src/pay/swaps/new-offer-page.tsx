@@ -1,4 +1,3 @@
-import type { Quote } from "@mobilecoin-ts/sdk";
 import { SdkError } from "@mobilecoin-ts/sdk/worker";
 import {
   amount as amountText,
@@ -12,15 +11,17 @@ import {
   Switch,
 } from "@mobilecoin-ts/ui";
 import { useState } from "preact/hooks";
+import { estimateDuration } from "../../payments/block-time.ts";
 import { tokenOf, useAccount, useSession } from "../../session/index.ts";
 import { AmountField } from "../amount/amount-field.tsx";
 import { Available } from "../amount/available.tsx";
 import { useBalanceCheck } from "../amount/balance-check.ts";
 import { useOwnTokens } from "../amount/own-tokens.ts";
 import { readAmount } from "../amount/read-amount.ts";
-import { ConfirmSheet } from "../confirm-sheet.tsx";
-import { type FailureReason, failureReasonOf } from "../failure.ts";
 import { MergeFor } from "../merge-for.tsx";
+import { messages as payMessages } from "../messages.ts";
+import type { Cost } from "../spend/spend-review.ts";
+import { SpendSheet } from "../spend/spend-sheet.tsx";
 import { messages } from "./messages.ts";
 
 /** The available offer lifetimes, in blocks. */
@@ -35,16 +36,14 @@ const FOG_LIFETIME = 100n;
 /** Renders the page for offering one token in exchange for another. */
 export function NewOfferPage() {
   const { network } = useSession();
-  const { wallet } = useAccount();
+  const { wallet, view } = useAccount();
   const ownTokens = useOwnTokens();
   const [give, setGive] = useState({ typed: "", tokenId: ownTokens.at(-1)?.id ?? 0n });
   const [want, setWant] = useState({ typed: "", tokenId: ownTokens.at(-1)?.id === 0n ? 1n : 0n });
   const [minimum, setMinimum] = useState<string | undefined>();
   const [lifetime, setLifetime] = useState<Lifetime>("medium");
   const [isReviewing, setReviewing] = useState(false);
-  const [isBusy, setBusy] = useState(false);
-  const [failure, setFailure] = useState<FailureReason | undefined>();
-  const [mergeQuote, setMergeQuote] = useState<Quote | undefined>();
+  const [mergeCost, setMergeCost] = useState<Cost>();
   const hasFog = network.fog !== undefined;
   const blocks = hasFog ? FOG_LIFETIME : LIFETIMES[lifetime];
   const giveToken = tokenOf(network, give.tokenId);
@@ -67,10 +66,7 @@ export function NewOfferPage() {
     !isSameToken &&
     isMinimumValid;
 
-  const offer = async () => {
-    if (given === undefined || wanted === undefined) return;
-    setBusy(true);
-    setFailure(undefined);
+  const offer = async (given: bigint, wanted: bigint): Promise<undefined> => {
     try {
       await wallet.swaps.offer(
         { value: given, tokenId: give.tokenId },
@@ -80,26 +76,23 @@ export function NewOfferPage() {
           ...(minFill === undefined ? {} : { partial: { minFill } }),
         },
       );
-      go("/pay/swap", { replace: true });
     } catch (error) {
-      setBusy(false);
       if (error instanceof SdkError && error.is("WouldNeedDefragmentation")) {
-        const { merges, mergeFee: fee } = error.data;
-        const total = given + fee * BigInt(merges);
-        setMergeQuote({ tokenId: give.tokenId, amount: given, fee, merges, total });
-      } else setFailure(failureReasonOf(error));
+        setMergeCost({ tokenId: give.tokenId, fee: error.data.mergeFee, merges: error.data.merges });
+      }
+      throw error;
     }
   };
-  if (mergeQuote !== undefined) {
+  const describe = (count: bigint, label = messages.blocks) =>
+    messages.withTime(label(number(count)), estimateDuration(count, view.value));
+  if (given !== undefined && mergeCost !== undefined) {
     return (
       <MergeFor
-        quote={mergeQuote}
+        amount={given}
+        cost={mergeCost}
         back="/pay/swap"
         outputs={1}
-        onMerged={() => {
-          setMergeQuote(undefined);
-          setReviewing(true);
-        }}
+        onMerged={() => setMergeCost(undefined)}
       />
     );
   }
@@ -138,7 +131,7 @@ export function NewOfferPage() {
             value={lifetime}
             options={(["short", "medium", "long"] as const).map((value) => ({
               value,
-              label: messages.lifetimes[value](number(LIFETIMES[value])),
+              label: describe(LIFETIMES[value]),
             }))}
             onChange={setLifetime}
             hint={messages.expiryHint}
@@ -171,10 +164,17 @@ export function NewOfferPage() {
         </Button>
       </form>
       {isReviewing && given !== undefined && wanted !== undefined && (
-        <ConfirmSheet
+        <SpendSheet
+          key={`${given} ${wanted} ${minFill}`}
           title={messages.reviewOffer}
-          amount={given}
-          token={giveToken}
+          amount={{ value: given, tokenId: give.tokenId }}
+          spend={{
+            outflow: { value: given, tokenId: give.tokenId },
+            // The account that accepts an offer pays the fee.
+            quote: async () => ({ fee: 0n, tokenId: give.tokenId, merges: 0 }),
+            send: () => offer(given, wanted),
+          }}
+          failed={payMessages.actionFailed}
           facts={[
             { name: messages.youReceive, value: <Money value={wanted} token={wantToken} /> },
             minFill === undefined
@@ -182,19 +182,16 @@ export function NewOfferPage() {
               : { name: messages.minimum, value: <Money value={minFill} token={giveToken} /> },
             {
               name: messages.expiresIn,
-              value: (hasFog ? messages.atMostBlocks : messages.blocks)(number(blocks)),
+              value: describe(blocks, hasFog ? messages.atMostBlocks : messages.blocks),
             },
           ]}
-          hold={messages.holdToOffer(amountText(given, giveToken))}
-          {...{ isBusy, failure }}
-          onConfirm={() => void offer()}
-          onClose={() => {
-            if (!isBusy) setReviewing(false);
-          }}
+          label={messages.holdToOffer(amountText(given, giveToken))}
+          onSent={() => go("/pay/swap", { replace: true })}
+          onClose={() => setReviewing(false)}
         >
           <p class="quiet">{messages.reserved}</p>
           {hasFog && <p class="quiet small">{messages.earlyExpiry}</p>}
-        </ConfirmSheet>
+        </SpendSheet>
       )}
     </Page>
   );

@@ -15,11 +15,13 @@ import {
   Waiting,
 } from "@mobilecoin-ts/ui";
 import { useEffect, useMemo, useState } from "preact/hooks";
+import { estimateDuration } from "../../payments/block-time.ts";
 import { appLink } from "../../receive/links.ts";
 import { tokenOf, useAccount, useSession } from "../../session/index.ts";
 import { CancelButton } from "../cancel-button.tsx";
 import { type FailureReason, failureReasonOf } from "../failure.ts";
 import { messages as payMessages } from "../messages.ts";
+import { cancelOfferSpend } from "../spend/link-spends.ts";
 import { useAsync } from "../use-async.ts";
 import { messages } from "./messages.ts";
 import { offerPath, offerText } from "./offer-text.ts";
@@ -89,7 +91,8 @@ export function OffersView({ offers, failure }: OffersViewProps) {
 
 function Offer({ offer, isExpanded }: { readonly offer: LinkedOffer; readonly isExpanded: boolean }) {
   const { network } = useSession();
-  const { wallet, view } = useAccount();
+  const account = useAccount();
+  const { view } = account;
   const { blockIndex } = view.value;
   const { bytes, terms, link } = offer;
   const { gives, wants, tombstoneBlock, partial } = terms;
@@ -115,7 +118,13 @@ function Offer({ offer, isExpanded }: { readonly offer: LinkedOffer; readonly is
               value: <Money value={partial.minFill} token={givesToken} />,
             },
             blocksLeft > 0n
-              ? { name: messages.expiresIn, value: messages.blocks(number(blocksLeft)) }
+              ? {
+                  name: messages.expiresIn,
+                  value: messages.withTime(
+                    messages.blocks(number(blocksLeft)),
+                    estimateDuration(blocksLeft, view.value),
+                  ),
+                }
               : undefined,
           ]}
         />
@@ -129,14 +138,7 @@ function Offer({ offer, isExpanded }: { readonly offer: LinkedOffer; readonly is
           </LinkButton>
         </div>
         <p class="quiet small">{messages.shareHint}</p>
-        <CancelButton
-          text={messages.cancel}
-          action="cancelOffer"
-          call={{
-            terms: { purpose: "cancelSwap", tokenId: gives.tokenId },
-            send: () => wallet.swaps.cancel(bytes),
-          }}
-        />
+        <CancelButton text={messages.cancel} spend={cancelOfferSpend(account, offer)} />
       </div>
     </Fold>
   );

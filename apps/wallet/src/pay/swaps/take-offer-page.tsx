@@ -19,10 +19,10 @@ import { tokenOf, useAccount, useSession } from "../../session/index.ts";
 import { AmountField } from "../amount/amount-field.tsx";
 import { useBalanceCheck } from "../amount/balance-check.ts";
 import { readAmount, typedAmount } from "../amount/read-amount.ts";
-import { ConfirmSheet } from "../confirm-sheet.tsx";
 import { type FailureReason, failureReasonOf } from "../failure.ts";
 import { messages as payMessages } from "../messages.ts";
-import { usePaymentCall } from "../use-payment-call.ts";
+import { swapSpend } from "../spend/link-spends.ts";
+import { SpendSheet } from "../spend/spend-sheet.tsx";
 import { messages } from "./messages.ts";
 import { MAX_OFFER_TEXT_LENGTH, offerPath, readOfferText } from "./offer-text.ts";
 
@@ -145,8 +145,7 @@ function OfferContent({ lookup, onRetry }: OfferViewProps) {
 
 function OpenOffer({ bytes, fullTerms }: { readonly bytes: Uint8Array; readonly fullTerms: SwapTerms }) {
   const { network } = useSession();
-  const { wallet } = useAccount();
-  const { isBusy, failure, run } = usePaymentCall("takeOffer");
+  const account = useAccount();
   const { partial } = fullTerms;
   const givesToken = tokenOf(network, fullTerms.gives.tokenId);
   const wantsToken = tokenOf(network, fullTerms.wants.tokenId);
@@ -165,7 +164,7 @@ function OpenOffer({ bytes, fullTerms }: { readonly bytes: Uint8Array; readonly 
     setPriceFailure(undefined);
     if (fill === undefined || !isInRange || fill === priced.fill) return;
     let isCurrent = true;
-    wallet.swaps.inspect(bytes, { fill }).then(
+    account.wallet.swaps.inspect(bytes, { fill }).then(
       (status) => {
         if (!isCurrent) return;
         if (status.state === "open") setPriced({ fill, terms: status.terms });
@@ -177,11 +176,6 @@ function OpenOffer({ bytes, fullTerms }: { readonly bytes: Uint8Array; readonly 
       isCurrent = false;
     };
   }, [fill]);
-  const take = () =>
-    run({
-      terms: { purpose: "swap", tokenId: wants.tokenId, amount: wants.value },
-      send: () => wallet.swaps.accept(bytes, priced.fill === undefined ? {} : { fill: priced.fill }),
-    });
   const range =
     partial &&
     messages.fillRange(amountText(partial.minFill, givesToken), amountText(partial.maxFill, givesToken));
@@ -223,20 +217,16 @@ function OpenOffer({ bytes, fullTerms }: { readonly bytes: Uint8Array; readonly 
         <p class="quiet small">{messages.feeNote}</p>
       </div>
       {isReviewing && (
-        <ConfirmSheet
+        <SpendSheet
+          key={priced}
           title={messages.reviewSwap}
-          amount={wants.value}
-          token={wantsToken}
-          facts={[{ name: messages.youReceive, value: <Money value={gives.value} token={givesToken} /> }]}
-          hold={messages.holdToSwap(amountText(wants.value, wantsToken))}
-          {...{ isBusy, failure }}
-          onConfirm={take}
-          onClose={() => {
-            if (!isBusy) setReviewing(false);
-          }}
-        >
-          <p class="quiet small">{messages.feeNote}</p>
-        </ConfirmSheet>
+          spend={swapSpend(account, { bytes, terms: priced.terms }, priced.fill)}
+          amount={wants}
+          receives={gives}
+          label={messages.holdToSwap(amountText(wants.value, wantsToken))}
+          failed={payMessages.actionFailed}
+          onClose={() => setReviewing(false)}
+        />
       )}
     </>
   );

@@ -146,7 +146,10 @@ export function sampleSession(options: SampleSessionOptions = {}): Session {
   );
   const account = signal<OpenAccount>({
     ...accounts.value[0]!,
-    wallet: only<PageWallet>("wallet", options.wallet ?? {}),
+    wallet: only<PageWallet>("wallet", {
+      minimumFee: async (tokenId) => (tokenId ? 2_560n : 400_000_000n),
+      ...options.wallet,
+    }),
     code: SAMPLE_CODE,
     view: signal({ ...sampleView, ...options.view }),
     refresh: async () => {},

@@ -23,6 +23,7 @@ export const messages = defineMessages("settings/signing", {
   fee: "Network fee",
   total: "Total",
   expiry: "Expires at block",
+  timeLeft: "Estimated time left",
   unknownRecipient: "Not in your contacts. Confirm this address fingerprint with the recipient:",
   swap: "Token swap",
   unusualOutput: (index: string) => `This payment moves funds to subaddress ${index}`,
@@ -65,8 +66,6 @@ export const messages = defineMessages("settings/signing", {
   preparePayment: "Prepare payment",
   prepareFailed: "Couldn’t prepare the payment",
   errors: {
-    SpendKeyNeeded: "Your confirmed balance is too low. Sync with your signing device first.",
-    InsufficientFunds: "Your balance doesn’t cover the amount and the network fee.",
     other: "Check your connection and try again.",
   },
 

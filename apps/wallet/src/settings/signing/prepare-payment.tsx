@@ -1,41 +1,44 @@
-import { Button, Field, language, Notice, Section } from "@mobilecoin-ts/ui";
+import { Button, Field, language, Section } from "@mobilecoin-ts/ui";
 import { useState } from "preact/hooks";
 import { readAmount } from "../../pay/amount/read-amount.ts";
+import { messages as payMessages } from "../../pay/messages.ts";
+import { type Payee, understand } from "../../pay/payee.ts";
+import { PayeeHead } from "../../pay/payee-head.tsx";
+import { quoteFee } from "../../pay/spend/spend-review.ts";
+import { SpendSheet } from "../../pay/spend/spend-sheet.tsx";
 import { tokenOf, useAccount, useSession } from "../../session/index.ts";
 import { messages } from "./messages.ts";
 
-type Problem = "invalidRecipient" | "invalidAmount" | keyof typeof messages.errors;
+type Problem = "invalidRecipient" | "invalidAmount";
 
 /** Renders the form that builds a payment for signing on another device. */
 export function PreparePayment() {
   const { network } = useSession();
-  const { wallet, refresh } = useAccount();
+  const { wallet, refresh, code: ownCode } = useAccount();
   const [code, setCode] = useState("");
   const [text, setText] = useState("");
   const [problem, setProblem] = useState<Problem>();
-  const [isBusy, setBusy] = useState(false);
+  const [order, setOrder] = useState<{
+    readonly payee: Payee;
+    readonly value: bigint;
+    readonly tokenId: bigint;
+  }>();
   const token = tokenOf(network, 0n);
-  const prepare = async () => {
+  const submit = async () => {
+    setProblem(undefined);
     const read = readAmount(text, token, language.value);
-    const to = await wallet.readCode(code.trim()).catch(() => undefined);
-    if (to?.kind !== "publicAddress") return setProblem("invalidRecipient");
+    // The field reports text that cannot be read.
+    const to = await understand(code, wallet, []).catch(() => undefined);
+    if (to?.kind !== "payee" || to.payee.asked !== undefined) return setProblem("invalidRecipient");
     if (!("amount" in read)) return setProblem("invalidAmount");
-    await wallet.prepareUnsigned({ to: to.address, amount: read.amount });
+    setOrder({ payee: to.payee, value: read.amount, tokenId: token.id });
+  };
+  const finish = () => {
+    setOrder(undefined);
     setCode("");
     setText("");
     // Refresh so that the payment appears in the waiting list.
-    await refresh();
-  };
-  const submit = async () => {
-    setProblem(undefined);
-    setBusy(true);
-    try {
-      await prepare();
-    } catch (error) {
-      const errorCode = error instanceof Error && "code" in error ? error.code : undefined;
-      setProblem(errorCode === "SpendKeyNeeded" || errorCode === "InsufficientFunds" ? errorCode : "other");
-    }
-    setBusy(false);
+    void refresh();
   };
   return (
     <Section title={messages.prepare}>
@@ -63,17 +66,30 @@ export function PreparePayment() {
           error={problem === "invalidAmount" && messages.invalidAmount}
           onInput={setText}
         />
-        {problem !== undefined && problem !== "invalidRecipient" && problem !== "invalidAmount" && (
-          <Notice tone="failed" title={messages.prepareFailed}>
-            {messages.errors[problem]}
-          </Notice>
-        )}
         <div>
-          <Button type="submit" busy={isBusy}>
-            {messages.preparePayment}
-          </Button>
+          <Button type="submit">{payMessages.review}</Button>
         </div>
       </form>
+      {order !== undefined && (
+        <SpendSheet
+          key={order}
+          title={messages.review}
+          amount={order}
+          pays={{ ...order, isToSelf: order.payee.address === ownCode }}
+          spend={{
+            quote: () => quoteFee(wallet, order.tokenId),
+            send: async (maxFee) =>
+              (await wallet.prepareUnsigned({ to: order.payee.code, amount: order.value }, { maxFee })).id,
+          }}
+          label={messages.preparePayment}
+          failed={messages.prepareFailed}
+          isClick
+          onSent={finish}
+          onClose={() => setOrder(undefined)}
+        >
+          <PayeeHead payee={order.payee} />
+        </SpendSheet>
+      )}
     </Section>
   );
 }

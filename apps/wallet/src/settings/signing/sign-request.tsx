@@ -13,6 +13,7 @@ import {
 } from "@mobilecoin-ts/ui";
 import { useRef, useState } from "preact/hooks";
 import { needsPassword } from "../../pay/needs-password.ts";
+import { estimateDuration } from "../../payments/block-time.ts";
 import { tokenOf, useAccount, useSession } from "../../session/index.ts";
 import { ConfirmPassword } from "../../start/confirm-password.tsx";
 import { saveFile } from "../../start/save-file.ts";
@@ -117,6 +118,9 @@ type PaymentReport = Extract<SignerRequest, { readonly kind: "payment" }>["repor
 /** Shows the recipients and amounts, as verified from the transaction itself. */
 function Report({ balances, fee, tombstoneBlock }: PaymentReport) {
   const { network, people } = useSession();
+  const view = useAccount().view.value;
+  // A signer that is offline does not know the current block.
+  const blocksLeft = view.syncStatus.state === "current" ? tombstoneBlock - 1n - (view.blockIndex ?? 0n) : 0n;
   const money = (value: bigint, tokenId: bigint) => <Money value={value} token={tokenOf(network, tokenId)} />;
   return (
     <div>
@@ -155,6 +159,9 @@ function Report({ balances, fee, tombstoneBlock }: PaymentReport) {
             .filter(({ entity }) => entity.kind === "ourself")
             .map(({ tokenId, value }) => ({ name: messages.total, value: money(-value, tokenId) })),
           { name: messages.expiry, value: number(tombstoneBlock) },
+          blocksLeft > 0n
+            ? { name: messages.timeLeft, value: estimateDuration(blocksLeft, view) }
+            : undefined,
         ]}
       />
     </div>

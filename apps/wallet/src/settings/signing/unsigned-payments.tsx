@@ -1,5 +1,5 @@
 import { amount, Button, LinkButton, Notice, Section } from "@mobilecoin-ts/ui";
-import { statusPath } from "../../payments/payment-status.tsx";
+import { statusPath } from "../../payments/status.ts";
 import { type PagePayment, tokenOf, useAccount, useSession } from "../../session/index.ts";
 import { saveFile } from "../../start/save-file.ts";
 import { useTask } from "../../start/use-task.ts";

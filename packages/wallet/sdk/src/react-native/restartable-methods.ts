@@ -102,6 +102,7 @@ export function restartableMethods(supervisor: Supervisor): Methods {
     history: repeated((methods) => methods.history),
     keyImageRequest: repeated((methods) => methods.keyImageRequest),
     lookAt: saved((methods) => methods.trackSubaddresses),
+    minimumFee: repeated((methods) => methods.minimumFee),
     maxSpendable: repeated((methods) => methods.maxSpendable),
     merge: once((methods) => methods.merge),
     pay: copying(async (to, options) => {

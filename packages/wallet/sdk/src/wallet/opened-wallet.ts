@@ -73,6 +73,20 @@ export class OpenWallet extends OfflineMethods implements AsyncDisposable {
   }
 
   /**
+   * Returns the network's current fee for one transaction, in smallest units of a token. Unlike `quote`, it needs no funds.
+   *
+   * @throws SdkError `UnknownToken`, `NodeUnavailable`.
+   * @example
+   * ```ts
+   * const maxFee = await wallet.minimumFee();
+   * await wallet.gifts.claim(giftCode, { maxFee });
+   * ```
+   */
+  async minimumFee(tokenId = 0n): Promise<bigint> {
+    return minimumFeeOf(await this.#core.options.access.networkState(), tokenId);
+  }
+
+  /**
    * Returns the largest amount of a token that can be paid after fees.
    *
    * @throws SdkError `UnknownToken`, `NodeUnavailable`, `FogUnavailable`. `SignerUnavailable` if the signer failed to
@@ -88,7 +102,7 @@ export class OpenWallet extends OfflineMethods implements AsyncDisposable {
     const { signerFailure, source } = this.#core.sync;
     if (signerFailure && source.outputs.unverified.some(({ amount }) => amount.tokenId === tokenId))
       throw signerFailure;
-    const fee = minimumFeeOf(await this.#core.options.access.networkState(), tokenId);
+    const fee = await this.minimumFee(tokenId);
     const values = this.#core.pipeline.planner.available(tokenId).map(({ amount }) => amount.value);
     return maxSpendableOf(values, fee);
   }

@@ -1,9 +1,9 @@
 import { TaskQueue } from "@mobilecoin-ts/runtime";
 import type { PageWallet } from "@mobilecoin-ts/sdk/worker";
-import type { PagePayment } from "../session/index.ts";
-import { SimilarPaymentError } from "./failure.ts";
+import type { OpenAccount, PagePayment } from "../../session/session.ts";
+import { SimilarPaymentError } from "../failure.ts";
 
-/** A call that sends one gift or swap payment, whose id the SDK may derive only during the call. */
+/** A call that sends one payment, whose id the SDK may derive only during the call. */
 export interface PaymentCall {
   /** The fields by which to recognize the payment in the journal, as far as the caller knows them. */
   readonly terms: Pick<PagePayment, "purpose" | "tokenId"> & Partial<Pick<PagePayment, "id" | "amount">>;
@@ -39,6 +39,19 @@ export function sendUntilJournaled(wallet: JournalingWallet, call: PaymentCall):
   return calls.queue.run(() => startCall(wallet, call, calls.running));
 }
 
+/** Works like `sendUntilJournaled`, but returns only the id, and leaves the running call to the account's view. */
+export async function sendTracked(
+  { wallet, payments }: Pick<OpenAccount, "wallet" | "payments">,
+  call: PaymentCall,
+): Promise<string> {
+  const { id, sending } = await sendUntilJournaled(wallet, call);
+  // The status page reports a later failure.
+  payments.track(id, () => sending).catch(() => {});
+  // Releasing a hold loads the payment into the view, so that the next page does not report it as missing.
+  await (await payments.hold(id))();
+  return id;
+}
+
 async function startCall(
   wallet: JournalingWallet,
   { terms, send }: PaymentCall,
@@ -58,6 +71,7 @@ async function startCall(
   const sending = send();
   void stored.promise.then(async (payment) => {
     running.add(payment);
+    // The caller receives this error through `sending`.
     await sending.catch(() => {});
     running.delete(payment);
   });
@@ -70,6 +84,7 @@ async function startCall(
     // The call may have repeated the earlier payment, or that payment may be for another gift or offer.
     throw new SimilarPaymentError(error);
   } finally {
+    // This fails only if the wallet has closed, which also ends the subscription.
     unsubscribe().catch(() => {});
   }
 }

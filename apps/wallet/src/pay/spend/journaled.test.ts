@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { MemoryWallet } from "../session/testing/memory-wallet.ts";
-import { failureReasonOf } from "./failure.ts";
+import { MemoryWallet } from "../../session/testing/memory-wallet.ts";
+import { failureReasonOf } from "../failure.ts";
 import { sendUntilJournaled } from "./journaled.ts";
 
 const MOB = 10n ** 12n;

@@ -1,0 +1,67 @@
+import type { PayOptions } from "@mobilecoin-ts/sdk";
+import type { DeviceAccess } from "../../ledger-device/device-access.ts";
+import { markUntilStored } from "../../payments/interrupted.ts";
+import type { Notes, OpenAccount } from "../../session/session.ts";
+import { sendTracked } from "./journaled.ts";
+import type { Spend } from "./spend-review.ts";
+
+export interface Spender extends Pick<OpenAccount, "wallet" | "payments"> {
+  /** The name that identifies the account and its network. */
+  readonly scope: string;
+  readonly notes: Pick<Notes, "set">;
+  /** The Ledger device that signs for the account, if any. */
+  readonly device?: Pick<DeviceAccess, "use"> | undefined;
+}
+
+export interface PaymentOrder {
+  /** A result of `createIdempotencyKey`. Any other key would add a third output. */
+  readonly id: string;
+  /** An address or a payment request. */
+  readonly to: string;
+  readonly amount: bigint;
+  readonly tokenId: bigint;
+  readonly note?: string;
+  readonly options?: Pick<PayOptions, "memos" | "inputs">;
+}
+
+/** Returns the spend for a payment or a burn. */
+export function paymentSpend(spender: Spender, order: PaymentOrder): Spend {
+  const { wallet, payments, notes, device, scope } = spender;
+  const { id, to, amount, tokenId, note = "" } = order;
+  const payee = { to, amount, tokenId };
+  const saveNote = async () => {
+    if (note !== "") await notes.set(id, note);
+  };
+  const send = async (maxFee: bigint) => {
+    const options = { ...order.options, idempotencyKey: id, maxFee };
+    if (device === undefined) {
+      return markUntilStored(scope, id, async () => {
+        await saveNote();
+        return sendTracked(spender, {
+          terms: { id, purpose: "pay", tokenId },
+          send: () => wallet.pay(payee, options),
+        });
+      });
+    }
+    const release = await payments.hold(id);
+    try {
+      await device.use(() => saveNote().then(() => wallet.prepare(payee, options)));
+      // Unlike `pay`, `submit` never rebuilds the transaction, which would need another approval on the device.
+      // The status page shows its error together with the journal's status.
+      payments.send(id, () => wallet.submit(id)).catch(() => {});
+      return id;
+    } catch (error) {
+      // The user can cancel just as the device finishes signing.
+      if ((await wallet.payment(id))?.status.state === "prepared") await payments.cancel(id);
+      throw error;
+    } finally {
+      await release();
+    }
+  };
+  return {
+    action: "pay",
+    outflow: { value: amount, tokenId },
+    quote: () => wallet.quote(payee, { ...order.options, idempotencyKey: id }),
+    send,
+  };
+}

@@ -1,0 +1,54 @@
+import { go } from "@mobilecoin-ts/ui";
+import { useLayoutEffect, useMemo } from "preact/hooks";
+import { ledgerDevice } from "../../ledger-device/this-browser.ts";
+import { statusPath } from "../../payments/status.ts";
+import { useAccount, useSession } from "../../session/index.ts";
+import { serversOf } from "../servers.ts";
+import type { Spender } from "./payment-spend.ts";
+import { type ReviewState, type Spend, SpendReview } from "./spend-review.ts";
+
+/** A review as one render shows it. */
+export interface ShownReview {
+  readonly state: ReviewState;
+  readonly outflow: Spend["outflow"];
+  readonly confirm: () => void;
+  readonly quoteAgain: () => void;
+}
+
+/**
+ * Reviews a spend while the component is mounted. `spend` is read only on mount, and when the account changes.
+ *
+ * @param onSent called unless the user has left. By default, it opens the payment's status page.
+ */
+export function useSpendReview(spend: Spend, onSent = openStatus): ShownReview {
+  const { disclosures, network } = useSession();
+  const { wallet } = useAccount();
+  const review = useMemo(() => new SpendReview(spend), [wallet]);
+  useLayoutEffect(() => {
+    void review.quote();
+    return () => review.leave();
+  }, [review]);
+  const state = review.state.value;
+  const { action, outflow } = review.spend;
+  const confirm = async () => {
+    const sent = await review.confirm(state);
+    if (sent === undefined) return;
+    if (action === "pay") disclosures.note(action, "recipient");
+    if (action !== undefined)
+      for (const who of ["ledger", ...serversOf(network)]) disclosures.note(action, who);
+    if (!review.isLeft) onSent(sent.id);
+  };
+  return { state, outflow, confirm: () => void confirm(), quoteAgain: () => void review.quote() };
+}
+
+function openStatus(id: string | undefined): void {
+  if (id !== undefined) go(statusPath(id), { replace: true });
+}
+
+/** Returns the current account as the sender of a payment. */
+export function useSpender(): Spender {
+  const { notes, network } = useSession();
+  const { id, wallet, payments, isLedgerDevice } = useAccount();
+  const device = isLedgerDevice ? ledgerDevice : undefined;
+  return { wallet, payments, notes, device, scope: `${id} ${network.chainId}` };
+}
