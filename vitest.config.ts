@@ -16,6 +16,7 @@ const END_TO_END = [
   "apps/cli/src/commands/demo/*.test.ts",
   "packages/devnet/src/{devnet*,fog/*,kit/*}.test.ts",
   "simulations/{fog-payments,kill/kill-test}.test.ts",
+  "simulations/wallet-ui/short-walk.test.ts",
 ];
 
 /** End-to-end tests that do not fit in the 30 minutes of `.ci/run`. `npm run test:long` runs them. */
@@ -41,6 +42,7 @@ const FRESH_MODULES = ["packages/base/curve/src/{kernel,oracle,rfc9496}.test.ts"
 
 /** The slowest test files. They start first so that none of them runs alone at the end. */
 const SLOWEST = [
+  "simulations/wallet-ui/short-walk.test.ts",
   "integration/operators/network.test.ts",
   "integration/installed-package.test.ts",
   "integration/apps/journeys.test.ts",
