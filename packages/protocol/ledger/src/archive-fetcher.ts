@@ -1,9 +1,10 @@
-import { growingPause, sleep } from "@mobilecoin-ts/runtime";
+import { growingPause, sleep, systemClock } from "@mobilecoin-ts/runtime";
 import { archiveAddress } from "./archive-address.ts";
 import { isTransient, retryAfterMsOf } from "./archive-fault.ts";
 import { inOnePart, type OpenArchiveFile, openOverHttp, readWhole } from "./archive-http.ts";
 import { DEFAULT_MERGE_BUCKETS } from "./archive-path.ts";
 import { ArchiveReader, type ReadBlockOptions } from "./archive-reader.ts";
+import { ArchiveRotation, type MergedFiles } from "./archive-rotation.ts";
 import type { BlockData } from "./block-data.ts";
 import { LedgerError } from "./error.ts";
 
@@ -61,8 +62,7 @@ export class ArchiveFetcher {
   readonly #attempts: number;
   readonly #nextBlock: ArchiveFetcherOptions["nextBlock"];
   readonly #pause: NonNullable<ArchiveFetcherOptions["pause"]>;
-  readonly #failures = new Map<ArchiveReader, number>();
-  #rotation = 0;
+  readonly #rotation: ArchiveRotation<ArchiveReader>;
 
   /** Creates a fetcher. @throws LedgerError (area `archive`) `NoUrlsConfigured`, `UrlParse` or `UnknownScheme`. */
   constructor(options: ArchiveFetcherOptions) {
@@ -76,6 +76,12 @@ export class ArchiveFetcher {
     this.#attempts = attempts;
     this.#nextBlock = nextBlock;
     this.#pause = options.pause ?? sleep;
+    this.#rotation = new ArchiveRotation(this.#archives, systemClock);
+  }
+
+  /** The merged files of each archive, in the order of the URLs. */
+  get mergedFiles(): readonly MergedFiles[] {
+    return this.#archives.map(({ mergedFiles }) => mergedFiles);
   }
 
   /**
@@ -85,8 +91,9 @@ export class ArchiveFetcher {
    * @throws LedgerError (area `archive`) `InvalidBlockReceived` (see its cause), `NotAnArchive` or `ReqwestError` if an
    * archive fails and no other archive has the block. In that case, an error from opening a file may be thrown instead.
    */
-  block(index: bigint, options: ReadBlockOptions = {}): Promise<BlockData | undefined> {
-    return this.#tryArchives((archive) => archive.block(index, options), options);
+  async block(index: bigint, options: ReadBlockOptions = {}): Promise<BlockData | undefined> {
+    const order = await this.#rotation.orderFor(index, options.signal);
+    return this.#tryArchives(order, (archive) => archive.block(index, options), options);
   }
 
   /**
@@ -128,6 +135,7 @@ export class ArchiveFetcher {
     }
     const has = (earlier: bigint) =>
       this.#tryArchives(
+        this.#rotation.next(),
         async (archive) => (await archive.has(earlier, options.signal)) || undefined,
         options,
       );
@@ -136,23 +144,24 @@ export class ArchiveFetcher {
     throw new LedgerError("archive", "NoBlocks", `there are no blocks at ${names}; check the address`);
   }
 
-  /** Tries each archive and returns the first result. Archives that recently failed are tried last. */
+  /** Tries each archive in order and returns the first result. */
   async #tryArchives<T>(
+    order: readonly ArchiveReader[],
     work: (archive: ArchiveReader) => Promise<T | undefined>,
     { signal }: { readonly signal?: AbortSignal },
   ): Promise<T | undefined> {
     const faults = new Map<ArchiveReader, unknown>();
-    let remaining = this.#rotatedArchives();
+    let remaining = order;
     for (let attempt = 1; ; attempt++) {
       for (const archive of remaining) {
         faults.delete(archive);
         try {
           const found = await work(archive);
-          this.#failures.delete(archive);
+          this.#rotation.succeeded(archive);
           if (found !== undefined) return found;
         } catch (fault) {
           signal?.throwIfAborted();
-          this.#failures.set(archive, (this.#failures.get(archive) ?? 0) + 1);
+          this.#rotation.failed(archive);
           faults.set(archive, fault);
         }
       }
@@ -169,12 +178,6 @@ export class ArchiveFetcher {
   #shouldRetry(fault: unknown, attempt: number): boolean {
     if (retryAfterMsOf(fault) > MAX_PAUSE_MS) return false;
     return attempt < Math.min(this.#attempts, isTransient(fault) ? this.#attempts : PERMANENT_ERROR_ATTEMPTS);
-  }
-
-  #rotatedArchives(): readonly ArchiveReader[] {
-    const start = this.#rotation++ % this.#archives.length;
-    const rotated = [...this.#archives.slice(start), ...this.#archives.slice(0, start)];
-    return rotated.toSorted((a, b) => (this.#failures.get(a) ?? 0) - (this.#failures.get(b) ?? 0));
   }
 }
 

@@ -5,6 +5,7 @@ import { isDenied } from "./archive-fault.ts";
 import { type OpenArchiveFile, readWhole } from "./archive-http.ts";
 import { MAX_BLOCK_FILE_BYTES, MergedFile } from "./archive-merged-file.ts";
 import { archiveBlockPath, mergedArchivePath } from "./archive-path.ts";
+import type { MergedFiles } from "./archive-rotation.ts";
 import { type Block, blocksEqual } from "./block.ts";
 import type { BlockData } from "./block-data.ts";
 import { LedgerError } from "./error.ts";
@@ -17,8 +18,10 @@ export interface ReadBlockOptions {
   readonly onProgress?: () => void;
 }
 
-/** The number of consecutive failures after which an archive's merged files are no longer requested. */
+/** The number of consecutive failures after which an archive's merged files are skipped. */
 const MAX_MERGED_FAILURES = 2;
+/** The number of blocks for which they are skipped. The cause may be a temporary outage. */
+const MERGED_RETRY_BLOCKS = 1_000n;
 /**
  * The maximum number of merged files that are cached per archive. Without a limit, partly read files could accumulate,
  * because their remaining blocks may be fetched from another source.
@@ -46,6 +49,13 @@ export class ArchiveReader {
   #merged: MergedFile[] = [];
   readonly #searches = new Set<Search>();
   #mergedFailures = 0;
+  #lastSearched = 0n;
+
+  readonly mergedFiles: MergedFiles = {
+    canStartAt: (index) => this.#mergeBuckets.some((size) => index % size === 0n),
+    open: (index, signal) => this.#search(index, signal),
+    covers: (index) => this.#merged.some((file) => file.covers(index)),
+  };
 
   /** @param mergeBuckets The sizes of merged files to try, largest first. */
   constructor(archive: URL, open: OpenArchiveFile, mergeBuckets: readonly bigint[]) {
@@ -153,7 +163,7 @@ export class ArchiveReader {
     for (const { from, end, done } of [...this.#searches]) {
       if (from <= index && index < end) await abortable(done, signal);
     }
-    if (!this.#merged.some((file) => file.covers(index))) await this.#search(index, signal);
+    await this.#search(index, signal);
     const file = this.#merged.find((candidate) => candidate.covers(index));
     const bytes = await file?.take(index, signal, onProgress);
     this.#merged = this.#merged.filter(({ isExhausted }) => !isExhausted);
@@ -176,7 +186,10 @@ export class ArchiveReader {
   async #search(index: bigint, signal: AbortSignal | undefined): Promise<void> {
     const sizes = this.#mergeBuckets.filter((size) => index % size === 0n);
     const [largest] = sizes;
-    if (largest === undefined || this.#mergedFailures >= MAX_MERGED_FAILURES) return;
+    if (largest === undefined || this.mergedFiles.covers(index)) return;
+    if (this.#mergedFailures >= MAX_MERGED_FAILURES && index < this.#lastSearched + MERGED_RETRY_BLOCKS)
+      return;
+    this.#lastSearched = index;
     const search = { from: index, end: index + largest, done: this.#openMerged(index, sizes, signal) };
     this.#searches.add(search);
     await search.done;

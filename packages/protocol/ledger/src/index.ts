@@ -25,6 +25,7 @@ export {
 } from "./archive-fetcher.ts";
 export { inOnePart, type OpenArchiveFile, openOverHttp } from "./archive-http.ts";
 export { archiveBlockPath, DEFAULT_MERGE_BUCKETS, mergedArchivePath } from "./archive-path.ts";
+export { ArchiveRotation, type MergedFiles } from "./archive-rotation.ts";
 export {
   BLOCK_ID_LENGTH,
   type Block,

@@ -2,6 +2,7 @@ import {
   ArchiveFetcher,
   type Block,
   type BlockData,
+  type MergedFiles,
   type OpenArchiveFile,
   openOverHttp,
 } from "@mobilecoin-ts/ledger";
@@ -13,6 +14,8 @@ import type { S3Credentials } from "../s3/s3-store.ts";
 export interface ContentsSource {
   /** The name to use in logs. */
   readonly name: string;
+  /** The merged files that `fetchBlock` reads from, if the source supports them. */
+  readonly mergedFiles?: MergedFiles | undefined;
   /**
    * Returns the block at an index, or undefined if the source does not have it.
    *
@@ -62,6 +65,7 @@ export function archiveSource(url: string, options: ArchiveSourceOptions = {}): 
   const fetcher = archiveFetcher([url], options);
   return {
     name: url,
+    mergedFiles: fetcher.mergedFiles[0],
     fetchBlock: (index, expected, signal, onProgress) =>
       fetcher.block(index, { signal, ...(expected && { expected }), ...(onProgress && { onProgress }) }),
     requireEnd: (index, signal) => fetcher.requireEnd(index, { signal }),

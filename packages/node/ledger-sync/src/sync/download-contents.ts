@@ -1,5 +1,6 @@
 import { compareBytes } from "@mobilecoin-ts/crypto";
 import {
+  ArchiveRotation,
   type Block,
   type BlockData,
   blockContentsHash,
@@ -36,38 +37,23 @@ export interface DownloadOptions {
   readonly signal: AbortSignal | undefined;
 }
 
-/** Rotates through sources round-robin, placing those that failed recently last. */
-export class SourceRotation {
-  readonly #sources: readonly ContentsSource[];
-  readonly #failures = new Map<ContentsSource, { readonly count: number; readonly reason: string }>();
-  #turn = 0;
+/** A rotation that also records why each source last failed. */
+export class SourceRotation extends ArchiveRotation<ContentsSource> {
+  readonly #reasons = new Map<ContentsSource, string>();
 
-  constructor(sources: readonly ContentsSource[]) {
-    this.#sources = sources;
+  override succeeded(source: ContentsSource): void {
+    super.succeeded(source);
+    this.#reasons.delete(source);
   }
 
-  /** Returns all sources in the order in which to try them. */
-  next(): readonly ContentsSource[] {
-    const start = this.#turn++ % Math.max(this.#sources.length, 1);
-    const turned = [...this.#sources.slice(start), ...this.#sources.slice(0, start)];
-    return turned.toSorted((a, b) => this.#failuresOf(a) - this.#failuresOf(b));
-  }
-
-  succeeded(source: ContentsSource): void {
-    this.#failures.delete(source);
-  }
-
-  failed(source: ContentsSource, reason: string): void {
-    this.#failures.set(source, { count: this.#failuresOf(source) + 1, reason });
+  override failed(source: ContentsSource, reason = "block not found"): void {
+    super.failed(source);
+    this.#reasons.set(source, reason);
   }
 
   /** Returns a one-line summary of the last error of each failing source. */
   reasons(): string {
-    return [...this.#failures].map(([source, { reason }]) => `${loggedName(source)}: ${reason}`).join("; ");
-  }
-
-  #failuresOf(source: ContentsSource): number {
-    return this.#failures.get(source)?.count ?? 0;
+    return [...this.#reasons].map(([source, reason]) => `${loggedName(source)}: ${reason}`).join("; ");
   }
 }
 
@@ -181,7 +167,7 @@ async function fetchFromAny(
   { sources, rejectionReason, clock, log, onProgress }: FetchOptions,
   signal: AbortSignal,
 ): Promise<BlockData | undefined> {
-  const inOrder = sources.next();
+  const inOrder = await sources.orderFor(expected.index, signal);
   for (const [i, source] of inOrder.entries()) {
     if (signal.aborted) return undefined;
     const isLast = i === inOrder.length - 1;
@@ -206,7 +192,7 @@ async function fetchFromAny(
         sources.succeeded(source);
         return data;
       }
-      sources.failed(source, reason ?? "block not found");
+      sources.failed(source, reason);
       log.debug(
         { source: loggedName(source), block: expected.index.toString(), reason },
         "trying the next source",

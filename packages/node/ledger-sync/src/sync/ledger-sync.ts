@@ -62,13 +62,14 @@ export class LedgerSync {
   /** @throws LedgerError area `archive`: `UrlParse` or `UnknownScheme` if an archive URL is invalid. */
   constructor(options: LedgerSyncOptions) {
     this.#options = options;
+    this.#clock = options.clock ?? systemClock;
     this.#sources = new SourceRotation(
       options.archives.map((archive) =>
         // This class retries a failed source itself, after trying the others.
         typeof archive === "string" ? archiveSource(archive, { attempts: 1 }) : archive,
       ),
+      this.#clock,
     );
-    this.#clock = options.clock ?? systemClock;
     this.#log = options.log ?? silentLogger;
   }
 
