@@ -1,5 +1,6 @@
+import { mainnet, testnet } from "@mobilecoin-ts/sdk/worker";
 import { expect, test } from "vitest";
-import { originOf } from "./allow-connections.ts";
+import { originOf, servicesOf } from "./allow-connections.ts";
 
 test.each([
   ["fog-view://fog.example:443/", "https://fog.example"],
@@ -18,3 +19,10 @@ test.each(["", "fog.example", "ftp://fog.example", "https://a;script-src/", "htt
     expect(() => originOf(service)).toThrow("invalid service URL");
   },
 );
+
+test("the policy allows Signal's report server, unless a gateway relays to it", () => {
+  expect(servicesOf(mainnet).map(originOf)).toContain("https://fog-rpt-prd.namda.net");
+  expect(servicesOf(testnet).map(originOf)).toContain("https://fog-rpt-stg.namda.net");
+  const gateway = { url: "https://wallet.example/", reportServers: [] };
+  expect(servicesOf({ ...mainnet, gateway })).toEqual([gateway.url]);
+});

@@ -7,9 +7,22 @@ import { PRESET_ENDPOINT } from "./session/rate-preset.ts";
 let allowed: ReadonlySet<string> | undefined;
 
 /** Returns the URLs of all of a network's services, or only its gateway's URL if it has one. */
-export function servicesOf({ consensus, fogView, fogLedger, fog, gateway }: Network): readonly string[] {
+export function servicesOf({
+  consensus,
+  fogView,
+  fogLedger,
+  fog,
+  reportServers = [],
+  gateway,
+}: Network): readonly string[] {
   if (gateway !== undefined) return [gateway.url];
-  return [...consensus, ...fogView, ...fogLedger, ...(fog === undefined ? [] : [fog.reportUrl])];
+  return [
+    ...consensus,
+    ...fogView,
+    ...fogLedger,
+    ...(fog === undefined ? [] : [fog.reportUrl]),
+    ...reportServers,
+  ];
 }
 
 /**

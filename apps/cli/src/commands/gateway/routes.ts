@@ -94,6 +94,7 @@ export function publishedNetwork(network: Network, reportServers: readonly strin
     consensus: network.consensus.map(publishedUri),
     fogView: network.fogView.map(publishedUri),
     fogLedger: network.fogLedger.map(publishedUri),
+    ...(network.reportServers && { reportServers: network.reportServers.map(publishedUri) }),
     gateway: { url: "./", reportServers: reportServers.map(publishedUri) },
   };
 }

@@ -108,6 +108,18 @@ test("the SDK calls through the gateway, and rejects a report server that is not
   expect(other.requests).toEqual([]);
 });
 
+test("relays to the other operators that the network lists, and hides their credentials", async () => {
+  const other = await startUpstream(echo);
+  const { network } = await start();
+  const { url, post } = await start(echo, {
+    network: { ...network, reportServers: [`insecure-fog://app:secret@${other.address}`] },
+  });
+  expect(await (await post(`insecure-fog/${other.address}/${REPORTS}`)).text()).toBe("message");
+  const published = await localNetwork({ url: `${url}/network.json` });
+  expect(published.reportServers).toEqual([`insecure-fog://${other.address}`]);
+  expect(published.gateway?.reportServers).toContain(`insecure-fog://${other.address}`);
+});
+
 test("relays only a wallet's methods, and only to configured servers", async () => {
   const [listed, unlisted] = [await startUpstream(echo), await startUpstream(echo)];
   const { post, address, auth, requests } = await start(echo, {

@@ -26,7 +26,7 @@ const LOCALHOST = /^localhost(?::\d+)?$/i;
 
 export interface GatewayOptions extends RelayOptions {
   readonly network: Network;
-  /** The Fog report servers to relay to, in addition to the network's own. */
+  /** The Fog report servers to relay to, in addition to those that the network lists. */
   readonly reportServers: readonly string[];
   /** The directory of the built web wallet. Without it, the gateway serves no pages. */
   readonly pages?: string;
@@ -56,7 +56,9 @@ export interface Gateway {
 export async function startGateway(options: GatewayOptions): Promise<Gateway> {
   const { network, pages, host, port, tls, trustedProxies, allowedOrigins, logger, metrics } = options;
   const ownReportServer = network.fog === undefined ? [] : [network.fog.reportUrl];
-  const reportServers = [...new Set([...ownReportServer, ...options.reportServers])];
+  const reportServers = [
+    ...new Set([...ownReportServer, ...(network.reportServers ?? []), ...options.reportServers]),
+  ];
   const routes = routesOf(network, reportServers);
   const description = formatNetwork(publishedNetwork(network, reportServers));
   const limits = new Limits(options.limits, systemClock);

@@ -41,6 +41,8 @@ export const mainnet: Network = {
     reportId: "",
     authoritySpki: base64.decode(FOG_AUTHORITY),
   },
+  // signalapp/Signal-Android, MobileCoinMainNetConfig.java; signalapp/Signal-iOS, MobileCoinAPI+Configuration.swift
+  reportServers: ["fog://fog-rpt-prd.namda.net"],
   // full-service 2.10.9, python/mobilecoin/token.py; MobileCoin-Swift 6.0.5, TokenId.swift
   tokens: [
     { id: 0n, symbol: "MOB", decimals: 12 },

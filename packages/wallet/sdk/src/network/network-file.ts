@@ -198,6 +198,7 @@ const partsShape = (baseUrl: string | undefined) =>
         }),
       ),
     ],
+    reportServers: ["report_servers", optional(shortList(uri("fogReport")))],
     tokens: ["tokens", tokens],
     trust: ["trust", trust],
     signerTrust: ["signer_trust", optional(trust)],
@@ -219,12 +220,13 @@ const partsShape = (baseUrl: string | undefined) =>
 const networkShapeAt = (baseUrl: string | undefined): Shape<Network> =>
   mapped(
     partsShape(baseUrl),
-    ({ fog, signerTrust, archives, quorum, developmentRoot, gateway, ...parts }) => {
+    ({ fog, reportServers, signerTrust, archives, quorum, developmentRoot, gateway, ...parts }) => {
       if (developmentRoot !== undefined)
         requireLocal({ der: developmentRoot, kind: "development" }, parts.chainId);
       return {
         ...parts,
         ...(fog === undefined ? {} : { fog }),
+        ...(reportServers === undefined ? {} : { reportServers }),
         ...(signerTrust === undefined ? {} : { signerTrust }),
         ...(archives === undefined ? {} : { archives }),
         ...(quorum === undefined ? {} : { quorum }),
@@ -235,6 +237,7 @@ const networkShapeAt = (baseUrl: string | undefined): Shape<Network> =>
     (network) => ({
       ...network,
       fog: network.fog,
+      reportServers: network.reportServers,
       signerTrust: network.signerTrust,
       archives: network.archives,
       quorum: network.quorum,

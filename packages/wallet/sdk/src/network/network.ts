@@ -66,6 +66,11 @@ export interface Network {
   readonly fogLedger: readonly string[];
   /** The Fog information that new accounts include in their addresses. Absent if the network has no Fog. */
   readonly fog?: FogOfAddresses;
+  /**
+   * The URIs of other Fog operators' report servers, such as Signal's. Gateways and the web wallet allow connections to
+   * them by default, so that their users can be paid. Their reports are verified like any others.
+   */
+  readonly reportServers?: readonly string[];
   readonly tokens: readonly Token[];
   /**
    * The trusted identities for each enclave. An enclave must match an identity in its list, so an empty list means that

@@ -38,6 +38,8 @@ export const testnet: Network = {
     reportId: "",
     authoritySpki: base64.decode(FOG_AUTHORITY),
   },
+  // signalapp/Signal-Android, MobileCoinTestNetConfig.java; signalapp/Signal-iOS, MobileCoinAPI+Configuration.swift
+  reportServers: ["fog://fog-rpt-stg.namda.net"],
   // full-service 2.10.9, python/mobilecoin/token.py
   tokens: [
     { id: 0n, symbol: "MOB", decimals: 12 },
