@@ -278,6 +278,7 @@ export const catalog = {
     },
     quorum: "Quorum-Set",
     ofThese: (threshold, names) => `${number(threshold)} aus ${names}`,
+    alone: "Nur dieser Node",
     ofOthers: (threshold, others) => `${number(threshold)} der ${number(others)} anderen`,
     nestedSet: (text) => `(${text})`,
     enclave: "Enklave",

@@ -279,6 +279,7 @@ export const catalog = {
     },
     quorum: "Conjunto de cuórum",
     ofThese: (threshold, names) => `${number(threshold)} de ${names}`,
+    alone: "Solo este nodo",
     ofOthers: (threshold, others) => `${number(threshold)} de los otros ${number(others)}`,
     nestedSet: (text) => `(${text})`,
     enclave: "Enclave",

@@ -285,6 +285,7 @@ export const catalog = {
     },
     quorum: "Ensemble de quorum",
     ofThese: (threshold, names) => `${number(threshold)} parmi ${names}`,
+    alone: "Ce nœud uniquement",
     ofOthers: (threshold, others) => `${number(threshold)} parmi les ${number(others)} autres`,
     nestedSet: (text) => `(${text})`,
     enclave: "Enclave",

@@ -273,6 +273,7 @@ export const catalog = {
     },
     quorum: "Conjunto de quórum",
     ofThese: (threshold, names) => `${number(threshold)} entre ${names}`,
+    alone: "Apenas este nó",
     ofOthers: (threshold, others) =>
       others === 1
         ? `${number(threshold)} de 1 outro nó`

@@ -29,6 +29,7 @@ export const messages = defineMessages("network", {
   },
   quorum: "Quorum set",
   ofThese: (threshold: number, names: string) => `${number(threshold)} of ${names}`,
+  alone: "This node only",
   ofOthers: (threshold: number, others: number) => `${number(threshold)} of the other ${number(others)}`,
   nestedSet: (text: string) => `(${text})`,
   enclave: "Enclave",

@@ -2,7 +2,7 @@ import type * as Api from "@mobilecoin-ts/explorer-api/types";
 import { number, Table, When } from "@mobilecoin-ts/ui";
 import { ShortCode } from "../components/short-code.tsx";
 import { messages } from "./messages.ts";
-import { nodeNumbers } from "./quorum.ts";
+import { decidesAlone, nodeNumbers } from "./quorum.ts";
 
 /** Renders a table of the nodes, with their quorum sets and sync progress. */
 export function NodeTable({ nodes }: { readonly nodes: readonly Api.NetworkNode[] }) {
@@ -32,7 +32,9 @@ export function NodeTable({ nodes }: { readonly nodes: readonly Api.NetworkNode[
         },
         {
           title: messages.quorum,
-          cell: ({ node, quorumSet }) => quorumSet && quorumText(quorumSet, node, numbers),
+          cell: ({ node, quorumSet }) =>
+            quorumSet &&
+            (decidesAlone(node, quorumSet) ? messages.alone : quorumText(quorumSet, node, numbers)),
         },
         {
           title: messages.enclave,

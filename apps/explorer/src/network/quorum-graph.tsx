@@ -1,7 +1,7 @@
 import type * as Api from "@mobilecoin-ts/explorer-api/types";
 import type { Signal } from "@preact/signals";
 import { messages } from "./messages.ts";
-import { nodesIn, quorumEdges } from "./quorum.ts";
+import { decidesAlone, nodesIn, quorumEdges } from "./quorum.ts";
 import { ringPoints } from "./ring.ts";
 
 const SIZE = 320;
@@ -59,14 +59,13 @@ export function QuorumGraph({ nodes, selected }: QuorumGraphProps) {
         })}
       </svg>
       <figcaption class="quorum-caption">
-        {from?.quorumSet
-          ? messages.threshold(
-              from.name ?? from.node,
-              from.quorumSet.threshold,
-              from.quorumSet.members.length,
-            )
-          : messages.graphHint}
+        {from?.quorumSet ? describeQuorum(from, from.quorumSet) : messages.graphHint}
       </figcaption>
     </figure>
   );
+}
+
+function describeQuorum({ node, name }: Api.NetworkNode, quorumSet: Api.QuorumSet): string {
+  if (decidesAlone(node, quorumSet)) return messages.alone;
+  return messages.threshold(name ?? node, quorumSet.threshold, quorumSet.members.length);
 }

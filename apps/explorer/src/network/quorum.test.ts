@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { quorumEdges } from "./quorum.ts";
+import { decidesAlone, quorumEdges } from "./quorum.ts";
 
 const trusting = (node: string, ...others: readonly string[]) => ({
   node,
@@ -19,5 +19,15 @@ test("returns one edge for each pair of listed nodes in which either trusts the 
   expect(quorumEdges(nodes)).toEqual([
     ["a", "b"],
     ["c", "d"],
+  ]);
+});
+
+test("a node decides alone if its quorum set is empty or lists only itself", () => {
+  const nodes = [trusting("a"), trusting("a", "a"), trusting("a", "b"), trusting("a", "a", "b")];
+  expect(nodes.map(({ node, quorumSet }) => decidesAlone(node, quorumSet))).toEqual([
+    true,
+    true,
+    false,
+    false,
   ]);
 });

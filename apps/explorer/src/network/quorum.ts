@@ -6,6 +6,11 @@ export function nodesIn({ members }: Api.QuorumSet): readonly string[] {
   return [...new Set(nodes)];
 }
 
+/** Returns whether a node's quorum set has no other nodes. A configured set omits the node itself, so it may be empty. */
+export function decidesAlone(node: string, quorumSet: Api.QuorumSet): boolean {
+  return nodesIn(quorumSet).every((member) => member === node);
+}
+
 /** Returns each pair of listed nodes in which one trusts the other. Mutual trust yields a single pair. */
 export function quorumEdges(
   nodes: readonly Pick<Api.NetworkNode, "node" | "quorumSet">[],

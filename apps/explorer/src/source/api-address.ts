@@ -26,6 +26,7 @@ export function storedApiUrl(): string | undefined {
   try {
     return localStorage.getItem(STORAGE_KEY) ?? undefined;
   } catch {
+    // If storage is unavailable, the default API is used.
     return undefined;
   }
 }

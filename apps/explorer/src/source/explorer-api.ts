@@ -104,6 +104,7 @@ async function jsonOf(response: Response): Promise<unknown> {
   try {
     return await response.json();
   } catch {
+    // Callers report a missing body as a failed request.
     return undefined;
   }
 }

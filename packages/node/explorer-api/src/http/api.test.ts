@@ -154,6 +154,22 @@ describe("search", () => {
     expect(await found("7")).toEqual([]);
   });
 
+  test("finds keys as the wallet service and the offline signer encode them", async () => {
+    const { outputs, keyImages } = await ask<Api.Block>("/blocks/1");
+    const { publicKey, targetKey } = outputs[1]!;
+    for (const [by, key] of Object.entries({ publicKey, targetKey, keyImage: keyImages[0]! })) {
+      const bytes = [...Buffer.from(key, "hex")];
+      for (const text of [
+        `0a20${key}`,
+        Buffer.from(`0a20${key}`, "hex").toString("base64"),
+        `[${bytes.join(", ")}]`,
+      ])
+        expect(await found(text), text).toEqual([`${by} 1`]);
+      for (const text of [`0b20${key}`, `0a2000${key}`, `[${bytes.map((byte) => byte + 256)}]`])
+        expect(await found(text), text).toEqual([]);
+    }
+  });
+
   test("accepts commonly pasted formats", async () => {
     const { id } = (await ask<Api.Block>("/blocks/3")).header;
     const bytes = Buffer.from(id, "hex");

@@ -5,6 +5,8 @@ import type { ExplorerContext } from "../explorer-context.ts";
 import type { Place } from "../index/explorer-index.ts";
 
 const KEY_LENGTH = 32;
+/** The tag and length that precede a key in its protobuf message, which the wallet service returns for many keys. */
+const PROTOBUF_PREFIX = Uint8Array.of(0x0a, KEY_LENGTH);
 const MAX_U64 = 2n ** 64n - 1n;
 /**
  * The maximum number of search candidates to look up for a 12-byte hash prefix. There is normally only one candidate,
@@ -28,7 +30,7 @@ export function search(context: ExplorerContext, query: string): Api.SearchAnswe
   return { understood: bytesToHex(parsed.value), results: findByHash(context, parsed.value) };
 }
 
-/** Parses a query as a block index or as 32 bytes in hex or base64. */
+/** Parses a query as a block index or as a 32-byte key, which may be wrapped in a protobuf message. */
 function parseQuery(query: string): Understood | undefined {
   const text = query.replace(/[\s"'`]/g, "");
   const digits = text.replace(/^#/, "").replace(/(?<=\d)[.,_](?=\d{3}(?!\d))/g, "");
@@ -36,17 +38,27 @@ function parseQuery(query: string): Understood | undefined {
     const value = BigInt(digits);
     return value <= MAX_U64 ? { kind: "number", value } : undefined;
   }
+  for (const bytes of decodeBytes(text)) {
+    if (bytes.length === KEY_LENGTH) return { kind: "bytes", value: bytes };
+    if (compareBytes(bytes.subarray(0, -KEY_LENGTH), PROTOBUF_PREFIX) === 0)
+      return { kind: "bytes", value: bytes.slice(-KEY_LENGTH) };
+  }
+  return undefined;
+}
+
+/** Yields each valid decoding of a string as hex, a JSON array of bytes or base64. */
+function* decodeBytes(text: string): Generator<Uint8Array> {
   const hex = text.replace(/^0x/i, "").replace(/[:\-.]/g, "");
-  if (/^[0-9a-f]{64}$/i.test(hex)) return { kind: "bytes", value: hexToBytes(hex) };
+  if (/^(?:[0-9a-f]{2})+$/i.test(hex)) yield hexToBytes(hex);
+  const numbers = /^\[(\d+(?:,\d+)*)\]$/.exec(text)?.[1]?.split(",").map(Number);
+  if (numbers?.every((value) => value <= 0xff)) yield Uint8Array.from(numbers);
   for (const coding of [base64, base64nopad, base64url, base64urlnopad]) {
     try {
-      const value = coding.decode(text);
-      if (value.length === KEY_LENGTH) return { kind: "bytes", value };
+      yield coding.decode(text);
     } catch {
       // Try the next encoding.
     }
   }
-  return undefined;
 }
 
 function findByHash(context: ExplorerContext, bytes: Uint8Array): Api.SearchResult[] {
