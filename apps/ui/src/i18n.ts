@@ -59,6 +59,7 @@ export const locale: ReadonlySignal<string> = computed(() => {
 export async function initLanguage(catalogs: CatalogLoaders): Promise<void> {
   loaders = catalogs;
   const preferred = firstLanguage([storedPreference(STORAGE_KEY) ?? "", ...(navigator.languages ?? [])]);
+  // English is built in, and the saved choice is kept for the next start.
   await select(preferred).catch(() => {});
 }
 

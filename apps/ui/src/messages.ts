@@ -6,6 +6,7 @@ export const messages = defineMessages("ui", {
   close: "Close",
   copy: "Copy",
   copied: "Copied",
+  notShared: "Couldn’t share. Copy it instead.",
   notCopied: "Couldn’t copy. Select the text and copy it manually.",
   share: "Share",
   qrCode: "QR code",

@@ -1,6 +1,7 @@
 import type { ComponentChildren } from "preact";
 import { messages } from "../messages.ts";
 import { Button, type ButtonKind } from "./button.tsx";
+import { toast } from "./toast.tsx";
 
 export interface ShareButtonProps {
   readonly title?: string | undefined;
@@ -20,14 +21,14 @@ export function ShareButton({ title, text, url, children, kind, full }: ShareBut
   };
   if (navigator.canShare?.(data) !== true) return null;
   return (
-    <Button
-      kind={kind}
-      icon="share"
-      full={full}
-      // Dismissing the share sheet rejects the promise, but is not an error.
-      onClick={() => navigator.share(data).catch(() => undefined)}
-    >
+    <Button kind={kind} icon="share" full={full} onClick={() => navigator.share(data).catch(reportFailure)}>
       {children ?? messages.share}
     </Button>
   );
+}
+
+function reportFailure(error: unknown): void {
+  // These errors mean that the user dismissed the share sheet, or that it is already open.
+  if (error instanceof DOMException && ["AbortError", "InvalidStateError"].includes(error.name)) return;
+  toast(messages.notShared);
 }

@@ -5,6 +5,7 @@ export const ui: UiMessages = {
   close: "Schließen",
   copy: "Kopieren",
   copied: "Kopiert",
+  notShared: "Teilen fehlgeschlagen. Kopiere den Inhalt stattdessen.",
   notCopied: "Kopieren fehlgeschlagen. Markiere den Text und kopiere ihn manuell.",
   share: "Teilen",
   qrCode: "QR-Code",

@@ -5,6 +5,7 @@ export const ui: UiMessages = {
   close: "Cerrar",
   copy: "Copiar",
   copied: "Copiado",
+  notShared: "No se pudo compartir. Copia el contenido.",
   notCopied: "No se pudo copiar. Selecciona el texto y cópialo manualmente.",
   share: "Compartir",
   qrCode: "Código QR",

@@ -5,6 +5,7 @@ export const ui: UiMessages = {
   close: "Fermer",
   copy: "Copier",
   copied: "Copié",
+  notShared: "Partage impossible. Copiez plutôt le contenu.",
   notCopied: "Copie impossible. Sélectionnez le texte et copiez-le manuellement.",
   share: "Partager",
   qrCode: "QR code",

@@ -5,6 +5,7 @@ export const ui: UiMessages = {
   close: "Fechar",
   copy: "Copiar",
   copied: "Copiado",
+  notShared: "Não foi possível compartilhar. Copie o conteúdo.",
   notCopied: "Não foi possível copiar. Selecione o texto e copie manualmente.",
   share: "Compartilhar",
   qrCode: "QR Code",

@@ -61,5 +61,6 @@ async function register(container: ServiceWorkerContainer): Promise<void> {
     registration.installing?.addEventListener("statechange", checkForUpdate);
   });
   checkForUpdate();
+  // A check fails while offline. The installed version keeps working until a later check succeeds.
   setInterval(() => void registration.update().catch(() => undefined), UPDATE_INTERVAL_MS);
 }
