@@ -1,6 +1,6 @@
 import { reasonOf } from "@mobilecoin-ts/runtime";
 import { SdkError } from "../error.ts";
-import type { Engine } from "./engine.ts";
+import { type Engine, UnsupportedEngine } from "./engine.ts";
 
 /**
  * Where a wallet's cryptography runs: in the app with WebAssembly, in a hidden WebView, or in the app as plain
@@ -26,6 +26,8 @@ export interface ChosenEngine {
   readonly first: Engine;
   /** Starts another engine of the same kind. */
   readonly restart: () => Promise<Engine>;
+  /** Starts the engine that this one stands in for. It is absent if no faster engine can become available. */
+  readonly startFaster?: () => Promise<ChosenEngine>;
 }
 
 /**
@@ -51,9 +53,16 @@ export async function chooseEngine(platform: Platform, wanted?: EngineKind): Pro
   };
   if (wanted !== undefined) return start(wanted, "the app requested this engine");
   if (platform.hasWebAssembly) return start(inApp, "the JavaScript engine supports WebAssembly");
+  const startFaster = () => start("webview", "the JavaScript engine does not support WebAssembly");
   try {
-    return await start("webview", "the JavaScript engine does not support WebAssembly");
+    return await startFaster();
   } catch (error) {
-    return start(inApp, reasonOf(error));
+    const fallback = await start(inApp, reasonOf(error));
+    return isUnsupported(error) ? fallback : { ...fallback, startFaster };
   }
+}
+
+/** Returns whether an engine failed to start for a permanent reason. */
+export function isUnsupported(error: unknown): boolean {
+  return error instanceof SdkError && error.cause instanceof UnsupportedEngine;
 }

@@ -11,6 +11,9 @@ export interface Engine {
   readonly crashed: Promise<string>;
 }
 
+/** An engine cannot run in this app or on this device, so retrying is pointless. */
+export class UnsupportedEngine extends Error {}
+
 /** The app's store, as the engine sees it. The callback of `Store.update` is synchronous, so it cannot cross a link. */
 export type RemoteStore = SwappingStorage & Pick<Store, "names">;
 

@@ -1,4 +1,5 @@
 import type { ChannelEnd } from "../worker/link.ts";
+import type { OwnOptions } from "../worker/serve-wallets.ts";
 import type { Engine } from "./engine.ts";
 import { peers } from "./peers.ts";
 import { installPolyfills } from "./polyfills.ts";
@@ -6,7 +7,7 @@ import { installPolyfills } from "./polyfills.ts";
 type Listener = (event: { readonly data: unknown }) => void;
 
 /** Starts the SDK on the app's JavaScript thread. It uses a link like a WebView does, so that both behave alike. */
-export async function startInApp(): Promise<Engine> {
+export async function startInApp(own: OwnOptions = {}): Promise<Engine> {
   await installPolyfills(peers);
   const { serveEngine } = await import("./serve-engine.ts");
   const listeners: Listener[] = [];
@@ -18,6 +19,6 @@ export async function startInApp(): Promise<Engine> {
     start: () => {},
     close: () => listeners.splice(0),
   });
-  serveEngine(endOf(0), { isInApp: true });
+  serveEngine(endOf(0), { isInApp: true, own });
   return { channel: endOf(1), crashed: new Promise(() => {}) };
 }

@@ -31,7 +31,7 @@ export interface NativeWalletOptions extends Omit<PageWalletOptions, "account" |
   readonly onRestart?: (reason: string) => void;
 }
 
-/** A wallet in a React Native app. It has the same methods with every engine. */
+/** A wallet in a React Native app. It has the same methods with every engine. `engine` is the current one. */
 export type NativeWallet = PageWallet & { readonly engine: EngineChoice };
 
 const THIS_PLATFORM: Platform = {
@@ -102,7 +102,8 @@ export async function openWalletOn(
       const { state } = await supervisor.run(async (instance) => instance);
       return { methods: restartableMethods(supervisor), state };
     }, release);
-    return Object.assign(wallet, { engine: engine.choice });
+    const native = Object.assign(wallet, { engine: supervisor.engine });
+    return Object.defineProperty(native, "engine", { get: () => supervisor.engine });
   } catch (error) {
     await release(error);
     throw error;

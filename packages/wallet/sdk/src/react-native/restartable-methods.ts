@@ -26,9 +26,23 @@ export function restartableMethods(supervisor: Supervisor): Methods {
 
   /** Never repeats a method. If it is interrupted, it rejects with `OutcomeUnknown`. */
   const once = <Args extends unknown[], Result>(pick: Select<(...args: Args) => Promise<Result>>) =>
-    copying(async (...args: Args) =>
-      pick(await supervisor.run(async ({ methods }) => methods, signalIn(args)))(...args),
+    copying((...args: Args) =>
+      supervisor
+        .run(async ({ methods }) => methods, signalIn(args))
+        .then((methods) => pick(methods)(...args))
+        .finally(supervisor.hold()),
     );
+
+  /** Runs all steps of a merge in one engine. */
+  async function* merge(...args: Parameters<Methods["merge"]>) {
+    const release = supervisor.hold();
+    try {
+      for await (const step of await once((methods) => methods.merge)(...args))
+        yield { ...step, approve: () => step.approve().finally(supervisor.hold()) };
+    } finally {
+      release();
+    }
+  }
 
   /** Repeats a call that sends the payment `id`. A failure after a crash counts only if the journal confirms it. */
   const sending = async <Result>(id: string, send: PaymentCall<Result>, signal?: AbortSignal) => {
@@ -78,6 +92,9 @@ export function restartableMethods(supervisor: Supervisor): Methods {
     answerSignerRequest: repeated((methods) => methods.fulfillSignerRequest),
     catchUp: repeated((methods) => methods.catchUp),
     close: async () => {
+      // A closing wallet never switches engines.
+      supervisor.hold();
+      // An engine that failed to open has no wallet to close.
       const instance = await supervisor.running?.catch(() => undefined);
       await instance?.methods.close().catch(unlessInterrupted);
     },
@@ -104,7 +121,7 @@ export function restartableMethods(supervisor: Supervisor): Methods {
     lookAt: saved((methods) => methods.trackSubaddresses),
     minimumFee: repeated((methods) => methods.minimumFee),
     maxSpendable: repeated((methods) => methods.maxSpendable),
-    merge: once((methods) => methods.merge),
+    merge: copying(async (...args) => merge(...args)),
     pay: copying(async (to, options) => {
       const idempotencyKey = await keyOf(options);
       return sending(

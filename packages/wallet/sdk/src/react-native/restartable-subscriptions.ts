@@ -24,18 +24,27 @@ async function* events(supervisor: Supervisor, options: Parameters<Methods["even
   const stop = AbortSignal.any([supervisor.ended, options?.signal ?? supervisor.ended]);
   const unfinished = new UnfinishedPayments();
   while (!stop.aborted) {
+    let source: Instance | undefined;
     try {
       const instance = await supervisor.run(async (current) => current, options?.signal);
+      source = instance;
       const stream = await instance.methods.events(options);
       // A stream subscribes when the loop requests its first event, so catch up after that.
       queueMicrotask(() => inBackground(instance.reportPayments(unfinished.ids)));
       for await (const event of stream) {
         if (event.type === "payment") unfinished.record(event.payment);
-        if (event.type !== "snapshot" || !supervisor.isOutdated(event.snapshot)) yield event;
+        // A switch would discard the events that queue up while the app handles this one.
+        const release = supervisor.hold();
+        try {
+          if (event.type !== "snapshot" || !supervisor.isOutdated(event.snapshot)) yield event;
+        } finally {
+          release();
+        }
       }
-      return;
+      if (!supervisor.isReplaced(instance)) return;
     } catch (error) {
       if (stop.aborted || isInterruption(error)) continue;
+      if (source !== undefined && supervisor.isReplaced(source)) continue;
       yield { type: "unreachable", error: Object(error) } as const;
       await pause(supervisor.clock, RETRY_PAUSE_MS, stop);
     }

@@ -25,15 +25,18 @@ export class Session {
   constructor(engine: Engine, onObject: (copy: object) => void = () => {}) {
     this.#link = new Link(engine.channel, undefined, { itemsPerMessage: ITEMS_PER_MESSAGE, onObject });
     this.services = this.#link.begin(relay) as Promise<EngineServices>;
-    void engine.crashed.then((reason) => {
-      const advice = "sync, and then check `openPayments` before you repeat it";
-      const error = new SdkError(
-        "OutcomeUnknown",
-        `the call was interrupted (${reason}), so it may have taken effect: ${advice}`,
-      );
-      interruptions.add(error);
-      this.#link.close(error);
-    });
+    void engine.crashed.then((reason) => this.interrupt(reason));
+  }
+
+  /** Disconnects the engine. Pending and future calls reject with an interruption. */
+  interrupt(reason: string): void {
+    const advice = "sync, and then check `openPayments` before you repeat it";
+    const error = new SdkError(
+      "OutcomeUnknown",
+      `the call was interrupted (${reason}), so it may have taken effect: ${advice}`,
+    );
+    interruptions.add(error);
+    this.#link.close(error);
   }
 
   /** Returns the engine's view of a store. */

@@ -2,8 +2,9 @@ import { abortable, type Clock, pause } from "@mobilecoin-ts/runtime";
 import { SdkError } from "../error.ts";
 import type { Store } from "../store/store.ts";
 import type { ReceivedState, ServedWallet } from "../worker/served-wallet.ts";
-import type { ChosenEngine } from "./choose-engine.ts";
+import type { ChosenEngine, EngineChoice } from "./choose-engine.ts";
 import type { Engine, EngineServices } from "./engine.ts";
+import { offerFasterEngine } from "./faster-engine.ts";
 import { isInterruption, Session } from "./session.ts";
 
 /** The number of engine crashes after which a call fails, in case the call itself causes them. */
@@ -31,7 +32,10 @@ export interface SupervisorOptions {
   readonly onRestart: ((reason: string) => void) | undefined;
 }
 
-/** Keeps a wallet open, by reopening it from the app's store in a new engine whenever its engine crashes. */
+/**
+ * Keeps a wallet open, by reopening it from the app's store in a new engine whenever its engine crashes or a faster one
+ * becomes available. A switch to a faster engine happens only between calls, so it never interrupts or repeats one.
+ */
 export class Supervisor {
   readonly #options: SupervisorOptions;
   readonly #ended = new AbortController();
@@ -39,6 +43,10 @@ export class Supervisor {
   #snapshot: ReceivedState["snapshot"] | undefined;
   #session: Session | undefined;
   #instance: Promise<Instance> | undefined;
+  #chosen: ChosenEngine;
+  /** An engine that has started, but has no wallet yet. */
+  #unused: Engine | undefined;
+  #holds = 0;
   #generation = 0;
   /** The number of crashes since a call last succeeded. */
   #crashes = 0;
@@ -47,6 +55,13 @@ export class Supervisor {
 
   constructor(options: SupervisorOptions) {
     this.#options = options;
+    this.#chosen = options.engine;
+    this.#unused = options.engine.first;
+    this.#watchForFasterEngine();
+  }
+
+  get engine(): EngineChoice {
+    return this.#chosen.choice;
   }
 
   /** A signal that aborts when `end` is called. */
@@ -61,6 +76,17 @@ export class Supervisor {
   /** The open wallet, or undefined if no engine is running or starting. */
   get running(): Promise<Instance> | undefined {
     return this.#instance;
+  }
+
+  /** Postpones any switch to a faster engine until the returned function is called, which must happen once. */
+  hold(): () => void {
+    this.#holds++;
+    return () => void this.#holds--;
+  }
+
+  /** Returns whether a later engine has replaced an instance, or is about to. */
+  isReplaced({ generation }: Instance): boolean {
+    return generation + 1 < this.#generation;
   }
 
   /** Calls `listener` whenever the wallet has been opened in a new engine. Returns an unsubscribe function. */
@@ -81,6 +107,7 @@ export class Supervisor {
    */
   async run<T>(work: (instance: Instance) => Promise<T>, signal?: AbortSignal): Promise<T> {
     for (let crashes = 1; ; crashes++) {
+      const release = this.hold();
       try {
         const result = await work(await abortable(this.#current(), signal));
         this.#crashes = 0;
@@ -91,6 +118,8 @@ export class Supervisor {
         if (crashes < MAX_CRASHES) continue;
         const message = `the wallet's WebView stopped ${crashes} times during one call: free some memory, then retry`;
         throw new SdkError("WorkerUnavailable", message, { cause });
+      } finally {
+        release();
       }
     }
   }
@@ -103,21 +132,55 @@ export class Supervisor {
 
   #current(): Promise<Instance> {
     this.ended.throwIfAborted();
-    if (this.#instance === undefined) {
-      const opening = this.#open(this.#generation++);
-      this.#instance = opening;
-      opening.catch(() => {
-        if (this.#instance === opening) this.#instance = undefined;
-        void this.#reopenLater();
-      });
-    }
-    return abortable(this.#instance, this.ended);
+    return abortable(this.#instance ?? this.#replaceInstance(), this.ended);
   }
 
-  async #open(generation: number): Promise<Instance> {
-    const { engine: chosen, wanted, store, onObject } = this.#options;
+  #replaceInstance(): Promise<Instance> {
+    const opening = this.#open(this.#generation++, this.#instance);
+    this.#instance = opening;
+    opening.catch(() => {
+      if (this.#instance === opening) this.#instance = undefined;
+      void this.#reopenLater();
+    });
+    return opening;
+  }
+
+  #watchForFasterEngine(): void {
+    const accept = (faster: ChosenEngine): boolean => {
+      if (this.#holds > 0) return false;
+      this.#chosen = faster;
+      this.#unused = faster.first;
+      void this.#replaceInstance();
+      return true;
+    };
+    const { startFaster } = this.#chosen;
+    if (startFaster !== undefined) void offerFasterEngine(startFaster, accept, this.clock, this.ended);
+  }
+
+  /** Returns the next engine. A wallet that has left the slow engine returns to it while the fast one cannot start. */
+  async #nextEngine(): Promise<Engine> {
+    const unused = this.#unused;
+    this.#unused = undefined;
+    try {
+      return unused ?? (await this.#chosen.restart());
+    } catch (error) {
+      if (this.#chosen === this.#options.engine) throw error;
+      this.#chosen = this.#options.engine;
+      this.#watchForFasterEngine();
+      return this.#chosen.restart();
+    }
+  }
+
+  async #open(generation: number, previous: Promise<Instance> | undefined): Promise<Instance> {
+    const { wanted, store, onObject } = this.#options;
+    if (previous !== undefined) {
+      // Closing stops the wallet's background work and saves its sync progress. If that fails, the next engine repeats
+      // the sync, as after a crash. Payments are already in the journal.
+      await previous.then(({ methods }) => methods.close()).catch(() => {});
+      this.#session?.interrupt("the wallet switched to a faster engine");
+    }
     await this.#session?.end(undefined);
-    const engine = generation === 0 ? chosen.first : await chosen.restart();
+    const engine = await this.#nextEngine();
     // This handler runs before the session rejects its calls, so that they are repeated on the next engine.
     this.#restartAfterCrash(engine);
     const session = new Session(engine, (copy) => onObject(copy, generation));
@@ -168,6 +231,10 @@ export class Supervisor {
   }
 
   #reopen(): void {
-    if (!this.ended.aborted) this.#current().catch(() => {});
+    // A failed attempt schedules the next one.
+    if (!this.ended.aborted)
+      this.#current()
+        .catch(() => {})
+        .finally(this.hold());
   }
 }

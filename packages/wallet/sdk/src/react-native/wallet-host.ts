@@ -1,5 +1,5 @@
 import { pause, systemClock } from "@mobilecoin-ts/runtime";
-import type { Engine } from "./engine.ts";
+import { type Engine, UnsupportedEngine } from "./engine.ts";
 import { peers } from "./peers.ts";
 import { FIXED_PROPS, type ShowWebView, startWebView, type WebViewProps } from "./web-view-engine.ts";
 
@@ -45,7 +45,7 @@ export function WalletHost(): null {
 /** Starts the SDK in a WebView that `WalletHost` renders. Rejects with an error that describes what is missing. */
 export async function startHostedWebView(): Promise<Engine> {
   if (peers["react-native-webview"]?.() === undefined)
-    throw new Error("react-native-webview is not installed");
+    throw new UnsupportedEngine("react-native-webview is not installed");
   for (let poll = 0; hosts.size === 0 && poll < HOST_POLLS; poll++) await pause(systemClock, HOST_POLL_MS);
   if (hosts.size !== 1) throw new Error(`expected the app to render one <WalletHost />, found ${hosts.size}`);
   const { PAGE_SCRIPT } = await import("./page-script.ts");

@@ -1,5 +1,5 @@
 import { type Clock, pause, reasonOf } from "@mobilecoin-ts/runtime";
-import type { Engine } from "./engine.ts";
+import { type Engine, UnsupportedEngine } from "./engine.ts";
 import { LOADING, PAGE_HTML, PAGE_URL } from "./page.ts";
 import { TextChannel } from "./text-channel.ts";
 
@@ -58,10 +58,10 @@ export function startWebView(show: ShowWebView, script: readonly string[], clock
     frames.close();
     hide();
   };
-  const fail = (reason: string) => {
+  const fail = (reason: string, error = new Error(reason)) => {
     if (stopped.signal.aborted) return;
     close();
-    started.reject(new Error(reason));
+    started.reject(error);
     crashed.resolve(reason);
   };
   const channel: Engine["channel"] = {
@@ -76,8 +76,10 @@ export function startWebView(show: ShowWebView, script: readonly string[], clock
     else if (isReady) frames.receive(text);
     else if (text === LOADING.started || text === LOADING.nextPart)
       view?.postMessage(script[sentParts++] ?? "");
-    else if (text !== LOADING.ready) fail(`the WebView cannot run the SDK: ${text.slice(1, 200)}`);
-    else {
+    else if (text !== LOADING.ready) {
+      const reason = `the WebView cannot run the SDK: ${text.slice(1, 200)}`;
+      fail(reason, new UnsupportedEngine(reason));
+    } else {
       isReady = true;
       started.resolve({ channel, crashed: crashed.promise });
     }

@@ -17,6 +17,8 @@ export class SimulatedPhone {
   onStep = (): void => {};
   /** The WebViews that have been rendered, oldest first. */
   readonly views: SimulatedWebView[] = [];
+  /** Whether a full-screen modal keeps new WebViews from loading. */
+  isCovered = false;
   readonly #ledger: LedgerAccess;
   #timers: (() => void)[] = [];
 
@@ -32,6 +34,7 @@ export class SimulatedPhone {
     startWebView: () =>
       startWebView(
         (props) => {
+          if (this.isCovered) return () => {};
           const view = new SimulatedWebView(props, this.#ledger, () => this.onStep());
           this.views.push(view);
           return () => view.stop();
@@ -50,8 +53,11 @@ export class SimulatedPhone {
     return this.views.at(-1)!;
   }
 
-  open(options: Omit<NativeWalletOptions, "network">): Promise<NativeWallet> {
-    return openWalletOn(this.platform, { ...options, network: mainnet }, this.#clock);
+  open(
+    options: Omit<NativeWalletOptions, "network">,
+    overrides: Partial<Platform> = {},
+  ): Promise<NativeWallet> {
+    return openWalletOn({ ...this.platform, ...overrides }, { ...options, network: mainnet }, this.#clock);
   }
 
   /** Fires the app's timers `count` times, and lets frames cross the bridge in between. */
