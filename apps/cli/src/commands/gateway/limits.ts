@@ -17,8 +17,8 @@ export interface LimitOptions {
 }
 
 /**
- * The heaviest legitimate use is a recovery scan, which requests one batch of blocks at a time. It stays within the
- * per-client rate limit as long as a round trip takes at least 10 ms.
+ * The heaviest legitimate use is a block scan, which has up to five requests in flight. Checking a response takes the
+ * client long enough to stay within the per-client rate limit.
  */
 export const DEFAULT_LIMITS: LimitOptions = {
   clientRateLimit: 6_000,
