@@ -9,7 +9,7 @@ import { ShortCode } from "../components/short-code.tsx";
 import { useAnswer } from "../source/explorer.ts";
 import { messages } from "./messages.ts";
 import { NodeTable } from "./node-table.tsx";
-import { nodesByEnclave } from "./quorum.ts";
+import { countNodes, nodesByEnclave } from "./quorum.ts";
 import { QuorumGraph } from "./quorum-graph.tsx";
 import { SignedBlocks } from "./signed-blocks.tsx";
 import "./network-page.css";
@@ -45,7 +45,7 @@ function NodesPart({ nodes }: { readonly nodes: readonly Api.NetworkNode[] }) {
   const selected = useSignal<string | undefined>(undefined);
   return (
     <>
-      <p>{messages.detail(nodes.length)}</p>
+      <p>{messages.detail(countNodes(nodes))}</p>
       <div class="network-nodes">
         {nodes.length >= MIN_GRAPH_NODES && <QuorumGraph nodes={nodes} selected={selected} />}
         <EnclavesPart nodes={nodes} />

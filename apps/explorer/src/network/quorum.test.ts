@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { decidesAlone, quorumEdges } from "./quorum.ts";
+import { countNodes, decidesAlone, quorumEdges } from "./quorum.ts";
 
 const trusting = (node: string, ...others: readonly string[]) => ({
   node,
@@ -30,4 +30,8 @@ test("a node decides alone if its quorum set is empty or lists only itself", () 
     false,
     false,
   ]);
+});
+
+test("the only listed node is not the whole network if it trusts others", () => {
+  expect([countNodes([trusting("a")]), countNodes([trusting("a", "b", "c")])]).toEqual([1, 3]);
 });

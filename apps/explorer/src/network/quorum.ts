@@ -11,6 +11,12 @@ export function decidesAlone(node: string, quorumSet: Api.QuorumSet): boolean {
   return nodesIn(quorumSet).every((member) => member === node);
 }
 
+/** Returns the size of the network. A quorum set can name more nodes than the explorer lists. */
+export function countNodes(nodes: readonly Pick<Api.NetworkNode, "node" | "quorumSet">[]): number {
+  const sizes = nodes.map(({ node, quorumSet }) => new Set(quorumSet && nodesIn(quorumSet)).add(node).size);
+  return Math.max(nodes.length, ...sizes);
+}
+
 /** Returns each pair of listed nodes in which one trusts the other. Mutual trust yields a single pair. */
 export function quorumEdges(
   nodes: readonly Pick<Api.NetworkNode, "node" | "quorumSet">[],
