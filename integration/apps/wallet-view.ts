@@ -6,7 +6,10 @@ export interface WalletView {
   readonly balances: Readonly<Record<string, string>>;
   /** Whether the screen warns that another device has spent from the account. */
   readonly hasAlarm: boolean;
+  /** Whether Home warns that another device has spent from an unselected account. */
+  readonly hasOtherAlarm: boolean;
   readonly payments: readonly { readonly id: string; readonly status: string; readonly amount: string }[];
+  /** The listed amounts. A swap's row has two. */
   readonly activity: readonly {
     readonly blockIndex: number;
     readonly title: string;
@@ -25,20 +28,21 @@ export function readWalletView(alarmTitle: string): WalletView {
   return {
     account: document.querySelector(".account-switch-name")?.textContent ?? null,
     balances: Object.fromEntries(
-      all(".balances :is(.money-balance, .balances-other .money)")
+      all(".balances .money-balance, .balances-others .money")
         .map(moneyOf)
         .map(({ token, amount }) => [token, amount]),
     ),
     hasAlarm: all("[role=alert], [role=status]").some((notice) => notice.textContent.includes(alarmTitle)),
+    hasOtherAlarm: all(".other-account-alert").length > 0,
     payments: all("[data-payment-id]").map((element) => ({
       id: element.getAttribute("data-payment-id") ?? "",
       status: element.getAttribute("data-status") ?? "",
       amount: moneyOf(element.closest("li, main")?.querySelector(".money")).amount,
     })),
-    activity: all("a[href^='#/history/']:has(.money)").map((row) => ({
-      blockIndex: Number(/\d+/.exec(row.getAttribute("href") ?? "")?.[0]),
-      title: row.querySelector(".row-title")?.textContent ?? "",
-      ...moneyOf(row.querySelector(".money")),
+    activity: all("a[href^='#/history/'] .money").map((money) => ({
+      blockIndex: Number(/\d+/.exec(money.closest("a")?.getAttribute("href") ?? "")?.[0]),
+      title: money.closest("a")?.querySelector(".row-title")?.textContent ?? "",
+      ...moneyOf(money),
     })),
   };
 }

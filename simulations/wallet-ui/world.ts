@@ -119,8 +119,11 @@ export class World {
     await wallet.waitForBlock(blockIndex);
     const rows = await wallet.activity();
     const { balances, payments } = await wallet.home();
-    const categoryOf = (title: string) =>
-      Object.entries(home.categories).find(([, label]) => label === title)?.[0];
+    const categoryOf = (title: string) => {
+      if (title.startsWith(home.transferTo(""))) return "sent";
+      if (title.startsWith(home.transferFrom(""))) return "received";
+      return Object.entries(home.categories).find(([, label]) => label === title)?.[0];
+    };
     const activity = rows.map(({ title, ...row }) => ({ ...row, category: categoryOf(title) }));
     return { ...actor, balances, activity, outbox: payments.map(({ id }) => id) };
   }

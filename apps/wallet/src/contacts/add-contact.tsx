@@ -5,10 +5,10 @@ import { addressHashOf } from "../home/entry-facts.ts";
 import {
   type Contact,
   DuplicateContactError,
-  type HistoryEntry,
   noteOfAddress,
   useAccount,
   useSession,
+  useWholeHistory,
 } from "../session/index.ts";
 import { AddressField } from "./address-field.tsx";
 import { type AddressText, readAddressText } from "./address-text.ts";
@@ -24,8 +24,8 @@ export interface AddContactProps {
 /** Saves an address as a contact, or names the address identified by a payment's memo. */
 export function AddContact({ code: initialCode = "", entry: entryId }: AddContactProps) {
   const { people, notes } = useSession();
-  const { wallet, view } = useAccount();
-  const entry = view.value.history.find(({ id }) => id === entryId);
+  const { wallet } = useAccount();
+  const entry = useWholeHistory(entryId !== undefined).history.find(({ id }) => id === entryId);
   const claimed = entry && addressHashOf(entry);
   const name = useSignal(entry?.name ?? "");
   const code = useSignal(initialCode);
@@ -35,14 +35,15 @@ export function AddContact({ code: initialCode = "", entry: entryId }: AddContac
   const busy = useSignal(false);
 
   useEffect(() => {
-    if (entry === undefined || initialCode !== "") return;
-    paidAddress(entry, wallet).then(
+    if (entry?.address === undefined || initialCode !== "") return;
+    wallet.encodePrintable({ kind: "publicAddress", address: entry.address }).then(
       (paid) => {
-        if (paid !== undefined && code.value === "") code.value = paid;
+        if (code.value === "") code.value = paid;
       },
+      // The user can still paste the address.
       () => {},
     );
-  }, [entryId]);
+  }, [entry?.id]);
   useEffect(() => {
     let isCurrent = true;
     duplicate.value = undefined;
@@ -128,14 +129,4 @@ function hintOf(parsed: AddressText, claimed: string | undefined): string {
     return claimed === undefined ? messages.addressHint : messages.addressOptionalHint;
   if (claimed === undefined) return messages.addressValid;
   return parsed.addressHash === claimed ? messages.addressMatches : messages.addressDiffers;
-}
-
-/** Returns the recipient's address if this device sent the payment. For other payments, only the memo is available. */
-async function paidAddress(
-  entry: HistoryEntry,
-  wallet: ReturnType<typeof useAccount>["wallet"],
-): Promise<string | undefined> {
-  if (entry.paymentId === undefined) return undefined;
-  const address = (await wallet.payment(entry.paymentId))?.recipients.at(-1);
-  return address && wallet.encodePrintable({ kind: "publicAddress", address });
 }

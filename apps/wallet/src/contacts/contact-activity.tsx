@@ -2,8 +2,9 @@ import { Link, Section } from "@mobilecoin-ts/ui";
 import { useMemo } from "preact/hooks";
 import { EntryDays } from "../home/entry-days.tsx";
 import { entryPage } from "../home/history/entry-pages.ts";
+import { OlderHistory } from "../home/history/older-history.tsx";
 import { TotalsTable } from "../home/totals-table.tsx";
-import { type Contact, useAccount } from "../session/index.ts";
+import { type Contact, useWholeHistory } from "../session/index.ts";
 import { messages } from "./messages.ts";
 
 /** The number of history entries shown. */
@@ -11,8 +12,9 @@ const RECENT_COUNT = 5;
 
 /** Shows the payments between the account and a contact. */
 export function ContactActivity({ contact: { id } }: { readonly contact: Contact }) {
-  const { history } = useAccount().view.value;
+  const { history, historyState } = useWholeHistory();
   const entries = useMemo(() => history.filter(({ person }) => person?.id === id), [history, id]);
+  if (historyState !== "complete") return <OlderHistory />;
   if (entries.length === 0) {
     return (
       <Section title={messages.activity}>

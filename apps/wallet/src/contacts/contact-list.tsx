@@ -2,7 +2,7 @@ import { amount, Initial, List, Row, Seal, When } from "@mobilecoin-ts/ui";
 import { useMemo } from "preact/hooks";
 import { timeOf } from "../home/entry-facts.ts";
 import { useHiddenAmounts } from "../home/hidden-amounts.ts";
-import { type Contact, type HistoryEntry, tokenOf, useAccount, useSession } from "../session/index.ts";
+import { type Contact, type HistoryEntry, tokenOf, useSession, useWholeHistory } from "../session/index.ts";
 import { lastEntries } from "./last-entries.ts";
 import { messages } from "./messages.ts";
 
@@ -13,7 +13,7 @@ export interface ContactListProps {
 }
 
 export function ContactList({ contacts, current }: ContactListProps) {
-  const { history } = useAccount().view.value;
+  const { history, historyState } = useWholeHistory();
   const last = useMemo(() => lastEntries(history), [history]);
   return (
     <List label={messages.title}>
@@ -28,7 +28,7 @@ export function ContactList({ contacts, current }: ContactListProps) {
               {name} {isVerified && <Seal small label={messages.verified} />}
             </>
           }
-          detail={<LastPayment entry={last.get(id)} />}
+          detail={(last.has(id) || historyState === "complete") && <LastPayment entry={last.get(id)} />}
         />
       ))}
     </List>

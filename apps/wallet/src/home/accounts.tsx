@@ -1,6 +1,8 @@
 import { Icon, Initial, LinkButton, List, Notice, Row, Sheet } from "@mobilecoin-ts/ui";
 import { useSignal } from "@preact/signals";
-import { useAccount, useSession } from "../session/index.ts";
+import { tokenOf, useAccount, useSession } from "../session/index.ts";
+import { listHeldTokens } from "./balances.tsx";
+import { MaskableMoney } from "./maskable-money.tsx";
 import { messages } from "./messages.ts";
 import "./accounts.css";
 
@@ -66,7 +68,12 @@ export function AccountSheet({ open, onClose }: AccountSheetProps) {
             key={id}
             leading={<Initial name={name} id={id} />}
             title={name}
-            detail={provenAt === undefined ? messages.notBackedUp : undefined}
+            detail={
+              <span class="account-facts">
+                <AccountBalances id={id} />
+                {provenAt === undefined && <span>{messages.notBackedUp}</span>}
+              </span>
+            }
             trailing={
               id === current.id && (
                 <>
@@ -88,5 +95,27 @@ export function AccountSheet({ open, onClose }: AccountSheetProps) {
         ))}
       </List>
     </Sheet>
+  );
+}
+
+/** Shows an account's balances, and whether they are out of date or need attention. */
+function AccountBalances({ id }: { readonly id: string }) {
+  const { network, openAccounts } = useSession();
+  const view = openAccounts.value.get(id)?.view.value;
+  if (view?.blockIndex === undefined)
+    return <span>{view?.syncStatus.state === "offline" ? messages.offline : messages.updating}</span>;
+  const { balances, syncStatus, madeElsewhere } = view;
+  return (
+    <>
+      {listHeldTokens(network, balances).map((tokenId) => (
+        <MaskableMoney
+          key={tokenId}
+          value={balances.get(tokenId)?.total ?? 0n}
+          token={tokenOf(network, tokenId)}
+        />
+      ))}
+      {syncStatus.state !== "current" && <span>{messages.notUpdated}</span>}
+      {madeElsewhere.length > 0 && <strong class="account-alert">{messages.otherDeviceTitle}</strong>}
+    </>
   );
 }

@@ -1,7 +1,6 @@
-import { amount, Button, Link, toast } from "@mobilecoin-ts/ui";
-import { useSignal } from "@preact/signals";
+import { amount, Button, Link, List, Row, RowIcon, toast } from "@mobilecoin-ts/ui";
 import type { ComponentChildren } from "preact";
-import { type AccountView, tokenOf, useAccount, useSession } from "../session/index.ts";
+import { type AccountView, type Session, tokenOf, useAccount, useSession } from "../session/index.ts";
 import { FiatValue } from "../settings/rates/fiat-value.tsx";
 import { BalanceNote } from "./balance-note.tsx";
 import { useHiddenAmounts } from "./hidden-amounts.ts";
@@ -15,19 +14,14 @@ export interface BalancesProps {
   readonly children: ComponentChildren;
 }
 
-/** Shows the selected token's balance prominently, followed by the other tokens. */
+/** Shows the main token's balance prominently. */
 export function Balances({ view: { balances }, children }: BalancesProps) {
   const { network } = useSession();
   const { isLedgerDevice } = useAccount();
   const { areHidden, show } = useHiddenAmounts();
-  const chosen = useSignal<bigint | undefined>(undefined);
-  const held = [...balances].filter(([, { total }]) => total > 0n).map(([id]) => id);
-  // Default to the network's first token, unless the user holds none of it.
-  const first = network.tokens[0]?.id ?? 0n;
-  const main = chosen.value ?? (held.includes(first) ? first : (held[0] ?? first));
+  const [main] = listHeldTokens(network, balances);
   const { total = 0n, spendable = 0n, unverified = 0n } = balances.get(main) ?? {};
   const token = tokenOf(network, main);
-  const others = held.filter((id) => id !== main);
   const large = <MaskableMoney value={total} token={token} size="balance" />;
   return (
     <div class="balances">
@@ -51,26 +45,51 @@ export function Balances({ view: { balances }, children }: BalancesProps) {
           <p>{messages.availableExplanation}</p>
         </BalanceNote>
       )}
-      {others.length > 0 && (
-        <ul class="balances-others" aria-label={messages.otherTokens}>
-          {others.map((id) => (
-            <li key={id}>
-              <button
-                type="button"
-                class="balances-other"
-                title={messages.showToken(tokenOf(network, id).symbol)}
-                onClick={() => {
-                  chosen.value = id;
-                }}
-              >
-                <MaskableMoney value={balances.get(id)?.total ?? 0n} token={tokenOf(network, id)} />
-              </button>
-            </li>
-          ))}
-        </ul>
-      )}
     </div>
   );
+}
+
+/** Lists the balance of every token other than the main one. */
+export function OtherBalances({ view: { balances } }: Pick<BalancesProps, "view">) {
+  const { network } = useSession();
+  const { areHidden } = useHiddenAmounts();
+  const [, ...others] = listHeldTokens(network, balances);
+  if (others.length === 0) return null;
+  return (
+    <div class="balances-others">
+      <List label={messages.otherTokens}>
+        {others.map((id) => {
+          const token = tokenOf(network, id);
+          const { total = 0n, spendable = 0n, unverified = 0n } = balances.get(id) ?? {};
+          return (
+            <Row
+              key={id}
+              leading={<RowIcon name="token" />}
+              title={token.symbol}
+              detail={
+                unverified > 0n && !areHidden ? messages.unchecked(amount(unverified, token)) : undefined
+              }
+              trailing={<MaskableMoney value={total} token={token} />}
+              trailingDetail={
+                spendable < total && !areHidden ? messages.available(amount(spendable, token)) : undefined
+              }
+            />
+          );
+        })}
+      </List>
+    </div>
+  );
+}
+
+/** Returns the ids of the tokens to show. The main one is the network's first token, unless the user holds only others. */
+export function listHeldTokens(
+  { tokens }: Session["network"],
+  balances: AccountView["balances"],
+): readonly [main: bigint, ...others: bigint[]] {
+  const held = [...balances].filter(([, { total, unverified }]) => total + unverified > 0n).map(([id]) => id);
+  const first = tokens[0]?.id ?? 0n;
+  const main = held.includes(first) ? first : (held[0] ?? first);
+  return [main, ...held.filter((id) => id !== main)];
 }
 
 /** Renders the button next to the account name that hides or reveals all amounts. */

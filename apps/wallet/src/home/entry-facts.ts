@@ -10,3 +10,20 @@ export function timeOf({ time }: Pick<HistoryEntry, "time">): number | undefined
 export function addressHashOf({ counterparty }: Pick<HistoryEntry, "counterparty">): string | undefined {
   return counterparty && bytesToHex(counterparty.addressHash);
 }
+
+/** Returns one entry for each token that an entry moved: both sides of a swap, or else the entry itself. */
+export function splitByToken(entry: HistoryEntry): readonly HistoryEntry[] {
+  if (entry.proceeds === undefined) return [entry];
+  const { tokenId, value } = entry.proceeds;
+  return [
+    entry,
+    {
+      ...entry,
+      kind: "received",
+      tokenId,
+      amount: value,
+      change: value,
+      positions: entry.positions.slice(1),
+    },
+  ];
+}

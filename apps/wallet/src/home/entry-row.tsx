@@ -1,6 +1,7 @@
 import { type IconName, Initial, Row, RowIcon, Seal, time } from "@mobilecoin-ts/ui";
 import { type HistoryEntry, tokenOf, useSession } from "../session/index.ts";
 import { timeOf } from "./entry-facts.ts";
+import { labelEntry } from "./entry-title.ts";
 import { listedAmount } from "./listed-amount.ts";
 import { MaskableMoney } from "./maskable-money.tsx";
 import { messages } from "./messages.ts";
@@ -8,6 +9,8 @@ import { messages } from "./messages.ts";
 const ICONS: Readonly<Record<HistoryEntry["category"], IconName>> = {
   received: "receive",
   sent: "pay",
+  selfTransfer: "token",
+  incomplete: "info",
   merged: "token",
   giftCreated: "gift",
   giftClaimed: "gift",
@@ -29,11 +32,12 @@ export interface EntryRowProps {
 /** Renders one history row with counterparty or label, note and amount, linked to the entry's page. */
 export function EntryRow({ entry, current, hideCounterparty = false }: EntryRowProps) {
   const { network } = useSession();
-  const { person, category } = entry;
+  const { person, category, proceeds } = entry;
   const isPayment = category === "received" || category === "sent";
-  const name = isPayment && !hideCounterparty ? entry.name : undefined;
+  const name = isPayment && !hideCounterparty && !entry.isTransfer ? entry.name : undefined;
   const timestamp = timeOf(entry);
   const isClaim = category === "giftClaimed";
+  const remark = isClaim ? messages.alreadyDeducted : undefined;
   return (
     <Row
       to={`/history/${encodeURIComponent(entry.id)}`}
@@ -47,16 +51,19 @@ export function EntryRow({ entry, current, hideCounterparty = false }: EntryRowP
             {name} <Seal small label={messages.verifiedSender} />
           </>
         ) : (
-          (name ?? messages.categories[category])
+          (name ?? labelEntry(entry))
         )
       }
       detail={entry.note ?? (timestamp === undefined ? undefined : time(timestamp))}
       trailing={
-        <span class={isClaim ? "quiet" : undefined}>
+        <span class={isClaim ? "quiet" : "entry-amounts"}>
+          {proceeds && (
+            <MaskableMoney value={proceeds.value} sign="always" token={tokenOf(network, proceeds.tokenId)} />
+          )}
           <MaskableMoney {...listedAmount(entry)} token={tokenOf(network, entry.tokenId)} />
         </span>
       }
-      trailingDetail={isClaim ? messages.alreadyDeducted : undefined}
+      trailingDetail={entry.isPending ? messages.pending : remark}
     />
   );
 }

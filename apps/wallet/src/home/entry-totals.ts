@@ -1,6 +1,7 @@
 import type { HistoryEntry } from "../session/session.ts";
+import { splitByToken } from "./entry-facts.ts";
 
-/** The totals in one token. Over the full history, `received - sent - fees` is the displayed balance. */
+/** The totals in one token. Over a full history without incomplete entries, `received - sent - fees` is the displayed balance. */
 export interface EntryTotals {
   readonly tokenId: bigint;
   readonly received: bigint;
@@ -11,8 +12,10 @@ export interface EntryTotals {
 /** Returns the totals for each token, sorted by token id. */
 export function totalsOf(entries: readonly HistoryEntry[]): readonly EntryTotals[] {
   const totals = new Map<bigint, { received: bigint; sent: bigint; fees: bigint }>();
-  for (const entry of entries) {
+  for (const entry of entries.flatMap(splitByToken)) {
     const { tokenId, change } = entry;
+    // This is probably the change of a payment whose inputs the wallet has not found, so it is not income.
+    if (entry.category === "incomplete" && change > 0n) continue;
     const sums = totals.get(tokenId) ?? { received: 0n, sent: 0n, fees: 0n };
     totals.set(tokenId, sums);
     if (change > 0n) sums.received += change;

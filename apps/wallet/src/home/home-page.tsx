@@ -6,13 +6,13 @@ import { type AccountView, useAccount } from "../session/index.ts";
 import { ScanOffer } from "../settings/accounts/scan-offer.tsx";
 import { InstallHint } from "../settings/install/install-hint.tsx";
 import { AccountSwitch } from "./accounts.tsx";
-import { Balances, HideButton } from "./balances.tsx";
+import { Balances, HideButton, OtherBalances } from "./balances.tsx";
 import { EntryDays } from "./entry-days.tsx";
 import { Faucet } from "./faucet.tsx";
 import { entryPage } from "./history/entry-pages.ts";
 import { useLocalServices } from "./local-services.ts";
 import { messages } from "./messages.ts";
-import { BackupReminder, OtherDeviceNotice } from "./notices.tsx";
+import { BackupReminder, NoticeStack, OtherAccountNotices, OtherDeviceNotice } from "./notices.tsx";
 import { ScanProgress } from "./scan-progress.tsx";
 import { SyncStatusLine } from "./sync-status-line.tsx";
 import "./home-page.css";
@@ -40,17 +40,26 @@ export function Home({ faucet }: { readonly faucet?: string | undefined }) {
         </div>
         <HomeBalance view={view} onRefresh={refresh} />
         <MainActions view={view} />
+        <OtherBalances view={view} />
       </header>
-      <UnverifiedFunds />
-      <OtherDeviceNotice view={view} />
+      <NoticeStack key={account.id}>
+        <OtherDeviceNotice view={view} />
+        <OtherAccountNotices />
+        {view.hasUnsavedRecords && (
+          <Notice tone="failed" title={messages.saveFailed}>
+            {messages.saveFailedAdvice}
+          </Notice>
+        )}
+        <UnverifiedFunds />
+        <DueGifts />
+        {view.blockIndex !== undefined && <ScanOffer />}
+        {hasHistory && <BackupReminder />}
+      </NoticeStack>
       <Outbox view={view} />
-      <DueGifts />
       {view.blockIndex === undefined && view.syncStatus.state === "loading" && <Waiting shape="rows" />}
       <Later>
         {view.blockIndex !== undefined && (
           <>
-            <ScanOffer />
-            {hasHistory && <BackupReminder />}
             <Activity view={view} faucet={faucet} />
             {!hasHistory && <BackupReminder />}
           </>
@@ -116,7 +125,8 @@ interface ActivityProps {
   readonly faucet: string | undefined;
 }
 
-function Activity({ view: { history }, faucet }: ActivityProps) {
+function Activity({ view: { history, historyState }, faucet }: ActivityProps) {
+  if (historyState === "failed") return <Empty>{messages.historyFailed}</Empty>;
   if (history.length === 0) {
     return (
       <Section title={messages.activity}>

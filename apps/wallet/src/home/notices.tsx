@@ -1,5 +1,7 @@
-import { Button, Link, LinkButton, Notice, Sheet, When } from "@mobilecoin-ts/ui";
+import { Button, Link, LinkButton, Notice, Sheet, toast, When } from "@mobilecoin-ts/ui";
 import { useSignal } from "@preact/signals";
+import type { ComponentChildren } from "preact";
+import { readDeviceStatus } from "../session/device-status.ts";
 import { type AccountView, type HistoryEntry, tokenOf, useAccount, useSession } from "../session/index.ts";
 import { timeOf } from "./entry-facts.ts";
 import { listedAmount } from "./listed-amount.ts";
@@ -9,6 +11,46 @@ import "./notices.css";
 
 /** The maximum number of transactions listed in the notice about other devices. */
 const MAX_LISTED = 3;
+
+/** Shows only the first of its notices until the user asks for the rest. Each notice must be a single element. */
+export function NoticeStack({ children }: { readonly children: ComponentChildren }) {
+  const isExpanded = useSignal(false);
+  return (
+    <div class="notice-stack">
+      <div class={isExpanded.value ? "notice-stack-items" : "notice-stack-items notice-stack-collapsed"}>
+        {children}
+      </div>
+      <Button
+        kind="quiet"
+        onClick={() => {
+          isExpanded.value = !isExpanded.value;
+        }}
+      >
+        {isExpanded.value ? messages.fewerNotices : messages.moreNotices}
+      </Button>
+    </div>
+  );
+}
+
+/** Warns about each unselected account from which another device has spent. */
+export function OtherAccountNotices() {
+  const session = useSession();
+  const alerts = readDeviceStatus(session).alerts.filter(({ id }) => id !== session.account.value.id);
+  const review = (id: string) => session.chooseAccount(id).catch(() => toast(messages.switchFailed));
+  return (
+    <>
+      {alerts.map(({ id, name }) => (
+        <div key={id} class="other-account-alert">
+          <Notice
+            tone="warning"
+            title={messages.otherAccountTitle(name)}
+            action={<Button onClick={() => void review(id)}>{messages.reviewActivity}</Button>}
+          />
+        </div>
+      ))}
+    </>
+  );
+}
 
 /** Shows a reminder until the user has verified their written copy of the recovery phrase. */
 export function BackupReminder() {
@@ -31,13 +73,15 @@ export function OtherDeviceNotice({ view: { madeElsewhere } }: { readonly view: 
   const count = madeElsewhere.length;
   if (count === 0) return null;
   return (
-    <>
+    <div>
       <Notice
         tone="warning"
         title={messages.otherDeviceTitle}
         action={
           <div class="button-row">
-            <Button onClick={() => void acceptElsewhere()}>{messages.recognized}</Button>
+            <Button onClick={() => void acceptElsewhere().catch(() => toast(messages.saveFailed))}>
+              {messages.recognized}
+            </Button>
             <Button
               onClick={() => {
                 isHelpOpen.value = true;
@@ -66,7 +110,7 @@ export function OtherDeviceNotice({ view: { madeElsewhere } }: { readonly view: 
           isHelpOpen.value = false;
         }}
       />
-    </>
+    </div>
   );
 }
 

@@ -25,9 +25,20 @@ function story(session: SampleSessionOptions, children: ComponentChildren = <Hom
 }
 
 const swapHistory = [
-  sampleEntry(0, { id: "swap.1", kind: "received", category: "swapped", amount: 2_500_000n, tokenId: 1n }),
-  sampleEntry(0, { id: "swap.0", kind: "sent", category: "swapped", amount: 10n * MOB }),
+  sampleEntry(0, {
+    id: "swap",
+    kind: "sent",
+    category: "swapped",
+    amount: 10n * MOB,
+    proceeds: { value: 2_500_000n, tokenId: 1n },
+  }),
+  sampleEntry(0, { id: "transfer", kind: "sent", amount: 40n * MOB, isTransfer: true, name: "Savings" }),
 ];
+
+const drained = {
+  balances: new Map([[0n, sampleBalance(MOB)]]),
+  madeElsewhere: [sampleEntry(0, { kind: "sent", amount: 499n * MOB })],
+};
 
 const created = SAMPLE_NOW.getTime();
 const notBackedUp = { id: "a1", name: "Everyday", createdAt: created, wordCount: 24 };
@@ -65,10 +76,14 @@ export const stories = {
   "home/other-device": story({
     view: {
       madeElsewhere: [
-        sampleEntry(0, { kind: "sent", amount: 250n * MOB, purpose: undefined }),
-        sampleEntry(1, { kind: "sent", amount: 3n * MOB, purpose: undefined }),
+        sampleEntry(0, { kind: "sent", amount: 250n * MOB }),
+        sampleEntry(1, { kind: "sent", amount: 3n * MOB }),
       ],
     },
+  }),
+  "home/other-account": story({
+    accounts: [notBackedUp, { ...notBackedUp, id: "a2", name: "Savings" }],
+    otherView: drained,
   }),
   "home/view-only": story({
     rate: { value: 0.0841, currency: "EUR", at: new Date() },
@@ -99,5 +114,5 @@ export const stories = {
   }),
   "home/cached": story({ view: { syncStatus: { state: "loading" }, asOf: undefined } }),
   "home/secure-account": story({}, <SecureAccountSheet open onClose={() => {}} />),
-  "home/accounts": story({}, <AccountSheet open onClose={() => {}} />),
+  "home/accounts": story({ otherView: drained }, <AccountSheet open onClose={() => {}} />),
 };

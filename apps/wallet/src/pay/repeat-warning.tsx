@@ -1,6 +1,6 @@
 import { amount, date, Notice } from "@mobilecoin-ts/ui";
 import { InProgressNotice } from "../payments/in-progress-notice.tsx";
-import { tokenOf, useAccount, useSession } from "../session/index.ts";
+import { tokenOf, useSession, useWholeHistory } from "../session/index.ts";
 import { earlierPaymentOf } from "./earlier-payment.ts";
 import { messages } from "./messages.ts";
 import type { Payee } from "./payee.ts";
@@ -8,7 +8,7 @@ import type { Payee } from "./payee.ts";
 /** Warns if a payment request has already been paid, or if a payment to the same recipient is in progress. */
 export function RepeatWarning({ payee }: { readonly payee: Payee }) {
   const { network } = useSession();
-  const { history } = useAccount().view.value;
+  const { history } = useWholeHistory(payee.asked?.id !== undefined);
   const earlier = earlierPaymentOf(payee, history);
   return (
     <>

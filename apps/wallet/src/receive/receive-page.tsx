@@ -1,5 +1,5 @@
 import { Empty, go, LinkButton, Page, route, toast, Waiting } from "@mobilecoin-ts/ui";
-import { useAccount } from "../session/index.ts";
+import { useAccount, useWholeHistory } from "../session/index.ts";
 import { AddressPage } from "./address-page.tsx";
 import { messages } from "./messages.ts";
 import { NewRequestPage } from "./new-request-page.tsx";
@@ -11,9 +11,13 @@ import { useRequests } from "./use-requests.ts";
 export function ReceivePage() {
   const requests = useRequests();
   const [, part] = route.value.parts;
-  if (part === undefined) return <AddressPage requests={requests?.all.value ?? []} />;
+  const saved = requests?.all.value ?? [];
+  // A request's state depends on all of its payments.
+  const isKnown = useWholeHistory(saved.length > 0).historyState === "complete";
+  if (part === undefined) return <AddressPage requests={isKnown ? saved : []} />;
   if (requests === undefined) return <Waiting />;
-  return part === "new" ? <NewRequest requests={requests} /> : <SavedRequest requests={requests} id={part} />;
+  if (part === "new") return <NewRequest requests={requests} />;
+  return <SavedRequest requests={requests} id={part} />;
 }
 
 function NewRequest({ requests }: { readonly requests: Requests }) {

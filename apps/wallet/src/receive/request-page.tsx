@@ -1,6 +1,7 @@
 import { amount, Button, CopyButton, Money, Notice, Page, Section, ShareButton } from "@mobilecoin-ts/ui";
 import { EntryDays } from "../home/entry-days.tsx";
 import { entryPage } from "../home/history/entry-pages.ts";
+import { OlderHistory } from "../home/history/older-history.tsx";
 import { tokenOf, useAccount, useSession } from "../session/index.ts";
 import { CodeCard } from "./code-card.tsx";
 import { ForOtherWallets } from "./for-other-wallets.tsx";
@@ -18,7 +19,7 @@ export interface RequestPageProps {
 /** Shows a shareable payment request and whether it has been paid. */
 export function RequestPage({ request, onDelete }: RequestPageProps) {
   const { network } = useSession();
-  const { history } = useAccount().view.value;
+  const { history, historyState } = useAccount().view.value;
   const { tokenId, note, code } = request;
   const token = tokenOf(network, tokenId);
   const status = requestStateOf(request, history);
@@ -31,7 +32,9 @@ export function RequestPage({ request, onDelete }: RequestPageProps) {
       ) : (
         <Money value={request.amount} token={token} size="balance" />
       )}
-      {state !== "open" && <ReceivedNotice request={request} status={status} />}
+      {historyState === "complete" && state !== "open" && (
+        <ReceivedNotice request={request} status={status} />
+      )}
       {payments.some((payment) => payment.tokenId !== tokenId) && (
         <Notice tone="warning" title={messages.wrongToken}>
           {messages.wrongTokenExplanation(token.symbol)}
@@ -46,11 +49,14 @@ export function RequestPage({ request, onDelete }: RequestPageProps) {
             </CopyButton>
             <ShareButton title={note} url={webLink(code)} />
           </div>
-          {state === "open" && <Notice title={messages.states.open}>{messages.openExplanation}</Notice>}
+          {historyState === "complete" && state === "open" && (
+            <Notice title={messages.states.open}>{messages.openExplanation}</Notice>
+          )}
           <SyncNotice />
           <ForOtherWallets code={code} label={messages.requestCode} />
         </>
       )}
+      <OlderHistory />
       {payments.length > 0 && (
         <Section title={messages.payments}>
           <div>

@@ -70,7 +70,10 @@ export function requestStateOf(
   history: readonly HistoryEntry[],
 ): RequestState {
   const payments = history.filter(
-    (entry) => entry.kind === "received" && entry.paymentRequestId === id && entry.amount > 0n,
+    (entry) =>
+      (entry.kind === "received" || entry.category === "selfTransfer") &&
+      entry.paymentRequestId === id &&
+      entry.amount > 0n,
   );
   const received = payments.reduce(
     (sum, entry) => (entry.tokenId === tokenId ? sum + entry.amount : sum),

@@ -6,23 +6,21 @@ import { type VaultData, VaultRecord } from "./vault-record.ts";
 /** A swap offer that the user created. The journal has no entry for it, because the taker sends the transaction. */
 export interface OwnOffer {
   readonly terms: SwapTerms;
-  /** The encoded offer while it is open, or undefined once it has been taken. */
+  /** The encoded offer. Release 0.3 kept taken offers without it. */
   readonly bytes: Uint8Array | undefined;
-  /** The first block in which the offer may have been taken. */
-  readonly fromBlock: bigint;
-  /** The first block in which it cannot have been taken, or undefined if it never expires. */
-  readonly untilBlock: bigint | undefined;
 }
 
 /** The facts about an account that neither the ledger nor the SDK's journal holds. */
 export interface AccountRecord {
   /** The first block in which a payment from another device is reported. Undefined until the first sync. */
   readonly alertsFrom: bigint | undefined;
-  /**
-   * The later payments that need no warning: this browser's own, in case the journal is lost, and those that the user
-   * has recognized. They are listed individually, because checking funds or a recovery scan can reveal a payment
-   * between them.
-   */
+  /** The number of blocks that need no warning, as long as the wallet's coverage stays the same. See `DeviceAlerts`. */
+  readonly checked: { readonly blockCount: bigint; readonly coverage: string } | undefined;
+  /** The position and id of a payment in the journal, and the ids up to it that unlocking still has to read. */
+  readonly journal:
+    | { readonly cursor: bigint; readonly id: string; readonly ids: readonly string[] }
+    | undefined;
+  /** The payments that release 0.3 recognized, until `DeviceAlerts` has moved them to its own record. */
   readonly recognized: readonly string[];
   /** The origin of the vault that last opened the account. A restored backup has a different origin. */
   readonly vault: readonly string[];
@@ -50,12 +48,23 @@ const termsShape = struct<SwapTerms>({
 const offerShape = struct<OwnOffer>({
   terms: ["terms", termsShape],
   bytes: ["bytes", optional(mapped(text, hexToBytes, bytesToHex))],
-  fromBlock: ["from_block", u64],
-  untilBlock: ["until_block", optional(u64)],
+});
+
+const checkedShape = struct<NonNullable<AccountRecord["checked"]>>({
+  blockCount: ["block_count", u64],
+  coverage: ["coverage", text],
+});
+
+const journalShape = struct<NonNullable<AccountRecord["journal"]>>({
+  cursor: ["cursor", u64],
+  id: ["id", text],
+  ids: ["ids", list(text)],
 });
 
 export const accountRecordShape: Shape<AccountRecord> = struct<AccountRecord>({
   alertsFrom: ["alerts_from", optional(u64)],
+  checked: ["checked", optional(checkedShape)],
+  journal: ["journal", optional(journalShape)],
   recognized: ["recognized", withDefault(list(text), () => [])],
   vault: ["vault", withDefault(list(text), () => [])],
   dismissed: ["dismissed", list(text)],
@@ -65,6 +74,8 @@ export const accountRecordShape: Shape<AccountRecord> = struct<AccountRecord>({
 
 export const NEW_ACCOUNT_RECORD: AccountRecord = {
   alertsFrom: undefined,
+  checked: undefined,
+  journal: undefined,
   recognized: [],
   vault: [],
   dismissed: [],

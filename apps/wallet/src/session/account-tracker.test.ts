@@ -62,7 +62,7 @@ test("a deposit to the gift subaddress is not income, and taking it back raises 
   const before = await summary(tab);
   ledger.fund(AccountKey.fromMnemonic(browser.words).subaddress(GIFT_CODE_SUBADDRESS), [7n * MOB]);
   expect(await summary(tab)).toEqual(before);
-  const deposit = (await tab.wallet.snapshot.outputs).at(-1);
+  const deposit = (await tab.wallet.snapshot.unspent).at(-1);
   ledger.append([], deposit === undefined ? [] : [deposit.keyImage]);
   const { total, entries } = await summary(tab);
   expect([total, entries[0], tab.alerts.size]).toEqual([before.total, ["giftClaimed", 0n], 0]);
@@ -76,7 +76,7 @@ test("a canceled gift returns to the balance", async () => {
   expect([total, entries[0], tab.alerts.size]).toEqual([20n * MOB - 2n * FEE, ["giftCanceled", 5n * MOB], 0]);
 });
 
-test("both sides of a swap see it as a swap", async () => {
+test("both sides of a swap see it as one entry", async () => {
   const maker = await openTab();
   const offer = await maker.wallet.swaps.offer(5n * MOB, { value: 70_000n, tokenId: 1n });
   await maker.offers.list();
@@ -84,18 +84,15 @@ test("both sides of a swap see it as a swap", async () => {
   ledger.fund(AccountKey.fromMnemonic(browser.words).defaultSubaddress, [100_000n], 1n);
   const taker = await openTab();
   await (await taker.wallet.swaps.accept(offer.bytes)).confirmed();
-  expect((await summary(maker)).entries.slice(0, 2)).toEqual(
-    expect.arrayContaining([
-      ["swapped", -5n * MOB],
-      ["swapped", 70_000n],
-    ]),
-  );
-  expect((await summary(taker)).entries.slice(0, 2)).toEqual(
-    expect.arrayContaining([
-      ["swapped", 5n * MOB - FEE],
-      ["swapped", -70_000n],
-    ]),
-  );
+  await Promise.all([maker.refresh(), taker.refresh()]);
+  expect(maker.view.value.history).toMatchObject([
+    { category: "swapped", change: -5n * MOB, proceeds: { value: 70_000n, tokenId: 1n } },
+    { category: "received" },
+  ]);
+  expect(taker.view.value.history).toMatchObject([
+    { category: "swapped", change: -70_000n, proceeds: { value: 5n * MOB - FEE, tokenId: 0n } },
+    { category: "received" },
+  ]);
   expect([maker.alerts.size, taker.alerts.size]).toEqual([0, 0]);
 });
 
@@ -134,6 +131,17 @@ describe("an offer of 5 MOB", () => {
     const tab = await openTab();
     const { bytes } = await offer(tab.wallet);
     await tab.session.lock();
+    await take(bytes);
+    const reopened = await openTab();
+    expect([(await summary(reopened)).entries[0]?.[0], reopened.alerts.size]).toEqual(["swapped", 0]);
+  });
+
+  test("raises no alert if it is taken while the SDK's store is lost", async () => {
+    const tab = await openTab();
+    const { bytes } = await offer(tab.wallet);
+    await tab.offers.list();
+    await tab.session.lock();
+    browser.loseWalletStore();
     await take(bytes);
     const reopened = await openTab();
     expect([(await summary(reopened)).entries[0]?.[0], reopened.alerts.size]).toEqual(["swapped", 0]);
@@ -259,7 +267,7 @@ test("notes belong to one account, even if another has an entry in the same bloc
   await session.account.value.refresh();
   expect([sent?.note, session.account.value.view.value.history]).toMatchObject([
     "Private",
-    [{ id: sent?.id, note: undefined }],
+    [{ positions: sent?.positions, note: undefined }],
   ]);
 });
 

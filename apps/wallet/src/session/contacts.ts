@@ -30,7 +30,7 @@ export class DuplicateContactError extends Error {
 
 export interface OpenContacts extends Contacts {
   /** Returns addresses by contact id, which the wallet uses to authenticate sender memos. */
-  readonly addresses: () => Promise<ReadonlyMap<string, PublicAddress>>;
+  readonly addresses: (reader: CodeReader) => Promise<ReadonlyMap<string, PublicAddress>>;
   /** Reloads changes made by other tabs. */
   readonly refresh: () => Promise<void>;
 }
@@ -64,10 +64,10 @@ export async function openContacts(vault: VaultData, reader: () => CodeReader): 
         current.map((contact) => (contact.id === id ? { ...contact, ...change } : contact)),
       ),
     remove: (id) => record.change((current) => current.filter((contact) => contact.id !== id)),
-    addresses: async () => {
+    addresses: async (codeReader) => {
       const addresses = new Map<string, PublicAddress>();
       for (const { id, code } of all.value) {
-        const address = addressCache.get(id) ?? (await readAddress(reader(), code)).address;
+        const address = addressCache.get(id) ?? (await readAddress(codeReader, code)).address;
         addressCache.set(id, address);
         addresses.set(id, address);
       }

@@ -52,19 +52,26 @@ export interface OpenDisclosures extends Disclosures {
 export async function openDisclosures(vault: Vault, now: () => number = Date.now): Promise<OpenDisclosures> {
   const record = await VaultRecord.open(vault, "disclosures", disclosuresShape, []);
   let unsaved: readonly Disclosure[] = [];
+  let isScheduled = false;
   const store = async (): Promise<void> => {
+    isScheduled = false;
     if (unsaved.length === 0) return;
     const added = unsaved;
     unsaved = [];
-    await record.change((current) => added.reduceRight(withDisclosure, current));
+    try {
+      await record.change((current) => added.reduceRight(withDisclosure, current));
+    } catch (error) {
+      unsaved = [...unsaved, ...added];
+      throw error;
+    }
   };
   return {
     all: record.value,
     note: (action, who) => {
-      const isFirst = unsaved.length === 0;
       unsaved = withDisclosure(unsaved, { at: new Date(now()), action, who, times: 1 });
-      // Batch entries that arrive close together into one write.
-      if (isFirst) setTimeout(() => void store().catch(() => {}), 1000);
+      // Batch entries that arrive close together into one write. If it fails, the next write includes them.
+      if (!isScheduled) setTimeout(() => void store().catch(() => {}), 1000);
+      isScheduled = true;
     },
     clear: () => {
       unsaved = [];

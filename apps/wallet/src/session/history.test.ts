@@ -1,128 +1,127 @@
-import type { ActivityEntry } from "@mobilecoin-ts/sdk";
-import { expect, test } from "vitest";
-import type { JournalPayment } from "./attribution.ts";
-import { type HistorySources, historyOf } from "./history.ts";
-import type { Contact } from "./session.ts";
+import { AccountKey, generateMnemonic } from "@mobilecoin-ts/account";
+import { mainnet, openWallet } from "@mobilecoin-ts/sdk";
+import type { MemoryLedger } from "@mobilecoin-ts/sdk/test-ledger";
+import { beforeEach, expect, test, vi } from "vitest";
+import { readDeviceStatus } from "./device-status.ts";
+import { ledgerWithDecoys } from "./testing/decoys.ts";
+import { TestBrowser } from "./testing/test-browser.ts";
 
-const alice: Contact = {
-  id: "a",
-  name: "Alice",
-  code: "",
-  addressHash: "11".repeat(16),
-  isVerified: false,
-  note: "",
-};
-const aliceHash = new Uint8Array(16).fill(0x11);
+const MOB = 10n ** 12n;
+const stranger = AccountKey.random().defaultSubaddress;
 
-const received = (blockIndex: bigint, contact?: string): ActivityEntry => ({
-  ...{ kind: "received", blockIndex, time: undefined, tokenId: 0n, amount: 5n },
-  counterparty: { addressHash: aliceHash, contact },
-});
-const sent = (blockIndex: bigint): ActivityEntry => ({
-  ...{ kind: "sent", blockIndex, time: undefined, tokenId: 0n, amount: 5n, fee: 1n, recipients: 1 },
-  counterparty: { addressHash: aliceHash, contact: undefined },
-});
-const paid = (id: string, blockIndex: bigint, amount = 5n): JournalPayment => ({
-  ...{ id, purpose: "pay", tokenId: 0n, amount, fee: 1n, detail: "" },
-  status: { state: "paid", blockIndex },
+let ledger: MemoryLedger;
+let browser: TestBrowser;
+
+beforeEach(() => {
+  ledger = ledgerWithDecoys();
+  // Consensus sorts a block's outputs by public key.
+  const append = ledger.append.bind(ledger);
+  ledger.append = (outputs, ...rest) =>
+    append(
+      outputs.toSorted((a, b) => Buffer.compare(a.publicKey, b.publicKey)),
+      ...rest,
+    );
+  browser = new TestBrowser(ledger);
+  ledger.fund(AccountKey.fromMnemonic(browser.words).defaultSubaddress, [20n * MOB, 30n * MOB, 40n * MOB]);
 });
 
-const history = (activity: readonly ActivityEntry[], sources: Partial<HistorySources> = {}) =>
-  historyOf({
-    activity,
-    contacts: [alice],
-    notes: new Map(),
-    noteKeyOf: (id) => `account ${id}`,
-    payments: [],
-    offers: [],
-    alertsFrom: 0n,
-    recognized: [],
-    reported: new Set(),
-    ...sources,
-  });
+async function openTab() {
+  const { session } = await browser.openTab();
+  await session.account.value.refresh();
+  return { ...session.account.value, session };
+}
 
-test("lists entries newest first, with ids that depend only on the ledger", () => {
-  const { entries } = history([received(3n), sent(3n), sent(7n)]);
-  expect(entries.map(({ id }) => id)).toEqual(["7.0.0", "3.0.1", "3.0.0"]);
+async function spendElsewhere(amount: bigint, account = browser.words): Promise<bigint> {
+  await using wallet = await openWallet({ account, network: ledger });
+  return await (await wallet.pay({ to: stranger, amount })).confirmed();
+}
+
+test("reads back to the oldest warning, and the rest of the history only on demand", async () => {
+  const first = await openTab();
+  await first.session.lock();
+  await spendElsewhere(MOB);
+  for (let i = 0; i < 4; i++) ledger.fund(first.wallet.address, [1n, 2n, 3n, 4n, 5n]);
+  await (await openTab()).session.lock();
+  const warned = await openTab();
+  expect(warned.view.value.madeElsewhere).toMatchObject([{ amount: MOB }]);
+  await warned.acceptElsewhere();
+  await warned.refresh();
+  await warned.session.lock();
+
+  const { view, loadHistory, refresh, wallet } = await openTab();
+  expect(view.value).toMatchObject({ historyState: "partial", history: { length: 10 }, madeElsewhere: [] });
+  await loadHistory();
+  ledger.fund(wallet.address, [6n]);
+  await refresh();
+  expect(view.value.historyState).toBe("complete");
+  expect(view.value.history.map(({ id }) => id)).toEqual(
+    (await wallet.history()).entries.map(({ id }) => id),
+  );
 });
 
-test("names a sender only if the memo proves it, and a recipient always", () => {
-  const { entries } = history([received(1n), received(2n, "a"), sent(3n)]);
-  expect(entries.map(({ person }) => person?.name)).toEqual(["Alice", "Alice", undefined]);
+test("keeps the notes and recognized payments of releases 0.2 and 0.3", async () => {
+  const { id, wallet, session } = await openTab();
+  await (await wallet.pay({ to: wallet.address, amount: 5n * MOB })).confirmed();
+  await session.lock();
+  const block = await spendElsewhere(MOB);
+  await spendElsewhere(2n * MOB);
+  const name = `${id} ${mainnet.chainId}`;
+  await using released = await openWallet({ account: browser.words, network: ledger });
+  const blocks = Map.groupBy((await released.sync()).activity(), ({ blockIndex }) => blockIndex);
+  const notes = [...blocks].flatMap(([index, rows]) =>
+    rows.map(({ kind, amount }, i) => [
+      `${index === block ? "" : `${name} `}${index}.0.${i}`,
+      `${kind} ${amount}`,
+    ]),
+  );
+  const vault = await browser.openVault();
+  await vault.write("notes", JSON.stringify(Object.fromEntries(notes)));
+  const tracking = { alerts_from: 1, recognized: [`${block}.0 ${-MOB} 0`], dismissed: [], offers: [] };
+  await vault.write(`tracking ${name}`, JSON.stringify(tracking));
+
+  const { history, madeElsewhere } = (await openTab()).view.value;
+  expect([history.length, madeElsewhere.map(({ amount }) => amount)]).toEqual([6, [2n * MOB]]);
+  for (const { category, amount, note } of history)
+    expect(note).toBe(
+      category === "selfTransfer" ? `sent ${amount} · received ${amount}` : `${category} ${amount}`,
+    );
 });
 
-test("matches the payments in one block by amount, not by order", () => {
-  const { entries } = history([{ ...sent(3n), amount: 9n }, sent(3n)], {
-    payments: [paid("small", 3n), paid("large", 3n, 9n)],
-    notes: new Map([["large", "Rent"]]),
-  });
-  expect(entries).toMatchObject([
-    { paymentId: "small", note: undefined },
-    { paymentId: "large", note: "Rent" },
+test("names transfers between accounts, and warns about an unselected account", async () => {
+  const { session, wallet, view, refresh } = await openTab();
+  const words = generateMnemonic();
+  const { id } = await session.vault.addAccount({ name: "Savings", words });
+  await session.refreshAccounts();
+  expect(readDeviceStatus(session).unchecked).toEqual(["Savings"]);
+  const savings = await vi.waitUntil(() => session.openAccounts.value.get(id), 30_000);
+  await (await wallet.pay({ to: savings.code, amount: 5n * MOB })).confirmed();
+  await Promise.all([refresh(), savings.refresh()]);
+  expect([view.value.history[0], savings.view.value.history[0]]).toMatchObject([
+    { isTransfer: true, name: "Savings" },
+    { isTransfer: true, name: "Alice" },
   ]);
-});
-
-test("reports an external payment in the same block as an own payment, or while one is pending", () => {
-  const pending: JournalPayment = { ...paid("pending", 0n, 7n), status: { state: "underWay" } };
-  const { madeElsewhere } = history([sent(3n), sent(3n), { ...sent(4n), amount: 7n }], {
-    payments: [paid("own", 3n), pending],
+  await spendElsewhere(MOB, words);
+  await savings.refresh();
+  expect(readDeviceStatus(session)).toMatchObject({
+    alerts: [{ name: "Savings", entries: [{ amount: MOB }] }],
+    unchecked: [],
   });
-  expect(madeElsewhere.map(({ id }) => id)).toEqual(["3.0.1"]);
 });
 
-test("reports only the external payments from the first tracked block on", () => {
-  expect(history([sent(3n), sent(4n)], { alertsFrom: 4n }).madeElsewhere).toMatchObject([{ blockIndex: 4n }]);
-  expect(history([sent(3n)], { alertsFrom: undefined }).madeElsewhere).toEqual([]);
-});
-
-test("recognized payments stay recognized without the journal, and hide no payment that is found later", () => {
-  const known = [sent(3n), sent(5n)];
-  const { own, elsewhere } = history(known, { payments: [paid("own", 5n)] }).unrecognized;
-  const recognized = [...own, ...elsewhere];
-  expect(history(known, { recognized }).madeElsewhere).toEqual([]);
-  const found = [sent(2n), received(3n), sent(3n), sent(3n), { ...sent(5n), amount: 9n }, sent(5n)];
-  expect(history(found, { recognized }).madeElsewhere.map(({ id }) => id)).toEqual([
-    "5.0.0",
-    "3.0.2",
-    "2.0.0",
+test("reports an unreadable history and a failed write, and recovers from both", async () => {
+  const { session, wallet, view, refresh } = await openTab();
+  const reads = vi.spyOn(wallet, "history").mockRejectedValue(new Error("the store is unavailable"));
+  const writes = vi.spyOn(session.vault, "update").mockRejectedValue(new Error("the disk is full"));
+  ledger.fund(wallet.address, [MOB]);
+  await refresh();
+  expect([view.value.balances.get(0n)?.total, readDeviceStatus(session).unchecked]).toEqual([
+    91n * MOB,
+    ["Alice"],
   ]);
-});
-
-test("recognizes own payments without memos, which share one entry", () => {
-  const entry = { ...sent(3n), amount: 12n, fee: 0n };
-  const payments = [paid("a", 3n), paid("b", 3n)];
-  expect(history([entry], { payments }).madeElsewhere).toEqual([]);
-  expect(history([{ ...entry, amount: 13n }], { payments }).madeElsewhere).toHaveLength(1);
-});
-
-test.each([
-  ["in full", 100n, 20n, 3n, 0],
-  ["in part", 50n, 10n, 3n, 0],
-  ["with a token payment in return", 100n, 1n, 3n, 1],
-  ["for more than was offered", 900n, 20n, 3n, 1],
-  ["while it was known to be open", 100n, 20n, 1n, 1],
-  ["after it expired", 100n, 20n, 50n, 1],
-])("checks the price of an offer that is taken %s", (_, outflow, income, block, alerts) => {
-  const terms = {
-    gives: { value: 100n, tokenId: 0n },
-    wants: { value: 20n, tokenId: 1n },
-    tombstoneBlock: 50n,
-    partial: undefined,
-  };
-  const offers = [{ terms, bytes: undefined, fromBlock: 2n, untilBlock: 50n }];
-  const activity = [
-    { ...sent(block), amount: outflow, fee: 0n },
-    { ...received(block), tokenId: 1n, amount: income },
-  ];
-  expect(history(activity, { offers }).madeElsewhere).toHaveLength(alerts);
-});
-
-test("uses the user's name for an unverified sender, and prefers an entry's note to its payment's", () => {
-  const notes = new Map([
-    [`address ${alice.addressHash}`, "Perhaps Alice"],
-    ["rent", "Rent"],
-    ["4.0.0", "Changed later"],
-  ]);
-  const { entries } = history([received(3n), sent(4n)], { notes, payments: [paid("rent", 4n)] });
-  expect(entries).toMatchObject([{ note: "Changed later" }, { person: undefined, name: "Perhaps Alice" }]);
+  reads.mockRestore();
+  await refresh();
+  expect(view.value).toMatchObject({ historyState: "complete", hasUnsavedRecords: true });
+  writes.mockRestore();
+  await refresh();
+  expect(view.value.hasUnsavedRecords).toBe(false);
 });

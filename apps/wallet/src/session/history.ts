@@ -1,148 +1,122 @@
 import { bytesToHex } from "@mobilecoin-ts/crypto";
-import type { ActivityEntry, Balance } from "@mobilecoin-ts/sdk";
-import type { OwnOffer } from "./account-record.ts";
-import { attribute, type Cause, isOwnSpend, type JournalPayment } from "./attribution.ts";
+import type { HistoryKind, HistoryEntry as LedgerEntry } from "@mobilecoin-ts/sdk";
+import { listPositions } from "./entry-positions.ts";
 import { noteOfAddress } from "./notes.ts";
 import type { Contact, EntryCategory, HistoryEntry } from "./session.ts";
 
-export interface HistorySources {
-  /** The wallet's activity, oldest first. Contacts are identified by id. */
-  readonly activity: readonly ActivityEntry[];
+export interface HistoryLabels {
+  /** The name that identifies the account and its network in the vault's records. */
+  readonly name: string;
+  /** The SDK's entries identify both contacts and the user's accounts by id. */
   readonly contacts: readonly Contact[];
+  readonly accounts: readonly Pick<Contact, "id" | "name">[];
   readonly notes: ReadonlyMap<string, string>;
-  /** Returns the note key for an entry id. */
-  readonly noteKeyOf: (id: string) => string;
-  /** The journal's payments, read after `activity`, so that they include every payment that it shows. */
-  readonly payments: Iterable<JournalPayment>;
-  readonly offers: readonly OwnOffer[];
-  /** The first block in which to report payments from other devices, or undefined to report none. */
-  readonly alertsFrom: bigint | undefined;
-  /** The keys of the payments that need no warning. */
-  readonly recognized: readonly string[];
-  /** The keys of the payments that were reported earlier. A payment that has since become pending cannot explain them. */
-  readonly reported: ReadonlySet<string>;
 }
 
-export interface History {
-  /** The entries, newest first. */
-  readonly entries: readonly HistoryEntry[];
-  /** The payments sent by another device with the same recovery phrase, newest first. */
-  readonly madeElsewhere: readonly HistoryEntry[];
-  /** The keys that `recognized` lacks: those of this browser's confirmed payments, and those of `madeElsewhere`. */
-  readonly unrecognized: { readonly own: readonly string[]; readonly elsewhere: readonly string[] };
-}
+const CATEGORIES: Readonly<Record<HistoryKind, EntryCategory>> = {
+  received: "received",
+  sent: "sent",
+  burn: "sent",
+  selfTransfer: "selfTransfer",
+  merge: "merged",
+  swap: "swapped",
+  swapCancelled: "offerCanceled",
+  giftFunded: "giftCreated",
+  giftCancelled: "giftCanceled",
+  giftClaimed: "giftClaimed",
+  giftReceived: "giftReceived",
+};
 
-const GIFT_CATEGORIES = {
-  funded: "giftCreated",
-  claimed: "giftClaimed",
-  cancelled: "giftCanceled",
-  received: "giftReceived",
-} as const;
-
-/** Combines an account's ledger activity with its journal and the user's contacts and notes. */
-export function historyOf({
-  activity,
-  contacts,
-  notes,
-  noteKeyOf,
-  payments,
-  offers,
-  alertsFrom,
-  recognized,
-  reported,
-}: HistorySources): History {
-  const contactById = new Map(contacts.map((contact) => [contact.id, contact]));
-  const contactByHash = new Map(contacts.map((contact) => [contact.addressHash, contact]));
-  const causes = attribute(activity, payments, offers);
-  const counts = new Map<string, number>();
-  const entries: HistoryEntry[] = [];
-  const madeElsewhere: HistoryEntry[] = [];
-  const recognizedKeys = new Set(recognized);
-  const own: string[] = [];
-  const elsewhere: string[] = [];
-  for (const entry of activity) {
-    const { kind, blockIndex, tokenId, counterparty } = entry;
-    const position = `${blockIndex}.${tokenId}`;
-    const id = `${position}.${nextOrdinal(counts, position)}`;
-    // The sender of such a deposit may be able to take it back, so it is not part of the displayed balance.
-    if (kind === "received" && entry.gift?.event === "funded") continue;
-    const cause = causes.get(entry);
-    const payment = typeof cause === "string" ? undefined : cause;
+/** Adds the user's names and notes to the SDK's entries, which must cover whole blocks. Keeps their order. */
+export function describeHistory(
+  entries: readonly LedgerEntry[],
+  labels: HistoryLabels,
+): readonly HistoryEntry[] {
+  const contactByHash = new Map(labels.contacts.map((contact) => [contact.addressHash, contact]));
+  const describe = (entry: LedgerEntry, positions: readonly string[]): HistoryEntry => {
+    const { id, blockIndex, time, origin, paymentId, paymentRequestId, proceeds, payeeCount = 1 } = entry;
+    const { change, fee } = measureEffect(entry);
+    const isIncoming = entry.isIncomplete
+      ? change > 0n
+      : entry.kind === "received" || entry.kind === "giftReceived";
+    const counterparty = entry.counterparties.at(-1);
     const hash = counterparty && bytesToHex(counterparty.addressHash);
-    const person =
-      (counterparty?.contact === undefined ? undefined : contactById.get(counterparty.contact)) ??
-      // The recipient of the account's own payment needs no verification.
-      (kind === "sent" && hash !== undefined ? contactByHash.get(hash) : undefined);
-    const described: HistoryEntry = {
-      ...entry,
-      ...{ id, person, category: categoryOf(entry, cause), change: changeOf(entry) },
-      name: person?.name ?? (hash === undefined ? undefined : notes.get(noteOfAddress(hash))),
-      noteKey: noteKeyOf(id),
-      // Release 0.2 stored notes under the entry's id.
-      note: notes.get(noteKeyOf(id)) ?? notes.get(id) ?? (payment && notes.get(payment.id)),
-      purpose: payment?.purpose,
-      paymentId: payment?.id,
+    // The recipient of the account's own payment needs no verification.
+    const isProven = !isIncoming || counterparty?.contact !== undefined;
+    const person = isProven && hash !== undefined ? contactByHash.get(hash) : undefined;
+    const own = labels.accounts.find((account) => account.id === counterparty?.contact);
+    return {
+      id,
+      positions,
+      blockIndex,
+      time,
+      paymentId,
+      counterparty,
+      person,
+      change,
+      proceeds,
+      tokenId: entry.amount.tokenId,
+      amount: entry.amount.value,
+      category: categorize(entry),
+      isPending: origin === "unsettled",
+      isTransfer: own !== undefined && payeeCount === 1,
+      address: counterparty?.address,
+      name: own?.name ?? person?.name ?? (hash && labels.notes.get(noteOfAddress(hash))),
+      ...findNote(entry, positions, labels),
+      ...(paymentRequestId === undefined ? {} : { paymentRequestId }),
+      ...(isIncoming ? { kind: "received" } : { kind: "sent", fee, recipients: payeeCount }),
     };
-    entries.push(described);
-    if (!isOwnSpend(entry) || alertsFrom === undefined || blockIndex < alertsFrom) continue;
-    // Unlike the id, this key does not change if the wallet later finds a different entry in the same block.
-    const spend = `${position} ${described.change}`;
-    const key = `${spend} ${nextOrdinal(counts, spend)}`;
-    if (recognizedKeys.has(key)) continue;
-    if (cause === undefined || (cause === "pending" && reported.has(key))) {
-      elsewhere.push(key);
-      madeElsewhere.push(described);
-    } else if (cause !== "pending") own.push(key);
-  }
-  return {
-    entries: entries.reverse(),
-    madeElsewhere: madeElsewhere.reverse(),
-    unrecognized: { own, elsewhere },
   };
+  return [...Map.groupBy(entries, ({ blockIndex }) => blockIndex).values()].flatMap((block) => {
+    const positions = listPositions(block);
+    // The sender of such a deposit may be able to take it back, so it is not part of the displayed balance.
+    return block.flatMap((entry, i) =>
+      entry.kind === "giftFunded" && entry.origin === "thirdParty" ? [] : describe(entry, positions[i] ?? []),
+    );
+  });
 }
 
-/** Returns the number of earlier occurrences of `key`, and records this one in `counts`. */
-function nextOrdinal(counts: Map<string, number>, key: string): number {
-  const before = counts.get(key) ?? 0;
-  counts.set(key, before + 1);
-  return before;
+/** Splits an entry's effect on the displayed balance of its token into the fee and the rest. */
+export function measureEffect(entry: LedgerEntry): { readonly change: bigint; readonly fee: bigint } {
+  const { kind, amount, balanceChanges, isIncomplete } = entry;
+  const net = balanceChanges.find(({ tokenId }) => tokenId === amount.tokenId)?.value ?? 0n;
+  // The fee of a swap or a claim is already deducted from the amount received.
+  if (isIncomplete || kind === "swap" || kind === "giftReceived") return { change: net, fee: 0n };
+  const fee = entry.fee?.value ?? 0n;
+  // A gift leaves the SDK's balance when it is claimed, but the displayed balance when it is created.
+  const gifts: Partial<Record<HistoryKind, bigint>> = {
+    giftFunded: -amount.value,
+    giftClaimed: amount.value,
+    giftCancelled: amount.value + fee,
+  };
+  return { change: net + fee + (gifts[kind] ?? 0n), fee };
 }
 
-/** Returns the balances to display. They exclude unclaimed gifts, which the user has already given away. */
-export function withoutGifts(
-  balances: ReadonlyMap<bigint, Balance>,
-  activity: readonly ActivityEntry[],
-): ReadonlyMap<bigint, Balance> {
-  const displayed = new Map(balances);
-  for (const entry of activity) {
-    const balance = displayed.get(entry.tokenId);
-    if (balance === undefined || entry.gift === undefined) continue;
-    const total = balance.total + giftAdjustment(entry);
-    displayed.set(entry.tokenId, { ...balance, total });
-  }
-  // A view-only account does not count a gift until it knows the key image, so there may be nothing to subtract.
-  for (const [tokenId, balance] of displayed) {
-    if (balance.total < balance.spendable) displayed.set(tokenId, { ...balance, total: balance.spendable });
-  }
-  return displayed;
+function categorize({ kind, isIncomplete, payeeCount }: LedgerEntry): EntryCategory {
+  if (isIncomplete) return "incomplete";
+  return kind === "selfTransfer" && payeeCount === 0 ? "fee" : CATEGORIES[kind];
 }
 
-function changeOf(entry: ActivityEntry): bigint {
-  return (entry.kind === "received" ? entry.amount : -entry.amount) + giftAdjustment(entry);
-}
-
-/** Returns the correction that moves a gift's outflow from the time of its claim to the time of its creation. */
-function giftAdjustment({ gift }: ActivityEntry): bigint {
-  if (gift === undefined || gift.event === "received") return 0n;
-  return gift.event === "funded" ? -gift.value : gift.value;
-}
-
-function categoryOf(entry: ActivityEntry, cause: Cause | undefined): EntryCategory {
-  if (entry.gift !== undefined) return GIFT_CATEGORIES[entry.gift.event];
-  const purpose = typeof cause === "string" ? undefined : cause?.purpose;
-  if (purpose === "swap" || cause === "offer") return "swapped";
-  if (purpose === "merge") return "merged";
-  if (purpose === "cancelSwap") return "offerCanceled";
-  if (entry.kind === "received") return "received";
-  return entry.recipients === 0 ? "fee" : "sent";
+function findNote(
+  { id, kind, blockIndex, paymentId, outputKeys }: LedgerEntry,
+  positions: readonly string[],
+  { name, notes }: HistoryLabels,
+): Pick<HistoryEntry, "note" | "noteKey" | "otherNoteKeys"> {
+  // A swap has other ids without the SDK's store, as after a restore, but its outputs stay the same.
+  const byOutput = outputKeys.map((key) => `${name} ${blockIndex}-${bytesToHex(key)}`);
+  const noteKey = (kind === "swap" ? byOutput[0] : undefined) ?? `${name} ${id}`;
+  const byPriority = [
+    [noteKey],
+    byOutput,
+    positions.map((position) => `${name} ${position}`),
+    // Release 0.2 did not include the account's name.
+    positions,
+    paymentId === undefined ? [] : [paymentId],
+  ].map((keys) => keys.filter((key) => notes.has(key)));
+  const found = byPriority.find((keys) => keys.length > 0);
+  return {
+    noteKey,
+    otherNoteKeys: byPriority.flat().filter((key) => key !== noteKey),
+    note: found && [...new Set(found.map((key) => notes.get(key)))].join(" · "),
+  };
 }

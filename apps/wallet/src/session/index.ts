@@ -12,3 +12,4 @@ export type {
   SyncStatus,
 } from "./session.ts";
 export { tokenOf } from "./session.ts";
+export { useWholeHistory } from "./whole-history.ts";

@@ -54,8 +54,8 @@ export interface LegacyMigration {
   readonly wallet: PageWallet;
   readonly record: VaultRecord<AccountRecord>;
   readonly notes: Notes;
-  /** The synced history, newest first. */
-  readonly history: readonly HistoryEntry[];
+  /** Returns the whole synced history, newest first. */
+  readonly readHistory: () => Promise<readonly HistoryEntry[]>;
   readonly journal: Iterable<PagePayment>;
   /** Whether the journal is new, as after restoring a backup. It then lacks the payments that the records list. */
   readonly isNewStore: boolean;
@@ -63,7 +63,7 @@ export interface LegacyMigration {
 
 /** Migrates and deletes both records. It sends nothing, and can be repeated after a failure. */
 export async function migrateLegacyPayments(migration: LegacyMigration): Promise<void> {
-  const { vault, name, wallet, record, notes, history, journal, isNewStore } = migration;
+  const { vault, name, wallet, record, notes, readHistory, journal, isNewStore } = migration;
   const read = async <T>(kind: string, shape: Shape<T>) => {
     const stored = await vault.read(kind);
     return typeof stored === "string" ? readJson(stored, shape, { name: kind }) : undefined;
@@ -74,7 +74,7 @@ export async function migrateLegacyPayments(migration: LegacyMigration): Promise
 
   for (const { id, note } of confirmed ?? []) if (note !== "") await notes.set(id, note);
   const unseen = new Set((confirmed ?? []).map(({ id }) => id));
-  const unattributed = history
+  const unattributed = (await readHistory())
     .filter(({ kind, paymentId }) => kind === "sent" && paymentId === undefined)
     .reverse();
   let since = isNewStore ? undefined : sent?.since;

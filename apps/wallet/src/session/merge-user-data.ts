@@ -13,6 +13,8 @@ type Merge = (mine: unknown, theirs: unknown) => unknown;
 const MERGES: ReadonlyMap<string, Merge> = new Map([
   // Anyone can create a backup that turns off auto-lock, without this vault's password.
   ["settings", (mine) => mine],
+  // A backup from another device must not silence warnings on this one.
+  ["recognized", (mine) => mine],
   ["people", merging(contactsSchema, [], (a, b) => union(a, b, ({ addressHash }) => addressHash))],
   ["network", merging(networkRecordShape, NEW_NETWORK_RECORD, mergeNetworkRecords)],
   ["notes", merging(notesShape, new Map(), (a, b) => new Map([...b, ...a]))],

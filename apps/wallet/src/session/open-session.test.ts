@@ -45,7 +45,7 @@ test("shows an incoming payment with its sender and an outgoing one with its not
   await account.value.refresh();
   await vi.waitFor(() =>
     expect(view().history[0]).toMatchObject({
-      ...{ kind: "sent", amount: MOB, note: "half of the rent", purpose: "pay" },
+      ...{ kind: "sent", amount: MOB, note: "half of the rent", paymentId: payment.id },
       person: { name: "Bob" },
     }),
   );
@@ -60,7 +60,7 @@ test("processes a change once even though the wallet reports it twice", async ()
   ledger.fund(wallet.address, [5n * MOB]);
   await refresh();
   await vi.waitFor(() => expect(view.value.history).toHaveLength(1));
-  using reads = vi.spyOn(Object.getPrototypeOf(wallet.snapshot), "activity");
+  using reads = vi.spyOn(wallet, "history");
   ledger.fund(wallet.address, [MOB]);
   await refresh();
   await refresh();

@@ -1,6 +1,7 @@
+import type { PublicAddress } from "@mobilecoin-ts/account";
 import { TaskQueue } from "@mobilecoin-ts/runtime";
 import type { Network } from "@mobilecoin-ts/sdk";
-import type { PageWallet } from "@mobilecoin-ts/sdk/worker";
+import { type PageWallet, SdkError } from "@mobilecoin-ts/sdk/worker";
 import { signal } from "@preact/signals";
 import { ledgerDevice } from "../ledger-device/this-browser.ts";
 import type { DeviceGate } from "../vault/device-gate.ts";
@@ -13,10 +14,13 @@ import { EnclaveLog } from "./enclave-log.ts";
 import { followRate } from "./exchange-rate.ts";
 import { recordProviderUse } from "./network-record.ts";
 import { openNotes } from "./notes.ts";
+import { OpenAccounts } from "./open-accounts.ts";
 import type { OpenAccount, Session } from "./session.ts";
 import { openSettings } from "./settings.ts";
 
 const REFRESH_RETRY_MS = 2_000;
+/** The delay before reopening an unselected account that failed to open, in milliseconds. */
+const REOPEN_MS = 30_000;
 
 export interface OpenSessionOptions {
   /** An unlocked vault with at least one account. */
@@ -63,42 +67,88 @@ export async function openSession({
   ]);
   const accounts = signal(accountList);
   const enclaves = new EnclaveLog();
-  let tracker: AccountTracker | undefined;
+  let selectedId: string | undefined;
 
-  const open = async (account: VaultAccount): Promise<OpenAccount> => {
+  const ownAddresses = new Map<string, PublicAddress>();
+  const listAddresses = async (codeReader: PageWallet): Promise<ReadonlyMap<string, PublicAddress>> => {
+    const addresses = new Map(await people.addresses(codeReader));
+    for (const { id } of accounts.value) {
+      if (!ownAddresses.has(id)) {
+        // A damaged or removed account has no address. Transfers to it appear as ordinary payments.
+        const code = await vault.addressOf(id, network).catch(() => undefined);
+        const content = code === undefined ? undefined : await codeReader.readCode(code);
+        if (content?.kind === "publicAddress") ownAddresses.set(id, content.address);
+      }
+      const address = ownAddresses.get(id);
+      if (address !== undefined) addresses.set(id, address);
+    }
+    return addresses;
+  };
+
+  const openAccounts = new OpenAccounts(async (account) => {
+    const isSelected = () => selectedId === account.id;
+    // A background sync must not join, and then fail, the selected account's use of a device.
+    const gate: DeviceGate = async (...request) => {
+      if (!isSelected())
+        throw new SdkError("DeviceNotConnected", "only the selected account uses the Ledger device");
+      return deviceGate(...request);
+    };
     const opened = await vault.openWallet(account.id, {
       network,
+      history: "paged",
       connect: { onEnclave: (check) => enclaves.note(check) },
-      ...(account.isLedgerDevice ? { deviceGate } : {}),
+      ...(account.isLedgerDevice ? { deviceGate: gate } : {}),
     });
-    const previousWallet = wallet;
-    wallet = opened;
-    const next = await AccountTracker.open({
-      ...{ account, vault, wallet: opened, notes, contacts: people.all, addresses: people.addresses },
+    ownAddresses.set(account.id, opened.address);
+    return AccountTracker.open({
+      account,
+      vault,
+      wallet: opened,
+      notes,
+      contacts: people.all,
+      accounts,
+      addresses: () => listAddresses(opened),
+      isSelected,
       name: `${account.id} ${network.chainId}`,
       isWatched: device.isWatched,
       onSync: () => {
         for (const host of enclaves.askedHosts(network)) disclosures.note("sync", host);
       },
     }).catch((error: unknown) => {
-      wallet = previousWallet;
+      // The wallet has not changed anything, and the first error is the one to report.
       void opened.close().catch(() => {});
       throw error;
     });
-    const previous = tracker;
-    tracker = next;
-    // The previous wallet has already stored everything that it needs to resume.
-    void previous?.close().catch(() => {});
-    return next.account;
+  });
+  const select = async (account: VaultAccount): Promise<OpenAccount> => {
+    const wasOpen = openAccounts.byId.value.has(account.id);
+    const tracker = await openAccounts.open(account);
+    selectedId = account.id;
+    wallet = tracker.account.wallet;
+    if (wasOpen) tracker.wake();
+    return { ...tracker.account, ...account };
   };
 
   const lastUsedFirst = accountList.toSorted(
     (a, b) => +(b.id === device.lastAccount) - +(a.id === device.lastAccount),
   );
-  const account = signal(await firstThatOpens(lastUsedFirst, open));
+  const account = signal(await firstThatOpens(lastUsedFirst, select));
+
+  let reopening: ReturnType<typeof setTimeout> | undefined;
+  const scheduleWatching = (delay = 0) => {
+    clearTimeout(reopening);
+    if (!isEnded) reopening = setTimeout(() => void watchAll(), delay);
+  };
+  const watchAll = async (): Promise<void> => {
+    await openAccounts.retain(accounts.value);
+    // Settings lists an account as not checked until it opens.
+    for (const listed of accounts.value)
+      await openAccounts.open(listed).catch(() => scheduleWatching(REOPEN_MS));
+  };
 
   const reloadAccounts = async (): Promise<void> => {
     accounts.value = await listAccounts();
+    scheduleWatching();
     const same = accounts.value.find(({ id }) => id === account.value.id);
     if (same !== undefined) account.value = { ...account.value, ...same };
     else if (accounts.value.length > 0) await firstThatOpens(accounts.value, ({ id }) => chooseAccount(id));
@@ -112,28 +162,34 @@ export async function openSession({
       if (!isEnded) retry = setTimeout(refreshInBackground, REFRESH_RETRY_MS);
       throw error;
     });
+  // `refreshAccounts` schedules its own retry.
   const refreshInBackground = () => void refreshAccounts().catch(() => {});
   const switches = new TaskQueue();
   const chooseAccount = (id: string): Promise<void> =>
     switches.run(async () => {
       const next = accounts.value.find((known) => known.id === id);
       if (next === undefined || id === account.value.id) return;
-      account.value = await open(next);
+      account.value = await select(next);
       device.lastAccount = id;
     });
 
   const rate = followRate({ settings, disclosures, device });
-  const stopReturning = device.onReturn(() => tracker?.wake());
-  const stopLeaving = device.onLeave(() => void tracker?.store());
+  const stopReturning = device.onReturn(() => {
+    for (const tracker of openAccounts.trackers) tracker.wake();
+  });
+  const stopLeaving = device.onLeave(() => {
+    for (const tracker of openAccounts.trackers) void tracker.store();
+  });
   const end = async (): Promise<void> => {
     isEnded = true;
     clearTimeout(retry);
+    clearTimeout(reopening);
     stopWatching();
     stopReturning();
     stopLeaving();
     rate.close();
     onLock();
-    await tracker?.close();
+    await openAccounts.close();
   };
   const stopWatching = vault.watch((change) => {
     if (change.type === "locked") void end();
@@ -141,11 +197,13 @@ export async function openSession({
     // This fails if the vault has been locked in the meantime, in which case the data is no longer displayed.
     else
       Promise.all(
-        [people, notes, settings, disclosures, tracker?.record].map((data) => data?.refresh()),
+        [people, notes, settings, disclosures, ...openAccounts.trackers].map((data) => data.refresh()),
       ).catch(() => {});
   });
 
+  scheduleWatching();
   return {
+    openAccounts: openAccounts.byId,
     ...{ vault, network, accounts, refreshAccounts, account, chooseAccount },
     ...{ people, notes, settings, disclosures, enclaves: enclaves.checks, rate: rate.value },
     lock: async () => {

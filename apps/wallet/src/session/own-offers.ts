@@ -5,14 +5,21 @@ import type { AccountRecord, OwnOffer } from "./account-record.ts";
 import type { VaultRecord } from "./vault-record.ts";
 
 /**
- * The user's swap offers. The SDK forgets an offer once it is closed, and its store is not part of a backup. The vault
- * therefore has a copy, to recognize the swap later and to cancel the offer after a restore.
+ * The user's open swap offers. The SDK's store is not part of a backup, so the vault has a copy from which the SDK gets
+ * them back after a restore.
  */
 export class OwnOffers {
-  readonly #wallet: Pick<PageWallet, "swaps" | "snapshot">;
+  readonly #wallet: Pick<PageWallet, "swaps">;
   readonly #record: VaultRecord<AccountRecord>;
+  readonly #onRestore: () => Promise<void>;
 
-  constructor(wallet: Pick<PageWallet, "swaps" | "snapshot">, record: VaultRecord<AccountRecord>) {
+  /** @param onRestore Called after the SDK has been given an offer, which can change its history. */
+  constructor(
+    wallet: Pick<PageWallet, "swaps">,
+    record: VaultRecord<AccountRecord>,
+    onRestore: () => Promise<void>,
+  ) {
+    this.#onRestore = onRestore;
     this.#wallet = wallet;
     this.#record = record;
   }
@@ -26,35 +33,31 @@ export class OwnOffers {
 
   /** Copies the SDK's open offers to the vault. It needs no network. */
   async copyFromWallet(): Promise<void> {
-    const fromBlock = this.#wallet.snapshot.blockCount;
     for (const { bytes, terms } of await this.#wallet.swaps.list({ cached: true })) {
       const isStored = ({ offers }: AccountRecord) => offers.some((offer) => hasBytes(offer, bytes));
       if (isStored(this.#record.value.value)) continue;
-      const offer = { bytes, terms, fromBlock, untilBlock: terms.tombstoneBlock };
+      const offer = { bytes, terms };
       await this.#record.change((record) =>
         isStored(record) ? record : { ...record, offers: [...record.offers, offer] },
       );
     }
   }
 
-  /** Checks each open offer against the ledger, so that it can explain only the blocks in which it may have been taken. */
+  /** Restores the offers that the SDK lacks, and removes the closed ones from the vault. */
   async update(): Promise<void> {
     const reserved = await this.#wallet.swaps.list({ cached: true });
     for (const { bytes } of this.#record.value.value.offers) {
       if (bytes === undefined) continue;
-      const before = this.#wallet.snapshot.blockCount;
       const { state } = await this.#wallet.swaps.inspect(bytes);
-      const after = this.#wallet.snapshot.blockCount;
-      // After a restore, only the vault knows the offer.
       const isReserved = reserved.some((offer) => equalBytes(offer.bytes, bytes));
-      if (state === "open" && !isReserved) await this.#wallet.swaps.reserve(bytes);
-      const updated = (offer: OwnOffer): readonly OwnOffer[] => {
-        if (state === "open") return [{ ...offer, fromBlock: before }];
-        return state === "taken" ? [{ ...offer, bytes: undefined, untilBlock: after }] : [];
-      };
+      if (!isReserved && (state === "open" || state === "taken")) {
+        await this.#wallet.swaps.reserve(bytes);
+        await this.#onRestore();
+      }
+      if (state === "open") continue;
       await this.#record.change((record) => ({
         ...record,
-        offers: record.offers.flatMap((offer) => (hasBytes(offer, bytes) ? updated(offer) : [offer])),
+        offers: record.offers.filter((offer) => !hasBytes(offer, bytes)),
       }));
     }
   }

@@ -18,8 +18,10 @@ const CONNECTION_CHECK_MS = 30_000;
 
 /** The number of payments to read at a time. The page unpacks each batch in one task. */
 const BATCH_SIZE = 25;
+/** The number of newest payments that unlocking reads even if they are confirmed, so that their status pages reload. */
+const RECENT_PAYMENTS = 10;
 
-type JournalWallet = Pick<PageWallet, "payment" | "payments" | "discard" | "catchUp">;
+type JournalWallet = Pick<PageWallet, "payment" | "payments" | "openPayments" | "discard" | "catchUp">;
 
 /** Mirrors the SDK's payment journal as signals. The journal is the only source of a payment's status. */
 export class PaymentJournal implements Payments {
@@ -87,7 +89,7 @@ export class PaymentJournal implements Payments {
       const payments = await this.#fetch(
         (payment) => payment.status.state !== "paid" && !isDiscarded(payment),
       );
-      let last = this.#last;
+      let last = this.#last ?? (await this.#resume(payments));
       // If the browser's storage was cleared, the new journal starts at position 0 again.
       if (last !== undefined && (await this.#wallet.payment(last.id)) === undefined) last = undefined;
       for (;;) {
@@ -100,6 +102,38 @@ export class PaymentJournal implements Payments {
       this.#last = last;
       return payments;
     });
+  }
+
+  /** Records how far the journal has been read, so that the next unlock skips the older confirmed payments. */
+  savePosition(): Promise<void> {
+    return this.#reads.run(async () => {
+      const last = this.#last;
+      const saved = Number(this.#record.value.value.journal?.cursor ?? 0n);
+      if (last === undefined || Math.abs(last.cursor - saved) < RECENT_PAYMENTS) return;
+      const ids = [...this.#all.value.values()]
+        .filter(
+          (payment, i, all) =>
+            i >= all.length - RECENT_PAYMENTS || (payment.status.state !== "paid" && !isDiscarded(payment)),
+        )
+        .map(({ id }) => id);
+      await this.#record.change((record) => ({
+        ...record,
+        journal: { cursor: BigInt(last.cursor), id: last.id, ids },
+      }));
+    });
+  }
+
+  /** Returns the saved position if it belongs to this journal, and adds the payments that it lists to `payments`. */
+  async #resume(payments: PagePayment[]) {
+    const saved = this.#record.value.value.journal;
+    if (saved === undefined) return undefined;
+    const cursor = Number(saved.cursor);
+    const page = await this.#wallet.payments({ after: cursor - 1, limit: 1 });
+    if (page.payments[0]?.id !== saved.id) return undefined;
+    const ids = new Set([...saved.ids, ...this.#wallet.openPayments.map(({ id }) => id)]);
+    const listed = await Promise.all([...ids].map((id) => this.#wallet.payment(id)));
+    payments.push(...listed.filter((payment) => payment !== undefined));
+    return { cursor, id: saved.id };
   }
 
   /** Rereads the held payments, whose tab may have closed. */

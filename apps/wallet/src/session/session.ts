@@ -1,3 +1,4 @@
+import type { PublicAddress } from "@mobilecoin-ts/account";
 import type {
   ActivityEntry,
   Balance,
@@ -22,6 +23,8 @@ export interface Session {
   readonly refreshAccounts: () => Promise<void>;
   /** The selected account, shown in every section of the app. */
   readonly account: ReadonlySignal<OpenAccount>;
+  /** The accounts that are being synced, by id. Unselected accounts open in the background. For names, use `accounts`. */
+  readonly openAccounts: ReadonlySignal<ReadonlyMap<string, OpenAccount>>;
   readonly chooseAccount: (id: string) => Promise<void>;
   readonly people: Contacts;
   readonly notes: Notes;
@@ -47,6 +50,8 @@ export interface OpenAccount extends VaultAccount {
   readonly pauseScan: () => void;
   /** Acknowledges all payments sent by other devices so far, so that they are not reported again. */
   readonly acceptElsewhere: () => Promise<void>;
+  /** Extends the view's history to the account's first entry. `historyState` reports the result. */
+  readonly loadHistory: () => Promise<void>;
   readonly payments: Payments;
   readonly offers: {
     /** Returns the user's open swap offers, oldest first. Throws the same errors as `wallet.sync`. */
@@ -98,9 +103,13 @@ export interface AccountView {
   readonly asOf: Date | undefined;
   /** The balances by token id, excluding unclaimed gifts. The map keeps its identity until the account changes. */
   readonly balances: ReadonlyMap<bigint, Balance>;
-  /** The history, newest first. */
+  /** The loaded part of the history, newest first. Screens that need all of it call `useWholeHistory`. */
   readonly history: readonly HistoryEntry[];
-  /** Every payment in the SDK's journal, by id. */
+  /** Whether `history` has all entries, has only the newest ones, or could not be read. */
+  readonly historyState: "complete" | "partial" | "failed";
+  /** Whether the last attempt to update the account's records in the vault failed. */
+  readonly hasUnsavedRecords: boolean;
+  /** The payments in the SDK's journal, by id. Older confirmed payments may be missing. */
   readonly payments: ReadonlyMap<string, PagePayment>;
   /** The unsent and pending payments, and the failed ones until the user dismisses them. */
   readonly outbox: readonly PagePayment[];
@@ -117,6 +126,8 @@ export type PagePayment = FromWorker<Payment>;
 export type EntryCategory =
   | "received"
   | "sent"
+  | "selfTransfer"
+  | "incomplete"
   | "merged"
   | "giftCreated"
   | "giftClaimed"
@@ -128,8 +139,18 @@ export type EntryCategory =
 
 /** One history entry. */
 export type HistoryEntry = ActivityEntry & {
-  /** A permanent id that stays the same after restoring from the recovery phrase. */
+  /** The id of the entry in the SDK's history. */
   readonly id: string;
+  /** The entry's ids in exports. See `listPositions`. */
+  readonly positions: readonly string[];
+  /** The amount that a swap returned, after the fee. */
+  readonly proceeds: { readonly value: bigint; readonly tokenId: bigint } | undefined;
+  /** Whether the wallet has yet to verify that the payees received this payment. */
+  readonly isPending: boolean;
+  /** Whether the counterparty is one of the user's accounts. `name` is then that account's name. */
+  readonly isTransfer: boolean;
+  /** The recipient's address, if this device sent the payment. */
+  readonly address: PublicAddress | undefined;
   readonly category: EntryCategory;
   /** The signed effect on the displayed balance, excluding the fee. A gift leaves the balance when it is created. */
   readonly change: bigint;
@@ -139,10 +160,10 @@ export type HistoryEntry = ActivityEntry & {
   readonly name: string | undefined;
   /** The key of the entry's note. Unlike `id`, it is unique across accounts and networks. */
   readonly noteKey: string;
+  /** The other keys under which the entry has a note, such as those of earlier releases. Editing the note clears them. */
+  readonly otherNoteKeys: readonly string[];
   /** The user's note, stored on this device and in its backups. */
   readonly note: string | undefined;
-  /** The payment's purpose, if this device sent it. */
-  readonly purpose: Payment["purpose"] | undefined;
   /** The wallet's id for the payment, if this device sent it. */
   readonly paymentId: string | undefined;
 };

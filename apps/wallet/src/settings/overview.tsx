@@ -12,7 +12,9 @@ import {
   theme,
 } from "@mobilecoin-ts/ui";
 import { NotificationsRow } from "../notifications/notification-settings.tsx";
-import { useAccount, useSession } from "../session/index.ts";
+import { readDeviceStatus } from "../session/device-status.ts";
+import { useSession } from "../session/index.ts";
+import { messages as deviceMessages } from "./devices/messages.ts";
 import { installState } from "./install/install-state.ts";
 import { messages } from "./messages.ts";
 import { certificatesOf, verdictOf } from "./verification/certificates.ts";
@@ -20,7 +22,10 @@ import { certificatesOf, verdictOf } from "./verification/certificates.ts";
 /** Lists all settings with their current status. */
 export function Overview() {
   const { settings, accounts, network, enclaves } = useSession();
-  const { madeElsewhere } = useAccount().view.value;
+  const { alerts, unchecked } = readDeviceStatus(useSession());
+  const madeElsewhere = alerts.flatMap(({ entries }) => entries);
+  const withoutAlerts =
+    unchecked.length > 0 ? deviceMessages.unchecked(list(unchecked)) : messages.devicesNone;
   const { rates } = settings.values.value;
   const notBackedUp = accounts.value.filter(({ provenAt }) => provenAt === undefined);
   const verdict = verdictOf(network, certificatesOf(network, enclaves.value));
@@ -42,9 +47,7 @@ export function Overview() {
           <Entry
             name="devices"
             icon="devices"
-            detail={
-              madeElsewhere.length > 0 ? messages.devicesSeen(madeElsewhere.length) : messages.devicesNone
-            }
+            detail={madeElsewhere.length > 0 ? messages.devicesSeen(madeElsewhere.length) : withoutAlerts}
             needsAttention={madeElsewhere.length > 0}
           />
           <Entry name="signing" icon="edit" detail={messages.signingDetail} />

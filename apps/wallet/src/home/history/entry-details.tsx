@@ -5,6 +5,7 @@ import { EntryHead } from "./entry-head.tsx";
 import { EntryNote } from "./entry-note.tsx";
 import { EntrySummary } from "./entry-summary.tsx";
 import { messages } from "./messages.ts";
+import { OlderHistory } from "./older-history.tsx";
 import { PaymentReceipts } from "./payment-receipts.tsx";
 import "./entry-details.css";
 
@@ -17,13 +18,14 @@ export interface EntryDetailsProps {
 /** Shows the full details of one payment. */
 export function EntryDetails({ id, isBeside = false }: EntryDetailsProps) {
   const view = useAccount().view.value;
-  const entry = view.history.find((known) => known.id === id);
+  const entry = view.history.find((known) => known.id === id || known.positions.includes(id));
   const element = useRef<HTMLElement>(null);
   useEffect(() => {
     if (isBeside) element.current?.focus({ preventScroll: true });
   }, []);
   if (entry === undefined) {
     if (view.syncStatus.state === "loading") return <Waiting shape="text" />;
+    if (view.historyState !== "complete") return <OlderHistory />;
     return (
       <Empty action={<LinkButton to="/history">{messages.viewActivity}</LinkButton>}>
         {messages.notFound}
@@ -35,7 +37,9 @@ export function EntryDetails({ id, isBeside = false }: EntryDetailsProps) {
       <EntryHead entry={entry} />
       <EntrySummary entry={entry} />
       <EntryNote key={entry.id} entry={entry} />
-      {entry.category === "sent" && <PaymentReceipts key={`${entry.id} receipts`} entry={entry} />}
+      {entry.category === "sent" && !entry.isPending && (
+        <PaymentReceipts key={`${entry.id} receipts`} entry={entry} />
+      )}
     </article>
   );
 }

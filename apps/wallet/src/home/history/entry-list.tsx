@@ -1,5 +1,6 @@
 import { Waiting } from "@mobilecoin-ts/ui";
 import type { Signal } from "@preact/signals";
+import type { ComponentChildren } from "preact";
 import { useEffect, useMemo, useRef } from "preact/hooks";
 import type { HistoryEntry } from "../../session/index.ts";
 import { EntryDays } from "../entry-days.tsx";
@@ -11,10 +12,12 @@ export interface EntryListProps {
   readonly current: string | undefined;
   /** The number of rendered pages, which grows as the user scrolls. */
   readonly pageCount: Signal<number>;
+  /** The content that follows the last row. */
+  readonly children: ComponentChildren;
 }
 
 /** Renders a list of any length lazily, so that the cost depends only on how much is viewed. */
-export function EntryList({ entries, current, pageCount }: EntryListProps) {
+export function EntryList({ entries, current, pageCount, children }: EntryListProps) {
   const pages = Math.ceil(entries.length / PAGE_LENGTH);
   const count = Math.min(pageCount.value, pages);
   return (
@@ -22,7 +25,7 @@ export function EntryList({ entries, current, pageCount }: EntryListProps) {
       {Array.from({ length: count }, (_, page) => (
         <ListPage key={page} all={entries} page={page} current={current} />
       ))}
-      {count < pages && <LoadMore key={count} onVisible={() => pageCount.value++} />}
+      {count < pages ? <LoadMore key={count} onVisible={() => pageCount.value++} /> : children}
     </div>
   );
 }

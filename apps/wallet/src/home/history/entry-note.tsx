@@ -5,7 +5,11 @@ import { messages } from "./messages.ts";
 import "./entry-note.css";
 
 /** Renders the editor for the user's private note on a payment. */
-export function EntryNote({ entry: { id, noteKey, note = "" } }: { readonly entry: HistoryEntry }) {
+export function EntryNote({
+  entry: { noteKey, otherNoteKeys, note = "" },
+}: {
+  readonly entry: HistoryEntry;
+}) {
   const { notes } = useSession();
   const text = useSignal(note);
   const failed = useSignal(false);
@@ -14,8 +18,7 @@ export function EntryNote({ entry: { id, noteKey, note = "" } }: { readonly entr
     failed.value = false;
     try {
       await notes.set(noteKey, text.value);
-      // Remove the copy that release 0.2 may have stored.
-      if (notes.all.value.has(id)) await notes.set(id, "");
+      for (const key of otherNoteKeys) await notes.set(key, "");
       announce(messages.saved);
     } catch {
       failed.value = true;

@@ -1,4 +1,5 @@
-import { amount, date, exactTime, type Fact, Facts, Link, number, Seal, time } from "@mobilecoin-ts/ui";
+import { amount, Code, date, exactTime, type Fact, Facts, Link, number, Seal, time } from "@mobilecoin-ts/ui";
+import { useEffect, useState } from "preact/hooks";
 import { messages as receiveMessages } from "../../receive/messages.ts";
 import { requestStateOf } from "../../receive/requests.ts";
 import { useRequests } from "../../receive/use-requests.ts";
@@ -13,6 +14,7 @@ import { messages } from "./messages.ts";
 export function EntrySummary({ entry }: { readonly entry: HistoryEntry }) {
   const token = tokenOf(useSession().network, entry.tokenId);
   const request = useRequestFact(entry);
+  const address = useAddress(entry);
   const { category, change } = entry;
   const timestamp = timeOf(entry);
   const fee = feeOf(entry);
@@ -23,7 +25,13 @@ export function EntrySummary({ entry }: { readonly entry: HistoryEntry }) {
         category === "received" || category === "sent"
           ? { name: category === "sent" ? messages.to : messages.from, value: <Counterparty entry={entry} /> }
           : undefined,
-        { name: messages.status, value: messages.confirmed },
+        address === undefined
+          ? undefined
+          : { name: messages.address, value: <Code value={address} label={messages.address} folded /> },
+        category === "selfTransfer"
+          ? { name: messages.amount, value: amount(entry.amount, token) }
+          : undefined,
+        { name: messages.status, value: entry.isPending ? homeMessages.pending : messages.confirmed },
         timestamp === undefined
           ? undefined
           : { name: messages.date, value: <span title={exactTime(timestamp)}>{date(timestamp)}</span> },
@@ -39,13 +47,28 @@ export function EntrySummary({ entry }: { readonly entry: HistoryEntry }) {
   );
 }
 
+/** Returns the counterparty's address, if this device paid it or it is a contact's. A memo has only its hash. */
+function useAddress({ id, address, person }: HistoryEntry): string | undefined {
+  const { wallet } = useAccount();
+  const [paid, setPaid] = useState<{ readonly id: string; readonly code: string }>();
+  useEffect(() => {
+    if (address === undefined) return;
+    wallet.encodePrintable({ kind: "publicAddress", address }).then(
+      (code) => setPaid({ id, code }),
+      // Encoding fails only if the wallet has been locked, which closes this screen.
+      () => {},
+    );
+  }, [id]);
+  return paid?.id === id ? paid.code : person?.code;
+}
+
 /**
  * Returns the row for the request id in an entry's memo. The sender chooses that id, so a saved request is always shown
  * with the state that its payments justify.
  */
 function useRequestFact({ kind, paymentRequestId }: HistoryEntry): Fact | undefined {
   const requests = useRequests();
-  const { history } = useAccount().view.value;
+  const { history, historyState } = useAccount().view.value;
   if (paymentRequestId === undefined) return undefined;
   const request =
     kind === "received" ? requests?.all.value.find(({ id }) => id === paymentRequestId) : undefined;
@@ -55,7 +78,9 @@ function useRequestFact({ kind, paymentRequestId }: HistoryEntry): Fact | undefi
     value: (
       <div class="entry-value">
         <Link to={`/receive/${request.id}`}>{request.note || receiveMessages.request}</Link>
-        <span class="quiet small">{receiveMessages.states[requestStateOf(request, history).state]}</span>
+        {historyState === "complete" && (
+          <span class="quiet small">{receiveMessages.states[requestStateOf(request, history).state]}</span>
+        )}
       </div>
     ),
   };
@@ -80,6 +105,7 @@ function Counterparty({ entry }: { readonly entry: HistoryEntry }) {
     entry.kind === "sent" && entry.recipients > 1
       ? messages.recipientAndOthers(recipient, entry.recipients - 1)
       : recipient;
+  if (entry.isTransfer) return <>{name}</>;
   if (person !== undefined) {
     return (
       <div class="entry-value">

@@ -1,6 +1,6 @@
 import { exactDecimal, type Token } from "@mobilecoin-ts/ui/format";
 import type { HistoryEntry } from "../../session/session.ts";
-import { addressHashOf, timeOf } from "../entry-facts.ts";
+import { addressHashOf, splitByToken, timeOf } from "../entry-facts.ts";
 import { feeOf } from "../entry-totals.ts";
 
 /**
@@ -22,9 +22,10 @@ export interface CsvOptions {
 }
 
 /** The values of the JSON field `what`, which other software depends on. The field `category` is more specific. */
-const JSON_TYPES: Readonly<Record<HistoryEntry["category"], string>> = {
+const JSON_TYPES: Readonly<Record<Exclude<HistoryEntry["category"], "incomplete">, string>> = {
   received: "received",
   sent: "paid",
+  selfTransfer: "fee",
   merged: "merged",
   giftCreated: "gift",
   giftClaimed: "paid",
@@ -48,7 +49,7 @@ export function entriesToCsv(entries: readonly HistoryEntry[], options: CsvOptio
   const separator = numbers === "point" ? "," : ";";
   const number = (value: bigint, token: Token) =>
     shortDecimal(value, token).replace(".", numbers === "point" ? "." : ",");
-  const rows = entries.map((entry) => {
+  const rows = entries.flatMap(splitByToken).map((entry) => {
     const token = tokenOf(entry.tokenId);
     const { change } = entry;
     return [
@@ -70,13 +71,13 @@ export function entriesToCsv(entries: readonly HistoryEntry[], options: CsvOptio
 
 /** Formats the history as JSON, with amounts as exact decimal strings. */
 export function entriesToJson(entries: readonly HistoryEntry[], tokenOf: (id: bigint) => Token): string {
-  const records = entries.map((entry) => {
+  const records = entries.flatMap(splitByToken).map((entry) => {
     const token = tokenOf(entry.tokenId);
     const moment = timeOf(entry);
     return {
-      id: entry.id,
+      id: entry.positions[0],
       time: moment === undefined ? null : new Date(moment).toISOString(),
-      what: JSON_TYPES[entry.category],
+      what: entry.category === "incomplete" ? JSON_TYPES[entry.kind] : JSON_TYPES[entry.category],
       category: entry.category,
       amount: shortDecimal(entry.change, token),
       fee: shortDecimal(feeOf(entry), token),

@@ -1,19 +1,28 @@
 import { Choice, Field, Select } from "@mobilecoin-ts/ui";
 import { useMemo } from "preact/hooks";
 import { tokenOf, useSession } from "../../session/index.ts";
+import { splitByToken } from "../entry-facts.ts";
 import { TotalsTable } from "../totals-table.tsx";
 import type { HistoryState } from "./history-state.ts";
 import { messages } from "./messages.ts";
 import "./filters.css";
 
 /** Renders the history filters, and the count and totals of the matching entries. */
-export function Filters({ state }: { readonly state: HistoryState }) {
+export function Filters({
+  state,
+  showsTotals,
+}: {
+  readonly state: HistoryState;
+  readonly showsTotals: boolean;
+}) {
   const { network } = useSession();
   const { filter, change, all, results } = state;
   const { text, direction, tokenId, person } = filter.value;
   const { tokens, contacts } = useMemo(
     () => ({
-      tokens: [...new Set(all.value.map((entry) => entry.tokenId))].sort((a, b) => (a < b ? -1 : 1)),
+      tokens: [...new Set(all.value.flatMap(splitByToken).map((entry) => entry.tokenId))].sort((a, b) =>
+        a < b ? -1 : 1,
+      ),
       contacts: new Map(
         all.value.flatMap((entry) => (entry.person ? [[entry.person.id, entry.person]] : [])),
       ),
@@ -75,7 +84,7 @@ export function Filters({ state }: { readonly state: HistoryState }) {
         </div>
       )}
       <div class="filters-totals" role="status">
-        {isFiltered && results.value.length > 0 && (
+        {showsTotals && isFiltered && results.value.length > 0 && (
           <>
             <p class="quiet small">{messages.resultCount(results.value.length)}</p>
             <TotalsTable entries={results.value} />

@@ -1,7 +1,8 @@
 import { date, exactDecimal } from "@mobilecoin-ts/ui/format";
 import { toAsciiDigits } from "../../pay/amount/digits.ts";
 import type { HistoryEntry } from "../../session/session.ts";
-import { timeOf } from "../entry-facts.ts";
+import { splitByToken, timeOf } from "../entry-facts.ts";
+import { labelEntry } from "../entry-title.ts";
 import { listedAmount } from "../listed-amount.ts";
 
 export interface EntryFilter {
@@ -45,8 +46,11 @@ export class EntryFinder {
     const { direction, tokenId, person } = filter;
     return entries.filter(
       (entry) =>
-        (direction === "all" || directionOf(entry) === direction) &&
-        (tokenId === undefined || entry.tokenId === tokenId) &&
+        splitByToken(entry).some(
+          (side) =>
+            (direction === "all" || directionOf(side) === direction) &&
+            (tokenId === undefined || side.tokenId === tokenId),
+        ) &&
         (person === undefined || entry.person?.id === person) &&
         (wanted.length === 0 || this.#has(entry, wanted)),
     );
@@ -73,10 +77,21 @@ export class EntryFinder {
   }
 
   #textOf(entry: HistoryEntry): string {
-    const { category, tokenId, name = "", note = "", blockIndex } = entry;
+    const { category, isTransfer, name = "", note = "", blockIndex } = entry;
     const { decimalsOf, labels } = this.#options;
-    const amount = exactDecimal(listedAmount(entry).value, decimalsOf(tokenId));
-    return normalize([labels[category], name, note, amount, blockIndex, this.#dayOf(entry)].join(" \n"));
+    const amounts = splitByToken(entry).map((side) =>
+      exactDecimal(listedAmount(side).value, decimalsOf(side.tokenId)),
+    );
+    return normalize(
+      [
+        labels[category],
+        isTransfer ? labelEntry(entry) : name,
+        note,
+        ...amounts,
+        blockIndex,
+        this.#dayOf(entry),
+      ].join(" \n"),
+    );
   }
 
   /** Returns the entry's date in every format that a user might search for. */

@@ -1,6 +1,6 @@
 import { Button, Empty, LinkButton, Notice, number, Page, route, Waiting } from "@mobilecoin-ts/ui";
 import { useSignal } from "@preact/signals";
-import { type AccountView, useAccount } from "../../session/index.ts";
+import { type AccountView, useAccount, useWholeHistory } from "../../session/index.ts";
 import { useListPosition } from "../list-position.ts";
 import { messages as homeMessages } from "../messages.ts";
 import { ScanProgress } from "../scan-progress.tsx";
@@ -13,6 +13,7 @@ import { Filters } from "./filters.tsx";
 import { NO_FILTER } from "./find-entries.ts";
 import { type HistoryState, useHistoryState } from "./history-state.ts";
 import { messages } from "./messages.ts";
+import { OlderHistory } from "./older-history.tsx";
 import { ReceiptPage } from "./receipt-page.tsx";
 
 export function HistoryPage() {
@@ -31,7 +32,7 @@ export interface HistoryProps {
 /** Shows the full history. On wide screens, an entry's details appear next to the list. */
 export function History({ id, person }: HistoryProps) {
   const state = useHistoryState(person);
-  const view = useAccount().view.value;
+  const view = useWholeHistory();
   const isExporting = useSignal(false);
   const savePosition = useListPosition(id);
   if (id !== undefined && !isWideScreen.value) {
@@ -53,6 +54,7 @@ export function History({ id, person }: HistoryProps) {
           {view.history.length > 0 && (
             <Button
               kind="quiet"
+              busy={view.historyState !== "complete"}
               icon="download"
               label={messages.export}
               onClick={() => {
@@ -75,7 +77,7 @@ export function History({ id, person }: HistoryProps) {
         <Entries view={view} state={state} id={id} />
       </div>
       <ExportSheet
-        open={isExporting.value}
+        open={isExporting.value && view.historyState === "complete"}
         entries={state.results.value}
         total={view.history.length}
         onClose={() => {
@@ -96,7 +98,8 @@ function Entries({ view, state, id }: EntriesProps) {
   const { results, all, change, pageCount } = state;
   if (view.blockIndex === undefined)
     return view.syncStatus.state === "loading" ? <Waiting count={8} /> : null;
-  if (all.value.length === 0) {
+  const isComplete = view.historyState === "complete";
+  if (isComplete && all.value.length === 0) {
     return (
       <Empty
         action={
@@ -111,13 +114,15 @@ function Entries({ view, state, id }: EntriesProps) {
   }
   return (
     <>
-      <Filters state={state} />
-      {results.value.length === 0 ? (
+      <Filters state={state} showsTotals={isComplete} />
+      {isComplete && results.value.length === 0 ? (
         <Empty action={<Button onClick={() => change(NO_FILTER)}>{messages.clearFilters}</Button>}>
           {messages.noResults}
         </Empty>
       ) : (
-        <EntryList entries={results.value} current={id} pageCount={pageCount} />
+        <EntryList entries={results.value} current={id} pageCount={pageCount}>
+          <OlderHistory />
+        </EntryList>
       )}
     </>
   );

@@ -27,6 +27,8 @@ export const messages = defineMessages("home/history", {
   confirmed: "Confirmed",
   from: "From",
   to: "To",
+  address: "Address",
+  amount: "Amount",
   recipientAndOthers: (name: string, count: number) =>
     count === 1 ? `${name} and 1 other` : `${name} and ${count} others`,
   unknownSender: "Unknown sender",
@@ -51,7 +53,10 @@ export const messages = defineMessages("home/history", {
     giftClaimed: "Your gift was claimed. The amount already left your balance when you created the gift.",
     giftCanceled: "The gift was returned to your balance, and its link no longer works.",
     giftReceived: "A gift was claimed into this account.",
-    swapped: "This is one side of a swap. The other token is listed separately in your activity.",
+    swapped: "You exchanged one token for another. Any network fee is already included.",
+    selfTransfer: "The amount stayed in this account. You paid only the network fee.",
+    incomplete:
+      "The wallet can see only part of this transaction. It may have spent funds that the wallet hasn’t found or checked yet.",
     offerCanceled: "The swap offer can no longer be accepted. You paid only the network fee.",
     fee: "This transaction had no other recipient. You paid only the network fee.",
   },

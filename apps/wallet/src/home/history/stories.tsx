@@ -53,6 +53,23 @@ export const stories = {
     { view: { history: [claimed, ...sampleHistory] } },
     <History id="sample.0" />,
   ),
+  "history/swap": story(
+    {
+      view: {
+        history: [
+          sampleEntry(0, {
+            kind: "sent",
+            category: "swapped",
+            amount: 10n * MOB,
+            fee: 0n,
+            proceeds: { value: 2_500_000n, tokenId: 1n },
+          }),
+        ],
+      },
+    },
+    <History id="sample.0" />,
+  ),
+  "history/unreadable": story({ view: { historyState: "failed" } }),
   "history/gift": story({ view: { history: giftHistory } }, <History id="sample.4" />),
   "history/gift-claimed": story({ view: { history: giftHistory } }, <History id="sample.3" />),
   "history/long": story({ wallet, view: { history: [huge] } }, <History id="sample.0" />),

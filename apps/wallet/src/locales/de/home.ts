@@ -117,7 +117,6 @@ export const home: Pick<
       `Zusätzlich eingegangen: ${amount}. Synchronisiere mit deinem Signiergerät, um zu prüfen, ob der Betrag noch vorhanden ist.`,
     openSigning: "Zum Offline-Signieren",
     otherTokens: "Weitere Token",
-    showToken: (symbol) => `Guthaben in ${symbol} anzeigen`,
     hide: "Guthaben verbergen",
     show: "Guthaben anzeigen",
     hidden: "Verborgener Betrag",
@@ -169,9 +168,23 @@ export const home: Pick<
       "Noch keine Aktivitäten. Hol dir Test-MOB, um die Wallet auszuprobieren. Sie sind kostenlos und haben keinen echten Wert.",
     unknownDate: "Datum unbekannt",
     verifiedSender: "Verifizierter Absender",
+    unchecked: (amount) => `${amount} noch nicht geprüft`,
+    otherAccountTitle: (name) => `Aktivität in ${name} von einem anderen Gerät`,
+    reviewActivity: "Aktivität prüfen",
+    moreNotices: "Weitere Hinweise anzeigen",
+    fewerNotices: "Weniger Hinweise anzeigen",
+    saveFailed: "Änderungen konnten in diesem Browser nicht gespeichert werden",
+    saveFailedAdvice:
+      "Dein Guthaben ist nicht betroffen. Prüfe, ob auf diesem Gerät Speicher frei ist. Die Wallet versucht es weiter.",
+    historyFailed: "Nicht alle Aktivitäten konnten geladen werden. Die Wallet versucht es weiter.",
+    pending: "Ausstehend",
+    transferTo: (name) => `Umbuchung auf ${name}`,
+    transferFrom: (name) => `Umbuchung von ${name}`,
     alreadyDeducted: "Bereits abgebucht",
     totals: { received: "Eingänge gesamt", sent: "Ausgänge gesamt", fees: "Gebühren gesamt" },
     categories: {
+      selfTransfer: "An dich selbst gesendet",
+      incomplete: "Guthabenänderung",
       received: "Erhalten",
       sent: "Gesendet",
       merged: "Guthaben gebündelt",
@@ -212,6 +225,8 @@ export const home: Pick<
     confirmed: "Bestätigt",
     from: "Von",
     to: "An",
+    address: "Adresse",
+    amount: "Betrag",
     recipientAndOthers: (name, count) =>
       count === 1 ? `${name} und 1 weiterer Empfänger` : `${name} und ${count} weitere`,
     unknownSender: "Unbekannter Absender",
@@ -238,7 +253,11 @@ export const home: Pick<
       giftClaimed: "Dein Geschenk wurde eingelöst. Der Betrag wurde bereits beim Erstellen abgebucht.",
       giftCanceled: "Das Geschenk wurde dir wieder gutgeschrieben. Der Link funktioniert nicht mehr.",
       giftReceived: "Ein Geschenk wurde eingelöst und diesem Konto gutgeschrieben.",
-      swapped: "Das ist eine Seite eines Tauschs. Der andere Token steht separat in deinen Aktivitäten.",
+      swapped:
+        "Du hast einen Token gegen einen anderen getauscht. Eine etwaige Netzwerkgebühr ist bereits enthalten.",
+      selfTransfer: "Der Betrag ist auf diesem Konto geblieben. Du hast nur die Netzwerkgebühr bezahlt.",
+      incomplete:
+        "Die Wallet sieht nur einen Teil dieser Transaktion. Möglicherweise wurde Guthaben ausgegeben, das sie noch nicht gefunden oder geprüft hat.",
       offerCanceled:
         "Das Tauschangebot kann nicht mehr angenommen werden. Du hast nur die Netzwerkgebühr bezahlt.",
       fee: "Diese Transaktion hatte keinen anderen Empfänger. Du hast nur die Netzwerkgebühr bezahlt.",
@@ -392,6 +411,11 @@ export const home: Pick<
     wasMe: "Das war ich",
     wasNotMe: "Das war ich nicht",
     none: "Keine Zahlungen von anderen Geräten erkannt",
+    unchecked: (names) => `Noch nicht geprüft: ${names}`,
+    uncheckedText:
+      "Ein Konto muss für die Prüfung aktuell sein. Ein Ledger-Konto oder ein Konto mit Lesezugriff braucht außerdem sein Signiergerät, um neues Guthaben zu prüfen.",
+    allAccounts:
+      "Solange die Wallet entsperrt ist, werden alle deine Konten geprüft. Der Server kann sehen, dass diese Anfragen vom selben Gerät kommen.",
     detection: "So funktioniert die Erkennung",
     detectionText:
       "Diese Wallet merkt sich die Zahlungen, die sie sendet. Jede andere Zahlung seit dem Hinzufügen des Kontos muss von einem anderen Gerät stammen. Ob jemand dein Konto nur einsieht, kann die Wallet nicht erkennen.",

@@ -123,7 +123,6 @@ export const home: Pick<
       `Vous avez aussi reçu ${amount}. Synchronisez le compte avec votre appareil de signature pour vérifier que ce montant n’a pas été dépensé.`,
     openSigning: "Ouvrir la signature hors ligne",
     otherTokens: "Autres jetons",
-    showToken: (symbol) => `Afficher le solde en ${symbol}`,
     hide: "Masquer les soldes",
     show: "Afficher les soldes",
     hidden: "Montant masqué",
@@ -177,9 +176,23 @@ export const home: Pick<
       "Aucune transaction pour le moment. Pour essayer le portefeuille, demandez des MOB de test. Ils sont gratuits et n’ont aucune valeur réelle.",
     unknownDate: "Date inconnue",
     verifiedSender: "Expéditeur vérifié",
+    unchecked: (amount) => `${amount} à vérifier`,
+    otherAccountTitle: (name) => `Activité sur ${name} depuis un autre appareil`,
+    reviewActivity: "Vérifier l’activité",
+    moreNotices: "Afficher plus d’avis",
+    fewerNotices: "Afficher moins d’avis",
+    saveFailed: "Impossible d’enregistrer les modifications dans ce navigateur",
+    saveFailedAdvice:
+      "Vos fonds ne sont pas affectés. Vérifiez qu’il reste de l’espace sur cet appareil. Le portefeuille continuera de réessayer.",
+    historyFailed: "Impossible de charger tout votre historique. Le portefeuille continuera de réessayer.",
+    pending: "En attente",
+    transferTo: (name) => `Virement vers ${name}`,
+    transferFrom: (name) => `Virement depuis ${name}`,
     alreadyDeducted: "Déjà débité",
     totals: { received: "Total reçu", sent: "Total envoyé", fees: "Total des frais" },
     categories: {
+      selfTransfer: "Envoyé à vous-même",
+      incomplete: "Variation du solde",
       received: "Reçu",
       sent: "Envoyé",
       merged: "Fonds regroupés",
@@ -221,6 +234,8 @@ export const home: Pick<
     confirmed: "Confirmé",
     from: "De",
     to: "À",
+    address: "Adresse",
+    amount: "Montant",
     recipientAndOthers: (name, count) => `${name} et ${count} ${count < 2 ? "autre" : "autres"}`,
     unknownSender: "Expéditeur inconnu",
     unknownRecipient: "Destinataire inconnu",
@@ -248,8 +263,10 @@ export const home: Pick<
         "Votre cadeau a été récupéré. Le montant avait déjà été débité de votre solde à sa création.",
       giftCanceled: "Le cadeau a été recrédité sur votre solde et son lien ne fonctionne plus.",
       giftReceived: "Un cadeau a été récupéré sur ce compte.",
-      swapped:
-        "Il s’agit de l’un des deux volets d’un échange. L’autre jeton figure séparément dans votre historique.",
+      swapped: "Vous avez échangé un jeton contre un autre. Les éventuels frais de réseau sont déjà inclus.",
+      selfTransfer: "Le montant est resté sur ce compte. Vous n’avez payé que les frais de réseau.",
+      incomplete:
+        "Le portefeuille ne voit qu’une partie de cette transaction. Elle a pu dépenser des fonds qu’il n’a pas encore trouvés ou vérifiés.",
       offerCanceled:
         "L’offre d’échange ne peut plus être acceptée. Vous n’avez payé que les frais de réseau.",
       fee: "Cette transaction n’avait aucun autre destinataire. Vous n’avez payé que les frais de réseau.",
@@ -405,6 +422,11 @@ export const home: Pick<
     wasMe: "C’était moi",
     wasNotMe: "Ce n’était pas moi",
     none: "Aucun paiement détecté depuis un autre appareil",
+    unchecked: (names) => `Vérification en attente : ${names}`,
+    uncheckedText:
+      "Un compte doit être à jour pour être vérifié. Un compte Ledger ou en lecture seule a aussi besoin de son appareil de signature pour vérifier les nouveaux fonds.",
+    allAccounts:
+      "Tous vos comptes sont vérifiés tant que le portefeuille est déverrouillé. Le serveur peut voir que ces requêtes proviennent du même appareil.",
     detection: "Fonctionnement de la détection",
     detectionText:
       "Ce portefeuille enregistre les paiements qu’il envoie. Tout autre paiement effectué depuis l’ajout du compte provient forcément d’un autre appareil. Le portefeuille ne peut pas détecter une personne qui se contente de consulter votre compte.",

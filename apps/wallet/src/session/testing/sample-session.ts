@@ -54,7 +54,12 @@ export function sampleEntry(
     name: entry.person?.name,
     noteKey: `sample.${n}`,
     note: undefined,
-    purpose: entry.kind === "sent" ? "pay" : undefined,
+    positions: [`sample.${n}`],
+    otherNoteKeys: [],
+    proceeds: undefined,
+    isPending: false,
+    isTransfer: false,
+    address: undefined,
     paymentId: entry.kind === "sent" ? `payment-${n}` : undefined,
     ...(entry.kind === "sent" ? { fee: 400_000_000n, recipients: 1 } : {}),
     ...entry,
@@ -66,7 +71,7 @@ export const sampleHistory: readonly HistoryEntry[] = [
   sampleEntry(1, { kind: "sent", amount: 3_400_000_000_000n, person: sampleContacts[1] }),
   sampleEntry(2, { kind: "sent", amount: 120n * MOB, person: sampleContacts[2], note: "Rent, half of it" }),
   sampleEntry(3, { kind: "received", amount: 1n }),
-  sampleEntry(5, { kind: "sent", amount: 0n, purpose: "merge", category: "merged" }),
+  sampleEntry(5, { kind: "sent", amount: 0n, category: "merged" }),
   sampleEntry(8, { kind: "received", amount: 19_990_000n, tokenId: 1n, person: sampleContacts[0] }),
 ];
 
@@ -106,6 +111,8 @@ export const sampleView: AccountView = {
     [1n, sampleBalance(19_990_000n)],
   ]),
   history: sampleHistory,
+  historyState: "complete",
+  hasUnsavedRecords: false,
   payments: new Map(),
   outbox: [],
   madeElsewhere: [],
@@ -122,6 +129,8 @@ export const loadingView: AccountView = {
 
 export interface SampleSessionOptions {
   readonly view?: Partial<AccountView>;
+  /** The view of each unselected account. */
+  readonly otherView?: Partial<AccountView>;
   /** The wallet members that the story uses. Calling any other throws a descriptive error. */
   readonly wallet?: Partial<PageWallet>;
   readonly attempts?: ReadonlyMap<string, SendAttempt>;
@@ -154,6 +163,7 @@ export function sampleSession(options: SampleSessionOptions = {}): Session {
     view: signal({ ...sampleView, ...options.view }),
     refresh: async () => {},
     acceptElsewhere: async () => {},
+    loadHistory: async () => {},
     pauseScan: () => {},
     payments: {
       attempts: signal(options.attempts ?? new Map()),
@@ -187,6 +197,16 @@ export function sampleSession(options: SampleSessionOptions = {}): Session {
     accounts,
     refreshAccounts: async () => {},
     account,
+    openAccounts: signal(
+      new Map(
+        accounts.value.map((listed, i) => [
+          listed.id,
+          i === 0
+            ? account.value
+            : { ...account.value, ...listed, view: signal({ ...sampleView, ...options.otherView }) },
+        ]),
+      ),
+    ),
     chooseAccount: async (id) => {
       const chosen = accounts.value.find((known) => known.id === id);
       account.value = { ...account.value, ...chosen };

@@ -1,25 +1,39 @@
-import { Button, day, LinkButton, List, Money, Notice, Page, Row, Section } from "@mobilecoin-ts/ui";
+import {
+  Button,
+  day,
+  LinkButton,
+  List,
+  list,
+  Money,
+  Notice,
+  Page,
+  Row,
+  Section,
+  toast,
+} from "@mobilecoin-ts/ui";
 import { listedAmount } from "../../home/listed-amount.ts";
-import { tokenOf, useAccount, useSession } from "../../session/index.ts";
+import { messages as homeMessages } from "../../home/messages.ts";
+import { readDeviceStatus } from "../../session/device-status.ts";
+import { tokenOf, useSession } from "../../session/index.ts";
 import { messages } from "./messages.ts";
 
 /** Shows activity from other devices that use the same recovery phrase. */
 export function DevicesPage() {
   const { network } = useSession();
-  const { view, acceptElsewhere } = useAccount();
-  const { madeElsewhere } = view.value;
+  const { alerts, unchecked } = readDeviceStatus(useSession());
   return (
     <Page title={messages.title} back="/settings">
       <p>{messages.intro}</p>
-      {madeElsewhere.length === 0 ? (
-        <Notice tone="good" title={messages.none} />
-      ) : (
-        <>
-          <Notice tone="failed" title={messages.detected}>
-            {messages.detectedText}
-          </Notice>
+      {alerts.length + unchecked.length === 0 && <Notice tone="good" title={messages.none} />}
+      {alerts.length > 0 && (
+        <Notice tone="failed" title={messages.detected}>
+          {messages.detectedText}
+        </Notice>
+      )}
+      {alerts.map(({ id, name, entries, accept }) => (
+        <Section key={id} title={name}>
           <List label={messages.detected}>
-            {madeElsewhere.map((entry) => (
+            {entries.map((entry) => (
               <Row
                 key={entry.id}
                 title={entry.person === undefined ? messages.sent : messages.sentTo(entry.person.name)}
@@ -29,12 +43,19 @@ export function DevicesPage() {
             ))}
           </List>
           <div class="button-row">
-            <Button onClick={() => void acceptElsewhere()}>{messages.wasMe}</Button>
+            <Button onClick={() => void accept().catch(() => toast(homeMessages.saveFailed))}>
+              {messages.wasMe}
+            </Button>
             <LinkButton kind="danger" to="/settings/accounts/add">
               {messages.wasNotMe}
             </LinkButton>
           </div>
-        </>
+        </Section>
+      ))}
+      {unchecked.length > 0 && (
+        <Notice tone="lagging" title={messages.unchecked(list(unchecked))}>
+          {messages.uncheckedText}
+        </Notice>
       )}
       <Section title={messages.syncing}>
         <ul class="plain-list">
@@ -45,6 +66,7 @@ export function DevicesPage() {
       </Section>
       <Section title={messages.detection}>
         <p>{messages.detectionText}</p>
+        <p>{messages.allAccounts}</p>
       </Section>
     </Page>
   );

@@ -12,6 +12,11 @@ export const messages = defineMessages("settings/devices", {
   wasMe: "It was me",
   wasNotMe: "It wasn’t me",
   none: "No payments from other devices detected",
+  unchecked: (names: string) => `Not checked yet: ${names}`,
+  uncheckedText:
+    "An account must be up to date to be checked. A Ledger or view-only account also needs its signing device to check new funds.",
+  allAccounts:
+    "All your accounts are checked while the wallet is unlocked. The server can see that these requests come from the same device.",
   detection: "How detection works",
   detectionText:
     "This wallet records the payments it sends. Any other payment since you added the account must have come from another device. It can’t detect someone who only views your account.",
