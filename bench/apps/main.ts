@@ -8,11 +8,14 @@ import { findChromium } from "../../integration/browser/pages.ts";
 import { measure, type StepTimes } from "../browser/measured-page.ts";
 import type { Figure } from "../fog/figure.ts";
 import { median } from "../median.ts";
+import { prepareUnlock } from "./long-history.ts";
 
-const USAGE = `usage: npm run -s bench:apps -- [--runs N] [--json]
+const USAGE = `usage: npm run -s bench:apps -- [--runs N] [--unlock-only] [--json]
 
 Opens the web wallet on a local network, unlocks it and sends a payment. Prints the estimated times on a slow phone, as medians of
 N runs (default: 5). Requires Chromium (set CHROMIUM_PATH).
+
+--unlock-only measures only the first load, and unlocking with 10 and with 10,000 past payments.
 `;
 
 /** The slowdown factor of the simulated CPU. */
@@ -22,6 +25,7 @@ const SLOWDOWN = 4;
 const TARGETS: Readonly<Record<string, number>> = {
   "first-load": 400,
   "unlock.balance": 2000,
+  "unlock.ratio": 1.5,
   "pay.prepared": 1000,
   "pay.submitted": 1000,
   "page.longest-task": 50,
@@ -36,6 +40,7 @@ const SCREEN_RENDER_MS = 1_000;
 const { values: options } = parseArgs({
   options: {
     runs: { type: "string", default: "5" },
+    "unlock-only": { type: "boolean", default: false },
     json: { type: "boolean", default: false },
     help: { type: "boolean", short: "h", default: false },
   },
@@ -64,11 +69,23 @@ page.on("request", (request) => requestedUrls.add(request.url()));
 const wallet = await WalletPage.open(chromiumDriver(page), apps.wallet);
 await wallet.screen.find({ css: "input[type=password]" });
 const firstLoad = await compressedSize([...requestedUrls]);
-await wallet.create();
-await wallet.getTestFunds();
-const address = await wallet.address();
+if (!options["unlock-only"]) {
+  await wallet.create();
+  await wallet.getTestFunds();
+  const address = await wallet.address();
+  for (let run = 0; run < Number(options.runs); run++) await measurePayment(address);
+}
+await page.close();
 
+const unlockShort = await prepareUnlock(apps, 10);
+const unlockLong = await prepareUnlock(apps, 10_000);
+// Alternating exposes both sizes to the same machine load.
 for (let run = 0; run < Number(options.runs); run++) {
+  record("unlock.10", await unlockShort());
+  record("unlock.10000", await unlockLong());
+}
+
+async function measurePayment(address: string): Promise<void> {
   await wallet.go("/");
   const opened = await measure(page, async () => {
     await page.reload();
@@ -103,11 +120,12 @@ for (let run = 0; run < Number(options.runs); run++) {
 const longest = [...times]
   .map(([name, steps]) => ({ name, ms: Math.max(...steps.map(({ longestTaskMs }) => longestTaskMs)) }))
   .reduce((a, b) => (b.ms > a.ms ? b : a));
+const estimate = (name: string) =>
+  SLOWDOWN * median(times.get(name)!.map((step) => step.workerMs + step.pageMs));
 const results: readonly Figure[] = [
   { name: "first-load", value: firstLoad / 1000, unit: "KB" },
-  ...[...times].map(([name, steps]) => {
-    return { name, value: SLOWDOWN * median(steps.map((step) => step.workerMs + step.pageMs)), unit: "ms" };
-  }),
+  ...[...times.keys()].map((name) => ({ name, value: estimate(name), unit: "ms" })),
+  { name: "unlock.ratio", value: estimate("unlock.10000") / estimate("unlock.10"), unit: "times" },
   { name: "page.longest-task", value: SLOWDOWN * longest.ms, unit: "ms" },
 ];
 if (options.json) process.stdout.write(`${JSON.stringify({ results })}\n`);

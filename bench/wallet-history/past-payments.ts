@@ -24,8 +24,13 @@ export const MOB = 10n ** 12n;
  * Returns an account and a store with `count` confirmed payments, one per block. Each payment has a journal record and a
  * lock, and spends the previous payment's change. The ledger must have more than `count` blocks.
  */
-export async function createPastPayments(ledger: MemoryFogNetwork, to: PublicAddress, count: number) {
-  const account = AccountKey.random().withFog(ledger.reports.fogAt("insecure-fog://127.0.0.1:4"));
+export async function createPastPayments(
+  ledger: MemoryFogNetwork,
+  to: PublicAddress,
+  count: number,
+  keyPair = AccountKey.random(),
+) {
+  const account = keyPair.withFog(ledger.reports.fogAt("insecure-fog://127.0.0.1:4"));
   const secret = storeSecretOf(account);
   const { summary, change, firstBlock } = await payOnce(ledger, account, to);
   const attempt = summary.attempts[0]!;

@@ -44,8 +44,8 @@ export class DeviceAlerts {
   /** Returns the first block that `review` needs. */
   findCheckpoint(snapshot: PageSnapshot): bigint {
     const { alertsFrom = snapshot.blockCount, checked } = this.#record.value.value;
-    if (checked?.coverage !== formatCoverage(snapshot)) return alertsFrom;
-    return checked.blockCount > alertsFrom ? checked.blockCount : alertsFrom;
+    const isValid = checked?.coverage === formatCoverage(snapshot) && checked.blockCount > alertsFrom;
+    return isValid ? checked.blockCount : alertsFrom;
   }
 
   /** Finds the entries that need a warning, among all entries from the checkpoint on. */
