@@ -100,7 +100,6 @@ async function measurePayment(address: string): Promise<void> {
   });
   record("unlock.balance", unlocked);
   await wallet.enterPayment(address, "1");
-  // The review can be confirmed only after the payment has been built, signed and stored.
   record("pay.prepared", await measure(page, () => wallet.submitForReview()));
   const submitted = await measure(page, async () => {
     await wallet.confirm();

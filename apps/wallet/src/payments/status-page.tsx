@@ -6,14 +6,15 @@ import { amountsOf } from "./amounts.ts";
 import { messages } from "./messages.ts";
 import { PaymentStatus } from "./payment-status.tsx";
 import { usePayee } from "./use-payee.ts";
+import { usePayment } from "./use-payment.ts";
 import "./status-page.css";
 
 /** Shows a payment's details and its status in the journal. It is the last step of sending, and survives a reload. */
 export function StatusPage({ id }: { readonly id: string }) {
-  const { view, payments } = useAccount();
-  const payment = view.value.payments.get(id);
+  const { payments } = useAccount();
+  const { payment, isMissing } = usePayment(id);
   if (payment !== undefined) return <PaymentDetails payment={payment} />;
-  if (payments.attempts.value.get(id)?.isRunning) return <Waiting />;
+  if (!isMissing || payments.attempts.value.get(id)?.isRunning) return <Waiting />;
   return (
     <Page title={messages.payment} back="/">
       <Empty action={<LinkButton to="/">{messages.goHome}</LinkButton>}>{messages.notFound}</Empty>

@@ -59,6 +59,19 @@ test("reads back to the oldest warning, and the rest of the history only on dema
   );
 });
 
+test("unlocking skips confirmed payments, but not the unsent ones before them", async () => {
+  const { wallet, refresh, session } = await openTab();
+  await wallet.prepare({ to: stranger, amount: MOB }, { idempotencyKey: "unsent" });
+  for (const idempotencyKey of ["first", "second"])
+    await (await wallet.pay({ to: stranger, amount: MOB }, { idempotencyKey })).confirmed();
+  await refresh();
+  await session.lock();
+  const { view, payments } = await openTab();
+  expect([...view.value.payments.keys()]).toEqual(["unsent"]);
+  await payments.read("first");
+  expect(view.value.payments.get("first")?.status.state).toBe("paid");
+});
+
 test("keeps the notes and recognized payments of releases 0.2 and 0.3", async () => {
   const { id, wallet, session } = await openTab();
   await (await wallet.pay({ to: wallet.address, amount: 5n * MOB })).confirmed();

@@ -18,8 +18,8 @@ const CONNECTION_CHECK_MS = 30_000;
 
 /** The number of payments to read at a time. The page unpacks each batch in one task. */
 const BATCH_SIZE = 25;
-/** The number of newest payments that unlocking reads even if they are confirmed, so that their status pages reload. */
-const RECENT_PAYMENTS = 10;
+/** The number of new payments after which the position in the journal is saved. */
+const SAVE_INTERVAL = 3;
 
 type JournalWallet = Pick<PageWallet, "payment" | "payments" | "openPayments" | "discard" | "catchUp">;
 
@@ -109,12 +109,9 @@ export class PaymentJournal implements Payments {
     return this.#reads.run(async () => {
       const last = this.#last;
       const saved = Number(this.#record.value.value.journal?.cursor ?? 0n);
-      if (last === undefined || Math.abs(last.cursor - saved) < RECENT_PAYMENTS) return;
+      if (last === undefined || Math.abs(last.cursor - saved) < SAVE_INTERVAL) return;
       const ids = [...this.#all.value.values()]
-        .filter(
-          (payment, i, all) =>
-            i >= all.length - RECENT_PAYMENTS || (payment.status.state !== "paid" && !isDiscarded(payment)),
-        )
+        .filter((payment) => payment.status.state !== "paid" && !isDiscarded(payment))
         .map(({ id }) => id);
       await this.#record.change((record) => ({
         ...record,

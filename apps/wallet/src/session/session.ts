@@ -63,11 +63,13 @@ export interface OpenAccount extends VaultAccount {
 export interface Payments {
   /** The attempt to send each payment that is running in any tab, or else this tab's latest one, by payment id. */
   readonly attempts: ReadonlySignal<ReadonlyMap<string, SendAttempt>>;
+  /** Adds a payment to the view, if the journal has it. */
+  read(id: string): Promise<void>;
   /** Runs a call that sends the payment `id`, and updates the view before returning its result or throwing its error. */
   track<T>(id: string, send: () => Promise<T>): Promise<T>;
   /** Works like `track` for a prepared payment, but leaves it unsent if the network is unreachable. */
   send<T>(id: string, submit: () => Promise<T>): Promise<T>;
-  /** Hides an unsent payment from the outbox of every tab while the user reviews it. Returns a release function. */
+  /** Hides an unsent payment from the outbox of every tab while a device signs it. Returns a release function. */
   hold(id: string): Promise<() => Promise<void>>;
   /** Cancels a payment that has not been sent. Throws the same errors as `wallet.discard`. */
   cancel(id: string): Promise<void>;

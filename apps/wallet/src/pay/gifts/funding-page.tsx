@@ -1,6 +1,7 @@
 import { go, Money, Notice, Page, Waiting } from "@mobilecoin-ts/ui";
 import { useEffect, useState } from "preact/hooks";
 import { PaymentStatus } from "../../payments/payment-status.tsx";
+import { usePayment } from "../../payments/use-payment.ts";
 import { tokenOf, useAccount, useSession } from "../../session/index.ts";
 import { type FailureReason, failureReasonOf } from "../failure.ts";
 import { messages as payMessages } from "../messages.ts";
@@ -21,8 +22,8 @@ export function FundingPage({
   readonly id: string;
 }) {
   const { network } = useSession();
-  const { payments, asOf } = useAccount().view.value;
-  const payment = payments.get(id);
+  const { asOf } = useAccount().view.value;
+  const { payment } = usePayment(id);
   const [failure, setFailure] = useState<FailureReason>();
   useEffect(() => {
     if (payment === undefined) return;

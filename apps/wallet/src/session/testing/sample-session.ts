@@ -167,6 +167,7 @@ export function sampleSession(options: SampleSessionOptions = {}): Session {
     pauseScan: () => {},
     payments: {
       attempts: signal(options.attempts ?? new Map()),
+      read: async () => {},
       track: (_, send) => send(),
       send: (_, submit) => submit(),
       hold: async () => async () => {},
