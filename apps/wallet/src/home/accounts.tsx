@@ -1,7 +1,8 @@
-import { Icon, Initial, LinkButton, List, Notice, Row, Sheet } from "@mobilecoin-ts/ui";
+import { amount, Icon, Initial, LinkButton, List, Notice, Row, Sheet } from "@mobilecoin-ts/ui";
 import { useSignal } from "@preact/signals";
 import { tokenOf, useAccount, useSession } from "../session/index.ts";
 import { listHeldTokens } from "./balances.tsx";
+import { useHiddenAmounts } from "./hidden-amounts.ts";
 import { MaskableMoney } from "./maskable-money.tsx";
 import { messages } from "./messages.ts";
 import "./accounts.css";
@@ -101,6 +102,7 @@ export function AccountSheet({ open, onClose }: AccountSheetProps) {
 /** Shows an account's balances, and whether they are out of date or need attention. */
 function AccountBalances({ id }: { readonly id: string }) {
   const { network, openAccounts } = useSession();
+  const { areHidden } = useHiddenAmounts();
   const view = openAccounts.value.get(id)?.view.value;
   if (view?.blockIndex === undefined)
     return <span>{view?.syncStatus.state === "offline" ? messages.offline : messages.updating}</span>;
@@ -114,6 +116,13 @@ function AccountBalances({ id }: { readonly id: string }) {
           token={tokenOf(network, tokenId)}
         />
       ))}
+      {[...balances].map(
+        ([tokenId, { unverified }]) =>
+          unverified > 0n &&
+          !areHidden && (
+            <span key={tokenId}>{messages.unchecked(amount(unverified, tokenOf(network, tokenId)))}</span>
+          ),
+      )}
       {syncStatus.state !== "current" && <span>{messages.notUpdated}</span>}
       {madeElsewhere.length > 0 && <strong class="account-alert">{messages.otherDeviceTitle}</strong>}
     </>
