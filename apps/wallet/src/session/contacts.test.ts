@@ -33,6 +33,6 @@ test("returns an address for every listed id if a contact is added in the meanti
     await otherTab.add({ name: "Bob", code: "b" });
     await contacts.refresh();
   };
-  const contacts = await openContacts(vault, () => reader(addBob));
-  expect([...(await contacts.addresses()).values()]).toEqual([address]);
+  const contacts = await openContacts(vault, reader);
+  expect([...(await contacts.addresses(reader(addBob))).values()]).toEqual([address]);
 });
