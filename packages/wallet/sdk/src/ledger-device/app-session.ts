@@ -28,6 +28,8 @@ export class AppSession {
   readonly #options: AppSessionOptions;
   /** Whether this build of the app can display transaction summaries. Set by `checkApp`. */
   hasSummaries = false;
+  /** Whether the app asked for a sync approval during this session, as it does after it opens or locks. */
+  wasLocked = false;
 
   constructor(options: AppSessionOptions) {
     this.#options = options;
@@ -43,7 +45,13 @@ export class AppSession {
 
   /** Returns a session on the same connection that ignores the abort signal, for cleaning up. */
   withoutSignal(): AppSession {
-    return new AppSession({ ...this.#options, signal: undefined });
+    const session = new AppSession({ ...this.#options, signal: undefined });
+    session.hasSummaries = this.hasSummaries;
+    return session;
+  }
+
+  throwIfAborted(): void {
+    this.#options.signal?.throwIfAborted();
   }
 
   /** Checks that the MobileCoin app is open. Throws `DeviceWrongApp` or `DeviceUnsupported`. */
@@ -65,7 +73,7 @@ export class AppSession {
 
   /** Sends a command and returns the reply. Throws `DeviceNotConnected` or `DeviceLocked`. */
   async send(command: Command): Promise<Reply> {
-    this.#options.signal?.throwIfAborted();
+    this.throwIfAborted();
     const response = await this.#options.exchange(encodeCommand(command));
     if (response.length < 2) throw deviceFailed("sent a response without a status");
     const status = (response.at(-2)! << 8) | response.at(-1)!;
@@ -87,6 +95,7 @@ export class AppSession {
     const opensPrompt = ({ status, data }: Reply) => status === StatusWord.ok && data.length === 0;
     let reply = await this.send(command);
     if (opensPrompt(reply) || reply.status === StatusWord.approvalPending) {
+      this.wasLocked = true;
       this.report({ kind: "approveSync" });
       reply = await this.awaitUser(SYNC_APPROVAL_MS, async () => {
         const next = await this.send(command);

@@ -1,10 +1,16 @@
 import { abortable, systemClock, withTimeLimit } from "@mobilecoin-ts/runtime";
 import { SdkError } from "../error.ts";
-import { notConnected } from "./errors.ts";
+import { Instruction } from "./commands.ts";
+import { notConnected, silent } from "./errors.ts";
 import type { LedgerTransport } from "./transport.ts";
 
-/** The app responds to every command without waiting for the user, so a long silence means that it is unreachable. */
+/**
+ * The app responds to every command without waiting for the user, and unplugging fails the exchange. Silence therefore
+ * means that the app has locked itself: it discards commands while it waits for the PIN.
+ */
 const RESPONSE_MS = 30_000;
+/** The limit for the first command of every call, which needs no computation. */
+const APP_INFO_RESPONSE_MS = 5_000;
 
 /** Holds a signer's transport, and discards it if an exchange fails. Calls must not overlap. */
 export class Connection {
@@ -33,14 +39,17 @@ export class Connection {
     }
   }
 
-  /** Sends a command and returns the response. Throws `DeviceNotConnected`. */
+  /** Sends a command and returns the response. Throws `DeviceNotConnected` or `DeviceLocked`. */
   async exchange(apdu: Uint8Array): Promise<Uint8Array> {
     const transport = this.#transport;
-    const message = "the Ledger device was disconnected or stopped responding: reconnect it and try again";
+    const message = "the Ledger device was disconnected: reconnect it and try again";
     if (transport === undefined) throw notConnected(message);
+    const limitMs = apdu[1] === Instruction.appInfo ? APP_INFO_RESPONSE_MS : RESPONSE_MS;
     try {
-      return await withTimeLimit(systemClock, RESPONSE_MS, undefined, "no response", (limit) =>
-        abortable(transport.exchange(apdu), limit),
+      return await withTimeLimit(systemClock, limitMs, undefined, "no response", (limit) =>
+        abortable(transport.exchange(apdu), limit).catch((cause: unknown) => {
+          throw limit.aborted ? silent() : cause;
+        }),
       );
     } catch (cause) {
       // A broken transport may never finish closing.

@@ -1,4 +1,5 @@
 import { equalBytes, MEMO_MAC_LENGTH } from "@mobilecoin-ts/crypto";
+import { firstVersionWith } from "@mobilecoin-ts/transaction";
 import type { DeviceMemo } from "@mobilecoin-ts/transaction/offline";
 import { SdkError } from "../error.ts";
 import { type AppSession, dataOf } from "./app-session.ts";
@@ -77,18 +78,11 @@ export class DeviceTransaction {
     });
   }
 
-  /** Withdraws any open prompt or approval, so that the device cannot sign the transaction later. Never throws. */
-  async close(): Promise<void> {
-    const session = this.#session.withoutSignal();
-    try {
-      const [state] = (await session.send(commands.state())).data;
-      if (state === State.rejected) return;
-      // While its prompt is open, the app ignores `complete`, but not the start of another transaction.
-      if (state === State.pending) await session.send(commands.start(session.accountIndex, 0));
-      await session.send(commands.complete());
-    } catch {
-      // The device is locked or unplugged. The next transaction resets it.
-    }
+  /** Ends the approval and shows "Transaction Complete". Throws only if the call has been aborted. */
+  async complete(): Promise<void> {
+    this.#session.throwIfAborted();
+    // The signatures are valid even if the device has just been locked or unplugged.
+    await this.#session.send(commands.complete()).catch(() => {});
   }
 
   async #reset(): Promise<void> {
@@ -106,4 +100,19 @@ export class DeviceTransaction {
       throw deviceFailed(`is in state ${data[0]}, expected ${states.join(" or ")}`);
     return data;
   }
+}
+
+/**
+ * Discards the app's unfinished transaction and its approval, if any, so that the device cannot sign it. The app has no
+ * command for this, and `complete` would report success. Starting another transaction discards the current one, and
+ * starting its summary replaces the review with "Loading Transaction", which cannot be approved.
+ */
+export async function withdrawTransaction(session: AppSession): Promise<void> {
+  const [state] = (await session.send(commands.state())).data;
+  const inactive = [State.idle, State.started, State.complete, State.rejected];
+  if (inactive.some((known) => known === state)) return;
+  await session.send(commands.start(session.accountIndex, 0));
+  // After an approval, the app has already returned to its menu.
+  if (state === State.approved || !session.hasSummaries) return;
+  await session.send(commands.startSummary(new Uint8Array(32), firstVersionWith("txSummaryDigest"), 1, 1));
 }

@@ -4,6 +4,14 @@ export function notConnected(message: string, cause?: unknown): SdkError {
   return new SdkError("DeviceNotConnected", message, { cause, retryable: true });
 }
 
+export function silent(): SdkError {
+  return new SdkError(
+    "DeviceLocked",
+    "the Ledger device is not responding, probably because its MobileCoin app has locked itself: enter its PIN and try again, or reconnect it if it does not ask for one",
+    { retryable: true },
+  );
+}
+
 export function wrongApp(): SdkError {
   return new SdkError(
     "DeviceWrongApp",

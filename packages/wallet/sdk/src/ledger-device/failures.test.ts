@@ -57,7 +57,7 @@ describe("a failed payment reserves nothing, and the next one works", () => {
       "a cancellation while signing",
       "DeviceRejected",
       /transaction was rejected/,
-      (s) => before(s, Instruction.ringMember, () => s.device.press("deny")),
+      (s) => before(s, Instruction.ringMember, () => s.device.press("both")),
     ],
     [
       "a rejected sync request",
@@ -95,7 +95,10 @@ describe("a failed payment reserves nothing, and the next one works", () => {
 describe("a wallet", () => {
   test("pays although the app resets itself at the start of the transaction", async () => {
     const setup = await deviceWallet();
-    before(setup, Instruction.startSummary, () => setup.device.press("reset"));
+    setup.device.answers.transaction = "reject";
+    await expect(setup.wallet.pay(toBob)).rejects.toMatchObject({ code: "DeviceRejected" });
+    setup.device.answers.transaction = "approve";
+    before(setup, Instruction.startSummary, () => setup.device.idle(5));
     await expectRecovery(setup);
   });
 
@@ -272,14 +275,14 @@ describe("a signer", () => {
 
   test.each([
     ["the user", "DeviceRejected", /within 60 seconds/],
-    ["the device", "DeviceNotConnected", /stopped responding/],
+    ["the device", "DeviceLocked", /enter its PIN/],
   ])("stops waiting if %s does not respond", async (silent, code, message) => {
     vi.useFakeTimers();
     onTestFinished(() => void vi.useRealTimers());
     const device = newDevice();
     device.answers.sync = "wait";
     const transport = await device.connect();
-    // An external engine responds in real time, so the fake clock must not advance during an exchange.
+    // External firmware responds in real time, so the fake clock must not advance during an exchange.
     let response: Promise<Uint8Array> | undefined;
     const waiting = { ...transport, exchange: (apdu: Uint8Array) => (response = transport.exchange(apdu)) };
     const hung = { exchange: () => new Promise<never>(() => {}), close: () => new Promise<never>(() => {}) };

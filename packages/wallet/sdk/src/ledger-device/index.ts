@@ -1,5 +1,6 @@
 /** Signing with the MobileCoin app on a Ledger hardware wallet. */
 
+export { type DeviceAddress, describeDeviceAddress } from "./display.ts";
 export {
   type LedgerSigner,
   type LedgerSignerOptions,

@@ -1,5 +1,5 @@
 import { AccountKey } from "@mobilecoin-ts/account";
-import { expect, inject, test } from "vitest";
+import { expect, inject, test, vi } from "vitest";
 import { FEE, MOB, walletOf } from "../testing/people.ts";
 import { Instruction } from "./commands.ts";
 import { deviceWallet, restore } from "./testing/device-wallet.ts";
@@ -26,7 +26,7 @@ test.each(INTERRUPTIONS)(
   "%s at any exchange leaves nothing sent or reserved",
   async (_, interrupt, error) => {
     const funds = 1000n * MOB;
-    const { account, ledger, device, wallet, hooks } = await deviceWallet([funds]);
+    const { account, ledger, device, wallet, hooks, statuses } = await deviceWallet([funds]);
     const bob = AccountKey.random();
     const toBob = { to: bob.defaultSubaddress, amount: MOB };
     const instructions: number[] = [];
@@ -44,6 +44,8 @@ test.each(INTERRUPTIONS)(
       const controller = new AbortController();
       let exchanges = 0;
       hooks.beforeExchange = () => exchanges++ === at && interrupt(device, controller);
+      device.screens.length = 0;
+      await device.idle(5);
       const options = { idempotencyKey: `order ${at}` };
       await expect(wallet.pay(toBob, { ...options, signal: controller.signal })).rejects.toMatchObject(error);
       expect(ledger.proposed).toHaveLength(Number(orders));
@@ -53,6 +55,8 @@ test.each(INTERRUPTIONS)(
         spendable: remaining(),
         unverified: 0n,
       });
+      await vi.waitUntil(() => statuses.at(-1)?.kind === "idle", { timeout: 30_000, interval: 1 });
+      expect(device.screens).not.toContain("Transaction Complete");
       restore(device);
       // The wallet has only one output, so the retry needs the same input.
       await (await wallet.pay(toBob, options)).confirmed();

@@ -1,15 +1,22 @@
-import { addressWithFog, type FogInfo, type PublicAddress, ViewAccountKey } from "@mobilecoin-ts/account";
+import {
+  addressWithFog,
+  DEFAULT_SUBADDRESS,
+  type FogInfo,
+  type PublicAddress,
+  ViewAccountKey,
+} from "@mobilecoin-ts/account";
 import { equalBytes } from "@mobilecoin-ts/crypto";
 import { CurveError, Point, type RandomBytes, Scalar, systemRandom } from "@mobilecoin-ts/curve";
 import { abortable, TaskQueue } from "@mobilecoin-ts/runtime";
 import { signUnsignedTx } from "@mobilecoin-ts/transaction/offline";
 import { SdkError } from "../error.ts";
+import { FogViewAccountKey } from "../signing/account-keys.ts";
 import type { SignerCallOptions, TransactionSigner } from "../signing/transaction-signer.ts";
 import { AppSession } from "./app-session.ts";
 import { commands } from "./commands.ts";
 import { Connection } from "./connection.ts";
 import { connectDefault } from "./default-connect.ts";
-import { DeviceTransaction } from "./device-transaction.ts";
+import { DeviceTransaction, withdrawTransaction } from "./device-transaction.ts";
 import { deviceFailed, wrongAccount } from "./errors.ts";
 import { deviceRingsOf, requireSupported, signOnDevice } from "./sign-on-device.ts";
 import type { LedgerStatus } from "./status.ts";
@@ -37,8 +44,11 @@ export interface LedgerSignerOptions {
  * `DeviceLocked`, `DeviceWrongApp`, `DeviceWrongAccount`, `DeviceRejected`, `DeviceUnsupported` or `DeviceFailed`.
  */
 export interface LedgerSigner extends Required<TransactionSigner>, AsyncDisposable {
-  /** Returns the account's view keys, to pass to `openWallet`. Their addresses do not use Fog. */
-  viewKeys(options?: SignerCallOptions): Promise<ViewAccountKey>;
+  /**
+   * Returns the account's view keys, to pass to `openWallet`. If `fog` is set, their main address uses that Fog service,
+   * and the warning for `subaddressKeys` applies. The keys find the same funds with and without it.
+   */
+  viewKeys(options?: SignerCallOptions & { readonly fog?: FogInfo | undefined }): Promise<ViewAccountKey>;
   /**
    * Returns a subaddress's public keys as an address, which uses the Fog service `fog`.
    *
@@ -87,7 +97,10 @@ export function ledgerSigner(options: LedgerSignerOptions = {}): LedgerSigner {
     });
     if (connection.isOpen) {
       // The transport may be stale, because a device reattaches to USB whenever an app opens or closes.
-      await session.checkApp().catch(() => connection.close());
+      await session.checkApp().catch((error: unknown) => {
+        if (error instanceof SdkError && error.is("DeviceLocked")) throw error;
+        return connection.close();
+      });
       if (connection.isOpen) return session;
     }
     signal.throwIfAborted();
@@ -113,6 +126,8 @@ export function ledgerSigner(options: LedgerSignerOptions = {}): LedgerSigner {
           throw wrongAccount();
         expected ??= account;
         if (!isSameAccount(expected, account)) throw wrongAccount();
+        // If the app locked itself during a review, it now shows that abandoned review again.
+        if (session.wasLocked) await withdrawTransaction(session);
         return await task(session, account);
       } finally {
         report({ kind: "idle" });
@@ -128,7 +143,15 @@ export function ledgerSigner(options: LedgerSignerOptions = {}): LedgerSigner {
   }
 
   return {
-    viewKeys: (call) => withDevice(call, async (_, account) => account),
+    viewKeys: (call) =>
+      withDevice(call, async (session, account) => {
+        if (call?.fog === undefined) return account;
+        expected = new FogViewAccountKey(
+          account,
+          await readSubaddress(session, account, DEFAULT_SUBADDRESS, call.fog),
+        );
+        return expected;
+      }),
     subaddressKeys: (index, call) =>
       withDevice(call, (session, account) => readSubaddress(session, account, index, call?.fog)),
     keyImages: (outputs, call) =>
@@ -146,7 +169,9 @@ export function ledgerSigner(options: LedgerSignerOptions = {}): LedgerSigner {
     async sign(unsigned, call) {
       if (deviceRingsOf(unsigned).length === 0) return signUnsignedTx(unsigned, { random });
       requireSupported(unsigned);
-      return withDevice(call, (session) => signOnDevice(session, unsigned, random));
+      return withDevice(call, (session, account) =>
+        signOnDevice(session, expected ?? account, unsigned, random),
+      );
     },
     close,
     [Symbol.asyncDispose]: close,

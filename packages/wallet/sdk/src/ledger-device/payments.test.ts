@@ -1,4 +1,4 @@
-import { AccountKey, burnAddress } from "@mobilecoin-ts/account";
+import { AccountKey, burnAddress, CHANGE_SUBADDRESS } from "@mobilecoin-ts/account";
 import { describe, expect, test } from "vitest";
 import { FEE, MOB, OTHER_FEE, walletOf } from "../testing/people.ts";
 import { FOG_URLS } from "./commands.ts";
@@ -39,9 +39,17 @@ describe("a wallet with a Ledger device", () => {
     for await (const step of wallet.merge({ amount: 16n * MOB + MOB / 2n })) await step.approve();
     expect(ledger.proposed.map(({ prefix }) => prefix.inputs.length)).toEqual([16]);
     expect(device.prompts).toEqual(["sync", "transaction"]);
+    expect(device.screens).toContainEqual(expect.stringContaining("Receive  (1/1) | 15.9996 MOB"));
+    expect(promptIn(statuses)).toMatchObject({ changeShownAs: String(wallet.address) });
     expect(statuses).toContainEqual({ kind: "keyImages", current: 17, total: 17 });
     expect(statuses).toContainEqual({ kind: "signing", current: 16, total: 16 });
     expect(statuses.at(-1)).toEqual({ kind: "idle" });
+  });
+
+  test("pays its own change address, for which the app has no page", async () => {
+    const { account, wallet } = await deviceWallet();
+    await (await wallet.pay({ to: account.subaddress(CHANGE_SUBADDRESS), amount: MOB })).confirmed();
+    expect((await wallet.sync()).balance().spendable).toBe(10n * MOB - FEE);
   });
 
   test("pays 15 recipients in another token, including a burn, with change to another subaddress", async () => {

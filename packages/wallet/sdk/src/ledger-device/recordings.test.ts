@@ -17,7 +17,7 @@ import type { LedgerTransport } from "./transport.ts";
 type Name = keyof typeof SCENARIOS;
 const NAMES = Object.keys(SCENARIOS) as Name[];
 
-/** Exchanges with the engine of ledger-mob 0.16.0, as a hex command and a hex response separated by a space. */
+/** Exchanges with the firmware of ledger-mob 0.16.1, as a hex command and a hex response separated by a space. */
 const FILE = new URL("testing/recordings.json", import.meta.url);
 
 async function record(name: Name): Promise<string[]> {
@@ -34,9 +34,9 @@ async function record(name: Name): Promise<string[]> {
   return exchanges;
 }
 
-// Only the real engine can replace the recordings.
-const { LEDGER_ENGINE, LEDGER_RECORD } = process.env;
-if (LEDGER_ENGINE && LEDGER_RECORD) {
+// Only the real firmware can replace the recordings.
+const { LEDGER_FIRMWARE, LEDGER_RECORD } = process.env;
+if (LEDGER_FIRMWARE && LEDGER_RECORD) {
   const entries = await Promise.all(NAMES.map(async (name) => [name, await record(name)]));
   writeFileSync(FILE, `${JSON.stringify(Object.fromEntries(entries), null, 2)}\n`);
 }

@@ -1,4 +1,4 @@
-import { encodePrintable, type PublicAddress } from "@mobilecoin-ts/account";
+import type { ViewAccountKey } from "@mobilecoin-ts/account";
 import { bytesToHex } from "@mobilecoin-ts/crypto";
 import { CurveError, type RandomBytes, Scalar } from "@mobilecoin-ts/curve";
 import {
@@ -27,9 +27,10 @@ import {
   type UnsignedTx,
 } from "@mobilecoin-ts/transaction/offline";
 import type { AppSession } from "./app-session.ts";
-import { commands, fogIdOf, State } from "./commands.ts";
-import { DeviceTransaction } from "./device-transaction.ts";
+import { commands, State } from "./commands.ts";
+import { DeviceTransaction, withdrawTransaction } from "./device-transaction.ts";
 import { deviceFailed, unsupported } from "./errors.ts";
+import { listAlteredAddresses, planReview } from "./review.ts";
 
 /** The app adds up amounts as signed 64-bit integers. */
 const MAX_TOTAL = 2n ** 63n - 1n;
@@ -79,6 +80,7 @@ export function requireSupported(unsigned: UnsignedTx): void {
 /** Shows a transaction on the device, waits for approval, and returns it with verified ring signatures. */
 export async function signOnDevice(
   session: AppSession,
+  account: ViewAccountKey,
   unsigned: UnsignedTx,
   random: RandomBytes,
 ): Promise<Tx> {
@@ -89,22 +91,28 @@ export async function signOnDevice(
   const deviceRings = deviceRingsOf(unsigned);
   const signatures = new Map<SignableInputRing, RingMLSAG>();
   const transaction = new DeviceTransaction(session, deviceRings.length);
+  const isBlind = !session.hasSummaries || !supports(version, "txSummaryDigest");
+  const review = isBlind ? undefined : planReview(unsigned, account);
   try {
-    const isBlind = !session.hasSummaries || !supports(version, "txSummaryDigest");
-    if (isBlind) await transaction.start(commands.setMessage(data.ringSigningMessage), State.pending);
-    else await sendSummary(transaction, unsigned, data);
+    if (review === undefined)
+      await transaction.start(commands.setMessage(data.ringSigningMessage), State.pending);
+    else await sendSummary(transaction, { ...unsigned, txOutUnblindingData: review.outputs }, data);
     session.report({
       kind: "approveTransaction",
       blindHash: isBlind ? bytesToHex(data.ringSigningMessage) : undefined,
-      alteredAddresses: isBlind ? [] : alteredAddressesOf(unsigned),
+      alteredAddresses: isBlind ? [] : listAlteredAddresses(unsigned),
+      changeShownAs: review?.changeShownAs,
     });
     await transaction.awaitApproval();
     for (const [i, ring] of deviceRings.entries()) {
       session.report({ kind: "signing", current: i + 1, total: deviceRings.length });
       signatures.set(ring.ring, verified(await signRing(transaction, ring, data), ring, data));
     }
-  } finally {
-    await transaction.close();
+    await transaction.complete();
+  } catch (error) {
+    // If the device is locked or unplugged, the transaction is withdrawn after the next sync approval instead.
+    await withdrawTransaction(session.withoutSignal()).catch(() => {});
+    throw error;
   }
   const local = new LocalRingSigner();
   const signer: RingSigner = {
@@ -133,17 +141,6 @@ async function sendSummary(transaction: DeviceTransaction, unsigned: UnsignedTx,
     await transaction.update(commands.summaryInput(i, input, unblinding.inputs[i]!), next);
   }
   await transaction.update(commands.finishSummary(summary), State.pending);
-}
-
-function alteredAddressesOf({ txOutUnblindingData }: UnsignedTx) {
-  const print = (address: PublicAddress) => encodePrintable({ kind: "publicAddress", address });
-  const altered = new Map<string, string>();
-  for (const { address } of txOutUnblindingData) {
-    if (address === undefined || address.fogReportUrl === "" || fogIdOf(address) !== 0) continue;
-    const withoutFog = { ...address, fogReportUrl: "", fogReportId: "", fogAuthoritySig: new Uint8Array(0) };
-    altered.set(print(address), print(withoutFog));
-  }
-  return [...altered].map(([address, shownAs]) => ({ address, shownAs }));
 }
 
 async function signRing(

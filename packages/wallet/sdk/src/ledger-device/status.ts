@@ -15,6 +15,11 @@ export type LedgerStatus =
        * the same keys but no Fog details.
        */
       readonly alteredAddresses: readonly { readonly address: string; readonly shownAs: string }[];
+      /**
+       * Set if the transaction has only change to show, as a merge does. The device then shows the largest change output
+       * as "Receive" with this address, which is the account's main address.
+       */
+      readonly changeShownAs?: string | undefined;
     }
   /** The device is signing ring `current` (counting from 1) of `total`. */
   | { readonly kind: "signing"; readonly current: number; readonly total: number }

@@ -16,12 +16,12 @@ import {
 import type { UnsignedTx } from "@mobilecoin-ts/transaction/offline";
 import { FOG_URLS } from "../commands.ts";
 import { type LedgerSigner, type LedgerSignerOptions, ledgerSigner } from "../ledger-signer.ts";
-import { seededRandom } from "./engine.ts";
+import { seededRandom } from "./firmware.ts";
 
 export const MNEMONIC = mnemonicFromEntropy(new Uint8Array(32).fill(7));
 export const DEVICE_SEED = utf8("device");
 
-const ACCOUNT_INDEX = 2;
+export const ACCOUNT_INDEX = 2;
 const owner = AccountKey.fromMnemonic(MNEMONIC, ACCOUNT_INDEX);
 export const payee = AccountKey.random(seededRandom(utf8("payee")));
 
@@ -33,7 +33,7 @@ export const payeeAt = (reportUrl: string): PublicAddress =>
  * Builds a reproducible transaction with one of the owner's inputs. Its rings have three members and no membership
  * proofs, which keeps the recordings small. From block version 3, it also accepts a swap offer.
  */
-function transaction(version: number, recipients: readonly PublicAddress[]): UnsignedTx {
+export function transaction(version: number, recipients: readonly PublicAddress[]): UnsignedTx {
   const random = seededRandom(utf8("transaction"));
   const output = (recipient: PublicAddress, value: bigint, tokenId = 1n) => {
     const options = { blockVersion: blockVersion(version), eFogHint: new Uint8Array(84), random };
@@ -80,7 +80,7 @@ function transaction(version: number, recipients: readonly PublicAddress[]): Uns
 
 const txOutPublicKey = payee.subaddress(1n).viewPublicKey;
 
-/** The calls whose exchanges with the real engine are stored in `recordings.json`. */
+/** The calls whose exchanges with the real firmware are stored in `recordings.json`. */
 export const SCENARIOS = {
   keys: async (signer) => [
     await signer.subaddressKeys(9n),

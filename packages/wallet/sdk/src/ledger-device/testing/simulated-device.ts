@@ -1,9 +1,17 @@
 import { systemRandom } from "@mobilecoin-ts/curve";
-import { Instruction, State, StatusWord } from "../commands.ts";
+import { StatusWord } from "../commands.ts";
 import type { LedgerTransport } from "../transport.ts";
-import { type Engine, respond, seededRandom } from "./engine.ts";
-import { externalEngine } from "./external-engine.ts";
-import { SimulatedEngine } from "./simulated-engine.ts";
+import { externalFirmware } from "./external-firmware.ts";
+import {
+  type Button,
+  type Firmware,
+  type FirmwareInput,
+  respond,
+  type Screen,
+  seededRandom,
+  TICKS_PER_SECOND,
+} from "./firmware.ts";
+import { SimulatedFirmware } from "./simulated-firmware.ts";
 
 /** The status word for a command of an unknown class, which is how other apps respond to MobileCoin's commands. */
 const UNKNOWN_CLASS = 0x6e00;
@@ -13,7 +21,7 @@ type Answer = "approve" | "reject" | "wait";
 
 /**
  * Creates a device that is plugged in and unlocked, has the MobileCoin app open, and approves every request. If the
- * `LEDGER_ENGINE` environment variable is set, the device uses that program instead of the simulated engine.
+ * `LEDGER_FIRMWARE` environment variable is set, the device uses that program instead of the simulated app.
  *
  * @param options.seed Makes the device's randomness reproducible.
  */
@@ -22,15 +30,15 @@ export function simulatedLedgerDevice(options: {
   readonly seed?: Uint8Array;
 }): SimulatedLedgerDevice {
   const { mnemonic, seed = systemRandom(32) } = options;
-  const { LEDGER_ENGINE: program } = process.env;
-  return new SimulatedLedgerDevice(
-    program ? externalEngine(program, mnemonic, seed) : new SimulatedEngine(mnemonic, seededRandom(seed)),
+  const { LEDGER_FIRMWARE: program } = process.env;
+  return new SimulatedLedgerDevice(() =>
+    program ? externalFirmware(program, mnemonic, seed) : new SimulatedFirmware(mnemonic, seededRandom(seed)),
   );
 }
 
-/** Simulates what surrounds the app's engine: the cable, the PIN lock, the open app, the prompts and the user. */
+/** Simulates what surrounds the app: the cable, the operating system, and a user who reads every page of a prompt. */
 export class SimulatedLedgerDevice {
-  /** Whether the device is waiting for its PIN. */
+  /** Whether the operating system is locked, and responds to commands with an error. For the app's lock, see `idle`. */
   isLocked = false;
   /** How the user answers each kind of prompt. An open prompt is answered when the next command arrives. */
   readonly answers: Record<Prompt, Answer> = { sync: "approve", transaction: "approve" };
@@ -40,7 +48,11 @@ export class SimulatedLedgerDevice {
   exchanges = 0;
   /** The number of transports that have not been closed. */
   connections = 0;
-  readonly #engine: Engine;
+  /** The screens that the app has shown, in order, each with its lines joined by " | ". */
+  readonly screens: string[] = [];
+  readonly #launch: () => Firmware;
+  #firmware: Firmware | undefined;
+  #screen: Screen = [];
   #prompt: Prompt | undefined;
   #app = "MobileCoin";
   #isPluggedIn = true;
@@ -48,8 +60,13 @@ export class SimulatedLedgerDevice {
   #attachment = 0;
   #unplugAt = Number.POSITIVE_INFINITY;
 
-  constructor(engine: Engine) {
-    this.#engine = engine;
+  constructor(launch: () => Firmware) {
+    this.#launch = launch;
+  }
+
+  /** The lines that the app shows after its latest input. */
+  get screen(): Screen {
+    return this.#screen;
   }
 
   /** The prompt that is on the screen. */
@@ -98,46 +115,79 @@ export class SimulatedLedgerDevice {
     this.#restart();
   }
 
-  /** Cancels the transaction on the progress screen (`deny`), or dismisses the app's final message (`reset`). */
-  press(event: "deny" | "reset"): Promise<void> {
-    return this.#engine.signal(event);
+  /** Presses buttons, one after another. */
+  async press(...buttons: readonly Button[]): Promise<void> {
+    for (const button of buttons) await this.#send(button);
+  }
+
+  /**
+   * Advances the app's clock, which otherwise stands still. The app dismisses a message after 5 seconds. After 300
+   * seconds without a button press, it discards all commands until `enterPin`.
+   */
+  async idle(seconds: number): Promise<void> {
+    await this.#send(Math.round(seconds * TICKS_PER_SECOND));
+  }
+
+  /** Unlocks the operating system and the app. */
+  async enterPin(): Promise<void> {
+    this.isLocked = false;
+    await this.#send("pin");
   }
 
   #restart(): void {
     this.#attachment++;
+    this.#firmware?.close();
+    this.#firmware = undefined;
     this.#prompt = undefined;
-    void this.#engine.signal("reset");
-    void this.#engine.signal("lock");
+    this.#screen = [];
   }
 
   async #exchange(apdu: Uint8Array): Promise<Uint8Array> {
     if (this.isLocked) return respond(StatusWord.locked);
     if (this.#app !== "MobileCoin") return respond(UNKNOWN_CLASS);
     await this.#answer();
-    const response = await this.#engine.exchange(apdu);
-    const isPending = response.length === 2 && response[1] === (StatusWord.approvalPending & 0xff);
-    if (isPending && this.#prompt !== "sync") {
-      this.#show("sync");
-      return respond(StatusWord.ok);
-    }
-    const state = apdu[1]! >= Instruction.start && response.length === 37 ? response[0] : undefined;
-    if (state === State.pending && this.#prompt !== "transaction") this.#show("transaction");
-    // Only these states replace what is on the screen.
-    if (state === State.complete || state === State.summaryStarted) this.#prompt = undefined;
-    return response;
+    return (await this.#send(apdu)) ?? new Promise(() => {});
   }
 
-  #show(prompt: Prompt): void {
+  async #send(input: FirmwareInput): Promise<Uint8Array | undefined> {
+    if (this.#app !== "MobileCoin") throw new Error("the MobileCoin app is not open");
+    this.#firmware ??= this.#launch();
+    const attachment = this.#attachment;
+    const output = await this.#firmware.send(input);
+    if (attachment !== this.#attachment) throw new Error("the device is disconnected");
+    if (output === undefined) this.openApp("dashboard");
+    else this.#show(output.screen);
+    return output?.response;
+  }
+
+  #show(screen: Screen): void {
+    const text = screen.join(" | ");
+    if (text !== this.screens.at(-1)) this.screens.push(text);
+    this.#screen = screen;
+    // The pages of an address belong to the screen from which they were opened.
+    if (text.startsWith("Address  (")) return;
+    const prompt = recognizePrompt(screen);
+    if (prompt !== undefined && prompt !== this.#prompt) this.prompts.push(prompt);
     this.#prompt = prompt;
-    this.prompts.push(prompt);
   }
 
   async #answer(): Promise<void> {
     const prompt = this.#prompt;
     if (prompt === undefined || this.answers[prompt] === "wait") return;
-    this.#prompt = undefined;
-    const isApproved = this.answers[prompt] === "approve";
-    if (prompt === "transaction") await this.#engine.signal(isApproved ? "approve" : "deny");
-    else if (isApproved) await this.#engine.signal("unlock");
+    const label = this.answers[prompt] === "approve" ? "Approve" : "Reject";
+    for (let [title = ""] = this.#screen; !title.startsWith(label); [title = ""] = this.#screen) {
+      if (this.#prompt !== prompt) return;
+      if (title.startsWith("Address")) await this.press("both");
+      else await this.press(title.startsWith("Reject") ? "left" : "right");
+    }
+    await this.press("both");
   }
+}
+
+function recognizePrompt([title = ""]: Screen): Prompt | undefined {
+  if (title.includes("Sync")) return "sync";
+  const isReview = /^(Transaction( hash:)?$|No summary|Send|Receive|Swap|Fee|Total|Approve|Reject)/.test(
+    title,
+  );
+  return isReview ? "transaction" : undefined;
 }

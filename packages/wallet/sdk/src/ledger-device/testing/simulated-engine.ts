@@ -1,11 +1,13 @@
-import { AccountKey } from "@mobilecoin-ts/account";
+import { AccountKey, CHANGE_SUBADDRESS } from "@mobilecoin-ts/account";
 import { concat, equalBytes, readU64le, utf8 } from "@mobilecoin-ts/crypto";
-import { type RandomBytes, Scalar } from "@mobilecoin-ts/curve";
+import { Point, type RandomBytes, Scalar } from "@mobilecoin-ts/curve";
 import {
   type Amount,
   blockVersion,
+  matchViewKey,
   type ReducedTxOut,
   type RingMLSAG,
+  recoverSubaddressSpendKey,
   TransactionError,
   type TxOutSummary,
 } from "@mobilecoin-ts/transaction";
@@ -13,6 +15,7 @@ import {
   deviceMemoMac,
   LocalRingSigner,
   syncTxos,
+  type TxOutSummaryUnblindingData,
   TxSummaryVerifier,
 } from "@mobilecoin-ts/transaction/offline";
 import { sha512_256 } from "@noble/hashes/sha2.js";
@@ -27,9 +30,9 @@ import {
   State,
   StatusWord,
 } from "../commands.ts";
-import { type Engine, type EngineEvent, respond } from "./engine.ts";
+import { respond } from "./firmware.ts";
+import { APP_VERSION, type Page, renderBlindReview, renderReview, type SummaryItem } from "./screens.ts";
 
-const APP_VERSION = "0.16.0";
 const EMPTY = new Uint8Array(0);
 
 /** Reads a command's fields in order. */
@@ -86,8 +89,10 @@ interface Ring {
   signature?: RingMLSAG;
 }
 
-/** An engine built on this project's cryptography. Tests compare it with recordings of the app's real engine. */
-export class SimulatedEngine implements Engine {
+/** The part of the app that holds the keys and processes commands, built on this project's cryptography. */
+export class SimulatedEngine {
+  /** The pages that describe the latest transaction. */
+  review: readonly Page[] = [];
   readonly #mnemonic: string;
   readonly #random: RandomBytes;
   readonly #accounts = new Map<number, AccountKey>();
@@ -98,7 +103,13 @@ export class SimulatedEngine implements Engine {
   #digest: Uint8Array = new Uint8Array(32);
   #message: Uint8Array = EMPTY;
   #summary:
-    | { verifier: TxSummaryVerifier; inputs: number; outputs: number; output?: TxOutSummary }
+    | {
+        verifier: TxSummaryVerifier;
+        inputs: number;
+        outputs: number;
+        items: SummaryItem[];
+        output?: TxOutSummary;
+      }
     | undefined;
   #ring: Ring | undefined;
 
@@ -107,14 +118,19 @@ export class SimulatedEngine implements Engine {
     this.#random = random;
   }
 
-  async signal(event: EngineEvent): Promise<void> {
+  get state(): number {
+    return this.#state;
+  }
+
+  /** Applies the user's decision on a transaction, grants or ends the sync approval, or discards the transaction. */
+  signal(event: "approve" | "deny" | "unlock" | "lock" | "reset"): void {
     if (event === "unlock" || event === "lock") this.#isUnlocked = event === "unlock";
     else if (event === "deny") this.#enter(State.rejected);
     else if (event === "reset") this.#enter(State.idle);
     else if (this.#state === State.pending) this.#enter(State.approved);
   }
 
-  async exchange(apdu: Uint8Array): Promise<Uint8Array> {
+  exchange(apdu: Uint8Array): Uint8Array {
     const instruction = apdu[1]!;
     const data = apdu.subarray(5);
     if (instruction === Instruction.appInfo) return this.#appInfo();
@@ -195,7 +211,11 @@ export class SimulatedEngine implements Engine {
       }
       case Instruction.setMessage: {
         const message = fields.bytes(fields.header()[0]);
-        return { command: commands.setMessage(message), states, run: () => this.#prompt(message) };
+        return {
+          command: commands.setMessage(message),
+          states,
+          run: () => this.#prompt(message, renderBlindReview(message)),
+        };
       }
       case Instruction.complete:
         return { command: commands.complete(), run: () => this.#enter(State.complete) };
@@ -215,7 +235,7 @@ export class SimulatedEngine implements Engine {
             ...{ extendedMessageDigest: digest, blockVersion: blockVersion(version) },
             ...{ inputCount: inputs, outputCount: outputs, viewPrivateKey: this.#account().viewPrivateKey },
           });
-          this.#summary = { verifier, inputs, outputs };
+          this.#summary = { verifier, inputs, outputs, items: [] };
           return this.#enter(State.summaryStarted);
         };
         return {
@@ -261,7 +281,7 @@ export class SimulatedEngine implements Engine {
           txPrivateKey: flags & 1 ? txPrivateKey : undefined,
         };
         const run = () => {
-          summary().verifier.addOutput(summary().output!, unblinding);
+          this.#addOutput(unblinding);
           return this.#count(summary().outputs, State.summaryInputs);
         };
         return {
@@ -276,13 +296,18 @@ export class SimulatedEngine implements Engine {
         const input = { pseudoOutputCommitment, inputRulesDigest: fields.bytes(flags & 1 ? 32 : 0) };
         const run = () => {
           summary().verifier.addInput(input, amount);
+          summary().items.push({ ...amount, kind: flags & 1 ? "offer" : "input" });
           return this.#count(summary().inputs, State.summaryLoaded);
         };
         return { command: commands.summaryInput(index, input, amount), states: [State.summaryInputs], run };
       }
       default: {
         const rest = { fee: fields.u64(), feeTokenId: fields.u64(), tombstoneBlock: fields.u64() };
-        const run = () => this.#prompt(summary().verifier.finish(rest).signingDigest);
+        const run = () => {
+          const { verifier, items } = summary();
+          items.push({ kind: "fee", value: rest.fee, tokenId: rest.feeTokenId });
+          return this.#prompt(verifier.finish(rest).signingDigest, renderReview(items));
+        };
         return { command: commands.finishSummary(rest), states: [State.summaryLoaded], run };
       }
     }
@@ -356,7 +381,30 @@ export class SimulatedEngine implements Engine {
     return account;
   }
 
-  #prompt(message: Uint8Array): undefined {
+  /** Like the app, treats any output that matches the view key as the account's, and trusts its stated address. */
+  #addOutput(data: TxOutSummaryUnblindingData): void {
+    const { verifier, items, output } = this.#summary!;
+    const { address, unmaskedAmount } = data;
+    const account = this.#account();
+    const match = matchViewKey(output!, account.viewPrivateKey);
+    if (!match.matches || address === undefined) {
+      verifier.addOutput(output!, data);
+      items.push({ ...unmaskedAmount, address, kind: address ? "Send" : "Swap" });
+      return;
+    }
+    // This project's verifier is stricter, and needs the real address.
+    const spendKey = recoverSubaddressSpendKey(match.sharedSecret, Point.decode(output!.targetKey));
+    const viewPublicKey = spendKey.multiply(account.viewPrivateKey).encode();
+    verifier.addOutput(output!, {
+      ...data,
+      address: { ...address, spendPublicKey: spendKey.encode(), viewPublicKey },
+    });
+    const isChange = equalBytes(address.spendPublicKey, account.subaddress(CHANGE_SUBADDRESS).spendPublicKey);
+    items.push({ ...match.amount, address, kind: isChange ? "change" : "Receive" });
+  }
+
+  #prompt(message: Uint8Array, review: readonly Page[]): undefined {
+    this.review = review;
     this.#message = message;
     return this.#enter(State.pending);
   }
