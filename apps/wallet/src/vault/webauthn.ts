@@ -1,6 +1,9 @@
 /**
  * Obtains a secret from a passkey with the WebAuthn PRF extension (WebAuthn Level 3, section 10.1.4). No server verifies
  * the signatures: the vault's security depends only on the secret.
+ *
+ * Password manager extensions replace the browser's implementation with lookalike objects, so results are checked by
+ * their members and never by their class.
  */
 import { VaultError } from "./error.ts";
 import type { Passkey } from "./vault.ts";
@@ -14,6 +17,7 @@ const ALGORITHMS = [-8, -7, -257];
 /** The position of the flags in authenticator data, and the flag for user verification. */
 const FLAGS_OFFSET = 32;
 const USER_VERIFIED = 0x04;
+const SECRET_LENGTH = 32;
 
 export async function passkeySupport(): Promise<PasskeySupport> {
   if (globalThis.PublicKeyCredential === undefined) return "unsupported";
@@ -39,11 +43,13 @@ export async function createPasskey(): Promise<{ readonly passkey: Passkey; read
       },
     }),
   );
-  const passkey = { credentialId: new Uint8Array(credential.rawId), salt };
+  const passkey = { credentialId: readBytes(credential.rawId), salt };
   const { prf } = credential.getClientExtensionResults();
-  if (prf?.results !== undefined) return { passkey, secret: secretOf(credential) };
-  if (prf?.enabled !== true) throw unsupported();
-  // Many authenticators evaluate the PRF only during authentication.
+  const hasSecret = Boolean(prf?.results?.first);
+  if (hasSecret && readFlags(credential.response) !== undefined)
+    return { passkey, secret: secretOf(credential) };
+  if (!hasSecret && prf?.enabled !== true) throw unsupported();
+  // Many authenticators evaluate the PRF or report user verification only during authentication.
   return { passkey, secret: await passkeySecret(passkey) };
 }
 
@@ -69,30 +75,58 @@ async function ceremony(request: () => Promise<Credential | null>): Promise<Publ
   } catch (cause) {
     // For privacy, browsers report cancellation, a timeout, failed verification and a missing passkey identically.
     const isCanceled =
-      cause instanceof DOMException && ["NotAllowedError", "AbortError"].includes(cause.name);
+      hasMember(cause, "name") && (cause.name === "NotAllowedError" || cause.name === "AbortError");
     throw isCanceled ? notVerified() : unsupported(cause);
   }
   if (credential === null) throw notVerified();
-  if (!(credential instanceof PublicKeyCredential)) throw unsupported();
+  if (!isPublicKeyCredential(credential)) throw unsupported();
   return credential;
 }
 
-function secretOf(credential: PublicKeyCredential): Uint8Array {
-  if (((flagsOf(credential.response) ?? 0) & USER_VERIFIED) === 0) throw notVerified();
-  const output = credential.getClientExtensionResults().prf?.results?.first;
-  if (output === undefined) throw unsupported();
-  return ArrayBuffer.isView(output)
-    ? new Uint8Array(output.buffer, output.byteOffset, output.byteLength)
-    : new Uint8Array(output);
+function isPublicKeyCredential(credential: Credential): credential is PublicKeyCredential {
+  return ["rawId", "response", "getClientExtensionResults"].every((name) => hasMember(credential, name));
 }
 
-function flagsOf(response: AuthenticatorResponse): number | undefined {
-  if (response instanceof AuthenticatorAssertionResponse) {
-    return new Uint8Array(response.authenticatorData)[FLAGS_OFFSET];
+function hasMember<Name extends string>(value: unknown, name: Name): value is Record<Name, unknown> {
+  return typeof value === "object" && value !== null && name in value;
+}
+
+function secretOf(credential: PublicKeyCredential): Uint8Array {
+  if (((readFlags(credential.response) ?? 0) & USER_VERIFIED) === 0) throw notVerified();
+  const secret = readBytes(credential.getClientExtensionResults().prf?.results?.first);
+  if (secret.length !== SECRET_LENGTH) throw unsupported();
+  return secret;
+}
+
+function readFlags(response: unknown): number | undefined {
+  try {
+    if (hasMember(response, "authenticatorData")) return readBytes(response.authenticatorData)[FLAGS_OFFSET];
+    if (hasMember(response, "getAuthenticatorData") && typeof response.getAuthenticatorData === "function")
+      return readBytes(response.getAuthenticatorData())[FLAGS_OFFSET];
+  } catch {
+    // The browser's methods throw on a lookalike that inherits them. Unknown flags never count as verification.
   }
-  return response instanceof AuthenticatorAttestationResponse
-    ? new Uint8Array(response.getAuthenticatorData())[FLAGS_OFFSET]
-    : undefined;
+  return undefined;
+}
+
+/** Reads a buffer, or a form that extensions use instead: a view, an array or base64url. Throws `PasskeyUnsupported`. */
+function readBytes(value: unknown): Uint8Array {
+  if (ArrayBuffer.isView(value)) return new Uint8Array(value.buffer, value.byteOffset, value.byteLength);
+  if (isArrayBuffer(value)) return new Uint8Array(value);
+  if (Array.isArray(value) && value.every((byte) => byte === (byte & 0xff))) return Uint8Array.from(value);
+  if (typeof value !== "string") throw unsupported();
+  try {
+    return Uint8Array.from(atob(value.replaceAll("-", "+").replaceAll("_", "/")), (char) =>
+      char.charCodeAt(0),
+    );
+  } catch (cause) {
+    throw unsupported(cause);
+  }
+}
+
+/** Unlike `instanceof`, also recognizes a buffer from an extension's realm. */
+function isArrayBuffer(value: unknown): value is ArrayBuffer {
+  return Object.prototype.toString.call(value) === "[object ArrayBuffer]";
 }
 
 function randomBytes(): Uint8Array<ArrayBuffer> {
