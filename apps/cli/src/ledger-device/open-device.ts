@@ -55,7 +55,7 @@ function statusPrinter({ err }: Terminal): (status: LedgerStatus) => void {
 function promptOf(status: LedgerStatus): readonly string[] {
   if (status.kind === "approveSync") return ['Confirm "Sync Wallet?" on your Ledger.'];
   if (status.kind !== "approveTransaction") return [];
-  const { blindHash, alteredAddresses } = status;
+  const { blindHash, alteredAddresses, changeShownAs } = status;
   if (blindHash !== undefined) {
     return [
       `Confirm the transaction on your Ledger. It cannot show recipients or amounts, only this hash: ${blindHash}`,
@@ -63,6 +63,11 @@ function promptOf(status: LedgerStatus): readonly string[] {
   }
   return [
     "Check the recipients and amounts, then confirm the transaction on your Ledger.",
+    ...(changeShownAs === undefined
+      ? []
+      : [
+          `note: the funds stay in this account, so your Ledger shows "Receive" with its address ${changeShownAs}`,
+        ]),
     ...alteredAddresses.map(
       ({ address, shownAs }) =>
         `note: your Ledger does not know the Fog service of ${address}, so it shows that address as ${shownAs}`,

@@ -65,7 +65,7 @@ export interface WalletEngine extends EngineLists, AsyncDisposable {
    *
    * @throws The `Device…` errors of the SDK's `ledgerSigner`; WalletServiceError `DeviceBusy`, `AccountExists`.
    */
-  importFromHardwareWallet(options?: AccountOptions): Promise<ServiceAccount>;
+  importFromHardwareWallet(options?: HardwareImportOptions): Promise<ServiceAccount>;
   /**
    * Migrates an account and its history from other wallet software. Payments that can still enter the ledger are
    * tracked until they are final. Existing data is left unchanged, so the call is safe to repeat. Once the account has
@@ -167,7 +167,14 @@ export type ImportedKeys =
       readonly mainAddress?: PublicAddress;
       /** Whether the spend key is on a Ledger device, which then signs the account's payments. Defaults to false. */
       readonly isManagedByHardwareWallet?: boolean;
+      /** The account's index on that device. Defaults to 0. */
+      readonly deviceAccountIndex?: number;
     };
+
+export interface HardwareImportOptions extends AccountOptions {
+  /** The account's index on the device. Defaults to 0. */
+  readonly accountIndex?: number | undefined;
+}
 
 export interface AccountOptions {
   readonly name?: string;

@@ -1,4 +1,4 @@
-import { DEFAULT_SUBADDRESS, type PublicAddress, type ViewAccountKey } from "@mobilecoin-ts/account";
+import { type PublicAddress, ViewAccountKey } from "@mobilecoin-ts/account";
 import { TaskQueue } from "@mobilecoin-ts/runtime";
 import type { FogOfAddresses, SignerCallOptions, TransactionSigner } from "@mobilecoin-ts/sdk";
 import { type LedgerSigner, type LedgerTransport, ledgerSigner } from "@mobilecoin-ts/sdk/ledger-device";
@@ -7,6 +7,13 @@ import { WalletServiceError } from "./error.ts";
 
 /** The maximum number of operations that may use or wait for the device. Each one can prompt its user. */
 export const MAX_DEVICE_OPERATIONS = 16;
+
+/** An account on the device. */
+interface DeviceAccount {
+  readonly accountIndex: number;
+  /** The keys that the device must hold at that index. Undefined during an import. */
+  readonly account: ViewAccountKey | undefined;
+}
 
 type Operation<T> = (device: LedgerSigner, signal: AbortSignal) => Promise<T>;
 
@@ -33,20 +40,22 @@ export class HardwareWallet {
     shutdown?.addEventListener("abort", () => void this.close());
   }
 
-  /** Returns the view keys and the main address of the device's first account. */
+  /** Returns the view keys and the main address of one of the device's accounts. */
   readAccount(
+    accountIndex: number,
     fog: FogOfAddresses | undefined,
   ): Promise<{ readonly viewAccountKey: ViewAccountKey; readonly mainAddress: PublicAddress }> {
-    return this.#run(undefined, undefined, async (device, signal) => {
-      const viewAccountKey = await device.viewKeys({ signal });
-      // A subaddress request reveals enough to compute the spend key, so make it only if Fog requires it.
-      const fogAddress = fog && (await device.subaddressKeys(DEFAULT_SUBADDRESS, { fog, signal }));
-      return { viewAccountKey, mainAddress: fogAddress ?? viewAccountKey.defaultSubaddress };
+    return this.#run({ accountIndex, account: undefined }, undefined, async (device, signal) => {
+      const keys = await device.viewKeys({ fog, signal });
+      return {
+        viewAccountKey: new ViewAccountKey(keys.viewPrivateKey, keys.spendPublicKey),
+        mainAddress: keys.defaultSubaddress,
+      };
     });
   }
 
   /** Returns the key images of an account's outputs, after checking that the device holds that account. */
-  async keyImages(account: ViewAccountKey, txos: readonly UnsyncedTxo[]): Promise<readonly SyncedTxo[]> {
+  async keyImages(account: DeviceAccount, txos: readonly UnsyncedTxo[]): Promise<readonly SyncedTxo[]> {
     const keyImages = await this.#run(account, undefined, (device, signal) =>
       device.keyImages(txos, { signal }),
     );
@@ -58,7 +67,7 @@ export class HardwareWallet {
    * method, which the wallet would call after every block. It signs only during `withSigning`, because the wallet would
    * otherwise keep prompting for a replacement of a transaction that has expired or that nodes reject.
    */
-  signerFor(accountId: string, account: ViewAccountKey): TransactionSigner {
+  signerFor(accountId: string, account: DeviceAccount): TransactionSigner {
     const run = async <T>(options: SignerCallOptions | undefined, operation: Operation<T>) => {
       if (this.#signingCalls.has(accountId)) return this.#run(account, options?.signal, operation);
       throw new WalletServiceError("ViewOnly", "the Ledger device signs only during a call; repeat the call");
@@ -89,7 +98,7 @@ export class HardwareWallet {
   }
 
   async #run<T>(
-    account: ViewAccountKey | undefined,
+    account: DeviceAccount,
     caller: AbortSignal | undefined,
     operation: Operation<T>,
   ): Promise<T> {
@@ -106,7 +115,7 @@ export class HardwareWallet {
     return this.#queue
       .run(async () => {
         signal.throwIfAborted();
-        await using device = ledgerSigner({ account, connect: this.#connect });
+        await using device = ledgerSigner({ ...account, connect: this.#connect });
         return await operation(device, signal);
       })
       .finally(() => this.#operations--);

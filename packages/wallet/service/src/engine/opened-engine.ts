@@ -34,6 +34,7 @@ import type {
   DepositCursor,
   EngineEvent,
   EngineHeights,
+  HardwareImportOptions,
   ImportedKeys,
   PaymentHold,
   SyncStatus,
@@ -253,9 +254,15 @@ export class OpenedEngine extends EngineListMethods implements WalletEngine {
     return this.#add(keys, options, "imported");
   }
 
-  async importFromHardwareWallet(options: AccountOptions = {}): Promise<ManagedAccount> {
-    const keys = await this.#options.hardwareWallet.readAccount(options.fog);
-    return this.importAccount({ ...keys, isManagedByHardwareWallet: true }, options);
+  async importFromHardwareWallet({
+    accountIndex = 0,
+    ...options
+  }: HardwareImportOptions = {}): Promise<ManagedAccount> {
+    const keys = await this.#options.hardwareWallet.readAccount(accountIndex, options.fog);
+    return this.importAccount(
+      { ...keys, isManagedByHardwareWallet: true, deviceAccountIndex: accountIndex },
+      options,
+    );
   }
 
   async takeOver(source: TakenAccount): Promise<ManagedAccount> {
@@ -463,6 +470,7 @@ function newRecord(imported: ImportedKeys, options: AccountOptions, isNew: boole
     isInStep: isNew,
     isImported: !isNew,
     isManagedByHardwareWallet: "viewAccountKey" in imported && imported.isManagedByHardwareWallet === true,
+    deviceAccountIndex: "viewAccountKey" in imported ? imported.deviceAccountIndex : undefined,
   };
 }
 

@@ -67,6 +67,7 @@ export interface WalletOwner {
   readonly keys: AccountKeys;
   readonly mainAddress: PublicAddress;
   readonly isManagedByHardwareWallet: boolean;
+  readonly deviceAccountIndex: number;
   readonly firstBlock: bigint;
   /** Whether the account may have received funds before `firstBlock`. */
   readonly hasUnscannedPast: boolean;
@@ -172,7 +173,12 @@ export class AccountWallet {
       subaddresses,
       rescan,
       throttle: () => context.throttle(owner.id),
-      ...(usesDevice && { signer: context.hardwareWallet.signerFor(owner.id, keys) }),
+      ...(usesDevice && {
+        signer: context.hardwareWallet.signerFor(owner.id, {
+          account: keys,
+          accountIndex: owner.deviceAccountIndex,
+        }),
+      }),
     });
     // The wallet does not replay spent outputs, so it must be watched before its first sync can apply a block.
     const opened = new AccountWallet(owner, context, wallet, totals);

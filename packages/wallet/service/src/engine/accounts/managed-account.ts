@@ -303,10 +303,11 @@ export class ManagedAccount extends AccountPayments implements ServiceAccount {
 
   async #requestKeyImages(): Promise<void> {
     const { viewAccountKey } = this.secrets();
+    const onDevice = { account: viewAccountKey, accountIndex: this.#record.deviceAccountIndex ?? 0 };
     const txos = this.unsyncedTxos();
     for (let start = 0; start < txos.length; start += KEY_IMAGE_BATCH) {
       const batch = txos.slice(start, start + KEY_IMAGE_BATCH);
-      await this.acceptKeyImages(await this.#context.hardwareWallet.keyImages(viewAccountKey, batch));
+      await this.acceptKeyImages(await this.#context.hardwareWallet.keyImages(onDevice, batch));
     }
   }
 
@@ -331,12 +332,13 @@ export class ManagedAccount extends AccountPayments implements ServiceAccount {
 }
 
 function walletOwner(
-  { firstBlockIndex, isImported, isManagedByHardwareWallet }: AccountRecord,
+  { firstBlockIndex, isImported, isManagedByHardwareWallet, deviceAccountIndex = 0 }: AccountRecord,
   { id, keys, mainAddress }: Pick<ManagedAccount, "id" | "keys" | "mainAddress">,
   tracked: TrackedSubaddresses,
 ) {
   return {
     ...{ id, keys, mainAddress, isManagedByHardwareWallet, firstBlock: firstBlockIndex },
+    deviceAccountIndex,
     hasUnscannedPast: isImported && firstBlockIndex > 0n,
     subaddresses: tracked.split(),
   };

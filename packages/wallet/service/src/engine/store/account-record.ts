@@ -43,6 +43,8 @@ export interface AccountRecord {
   readonly isImported: boolean;
   /** Whether a Ledger device holds the spend key of this view-only account. */
   readonly isManagedByHardwareWallet: boolean;
+  /** The account's index on its Ledger device. Defaults to 0. */
+  readonly deviceAccountIndex?: number | undefined;
   /** Whether a recovery scan was requested and has not finished. The wallet stores the scan's position. */
   readonly isRecovering: boolean;
 }
@@ -63,6 +65,7 @@ export const accountRecordCodec: Codec<AccountRecord> = message("Account", {
   isManagedByHardwareWallet: f.bool(13),
   isRecovering: f.bool(14),
   migratedId: f.string(15, { optional: true }),
+  deviceAccountIndex: f.uint32(16, { optional: true }),
 });
 
 /** Decodes the keys in an account record. @throws WireError */
