@@ -1,20 +1,10 @@
 import { join } from "node:path";
 import { LedgerStore } from "@mobilecoin-ts/ledger-store";
 import { followLedger, observeLedger, type SyncStall } from "@mobilecoin-ts/ledger-sync";
-import {
-  connectNetwork,
-  type FogAccess,
-  type LedgerAccess,
-  localNetwork,
-  mainnet,
-  type Network,
-  testnet,
-} from "@mobilecoin-ts/sdk";
+import { connectNetwork, type FogAccess, type LedgerAccess, type Network } from "@mobilecoin-ts/sdk";
 import { connectLedger, nodeThreads } from "@mobilecoin-ts/sdk/files";
 import { type Closeable, grpcTransport, type Logger, type MetricsRegistry } from "@mobilecoin-ts/service";
 import { CliError } from "../core/cli-error.ts";
-import { readNetworkFile } from "../files/network-files.ts";
-import { userPath } from "../options/user-path.ts";
 import { archivesOf, openBlockSources, peersOf } from "./block-sources.ts";
 
 export interface NetworkSourceOptions {
@@ -42,16 +32,6 @@ export interface NetworkSource extends Closeable {
   readonly archives?: readonly string[];
   /** Returns the reason why this process cannot sync the ledger, or undefined if it can. */
   readonly syncStall?: () => SyncStall | undefined;
-}
-
-/**
- * Resolves a network by name. @param name `local`, `testnet`, `mainnet`, the URL of a devnet, or a description file.
- */
-export async function networkNamed(name: string): Promise<Network> {
-  if (name === "local") return localNetwork();
-  if (name === "testnet" || name === "test") return testnet;
-  if (name === "mainnet" || name === "main") return mainnet;
-  return /^https?:/.test(name) ? localNetwork({ url: name }) : readNetworkFile(userPath(name)).network;
 }
 
 /**

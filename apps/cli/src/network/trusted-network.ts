@@ -1,7 +1,8 @@
 import type { Network, NetworkEnclave } from "@mobilecoin-ts/sdk";
 import { Option } from "commander";
 import { readSignerIdentity } from "../files/trust-files.ts";
-import { networkNamed } from "./network-source.ts";
+import { NETWORK_NAMES } from "../options/shared-options.ts";
+import { networkNamed } from "./named-network.ts";
 
 export interface TrustedNetworkOptions {
   readonly chainId: string;
@@ -20,7 +21,7 @@ export interface TrustedNetworkOptions {
 export function networkOption(): Option {
   return new Option(
     "--network <name>",
-    "network that defines the trusted enclaves: mainnet, testnet, local, or a network description file (default: inferred from the chain id)",
+    `network that defines the trusted enclaves: ${NETWORK_NAMES} (default: inferred from the chain id)`,
   ).env("MC_TRUSTED_NETWORK");
 }
 

@@ -7,10 +7,13 @@ export interface SharedOptions {
   readonly json?: boolean;
 }
 
+/** The values that `--network` accepts, for help texts. */
+export const NETWORK_NAMES = "mainnet, testnet, local, the URL of a devnet, or a network file";
+
 export function addDataDirOption(command: Command): Command {
   return command.option(
     "--data-dir <folder>",
-    "directory of the local network and its accounts (default: $MOBILECOIN_DATA_DIR, or ./devnet-data)",
+    "directory of the accounts and the local network (default: $MOBILECOIN_DATA_DIR, or ./devnet-data)",
   );
 }
 
@@ -36,8 +39,8 @@ export function addFogOptions(command: Command): Command {
 
 export function addFogUriOptions(command: Command): Command {
   return command
-    .option("--fog-view <uri>", "Fog view server to query (default: the local network's)")
-    .option("--fog-ledger <uri>", "Fog ledger server to query (default: the local network's)");
+    .option("--fog-view <uri>", "Fog view server to query (default: the network's)")
+    .option("--fog-ledger <uri>", "Fog ledger server to query (default: the network's)");
 }
 
 /** Formats the examples section of a help text. */

@@ -86,3 +86,19 @@ async function readHiddenInput(
   if (!isInterrupted) return text;
   throw new CliError("stopped", { advice: "nothing was changed", exitCode: INTERRUPTED });
 }
+
+/** Prompts for one line without echoing it. */
+export async function promptSecret(question: string, terminal: Terminal): Promise<string> {
+  return withoutLineEnd(await readSecret(question, (text) => text.includes("\n"), terminal, terminal.input));
+}
+
+/** Prompts for a new passphrase twice. @throws CliError if the entries differ. */
+export async function promptWithConfirmation(question: string, terminal: Terminal): Promise<string> {
+  const passphrase = await promptSecret(question, terminal);
+  if ((await promptSecret("Repeat the passphrase: ", terminal)) === passphrase) return passphrase;
+  throw new CliError("the two passphrases differ", { advice: "nothing was changed; run the command again" });
+}
+
+export function withoutLineEnd(text: string): string {
+  return text.replace(/\r?\n$/, "");
+}

@@ -1,10 +1,13 @@
-import { existsSync, mkdirSync, readdirSync, writeFileSync } from "node:fs";
+import { existsSync, mkdirSync, readdirSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import {
   type AccountKey,
   accountKeyOfKeyFile,
+  addressOfPrintable,
+  type FogInfo,
   formatKeyFile,
   type KeyFile,
+  type PublicAddress,
   parseKeyFile,
   ViewAccountKey,
 } from "@mobilecoin-ts/account";
@@ -16,17 +19,24 @@ import {
   devnetAccountName,
   devnetFogAccount,
   devnetFogAccountName,
-  readFogInfo,
 } from "@mobilecoin-ts/devnet/access";
 import { readTextFile } from "@mobilecoin-ts/documents/files";
 import { type AccountInfo, accountInfoFile } from "@mobilecoin-ts/transaction/offline";
+import { z } from "zod";
 import { CliError } from "../core/cli-error.ts";
+import {
+  decryptKeyFile,
+  type EncryptedKeyFile,
+  encryptKeyFile,
+  parseEncryptedKeyFile,
+} from "./encrypted-key-file.ts";
 import { SubaddressStore } from "./subaddress-store.ts";
 
 const NAME = /^[a-z0-9][a-z0-9_-]{0,31}$/i;
 /** The suffix of a file with the view keys of an account whose spend key is on a Ledger device. */
 const DEVICE_SUFFIX = ".ledger-device.json";
-const KEY_FILE = /(?:\.ledger-device)?\.json$/i;
+const ENCRYPTED_SUFFIX = ".encrypted.json";
+const KEY_FILE = /(?:\.ledger-device|\.encrypted)?\.json$/i;
 
 /** The names of the accounts that the origin block funds. Key files cannot use these names. */
 const ORIGIN_ACCOUNTS: ReadonlySet<string> = new Set(
@@ -41,17 +51,36 @@ export interface NamedAccount {
   readonly deviceAccountIndex?: number;
 }
 
+/** The parts of an account that are readable without a passphrase. */
+interface ListedAccount {
+  readonly name: string;
+  readonly address: PublicAddress;
+  /** The keys, or undefined if they are encrypted and have not been opened. */
+  readonly key: NamedAccount["key"] | undefined;
+}
+
+/** The contents of `<name>.network.json`, which binds an account to the network that it was added for. */
+const accountNetwork = z.object({ chainId: z.string() });
+
+interface AccountStoreOptions {
+  readonly chainId: string;
+  /** The devnet's Fog service. Undefined on other networks, which have no funded accounts and encrypt new keys. */
+  readonly devnet: { readonly fog: FogInfo | undefined } | undefined;
+  readonly readPassphrase: (account: string, isNew: boolean) => Promise<string>;
+}
+
 /**
  * The accounts in a data directory. Accounts that the user adds are stored under `accounts/`, in key files that only
  * their owner can read. The devnet's funded accounts need no files, because they are derived from the public test
  * phrase.
  */
 export class AccountStore {
-  readonly #dataDir: string;
+  readonly #options: AccountStoreOptions;
+  readonly #decrypted = new Map<string, NamedAccount>();
   readonly #directory: string;
 
-  constructor(dataDir: string) {
-    this.#dataDir = dataDir;
+  constructor(dataDir: string, options: AccountStoreOptions) {
+    this.#options = options;
     this.#directory = join(dataDir, "accounts");
   }
 
@@ -63,8 +92,10 @@ export class AccountStore {
   /** Returns the accounts that the devnet funds, which have no key files. */
   #funded(): ReadonlyMap<string, () => AccountKey> {
     const funded = new Map<string, () => AccountKey>();
+    // Anyone can spend from these accounts, so their names must not resolve on a network with real funds.
+    if (this.#options.devnet === undefined) return funded;
     for (let i = 0; i < DEVNET_ACCOUNT_COUNT; i++) funded.set(devnetAccountName(i), () => devnetAccount(i));
-    const fog = readFogInfo(this.#dataDir);
+    const { fog } = this.#options.devnet;
     if (fog === undefined) return funded;
     // The user may have created an account with this name before Fog was enabled.
     const files = this.#files();
@@ -75,31 +106,81 @@ export class AccountStore {
     return funded;
   }
 
-  /** Opens an account by name. @throws CliError if the account does not exist or its key file cannot be read. */
-  open(name: string): NamedAccount {
+  /**
+   * Opens an account by name, and reads its passphrase if it is encrypted.
+   *
+   * @throws CliError if the account does not exist, its key file cannot be read, or the passphrase is wrong.
+   */
+  async open(name: string): Promise<NamedAccount> {
+    const stored = this.#decrypted.get(name) ?? this.#read(name);
+    if ("key" in stored) return stored;
+    const keyFile = decryptKeyFile(stored, await this.#options.readPassphrase(name, false));
+    const account = { name, key: accountKeyOfKeyFile(keyFile) };
+    this.#decrypted.set(name, account);
+    return account;
+  }
+
+  /** Returns an account's address without reading a passphrase. @throws CliError if the account cannot be read. */
+  describe(name: string): ListedAccount {
+    const stored = this.#decrypted.get(name) ?? this.#read(name);
+    if ("key" in stored) return { name, address: stored.key.defaultSubaddress, key: stored.key };
+    const address = addressOfPrintable(stored.address);
+    if (address === undefined) throw new CliError(`the key file of account "${name}" has an invalid address`);
+    return { name, address, key: undefined };
+  }
+
+  /** Checks that an account can send and receive on this network. @throws CliError if it was added for another one. */
+  requireOnNetwork(name: string): void {
+    const chainId = this.#readNetwork(name)?.chainId ?? this.#options.chainId;
+    if (chainId === this.#options.chainId) return;
+    throw new CliError(
+      `the account "${name}" belongs to the network with chain id "${chainId}", but this command uses "${this.#options.chainId}"`,
+      {
+        advice: "select the account's network with --network",
+      },
+    );
+  }
+
+  #readNetwork(name: string): z.infer<typeof accountNetwork> | undefined {
+    const path = join(this.#directory, `${name}.network.json`);
+    if (!this.#files().has(name) || !existsSync(path)) return undefined;
+    try {
+      return accountNetwork.parse(JSON.parse(readTextFile(path)));
+    } catch (cause) {
+      throw new CliError(`cannot load ${path}`, {
+        cause,
+        advice: "restore or delete the file; it contains no keys",
+      });
+    }
+  }
+
+  #read(name: string): NamedAccount | EncryptedKeyFile {
     const funded = this.#funded().get(name);
     if (funded !== undefined) return { name, key: funded() };
     const path = this.#files().get(name);
     if (path === undefined) {
-      const createHint = NAME.test(name) ? `. Create it with: mobilecoin account new ${name}` : "";
+      const createHint = NAME.test(name)
+        ? `. Create it with: mobilecoin account new ${name}${this.#options.devnet ? "" : " --network <name>"}`
+        : "";
       throw new CliError(`there is no account "${name}"`, {
-        advice: `available accounts: ${this.names().join(", ")}${createHint}`,
+        advice: `available accounts: ${this.names().join(", ") || "none"}${createHint}`,
       });
     }
     try {
       const text = readTextFile(path);
       if (path.toLowerCase().endsWith(DEVICE_SUFFIX)) return deviceAccount(name, accountInfoFile.parse(text));
+      if (path.toLowerCase().endsWith(ENCRYPTED_SUFFIX)) return parseEncryptedKeyFile(text);
       return { name, key: accountKeyOfKeyFile(parseKeyFile(text)) };
     } catch (cause) {
       throw new CliError(`cannot load the key file of account "${name}" (${path})`, { cause });
     }
   }
 
-  /** Returns all accounts that can be opened. Calls `onFailure` for each account that cannot be opened. */
-  openAll(onFailure: (error: unknown) => void = () => {}): readonly NamedAccount[] {
+  /** Returns all accounts that can be read. Calls `onFailure` for each account that cannot be read. */
+  describeAll(onFailure: (error: unknown) => void = () => {}): readonly ListedAccount[] {
     return this.names().flatMap((name) => {
       try {
-        return [this.open(name)];
+        return [this.describe(name)];
       } catch (error) {
         onFailure(error);
         return [];
@@ -108,25 +189,32 @@ export class AccountStore {
   }
 
   /** Saves a new account. Never overwrites an existing account. @throws CliError if the name is invalid or in use. */
-  add(name: string, keyFile: KeyFile): NamedAccount {
+  async add(name: string, keyFile: KeyFile): Promise<NamedAccount> {
     this.requireFree(name);
     const key = accountKeyOfKeyFile(keyFile);
-    this.#write(`${name}.json`, formatKeyFile(keyFile));
+    const { devnet, readPassphrase } = this.#options;
+    if (devnet !== undefined) this.#write(name, ".json", formatKeyFile(keyFile));
+    else this.#write(name, ENCRYPTED_SUFFIX, encryptKeyFile(keyFile, await readPassphrase(name, true)));
     return { name, key };
   }
 
   /** Saves the view keys of an account on a Ledger device. @throws CliError if the name is invalid or in use. */
   addDevice(name: string, info: AccountInfo): NamedAccount {
-    this.requireFree(name);
-    this.#write(`${name}${DEVICE_SUFFIX}`, accountInfoFile.format(info));
+    this.#write(name, DEVICE_SUFFIX, accountInfoFile.format(info));
     return deviceAccount(name, info);
   }
 
-  #write(file: string, text: string): void {
-    const path = join(this.#directory, file);
+  #write(name: string, suffix: string, text: string): void {
+    this.requireFree(name);
+    const { chainId, devnet } = this.#options;
+    const path = join(this.#directory, name + suffix);
+    const networkPath = join(this.#directory, `${name}.network.json`);
     try {
       mkdirSync(this.#directory, { recursive: true, mode: 0o700 });
-      writeFileSync(path, text, { mode: 0o600, flag: "wx" });
+      // The key file is written last, so that the account never exists with the settings of a deleted one.
+      if (devnet !== undefined) rmSync(networkPath, { force: true });
+      else writeFileSync(networkPath, JSON.stringify({ chainId }), { mode: 0o600, flush: true });
+      writeFileSync(path, text, { mode: 0o600, flag: "wx", flush: true });
     } catch (cause) {
       throw new CliError(`cannot save the account to ${path}`, {
         cause,
@@ -143,7 +231,9 @@ export class AccountStore {
       });
     }
     // Ignore case, because some file systems are case-insensitive.
-    const conflict = this.names().find((other) => other.toLowerCase() === name.toLowerCase());
+    const conflict = [...ORIGIN_ACCOUNTS, ...this.names()].find(
+      (other) => other.toLowerCase() === name.toLowerCase(),
+    );
     if (conflict === undefined) return;
     throw new CliError(`the account "${conflict}" already exists`, {
       advice: "choose another name; nothing was changed",

@@ -11,8 +11,7 @@ import type { LedgerAccess } from "@mobilecoin-ts/sdk";
 export function sessionLedger(ledger: LedgerAccess, canSubmit: boolean): LedgerAccess & AsyncDisposable {
   const submissions: Promise<unknown>[] = [];
   const submit = <T>(call: () => Promise<T>): Promise<T> => {
-    // A plain error does not mark the payment as failed, so the wallet keeps it pending.
-    if (!canSubmit) return Promise.reject(new Error("this command does not submit payments"));
+    if (!canSubmit) return rejectSubmission();
     const result = call();
     submissions.push(result);
     return result;
@@ -32,4 +31,9 @@ export function sessionLedger(ledger: LedgerAccess, canSubmit: boolean): LedgerA
       await Promise.allSettled(submissions);
     },
   };
+}
+
+/** Rejects with a plain error. Such an error does not mark a payment as failed, so the wallet keeps it pending. */
+export function rejectSubmission(): Promise<never> {
+  return Promise.reject(new Error("this command does not submit payments"));
 }

@@ -1,15 +1,5 @@
 import { Code, ConnectError } from "@connectrpc/connect";
-import { AccountKey, type PublicAddress } from "@mobilecoin-ts/account";
-import {
-  connectDevnet,
-  DEVNET_CHAIN_ID,
-  type FogConnection,
-  fogAccessOf,
-  hasNetworkPlan,
-  openFog,
-  readFogTrust,
-  readNetworkPlan,
-} from "@mobilecoin-ts/devnet/access";
+import type { PublicAddress } from "@mobilecoin-ts/account";
 import { reasonOf } from "@mobilecoin-ts/runtime";
 import {
   type FogAccess,
@@ -25,17 +15,15 @@ import {
 } from "@mobilecoin-ts/sdk";
 import { fileStore } from "@mobilecoin-ts/sdk/files";
 import { CliError } from "../core/cli-error.ts";
-import { type CommandContext, dataDirFor } from "../core/command-context.ts";
 import { INTERRUPTED, interruptible } from "../core/interruptible.ts";
-import type { DeviceOptions } from "../ledger-device/device-options.ts";
 import { deviceSignerOf } from "../ledger-device/wallet-signer.ts";
-import { fogUrisOf } from "../network/fog-uris.ts";
-import type { FogOptions } from "../options/shared-options.ts";
+import type { WalletOptions } from "../options/wallet-options.ts";
 import { Progress } from "../terminal/progress.ts";
 import type { Terminal } from "../terminal/terminal.ts";
-import { AccountStore, type NamedAccount } from "./account-store.ts";
-import { sessionLedger } from "./session-ledger.ts";
-import { prepareStoreDirectory, walletStoreDirectory } from "./wallet-stores.ts";
+import type { AccountStore, NamedAccount } from "./account-store.ts";
+import { openAccess } from "./wallet-access.ts";
+import type { WalletScope } from "./wallet-scope.ts";
+import { prepareStoreDirectory } from "./wallet-stores.ts";
 
 /**
  * The default gap limit of wallets that scan the full ledger. Fog wallets use the same limit, so that both kinds of
@@ -46,9 +34,17 @@ const GAP_LIMIT = 100n;
 /** The number of blocks by which the wallet may lag before a warning is printed. */
 const MAX_LAG = 10n;
 
-interface WalletSessionOptions extends FogOptions, DeviceOptions {
+/** A synced wallet and its connection. */
+export interface WalletSession {
+  readonly wallet: OpenWallet;
+  readonly account: NamedAccount;
+  readonly access: LedgerAccess | FogAccess;
+  /** Aborts on Ctrl-C. */
+  readonly signal: AbortSignal;
+}
+
+interface WalletSessionOptions extends WalletOptions {
   readonly account: string;
-  readonly dataDir?: string;
   /**
    * The details of the payment being sent, which the `send` command provides. If undefined, the session never submits a
    * transaction.
@@ -61,23 +57,27 @@ interface WalletSessionOptions extends FogOptions, DeviceOptions {
  * Fog if the account uses Fog. Any payments that are still pending from other commands are reported on standard error.
  */
 export async function withWallet<T>(
-  context: CommandContext,
+  scope: WalletScope,
   options: WalletSessionOptions,
-  use: (wallet: OpenWallet, account: NamedAccount, accounts: AccountStore, signal: AbortSignal) => Promise<T>,
+  use: (session: WalletSession) => Promise<T>,
 ): Promise<T> {
-  const { terminal, running } = context;
+  const { terminal, accounts } = scope;
   const { sending } = options;
-  const dataDir = dataDirFor(context, options.dataDir);
-  const accounts = new AccountStore(dataDir);
-  const account = accounts.open(options.account);
+  const canSubmit = sending !== undefined;
+  accounts.requireOnNetwork(options.account);
+  const account = await accounts.open(options.account);
   return interruptible(sending?.interruptAdvice ?? "run the command again to continue", async (signal) => {
-    await using connection =
-      running?.dataDir === dataDir ? borrowLedger(running.ledger) : await connectDevnet(dataDir);
-    await using ledger = sessionLedger(connection.ledger, sending !== undefined);
-    await using fog = await fogOf(account, dataDir, options);
-    await using signer = await deviceSignerOf(account, terminal, options);
     await using cleanup = new AsyncDisposableStack();
-    const store = storeIn(await walletStoreDirectory(dataDir, ledger, account.key), sending !== undefined);
+    const { access, fallback, storeDirectory } = await openAccess({
+      scope,
+      account,
+      options,
+      canSubmit,
+      cleanup,
+      signal,
+    });
+    const signer = cleanup.use(await deviceSignerOf(account, terminal, options));
+    const store = storeIn(storeDirectory, canSubmit);
     cleanup.defer(() => store.close());
     // If the scan results cannot be saved, print a warning instead of failing, so that a completed payment is not
     // reported as an error. This is safe because payments are stored before they are sent.
@@ -115,21 +115,19 @@ export async function withWallet<T>(
         await close(wallet);
         throw failure;
       }
-      return cleanup.adopt(wallet, close);
+      return { wallet: cleanup.adopt(wallet, close), account, access: network, signal };
     };
-    const warn = ({ message }: Error) => terminal.err.write(`Fog: ${message}\n`);
-    const wallet = await (fog === undefined
-      ? open(ledger)
-      : open(fogAccessOf(fog, ledger, warn)).catch((error: unknown) => {
-          if (!isNotRunning(error) || options.fogView !== undefined) throw error;
-          terminal.err.write("Fog is not running: scanning the whole ledger instead\n");
-          return open(ledger);
-        }));
+    const session = await open(access).catch((error: unknown) => {
+      if (fallback === undefined || !isNotRunning(error)) throw error;
+      terminal.err.write("Fog is not running: scanning the whole ledger instead\n");
+      return open(fallback);
+    });
+    const { wallet } = session;
     for (const payment of wallet.openPayments) {
       if (payment.id !== sending?.idempotencyKey) reportPending(payment, terminal);
     }
     if (sending === undefined) reportUnverified(wallet, signer?.failure, terminal);
-    return await use(wallet, account, accounts, signal).catch(async (error: unknown) => {
+    return await use(session).catch(async (error: unknown) => {
       throw await explainStop(wallet, error);
     });
   });
@@ -173,26 +171,6 @@ export function idempotencyKeyFlag(key: string): string {
   return `--idempotency-key ${/^[\w.:/@+-]+$/.test(key) ? key : `'${key.replaceAll("'", `'"'"'`)}'`}`;
 }
 
-/** Wraps a ledger that is owned elsewhere, so that disposing the wrapper does not close it. */
-function borrowLedger(ledger: LedgerAccess) {
-  return { ledger, [Symbol.asyncDispose]: async () => undefined };
-}
-
-/**
- * Connects to Fog for an account. Returns undefined if the account does not use Fog or the ledger should be scanned
- * instead.
- */
-async function fogOf(
-  { key }: NamedAccount,
-  dataDir: string,
-  options: FogOptions,
-): Promise<FogConnection | undefined> {
-  const hasFog = key instanceof AccountKey && (key.fog?.reportUrl ?? "") !== "";
-  if (options.fog === false || !hasFog || !hasNetworkPlan(dataDir)) return undefined;
-  const uris = fogUrisOf(options, readNetworkPlan(dataDir).services);
-  return uris === undefined ? undefined : openFog(uris, await readFogTrust(dataDir), DEVNET_CHAIN_ID);
-}
-
 function isNotRunning(error: unknown): boolean {
   const cause = error instanceof SdkError && error.code === "FogUnavailable" ? error.cause : undefined;
   return cause instanceof ConnectError && cause.code === Code.Unavailable;
@@ -225,12 +203,16 @@ async function sync(wallet: OpenWallet, terminal: Terminal, signal: AbortSignal)
  * Subaddresses are named `account/name` or `account/number`.
  */
 export function contactsOf(store: AccountStore): ReadonlyMap<string, PublicAddress> {
-  const contacts = store.openAll().flatMap(({ name, key }) => [
-    [name, key.defaultSubaddress] as const,
-    ...store
-      .subaddressesOf(name)
-      .list()
-      .map((stored) => [`${name}/${stored.name ?? stored.index}`, key.subaddress(stored.index)] as const),
+  const contacts = store.describeAll().flatMap(({ name, address, key }) => [
+    [name, address] as const,
+    ...(key === undefined
+      ? []
+      : store
+          .subaddressesOf(name)
+          .list()
+          .map(
+            (stored) => [`${name}/${stored.name ?? stored.index}`, key.subaddress(stored.index)] as const,
+          )),
   ]);
   // If an address has several names, the last one wins. Reverse the list so that the funded accounts keep their names.
   return new Map(contacts.reverse());

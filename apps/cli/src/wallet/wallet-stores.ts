@@ -11,32 +11,37 @@ import {
 import { join } from "node:path";
 import { type AccountKey, shortAddressHash, type ViewAccountKey } from "@mobilecoin-ts/account";
 import { bytesToHex } from "@mobilecoin-ts/crypto";
-import type { LedgerAccess } from "@mobilecoin-ts/sdk";
 
 const WALLETS = "wallets";
-const STORE_NAME = /^[0-9a-f]{32}-[0-9a-f]{32}$/;
+const DEVNET_STORE_NAME = /^[0-9a-f]{32}-[0-9a-f]{32}$/;
 
 /**
- * Returns the directory of an account's wallet store, or undefined if the ledger is empty. The directory name is
- * derived from the ledger's first output, so that a wallet never reuses old outputs and payments after a devnet is
- * reset. It is also derived from the account's address instead of its name, because a name can be reassigned to other
- * keys.
+ * Returns the directory of an account's wallet store on a devnet. The name is derived from the ledger's first output, so
+ * that a wallet never reuses old outputs and payments after a devnet is reset.
  */
-export async function walletStoreDirectory(
+export function devnetStoreDirectory(
   dataDir: string,
-  ledger: LedgerAccess,
+  firstOutput: { readonly publicKey: Uint8Array },
   account: AccountKey | ViewAccountKey,
-): Promise<string | undefined> {
-  for await (const { outputs } of ledger.blocks(0n, 1n)) {
-    const ledgerId = outputs[0]?.publicKey.subarray(0, 16);
-    if (ledgerId === undefined) break;
-    return join(
-      dataDir,
-      WALLETS,
-      `${bytesToHex(ledgerId)}-${bytesToHex(shortAddressHash(account.defaultSubaddress))}`,
-    );
-  }
-  return undefined;
+): string {
+  return storeDirectory(dataDir, bytesToHex(firstOutput.publicKey.subarray(0, 16)), account);
+}
+
+/**
+ * Returns the directory of an account's wallet store outside a devnet. The name does not depend on a server's response,
+ * so a server cannot hide pending payments by reporting another ledger: the wallet rejects that ledger instead.
+ */
+export function networkStoreDirectory(
+  dataDir: string,
+  chainId: string,
+  account: AccountKey | ViewAccountKey,
+): string {
+  return storeDirectory(dataDir, `chain-${encodeURIComponent(chainId)}`, account);
+}
+
+/** Identifies the account by its address instead of its name, because a name can be reassigned to other keys. */
+function storeDirectory(dataDir: string, ledgerId: string, account: AccountKey | ViewAccountKey): string {
+  return join(dataDir, WALLETS, `${ledgerId}-${bytesToHex(shortAddressHash(account.defaultSubaddress))}`);
 }
 
 /** Creates a store directory if necessary, and returns whether this process can write to it. */
@@ -50,12 +55,12 @@ export function prepareStoreDirectory(directory: string): boolean {
   }
 }
 
-/** Deletes the wallet stores in a data directory. Any other files are left in place. */
+/** Deletes the devnet wallet stores in a data directory. Any other files are left in place. */
 export function removeWalletStores(dataDir: string): void {
   const parent = join(dataDir, WALLETS);
   if (statSync(parent, { throwIfNoEntry: false })?.isDirectory() !== true) return;
   for (const name of readdirSync(parent)) {
-    if (STORE_NAME.test(name)) rmSync(join(parent, name), { recursive: true });
+    if (DEVNET_STORE_NAME.test(name)) rmSync(join(parent, name), { recursive: true });
   }
   if (readdirSync(parent).length === 0 && !lstatSync(parent).isSymbolicLink()) rmdirSync(parent);
 }

@@ -4,34 +4,32 @@ import { DEVNET_TEST_PHRASE, devnetAccountName } from "@mobilecoin-ts/devnet/acc
 import { readTextFile } from "@mobilecoin-ts/documents/files";
 import { formatTokenAmount } from "@mobilecoin-ts/sdk";
 import { CliError } from "../../core/cli-error.ts";
-import { type CommandContext, dataDirFor } from "../../core/command-context.ts";
+import type { CommandContext } from "../../core/command-context.ts";
 import { describeFailure } from "../../core/describe-failure.ts";
 import type { DeviceOptions } from "../../ledger-device/device-options.ts";
 import { accountInfoOf, readViewKeys } from "../../ledger-device/open-device.ts";
-import type { FogOptions } from "../../options/shared-options.ts";
+import type { AccountOptions, WalletOptions } from "../../options/wallet-options.ts";
 import { readSecret } from "../../terminal/secret-input.ts";
 import { printJson, printLine, printTable } from "../../terminal/terminal.ts";
-import { AccountStore, type NamedAccount } from "../../wallet/account-store.ts";
+import type { AccountStore, NamedAccount } from "../../wallet/account-store.ts";
+import { resolveScope, type WalletScope } from "../../wallet/wallet-scope.ts";
 import { syncWallet, withWallet } from "../../wallet/wallet-session.ts";
 import { codeOf, jsonOf, sorted, subaddressRows, textOf, totals, unspent } from "./subaddress-rows.ts";
 
 /** The number of words in the longest recovery phrase. */
 const MAX_WORDS = 24;
 
-export interface AccountOptions {
-  readonly dataDir?: string;
-  readonly json?: boolean;
+export interface NewOptions extends AccountOptions {
+  /** If false, the account's address does not use the network's Fog service. */
+  readonly fog?: boolean;
 }
 
-export interface ImportOptions extends AccountOptions, DeviceOptions {
+export interface ImportOptions extends NewOptions, DeviceOptions {
   readonly ledgerDevice?: boolean;
   readonly file?: string;
   /** The account index within the recovery phrase, a u32. */
   readonly index?: number;
 }
-
-/** The options of commands that sync a wallet. */
-export interface WalletOptions extends AccountOptions, FogOptions, DeviceOptions {}
 
 export interface SubaddressOptions extends WalletOptions {
   /** A subaddress index, or the name of an existing subaddress. */
@@ -40,15 +38,20 @@ export interface SubaddressOptions extends WalletOptions {
 
 /** Implements the `mobilecoin account` subcommands. */
 export class AccountTool {
-  readonly #context: CommandContext;
+  readonly #scope: WalletScope;
 
-  constructor(context: CommandContext) {
-    this.#context = context;
+  private constructor(scope: WalletScope) {
+    this.#scope = scope;
   }
 
-  make(name: string, options: AccountOptions): void {
+  static async open(context: CommandContext, options: AccountOptions): Promise<AccountTool> {
+    return new AccountTool(await resolveScope(context, options));
+  }
+
+  async make(name: string, options: NewOptions): Promise<void> {
     const mnemonic = generateMnemonic();
-    const account = this.#store(options).add(name, { kind: "mnemonic", mnemonic, accountIndex: 0 });
+    const keyFile = this.#withFog({ kind: "mnemonic", mnemonic, accountIndex: 0 }, options);
+    const account = await this.#scope.accounts.add(name, keyFile);
     this.#print(`Created the account "${name}". Its recovery phrase is shown only once:`);
     this.#print();
     this.#print(`  ${mnemonic}`);
@@ -58,7 +61,7 @@ export class AccountTool {
   }
 
   async import(name: string, options: ImportOptions): Promise<void> {
-    const store = this.#store(options);
+    const store = this.#scope.accounts;
     // Check the name before the user types a recovery phrase.
     store.requireFree(name);
     const imported = await (options.ledgerDevice === true
@@ -70,40 +73,52 @@ export class AccountTool {
 
   async #importDevice(store: AccountStore, name: string, options: ImportOptions): Promise<NamedAccount> {
     const { index = 0 } = options;
-    const keys = await readViewKeys(this.#context.terminal, options, index);
+    const keys = await readViewKeys(this.#scope.terminal, options, index);
     return store.addDevice(name, accountInfoOf(keys, index));
   }
 
   async #importKeys(store: AccountStore, name: string, options: ImportOptions): Promise<NamedAccount> {
     const { file, index: accountIndex } = options;
-    if (file === undefined && this.#context.running !== undefined) {
+    if (file === undefined && this.#scope.running !== undefined) {
       throw new CliError("the devnet prompt cannot ask for a recovery phrase", {
         advice: `pass --file, or run this in another terminal: mobilecoin account import ${name}`,
       });
     }
     const text = file === undefined ? await this.#askForPhrase() : readTextFile(file);
-    return store.add(name, readKeyFile(text, accountIndex, file));
+    const imported = readKeyFile(text, accountIndex, file);
+    // A key file specifies the account's address, but a recovery phrase does not.
+    const keyFile = text.includes("{") ? imported : this.#withFog(imported, options);
+    const account = await store.add(name, keyFile);
+    if (keyFile !== imported) {
+      this.#scope.terminal.err.write(
+        "note: this account finds only payments to its Fog address; if the phrase comes from a wallet without Fog, import it with --no-fog\n",
+      );
+    }
+    return account;
   }
 
   list(options: AccountOptions): void {
-    const accounts = this.#store(options)
-      .openAll((error) => this.#context.terminal.err.write(`${describeFailure(error)}\n`))
-      .map(({ name, key }) => ({ name, address: codeOf(key.defaultSubaddress) }));
+    const accounts = this.#scope.accounts
+      .describeAll((error) => this.#scope.terminal.err.write(`${describeFailure(error)}\n`))
+      .map(({ name, address }) => ({ name, address: codeOf(address) }));
     this.#show(options, accounts, () => {
       this.#table(accounts.map(({ name, address }) => [name, address]));
+      if (!this.#scope.isDevnet) return;
       this.#print(
         `${devnetAccountName(0)} and the other devnet accounts are funded; their recovery phrase is public: ${DEVNET_TEST_PHRASE}`,
       );
     });
   }
 
-  address(name: string, options: SubaddressOptions): void {
-    const store = this.#store(options);
-    const { key } = store.open(name);
+  async address(name: string, options: SubaddressOptions): Promise<void> {
+    const store = this.#scope.accounts;
+    if (options.network !== undefined) store.requireOnNetwork(name);
+    const { address: defaultAddress } = store.describe(name);
     const index = findSubaddress(store, name, options);
     // Record the subaddress so that the wallet scans it from now on.
     if (index !== undefined) store.subaddressesOf(name).note(index);
-    const publicAddress = index === undefined ? key.defaultSubaddress : key.subaddress(index);
+    const publicAddress =
+      index === undefined ? defaultAddress : (await store.open(name)).key.subaddress(index);
     const address = codeOf(publicAddress);
     const hash = bytesToHex(shortAddressHash(publicAddress));
     this.#show(options, { name, subaddressIndex: index, address, shortAddressHash: hash }, () =>
@@ -111,9 +126,14 @@ export class AccountTool {
     );
   }
 
-  makeSubaddress(name: string, subaddressName: string | undefined, options: AccountOptions): void {
-    const store = this.#store(options);
-    const { key } = store.open(name);
+  async makeSubaddress(
+    name: string,
+    subaddressName: string | undefined,
+    options: AccountOptions,
+  ): Promise<void> {
+    const store = this.#scope.accounts;
+    if (options.network !== undefined) store.requireOnNetwork(name);
+    const { key } = await store.open(name);
     const { index } = store.subaddressesOf(name).makeNext(subaddressName);
     const address = codeOf(key.subaddress(index));
     this.#show(options, { name, subaddressIndex: index, subaddressName, address }, () => {
@@ -124,8 +144,8 @@ export class AccountTool {
   }
 
   async subaddresses(name: string, options: WalletOptions): Promise<void> {
-    await withWallet(this.#context, { account: name, ...options }, async (wallet, account, store) => {
-      const rows = subaddressRows(wallet.snapshot, account, store.subaddressesOf(name));
+    await withWallet(this.#scope, { account: name, ...options }, async ({ wallet, account }) => {
+      const rows = subaddressRows(wallet.snapshot, account, this.#scope.accounts.subaddressesOf(name));
       const subaddresses = rows.map(({ received, balances, ...row }) => ({
         ...row,
         received: jsonOf(received),
@@ -147,8 +167,8 @@ export class AccountTool {
   }
 
   async balance(name: string, options: SubaddressOptions): Promise<void> {
-    await withWallet(this.#context, { account: name, ...options }, async (wallet, _, store, signal) => {
-      const index = findSubaddress(store, name, options);
+    await withWallet(this.#scope, { account: name, ...options }, async ({ wallet, signal }) => {
+      const index = findSubaddress(this.#scope.accounts, name, options);
       if (index !== undefined) {
         wallet.addressAt(index);
         await syncWallet(wallet, { signal });
@@ -168,24 +188,26 @@ export class AccountTool {
   }
 
   #show({ json }: AccountOptions, value: unknown, text: () => void): void {
-    if (json === true) printJson(this.#context.terminal, value);
+    if (json === true) printJson(this.#scope.terminal, value);
     else text();
   }
 
   #askForPhrase(): Promise<string> {
-    return readSecret("Recovery phrase (not shown as you type): ", isCompleteSecret, this.#context.terminal);
+    return readSecret("Recovery phrase (not shown as you type): ", isCompleteSecret, this.#scope.terminal);
   }
 
-  #store({ dataDir }: AccountOptions): AccountStore {
-    return new AccountStore(dataDirFor(this.#context, dataDir));
+  /** Adds the network's Fog service to an account, unless the options exclude it. */
+  #withFog(keyFile: KeyFile, options: NewOptions): KeyFile {
+    const fog = options.fog === false ? undefined : this.#scope.network?.fog;
+    return fog === undefined ? keyFile : { ...keyFile, fog };
   }
 
   #print(line?: string): void {
-    printLine(this.#context.terminal, line);
+    printLine(this.#scope.terminal, line);
   }
 
   #table(rows: readonly (readonly string[])[]): void {
-    printTable(this.#context.terminal, rows);
+    printTable(this.#scope.terminal, rows);
   }
 }
 

@@ -1,20 +1,33 @@
 import { type Command, InvalidArgumentError, Option } from "commander";
 import type { CommandContext } from "../../core/command-context.ts";
 import { deviceEmulatorOption } from "../../ledger-device/device-options.ts";
-import { addDataDirOption, addFogOptions, addJsonOption, examples } from "../../options/shared-options.ts";
-import type { AccountOptions, ImportOptions, SubaddressOptions, WalletOptions } from "./account-tool.ts";
+import { addJsonOption, examples } from "../../options/shared-options.ts";
+import {
+  type AccountOptions,
+  addAccountOptions,
+  addWalletOptions,
+  type WalletOptions,
+} from "../../options/wallet-options.ts";
+import type { ImportOptions, NewOptions, SubaddressOptions } from "./account-tool.ts";
+
+const NO_FOG = "use an address without the network's Fog service, and find payments by scanning blocks";
 
 /** Adds `mobilecoin account` and its subcommands. */
 export function addAccountCommands(program: Command, context: CommandContext): void {
-  const load = async () => new (await import("./account-tool.ts")).AccountTool(context);
+  const load = async (options: AccountOptions) =>
+    (await import("./account-tool.ts")).AccountTool.open(context, options);
   const account = program.command("account").description("create, import and inspect accounts");
 
-  addDataDirOption(account.command("new <name>"))
+  addAccountOptions(account.command("new <name>"))
     .description("create an account with a new recovery phrase, which is shown only once")
-    .addHelpText("after", examples("mobilecoin account new alice"))
-    .action(async (name: string, options: AccountOptions) => (await load()).make(name, options));
+    .option("--no-fog", NO_FOG)
+    .addHelpText(
+      "after",
+      examples("mobilecoin account new alice", "mobilecoin account new alice --network testnet"),
+    )
+    .action(async (name: string, options: NewOptions) => (await load(options)).make(name, options));
 
-  addDataDirOption(account.command("import <name>"))
+  addAccountOptions(account.command("import <name>"))
     .description(
       "import an account from its recovery phrase (prompted for, or read from standard input), a key file or a Ledger device",
     )
@@ -29,6 +42,7 @@ export function addAccountCommands(program: Command, context: CommandContext): v
       ).conflicts("file"),
     )
     .addOption(deviceEmulatorOption())
+    .option("--no-fog", NO_FOG)
     .option(
       "--index <n>",
       "account index within the recovery phrase (default: the file's index, or 0)",
@@ -43,43 +57,43 @@ export function addAccountCommands(program: Command, context: CommandContext): v
         "mobilecoin account import savings --ledger-device",
       ),
     )
-    .action(async (name: string, options: ImportOptions) => (await load()).import(name, options));
+    .action(async (name: string, options: ImportOptions) => (await load(options)).import(name, options));
 
-  addJsonOption(addDataDirOption(account.command("list")))
+  addJsonOption(addAccountOptions(account.command("list")))
     .description("list the accounts in the data directory")
-    .action(async (options: AccountOptions) => (await load()).list(options));
+    .action(async (options: AccountOptions) => (await load(options)).list(options));
 
-  addSubaddressOption(addJsonOption(addDataDirOption(account.command("address <name>"))))
+  addSubaddressOption(addJsonOption(addAccountOptions(account.command("address <name>"))))
     .description("show the account's receiving address")
     .addHelpText(
       "after",
       examples("mobilecoin account address alice", "mobilecoin account address alice --subaddress 5"),
     )
-    .action(async (name: string, options: SubaddressOptions) => (await load()).address(name, options));
+    .action(async (name: string, options: SubaddressOptions) => (await load(options)).address(name, options));
 
-  addSubaddressOption(addFogOptions(addJsonOption(addDataDirOption(account.command("balance <name>")))))
+  addSubaddressOption(addWalletOptions(account.command("balance <name>")))
     .description("show an account's balance across all subaddresses, scanning with its view key")
-    .addOption(deviceEmulatorOption())
     .addHelpText(
       "after",
       examples("mobilecoin account balance devnet-0", "mobilecoin account balance alice --subaddress shop"),
     )
-    .action(async (name: string, options: SubaddressOptions) => (await load()).balance(name, options));
+    .action(async (name: string, options: SubaddressOptions) => (await load(options)).balance(name, options));
 
-  addFogOptions(addJsonOption(addDataDirOption(account.command("subaddresses <name>"))))
+  addWalletOptions(account.command("subaddresses <name>"))
     .description("list an account's subaddresses with the amount received and the balance of each")
-    .addOption(deviceEmulatorOption())
     .addHelpText("after", examples("mobilecoin account subaddresses alice"))
-    .action(async (name: string, options: WalletOptions) => (await load()).subaddresses(name, options));
+    .action(async (name: string, options: WalletOptions) =>
+      (await load(options)).subaddresses(name, options),
+    );
 
-  addJsonOption(addDataDirOption(account.command("new-subaddress <name> [for]")))
+  addJsonOption(addAccountOptions(account.command("new-subaddress <name> [for]")))
     .description("create and name an account's next subaddress, for example one per customer")
     .addHelpText(
       "after",
       examples("mobilecoin account new-subaddress alice", "mobilecoin account new-subaddress alice shop"),
     )
     .action(async (name: string, subaddress: string | undefined, options: AccountOptions) =>
-      (await load()).makeSubaddress(name, subaddress, options),
+      (await load(options)).makeSubaddress(name, subaddress, options),
     );
 }
 

@@ -1,23 +1,24 @@
 import { bytesToHex } from "@mobilecoin-ts/crypto";
 import { type ActivityEntry, formatTokenAmount } from "@mobilecoin-ts/sdk";
 import type { CommandContext } from "../../core/command-context.ts";
-import type { DeviceOptions } from "../../ledger-device/device-options.ts";
-import type { FogOptions, SharedOptions } from "../../options/shared-options.ts";
+import type { WalletOptions } from "../../options/wallet-options.ts";
 import { printJson, printLine, printTable } from "../../terminal/terminal.ts";
 import type { StoredSubaddress } from "../../wallet/subaddress-store.ts";
+import { resolveScope } from "../../wallet/wallet-scope.ts";
 import { contactsOf, withWallet } from "../../wallet/wallet-session.ts";
 
 /** Implements `mobilecoin activity`. */
 export async function showActivity(
   context: CommandContext,
   account: string,
-  options: SharedOptions & FogOptions & DeviceOptions,
+  options: WalletOptions,
 ): Promise<void> {
-  await withWallet(context, { account, ...options }, async (wallet, _, store) => {
-    const entries = wallet.snapshot.activity(contactsOf(store));
+  const scope = await resolveScope(context, options);
+  await withWallet(scope, { account, ...options }, async ({ wallet }) => {
+    const entries = wallet.snapshot.activity(contactsOf(scope.accounts));
     if (options.json) return printJson(context.terminal, entries.map(toJson));
     if (entries.length === 0) return printLine(context.terminal, "no payments sent or received");
-    const subaddresses = store.subaddressesOf(account).list();
+    const subaddresses = scope.accounts.subaddressesOf(account).list();
     printTable(
       context.terminal,
       entries.map((entry) => toRow(entry, subaddresses)),

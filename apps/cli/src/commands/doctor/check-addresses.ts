@@ -25,7 +25,7 @@ export async function checkAddresses(
   const network =
     options.network === undefined
       ? undefined
-      : await (await import("../../network/network-source.ts")).networkNamed(options.network);
+      : await (await import("../../network/named-network.ts")).networkNamed(options.network);
   const addresses = given.length === 0 && network !== undefined ? addressesOf(network) : given;
   if (addresses.length === 0) {
     throw new CliError("no server was specified", {

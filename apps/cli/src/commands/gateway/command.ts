@@ -6,7 +6,7 @@ import type { ServiceUri } from "@mobilecoin-ts/wire";
 import type { Command } from "commander";
 import { CliError } from "../../core/cli-error.ts";
 import type { CommandContext } from "../../core/command-context.ts";
-import { networkNamed } from "../../network/network-source.ts";
+import { networkNamed } from "../../network/named-network.ts";
 import { collectList, logOption, withEnvironment } from "../../options/environment.ts";
 import { uriOf } from "../../options/service-options.ts";
 import { examples, parseWholeNumber } from "../../options/shared-options.ts";

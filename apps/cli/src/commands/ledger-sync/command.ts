@@ -21,9 +21,9 @@ import {
   openBlockSources,
   peersOf,
 } from "../../network/block-sources.ts";
-import { networkNamed } from "../../network/network-source.ts";
+import { networkNamed } from "../../network/named-network.ts";
 import { collectList, logOption, withEnvironment } from "../../options/environment.ts";
-import { examples, parseSeconds } from "../../options/shared-options.ts";
+import { examples, NETWORK_NAMES, parseSeconds } from "../../options/shared-options.ts";
 import { userPath } from "../../options/user-path.ts";
 import { adminOption, runServer } from "../../server/server-options.ts";
 import { Progress } from "../../terminal/progress.ts";
@@ -60,10 +60,7 @@ export function addLedgerSyncCommand(program: Command, { terminal }: CommandCont
       "sync a local ledger with a network: accept blocks that a quorum of nodes agrees on, download them from any archive, and verify them",
     )
     .requiredOption("--ledger-db <folder>", "ledger directory; created if missing, otherwise resumed")
-    .option(
-      "--network <name>",
-      "take the nodes, quorum and archives from mainnet, testnet or a network description file",
-    )
+    .option("--network <name>", `take the nodes, quorum and archives from ${NETWORK_NAMES}`)
     .option(
       "--peer <uri...>",
       "consensus node, such as mc://node1.example:443/; may be repeated (default: the network's)",

@@ -1,13 +1,13 @@
-import { type Command, InvalidArgumentError } from "commander";
+import { type Command, InvalidArgumentError, Option } from "commander";
 import type { CommandContext } from "../../core/command-context.ts";
-import { deviceEmulatorOption } from "../../ledger-device/device-options.ts";
 import { rejectRepeatedOptions } from "../../options/option-guards.ts";
-import { addDataDirOption, addFogOptions, addJsonOption, examples } from "../../options/shared-options.ts";
+import { examples } from "../../options/shared-options.ts";
+import { addWalletOptions } from "../../options/wallet-options.ts";
 import type { SendOptions } from "./send-payment.ts";
 
 /** Adds `mobilecoin send`. */
 export function addSendCommand(program: Command, context: CommandContext): void {
-  const send = addFogOptions(addJsonOption(addDataDirOption(program.command("send"))))
+  const send = addWalletOptions(program.command("send"))
     .description("pay an account, an address code, a payment request or a mob: URI")
     .requiredOption("--from <account>", "account to pay from")
     .requiredOption(
@@ -18,6 +18,7 @@ export function addSendCommand(program: Command, context: CommandContext): void 
       "--amount <decimal>",
       "amount in MOB (or the token's unit), such as 12.5; optional if the payment request includes one",
     )
+    .addOption(new Option("--all", "send the token's whole balance, minus fees").conflicts("amount"))
     .option("--token <id>", "token id (default: the payment request's, or 0, which is MOB)", parseTokenId)
     .option(
       "--idempotency-key <key>",
@@ -25,13 +26,18 @@ export function addSendCommand(program: Command, context: CommandContext): void 
       parseIdempotencyKey,
     )
     .option("--no-wait", "return once the node accepts the payment, without waiting for confirmation")
-    .addOption(deviceEmulatorOption())
+    .option(
+      "--max-fee <decimal>",
+      "fail if the fee of a transaction is higher than this, in the token's unit",
+    )
+    .option("-y, --yes", "do not ask for confirmation, which is otherwise required outside a devnet")
     .addHelpText(
       "after",
       examples(
         "mobilecoin send --from devnet-0 --to alice --amount 12.5",
         "mobilecoin send --from alice --to mob:///b58/<code> --amount 1",
         "mobilecoin send --from alice --to bob --amount 3 --idempotency-key invoice-1042",
+        "mobilecoin send --network testnet --from alice --to bob --all",
       ),
     )
     .action(async (options: SendOptions) =>

@@ -1,10 +1,4 @@
-import {
-  AccountError,
-  DEFAULT_SUBADDRESS,
-  type Printable,
-  type PublicAddress,
-  readPrintable,
-} from "@mobilecoin-ts/account";
+import { AccountError, type Printable, type PublicAddress, readPrintable } from "@mobilecoin-ts/account";
 import { CliError } from "../../core/cli-error.ts";
 import type { AccountStore } from "../../wallet/account-store.ts";
 
@@ -23,13 +17,14 @@ export interface Recipient {
  *
  * @throws CliError if the text is not a payable recipient.
  */
-export function readRecipient(text: string, store: AccountStore): Recipient {
+export async function readRecipient(text: string, store: AccountStore): Promise<Recipient> {
   const [, name = "", subaddress] = /^([^/]*)(?:\/(.+))?$/.exec(text.trim()) ?? [];
   if (store.names().includes(name)) {
-    const { key } = store.open(name);
-    const index = subaddress === undefined ? DEFAULT_SUBADDRESS : store.subaddressesOf(name).find(subaddress);
+    store.requireOnNetwork(name);
+    const index = subaddress === undefined ? undefined : store.subaddressesOf(name).find(subaddress);
     return {
-      address: key.subaddress(index),
+      address:
+        index === undefined ? store.describe(name).address : (await store.open(name)).key.subaddress(index),
       amount: undefined,
       tokenId: undefined,
       paymentRequestId: undefined,

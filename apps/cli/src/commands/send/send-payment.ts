@@ -10,18 +10,22 @@ import {
   SdkError,
 } from "@mobilecoin-ts/sdk";
 import { CliError } from "../../core/cli-error.ts";
-import { type CommandContext, dataDirFor } from "../../core/command-context.ts";
-import type { DeviceOptions } from "../../ledger-device/device-options.ts";
-import type { FogOptions, SharedOptions } from "../../options/shared-options.ts";
+import type { CommandContext } from "../../core/command-context.ts";
+import type { WalletOptions } from "../../options/wallet-options.ts";
+import { isInteractive } from "../../terminal/confirm.ts";
 import { printJson, printLine, type Terminal } from "../../terminal/terminal.ts";
-import { AccountStore } from "../../wallet/account-store.ts";
+import { resolveScope } from "../../wallet/wallet-scope.ts";
 import { idempotencyKeyFlag, withWallet } from "../../wallet/wallet-session.ts";
 import { type Recipient, readRecipient } from "./recipient.ts";
+import { type ApprovedPayment, type PaymentOrder, reviewPayment } from "./review-payment.ts";
 
-export interface SendOptions extends SharedOptions, FogOptions, DeviceOptions {
+export interface SendOptions extends WalletOptions {
   readonly from: string;
   readonly to: string;
   readonly amount?: string;
+  readonly all?: boolean;
+  readonly maxFee?: string;
+  readonly yes?: boolean;
   readonly token?: bigint;
   readonly idempotencyKey?: string;
   readonly wait: boolean;
@@ -51,25 +55,40 @@ export async function sendPayment(context: CommandContext, options: SendOptions)
   const { terminal } = context;
   const { from: account, idempotencyKey = createIdempotencyKey() } = options;
   // Check the arguments first, because opening the wallet resubmits pending payments.
-  const accounts = new AccountStore(dataDirFor(context, options.dataDir));
-  accounts.open(account);
-  const recipient = readRecipient(options.to, accounts);
-  const { address, paymentRequestId } = recipient;
-  const payee = {
-    to: address,
-    ...amountToPay(options, recipient),
-    ...(paymentRequestId === undefined ? {} : { paymentRequestId }),
-  };
+  const scope = await resolveScope(context, options);
+  scope.accounts.describe(account);
+  const recipient = await readRecipient(options.to, scope.accounts);
+  const { address: to, paymentRequestId } = recipient;
+  const { amount, tokenId } = amountToPay(options, recipient);
+  const maxFee = options.maxFee === undefined ? undefined : parseTokenAmount(options.maxFee, tokenId);
+  const isConfirmed = options.yes === true || scope.isDevnet;
+  if (!isConfirmed && (context.running !== undefined || !isInteractive(terminal))) {
+    throw new CliError("a payment outside a devnet needs confirmation", {
+      advice: "run the command in its own terminal, or add --yes; this command sent nothing",
+      exitCode: 2,
+    });
+  }
+  const order = { to, amount, tokenId, maxFee, idempotencyKey, isConfirmed };
   const interruptAdvice = unknownOutcomeAdvice(idempotencyKey);
 
   await withWallet(
-    context,
+    scope,
     { ...options, account, sending: { idempotencyKey, interruptAdvice } },
-    async (wallet, _, __, signal) => {
+    async (session) => {
+      const { wallet, signal } = session;
       const waiting = { signal, onRetry: retryReporter(terminal) };
       const syncedBlocks = wallet.blockCount;
-      let payment = await wallet.pay(payee, { idempotencyKey, ...waiting }).catch((cause: unknown) => {
-        throw explain(cause, account, idempotencyKey);
+      const approved = await reviewPayment(scope, session, order);
+      const limits = { ...waiting, ...(approved.maxFee !== undefined && { maxFee: approved.maxFee }) };
+      if (approved.merges > 0) await mergeOutputs(wallet, approved, tokenId, limits);
+      const payee = {
+        to,
+        amount: approved.amount,
+        tokenId,
+        ...(paymentRequestId !== undefined && { paymentRequestId }),
+      };
+      let payment = await wallet.pay(payee, { idempotencyKey, ...limits }).catch((cause: unknown) => {
+        throw explain(cause, options, idempotencyKey);
       });
       const { status } = payment;
       const alreadyPaid = status.state === "paid" && status.blockIndex < syncedBlocks;
@@ -84,12 +103,34 @@ export async function sendPayment(context: CommandContext, options: SendOptions)
         if (cause instanceof CliError) throw cause;
         // A node has accepted the payment, so it may still succeed unless the error is a definite failure.
         const hasFailed = cause instanceof SdkError && DEFINITE_FAILURES.has(cause.code);
-        throw hasFailed ? explain(cause, account, idempotencyKey) : unknownOutcome(cause, idempotencyKey);
+        throw hasFailed ? explain(cause, options, idempotencyKey) : unknownOutcome(cause, idempotencyKey);
       }
       // Let a Ledger device finish checking the change. A failure does not affect the payment, which has been reported.
       if (wallet.snapshot.unverified.length > 0) await wallet.sync({ signal }).catch(() => {});
     },
   );
+}
+
+/** Merges outputs until one transaction can pay the amount, but not more often than was approved. */
+async function mergeOutputs(
+  wallet: OpenWallet,
+  { amount, merges }: ApprovedPayment,
+  tokenId: bigint,
+  limits: Parameters<OpenWallet["merge"]>[1],
+): Promise<void> {
+  let remaining = merges;
+  try {
+    for await (const step of wallet.merge({ amount, tokenId }, limits)) {
+      if (remaining-- === 0) return;
+      await step.approve();
+    }
+  } catch (cause) {
+    throw new CliError("stopped while merging the account's outputs", {
+      ...(cause instanceof CliError ? { exitCode: cause.exitCode } : { cause }),
+      advice:
+        "the recipient was not paid, but each completed merge cost a fee; repeat the command to continue",
+    });
+  }
 }
 
 /** Returns a callback that prints the reason for a retry. Each distinct reason is printed only once. */
@@ -141,10 +182,7 @@ function printResult(terminal: Terminal, { payment, blockIndex, alreadyPaid }: S
 }
 
 /** Returns the amount and token from the options and the payment request. @throws CliError if they conflict */
-function amountToPay(
-  options: SendOptions,
-  request: Recipient,
-): { readonly amount: bigint; readonly tokenId: bigint } {
+function amountToPay(options: SendOptions, request: Recipient): Pick<PaymentOrder, "amount" | "tokenId"> {
   const tokenId = request.tokenId ?? options.token ?? MOB;
   const requested =
     request.amount === undefined ? "" : `, for ${formatTokenAmount(request.amount, tokenId)},`;
@@ -156,9 +194,17 @@ function amountToPay(
       },
     );
   }
+  if (options.all === true) {
+    if (request.amount === undefined) return { amount: "all", tokenId };
+    throw new CliError(`the payment request${requested} cannot be paid with --all`, {
+      advice: "omit --all to pay the requested amount; nothing was paid",
+    });
+  }
   const amount = options.amount === undefined ? request.amount : parseTokenAmount(options.amount, tokenId);
   if (amount === undefined) {
-    throw new CliError("no amount was specified", { advice: "add --amount, such as --amount 12.5" });
+    throw new CliError("no amount was specified", {
+      advice: "add --amount, such as --amount 12.5, or --all",
+    });
   }
   if (request.amount !== undefined && request.amount !== amount) {
     throw new CliError(
@@ -172,7 +218,7 @@ function amountToPay(
 }
 
 /** Returns the error to show for a failed payment. The error explains whether anything was paid and what to do next. */
-function explain(cause: unknown, account: string, key: string): unknown {
+function explain(cause: unknown, options: SendOptions, key: string): unknown {
   if (!(cause instanceof SdkError)) return cause;
   const code: string = cause.code;
   switch (code) {
@@ -189,11 +235,11 @@ function explain(cause: unknown, account: string, key: string): unknown {
         `cannot determine from the ledger whether a payment was made with the idempotency key "${key}"`,
         {
           cause,
-          advice: `ask the recipient and check "mobilecoin activity ${account}" before you pay with a new key`,
+          advice: `ask the recipient and check "mobilecoin activity ${options.from}${networkFlag(options)}" before you pay with a new key`,
         },
       );
     default:
-      return new CliError("the payment was not sent", { cause, advice: adviceFor(cause, account, key) });
+      return new CliError("the payment was not sent", { cause, advice: adviceFor(cause, options, key) });
   }
 }
 
@@ -208,16 +254,21 @@ function unknownOutcomeAdvice(key: string): string {
   return `the payment may still complete; to finish it without paying twice, repeat the command with ${idempotencyKeyFlag(key)}`;
 }
 
-function adviceFor({ code, data, retryable }: SdkError, account: string, key: string): string {
+function adviceFor({ code, data, retryable }: SdkError, options: SendOptions, key: string): string {
+  const account = options.from;
   switch (code) {
+    case "FeeTooHigh":
+      return `the fee is above the confirmed fee or --max-fee, so nothing was paid; to accept the new fee, repeat the command with ${idempotencyKeyFlag(key)}`;
     case "InsufficientFunds":
-      return `nothing was paid; check the balance with: mobilecoin account balance ${account}`;
+      return `nothing was paid; check the balance with: mobilecoin account balance ${account}${networkFlag(options)}`;
     case "WouldNeedDefragmentation": {
       const amount = formatTokenAmount(BigInt(data.mergeAmount ?? 0), BigInt(data.tokenId ?? 0));
-      return `nothing was paid; merge the account's outputs first: mobilecoin send --from ${account} --to ${account} --amount "${amount}"`;
+      return `nothing was paid; merge the account's outputs first: mobilecoin send --from ${account} --to ${account} --amount "${amount}"${networkFlag(options)}`;
     }
     case "NodeUnavailable":
-      return "nothing was paid; check the nodes with: mobilecoin devnet status";
+      return options.network === undefined
+        ? "nothing was paid; check the nodes with: mobilecoin devnet status"
+        : `nothing was paid; check your connection, and retry with ${idempotencyKeyFlag(key)}`;
     case "Rejected": {
       const result = String(data.result);
       const meaning = isResult(result) ? ` (result ${result}: ${PROPOSE_TX_RESULTS[result]})` : "";
@@ -226,6 +277,10 @@ function adviceFor({ code, data, retryable }: SdkError, account: string, key: st
     default:
       return retryable ? `nothing was paid; retry with ${idempotencyKeyFlag(key)}` : "nothing was paid";
   }
+}
+
+function networkFlag({ network }: SendOptions): string {
+  return network === undefined ? "" : ` --network "${network}"`;
 }
 
 function isResult(name: string): name is ProposeTxResult {

@@ -7,7 +7,7 @@ import { pinEnclavesOption } from "../../network/trusted-network.ts";
 import { collectList, ignoreBlankVariables, logOption, withEnvironment } from "../../options/environment.ts";
 import { requireOptionIf } from "../../options/required-options.ts";
 import { uriOf } from "../../options/service-options.ts";
-import { examples, parseSeconds, parseWholeNumber } from "../../options/shared-options.ts";
+import { examples, NETWORK_NAMES, parseSeconds, parseWholeNumber } from "../../options/shared-options.ts";
 import { userPath } from "../../options/user-path.ts";
 import { allowedHostOption, allowedOriginOption } from "../../server/allowed-callers.ts";
 import { addWalletServiceKeyCommands } from "./api-keys.ts";
@@ -62,10 +62,7 @@ export function addWalletServiceCommand(program: Command, { terminal }: CommandC
     .description(
       "run a wallet service for an exchange, merchant or bot, with the full-service and mobilecoind APIs, a deposit feed and payout limits",
     )
-    .option(
-      "--network <name>",
-      "mainnet, testnet, local (a running devnet), or a file that describes a network (default: inferred from --chain-id or --peer)",
-    )
+    .option("--network <name>", `${NETWORK_NAMES} (default: inferred from --chain-id or --peer)`)
     .option("--chain-id <id>", "the network's chain id, such as main or test", (text: string) => text.trim())
     .option("--wallet-db <folder>", "directory of the encrypted wallet store", "wallet-service")
     .addOption(databaseUrlOption())

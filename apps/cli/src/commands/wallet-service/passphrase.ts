@@ -1,7 +1,7 @@
 import { readTextFile } from "@mobilecoin-ts/documents/files";
 import { type StoreLocation, WalletServiceError, walletServiceExists } from "@mobilecoin-ts/wallet-service";
 import { CliError } from "../../core/cli-error.ts";
-import { readSecret } from "../../terminal/secret-input.ts";
+import { promptSecret, promptWithConfirmation, withoutLineEnd } from "../../terminal/secret-input.ts";
 import { normalizePassphrase } from "../../terminal/secret-text.ts";
 import type { Terminal } from "../../terminal/terminal.ts";
 
@@ -98,18 +98,4 @@ function emptyPassphrase(file: string | undefined): CliError {
   return new CliError(`the passphrase${file === undefined ? "" : ` in ${file}`} is empty`, {
     advice: "enter a non-empty passphrase to encrypt the wallet's keys; nothing was changed",
   });
-}
-
-async function promptSecret(question: string, terminal: Terminal): Promise<string> {
-  return withoutLineEnd(await readSecret(question, (text) => text.includes("\n"), terminal));
-}
-
-async function promptWithConfirmation(question: string, terminal: Terminal): Promise<string> {
-  const passphrase = await promptSecret(question, terminal);
-  if ((await promptSecret("Repeat the passphrase: ", terminal)) === passphrase) return passphrase;
-  throw new CliError("the two passphrases differ", { advice: "nothing was changed; run the command again" });
-}
-
-function withoutLineEnd(text: string): string {
-  return text.replace(/\r?\n$/, "");
 }

@@ -1,6 +1,6 @@
 import { mainnet, type Network, testnet } from "@mobilecoin-ts/sdk";
 import { CliError } from "../../core/cli-error.ts";
-import { networkNamed } from "../../network/network-source.ts";
+import { networkNamed } from "../../network/named-network.ts";
 import { withOverrides } from "../../network/trusted-network.ts";
 
 export interface ServiceNetworkOptions {

@@ -1,7 +1,7 @@
 import { createInterface } from "node:readline";
-import { CliError } from "../../core/cli-error.ts";
-import { INTERRUPTED } from "../../core/interruptible.ts";
-import type { Terminal } from "../../terminal/terminal.ts";
+import { CliError } from "../core/cli-error.ts";
+import { INTERRUPTED } from "../core/interruptible.ts";
+import type { Terminal } from "./terminal.ts";
 
 /** Returns whether the terminal is interactive, meaning that a user can both see a prompt and respond to it. */
 export function isInteractive({ err, input = process.stdin }: Terminal): boolean {
@@ -9,12 +9,16 @@ export function isInteractive({ err, input = process.stdin }: Terminal): boolean
 }
 
 /**
- * Asks a question on standard error and returns true if the answer is "y" or "yes".
+ * Asks a question on standard error and returns true if the answer is "y" or "yes". Returns false if `signal` aborts.
  *
  * @throws CliError with exit status 130 on Ctrl-C
  */
-export function confirm({ err, input = process.stdin }: Terminal, question: string): Promise<boolean> {
-  const lines = createInterface({ input, output: err });
+export function confirm(
+  { err, input = process.stdin }: Terminal,
+  question: string,
+  signal?: AbortSignal,
+): Promise<boolean> {
+  const lines = createInterface({ input, output: err, signal });
   return new Promise<boolean>((resolve, reject) => {
     const onUnanswered = () => {
       err.write("\n");

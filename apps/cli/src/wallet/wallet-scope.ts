@@ -1,0 +1,40 @@
+import { DEVNET_CHAIN_ID, hasNetworkPlan, readFogInfo } from "@mobilecoin-ts/devnet/access";
+import type { Network } from "@mobilecoin-ts/sdk";
+import { type CommandContext, dataDirFor } from "../core/command-context.ts";
+import { networkNamed } from "../network/named-network.ts";
+import type { AccountOptions, WalletOptions } from "../options/wallet-options.ts";
+import { readAccountPassphrase } from "./account-passphrase.ts";
+import { AccountStore } from "./account-store.ts";
+
+/** The network and the accounts that one wallet command uses. */
+export interface WalletScope extends CommandContext {
+  readonly dataDir: string;
+  /** The network to connect to. If undefined, the command uses the devnet's files in the data directory. */
+  readonly network: Network | undefined;
+  readonly chainId: string;
+  /** Whether the network's funds have no value, so that keys need no encryption and payments need no confirmation. */
+  readonly isDevnet: boolean;
+  readonly accounts: AccountStore;
+}
+
+/** Resolves the network and the data directory of a command. Throws the same errors as `networkNamed`. */
+export async function resolveScope(
+  context: CommandContext,
+  options: AccountOptions & Pick<WalletOptions, "ledgerDb">,
+): Promise<WalletScope> {
+  const dataDir = dataDirFor(context, options.dataDir);
+  const name = options.network;
+  const isOwnDevnet = name === undefined || (name === "local" && hasNetworkPlan(dataDir));
+  const usesFiles = isOwnDevnet && options.ledgerDb === undefined;
+  const network = usesFiles ? undefined : await networkNamed(name ?? "local", dataDir);
+  const chainId = network?.chainId ?? DEVNET_CHAIN_ID;
+  const isDevnet =
+    network === undefined || (chainId === DEVNET_CHAIN_ID && network.developmentRoot !== undefined);
+  const accounts = new AccountStore(dataDir, {
+    chainId,
+    devnet: isDevnet ? { fog: network === undefined ? readFogInfo(dataDir) : network.fog } : undefined,
+    readPassphrase: (account, isNew) =>
+      readAccountPassphrase(context, options.passphraseFile, account, isNew),
+  });
+  return { ...context, dataDir, network, chainId, isDevnet, accounts };
+}

@@ -1,0 +1,117 @@
+import { readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { PassThrough } from "node:stream";
+import { addressOfPrintable } from "@mobilecoin-ts/account";
+import { createIdempotencyKey } from "@mobilecoin-ts/sdk";
+import { afterEach, beforeEach, expect, test, vi } from "vitest";
+import { runWords } from "../../apps/cli/src/program.ts";
+import { removeWalletStores } from "../../apps/cli/src/wallet/wallet-stores.ts";
+import { MOB, startCliNetwork } from "./cli-network.ts";
+
+let network: Awaited<ReturnType<typeof startCliNetwork>>;
+
+beforeEach(async () => {
+  network = await startCliNetwork();
+});
+afterEach(async () => {
+  vi.unstubAllEnvs();
+  await network[Symbol.asyncDispose]();
+});
+
+/** Runs a command. If `answer` is set, the terminal is interactive and `answer` responds to its prompts. */
+async function run(
+  line: string,
+  { answer, file = network.file }: { answer?: () => string; file?: string } = {},
+) {
+  const createStream = () =>
+    Object.assign(new PassThrough({ encoding: "utf8" }), { isTTY: answer !== undefined });
+  const terminal = { out: createStream(), err: createStream(), input: createStream() };
+  let err = "";
+  terminal.err.on("data", (text: string) => {
+    err += text;
+    if (/\[y\/N\]|assphrase.*: $/.test(text)) setImmediate(() => terminal.input.write(`${answer?.()}\n`));
+  });
+  await runWords([...line.split(" "), "--network", file, "--data-dir", network.dataDir], { terminal });
+  return { out: String(terminal.out.read() ?? ""), err };
+}
+
+const balance = async (words: string) => (await run(`account balance ${words}`)).out.trim();
+
+test("accounts with and without Fog pay each other after a review", async () => {
+  const { err } = await run("send --from ann --to bob --amount 1", { answer: () => "y" });
+  expect(err).toMatch(
+    new RegExp(`Network +memory.*To +${network.bob}\nAmount +1 MOB\nFee +0.0004 MOB\nTotal +1.0004 MOB`, "s"),
+  );
+  await run("send --from bob --to ann --amount 3 --yes");
+  await run("send --from ann --to bob --amount 1 --yes --no-fog");
+  expect([await balance("ann"), await balance("bob")]).toEqual(["10.9992 MOB", "8.9996 MOB"]);
+  expect((await run("activity bob")).out).toMatch(/received +1 MOB +from ann/);
+});
+
+test("nothing is sent without confirmation, above the confirmed fee, or to a devnet account", async () => {
+  const send = "send --from ann --to bob --amount 1";
+  await expect(run(send)).rejects.toThrow("needs confirmation");
+  await expect(run(send, { answer: () => "" })).rejects.toThrow("not confirmed");
+  await expect(run(`${send} --yes --max-fee 0.0003`)).rejects.toThrow("--max-fee is 0.0003 MOB");
+  await expect(run("send --from ann --to devnet-0 --amount 1 --yes")).rejects.toThrow(
+    "neither a local account",
+  );
+  const answer = () => {
+    network.memory.minimumFees = new Map([[0n, MOB]]);
+    return "y";
+  };
+  await expect(run(send, { answer })).rejects.toMatchObject({ cause: { code: "FeeTooHigh" } });
+  expect(network.memory.proposed).toEqual([]);
+  expect(await run("account balance ann")).toEqual({ out: "10 MOB\n", err: "" });
+});
+
+test.each(["sweep", createIdempotencyKey()])(
+  "send --all pays once under its key, even if funds arrive (%#)",
+  async (key) => {
+    const sweep = `send --from ann --to bob --all --yes --idempotency-key ${key}`;
+    expect((await run(sweep)).out).toMatch(/^Paid 9.9996 MOB/);
+    expect((await run(sweep)).out).toMatch(/^Already paid 9.9996 MOB/);
+    network.memory.fund(network.ann, [2n * MOB]);
+    expect((await run(sweep)).out).toMatch(/^Already paid 9.9996 MOB/);
+    rmSync(join(network.dataDir, "wallets"), { recursive: true });
+    await expect(run(sweep)).rejects.toThrow("already used");
+    expect([await balance("ann"), await balance("bob")]).toEqual(["2 MOB", "19.9996 MOB"]);
+  },
+);
+
+test("send --all merges outputs for the fees that it showed", async () => {
+  network.memory.fund(network.bob, Array<bigint>(140).fill(0n));
+  network.memory.fund(network.ann, Array<bigint>(16).fill(MOB / 4n));
+  const { err } = await run("send --from ann --to bob --all --yes");
+  expect(err).toMatch(/Fee +0.0008 MOB \(2 transactions.*\nTotal +14 MOB/);
+  expect([await balance("ann"), await balance("bob")]).toEqual(["0 MOB", "23.9992 MOB"]);
+});
+
+test("new keys are encrypted and bound to their network", async () => {
+  await expect(run("account new cat")).rejects.toThrow("needs a passphrase");
+  const { out } = await run("account new cat", { answer: () => "correct horse" });
+  const path = join(network.dataDir, "accounts/cat.encrypted.json");
+  const stored = readFileSync(path, "utf8");
+  expect(stored).not.toContain(/^ {2}(\w+ \w+)/m.exec(out)?.[1]);
+  const address = (await run("account address cat")).out.trim();
+  expect(addressOfPrintable(address)?.fogReportUrl).toBe(network.ann.fogReportUrl);
+  await run("send --from ann --to cat --amount 1 --yes");
+  vi.stubEnv("MC_PASSWORD", "wrong horse");
+  await expect(balance("cat")).rejects.toThrow("wrong passphrase");
+  vi.stubEnv("MC_PASSWORD", "correct horse");
+  expect(await balance("cat")).toBe("1 MOB");
+  writeFileSync(path, stored.replace(address, String(network.bob)));
+  await expect(balance("cat")).rejects.toThrow("modified");
+  writeFileSync(network.file, readFileSync(network.file, "utf8").replaceAll('"memory"', '"other"'));
+  await expect(balance("cat")).rejects.toThrow('chain id "memory"');
+  await expect(run("send --from ann --to cat --amount 1 --yes")).rejects.toThrow('chain id "memory"');
+});
+
+test("a store survives a devnet reset, and another ledger or Fog operator is rejected", async () => {
+  await balance("bob");
+  removeWalletStores(network.dataDir);
+  expect(readdirSync(join(network.dataDir, "wallets"))).toHaveLength(1);
+  await using other = await startCliNetwork();
+  await expect(run("account balance bob", { file: other.file })).rejects.toThrow(/ledger|network/);
+  await expect(run("account balance ann", { file: other.file })).rejects.toThrow("Fog operator");
+});
