@@ -43,8 +43,10 @@ test("accounts with and without Fog pay each other after a review", async () => 
     new RegExp(`Network +memory.*To +${network.bob}\nAmount +1 MOB\nFee +0.0004 MOB\nTotal +1.0004 MOB`, "s"),
   );
   await run("send --from bob --to ann --amount 3 --yes");
-  await run("send --from ann --to bob --amount 1 --yes --no-fog");
-  expect([await balance("ann"), await balance("bob")]).toEqual(["10.9992 MOB", "8.9996 MOB"]);
+  await expect(run("send --from ann --to bob --amount 1 --yes --no-fog")).rejects.toThrow("local ledger");
+  rmSync(join(network.dataDir, "wallets"), { recursive: true });
+  expect(await balance("ann --no-fog")).toBe("11.9996 MOB");
+  expect([await balance("ann"), await balance("bob")]).toEqual(["11.9996 MOB", "7.9996 MOB"]);
   expect((await run("activity bob")).out).toMatch(/received +1 MOB +from ann/);
 });
 
@@ -114,4 +116,16 @@ test("a store survives a devnet reset, and another ledger or Fog operator is rej
   await using other = await startCliNetwork();
   await expect(run("account balance bob", { file: other.file })).rejects.toThrow(/ledger|network/);
   await expect(run("account balance ann", { file: other.file })).rejects.toThrow("Fog operator");
+});
+
+test("a scan starts at the requested block, after an estimate of its size", async () => {
+  vi.stubEnv("MC_PASSWORD", "correct horse");
+  network.memory.fund(network.bob, [MOB]);
+  await run(`account import late --file ${join(network.dataDir, "accounts/bob.json")} --since 3`);
+  expect(await run("account balance late")).toEqual({
+    out: "1 MOB\n",
+    err: expect.stringContaining("starts at block 3 of 4, and reads about 1 MB"),
+  });
+  expect(await balance("late --since all")).toBe("11 MOB");
+  expect(await balance("late")).toBe("11 MOB");
 });

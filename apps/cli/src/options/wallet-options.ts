@@ -1,4 +1,4 @@
-import type { Command } from "commander";
+import { type Command, InvalidArgumentError, Option } from "commander";
 import { type DeviceOptions, deviceEmulatorOption } from "../ledger-device/device-options.ts";
 import {
   addDataDirOption,
@@ -18,6 +18,7 @@ export interface AccountOptions extends SharedOptions {
 /** The options of commands that sync a wallet. */
 export interface WalletOptions extends AccountOptions, FogOptions, DeviceOptions {
   readonly ledgerDb?: string;
+  readonly since?: string | bigint;
 }
 
 export function addAccountOptions(command: Command): Command {
@@ -32,5 +33,18 @@ export function addAccountOptions(command: Command): Command {
 export function addWalletOptions(command: Command): Command {
   return addFogOptions(addJsonOption(addAccountOptions(command)))
     .option("--ledger-db <folder>", "scan this ledger, which ledger-sync keeps current, instead of using Fog")
+    .addOption(sinceOption())
     .addOption(deviceEmulatorOption());
+}
+
+/** Returns `--since`, which sets the start of a scan. */
+export function sinceOption(): Option {
+  return new Option(
+    "--since <when>",
+    "for an account without Fog, when it was first paid: a month such as 2024-03, a block index, new (never), or all (unknown)",
+  ).argParser((text) => {
+    if (/^\d{1,19}$/.test(text)) return BigInt(text);
+    if (/^(?:new|all|\d{4}-\d\d)$/.test(text)) return text;
+    throw new InvalidArgumentError("Expected a month such as 2024-03, a block index, new or all.");
+  });
 }

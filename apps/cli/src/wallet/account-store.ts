@@ -60,7 +60,7 @@ interface ListedAccount {
 }
 
 /** The contents of `<name>.network.json`, which binds an account to the network that it was added for. */
-const accountNetwork = z.object({ chainId: z.string() });
+const accountNetwork = z.object({ chainId: z.string(), firstBlock: z.string().regex(/^\d+$/).optional() });
 
 interface AccountStoreOptions {
   readonly chainId: string;
@@ -141,6 +141,12 @@ export class AccountStore {
     );
   }
 
+  /** Returns the first block that can contain an account's payments, if it was recorded when the account was added. */
+  findScanStart(name: string): bigint | undefined {
+    const firstBlock = this.#readNetwork(name)?.firstBlock;
+    return firstBlock === undefined ? undefined : BigInt(firstBlock);
+  }
+
   #readNetwork(name: string): z.infer<typeof accountNetwork> | undefined {
     const path = join(this.#directory, `${name}.network.json`);
     if (!this.#files().has(name) || !existsSync(path)) return undefined;
@@ -189,22 +195,28 @@ export class AccountStore {
   }
 
   /** Saves a new account. Never overwrites an existing account. @throws CliError if the name is invalid or in use. */
-  async add(name: string, keyFile: KeyFile): Promise<NamedAccount> {
+  async add(name: string, keyFile: KeyFile, firstBlock?: bigint): Promise<NamedAccount> {
     this.requireFree(name);
     const key = accountKeyOfKeyFile(keyFile);
     const { devnet, readPassphrase } = this.#options;
     if (devnet !== undefined) this.#write(name, ".json", formatKeyFile(keyFile));
-    else this.#write(name, ENCRYPTED_SUFFIX, encryptKeyFile(keyFile, await readPassphrase(name, true)));
+    else
+      this.#write(
+        name,
+        ENCRYPTED_SUFFIX,
+        encryptKeyFile(keyFile, await readPassphrase(name, true)),
+        firstBlock,
+      );
     return { name, key };
   }
 
   /** Saves the view keys of an account on a Ledger device. @throws CliError if the name is invalid or in use. */
-  addDevice(name: string, info: AccountInfo): NamedAccount {
-    this.#write(name, DEVICE_SUFFIX, accountInfoFile.format(info));
+  addDevice(name: string, info: AccountInfo, firstBlock?: bigint): NamedAccount {
+    this.#write(name, DEVICE_SUFFIX, accountInfoFile.format(info), firstBlock);
     return deviceAccount(name, info);
   }
 
-  #write(name: string, suffix: string, text: string): void {
+  #write(name: string, suffix: string, text: string, firstBlock?: bigint): void {
     this.requireFree(name);
     const { chainId, devnet } = this.#options;
     const path = join(this.#directory, name + suffix);
@@ -213,7 +225,11 @@ export class AccountStore {
       mkdirSync(this.#directory, { recursive: true, mode: 0o700 });
       // The key file is written last, so that the account never exists with the settings of a deleted one.
       if (devnet !== undefined) rmSync(networkPath, { force: true });
-      else writeFileSync(networkPath, JSON.stringify({ chainId }), { mode: 0o600, flush: true });
+      else
+        writeFileSync(networkPath, JSON.stringify({ chainId, firstBlock: firstBlock?.toString() }), {
+          mode: 0o600,
+          flush: true,
+        });
       writeFileSync(path, text, { mode: 0o600, flag: "wx", flush: true });
     } catch (cause) {
       throw new CliError(`cannot save the account to ${path}`, {

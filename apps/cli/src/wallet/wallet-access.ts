@@ -14,10 +14,12 @@ import {
   type FogAccess,
   type LedgerAccess,
   type Network,
-  WalletState,
+  type OpenWalletOptions,
+  type TransactionSigner,
 } from "@mobilecoin-ts/sdk";
-import { connectLedger } from "@mobilecoin-ts/sdk/files";
+import { connectLedger, threadSigner } from "@mobilecoin-ts/sdk/files";
 import { grpcTransport } from "@mobilecoin-ts/service/client";
+import { deviceMemoMac, signerAccountId, syncTxos } from "@mobilecoin-ts/transaction/offline";
 import { CliError } from "../core/cli-error.ts";
 import { fogUrisOf, withFogUris } from "../network/fog-uris.ts";
 import type { WalletOptions } from "../options/wallet-options.ts";
@@ -29,6 +31,10 @@ import { devnetStoreDirectory, networkStoreDirectory } from "./wallet-stores.ts"
 /** The connection through which a wallet syncs and pays during one command. */
 interface WalletAccess {
   readonly access: LedgerAccess | FogAccess;
+  /** The keys to open the wallet with, if they differ from the account's. */
+  readonly keys?: Pick<OpenWalletOptions, "account" | "signer"> | undefined;
+  /** Whether the wallet finds its payments by downloading blocks. */
+  readonly downloadsBlocks?: boolean;
   /** The ledger to scan if the devnet's Fog is not running. */
   readonly fallback?: LedgerAccess | undefined;
   /** The directory of the wallet's store, or undefined if the ledger is empty. */
@@ -54,10 +60,29 @@ export async function openAccess(request: AccessRequest): Promise<WalletAccess> 
     options.ledgerDb === undefined
       ? connectFog(network, request)
       : cleanup.use(sessionLedger(cleanup.use(connectLedger(options.ledgerDb, network)), canSubmit));
-  if (!scope.isDevnet)
-    return { access, storeDirectory: networkStoreDirectory(scope.dataDir, scope.chainId, account.key) };
-  const [first] = await access.provenTxOuts([0n], { signal });
-  return { access, storeDirectory: first && devnetStoreDirectory(scope.dataDir, first.txOut, account.key) };
+  const { key } = account;
+  const downloadsBlocks = options.ledgerDb === undefined && findFog(request) === undefined;
+  // Only a view-only wallet scans the blocks from Fog ledger, so the spend key acts as its signer.
+  const keys =
+    downloadsBlocks && key instanceof AccountKey
+      ? { account: key.viewAccountKey(), signer: createSigner(key) }
+      : undefined;
+  const [first] = scope.isDevnet ? await access.provenTxOuts([0n], { signal }) : [];
+  const storeDirectory =
+    first === undefined
+      ? networkStoreDirectory(scope.dataDir, scope.chainId, key)
+      : devnetStoreDirectory(scope.dataDir, first.txOut, key);
+  return { access, keys, downloadsBlocks, storeDirectory };
+}
+
+function createSigner(key: AccountKey): TransactionSigner {
+  const signer = threadSigner(key);
+  signer.keyImages = async (txos) =>
+    syncTxos(key, { accountId: signerAccountId(key.defaultSubaddress), txos }).txos.map(
+      ({ keyImage }) => keyImage,
+    );
+  signer.memoMac = async (memo) => deviceMemoMac(key, memo);
+  return signer;
 }
 
 /** Returns the Fog details of an account that syncs through Fog, or undefined if it scans blocks. */
@@ -97,6 +122,12 @@ function connectFog(network: Network, request: AccessRequest): FogAccess {
     });
   }
   const fog = findFog(request);
+  // A view-only wallet would send the change to an address without Fog, where a later sync through Fog would miss it.
+  if (canSubmit && fog === undefined && account.key instanceof AccountKey && account.key.fog?.reportUrl) {
+    throw new CliError("a Fog account needs a local ledger to send with --no-fog", {
+      advice: "omit --no-fog, or add --ledger-db; this command sent nothing",
+    });
+  }
   // Another operator's view server has no records for the account, so it would report an empty balance.
   if (
     fog &&
@@ -115,9 +146,5 @@ function connectFog(network: Network, request: AccessRequest): FogAccess {
     connectNetwork(network, { fallbackTransport: grpcTransport, onProblem: reportFogProblem(scope) }),
   );
   if (!canSubmit) connection.propose = rejectSubmission;
-  if (fog === undefined) {
-    connection.openAccount = ({ account: key, subaddresses, gapLimit, stored, firstBlock }) =>
-      connection.watchAccount(new WalletState(key, subaddresses, gapLimit, stored, firstBlock));
-  }
   return connection;
 }

@@ -21,6 +21,7 @@ import type { WalletOptions } from "../options/wallet-options.ts";
 import { Progress } from "../terminal/progress.ts";
 import type { Terminal } from "../terminal/terminal.ts";
 import type { AccountStore, NamedAccount } from "./account-store.ts";
+import { announceScan } from "./scan-start.ts";
 import { openAccess } from "./wallet-access.ts";
 import type { WalletScope } from "./wallet-scope.ts";
 import { prepareStoreDirectory } from "./wallet-stores.ts";
@@ -68,7 +69,7 @@ export async function withWallet<T>(
   const account = await accounts.open(options.account);
   return interruptible(sending?.interruptAdvice ?? "run the command again to continue", async (signal) => {
     await using cleanup = new AsyncDisposableStack();
-    const { access, fallback, storeDirectory } = await openAccess({
+    const { access, keys, downloadsBlocks, fallback, storeDirectory } = await openAccess({
       scope,
       account,
       options,
@@ -98,6 +99,11 @@ export async function withWallet<T>(
         ? error
         : new CliError("stopped", { advice: "this command sent nothing", exitCode: INTERRUPTED });
     };
+    const { since } = options;
+    const firstBlock =
+      since === undefined
+        ? accounts.findScanStart(account.name)
+        : await announceScan(terminal, { network: access, since, signal });
     const open = async (network: LedgerAccess | FogAccess) => {
       const subaddresses = accounts.subaddressesOf(account.name).indices();
       const wallet = await openWallet({
@@ -107,8 +113,13 @@ export async function withWallet<T>(
         subaddresses,
         gapLimit: GAP_LIMIT,
         ...(signer && { signer }),
+        ...keys,
+        ...(firstBlock !== undefined && { firstBlock }),
       });
       try {
+        if (downloadsBlocks && since === undefined && wallet.blockCount <= (firstBlock ?? 0n)) {
+          await announceScan(terminal, { network, since: firstBlock ?? 0n, signal });
+        }
         await sync(wallet, terminal, signal);
       } catch (error) {
         const failure = await explainStop(wallet, error);

@@ -12,6 +12,7 @@ import type { AccountOptions, WalletOptions } from "../../options/wallet-options
 import { readSecret } from "../../terminal/secret-input.ts";
 import { printJson, printLine, printTable } from "../../terminal/terminal.ts";
 import type { AccountStore, NamedAccount } from "../../wallet/account-store.ts";
+import { announceScan } from "../../wallet/scan-start.ts";
 import { resolveScope, type WalletScope } from "../../wallet/wallet-scope.ts";
 import { syncWallet, withWallet } from "../../wallet/wallet-session.ts";
 import { codeOf, jsonOf, sorted, subaddressRows, textOf, totals, unspent } from "./subaddress-rows.ts";
@@ -25,6 +26,7 @@ export interface NewOptions extends AccountOptions {
 }
 
 export interface ImportOptions extends NewOptions, DeviceOptions {
+  readonly since?: string | bigint;
   readonly ledgerDevice?: boolean;
   readonly file?: string;
   /** The account index within the recovery phrase, a u32. */
@@ -51,7 +53,8 @@ export class AccountTool {
   async make(name: string, options: NewOptions): Promise<void> {
     const mnemonic = generateMnemonic();
     const keyFile = this.#withFog({ kind: "mnemonic", mnemonic, accountIndex: 0 }, options);
-    const account = await this.#scope.accounts.add(name, keyFile);
+    const firstBlock = keyFile.fog === undefined ? await this.#planScan("new") : undefined;
+    const account = await this.#scope.accounts.add(name, keyFile, firstBlock);
     this.#print(`Created the account "${name}". Its recovery phrase is shown only once:`);
     this.#print();
     this.#print(`  ${mnemonic}`);
@@ -74,7 +77,7 @@ export class AccountTool {
   async #importDevice(store: AccountStore, name: string, options: ImportOptions): Promise<NamedAccount> {
     const { index = 0 } = options;
     const keys = await readViewKeys(this.#scope.terminal, options, index);
-    return store.addDevice(name, accountInfoOf(keys, index));
+    return store.addDevice(name, accountInfoOf(keys, index), await this.#planScan(options.since));
   }
 
   async #importKeys(store: AccountStore, name: string, options: ImportOptions): Promise<NamedAccount> {
@@ -88,7 +91,7 @@ export class AccountTool {
     const imported = readKeyFile(text, accountIndex, file);
     // A key file specifies the account's address, but a recovery phrase does not.
     const keyFile = text.includes("{") ? imported : this.#withFog(imported, options);
-    const account = await store.add(name, keyFile);
+    const account = await store.add(name, keyFile, await this.#planScan(options.since));
     if (keyFile !== imported) {
       this.#scope.terminal.err.write(
         "note: this account finds only payments to its Fog address; if the phrase comes from a wallet without Fog, import it with --no-fog\n",
@@ -194,6 +197,13 @@ export class AccountTool {
 
   #askForPhrase(): Promise<string> {
     return readSecret("Recovery phrase (not shown as you type): ", isCompleteSecret, this.#scope.terminal);
+  }
+
+  /** Returns the first block to scan. A devnet can be reset, and a local ledger needs no download, so both have none. */
+  async #planScan(since: ImportOptions["since"]): Promise<bigint | undefined> {
+    const { network, isDevnet, terminal } = this.#scope;
+    if (since === undefined || isDevnet || !network?.fogLedger.length) return undefined;
+    return announceScan(terminal, { network, since });
   }
 
   /** Adds the network's Fog service to an account, unless the options exclude it. */

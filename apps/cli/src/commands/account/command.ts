@@ -6,6 +6,7 @@ import {
   type AccountOptions,
   addAccountOptions,
   addWalletOptions,
+  sinceOption,
   type WalletOptions,
 } from "../../options/wallet-options.ts";
 import type { ImportOptions, NewOptions, SubaddressOptions } from "./account-tool.ts";
@@ -43,6 +44,7 @@ export function addAccountCommands(program: Command, context: CommandContext): v
     )
     .addOption(deviceEmulatorOption())
     .option("--no-fog", NO_FOG)
+    .addOption(sinceOption())
     .option(
       "--index <n>",
       "account index within the recovery phrase (default: the file's index, or 0)",

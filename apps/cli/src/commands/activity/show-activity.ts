@@ -1,5 +1,5 @@
 import { bytesToHex } from "@mobilecoin-ts/crypto";
-import { type ActivityEntry, formatTokenAmount } from "@mobilecoin-ts/sdk";
+import { type ActivityEntry, activityOf, formatTokenAmount } from "@mobilecoin-ts/sdk";
 import type { CommandContext } from "../../core/command-context.ts";
 import type { WalletOptions } from "../../options/wallet-options.ts";
 import { printJson, printLine, printTable } from "../../terminal/terminal.ts";
@@ -14,8 +14,10 @@ export async function showActivity(
   options: WalletOptions,
 ): Promise<void> {
   const scope = await resolveScope(context, options);
-  await withWallet(scope, { account, ...options }, async ({ wallet }) => {
-    const entries = wallet.snapshot.activity(contactsOf(scope.accounts));
+  await withWallet(scope, { account, ...options }, async ({ wallet, account: { key } }) => {
+    const { outputs, unverified } = wallet.snapshot;
+    // The wallet may have only the view key, which cannot authenticate senders.
+    const entries = activityOf(key, outputs, contactsOf(scope.accounts), unverified);
     if (options.json) return printJson(context.terminal, entries.map(toJson));
     if (entries.length === 0) return printLine(context.terminal, "no payments sent or received");
     const subaddresses = scope.accounts.subaddressesOf(account).list();
