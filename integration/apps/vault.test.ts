@@ -4,8 +4,10 @@ import { formatNetwork, parseNetwork } from "@mobilecoin-ts/sdk";
 import type { Page } from "playwright-core";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { findChromium } from "../browser/pages.ts";
+import { chromiumDriver } from "./drivers/chromium.ts";
 import { RunningApps } from "./running-apps.ts";
 import { button, chooseRestoreFile, createWallet, enterPassword, navigate, unlocked } from "./vault-steps.ts";
+import { WalletPage } from "./wallet-page.ts";
 
 const chromiumPath = findChromium();
 
@@ -78,6 +80,26 @@ describe("restoring and protecting the web wallet", () => {
       })
       .toMatch(/\+100\sMOB/);
     expect(await page.getByRole("link", { name: "Scan for funds" }).count()).toBe(0);
+  });
+
+  test("moves the recovered funds, so that a restore finds them without a scan", async () => {
+    const wallet = await WalletPage.open(chromiumDriver(page), `${apps.wallet}#/settings/accounts/scan`);
+    await page.getByRole("button", { name: /^Move 99.9996\sMOB$/ }).click();
+    await page
+      .getByRole("dialog")
+      .getByText(/0.0004/)
+      .first()
+      .waitFor();
+    await wallet.screen.hold({ css: "button.hold" });
+    await page.getByText("Confirmed").first().waitFor();
+    await wallet.go("/settings/accounts/scan");
+    await page.getByText("its available balance will appear without a scan").waitFor();
+
+    const other = await (await apps.newVisitor()).newPage();
+    const restored = await WalletPage.open(chromiumDriver(other), apps.wallet);
+    await restored.restore(phrase);
+    expect(Object.values((await restored.home()).balances)).toContain("99.9996");
+    await other.close();
   });
 
   test("asks about a restored backup's Fog provider, and offers a scan after switching", async () => {

@@ -64,7 +64,8 @@ export const accounts: Pick<Catalog, "settings/accounts"> = {
     scanStart: {
       label: "Wann hat dieses Konto zum ersten Mal Geld erhalten?",
       hint: "Frühere Zahlungen erscheinen nicht. In den Kontoeinstellungen kannst du später einen früheren Monat wählen.",
-      all: "Weiß nicht (alles durchsuchen)",
+      all: "Weiß nicht (alles prüfen)",
+      allHint: "Wähle einen Monat, damit die Suche schneller geht.",
       unused: "Noch nie (neues Konto)",
       estimating: "Downloadgröße wird geschätzt …",
       estimate: (size) => `Download: etwa ${size}`,
@@ -76,6 +77,22 @@ export const accounts: Pick<Catalog, "settings/accounts"> = {
       earlierText: (block) =>
         `Dieses Konto zeigt Zahlungen ab Block ${block}. Mit einem früheren Monat beginnt die Suche neu, und du musst das Guthaben erneut mit deinem Signiergerät prüfen.`,
       change: "Startmonat ändern",
+    },
+    move: {
+      title: "Gefundenes Guthaben umbuchen",
+      intro:
+        "Buche dieses Guthaben auf die eigene Adresse dieses Kontos um. Dann erscheint es bei jeder Wiederherstellung ohne Suche. Du zahlst nur die Netzwerkgebühr.",
+      several: (count) =>
+        `Dafür sind ${count} Zahlungen mit je einer Gebühr nötig. Kehre nach jeder Zahlung hierher zurück.`,
+      action: (amount) => `${amount} umbuchen`,
+      hold: "Zum Umbuchen gedrückt halten",
+      otherWallet:
+        "Das Guthaben bleibt in diesem Konto. Signal oder eine andere Wallet mit derselben Wiederherstellungsphrase zeigt es aber möglicherweise nicht mehr an.",
+      waiting: "Warten auf eine ausstehende Zahlung",
+      checking: "Guthaben zum Umbuchen wird geprüft …",
+      failed: "Das Guthaben zum Umbuchen konnte nicht geprüft werden. Prüfe deine Verbindung.",
+      done: "Wenn du dieses Konto wiederherstellst, erscheint sein verfügbares Guthaben ohne Suche.",
+      dust: "Das restliche gefundene Guthaben ist zu klein, um die Gebühr für die Umbuchung zu decken.",
     },
     scan: {
       title: "Guthabensuche",
@@ -90,10 +107,10 @@ export const accounts: Pick<Catalog, "settings/accounts"> = {
       dismiss: "Ausblenden",
       view: "Suche anzeigen",
       intro:
-        "Zahlungen an die Adresse dieser Wallet erscheinen automatisch. Die Guthabensuche prüft die gesamte Blockchain auf Beträge, die du mit derselben Wiederherstellungsphrase in anderen Wallets erhalten hast.",
+        "Zahlungen an die Adresse dieser Wallet erscheinen automatisch. Die Guthabensuche prüft die Blockchain auf Beträge, die du mit derselben Wiederherstellungsphrase in anderen Wallets erhalten hast.",
       cost: "Die Suche kann lange dauern und viel Datenvolumen verbrauchen. Nutze am besten WLAN. Die Suche läuft auf diesem Gerät und verrät nicht, welche Zahlungen dir gehören.",
       pausing:
-        "Du kannst die Wallet währenddessen nutzen. Wenn du sie sperrst oder das Konto wechselst, stoppt die Suche und geht beim nächsten Mal an derselben Stelle weiter.",
+        "Du kannst die Wallet währenddessen nutzen. Wenn du sie sperrst, stoppt die Suche und geht beim nächsten Mal an derselben Stelle weiter.",
       start: "Suche starten",
       starting: "Suche wird gestartet …",
       progress: (blocks, total) => `${blocks} von ${total} Blöcken durchsucht`,

@@ -63,6 +63,7 @@ export const accounts: Pick<Catalog, "settings/accounts"> = {
       label: "¿Cuándo recibió fondos esta cuenta por primera vez?",
       hint: "Los pagos anteriores no aparecerán. Después podrás elegir un mes anterior en los ajustes de la cuenta.",
       all: "No lo sé (revisar todo)",
+      allHint: "Elige un mes para acelerar la búsqueda.",
       unused: "Nunca (cuenta nueva)",
       estimating: "Calculando el tamaño de la descarga…",
       estimate: (size) => `Descarga: aprox. ${size}`,
@@ -74,6 +75,22 @@ export const accounts: Pick<Catalog, "settings/accounts"> = {
       earlierText: (block) =>
         `Esta cuenta muestra los pagos desde el bloque ${block}. Si eliges un mes anterior, la búsqueda se reinicia y necesitarás tu dispositivo de firma para volver a verificar el saldo.`,
       change: "Cambiar el mes de inicio",
+    },
+    move: {
+      title: "Mover los fondos recuperados",
+      intro:
+        "Mueve estos fondos a la dirección de esta cuenta y aparecerán sin búsqueda cada vez que la restaures. Solo pagas la comisión de red.",
+      several: (count) =>
+        `Se necesitan ${count} pagos, cada uno con su comisión. Vuelve a esta página después de cada uno.`,
+      action: (amount) => `Mover ${amount}`,
+      hold: "Mantén pulsado para mover",
+      otherWallet:
+        "Los fondos siguen en esta cuenta, pero puede que Signal u otra billetera con la misma frase de recuperación deje de mostrarlos.",
+      waiting: "Esperando a que termine un pago pendiente",
+      checking: "Comprobando si hay fondos que mover…",
+      failed: "No se pudo comprobar si hay fondos que mover. Revisa tu conexión.",
+      done: "Si restauras esta cuenta, su saldo disponible aparecerá sin búsqueda.",
+      dust: "Los fondos recuperados restantes no cubren la comisión por moverlos.",
     },
     scan: {
       title: "Búsqueda de fondos",
@@ -88,10 +105,10 @@ export const accounts: Pick<Catalog, "settings/accounts"> = {
       dismiss: "Descartar",
       view: "Ver búsqueda",
       intro:
-        "Los pagos a la dirección de esta billetera aparecen automáticamente. La búsqueda de fondos revisa toda la cadena de bloques para encontrar lo que recibiste en otras billeteras con la misma frase de recuperación.",
+        "Los pagos a la dirección de esta billetera aparecen automáticamente. La búsqueda de fondos revisa la cadena de bloques para encontrar lo que recibiste en otras billeteras con la misma frase de recuperación.",
       cost: "La búsqueda puede tardar mucho y consumir muchos datos, así que es mejor usar wifi. Se realiza en este dispositivo y no revela qué pagos son tuyos.",
       pausing:
-        "Puedes usar la billetera durante la búsqueda. Si la bloqueas o cambias de cuenta, la búsqueda se detiene y la siguiente continúa desde ese punto.",
+        "Puedes usar la billetera durante la búsqueda. Si la bloqueas, la búsqueda se detiene y la siguiente continúa desde ese punto.",
       start: "Iniciar búsqueda",
       starting: "Iniciando búsqueda…",
       progress: (blocks, total) => `Bloques revisados: ${blocks} de ${total}`,

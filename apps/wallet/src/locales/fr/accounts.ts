@@ -64,6 +64,7 @@ export const accounts: Pick<Catalog, "settings/accounts"> = {
       label: "Quand ce compte a-t-il reçu ses premiers fonds ?",
       hint: "Les paiements antérieurs n’apparaîtront pas. Vous pourrez choisir un mois antérieur dans les paramètres du compte.",
       all: "Je ne sais pas (tout analyser)",
+      allHint: "Choisissez un mois pour accélérer la recherche.",
       unused: "Jamais (nouveau compte)",
       estimating: "Estimation du téléchargement…",
       estimate: (size) => `Téléchargement : environ ${size}`,
@@ -75,6 +76,22 @@ export const accounts: Pick<Catalog, "settings/accounts"> = {
       earlierText: (block) =>
         `Ce compte affiche les paiements à partir du bloc ${block}. Choisir un mois antérieur relance la recherche, et votre appareil de signature devra revérifier le solde.`,
       change: "Modifier le mois de début",
+    },
+    move: {
+      title: "Transférer les fonds retrouvés",
+      intro:
+        "Transférez ces fonds vers l’adresse de ce compte pour qu’ils apparaissent sans recherche à chaque restauration. Vous ne payez que les frais de réseau.",
+      several: (count) =>
+        `Il faut ${count} paiements, chacun avec ses frais. Revenez sur cette page après chaque paiement.`,
+      action: (amount) => `Transférer ${amount}`,
+      hold: "Maintenir pour transférer",
+      otherWallet:
+        "Les fonds restent sur ce compte, mais Signal ou un autre portefeuille utilisant la même phrase de récupération pourrait ne plus les afficher.",
+      waiting: "En attente de la fin d’un paiement en cours",
+      checking: "Vérification des fonds à transférer…",
+      failed: "Impossible de vérifier les fonds à transférer. Vérifiez votre connexion.",
+      done: "Si vous restaurez ce compte, son solde disponible apparaîtra sans recherche.",
+      dust: "Les fonds retrouvés restants ne couvrent pas les frais de transfert.",
     },
     scan: {
       title: "Recherche de fonds",
@@ -89,10 +106,10 @@ export const accounts: Pick<Catalog, "settings/accounts"> = {
       dismiss: "Ignorer",
       view: "Voir la recherche",
       intro:
-        "Les paiements envoyés à l’adresse de ce portefeuille apparaissent automatiquement. La recherche de fonds parcourt tout le registre pour retrouver les fonds reçus dans d’autres portefeuilles avec la même phrase de récupération.",
+        "Les paiements envoyés à l’adresse de ce portefeuille apparaissent automatiquement. La recherche de fonds parcourt le registre pour retrouver les fonds reçus dans d’autres portefeuilles avec la même phrase de récupération.",
       cost: "La recherche peut être longue et consommer beaucoup de données : privilégiez le Wi-Fi. Elle s’effectue sur cet appareil et ne révèle pas quels paiements sont les vôtres.",
       pausing:
-        "Vous pouvez utiliser le portefeuille pendant la recherche. Si vous le verrouillez ou changez de compte, elle s’arrête, et la suivante reprendra au même point.",
+        "Vous pouvez utiliser le portefeuille pendant la recherche. Si vous le verrouillez, elle s’arrête, et la suivante reprendra au même point.",
       start: "Lancer la recherche",
       starting: "Lancement de la recherche…",
       progress: (blocks, total) => `Blocs analysés : ${blocks} sur ${total}`,

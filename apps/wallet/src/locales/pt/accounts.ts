@@ -57,6 +57,7 @@ export const accounts: Pick<Catalog, "settings/accounts"> = {
       label: "Quando esta conta recebeu valores pela primeira vez?",
       hint: "Pagamentos anteriores não aparecerão. Depois, você pode escolher um mês anterior nas configurações da conta.",
       all: "Não sei (analisar tudo)",
+      allHint: "Escolha um mês para acelerar a busca.",
       unused: "Nunca (conta nova)",
       estimating: "Estimando o tamanho do download…",
       estimate: (size) => `Download: cerca de ${size}`,
@@ -68,6 +69,22 @@ export const accounts: Pick<Catalog, "settings/accounts"> = {
       earlierText: (block) =>
         `Esta conta mostra pagamentos a partir do bloco ${block}. Escolher um mês anterior reinicia a busca, e você precisará do dispositivo de assinatura para verificar o saldo de novo.`,
       change: "Alterar o mês de início",
+    },
+    move: {
+      title: "Mover o saldo recuperado",
+      intro:
+        "Mova esses valores para o endereço desta conta, e eles aparecerão sem busca sempre que você restaurá-la. Você paga apenas a taxa de rede.",
+      several: (count) =>
+        `São necessários ${count} pagamentos, cada um com sua taxa. Volte a esta página após cada um.`,
+      action: (amount) => `Mover ${amount}`,
+      hold: "Segure para mover",
+      otherWallet:
+        "Os valores continuam nesta conta, mas o Signal ou outra carteira com a mesma frase de recuperação pode deixar de mostrá-los.",
+      waiting: "Aguardando a conclusão de um pagamento pendente",
+      checking: "Verificando se há saldo para mover…",
+      failed: "Não foi possível verificar se há saldo para mover. Confira sua conexão.",
+      done: "Se você restaurar esta conta, o saldo disponível aparecerá sem busca.",
+      dust: "O saldo recuperado restante não cobre a taxa para movê-lo.",
     },
     scan: {
       title: "Busca de saldo",
@@ -82,10 +99,10 @@ export const accounts: Pick<Catalog, "settings/accounts"> = {
       dismiss: "Dispensar",
       view: "Ver busca",
       intro:
-        "Os pagamentos para o endereço desta carteira aparecem automaticamente. A busca de saldo analisa toda a blockchain para encontrar valores recebidos em outras carteiras com a mesma frase de recuperação.",
+        "Os pagamentos para o endereço desta carteira aparecem automaticamente. A busca de saldo analisa a blockchain para encontrar valores recebidos em outras carteiras com a mesma frase de recuperação.",
       cost: "A busca pode demorar bastante e consumir muitos dados, então prefira usar o Wi-Fi. Ela é feita neste dispositivo e não revela quais pagamentos são seus.",
       pausing:
-        "Você pode usar a carteira durante a busca. Se bloquear a carteira ou trocar de conta, a busca é interrompida, e a próxima continua de onde parou.",
+        "Você pode usar a carteira durante a busca. Se bloquear a carteira, a busca é interrompida, e a próxima continua de onde parou.",
       start: "Iniciar busca",
       starting: "Iniciando a busca…",
       progress: (blocks, total) => `Blocos analisados: ${blocks} de ${total}`,

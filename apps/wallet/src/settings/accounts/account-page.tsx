@@ -51,7 +51,17 @@ export function AccountPage({ account }: AccountProps) {
       </form>
       {error !== undefined && <Notice tone="failed" title={error} />}
       {account.isWatched ? (
-        <NoPhraseNotice account={account} />
+        <>
+          <NoPhraseNotice account={account} />
+          <List>
+            <ActionRow
+              onClick={() => void run(openScan)}
+              icon="search"
+              title={messages.scanStart.earlier}
+              detail={messages.scanStart.earlierDetail}
+            />
+          </List>
+        </>
       ) : (
         <Section title={messages.phrase}>
           <List>

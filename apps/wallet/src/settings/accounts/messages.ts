@@ -61,8 +61,9 @@ export const messages = defineMessages("settings/accounts", {
 
   scanStart: {
     label: "When did this account first receive funds?",
-    hint: "Earlier payments won’t appear. You can choose an earlier month later in the account’s settings.",
+    hint: "Earlier payments won’t appear. If any are missing, choose an earlier month in the account’s settings.",
     all: "Not sure (scan everything)",
+    allHint: "Choose a month to make the scan faster.",
     unused: "Never (new account)",
     estimating: "Estimating download size…",
     estimate: (size: string) => `Download: about ${size}`,
@@ -75,6 +76,22 @@ export const messages = defineMessages("settings/accounts", {
       `This account shows payments from block ${block} on. Choosing an earlier month restarts the scan, and you’ll need your signing device to verify the balance again.`,
     change: "Change start month",
   },
+  move: {
+    title: "Move recovered funds",
+    intro:
+      "Move these funds to this account’s own address, and they’ll appear without a scan whenever you restore it. You pay only the network fee.",
+    several: (count: string) =>
+      `This takes ${count} payments, each with its own fee. Return to this page after each one.`,
+    action: (amount: string) => `Move ${amount}`,
+    hold: "Hold to move funds",
+    otherWallet:
+      "The funds stay in this account, but Signal or another wallet with the same recovery phrase may no longer show them.",
+    waiting: "Waiting for a pending payment to finish",
+    checking: "Checking for funds to move…",
+    failed: "Couldn’t check for funds to move. Check your connection.",
+    done: "If you restore this account, its available balance will appear without a scan.",
+    dust: "The remaining recovered funds are too small to cover the fee for moving them.",
+  },
   scan: {
     title: "Recovery scan",
     detail: "Find funds received in Signal or another wallet",
@@ -86,10 +103,10 @@ export const messages = defineMessages("settings/accounts", {
     dismiss: "Dismiss",
     view: "View scan",
     intro:
-      "Payments to this wallet’s address appear automatically. A recovery scan checks the whole ledger for funds that the same recovery phrase received in other wallets.",
+      "Payments to this wallet’s address appear automatically. A recovery scan checks the ledger for funds that the same recovery phrase received in other wallets.",
     cost: "The scan can take a long time and use a lot of data, so Wi-Fi is best. It runs on this device and doesn’t reveal which payments are yours.",
     pausing:
-      "You can use the wallet during the scan. Locking the wallet or switching accounts stops it, and the next scan continues from there.",
+      "You can use the wallet during the scan. Locking the wallet stops it, and the next scan continues from there.",
     start: "Start scan",
     starting: "Starting scan…",
     progress: (blocks: string, total: string) => `Scanned ${blocks} of ${total} blocks`,

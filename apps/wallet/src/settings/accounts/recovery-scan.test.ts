@@ -11,10 +11,10 @@ test("reports progress, pauses, resumes and ignores a paused run that ends late"
   expect(RecoveryScan.of(wallet)).toBe(scan);
   const progress = { blocks: 5n, of: 9n };
 
-  const first = scan.start();
+  const first = scan.start(100n);
   await scan.start();
   expect(runs).toHaveLength(1);
-  await runs[0]?.options?.onProgress?.(progress);
+  await runs[0]?.options?.onProgress?.({ blocks: 105n, of: 109n });
   scan.pause();
   expect([scan.state.value, runs[0]?.options?.signal?.aborted]).toEqual([
     { status: "paused", progress },

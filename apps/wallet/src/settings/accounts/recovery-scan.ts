@@ -4,7 +4,8 @@ import type { ProviderUse } from "../../session/network-record.ts";
 import type { VaultAccount } from "../../vault/vault.ts";
 
 export interface ScanState {
-  readonly status: "idle" | "running" | "paused" | "failed";
+  /** A finished scan is `complete` until the user has seen the result. */
+  readonly status: "idle" | "running" | "paused" | "failed" | "complete";
   /** The number of blocks scanned and the total, once the scan has reported them. */
   readonly progress?: { readonly blocks: bigint; readonly of: bigint } | undefined;
 }
@@ -35,7 +36,7 @@ export class RecoveryScan {
   }
 
   /** Starts or resumes the scan. Resolves when it completes, fails or is paused. */
-  async start(): Promise<void> {
+  async start(firstBlock?: bigint): Promise<void> {
     if (this.#state.value.status === "running") return;
     this.#controller = new AbortController();
     const { signal } = this.#controller;
@@ -44,12 +45,21 @@ export class RecoveryScan {
       if (!signal.aborted) this.#state.value = { ...this.#state.value, ...change };
     };
     update({ status: "running" });
+    const skipped = firstBlock ?? 0n;
     try {
-      await this.#wallet.recover({ signal, onProgress: (progress) => update({ progress }) });
-      update({ status: "idle", progress: undefined });
+      await this.#wallet.recover({
+        firstBlock,
+        signal,
+        onProgress: ({ blocks, of }) => update({ progress: { blocks: blocks - skipped, of: of - skipped } }),
+      });
+      update({ status: "complete", progress: undefined });
     } catch {
       update({ status: "failed" });
     }
+  }
+
+  acknowledge(): void {
+    if (this.#state.value.status === "complete") this.#state.value = { status: "idle" };
   }
 
   pause(): void {

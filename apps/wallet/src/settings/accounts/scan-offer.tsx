@@ -5,6 +5,7 @@ import { useAccount, useSession } from "../../session/index.ts";
 import { openNetworkRecord, usedUnder } from "../../session/network-record.ts";
 import { perAccount } from "../../session/per-account.ts";
 import { VaultRecord } from "../../session/vault-record.ts";
+import { useTask } from "../../start/use-task.ts";
 import { messages } from "./messages.ts";
 import { SCAN_PATH } from "./paths.ts";
 import { RecoveryScan, type ScanReason, scanReason } from "./recovery-scan.ts";
@@ -16,7 +17,7 @@ const useDismissed = perAccount(({ vault }) =>
 
 const useNetworkRecord = perAccount(({ vault, network }) => openNetworkRecord(vault, network.chainId));
 
-/** Offers a recovery scan if Fog may miss funds, and links to a scan that has not finished. */
+/** Offers a recovery scan if Fog may miss funds, and links to a scan whose result the user has not seen. */
 export function ScanOffer() {
   const { network } = useSession();
   const account = useAccount();
@@ -34,6 +35,7 @@ export function ScanOffer() {
 
 function Offer({ reason: { kind, key } }: { readonly reason: ScanReason }) {
   const dismissed = useDismissed();
+  const { run, error } = useTask();
   if (dismissed === undefined || dismissed.value.value.includes(key)) return null;
   const text = messages.scan;
   return (
@@ -42,13 +44,14 @@ function Offer({ reason: { kind, key } }: { readonly reason: ScanReason }) {
       action={
         <div class="button-row">
           <LinkButton to={SCAN_PATH}>{text.offerAction}</LinkButton>
-          <Button kind="quiet" onClick={() => void dismissed.change((keys) => [...keys, key])}>
+          <Button kind="quiet" onClick={() => void run(() => dismissed.change((keys) => [...keys, key]))}>
             {text.dismiss}
           </Button>
         </div>
       }
     >
       {kind === "restored" ? text.offerText : text.providerText}
+      {error !== undefined && <p role="alert">{error}</p>}
     </Notice>
   );
 }

@@ -1,69 +1,124 @@
-import { Button, Notice, number, Page } from "@mobilecoin-ts/ui";
-import { useAccount } from "../../session/index.ts";
+import { Button, Fold, go, Notice, number, Page } from "@mobilecoin-ts/ui";
+import { useEffect } from "preact/hooks";
+import { useAccount, useSession } from "../../session/index.ts";
 import { OtherWallets } from "../../start/other-wallets.tsx";
 import { messages } from "./messages.ts";
+import { MoveFunds } from "./move-funds.tsx";
 import { accountPath } from "./paths.ts";
 import { RecoveryScan } from "./recovery-scan.ts";
+import { ScanStartForm } from "./scan-start.tsx";
 import "./accounts.css";
 
-/** Renders `#/settings/accounts/scan`, which scans the ledger for the current account's funds that Fog cannot find. */
+/** Renders `#/settings/accounts/scan`, which scans the ledger for funds that the current account does not show yet. */
 export function ScanPage() {
-  const { id, name } = useAccount();
+  const { id, name, wallet } = useAccount();
+  const { coverage } = wallet.snapshot;
   const text = messages.scan;
   return (
-    <Page title={text.title} back={accountPath(id)}>
-      <div class="stack stack-close">
-        <p class="quiet">{messages.accountLabel(name)}</p>
-        <p>{text.intro}</p>
-      </div>
-      <ScanControls />
-      <ul class="plain-list quiet small">
-        <li>{text.cost}</li>
-        <li>{text.pausing}</li>
-      </ul>
-      <OtherWallets />
+    <Page
+      title={coverage.kind === "fromBlock" ? messages.scanStart.earlier : text.title}
+      back={accountPath(id)}
+    >
+      <p class="quiet">{messages.accountLabel(name)}</p>
+      {coverage.kind === "allBlocks" && <Notice title={text.notNeeded}>{text.notNeededText}</Notice>}
+      {coverage.kind === "fromBlock" && (
+        <>
+          <p>{messages.scanStart.earlierText(number(coverage.firstBlock))}</p>
+          <StartForm before={coverage.firstBlock} onStored={() => go("/")} />
+        </>
+      )}
+      {(coverage.kind === "fogOnly" || coverage.kind === "recovered") && (
+        <>
+          <Recovery key={id} />
+          <OtherWallets />
+        </>
+      )}
     </Page>
   );
 }
 
-function ScanControls() {
-  const { wallet, refresh } = useAccount();
+/** Asks for the account's scan start and stores it. The session then reopens an account that syncs by scanning. */
+function StartForm(props: { readonly before?: bigint; readonly onStored: (firstBlock: bigint) => void }) {
+  const { vault, network, refreshAccounts } = useSession();
+  const { id } = useAccount();
+  return (
+    <ScanStartForm
+      plan={(since, signal) => vault.planScan(network, since, signal)}
+      before={props.before}
+      action={messages.scan.start}
+      onSubmit={async (firstBlock) => {
+        await vault.setScanStart(id, { chainId: network.chainId, firstBlock });
+        await refreshAccounts();
+        props.onStored(firstBlock);
+      }}
+    />
+  );
+}
+
+function Recovery() {
+  const { network } = useSession();
+  const { wallet, refresh, scanStart } = useAccount();
   const scan = RecoveryScan.of(wallet);
   const { status, progress } = scan.state.value;
+  useEffect(() => scan.acknowledge(), [status]);
   const { coverage } = wallet.snapshot;
   const text = messages.scan;
-  const start = () => void scan.start().then(refresh);
-  if (status === "idle") {
-    if (coverage.kind === "fogOnly") {
-      return (
-        <Button kind="main" full icon="search" onClick={start}>
-          {text.start}
-        </Button>
-      );
-    }
-    if (coverage.kind !== "recovered") return <Notice title={text.notNeeded}>{text.notNeededText}</Notice>;
+  const chosen = scanStart?.chainId === network.chainId ? scanStart.firstBlock : undefined;
+  const start = (firstBlock: bigint | undefined) => void scan.start(firstBlock).then(refresh);
+  const isIdle = status === "idle" || status === "complete";
+  if (isIdle && coverage.kind === "recovered") {
     return (
-      <Notice tone="good" title={text.complete} action={<Button onClick={start}>{text.scanAgain}</Button>}>
-        {text.completeText(number(coverage.blockCount - coverage.firstBlock))}
-      </Notice>
+      <>
+        <Notice
+          tone="good"
+          title={text.complete}
+          action={<Button onClick={() => start(chosen)}>{text.scanAgain}</Button>}
+        >
+          {text.completeText(number(coverage.blockCount - coverage.firstBlock))}
+        </Notice>
+        <MoveFunds scannedCount={coverage.blockCount} />
+        {coverage.firstBlock > 0n && (
+          <Fold title={messages.scanStart.earlier}>
+            <StartForm before={coverage.firstBlock} onStored={start} />
+          </Fold>
+        )}
+      </>
     );
   }
   const isRunning = status === "running";
   return (
-    <div class="recovery-scan">
-      <strong role="status">{text[status]}</strong>
-      {progress !== undefined && (
-        <progress value={Number(progress.blocks)} max={Number(progress.of)} aria-label={text.title} />
+    <>
+      <p>{text.intro}</p>
+      {isIdle && chosen === undefined ? (
+        <StartForm onStored={start} />
+      ) : (
+        <div class="recovery-scan">
+          <strong role="status">{text[isIdle ? "paused" : status]}</strong>
+          {progress !== undefined && (
+            <>
+              <progress value={Number(progress.blocks)} max={Number(progress.of)} aria-label={text.title} />
+              <p class="quiet small">{text.progress(number(progress.blocks), number(progress.of))}</p>
+            </>
+          )}
+          {progress === undefined && isRunning && <p class="quiet small">{text.starting}</p>}
+          {status === "failed" && <p role="alert">{text.failedText}</p>}
+          <Button
+            kind={isRunning ? "plain" : "main"}
+            onClick={() => (isRunning ? scan.pause() : start(chosen))}
+          >
+            {isRunning ? text.pause : text.resume}
+          </Button>
+        </div>
       )}
-      <p class="quiet small">
-        {progress === undefined
-          ? isRunning && text.starting
-          : text.progress(number(progress.blocks), number(progress.of))}
-      </p>
-      {status === "failed" && <p role="alert">{text.failedText}</p>}
-      <Button kind={isRunning ? "plain" : "main"} onClick={isRunning ? () => scan.pause() : start}>
-        {isRunning ? text.pause : text.resume}
-      </Button>
-    </div>
+      <ul class="plain-list quiet small">
+        <li>{text.cost}</li>
+        <li>{text.pausing}</li>
+      </ul>
+      {chosen !== undefined && !isRunning && coverage.kind === "fogOnly" && (
+        <Fold title={messages.scanStart.change}>
+          <StartForm onStored={start} />
+        </Fold>
+      )}
+    </>
   );
 }

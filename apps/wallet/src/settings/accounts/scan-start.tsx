@@ -50,7 +50,7 @@ export function ScanStartForm({ plan, offersNew, before, action, onSubmit }: Sca
     >
       <Select
         label={text.label}
-        hint={text.hint}
+        hint={request.since === "all" ? text.allHint : text.hint}
         value={request.since}
         options={[
           { value: "all", label: text.all },

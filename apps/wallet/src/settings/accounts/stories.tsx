@@ -6,9 +6,11 @@ import { SessionProvider } from "../../session/index.ts";
 import { sampleSession } from "../../session/testing/sample-session.ts";
 import { ConfirmPassword } from "../../start/confirm-password.tsx";
 import { messages as lockMessages } from "../lock/messages.ts";
+import { AccountPage } from "./account-page.tsx";
 import { RecoveryScan } from "./recovery-scan.ts";
 import { ScanOffer } from "./scan-offer.tsx";
 import { ScanPage } from "./scan-page.tsx";
+import { ScanStartForm } from "./scan-start.tsx";
 import "../settings.css";
 
 const never = () => new Promise<never>(() => {});
@@ -17,18 +19,36 @@ function story(
   children: ComponentChildren,
   coverage: Snapshot["coverage"] = { kind: "fogOnly" },
   recover?: PageWallet["recover"],
+  recovered = 0,
 ) {
   return () => {
     const session = sampleSession({
       accounts: [{ id: "a1", name: "From Signal", createdAt: 1, provenAt: 1, wordCount: 24 }],
-      vault: { read: async () => undefined },
-      wallet: { snapshot: { coverage } as PageSnapshot, recover: recover ?? never },
+      vault: {
+        read: async () => undefined,
+        planScan: async () => ({ firstBlock: 0n, blockCount: progress.of, bytes: 2_986_000_000 }),
+        listRestorableOutputs: async () => ({ blockCount: progress.of, publicKeys: [] }),
+      },
+      wallet: {
+        snapshot: {
+          coverage,
+          unspent: Promise.resolve(new Array(recovered).fill(output)),
+        } as Partial<PageSnapshot> as PageSnapshot,
+        openPayments: [],
+        minimumFee: async () => 400_000_000n,
+        recover: recover ?? never,
+      },
     });
     if (recover !== undefined) void RecoveryScan.of(session.account.value.wallet).start();
     return <SessionProvider value={session}>{children}</SessionProvider>;
   };
 }
 
+const output = {
+  amount: { value: 7_716_049_312_500_001n, tokenId: 0n },
+  blockIndex: 1n,
+  txOut: { publicKey: new Uint8Array(32) },
+};
 const progress = { blocks: 1_250_000n, of: 4_100_000n };
 
 export const stories = {
@@ -46,6 +66,35 @@ export const stories = {
     firstBlock: 0n,
     blockCount: progress.of,
   }),
+  "settings/scan-move": story(
+    <ScanPage />,
+    { kind: "recovered", firstBlock: progress.blocks, blockCount: progress.of },
+    undefined,
+    20,
+  ),
+  "settings/scan-earlier": story(<ScanPage />, { kind: "fromBlock", firstBlock: progress.blocks }),
+  "settings/scan-start-offline": story(
+    <Page title="Recovery scan">
+      <ScanStartForm
+        plan={() => Promise.reject(new Error("offline"))}
+        offersNew
+        action="Continue"
+        onSubmit={never}
+      />
+    </Page>,
+  ),
+  "settings/scan-view-only-account": story(
+    <AccountPage
+      account={{
+        id: "a1",
+        name: "Ledger",
+        createdAt: 1,
+        wordCount: 0,
+        isWatched: true,
+        isLedgerDevice: true,
+      }}
+    />,
+  ),
   "settings/scan-offer": story(
     <Page title="Home">
       <ScanOffer />

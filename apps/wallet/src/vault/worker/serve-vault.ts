@@ -43,7 +43,7 @@ export function serveVault({ store, cost, wallets, scope = globalThis }: ServeVa
   const lock = new VaultLock(mirrored, cost);
   const accounts = new Accounts(lock);
   let deviceGate: DeviceGate | undefined;
-  const calls = vaultCalls(mirrored, lock, accounts, (gate) => {
+  const calls = vaultCalls(mirrored, lock, accounts, wallets, (gate) => {
     deviceGate = gate;
   });
   scope.addEventListener("message", ({ data, ports: [port] }) => {
@@ -68,6 +68,7 @@ function vaultCalls(
   store: MirroredStore,
   lock: VaultLock,
   accounts: Accounts,
+  wallets: ServeVaultOptions["wallets"],
   setDeviceGate: (gate: DeviceGate) => void,
 ) {
   const userData = new UserData(lock);
@@ -117,10 +118,11 @@ function vaultCalls(
     readDeviceKeys,
     setDeviceGate,
     addAccount: (account: NewAccount) => accounts.add(account),
-    planScan: (network: Network, since: string, signal: AbortSignal) => planScan({ network, since, signal }),
+    planScan: (network: Network, since: string, signal: AbortSignal) =>
+      planScan({ network, ...wallets, since, signal }),
     setScanStart: (id: string, start: ScanStart) => accounts.setScanStart(id, start),
     listRestorableOutputs: async (id: string, network: Network) =>
-      listRestorableOutputs({ account: await accounts.walletAccount(id), network }),
+      listRestorableOutputs({ network, ...wallets, account: await accounts.walletAccount(id) }),
     renameAccount: (id: string, name: string) => accounts.rename(id, name),
     removeAccount: async (id: string, password: string) => {
       await lock.confirm(password);

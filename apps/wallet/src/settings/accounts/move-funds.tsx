@@ -1,0 +1,110 @@
+import type { RestorableOutputs } from "@mobilecoin-ts/sdk";
+import { createIdempotencyKey } from "@mobilecoin-ts/sdk/worker";
+import { amount, Button, Notice, number, Section } from "@mobilecoin-ts/ui";
+import { useEffect, useRef, useState } from "preact/hooks";
+import { paymentSpend } from "../../pay/spend/payment-spend.ts";
+import { SpendSheet } from "../../pay/spend/spend-sheet.tsx";
+import { useSpender } from "../../pay/spend/use-spend-review.ts";
+import { tokenOf, useAccount, useSession } from "../../session/index.ts";
+import { messages } from "./messages.ts";
+import { type Move, type MovePlan, planMoves } from "./plan-moves.ts";
+
+/** Offers to pay the funds that a scan of `scannedCount` blocks has recovered to the account's Fog address. */
+export function MoveFunds({ scannedCount }: { readonly scannedCount: bigint }) {
+  const { vault, network } = useSession();
+  const { id, wallet, view } = useAccount();
+  const restorable = useRef<Promise<RestorableOutputs> | undefined>(undefined);
+  const [plan, setPlan] = useState<MovePlan | "failed">();
+  const [attempt, setAttempt] = useState(0);
+  const [reviewed, setReviewed] = useState<Move>();
+  const totals = [...view.value.balances.values()].map(({ total }) => total).join();
+  const check = async () => {
+    restorable.current ??= vault.listRestorableOutputs(id, network);
+    const found = await restorable.current;
+    if (found.blockCount < scannedCount) throw new Error("Fog is behind the recovery scan");
+    return planMoves(await wallet.snapshot.unspent, found, (tokenId) => wallet.minimumFee(tokenId));
+  };
+  useEffect(() => {
+    let isCurrent = true;
+    setPlan(undefined);
+    check().then(
+      (next) => isCurrent && setPlan(next),
+      () => {
+        restorable.current = undefined;
+        if (isCurrent) setPlan("failed");
+      },
+    );
+    return () => {
+      isCurrent = false;
+    };
+  }, [totals, attempt]);
+  const checkAgain = () => {
+    setReviewed(undefined);
+    setAttempt(attempt + 1);
+  };
+  const text = messages.move;
+  return (
+    <>
+      {plan === undefined && (
+        <p class="quiet" role="status">
+          {text.checking}
+        </p>
+      )}
+      {plan === "failed" && (
+        <Notice
+          tone="warning"
+          title={text.failed}
+          action={<Button onClick={checkAgain}>{messages.scanStart.retry}</Button>}
+        />
+      )}
+      {typeof plan === "object" && <MoveOffer plan={plan} onReview={setReviewed} />}
+      {reviewed && <MoveReview move={reviewed} onClose={checkAgain} />}
+    </>
+  );
+}
+
+function MoveOffer({ plan, onReview }: { readonly plan: MovePlan; readonly onReview: (move: Move) => void }) {
+  const { network } = useSession();
+  const { wallet } = useAccount();
+  const text = messages.move;
+  const [move] = plan.moves;
+  if (move === undefined) return <p role="status">{plan.leavesDust ? text.dust : text.done}</p>;
+  // A pending payment, such as the previous move, may be spending the same outputs.
+  const isWaiting = wallet.openPayments.some(({ status }) => status.state === "underWay");
+  return (
+    <Section title={text.title}>
+      <p>{text.intro}</p>
+      {plan.moves.length > 1 && <p>{text.several(number(plan.moves.length))}</p>}
+      {isWaiting ? (
+        <Notice title={text.waiting} />
+      ) : (
+        <Button kind="main" full onClick={() => onReview(move)}>
+          {text.action(amount(move.value, tokenOf(network, move.tokenId)))}
+        </Button>
+      )}
+    </Section>
+  );
+}
+
+function MoveReview({ move, onClose }: { readonly move: Move; readonly onClose: () => void }) {
+  const { value, tokenId, inputs } = move;
+  const order = {
+    id: createIdempotencyKey(),
+    to: useAccount().code,
+    amount: value,
+    tokenId,
+    options: { inputs },
+  };
+  return (
+    <SpendSheet
+      title={messages.move.title}
+      label={messages.move.hold}
+      amount={move}
+      pays={{ value, tokenId, isToSelf: true }}
+      spend={paymentSpend(useSpender(), order)}
+      onClose={onClose}
+    >
+      <p class="quiet small">{messages.move.otherWallet}</p>
+    </SpendSheet>
+  );
+}
