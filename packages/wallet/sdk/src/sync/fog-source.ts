@@ -156,7 +156,7 @@ export class FogSource implements AccountSource {
       const required = await this.#currentBlockCount({ signal });
       let end = required;
       for (const seen of [this.heights.known, this.outputs.blockCount]) if (seen > end) end = seen;
-      await scanFogBlocks(this.#ledger, this.#view, scan, end, options);
+      await scanFogBlocks(this.#ledger, scan, end, options);
       if (scan.blockCount < required || scan.blockCount + MAX_RECOVERY_LAG < end) throw recoveryIsBehind();
     } catch (error) {
       signal?.throwIfAborted();

@@ -3,7 +3,6 @@ import type { LedgerClient, RecoveredOutputs } from "@mobilecoin-ts/fog/client";
 import { type BlockCount, recordOfTxOut } from "@mobilecoin-ts/transaction";
 import { SdkError } from "../error.ts";
 import { checkedBlocks } from "../scan/checked-blocks.ts";
-import { InlineChecker } from "../scan/output-checker.ts";
 import type { SyncOptions } from "./account-source.ts";
 import { fogBlocks } from "./fog-blocks.ts";
 import type { Lock } from "./lock-output.ts";
@@ -18,12 +17,11 @@ import type { WalletState } from "./wallet-state.ts";
  */
 export async function scanFogBlocks(
   ledger: Pick<LedgerClient, "blocks">,
-  { viewPrivateKey }: ViewAccountKey,
   scan: WalletState,
   to: BlockCount,
   { signal, onProgress }: SyncOptions,
 ): Promise<void> {
-  const checker = new InlineChecker({ viewPrivateKey, highestTokenId: undefined });
+  const checker = scan.createChecker();
   for await (const blocks of fogBlocks(ledger, scan.blockCount, to, signal)) {
     for await (const batch of checkedBlocks(blocks, checker)) {
       signal?.throwIfAborted();

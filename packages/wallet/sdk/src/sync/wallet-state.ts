@@ -5,6 +5,7 @@ import type { SyncedTxo } from "@mobilecoin-ts/transaction/offline";
 import { findScanStart } from "../compat/account-state.ts";
 import type { ScannedBlock } from "../network/scanned-block.ts";
 import { type CheckedOutputs, checkOutputs, KEY_LENGTH, type OpenedOutput } from "../scan/check-outputs.ts";
+import { InlineChecker } from "../scan/output-checker.ts";
 import { scannableOutputs } from "../scan/scannable-outputs.ts";
 import { type AccountKeys, viewKeyOf } from "../signing/account-keys.ts";
 import type { ContentPiece } from "../store/content-pieces.ts";
@@ -218,9 +219,14 @@ export class WalletState extends OwnedOutputs {
     this.#txOutCount = block.firstTxOutIndex + BigInt(known.count);
   }
 
+  /** @internal Returns a checker that prepares blocks for `apply` on the calling thread. */
+  createChecker(): InlineChecker {
+    return new InlineChecker({ viewPrivateKey: this.#view.viewPrivateKey, highestTokenId: undefined });
+  }
+
   /** @internal Applies a block from Fog, which lists only the key images that the account already knows. */
-  applyFromFog(block: ScannedBlock): void {
-    this.apply(block);
+  applyFromFog(block: ScannedBlock, checked?: CheckedOutputs): void {
+    this.apply(block, checked);
     this.#firstUnlogged = this.#isWaiting ? this.#firstUnlogged || block.index : 0n;
   }
 

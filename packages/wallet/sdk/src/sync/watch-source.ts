@@ -4,6 +4,7 @@ import { abortable } from "@mobilecoin-ts/runtime";
 import type { BlockCount } from "@mobilecoin-ts/transaction";
 import type { SyncedTxo } from "@mobilecoin-ts/transaction/offline";
 import { fogUnavailable, missingBlock } from "../network/call-failure.ts";
+import { checkedBlocks } from "../scan/checked-blocks.ts";
 import type { AccountSource, ServiceHeights, SourceSyncOptions } from "./account-source.ts";
 import { fogBlocks } from "./fog-blocks.ts";
 import type { Spending } from "./key-image-log.ts";
@@ -42,15 +43,19 @@ export class WatchSource implements AccountSource {
     try {
       const spent = await this.#querySpends(signal, ledgerCheck);
       const of = this.#blockCount;
+      const checker = this.outputs.createChecker();
       for await (const blocks of fogBlocks(this.#ledger, this.outputs.blockCount, of, signal)) {
-        for (const block of blocks) {
-          const keyImages = [...spent].flatMap(([keyImage, { spentIn }]) =>
-            spentIn === block.index ? [hexToBytes(keyImage)] : [],
-          );
-          this.outputs.applyFromFog({ ...block, keyImages });
+        for await (const batch of checkedBlocks(blocks, checker)) {
+          signal?.throwIfAborted();
+          for (const { block, checked } of batch) {
+            const keyImages = [...spent].flatMap(([keyImage, { spentIn }]) =>
+              spentIn === block.index ? [hexToBytes(keyImage)] : [],
+            );
+            this.outputs.applyFromFog({ ...block, keyImages }, checked);
+          }
+          onProgress?.({ blocks: this.outputs.blockCount, of });
+          if (throttle !== undefined) await abortable(throttle(), signal);
         }
-        onProgress?.({ blocks: this.outputs.blockCount, of });
-        if (throttle !== undefined) await abortable(throttle(), signal);
       }
     } catch (error) {
       signal?.throwIfAborted();
