@@ -181,9 +181,12 @@ export class AccountTracker {
     const { wallet, onSync } = this.#options;
     const scan = this.#scan.signal;
     const signal = AbortSignal.any([this.#closing.signal, scan]);
+    const { coverage } = wallet.snapshot;
+    const skipped = coverage.kind === "fromBlock" ? coverage.firstBlock : 0n;
     const onProgress = ({ blocks, of }: { readonly blocks: bigint; readonly of: bigint }) => {
       const isLong = this.#syncStatus.value.state === "reading" || of - blocks >= LONG_SCAN;
-      if (isLong && !scan.aborted) this.#syncStatus.value = { state: "reading", blocks, of };
+      if (isLong && !scan.aborted)
+        this.#syncStatus.value = { state: "reading", blocks: blocks - skipped, of: of - skipped };
     };
     try {
       await this.#journal.readHeld();

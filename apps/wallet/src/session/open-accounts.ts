@@ -4,6 +4,11 @@ import type { VaultAccount } from "../vault/vault.ts";
 import type { AccountTracker } from "./account-tracker.ts";
 import type { OpenAccount } from "./session.ts";
 
+/** Returns whether an account that syncs by scanning has a new scan start, which applies only when its wallet opens. */
+export function needsRescan(opened: VaultAccount, stored: VaultAccount): boolean {
+  return stored.isWatched === true && opened.scanStart?.firstBlock !== stored.scanStart?.firstBlock;
+}
+
 /** The trackers of a session's accounts. Each has its own wallet, and therefore its own attested sessions. */
 export class OpenAccounts {
   readonly #openTracker: (account: VaultAccount) => Promise<AccountTracker>;
@@ -23,12 +28,14 @@ export class OpenAccounts {
     return this.#trackers.value;
   }
 
-  /** Returns an account's tracker, and opens it if necessary. Throws any error from `openWallet`. */
+  /** Returns an account's tracker, and opens or reopens it if necessary. Throws any error from `openWallet`. */
   open(account: VaultAccount): Promise<AccountTracker> {
     return this.#changes.run(async () => {
       if (this.#isClosed) throw new Error("the wallet is locked");
       const known = this.trackers.find((tracker) => tracker.account.id === account.id);
-      if (known !== undefined) return known;
+      if (known !== undefined && !needsRescan(known.account, account)) return known;
+      this.#trackers.value = this.trackers.filter((tracker) => tracker !== known);
+      await known?.close();
       const tracker = await this.#openTracker(account);
       this.#trackers.value = [...this.trackers, tracker];
       return tracker;

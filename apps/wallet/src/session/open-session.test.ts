@@ -165,3 +165,21 @@ test("retries a failed switch away from a removed account", async () => {
   await vault.removeAccount(session.account.value.id, PASSWORD);
   await vi.waitFor(() => expect(session.account.value.id).toBe(other.id), 8_000);
 });
+
+test("scans a view-only account from its scan start, and again from an earlier one", async () => {
+  await using keys = await openWallet({ account: bob, network: ledger });
+  ledger.fund(keys.address, [MOB]);
+  ledger.fund(keys.address, [2n * MOB]);
+  const { session } = await new TestBrowser(ledger).openTab();
+  const { chainId } = mainnet;
+  const scanStart = { chainId, firstBlock: 2n };
+  const { id } = await session.vault.addAccount({ name: "Bob", words: keys.viewKeysFile(), scanStart });
+  await session.refreshAccounts();
+  await session.chooseAccount(id);
+  const readFound = async () => (await session.account.value.wallet.sync()).balance().unverified;
+  expect(await readFound()).toBe(2n * MOB);
+
+  await session.vault.setScanStart(id, { chainId, firstBlock: 1n });
+  await session.refreshAccounts();
+  expect(await readFound()).toBe(3n * MOB);
+});

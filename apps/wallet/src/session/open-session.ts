@@ -14,7 +14,7 @@ import { EnclaveLog } from "./enclave-log.ts";
 import { followRate } from "./exchange-rate.ts";
 import { recordProviderUse } from "./network-record.ts";
 import { openNotes } from "./notes.ts";
-import { OpenAccounts } from "./open-accounts.ts";
+import { needsRescan, OpenAccounts } from "./open-accounts.ts";
 import type { OpenAccount, Session } from "./session.ts";
 import { openSettings } from "./settings.ts";
 
@@ -150,7 +150,8 @@ export async function openSession({
     accounts.value = await listAccounts();
     scheduleWatching();
     const same = accounts.value.find(({ id }) => id === account.value.id);
-    if (same !== undefined) account.value = { ...account.value, ...same };
+    if (same !== undefined && needsRescan(account.value, same)) await chooseAccount(same.id);
+    else if (same !== undefined) account.value = { ...account.value, ...same };
     else if (accounts.value.length > 0) await firstThatOpens(accounts.value, ({ id }) => chooseAccount(id));
   };
   let isEnded = false;
@@ -168,7 +169,8 @@ export async function openSession({
   const chooseAccount = (id: string): Promise<void> =>
     switches.run(async () => {
       const next = accounts.value.find((known) => known.id === id);
-      if (next === undefined || id === account.value.id) return;
+      if (next === undefined) return;
+      if (id === account.value.id && !needsRescan(account.value, next)) return;
       account.value = await select(next);
       device.lastAccount = id;
     });

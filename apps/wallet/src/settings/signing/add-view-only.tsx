@@ -2,21 +2,25 @@ import { Button, Field, Fold, go } from "@mobilecoin-ts/ui";
 import { useState } from "preact/hooks";
 import { useSession } from "../../session/index.ts";
 import { VaultError } from "../../vault/error.ts";
+import type { ScanStart } from "../../vault/vault.ts";
+import { ScanStartForm } from "../accounts/scan-start.tsx";
 import { FileField } from "../file-field.tsx";
 import { messages } from "./messages.ts";
 
 /** Adds a view-only account and selects it. */
 export function AddViewOnly() {
-  const { vault, refreshAccounts, chooseAccount } = useSession();
+  const { vault, network, refreshAccounts, chooseAccount } = useSession();
   const [name, setName] = useState("");
   const [file, setFile] = useState("");
   const [problem, setProblem] = useState<"nameRequired" | "invalidKeys" | "accountExists">();
   const [isBusy, setBusy] = useState(false);
-  const add = async () => {
+  // Without a first block in the file, the account would scan the whole ledger.
+  const needsStart = file.trim() !== "" && !/"first_block_index"\s*:\s*"?\d/.test(file);
+  const add = async (scanStart?: ScanStart) => {
     if (name.trim() === "") return setProblem("nameRequired");
     setBusy(true);
     try {
-      const { id } = await vault.addAccount({ name: name.trim(), words: file, isViewOnly: true });
+      const { id } = await vault.addAccount({ name: name.trim(), words: file, isViewOnly: true, scanStart });
       await refreshAccounts();
       await chooseAccount(id);
       go("/");
@@ -29,43 +33,55 @@ export function AddViewOnly() {
   };
   return (
     <Fold title={messages.addViewOnly}>
-      <form
-        class="stack"
-        onSubmit={(event) => {
-          event.preventDefault();
-          void add();
-        }}
-      >
-        <p>{messages.addViewOnlyText}</p>
-        <Field
-          label={messages.name}
-          value={name}
-          maxLength={80}
-          autocomplete="off"
-          error={problem === "nameRequired" && messages.nameRequired}
-          onInput={(text) => {
-            setName(text);
-            setProblem(undefined);
+      <div class="stack">
+        <form
+          class="stack"
+          onSubmit={(event) => {
+            event.preventDefault();
+            if (!needsStart) void add();
           }}
-        />
-        <FileField
-          label={messages.keysFile}
-          hint={messages.fileHint}
-          choose={messages.chooseFile}
-          accept=".json,application/json"
-          value={file}
-          error={(problem === "invalidKeys" || problem === "accountExists") && messages[problem]}
-          onInput={(text) => {
-            setFile(text);
-            setProblem(undefined);
-          }}
-        />
-        <div>
-          <Button type="submit" busy={isBusy}>
-            {messages.addAccount}
-          </Button>
-        </div>
-      </form>
+        >
+          <p>{messages.addViewOnlyText}</p>
+          <Field
+            label={messages.name}
+            value={name}
+            maxLength={80}
+            autocomplete="off"
+            error={problem === "nameRequired" && messages.nameRequired}
+            onInput={(text) => {
+              setName(text);
+              setProblem(undefined);
+            }}
+          />
+          <FileField
+            label={messages.keysFile}
+            hint={messages.fileHint}
+            choose={messages.chooseFile}
+            accept=".json,application/json"
+            value={file}
+            error={(problem === "invalidKeys" || problem === "accountExists") && messages[problem]}
+            onInput={(text) => {
+              setFile(text);
+              setProblem(undefined);
+            }}
+          />
+          {!needsStart && (
+            <div>
+              <Button type="submit" busy={isBusy}>
+                {messages.addAccount}
+              </Button>
+            </div>
+          )}
+        </form>
+        {needsStart && (
+          <ScanStartForm
+            plan={(since, signal) => vault.planScan(network, since, signal)}
+            offersNew
+            action={messages.addAccount}
+            onSubmit={(firstBlock) => add({ chainId: network.chainId, firstBlock })}
+          />
+        )}
+      </div>
     </Fold>
   );
 }
