@@ -43,6 +43,7 @@ test.each<[string, Evidence]>([
   ["shown as failed", after(paid, shows("failed"))],
   ["shown as not sent", { ...paid, events: unpaid.events }],
   ["without the user's confirmation", { ...paid, events: [start] }],
+  ["stored without", { ...unpaid, events: [start, shows("notSent")] }],
   ["no user started it", { ...unpaid, events: [shows("pending")] }],
   ["still lists it", { ...paid, views: [{ ...view, outbox: ["id"] }] }],
   ["vanished", { ...unpaid, views: [] }],
@@ -54,4 +55,14 @@ test.each<[string, Evidence]>([
   ["no theft alarm", { ...paid, views: [{ ...view, device: "phone" }] }],
 ])("reports the violation: %s", (text, evidence) => {
   expect(findViolations(evidence)).toEqual([expect.stringContaining(text)]);
+});
+
+test("accepts a higher fee only if the user reviewed it", () => {
+  const costly: Evidence = {
+    ...paid,
+    coins: paid.coins.with(1, coin("alice", 9n * MOB - 800_000_000n, 2)),
+    views: [{ ...view, balances: { MOB: "8.9992" } }],
+  };
+  expect(findViolations(costly)).toEqual([expect.stringContaining("adds up to")]);
+  expect(findViolations(after(costly, { ...tab, type: "confirm", intent, fee: "0.0008" }))).toEqual([]);
 });

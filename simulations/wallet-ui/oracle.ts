@@ -45,7 +45,7 @@ export function findViolations(evidence: Evidence): string[] {
     ...views.flatMap((view) =>
       [
         ...checkFinalBalances(view, coins),
-        ...checkActivitySums(view, coins),
+        ...checkActivitySums(view, coins, outcomes),
         ...checkActivityRows(view, outcomes),
         ...checkAlarm(view, outcomes, events),
       ].map((problem) => `${view.account} on ${view.device}: ${problem}`),
@@ -61,8 +61,10 @@ function outcomesOf(events: readonly WalkEvent[], coins: readonly Coin[]) {
     if (event.type === "start") {
       outcomes.push({ intent: event.intent, events: [event], blocks: blocksOf(event.intent, coins) });
     } else if (event.type === "confirm") {
-      outcomes.find(({ intent }) => intent === event.intent)?.events.push(event);
-    } else if ("id" in event) {
+      const outcome = outcomes.find(({ intent }) => intent === event.intent);
+      outcome?.events.push(event);
+      if (outcome !== undefined && event.id !== undefined) outcome.id = event.id;
+    } else if (event.type === "status" || event.type === "sendNow" || event.type === "cancel") {
       const local = outcomes.filter(({ intent }) => intent.device === event.device);
       const unnamed = local.filter(({ id }) => id === undefined);
       const outcome =
@@ -120,13 +122,14 @@ function* checkPayment({ intent, events, blocks, id }: Outcome, views: readonly 
   if (wasShown("failed") && isPaid) yield "was shown as failed, but is in the ledger";
   if (lastSend === undefined) {
     if (isPaid) yield "was paid without the user's confirmation";
+    if (id !== undefined) yield "was stored without the user's confirmation";
     return;
   }
   // After Send now, another tab keeps showing the old status until it is notified.
   const sinceSend = events
     .slice(events.indexOf(lastSend))
     .filter(({ tab }) => lastSend.type === "confirm" || tab === lastSend.tab);
-  if (wasShown("notSent", sinceSend) && isPaid)
+  if ((wasShown("notSent", sinceSend) || wasShown("interrupted", sinceSend)) && isPaid)
     yield "was shown as not sent, and then paid without being sent again";
   const isListed = views.some(({ device, outbox }) => device === intent.device && outbox.includes(id ?? ""));
   if (isPaid && isListed) yield "is in the ledger, but Home still lists it as unfinished";
@@ -159,8 +162,12 @@ function* checkFinalBalances({ account, balances }: FinalView, coins: readonly C
   }
 }
 
-/** Checks that each block's rows add up to the change in the balance. A row may leave out its fee. */
-function* checkActivitySums({ account, activity }: FinalView, coins: readonly Coin[]) {
+/** Checks that each block's rows add up to the change in the balance. A row may leave out its reviewed fee. */
+function* checkActivitySums(
+  { account, activity }: FinalView,
+  coins: readonly Coin[],
+  outcomes: readonly Outcome[],
+) {
   for (const token of SYMBOLS) {
     const changes = changesOf(coins, account, token);
     const rowsByBlock = Map.groupBy(
@@ -174,11 +181,21 @@ function* checkActivitySums({ account, activity }: FinalView, coins: readonly Co
       const change = changes.get(block);
       const fees = sum - (change ?? 0n);
       const { fee } = TOKENS[token];
-      if (change === undefined || fees < 0n || fees % fee !== 0n || fees > fee * BigInt(rows.length)) {
+      const accepted = outcomes
+        .filter(
+          ({ intent, blocks }) => token === "MOB" && intent.account === account && blocks.includes(block),
+        )
+        .reduce((total, outcome) => total + findReviewedFee(outcome) - fee, fee * BigInt(rows.length));
+      if (change === undefined || fees < 0n || fees % fee !== 0n || fees > accepted) {
         yield `the ${token} activity in block ${block} adds up to ${sum} units, but the ledger has ${change}`;
       }
     }
   }
+}
+
+function findReviewedFee({ events }: Outcome): bigint {
+  const fee = events.flatMap((event) => (event.type === "confirm" ? [event.fee] : [])).at(-1);
+  return fee === undefined ? TOKENS.MOB.fee : units(fee, "MOB");
 }
 
 /** Checks that each transaction in the ledger has a row with the right label and amount. */

@@ -15,7 +15,8 @@ export interface Actor {
 
 /**
  * A transaction that a user started to enter. `amount` is a decimal that identifies it in the ledger. Only the
- * operations on one gift or offer share an amount. An offer gives `amount` eUSD in exchange for `amount` MOB.
+ * operations on one gift or offer, and payments to different accounts, share an amount.
+ * An offer gives `amount` eUSD in exchange for `amount` MOB.
  */
 export type Intent = Actor & { readonly amount: string } & (
     | { readonly kind: "pay"; readonly to: AccountName }
@@ -37,7 +38,14 @@ export type Sighting =
 export type WalkEvent = { readonly device: DeviceName; readonly tab: string } & (
   | Sighting
   /** The user started to enter a transaction, or confirmed it. */
-  | { readonly type: "start" | "confirm"; readonly intent: Intent }
+  | {
+      readonly type: "start" | "confirm";
+      readonly intent: Intent;
+      /** The payment's id, if the review has one. */
+      readonly id?: string | undefined;
+      /** The fee in MOB that the review showed, if the network's fee has changed. */
+      readonly fee?: string | undefined;
+    }
   /** The user sent or canceled a payment that was shown as not sent. */
   | { readonly type: "sendNow" | "cancel"; readonly id: string }
   /** Any other action. It appears only in the trace. */

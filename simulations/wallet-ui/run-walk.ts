@@ -3,7 +3,7 @@ import { FuzzRandom } from "../fuzz/random.ts";
 import { findViolations } from "./oracle.ts";
 import { readLedger } from "./read-ledger.ts";
 import { describeEvent, type FinalView } from "./record.ts";
-import { Walker } from "./walker.ts";
+import { type Step, Walker } from "./walker.ts";
 import { World } from "./world.ts";
 
 export interface WalkResult {
@@ -16,14 +16,19 @@ export interface WalkResult {
 }
 
 /** Runs one walk on a new devnet. The seed fixes the users' choices, but not the timing of the browser or network. */
-export async function runWalk(chromiumPath: string, seed: number, stepCount: number): Promise<WalkResult> {
+export async function runWalk(
+  chromiumPath: string,
+  seed: number,
+  steps: number | readonly Step[],
+): Promise<WalkResult> {
   const startedAt = performance.now();
   await using apps = await RunningApps.start(chromiumPath);
   const random = new FuzzRandom(seed, 0);
   const world = new World(apps, random);
   const walk = async () => {
     await world.setUp();
-    await new Walker(world, random).walk(stepCount);
+    const walker = new Walker(world, random);
+    await (typeof steps === "number" ? walker.walk(steps) : walker.follow(steps));
     for (const actor of world.actors) await world.settle(actor);
     // Opening an account can resume a payment that a reload interrupted, so repeat until the ledger stays the same.
     for (;;) {

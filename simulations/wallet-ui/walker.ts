@@ -1,6 +1,7 @@
 /** Chooses and performs the users' actions. */
 import { setTimeout as sleep } from "node:timers/promises";
-import { byRole } from "../../integration/apps/screen.ts";
+import { messages as pay } from "../../apps/wallet/src/pay/messages.ts";
+import { byRole, withText } from "../../integration/apps/screen.ts";
 import type { Confirm } from "../../integration/apps/wallet-page.ts";
 import type { FuzzRandom } from "../fuzz/random.ts";
 import type { Actor, Intent } from "./record.ts";
@@ -10,8 +11,17 @@ const STEPS = [
   ...(["pay", "pay", "pay", "pay", "pay", "sendUnsent", "cancelUnsent", "payFromPhone", "wander"] as const),
   ...(["createGift", "createGift", "claimGift", "cancelGift"] as const),
   ...(["createOffer", "createOffer", "takeOffer", "cancelOffer"] as const),
+  ...(["payEqual", "payUnselected", "changeFee"] as const),
 ] as const;
-type Step = (typeof STEPS)[number];
+export type Step = (typeof STEPS)[number];
+
+const PHONE: Actor = { device: "phone", account: "alice" };
+const PHONE_STEPS: readonly Step[] = ["payFromPhone", "payEqual", "payUnselected"];
+
+const NODE_ATTESTATION = /attest\.AttestedApi\/Auth$/;
+
+/** The devnet's minimum fee, in picoMOB. */
+const FEE = 400_000_000n;
 
 /** The number of steps in a round, which attempts every kind of step. */
 export const ROUND = STEPS.length;
@@ -28,8 +38,8 @@ const INTERRUPTIONS = [
 ] as const;
 type Interruption = (typeof INTERRUPTIONS)[number];
 
-/** The longest delay between confirming and an interruption, in milliseconds. Submitting takes about as long. */
-const MAX_DELAY_MS = 150;
+/** The longest delay between confirming and an interruption, in milliseconds. Building and submitting take about as long. */
+const MAX_DELAY_MS = 600;
 
 /** The limit for an account's open offers, each of which reserves an output. */
 const MAX_OPEN_OFFERS = 2;
@@ -85,21 +95,26 @@ export class Walker {
     this.#actors = world.actors.filter(({ device }) => device !== "phone");
   }
 
+  /** Takes the given kinds of steps in order. Their details are still random. */
+  async follow(steps: readonly Step[]): Promise<void> {
+    for (const step of steps) await this.#random.pick(this.#moves()[step])();
+  }
+
   async walk(stepCount: number): Promise<void> {
     for (let index = 0; index < stepCount; index++) {
       // A real alarm would hide false ones, so the phone stays idle at first.
       const isEarly = index < (2 * stepCount) / 3;
       const moves = this.#moves();
       const step = this.#steps.draw(
-        (card) => moves[card].length > 0 && !(isEarly && card === "payFromPhone"),
+        (card) => moves[card].length > 0 && !(isEarly && PHONE_STEPS.includes(card)),
       );
       await this.#random.pick(moves[step])();
     }
   }
 
   /** Returns the possible ways to take each kind of step. */
-  #moves(): Readonly<Record<Step, readonly (() => Promise<void>)[]>> {
-    const anyActor = (move: (actor: Actor) => Promise<void>, actors = this.#actors) =>
+  #moves(): Readonly<Record<Step, readonly (() => Promise<unknown>)[]>> {
+    const anyActor = (move: (actor: Actor) => Promise<unknown>, actors = this.#actors) =>
       actors.map((actor) => () => move(actor));
     // Untouched links come first. After that, a second user races the first one or finds the link used.
     const anyLink = (
@@ -124,7 +139,10 @@ export class Walker {
     const cancelable = this.#offers.filter(({ owner }) => !this.#canceledOffers.has(owner.device));
     return {
       pay: anyActor((actor) => this.#pay(actor, this.#interruptions.draw())),
-      payFromPhone: [() => this.#pay({ device: "phone", account: "alice" }, this.#maybeInterruption())],
+      payFromPhone: [() => this.#pay(PHONE, this.#maybeInterruption())],
+      payEqual: [() => this.#payEqual()],
+      payUnselected: [() => this.#payUnselected()],
+      changeFee: anyActor((actor) => this.#changeFee(actor)),
       sendUnsent: anyActor((actor) => this.#resolveUnsent(actor, "sendNow")),
       cancelUnsent: anyActor((actor) => this.#resolveUnsent(actor, "cancel")),
       wander: anyActor((actor) => this.#wander(actor), this.#world.actors),
@@ -157,12 +175,72 @@ export class Walker {
     };
   }
 
-  async #pay(actor: Actor, interruption: Interruption | undefined): Promise<void> {
-    const to = this.#random.pick(this.#actors.filter(({ account }) => account !== actor.account)).account;
-    const intent: Intent = { ...actor, kind: "pay", amount: this.#newAmount(), to };
+  async #pay(
+    actor: Actor,
+    interruption: Interruption | undefined,
+    to = this.#pickPayee(actor),
+    amount = this.#newAmount(),
+  ): Promise<Tab> {
+    const intent: Intent = { ...actor, kind: "pay", amount, to };
     const tab = await this.#start(intent);
     const confirm = await tab.wallet.review(this.#world.addressOf(to), intent.amount);
     await this.#finish(tab, intent, confirm, interruption);
+    return tab;
+  }
+
+  #pickPayee(actor: Actor): Actor["account"] {
+    return this.#random.pick(this.#actors.filter(({ account }) => account !== actor.account)).account;
+  }
+
+  /** Sends one amount from two devices of an account, while the first payment may be unfinished. */
+  async #payEqual(): Promise<void> {
+    const amount = this.#newAmount();
+    await this.#pay({ device: "laptop", account: "alice" }, this.#maybeInterruption(), "savings", amount);
+    await this.#pay(PHONE, undefined, "bob", amount);
+  }
+
+  /** Spends on the phone from an account that none of the laptop's tabs shows. */
+  async #payUnselected(): Promise<void> {
+    const tabs = this.#world.tabsOf("laptop");
+    for (const tab of tabs) {
+      await this.#world.setOffline(tab, false);
+      await this.#world.select(tab, "savings");
+    }
+    await this.#pay(PHONE, undefined);
+  }
+
+  /** Doubles the fee during a review. If the wallet then sends nothing, the user reviews and confirms again. */
+  async #changeFee(actor: Actor): Promise<void> {
+    const amount = this.#newAmount();
+    const to = this.#pickPayee(actor);
+    const intent = this.#random.pick<Intent>([
+      { ...actor, amount, kind: "pay", to },
+      { ...actor, amount, kind: "createGift" },
+    ]);
+    const tab = await this.#start(intent);
+    const { wallet } = tab;
+    await (intent.kind === "pay"
+      ? wallet.review(this.#world.addressOf(to), amount)
+      : wallet.reviewGift(amount));
+    await this.#world.setFee(tab, 2n * FEE);
+    const retry = byRole("button", pay.tryAgain);
+    for (let tries = 0; ; tries++) {
+      // One more failure can come from a connection to the node that was restarted.
+      if (tries === 3) throw new Error("the wallet keeps failing after a fee change");
+      await wallet.screen.first({ ready: { css: "button.hold" } });
+      const { name } = await wallet.screen.find(withText("dl", pay.fee));
+      await this.#logConfirmation(tab, intent, /[\d.]+/.exec(name)?.[0]);
+      await wallet.confirm();
+      const paid = { css: "[data-status=confirmed], .gift-summary" };
+      if ((await wallet.screen.first({ paid, retry })) === "paid") break;
+      await wallet.screen.click(retry);
+    }
+    await this.#world.setFee(tab, FEE);
+  }
+
+  async #logConfirmation(tab: Tab, intent: Intent, fee?: string): Promise<void> {
+    const [review] = await tab.wallet.screen.all({ css: "[data-order-id]" });
+    this.#world.log(tab, { type: "confirm", intent, fee, id: review?.attributes["data-order-id"] });
   }
 
   async #createGift(actor: Actor): Promise<void> {
@@ -216,7 +294,12 @@ export class Walker {
     };
     let { tab, payment } = await unsent();
     if (payment === undefined) {
-      await this.#pay(actor, "reloadInstead");
+      // A signed payment stays unsent if the wallet cannot open a session with a node. Reloading ends the current ones.
+      for (const other of this.#world.tabsOf(actor.device))
+        await this.#interrupt(other, actor, "reloadAfter");
+      await tab.context.route(NODE_ATTESTATION, (route) => route.abort());
+      await (await this.#pay(actor, undefined)).wallet.waitForStatus("notSent");
+      await tab.context.unroute(NODE_ATTESTATION);
       ({ tab, payment } = await unsent());
     }
     const actions = payment && (await tab.wallet.openUnsent(payment.id));
@@ -247,7 +330,7 @@ export class Walker {
   ): Promise<void> {
     if (interruption === "offlineBefore") await this.#world.setOffline(tab, true);
     if (!interruption?.endsWith("Instead")) {
-      this.#world.log(tab, { type: "confirm", intent });
+      await this.#logConfirmation(tab, intent);
       await confirm();
       await sleep(this.#random.below(MAX_DELAY_MS));
     }

@@ -1,5 +1,6 @@
 /** The devnet, the browser tabs and the record of one walk. */
 import { mnemonicFromEntropy } from "@mobilecoin-ts/account";
+import { commandDevnet } from "@mobilecoin-ts/devnet";
 import type { BrowserContext } from "playwright-core";
 import { messages as home } from "../../apps/wallet/src/home/messages.ts";
 import { messages as start } from "../../apps/wallet/src/start/messages.ts";
@@ -87,6 +88,12 @@ export class World {
     await tab.context.setOffline(isOffline);
     if (isOffline) this.#offline.add(tab.device);
     else this.#offline.delete(tab.device);
+  }
+
+  /** Restarts the network with another minimum fee, in picoMOB. */
+  async setFee(tab: Tab, minimumFee: bigint): Promise<void> {
+    this.log(tab, { type: "action", text: `the fee changes to ${minimumFee}` });
+    await commandDevnet(this.#apps.dataDir, { command: "change-rules", rules: { minimumFee } });
   }
 
   /** Unlocks a tab if necessary, and shows an account's Home. */

@@ -1,0 +1,23 @@
+import { expect, test } from "vitest";
+import { findChromium } from "../../integration/browser/pages.ts";
+import { runWalk } from "./run-walk.ts";
+
+const chromiumPath = findChromium();
+
+/** A busy machine can be ten times slower than an idle one. */
+const TIMEOUT_MS = 900_000;
+
+test.skipIf(chromiumPath === undefined)(
+  "the web wallet agrees with the ledger after a fee change, a spend from an unselected account and equal amounts",
+  async () => {
+    const { failure, counts } = await runWalk(chromiumPath ?? "", 1, [
+      "changeFee",
+      "pay",
+      "payUnselected",
+      "payEqual",
+    ]);
+    expect(failure).toBeUndefined();
+    expect(Object.keys(counts)).toEqual(expect.arrayContaining(["pay", "alarm"]));
+  },
+  TIMEOUT_MS,
+);
