@@ -153,12 +153,13 @@ test("stopping during the last merge does not continue the payment", async () =>
 });
 
 test("a payment that is confirmed offline stores nothing, and keeps its draft", async () => {
-  const { review, wallet, flow } = await openTab();
+  const { review, wallet, flow, session } = await openTab();
   const shown = await review();
   vi.spyOn(ledger, "networkState").mockRejectedValue(new SdkError("NodeUnavailable", "offline"));
   await confirm(shown);
   expect(shown.state.value).toEqual({ is: "failed", reason: "unreachable" });
   expect([(await wallet.payments()).payments, flow.draft.value?.note]).toEqual([[], "Tea"]);
+expect(session.notes.all.value.size).toBe(0);
 });
 
 test("a stored transaction stays unsent while the network is unreachable", async () => {

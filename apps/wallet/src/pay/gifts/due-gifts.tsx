@@ -1,5 +1,5 @@
 import { useAsync } from "../use-async.ts";
-import { InterruptedNotice, ReminderNotice } from "./gift-notices.tsx";
+import { InterruptedNotice, ReminderNotice, reportDismissFailure } from "./gift-notices.tsx";
 import { useGiftList } from "./use-gift-list.ts";
 
 /** Shows the gifts that need attention: those that are unclaimed on their reminder date, and interrupted ones. */
@@ -13,7 +13,7 @@ export function DueGifts() {
   return (
     <>
       {list.interrupted.value.map((gift) => (
-        <InterruptedNotice key={gift.id} gift={gift} onDismiss={(id) => void list.dismiss(id)} />
+        <InterruptedNotice key={gift.id} gift={gift} onDismiss={(id) => void list.dismiss(id).catch(reportDismissFailure)} />
       ))}
       {list.gifts.value?.map((gift) => gift.isDue && <ReminderNotice key={gift.number} gift={gift} />)}
     </>

@@ -1,4 +1,5 @@
-import { amount as amountText, Button, LinkButton, Notice } from "@mobilecoin-ts/ui";
+import { messages as paymentMessages } from "../../payments/messages.ts";
+import { amount as amountText, Button, LinkButton, Notice, toast } from "@mobilecoin-ts/ui";
 import { tokenOf, useSession } from "../../session/index.ts";
 import type { ListedGift } from "./gift-list.ts";
 import type { GiftRecord } from "./gift-records.ts";
@@ -39,4 +40,9 @@ export function InterruptedNotice({ gift, onDismiss }: InterruptedNoticeProps) {
       <p>{messages.notCreatedText}</p>
     </Notice>
   );
+}
+
+/** Tells the user that a dismissal was not stored. */
+export function reportDismissFailure(): void {
+  toast(paymentMessages.dismissFailed);
 }

@@ -1,3 +1,4 @@
+import { reportDismissFailure } from "./gift-notices.tsx";
 import { Empty, LinkButton, Notice, Page, route, Waiting } from "@mobilecoin-ts/ui";
 import { UnavailablePage } from "../../ledger-device/unavailable-page.tsx";
 import { useAccount } from "../../session/index.ts";
@@ -45,7 +46,7 @@ function AllGifts({ list }: { readonly list: GiftList }) {
       funding={outbox.filter(({ purpose }) => purpose === "fundGift").reverse()}
       interrupted={list.interrupted.value}
       failure={list.failure.value}
-      onDismiss={(id) => void list.dismiss(id)}
+      onDismiss={(id) => void list.dismiss(id).catch(reportDismissFailure)}
     />
   );
 }
@@ -55,7 +56,7 @@ function OneGift({ list, number }: { readonly list: GiftList; readonly number: n
   const failure = list.failure.value;
   const gift = gifts?.find((listed) => listed.number === number);
   if (gift !== undefined)
-    return <GiftPage gift={gift} onDismissReminder={() => void list.dismissReminder(gift.code)} />;
+    return <GiftPage gift={gift} onDismissReminder={() => void list.dismissReminder(gift.code).catch(reportDismissFailure)} />;
   return (
     <Page title={messages.gift} back="/gifts">
       {failure !== undefined ? (
