@@ -159,7 +159,7 @@ test("a payment that is confirmed offline stores nothing, and keeps its draft", 
   await confirm(shown);
   expect(shown.state.value).toEqual({ is: "failed", reason: "unreachable" });
   expect([(await wallet.payments()).payments, flow.draft.value?.note]).toEqual([[], "Tea"]);
-expect(session.notes.all.value.size).toBe(0);
+  expect(session.notes.all.value.size).toBe(0);
 });
 
 test("a stored transaction stays unsent while the network is unreachable", async () => {

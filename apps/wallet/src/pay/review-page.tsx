@@ -26,6 +26,8 @@ export function ReviewPage({ order, review }: ReviewPageProps) {
   const token = tokenOf(network, order.tokenId);
   const amount = amountText(order.amount, token);
   const { isBurn } = order.payee;
+  // If the worker or the store failed, the page cannot know whether the journal has the payment.
+  const isUncertain = state.is === "failed" && (state.reason === "unexpected" || state.reason === "storage");
   const hold = isBurn ? messages.holdToBurn(amount) : messages.holdToSend(amount);
   return (
     <Page title={messages.review} back="/pay/amount">
@@ -39,7 +41,7 @@ export function ReviewPage({ order, review }: ReviewPageProps) {
       <ReviewFacts
         review={review}
         pays={{ value: order.amount, tokenId: order.tokenId, isToSelf: order.payee.address === code }}
-        failed={isLedgerDevice ? deviceMessages.notSent : undefined}
+        failed={isUncertain ? messages.actionFailed : deviceMessages.notSent}
         facts={[
           order.redemption.trim() === "" ? undefined : { name: messages.redemption, value: order.redemption },
           order.note === "" ? undefined : { name: messages.note, value: order.note },

@@ -16,7 +16,10 @@ test("lists a confirmed payment only if it stopped before the journal stored it"
   const wallet = await account.open();
   const crash = () => Promise.reject(new Error("closed"));
   const store = () => wallet.pay({ to: wallet.address, amount: MOB }, { idempotencyKey: "stored" });
-  const calls = Promise.allSettled([markUntilStored("a", "lost", crash), markUntilStored("a", "stored", () => store().then(crash))]);
+  const calls = Promise.allSettled([
+    markUntilStored("a", "lost", crash),
+    markUntilStored("a", "stored", () => store().then(crash)),
+  ]);
   expect([await listInterrupted("a", wallet), await listInterrupted("b", wallet)]).toEqual([["lost"], []]);
   await calls;
   dismissInterrupted("a", "lost");

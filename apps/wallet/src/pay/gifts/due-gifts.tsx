@@ -13,7 +13,11 @@ export function DueGifts() {
   return (
     <>
       {list.interrupted.value.map((gift) => (
-        <InterruptedNotice key={gift.id} gift={gift} onDismiss={(id) => void list.dismiss(id).catch(reportDismissFailure)} />
+        <InterruptedNotice
+          key={gift.id}
+          gift={gift}
+          onDismiss={(id) => void list.dismiss(id).catch(reportDismissFailure)}
+        />
       ))}
       {list.gifts.value?.map((gift) => gift.isDue && <ReminderNotice key={gift.number} gift={gift} />)}
     </>

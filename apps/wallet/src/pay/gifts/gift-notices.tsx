@@ -1,5 +1,5 @@
-import { messages as paymentMessages } from "../../payments/messages.ts";
 import { amount as amountText, Button, LinkButton, Notice, toast } from "@mobilecoin-ts/ui";
+import { messages as paymentMessages } from "../../payments/messages.ts";
 import { tokenOf, useSession } from "../../session/index.ts";
 import type { ListedGift } from "./gift-list.ts";
 import type { GiftRecord } from "./gift-records.ts";

@@ -1,4 +1,3 @@
-import { reportDismissFailure } from "./gift-notices.tsx";
 import { Empty, LinkButton, Notice, Page, route, Waiting } from "@mobilecoin-ts/ui";
 import { UnavailablePage } from "../../ledger-device/unavailable-page.tsx";
 import { useAccount } from "../../session/index.ts";
@@ -8,6 +7,7 @@ import { ClaimPage } from "./claim-page.tsx";
 import { FundingPage } from "./funding-page.tsx";
 import type { GiftList } from "./gift-list.ts";
 import { GiftListPage } from "./gift-list-page.tsx";
+import { reportDismissFailure } from "./gift-notices.tsx";
 import { GiftPage } from "./gift-page.tsx";
 import { messages } from "./messages.ts";
 import { NewGiftPage } from "./new-gift-page.tsx";
@@ -56,7 +56,12 @@ function OneGift({ list, number }: { readonly list: GiftList; readonly number: n
   const failure = list.failure.value;
   const gift = gifts?.find((listed) => listed.number === number);
   if (gift !== undefined)
-    return <GiftPage gift={gift} onDismissReminder={() => void list.dismissReminder(gift.code).catch(reportDismissFailure)} />;
+    return (
+      <GiftPage
+        gift={gift}
+        onDismissReminder={() => void list.dismissReminder(gift.code).catch(reportDismissFailure)}
+      />
+    );
   return (
     <Page title={messages.gift} back="/gifts">
       {failure !== undefined ? (

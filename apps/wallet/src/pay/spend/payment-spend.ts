@@ -62,9 +62,10 @@ export function paymentSpend(spender: Spender, order: PaymentOrder): Spend {
     action: "pay",
     outflow: { value: amount, tokenId },
     quote: () => wallet.quote(payee, { ...order.options, idempotencyKey: id }),
-    send: (maxFee) => send(maxFee).catch(async (error: unknown) => {
-      if (note !== "" && (await wallet.payment(id)) === undefined) await notes.set(id, "");
-      throw error;
-    }),
+    send: (maxFee) =>
+      send(maxFee).catch(async (error: unknown) => {
+        if (note !== "" && (await wallet.payment(id)) === undefined) await notes.set(id, "");
+        throw error;
+      }),
   };
 }
