@@ -13,7 +13,7 @@ import { PayFlow } from "./pay-flow.ts";
 import { BURN, understand } from "./payee.ts";
 import { sendTracked } from "./spend/journaled.ts";
 import { cancelOfferSpend, giftSpend, swapSpend } from "./spend/link-spends.ts";
-import type { Spender } from "./spend/payment-spend.ts";
+import { resendSpend, type Spender } from "./spend/payment-spend.ts";
 import { type Spend, SpendReview } from "./spend/spend-review.ts";
 
 const MOB = 10n ** 12n;
@@ -168,6 +168,18 @@ test("a stored transaction stays unsent while the network is unreachable", async
   vi.spyOn(ledger, "networkState").mockRejectedValue(new SdkError("NodeUnavailable", "offline"));
   await expect(payments.send(id, () => wallet.submit(id))).rejects.toThrow("offline");
   expect([status(id), ledger.proposed]).toEqual(["notSent", []]);
+});
+
+test("a resend neither pays a fee above its review nor revives a canceled payment", async () => {
+  const tab = await openTab();
+  const payee = { to: tab.code, amount: MOB };
+  const first = await tab.wallet.prepare(payee);
+  const rebuilt = await tab.wallet.prepare(payee, { idempotencyKey: first.id, fee: 2n * first.fee! });
+  await confirm(await open(resendSpend(tab, first)));
+  await tab.wallet.transaction(first.id);
+  await tab.wallet.discard(first.id);
+  await confirm(await open(resendSpend(tab, rebuilt)));
+  expect([tab.status(first.id), ledger.proposed]).toEqual(["canceled", []]);
 });
 
 test("a canceled transaction that left the wallet is listed until the ledger decides, and never fails", async () => {

@@ -2,11 +2,11 @@ import { Button, Icon, type IconName, LinkButton, number, toast } from "@mobilec
 import { useEffect, useState } from "preact/hooks";
 import { failureReasonOf } from "../pay/failure.ts";
 import { messages as payMessages } from "../pay/messages.ts";
+import { resendSpend } from "../pay/spend/payment-spend.ts";
 import { ConfirmButton, ReviewFacts } from "../pay/spend/review-parts.tsx";
 import { useSpendReview } from "../pay/spend/use-spend-review.ts";
 import { type PagePayment, useAccount } from "../session/index.ts";
 import { isDismissible } from "../session/payment-journal.ts";
-import { amountsOf } from "./amounts.ts";
 import { estimateDuration } from "./block-time.ts";
 import { messages } from "./messages.ts";
 import { type Status, statusOf, statusPath } from "./status.ts";
@@ -117,19 +117,9 @@ function Actions({
   );
 }
 
-/** Confirms a stored transaction. It is sent unchanged, so it keeps its memos and the fee that the page shows. */
+/** Confirms a stored transaction, whose details and fee the status page shows. */
 function Resend({ payment }: { readonly payment: PagePayment }) {
-  const { wallet, payments } = useAccount();
-  const { id, amount, tokenId, txHash, fee = 0n } = payment;
-  const review = useSpendReview({
-    action: "pay",
-    outflow: { value: amount, tokenId },
-    quote: async () => ({ fee, tokenId: (amountsOf(payment).received ?? payment).tokenId, merges: 0 }),
-    send: () =>
-      payments
-        .send(id, () => wallet.submit(id, txHash === undefined ? {} : { attempt: txHash }))
-        .then(() => undefined),
-  });
+  const review = useSpendReview(resendSpend(useAccount(), payment));
   return (
     <>
       {review.state.is === "failed" && <ReviewFacts review={review} />}

@@ -1,7 +1,9 @@
 import type { PayOptions } from "@mobilecoin-ts/sdk";
+import { SdkError } from "@mobilecoin-ts/sdk/worker";
 import type { DeviceAccess } from "../../ledger-device/device-access.ts";
+import { amountsOf } from "../../payments/amounts.ts";
 import { markUntilStored } from "../../payments/interrupted.ts";
-import type { Notes, OpenAccount } from "../../session/session.ts";
+import type { Notes, OpenAccount, PagePayment } from "../../session/session.ts";
 import { sendTracked } from "./journaled.ts";
 import type { Spend } from "./spend-review.ts";
 
@@ -66,6 +68,33 @@ export function paymentSpend(spender: Spender, order: PaymentOrder): Spend {
       send(maxFee).catch(async (error: unknown) => {
         if (note !== "" && (await wallet.payment(id)) === undefined) await notes.set(id, "");
         throw error;
+      }),
+  };
+}
+
+/** Returns the spend that sends a stored transaction unchanged. */
+export function resendSpend(
+  { wallet, payments }: Pick<Spender, "wallet" | "payments">,
+  payment: PagePayment,
+): Spend {
+  const { id, amount, tokenId, fee = 0n } = payment;
+  return {
+    action: "pay",
+    outflow: { value: amount, tokenId },
+    quote: async () => ({ fee, tokenId: (amountsOf(payment).received ?? payment).tokenId, merges: 0 }),
+    send: (maxFee) =>
+      payments.send(id, async () => {
+        const stored = (await wallet.payment(id))?.fee ?? 0n;
+        if (stored > maxFee) {
+          throw new SdkError(
+            "FeeTooHigh",
+            "another tab rebuilt the payment with a higher fee; review it again",
+            { data: { fee: stored, maxFee } },
+          );
+        }
+        // Naming the attempt would send it even if another tab has canceled the payment.
+        await wallet.submit(id);
+        return undefined;
       }),
   };
 }
