@@ -206,7 +206,10 @@ export class Walker {
       await this.#world.setOffline(tab, false);
       await this.#world.select(tab, "savings");
     }
-    await this.#pay(PHONE, undefined);
+    await (await this.#pay(PHONE, undefined)).wallet.waitForStatus("confirmed");
+    await this.#random
+      .pick(tabs)
+      .wallet.home("the unselected account's warning", (view) => view.hasOtherAlarm);
   }
 
   /** Doubles the fee during a review. If the wallet then sends nothing, the user reviews and confirms again. */

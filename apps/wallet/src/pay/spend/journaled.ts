@@ -47,8 +47,6 @@ export async function sendTracked(
   const { id, sending } = await sendUntilJournaled(wallet, call);
   // The status page reports a later failure.
   payments.track(id, () => sending).catch(() => {});
-  // Releasing a hold loads the payment into the view, so that the next page does not report it as missing.
-  await (await payments.hold(id))();
   return id;
 }
 
