@@ -194,8 +194,9 @@ export class Walker {
 
   /** Sends one amount from two devices of an account, while the first payment may be unfinished. */
   async #payEqual(): Promise<void> {
+    const interruption = this.#interruptions.draw((card) => card.endsWith("After"));
     const amount = this.#newAmount();
-    await this.#pay({ device: "laptop", account: "alice" }, this.#maybeInterruption(), "savings", amount);
+    await this.#pay({ device: "laptop", account: "alice" }, interruption, "savings", amount);
     await this.#pay(PHONE, undefined, "bob", amount);
   }
 
