@@ -1,7 +1,7 @@
 import type { AccountView, HistoryEntry, Session } from "./session.ts";
 
 /** The payments that another device made from one account. */
-export interface AccountAlert {
+interface AccountAlert {
   readonly id: string;
   readonly name: string;
   readonly entries: readonly HistoryEntry[];
