@@ -1,5 +1,5 @@
 import { readFileSync } from "node:fs";
-import { generateMnemonic } from "@mobilecoin-ts/account";
+import { addressOfPrintable, generateMnemonic } from "@mobilecoin-ts/account";
 import { simulatedLedgerDevice } from "@mobilecoin-ts/sdk/ledger-device/testing";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { messages as home } from "../../apps/wallet/src/home/messages.ts";
@@ -49,7 +49,16 @@ describe.skipIf(chromiumPath === undefined)("a Ledger account in the web wallet"
     await screen.find(notice(pay.failures.deviceNotConnected));
     usb.device = device.connect;
     await screen.click(button(text.connectAction));
+    await screen.click(button(start.continue));
     await wallet.create();
+    await wallet.go("/receive");
+    await screen.click(withText("summary", text.address.title));
+    await screen.find(withText("li", text.address.setFog("None")));
+    await device.press("left", "left", "both", "left", "both", "left", "left", "both");
+    expect(await page.locator(".device-screens pre").first().textContent()).toBe(
+      device.screen.slice(1).join("\n"),
+    );
+    await wallet.go("/");
     expect([usb.choosers, await hasCachedTransport()]).toEqual([2, true]);
 
     // Without the device, the wallet opens and receives, but does not count funds that it cannot verify.
@@ -148,7 +157,12 @@ describe.skipIf(chromiumPath === undefined)("a Ledger account in the web wallet"
     await wallet.go("/settings/accounts/add");
     await screen.fill(byRole("textbox", accounts.name), "Savings");
     await screen.click(button(text.connect));
+    await screen.click(withText("summary", text.options.title));
+    await screen.fill(byRole("textbox", text.options.index), "2");
+    await page.getByLabel(text.options.fog).click();
     await screen.click(button(text.connectAction));
+    await page.getByLabel(accounts.scanStart.label).selectOption("new");
+    await screen.click(button(start.continue));
     await screen.find(withText(".account-switch-name", "Savings"));
     await wallet.getTestFunds();
     await wallet.home("the balance", ({ balances }) => balances.MOB === "100");
@@ -166,6 +180,7 @@ describe.skipIf(chromiumPath === undefined)("a Ledger account in the web wallet"
     await restored.selectAccount("Savings");
     await restored.screen.click(button(text.verify));
     await restored.home("the restored balance", ({ balances }) => balances.MOB === "100");
+    expect(addressOfPrintable(await restored.address())?.fogReportUrl).toMatch(/fog:/);
     await restored.enterPayment(await restored.address(), "1");
     await restored.screen.click(button(pay.continue));
     await restored.screen.click(button(text.confirm));

@@ -1,24 +1,70 @@
-import { Button, Notice } from "@mobilecoin-ts/ui";
+import type { Network } from "@mobilecoin-ts/sdk";
+import { Button, Field, Fold, Notice, Switch } from "@mobilecoin-ts/ui";
+import { useState } from "preact/hooks";
 import { messages as payMessages } from "../pay/messages.ts";
+import { ScanStartForm } from "../settings/accounts/scan-start.tsx";
+import { messages as startMessages } from "../start/messages.ts";
 import { useTask } from "../start/use-task.ts";
-import type { Vault } from "../vault/vault.ts";
+import type { AccountSource, Vault } from "../vault/vault.ts";
 import { DevicePrompt } from "./device-prompt.tsx";
 import { explainDeviceError } from "./explain-device-error.ts";
 import { messages } from "./messages.ts";
 import { hasWebHid, ledgerDevice } from "./this-browser.ts";
 import "./connect-device.css";
 
+const MAX_ACCOUNT_INDEX = 2 ** 31 - 1;
+
 export interface ConnectDeviceProps {
-  readonly vault: Pick<Vault, "readDeviceKeys">;
-  /** Called with the view key file of the device's account. */
-  readonly onKeys: (file: string) => Promise<unknown>;
+  readonly vault: Pick<Vault, "readDeviceKeys" | "planScan">;
+  readonly network: Network;
+  readonly onAccount: (account: AccountSource) => Promise<unknown>;
 }
 
-/** Guides the user through connecting a Ledger device, and reads its account's view keys. */
-export function ConnectDevice({ vault, onKeys }: ConnectDeviceProps) {
-  const { isBusy, run, error } = useTask(explainDeviceError);
+/** Guides the user through connecting a Ledger device, and asks where the scan for its account should start. */
+export function ConnectDevice(props: ConnectDeviceProps) {
+  const [account, setAccount] = useState<AccountSource>();
   if (!hasWebHid()) return <Unsupported />;
-  const connect = async () => onKeys(await ledgerDevice.use(() => vault.readDeviceKeys(ledgerDevice.gate)));
+  if (account === undefined) return <ReadKeys {...props} onAccount={async (read) => setAccount(read)} />;
+  return <ChooseStart {...props} account={account} />;
+}
+
+export function ChooseStart({
+  vault,
+  network,
+  account,
+  onAccount,
+}: ConnectDeviceProps & { readonly account: AccountSource }) {
+  return (
+    <>
+      <p>{messages.startText}</p>
+      <ScanStartForm
+        plan={(since, signal) => vault.planScan(network, since, signal)}
+        offersNew
+        action={startMessages.continue}
+        onSubmit={(firstBlock) =>
+          onAccount({ ...account, scanStart: { chainId: network.chainId, firstBlock } })
+        }
+      />
+    </>
+  );
+}
+
+export function ReadKeys({
+  vault,
+  network,
+  onAccount,
+  showsOptions,
+}: ConnectDeviceProps & { readonly showsOptions?: boolean }) {
+  const { isBusy, run, error } = useTask(explainDeviceError);
+  const [index, setIndex] = useState("0");
+  const [usesFog, setUsesFog] = useState(false);
+  const accountIndex = Number(index);
+  const isIndexValid = /^\d+$/.test(index.trim()) && accountIndex <= MAX_ACCOUNT_INDEX;
+  const connect = async () => {
+    const request = { accountIndex, fog: usesFog ? network.fog : undefined };
+    const words = await ledgerDevice.use(() => vault.readDeviceKeys(ledgerDevice.gate, request));
+    await onAccount({ words, isLedgerDevice: true, deviceAccountIndex: accountIndex });
+  };
   return (
     <>
       <p>{messages.connectText}</p>
@@ -27,13 +73,31 @@ export function ConnectDevice({ vault, onKeys }: ConnectDeviceProps) {
         <li>{messages.steps.openApp}</li>
         <li>{messages.steps.allow}</li>
       </ol>
+      <Fold title={messages.options.title} open={showsOptions}>
+        <div class="stack">
+          <Field
+            label={messages.options.index}
+            hint={messages.options.indexHint}
+            error={!isIndexValid && messages.options.indexInvalid}
+            inputMode="numeric"
+            autocomplete="off"
+            value={index}
+            onInput={setIndex}
+          />
+          {network.fog !== undefined && (
+            <Switch checked={usesFog} onChange={setUsesFog} disabled={isBusy} hint={messages.options.fogHint}>
+              {messages.options.fog}
+            </Switch>
+          )}
+        </div>
+      </Fold>
       <DevicePrompt />
       {error !== undefined && (
         <Notice tone="failed" title={messages.connectFailed}>
           {error}
         </Notice>
       )}
-      <Button kind="main" full busy={isBusy} onClick={() => void run(connect)}>
+      <Button kind="main" full busy={isBusy} disabled={!isIndexValid} onClick={() => void run(connect)}>
         {messages.connectAction}
       </Button>
       <p class="quiet small">{messages.connectNote}</p>

@@ -9,6 +9,7 @@ import { paymentSpend } from "../pay/spend/payment-spend.ts";
 import { SpendReview } from "../pay/spend/spend-review.ts";
 import { ledgerWithDecoys } from "../session/testing/decoys.ts";
 import { PASSWORD, TestBrowser } from "../session/testing/test-browser.ts";
+import type { DeviceKeysRequest } from "../vault/vault.ts";
 import { DeviceAccess } from "./device-access.ts";
 
 const MOB = 10n ** 12n;
@@ -16,18 +17,24 @@ const FEE = 400_000_000n;
 const recipient = encodePrintable({ kind: "publicAddress", address: AccountKey.random().defaultSubaddress });
 
 /** Opens a wallet with a Ledger account that has received `values`. */
-async function openAccount(values: readonly bigint[] = [3n * MOB]) {
+async function openAccount(values: readonly bigint[] = [3n * MOB], request: DeviceKeysRequest = {}) {
+  const { accountIndex = 0 } = request;
   const mnemonic = generateMnemonic();
   const ledger = ledgerWithDecoys();
   const fund = (more: readonly bigint[]) =>
-    ledger.fund(AccountKey.fromMnemonic(mnemonic).defaultSubaddress, more);
+    ledger.fund(AccountKey.fromMnemonic(mnemonic, accountIndex).defaultSubaddress, more);
   fund(values);
   const device = simulatedLedgerDevice({ mnemonic });
   const port = { device };
   const access = new DeviceAccess({ choose: async () => {}, connect: () => port.device.connect() });
   const { session } = await new TestBrowser(ledger).openTab({ deviceGate: access.gate });
-  const words = await access.use(() => session.vault.readDeviceKeys(access.gate));
-  const { id } = await session.vault.addAccount({ name: "Ledger", words, isLedgerDevice: true });
+  const words = await access.use(() => session.vault.readDeviceKeys(access.gate, request));
+  const { id } = await session.vault.addAccount({
+    name: "Ledger",
+    words,
+    isLedgerDevice: true,
+    deviceAccountIndex: accountIndex,
+  });
   await session.refreshAccounts();
   await session.chooseAccount(id);
   const account = session.account.value;
@@ -191,4 +198,24 @@ test("a backup restores a Ledger account", async () => {
   const [own, onDevice] = await vault.accounts();
   expect([own?.isLedgerDevice, onDevice?.isLedgerDevice]).toEqual([undefined, true]);
   expect(await vault.words(onDevice?.id ?? "", PASSWORD)).toBe("");
+});
+
+test("another account index pays, and uses its Fog address only under that provider", async () => {
+  const fog = { reportUrl: "fog://fog.example", reportId: "", authoritySpki: Uint8Array.of(1) };
+  const { id, mnemonic, session, access, wallet, pay } = await openAccount([3n * MOB], {
+    accountIndex: 3,
+    fog,
+  });
+  const keys = AccountKey.fromMnemonic(mnemonic, 3);
+  expect(await session.vault.addressOf(id, { fog })).toBe(String(keys.withFog(fog).defaultSubaddress));
+  for (const other of [
+    { reportUrl: "fog://other.example" },
+    { reportId: "1" },
+    { authoritySpki: Uint8Array.of(2) },
+  ])
+    expect(await session.vault.addressOf(id, { fog: { ...fog, ...other } })).toBe(
+      String(keys.defaultSubaddress),
+    );
+  await access.use(() => wallet.sync());
+  expect(await pay()).toBe(true);
 });

@@ -43,14 +43,19 @@ function detailOf(status: LedgerStatus) {
   }
   return (
     <>
-      <p>{messages.reviewAdvice}</p>
+      <p>
+        {status.changeShownAs === undefined
+          ? messages.reviewAdvice
+          : messages.ownFundsAdvice(shorten(status.changeShownAs))}
+      </p>
       {status.alteredAddresses.map(({ shownAs }) => (
-        <p key={shownAs}>
-          {messages.alteredAddress(
-            `${shownAs.slice(0, SHOWN_CHARACTERS)}…${shownAs.slice(-SHOWN_CHARACTERS)}`,
-          )}
-        </p>
+        <p key={shownAs}>{messages.alteredAddress(shorten(shownAs))}</p>
       ))}
     </>
   );
+}
+
+function shorten(address: string): string {
+  // The word joiner prevents a line break inside the address.
+  return `${address.slice(0, SHOWN_CHARACTERS)}…\u2060${address.slice(-SHOWN_CHARACTERS)}`;
 }

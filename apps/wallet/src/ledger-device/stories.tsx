@@ -13,9 +13,10 @@ import {
 } from "../session/testing/sample-session.ts";
 import { AccountPage } from "../settings/accounts/account-page.tsx";
 import { StartPage } from "../start/start-page.tsx";
-import { ConnectDevice, Unsupported } from "./connect-device.tsx";
+import { ChooseStart, ConnectDevice, ReadKeys, Unsupported } from "./connect-device.tsx";
 import { StatusNotice } from "./device-prompt.tsx";
 import { messages } from "./messages.ts";
+import { AddressSteps } from "./verify-address.tsx";
 
 const MOB = 10n ** 12n;
 const createdAt = SAMPLE_NOW.getTime();
@@ -32,10 +33,24 @@ const STATUSES: readonly LedgerStatus[] = [
     alteredAddresses: [{ address: SAMPLE_CODE, shownAs: SAMPLE_CODE }],
   },
   { kind: "approveTransaction", blindHash: "5c1e".repeat(16), alteredAddresses: [] },
+  { kind: "approveTransaction", blindHash: undefined, alteredAddresses: [], changeShownAs: SAMPLE_CODE },
   { kind: "signing", current: 1, total: 2 },
 ];
 const noop = () => {};
 const never = () => new Promise<never>(noop);
+const connecting = {
+  vault: {
+    readDeviceKeys: never,
+    planScan: async () => ({ firstBlock: 0n, blockCount: 4_000_000n, bytes: 3.4e9 }),
+  },
+  network: {
+    ...sampleSession().network,
+    fog: { reportUrl: "fog://fog.example", reportId: "", authoritySpki: new Uint8Array(0) },
+  },
+  onAccount: never,
+};
+const pages = (SAMPLE_CODE.match(/.{1,64}/g) ?? []).map((page) => page.match(/.{1,16}/g) ?? []);
+const address = { fogSetting: "None", shownAs: SAMPLE_CODE, isAltered: true, pages };
 
 function story(children: ComponentChildren, session: SampleSessionOptions = {}) {
   return () => (
@@ -46,8 +61,24 @@ function story(children: ComponentChildren, session: SampleSessionOptions = {}) 
 export const stories = {
   "ledger-device/connect": () => (
     <StartPage title={messages.connect} onBack={noop}>
-      <ConnectDevice vault={{ readDeviceKeys: never }} onKeys={never} />
+      <ConnectDevice {...connecting} />
     </StartPage>
+  ),
+  "ledger-device/connect-options": () => (
+    <StartPage title={messages.connect} onBack={noop}>
+      <ReadKeys {...connecting} showsOptions />
+    </StartPage>
+  ),
+  "ledger-device/connect-start": () => (
+    <StartPage title={messages.connect} onBack={noop}>
+      <ChooseStart {...connecting} account={{}} />
+    </StartPage>
+  ),
+  "ledger-device/address": () => (
+    <Page title={messages.address.title}>
+      <AddressSteps address={address} accountIndex={0} />
+      <AddressSteps address={address} accountIndex={1} />
+    </Page>
   ),
   "ledger-device/unsupported": () => (
     <StartPage title={messages.connect} onBack={noop}>

@@ -36,6 +36,7 @@ async function chooseDevice(): Promise<void> {
     throw new DeviceAccessError("deviceNoWebHid", cause);
   });
   if (allowed.some(({ vendorId }) => vendorId === LEDGER_VENDOR_ID)) return;
+  // The chooser fails if the click is too old. The user sees the error below and can retry.
   const chosen = await hid.requestDevice({ filters: [{ vendorId: LEDGER_VENDOR_ID }] }).catch(() => []);
   if (chosen.length === 0) throw new SdkError("DeviceNotConnected", "no Ledger device was chosen");
 }

@@ -12,6 +12,7 @@ import {
 } from "@mobilecoin-ts/ui";
 import { useMemo } from "preact/hooks";
 import { MaskableMoney } from "../home/maskable-money.tsx";
+import { VerifyAddress } from "../ledger-device/verify-address.tsx";
 import { tokenOf, useAccount, useSession } from "../session/index.ts";
 import { CodeCard } from "./code-card.tsx";
 import { mobLink } from "./links.ts";
@@ -23,7 +24,7 @@ import "./address-page.css";
 
 /** Shows the account's address for scanning, copying or sharing, followed by its payment requests. */
 export function AddressPage({ requests }: { readonly requests: readonly StoredRequest[] }) {
-  const { code, name, view } = useAccount();
+  const { id, isLedgerDevice, code, name, view } = useAccount();
   const { history } = view.value;
   const { paid, open } = useMemo(
     () =>
@@ -49,6 +50,7 @@ export function AddressPage({ requests }: { readonly requests: readonly StoredRe
           <ShareButton title={messages.yourAddress} text={code} />
           <LinkButton to="/receive/new">{messages.requestAmount}</LinkButton>
         </div>
+        {isLedgerDevice && <VerifyAddress key={id} />}
         <SyncNotice />
         <p class="quiet">{messages.addressExplanation}</p>
         {open !== undefined && <RequestList title={messages.openRequests} requests={open} />}

@@ -44,7 +44,7 @@ function CurrentStage({ stages }: { readonly stages: AppStages }) {
         </main>
       );
     case "locked":
-      return <Start vault={stage.vault} onOpen={() => void stages.open()} />;
+      return <Start vault={stage.vault} network={stage.network} onOpen={() => void stages.open()} />;
     case "open":
       return stage.wallet;
     case "blocked":

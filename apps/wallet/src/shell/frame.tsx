@@ -13,6 +13,7 @@ export function Frame() {
   const session = useSession();
   const { view } = useAccount();
   const { outbox } = view.value;
+  // This only preloads. A page that is still missing when it is opened reports its own error.
   useEffect(() => void loadAllPages().catch(() => {}), []);
   const name = route.value.parts[0] ?? "home";
   return (

@@ -73,6 +73,7 @@ export const messages = defineMessages("shell", {
   cutOff: "This site no longer connects to your previous servers",
   cutOffDetail:
     "If you don’t switch, the wallet may be unable to update your balance or send payments here. Your funds aren’t affected, and you can still view your recovery phrase and download a backup. You can switch later in Settings.",
+  networkNotSaved: "Couldn’t save your network settings. Backups may not include them.",
   keepNetwork: "Don’t switch",
   keepNetworkDetail:
     "If you don’t switch, the wallet also stops receiving this site’s network updates. After a server upgrade, it may not connect until you select this site’s network in Settings.",

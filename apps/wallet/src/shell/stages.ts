@@ -11,11 +11,12 @@ import { startVault } from "../startup.ts";
 import type { Vault } from "../vault/index.ts";
 import { type BrowserProblem, findBrowserProblem } from "./browser-support.ts";
 import { lockWhenIdle } from "./idle-lock.ts";
+import { messages } from "./messages.ts";
 import { preloadWallet } from "./preload.ts";
 
 export type Stage =
   | { readonly kind: "opening" }
-  | { readonly kind: "locked"; readonly vault: Vault }
+  | { readonly kind: "locked"; readonly vault: Vault; readonly network: Network }
   | { readonly kind: "open"; readonly wallet: ComponentChild }
   | { readonly kind: "blocked"; readonly problem: BrowserProblem }
   | Exclude<NetworkResolution, { readonly kind: "ready" }>
@@ -83,7 +84,7 @@ export class AppStages {
       };
       const { openSession, recordNetwork, renderWallet } = await import("./unlocked.tsx");
       // Full storage or a damaged record must not prevent access to the accounts.
-      const change = await recordNetwork(vault, network).catch(() => undefined);
+      const change = await recordNetwork(vault, network).catch(() => void toast(messages.networkNotSaved));
       if (change !== undefined) {
         this.#current.value = { kind: "changed", ...change };
         return;
@@ -98,7 +99,7 @@ export class AppStages {
   }
 
   #lock(): void {
-    this.#current.value = { kind: "locked", vault: this.#vault! };
+    this.#current.value = { kind: "locked", vault: this.#vault!, network: this.#network.value! };
   }
 
   async #orFail(work: () => Promise<void>): Promise<void> {

@@ -8,6 +8,7 @@ import { chooseNetwork, isSameChain, type NetworkChange } from "../session/chose
 import { reloadPage } from "../session/reload-guard.ts";
 import { explainError } from "../start/explain-error.ts";
 import { StartPage } from "../start/start-page.tsx";
+import { useTask } from "../start/use-task.ts";
 import { VaultError } from "../vault/error.ts";
 import type { Vault } from "../vault/vault.ts";
 import type { BrowserProblem } from "./browser-support.ts";
@@ -60,13 +61,8 @@ export function NetworkChangedPage({ previous, next, isPreviousCutOff, isRestore
     const kind = networkKind(network);
     return kind === "custom" ? messages.customChain(network.chainId) : messages.networks[kind];
   };
-  // If the choice cannot be stored, the wallet asks again after the reload.
-  const switchNetwork = () =>
-    reloadAfter(() =>
-      Promise.resolve()
-        .then(accept)
-        .catch(() => {}),
-    );
+  const { isBusy, run, error } = useTask();
+  const switchNetwork = () => void run(() => reloadPage({ prepare: accept }));
   return (
     <StartPage hasLogo title={isRestored ? messages.restoredFog : text.title}>
       <p>{text.detail}</p>
@@ -82,7 +78,8 @@ export function NetworkChangedPage({ previous, next, isPreviousCutOff, isRestore
         }
       />
       {isPreviousCutOff && <Notice title={messages.cutOff}>{messages.cutOffDetail}</Notice>}
-      <Button kind="main" full onClick={switchNetwork}>
+      {error !== undefined && <Notice tone="failed" title={error} />}
+      <Button kind="main" full busy={isBusy} onClick={switchNetwork}>
         {text.accept}
       </Button>
       <Button full onClick={() => reloadAfter(() => chooseNetwork(previous))}>

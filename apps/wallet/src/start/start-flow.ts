@@ -1,7 +1,7 @@
 import { type ReadonlySignal, signal } from "@preact/signals";
 import { VaultError } from "../vault/error.ts";
 import type { VaultIdentity } from "../vault/identity.ts";
-import type { Passkey, Vault } from "../vault/vault.ts";
+import type { AccountSource, Passkey, Vault } from "../vault/vault.ts";
 import { passkeySecret, passkeySupport } from "../vault/webauthn.ts";
 
 /** The screen shown before the vault is unlocked. */
@@ -15,7 +15,7 @@ export type StartView =
   | { readonly step: "restore" }
   | { readonly step: "connectDevice" }
   /** The phrase is valid or the Ledger device has sent its view keys, and the user must choose a password. */
-  | { readonly step: "newPassword"; readonly words: string; readonly isLedgerDevice: boolean }
+  | { readonly step: "newPassword"; readonly source: AccountSource }
   | { readonly step: "backup"; readonly name: string; readonly file: Uint8Array }
   /** The vault is unlocked but has no account. */
   | { readonly step: "noAccount" }
@@ -120,17 +120,17 @@ export class StartFlow {
   }
 
   /** Continues with a recovery phrase, which must already be validated, or with a Ledger device's view keys. */
-  async usePhrase(words: string, isLedgerDevice = false): Promise<void> {
-    if (this.#options.vault.isOpen) await this.addAccount(words, isLedgerDevice);
-    else this.#view.value = { step: "newPassword", words, isLedgerDevice };
+  async usePhrase(source: string | AccountSource): Promise<void> {
+    if (this.#options.vault.isOpen) await this.addAccount(source);
+    else this.#view.value = { step: "newPassword", source: toSource(source) };
   }
 
-  /** Creates a vault from a recovery phrase. Throws `VaultExists` if there is one that the user was not warned about. */
-  async restorePhrase(words: string, password: string, isLedgerDevice = false): Promise<void> {
+  /** Creates a vault from existing keys. Throws `VaultExists` if there is one that the user was not warned about. */
+  async restorePhrase(source: string | AccountSource, password: string): Promise<void> {
     const { vault } = this.#options;
     await this.#makeRoom();
     await vault.create(password);
-    await this.addAccount(words, isLedgerDevice);
+    await this.addAccount(source);
   }
 
   /**
@@ -150,12 +150,12 @@ export class StartFlow {
     await this.#finish();
   }
 
-  /** Adds the account for the recovery phrase `words`, or a new account if it is omitted. */
-  async addAccount(words?: string, isLedgerDevice = false): Promise<void> {
+  /** Adds the account for a recovery phrase or a Ledger device, or a new account if `source` is omitted. */
+  async addAccount(source: string | AccountSource = {}): Promise<void> {
     const { vault, accountName } = this.#options;
     await vault.addAccount({
       name: accountName(),
-      ...(words === undefined ? {} : { words, isLedgerDevice }),
+      ...toSource(source),
     });
     await this.#finish();
   }
@@ -165,6 +165,10 @@ export class StartFlow {
     if ((await vault.accounts()).length > 0) onOpen();
     else this.#view.value = { step: "noAccount" };
   }
+}
+
+function toSource(source: string | AccountSource): AccountSource {
+  return typeof source === "string" ? { words: source } : source;
 }
 
 /** Returns whether an error means that the stored data is corrupt and must be restored. */

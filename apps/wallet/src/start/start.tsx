@@ -1,3 +1,4 @@
+import type { Network } from "@mobilecoin-ts/sdk";
 import { Button, Notice, Waiting } from "@mobilecoin-ts/ui";
 import { useEffect, useMemo } from "preact/hooks";
 import { ConnectDevice } from "../ledger-device/connect-device.tsx";
@@ -18,12 +19,13 @@ import { Welcome } from "./welcome.tsx";
 
 export interface StartProps {
   readonly vault: Vault;
+  readonly network: Network;
   /** Called once the vault is unlocked and has an account. */
   readonly onOpen: () => void;
 }
 
 /** Renders the screens that precede the wallet: onboarding, unlocking and restoring. */
-export function Start({ vault, onOpen }: StartProps) {
+export function Start({ vault, network, onOpen }: StartProps) {
   const flow = useMemo(
     () => new StartFlow({ vault, accountName: () => messages.accountName, onOpen }),
     [vault],
@@ -77,15 +79,15 @@ export function Start({ vault, onOpen }: StartProps) {
     case "connectDevice":
       return (
         <StartPage title={deviceMessages.connect} onBack={begin}>
-          <ConnectDevice vault={vault} onKeys={(file) => flow.usePhrase(file, true)} />
+          <ConnectDevice vault={vault} network={network} onAccount={(account) => flow.usePhrase(account)} />
         </StartPage>
       );
     case "newPassword":
       return (
         <ChoosePassword
-          isLedgerDevice={view.isLedgerDevice}
-          onSubmit={(password) => flow.restorePhrase(view.words, password, view.isLedgerDevice)}
-          onBack={view.isLedgerDevice ? connectDevice : restore}
+          isLedgerDevice={view.source.isLedgerDevice === true}
+          onSubmit={(password) => flow.restorePhrase(view.source, password)}
+          onBack={view.source.isLedgerDevice ? connectDevice : restore}
         />
       );
     case "backup":

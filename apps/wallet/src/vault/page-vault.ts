@@ -1,5 +1,6 @@
 import { CodedError, reasonOf } from "@mobilecoin-ts/runtime";
 import type { Network, RestorableOutputs, ScanPlan } from "@mobilecoin-ts/sdk";
+import type { DeviceAddress } from "@mobilecoin-ts/sdk/ledger-device";
 import { type FromWorker, openWallet, type PageWallet } from "@mobilecoin-ts/sdk/worker";
 import { Link } from "@mobilecoin-ts/sdk/worker/link";
 import { type LocalValues, readLocalStorage, restoreLocalStorage } from "../local-storage.ts";
@@ -8,6 +9,7 @@ import { VaultError, type VaultErrorCode } from "./error.ts";
 import { isSameVault, type VaultIdentity } from "./identity.ts";
 import { formatData, parseData } from "./user-data-json.ts";
 import type {
+  DeviceKeysRequest,
   NewAccount,
   Passkey,
   PhraseReading,
@@ -197,8 +199,12 @@ export class PageVault implements Vault {
     return this.#call((calls) => calls.addressOf(id, fog));
   }
 
-  readDeviceKeys(gate: DeviceGate): Promise<string> {
-    return this.#call((calls) => calls.readDeviceKeys(gate));
+  readDeviceKeys(gate: DeviceGate, request?: DeviceKeysRequest): Promise<string> {
+    return this.#call((calls) => calls.readDeviceKeys(gate, request));
+  }
+
+  describeDeviceAddress(id: string, { fog }: Pick<Network, "fog">): Promise<DeviceAddress> {
+    return this.#call((calls) => calls.describeDeviceAddress(id, fog));
   }
 
   addAccount(account: NewAccount): Promise<VaultAccount> {
@@ -363,6 +369,7 @@ export class PageVault implements Vault {
     // Let queued writes reach the page's copy, but do not let a busy worker prevent locking.
     const flushed = before
       .then(({ calls }) => withinLimit(calls.isCleared()))
+      // A worker that failed to start has no writes to wait for.
       .catch(() => {})
       .then(() => erased && this.#discardCopy(erased));
     this.#running = Promise.all([run(this.#start), flushed]).then(([running]) => this.#handOver(running));

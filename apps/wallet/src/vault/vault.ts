@@ -1,4 +1,5 @@
 import type { Network, RestorableOutputs, ScanPlan } from "@mobilecoin-ts/sdk";
+import type { DeviceAddress } from "@mobilecoin-ts/sdk/ledger-device";
 import type { PageWallet, PageWalletOptions } from "@mobilecoin-ts/sdk/worker";
 import type { DeviceGate } from "./device-gate.ts";
 import type { VaultIdentity } from "./identity.ts";
@@ -23,6 +24,8 @@ export interface VaultAccount {
   readonly isWatched?: boolean;
   /** Whether a Ledger device signs the account's payments. Implies `isWatched`. */
   readonly isLedgerDevice?: boolean;
+  /** The account's index on its Ledger device. */
+  readonly deviceAccountIndex?: number;
   /** The number of words in the phrase. Legacy root entropy accounts have 16 groups of four digits instead. */
   readonly wordCount: number;
   readonly scanStart?: ScanStart;
@@ -40,6 +43,19 @@ export interface NewAccount {
   readonly isViewOnly?: boolean;
   /** Whether `words` is the result of `readDeviceKeys`. */
   readonly isLedgerDevice?: boolean;
+  /** The account index that was passed to `readDeviceKeys`. Defaults to 0. */
+  readonly deviceAccountIndex?: number;
+}
+
+/** The keys and settings of a new account. */
+export type AccountSource = Omit<NewAccount, "name">;
+
+/** Selects an account on a Ledger device. */
+export interface DeviceKeysRequest {
+  /** Defaults to 0. */
+  readonly accountIndex?: number;
+  /** The Fog service of the account's address. Signing it briefly exposes the spend key to this browser. */
+  readonly fog?: Network["fog"];
 }
 
 /** The mistake in an invalid recovery phrase. Positions are 1-based. */
@@ -151,7 +167,9 @@ export interface Vault {
   /** Returns an account's default address on a network as a printable code, without opening its wallet. */
   addressOf(id: string, network: Pick<Network, "fog">): Promise<string>;
   /** Returns the view key file of a Ledger device's account. Works while the vault is locked. Throws `SdkError`. */
-  readDeviceKeys(gate: DeviceGate): Promise<string>;
+  readDeviceKeys(gate: DeviceGate, request?: DeviceKeysRequest): Promise<string>;
+  /** Returns how a Ledger device displays the address that `addressOf` returns. */
+  describeDeviceAddress(id: string, network: Pick<Network, "fog">): Promise<DeviceAddress>;
   /** Runs the SDK's `planScan`. Works while the vault is locked. */
   planScan(network: Network, since: string, signal: AbortSignal): Promise<ScanPlan>;
   /** Stores an account's scan start, which applies to wallets that are opened afterwards. */

@@ -280,13 +280,13 @@ export interface SdkErrorData {
    */
   readonly SignerUnavailable: ErrorData;
   /**
-   * No Ledger device was found, it was unplugged or stopped responding, or its transport package is not installed.
+   * No Ledger device was found, it was unplugged, or its transport package is not installed.
    * @remedy Follow the advice in the message, then retry.
    * @retryable unless the transport package or WebHID is missing, or the signer is closed
    */
   readonly DeviceNotConnected: ErrorData;
   /**
-   * The Ledger device is locked.
+   * The Ledger device is locked, or does not respond because its MobileCoin app has locked itself.
    * @remedy Enter the PIN on the device, then retry.
    * @retryable yes
    */

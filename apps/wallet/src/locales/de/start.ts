@@ -9,8 +9,17 @@ export const start: Pick<Catalog, "ledger-device" | "shell" | "start"> = {
       openApp: "Öffne darauf die MobileCoin-App und beende Ledger Live.",
       allow: "Wähle „Verbinden“, dann deinen Ledger, und erlaube die Synchronisierung auf dem Gerät.",
     },
-    connectNote:
-      "Dieser Browser speichert einen View-Key, der dein Guthaben und deine Aktivität zeigt. Die erste Synchronisierung liest alle Blöcke und kann lange dauern.",
+    connectNote: "Dieser Browser speichert einen View-Key, der dein Guthaben und deine Aktivität zeigt.",
+    startText: "Dein Ledger ist verbunden. Die Wallet durchsucht Blöcke nach dem Guthaben dieses Kontos.",
+    options: {
+      title: "Erweiterte Optionen",
+      index: "Kontoindex",
+      indexHint: "Jeder Index ist ein eigenes Konto. Dein Ledger kann nur die Adresse von Konto 0 anzeigen.",
+      indexInvalid: "Gib eine ganze Zahl ein, etwa 0 oder 1",
+      fog: "Fog-Adresse verwenden",
+      fogHint:
+        "Damit finden mobile Wallets dein Guthaben, wenn du das Konto dort wiederherstellst. Beim Erstellen der Adresse ist dein Ausgabeschlüssel kurz für diesen Computer zugänglich. Nutze nur einen, dem du vertraust.",
+    },
     connectAction: "Verbinden",
     connectFailed: "Verbindung zum Ledger fehlgeschlagen",
     unsupported: "Dieser Browser kann sich nicht mit einem Ledger verbinden",
@@ -28,10 +37,23 @@ export const start: Pick<Catalog, "ledger-device" | "shell" | "start"> = {
     hash: "Transaktions-Hash",
     alteredAddress: (address) =>
       `Dein Ledger kennt den Fog-Server des Empfängers nicht und zeigt die Adresse deshalb als ${address} an.`,
+    ownFundsAdvice: (address) =>
+      `Dieses Guthaben bleibt auf deinem Konto. Dein Ledger zeigt daher „Receive“ mit deiner Adresse ${address}. Prüfe die Gebühr, bevor du bestätigst.`,
     reviewAdvice: "Bestätige sie nur, wenn Betrag, Empfänger und Gebühr auf dem Gerät stimmen.",
     cancel: "Abbrechen",
     confirm: "Auf dem Ledger bestätigen",
     notSent: "Nicht gesendet. Von deinem Konto wurde nichts abgebucht.",
+    address: {
+      title: "Auf dem Ledger prüfen",
+      setFog: (setting) =>
+        `Öffne in der MobileCoin-App auf deinem Ledger „Settings“, wähle „${setting}“ und drücke beide Tasten.`,
+      compare: "Öffne „Address“ und vergleiche jede Seite.",
+      mismatch: "Verwende diese Adresse nicht, wenn etwas abweicht.",
+      unknownFog: "Dein Ledger kennt diesen Fog-Server nicht und kann deine Adresse nur ohne Fog anzeigen.",
+      otherIndex:
+        "Dein Ledger kann nur die Adresse von Konto 0 anzeigen. Um dieses Konto zu prüfen, verbinde ihn mit einem zweiten Computer und vergleiche die Adressen.",
+    },
+
     unverifiedTitle: "Dein Guthaben ist möglicherweise unvollständig",
     unverified: (amounts) =>
       `Dieses Konto hat einschließlich Wechselgeld ${amounts} erhalten, die noch nicht im Guthaben enthalten sind. Dein Ledger muss prüfen, ob sie schon ausgegeben wurden.`,
@@ -121,6 +143,7 @@ export const start: Pick<Catalog, "ledger-device" | "shell" | "start"> = {
     cutOffDetail:
       "Wenn du nicht wechselst, kann die Wallet hier eventuell weder dein Guthaben aktualisieren noch Zahlungen senden. Dein Guthaben ist nicht betroffen. Du kannst weiterhin deine Wiederherstellungsphrase ansehen und ein Backup herunterladen. Wechseln kannst du später in den Einstellungen.",
     customChain: (chainId) => `Eigenes Netzwerk (Chain-ID „${chainId}“)`,
+    networkNotSaved: "Deine Netzwerkeinstellungen wurden nicht gespeichert. Sie können in Backups fehlen.",
     keepNetwork: "Nicht wechseln",
     keepNetworkDetail:
       "Wenn du nicht wechselst, erhält die Wallet auch keine Netzwerk-Updates dieser Website mehr. Nach einem Server-Upgrade kann sie sich möglicherweise erst wieder verbinden, wenn du in den Einstellungen das Netzwerk dieser Website auswählst.",

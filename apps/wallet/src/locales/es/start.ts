@@ -9,8 +9,19 @@ export const start: Pick<Catalog, "ledger-device" | "shell" | "start"> = {
       openApp: "Abre en él la app MobileCoin y cierra Ledger Live.",
       allow: "Selecciona Conectar, elige tu Ledger y permite la sincronización en el dispositivo.",
     },
-    connectNote:
-      "Este navegador guarda una clave de visualización que muestra tu saldo y tu actividad. La primera sincronización lee todos los bloques y puede tardar mucho.",
+    connectNote: "Este navegador guarda una clave de visualización que muestra tu saldo y tu actividad.",
+    startText:
+      "Tu Ledger está conectado. Se analizarán los bloques para encontrar los fondos de esta cuenta.",
+    options: {
+      title: "Opciones avanzadas",
+      index: "Índice de cuenta",
+      indexHint:
+        "Cada índice es una cuenta distinta. Tu Ledger solo puede mostrar la dirección de la cuenta 0.",
+      indexInvalid: "Introduce un número entero, como 0 o 1",
+      fog: "Usar una dirección Fog",
+      fogHint:
+        "Permite que las apps móviles encuentren tus fondos si restauras esta cuenta en ellas. Crear la dirección expone brevemente tu clave de gasto a este equipo, así que usa solo uno de confianza.",
+    },
     connectAction: "Conectar",
     connectFailed: "No se pudo conectar con tu Ledger",
     unsupported: "Este navegador no puede conectarse a un Ledger",
@@ -28,11 +39,24 @@ export const start: Pick<Catalog, "ledger-device" | "shell" | "start"> = {
     hash: "Hash de la transacción",
     alteredAddress: (address) =>
       `Tu Ledger no conoce el servidor Fog del destinatario, por lo que muestra su dirección como ${address}.`,
+    ownFundsAdvice: (address) =>
+      `Estos fondos se quedan en tu cuenta, así que tu Ledger muestra «Receive» con tu dirección, ${address}. Comprueba la comisión antes de aprobar.`,
     reviewAdvice:
       "Apruébalo solo si el monto, el destinatario y la comisión que muestra el dispositivo son correctos.",
     cancel: "Cancelar",
     confirm: "Confirmar en el Ledger",
     notSent: "No se envió. No salieron fondos de tu cuenta.",
+    address: {
+      title: "Verificar en el Ledger",
+      setFog: (setting) =>
+        `En la app MobileCoin de tu Ledger, abre «Settings», elige «${setting}» y pulsa ambos botones.`,
+      compare: "Abre «Address» y compara todas las páginas.",
+      mismatch: "Si algo no coincide, no uses esta dirección.",
+      unknownFog: "Tu Ledger no conoce este servidor Fog, así que solo puede mostrar tu dirección sin Fog.",
+      otherIndex:
+        "Tu Ledger solo puede mostrar la dirección de la cuenta 0. Para verificar esta cuenta, conéctalo a otro equipo y compara las direcciones.",
+    },
+
     unverifiedTitle: "Tu saldo puede estar incompleto",
     unverified: (amounts) =>
       `Esta cuenta recibió ${amounts}, incluido el cambio, que aún no forman parte de tu saldo. Tu Ledger debe comprobar si ya se gastaron.`,
@@ -120,6 +144,7 @@ export const start: Pick<Catalog, "ledger-device" | "shell" | "start"> = {
     cutOffDetail:
       "Si no cambias, es posible que la billetera no pueda actualizar tu saldo ni enviar pagos aquí. Tus fondos no se ven afectados, y aún puedes ver tu frase de recuperación y descargar una copia de seguridad. Puedes cambiar más tarde en Ajustes.",
     customChain: (chainId) => `Red personalizada (ID de cadena “${chainId}”)`,
+    networkNotSaved: "No se pudieron guardar tus ajustes de red. Pueden faltar en las copias de seguridad.",
     keepNetwork: "No cambiar",
     keepNetworkDetail:
       "Si no cambias, la billetera también dejará de recibir las actualizaciones de red de este sitio. Tras una actualización de los servidores, puede que no se conecte hasta que selecciones la red de este sitio en Ajustes.",

@@ -10,8 +10,19 @@ export const start: Pick<Catalog, "ledger-device" | "shell" | "start"> = {
       allow:
         "Sélectionnez Connecter, choisissez votre Ledger et autorisez la synchronisation sur l’appareil.",
     },
-    connectNote:
-      "Ce navigateur enregistre une clé de lecture qui affiche votre solde et votre activité. La première synchronisation lit tous les blocs et peut être longue.",
+    connectNote: "Ce navigateur enregistre une clé de lecture qui affiche votre solde et votre activité.",
+    startText:
+      "Votre Ledger est connecté. Le portefeuille analyse les blocs pour trouver les fonds de ce compte.",
+    options: {
+      title: "Options avancées",
+      index: "Index du compte",
+      indexHint:
+        "Chaque index est un compte distinct. Votre Ledger ne peut afficher que l’adresse du compte 0.",
+      indexInvalid: "Saisissez un nombre entier, comme 0 ou 1",
+      fog: "Utiliser une adresse Fog",
+      fogHint:
+        "Permet aux portefeuilles mobiles de trouver vos fonds si vous y restaurez ce compte. Créer l’adresse expose brièvement votre clé de dépense à cet ordinateur. Utilisez uniquement un ordinateur de confiance.",
+    },
     connectAction: "Connecter",
     connectFailed: "Connexion à votre Ledger impossible",
     unsupported: "Ce navigateur ne peut pas se connecter à un Ledger",
@@ -29,11 +40,25 @@ export const start: Pick<Catalog, "ledger-device" | "shell" | "start"> = {
     hash: "Hachage de la transaction",
     alteredAddress: (address) =>
       `Votre Ledger ne connaît pas le serveur Fog du destinataire et affiche donc son adresse sous la forme ${address}.`,
+    ownFundsAdvice: (address) =>
+      `Ces fonds restent sur votre compte. Votre Ledger affiche donc « Receive » avec votre adresse, ${address}. Vérifiez les frais avant d’approuver.`,
     reviewAdvice:
       "Ne l’approuvez que si le montant, le destinataire et les frais affichés sur l’appareil sont corrects.",
     cancel: "Annuler",
     confirm: "Confirmer sur le Ledger",
     notSent: "Non envoyé. Aucuns fonds n’ont quitté votre compte.",
+    address: {
+      title: "Vérifier sur le Ledger",
+      setFog: (setting) =>
+        `Dans l’application MobileCoin de votre Ledger, ouvrez Settings, choisissez « ${setting} » et appuyez sur les deux boutons.`,
+      compare: "Ouvrez Address et comparez chaque page.",
+      mismatch: "En cas de différence, n’utilisez pas cette adresse.",
+      unknownFog:
+        "Votre Ledger ne connaît pas ce serveur Fog et ne peut afficher votre adresse que sans Fog.",
+      otherIndex:
+        "Votre Ledger ne peut afficher que l’adresse du compte 0. Pour vérifier ce compte, connectez-le à un autre ordinateur et comparez les adresses.",
+    },
+
     unverifiedTitle: "Votre solde est peut-être incomplet",
     unverified: (amounts) =>
       `Ce compte a reçu ${amounts}, monnaie rendue comprise, qui ne figurent pas encore dans votre solde. Votre Ledger doit vérifier si ces fonds ont été dépensés.`,
@@ -122,6 +147,8 @@ export const start: Pick<Catalog, "ledger-device" | "shell" | "start"> = {
     cutOffDetail:
       "Si vous ne changez pas, le portefeuille risque de ne plus pouvoir actualiser votre solde ni envoyer de paiements ici. Vos fonds ne sont pas affectés, et vous pouvez toujours afficher votre phrase de récupération et télécharger une sauvegarde. Vous pourrez changer plus tard dans les Réglages.",
     customChain: (chainId) => `Réseau personnalisé (ID de chaîne « ${chainId} »)`,
+    networkNotSaved:
+      "Impossible d’enregistrer vos réglages réseau. Ils peuvent manquer dans les sauvegardes.",
     keepNetwork: "Ne pas changer",
     keepNetworkDetail:
       "Si vous ne changez pas, le portefeuille ne recevra plus les mises à jour réseau de ce site. Après une mise à niveau des serveurs, il risque de ne plus se connecter tant que vous n’aurez pas choisi le réseau de ce site dans Réglages.",

@@ -9,8 +9,18 @@ export const start: Pick<Catalog, "ledger-device" | "shell" | "start"> = {
       openApp: "Abra nela o app MobileCoin e feche o Ledger Live.",
       allow: "Selecione Conectar, escolha sua Ledger e permita a sincronização no dispositivo.",
     },
-    connectNote:
-      "Este navegador guarda uma chave de visualização que mostra seu saldo e sua atividade. A primeira sincronização lê todos os blocos e pode demorar bastante.",
+    connectNote: "Este navegador guarda uma chave de visualização que mostra seu saldo e sua atividade.",
+    startText:
+      "Sua Ledger está conectada. A carteira examina os blocos para encontrar os fundos desta conta.",
+    options: {
+      title: "Opções avançadas",
+      index: "Índice da conta",
+      indexHint: "Cada índice é uma conta separada. Sua Ledger só mostra o endereço da conta 0.",
+      indexInvalid: "Digite um número inteiro, como 0 ou 1",
+      fog: "Usar um endereço Fog",
+      fogHint:
+        "Permite que carteiras móveis encontrem seus fundos se você restaurar esta conta nelas. Criar o endereço expõe brevemente sua chave de gasto a este computador, então use apenas um de confiança.",
+    },
     connectAction: "Conectar",
     connectFailed: "Não foi possível conectar à sua Ledger",
     unsupported: "Este navegador não consegue se conectar a uma Ledger",
@@ -28,10 +38,23 @@ export const start: Pick<Catalog, "ledger-device" | "shell" | "start"> = {
     hash: "Hash da transação",
     alteredAddress: (address) =>
       `Sua Ledger não conhece o servidor Fog do destinatário, por isso mostra o endereço como ${address}.`,
+    ownFundsAdvice: (address) =>
+      `Estes fundos ficam na sua conta, então sua Ledger mostra “Receive” com seu endereço, ${address}. Confira a taxa antes de aprovar.`,
     reviewAdvice: "Só aprove se o valor, o destinatário e a taxa no dispositivo estiverem corretos.",
     cancel: "Cancelar",
     confirm: "Confirmar na Ledger",
     notSent: "Não enviado. Nenhum valor saiu da sua conta.",
+    address: {
+      title: "Verificar na Ledger",
+      setFog: (setting) =>
+        `No app MobileCoin da sua Ledger, abra “Settings”, escolha “${setting}” e pressione os dois botões.`,
+      compare: "Abra “Address” e compare todas as páginas.",
+      mismatch: "Se algo for diferente, não use este endereço.",
+      unknownFog: "Sua Ledger não conhece este servidor Fog, então só mostra seu endereço sem Fog.",
+      otherIndex:
+        "Sua Ledger só mostra o endereço da conta 0. Para verificar esta conta, conecte-a a outro computador e compare os endereços.",
+    },
+
     unverifiedTitle: "Seu saldo pode estar incompleto",
     unverified: (amounts) =>
       `Esta conta recebeu ${amounts}, incluindo troco, que ainda não estão no seu saldo. Sua Ledger precisa verificar se esse valor já foi gasto.`,
@@ -119,6 +142,7 @@ export const start: Pick<Catalog, "ledger-device" | "shell" | "start"> = {
     cutOffDetail:
       "Se você não mudar, a carteira pode não conseguir atualizar seu saldo nem enviar pagamentos aqui. Seu dinheiro não é afetado, e você ainda pode ver sua frase de recuperação e baixar um backup. Dá para mudar depois em Ajustes.",
     customChain: (chainId) => `Rede personalizada (ID “${chainId}”)`,
+    networkNotSaved: "Não foi possível salvar suas configurações de rede. Elas podem faltar nos backups.",
     keepNetwork: "Não mudar",
     keepNetworkDetail:
       "Se você não mudar, a carteira também deixa de receber as atualizações de rede deste site. Após uma atualização dos servidores, ela pode não se conectar até você selecionar a rede deste site em Ajustes.",

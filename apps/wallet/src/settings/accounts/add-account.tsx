@@ -6,27 +6,27 @@ import { useSession } from "../../session/index.ts";
 import { EnterPhrase } from "../../start/enter-phrase.tsx";
 import { PasswordPrompt } from "../../start/password-prompt.tsx";
 import { useTask } from "../../start/use-task.ts";
+import type { AccountSource } from "../../vault/vault.ts";
 import { messages } from "./messages.ts";
 import { phrasePath } from "./paths.ts";
 
 /** Creates or restores an additional account, then selects it. */
 export function AddAccount() {
-  const { vault, refreshAccounts, chooseAccount } = useSession();
+  const { vault, network, refreshAccounts, chooseAccount } = useSession();
   const [name, setName] = useState("");
   const [isNameMissing, setNameMissing] = useState(false);
   const [source, setSource] = useState<"phrase" | "device">();
   const [backup, setBackup] = useState<Uint8Array>();
   const { isBusy, run, error } = useTask();
-  const add = async (phrase?: string) => {
+  const add = async (keys: AccountSource = {}) => {
     const added = await vault.addAccount({
       name: name.trim(),
-      isLedgerDevice: source === "device",
-      ...(phrase === undefined ? {} : { words: phrase }),
+      ...keys,
     });
     await refreshAccounts();
     await chooseAccount(added.id);
     // A new recovery phrase is useless until it is written down, so show it first.
-    go(phrase === undefined ? phrasePath(added.id) : "/", { replace: true });
+    go(keys.words === undefined ? phrasePath(added.id) : "/", { replace: true });
   };
   const requireName = (next: () => void) => {
     setNameMissing(name.trim() === "");
@@ -40,7 +40,7 @@ export function AddAccount() {
     return (
       <Page title={deviceMessages.connect} back="/settings/accounts">
         <div class="settings-narrow">
-          <ConnectDevice vault={vault} onKeys={add} />
+          <ConnectDevice vault={vault} network={network} onAccount={add} />
         </div>
       </Page>
     );
@@ -50,7 +50,11 @@ export function AddAccount() {
       <Page title={messages.restoreAccount} back="/settings/accounts">
         <div class="settings-narrow">
           {backup === undefined ? (
-            <EnterPhrase vault={vault} onPhrase={add} onBackup={(_, file) => setBackup(file)} />
+            <EnterPhrase
+              vault={vault}
+              onPhrase={(words) => add({ words })}
+              onBackup={(_, file) => setBackup(file)}
+            />
           ) : (
             <>
               <p>{messages.importBackupText}</p>

@@ -1,5 +1,5 @@
-import { ViewAccountKey } from "@mobilecoin-ts/account";
-import { accountKeysOf, type WalletAccount } from "@mobilecoin-ts/sdk";
+import { AccountError, type PublicAddress, ViewAccountKey, verifyFogAuthority } from "@mobilecoin-ts/account";
+import { accountKeysOf, type Network, type WalletAccount } from "@mobilecoin-ts/sdk";
 import { type Codec, f, message } from "@mobilecoin-ts/wire";
 import { VaultError } from "../error.ts";
 import type { NewAccount, ScanStart, VaultAccount } from "../vault.ts";
@@ -12,6 +12,7 @@ import {
   walletAccountOf,
   wordsOf,
 } from "./account-secret.ts";
+import type { DeviceAccount } from "./device-signer.ts";
 import { tooNew } from "./keyring.ts";
 import type { VaultLock } from "./vault-lock.ts";
 
@@ -81,6 +82,7 @@ export class Accounts {
     words,
     isViewOnly,
     isLedgerDevice = false,
+    deviceAccountIndex = 0,
     scanStart,
   }: NewAccount): Promise<VaultAccount> {
     const secret = words === undefined ? newSecret() : readSecret(words);
@@ -94,7 +96,7 @@ export class Accounts {
       // Entering the phrase proves that the user has it.
       provenAt: words === undefined ? undefined : now,
       mnemonic: secret.kind === "mnemonic" ? secret.mnemonic : undefined,
-      accountIndex: secret.kind === "mnemonic" ? secret.accountIndex : 0,
+      accountIndex: secret.kind === "mnemonic" ? secret.accountIndex : deviceAccountIndex,
       rootEntropy: secret.kind === "rootEntropy" ? secret.rootEntropy : undefined,
       viewKeys: secret.kind === "viewKeys" ? secret.file : undefined,
       isLedgerDevice,
@@ -156,12 +158,25 @@ export class Accounts {
     return walletAccountOf(secretOf(await this.#find(id)));
   }
 
-  /** Returns the view keys of a Ledger account, or undefined for any other account. */
-  async deviceKeys(id: string): Promise<ViewAccountKey | undefined> {
-    const account = await this.#find(id);
-    if (!account.isLedgerDevice) return undefined;
-    const keys = await accountKeysOf(walletAccountOf(secretOf(account)));
-    return keys instanceof ViewAccountKey ? keys : undefined;
+  /**
+   * Returns a Ledger account's keys and index, or undefined for any other account. Its Fog address applies only under
+   * the provider for which it was signed. The account scans blocks, so it finds the same funds with either address.
+   */
+  async deviceAccount(id: string, fog: Network["fog"]): Promise<DeviceAccount | undefined> {
+    const record = await this.#find(id);
+    if (!record.isLedgerDevice) return undefined;
+    const keys = await accountKeysOf(walletAccountOf(secretOf(record)));
+    if (!(keys instanceof ViewAccountKey)) return undefined;
+    const account = usesProvider(keys.defaultSubaddress, fog)
+      ? keys
+      : new ViewAccountKey(keys.viewPrivateKey, keys.spendPublicKey);
+    return { account, accountIndex: record.accountIndex };
+  }
+
+  /** Returns an account's main address under a Fog provider. */
+  async address(id: string, fog: Network["fog"]): Promise<PublicAddress> {
+    const account = (await this.deviceAccount(id, fog))?.account ?? (await this.walletAccount(id));
+    return (await accountKeysOf(account, fog)).defaultSubaddress;
   }
 
   async #find(id: string): Promise<AccountRecord> {
@@ -203,6 +218,17 @@ function isWord(typed: string, word = ""): boolean {
   return typed === word || (typed.length === 4 && word.startsWith(typed));
 }
 
+function usesProvider(address: PublicAddress, fog: Network["fog"]): boolean {
+  if (address.fogReportUrl !== fog?.reportUrl || address.fogReportId !== fog.reportId) return false;
+  try {
+    verifyFogAuthority(address, fog.authoritySpki);
+    return true;
+  } catch (error) {
+    if (error instanceof AccountError) return false;
+    throw error;
+  }
+}
+
 function secretOf({ mnemonic, accountIndex, rootEntropy, viewKeys }: AccountRecord): AccountSecret {
   if (viewKeys !== undefined) return { kind: "viewKeys", file: viewKeys };
   if (mnemonic !== undefined) return { kind: "mnemonic", mnemonic, accountIndex };
@@ -216,7 +242,7 @@ function publicAccount(account: AccountRecord): VaultAccount {
     ...(account.scanStart === undefined ? {} : { scanStart: account.scanStart }),
     ...(provenAt === undefined ? {} : { provenAt: Number(provenAt) }),
     ...(account.viewKeys === undefined ? {} : { isWatched: true }),
-    ...(account.isLedgerDevice ? { isLedgerDevice: true } : {}),
+    ...(account.isLedgerDevice ? { isLedgerDevice: true, deviceAccountIndex: account.accountIndex } : {}),
   };
 }
 

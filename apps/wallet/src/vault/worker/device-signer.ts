@@ -2,25 +2,42 @@ import type { ViewAccountKey } from "@mobilecoin-ts/account";
 import { formatViewKeys, type TransactionSigner } from "@mobilecoin-ts/sdk";
 import { type LedgerSigner, ledgerSigner } from "@mobilecoin-ts/sdk/ledger-device";
 import type { DeviceGate } from "../device-gate.ts";
+import type { DeviceKeysRequest } from "../vault.ts";
 
-/** Returns the view key file of a Ledger device's first account. Throws the SDK's device errors. */
-export async function readDeviceKeys(gate: DeviceGate): Promise<string> {
-  const keys = await onDevice(gate, "other", {}, (signer, signal) => signer.viewKeys({ signal }));
+/** An account on a Ledger device. */
+export interface DeviceAccount {
+  readonly account: ViewAccountKey;
+  readonly accountIndex: number;
+}
+
+/** Returns the view key file of an account on a Ledger device. Throws the SDK's device errors. */
+export async function readDeviceKeys(
+  gate: DeviceGate,
+  { accountIndex = 0, fog }: DeviceKeysRequest = {},
+): Promise<string> {
+  const keys = await onDevice(gate, "other", { accountIndex }, (signer, signal) =>
+    signer.viewKeys({ fog, signal }),
+  );
   return formatViewKeys({
+    ...(fog && { address: keys.defaultSubaddress }),
     viewPrivate: keys.viewPrivateKey.toBytes(),
     spendPublic: keys.spendPublicKey.encode(),
   });
 }
 
 /** Returns a signer that opens the account's Ledger device for each call, so that other tabs and apps can use it too. */
-export function deviceSigner(gate: DeviceGate, account: ViewAccountKey): TransactionSigner {
+export function deviceSigner(gate: DeviceGate, account: DeviceAccount): TransactionSigner {
   return {
     sign: (unsigned, options) =>
-      onDevice(gate, "other", { ...options, account }, (signer, signal) => signer.sign(unsigned, { signal })),
+      onDevice(gate, "other", { ...options, ...account }, (signer, signal) =>
+        signer.sign(unsigned, { signal }),
+      ),
     memoMac: (memo, options) =>
-      onDevice(gate, "other", { ...options, account }, (signer, signal) => signer.memoMac(memo, { signal })),
+      onDevice(gate, "other", { ...options, ...account }, (signer, signal) =>
+        signer.memoMac(memo, { signal }),
+      ),
     keyImages: (outputs, options) =>
-      onDevice(gate, "keyImages", { ...options, account }, (signer, signal) =>
+      onDevice(gate, "keyImages", { ...options, ...account }, (signer, signal) =>
         signer.keyImages(outputs, { signal }),
       ),
   };
@@ -29,7 +46,7 @@ export function deviceSigner(gate: DeviceGate, account: ViewAccountKey): Transac
 async function onDevice<T>(
   gate: DeviceGate,
   kind: Parameters<DeviceGate>[0],
-  options: { readonly account?: ViewAccountKey; readonly signal?: AbortSignal | undefined },
+  options: Partial<DeviceAccount> & { readonly signal?: AbortSignal | undefined },
   call: (signer: LedgerSigner, signal: AbortSignal) => Promise<T>,
 ): Promise<T> {
   const { signal: caller, ...identity } = options;

@@ -109,6 +109,7 @@ export class MirroredStore implements Store {
   /** Takes over the copy of a previous worker. Discards it only if the browser's store is confirmed to have the vault. */
   adopt({ records, isCleared }: VaultCopy): Promise<void> {
     return this.#queue.run(async () => {
+      // An unreadable store counts as cleared, so the copy is kept and the user is warned.
       const stored = isCleared ? [] : await readIdentity(this.#store).catch(() => []);
       this.#isCleared = !isSameVault(identityOf(records), stored);
       this.#copy = this.#isCleared ? new Map(records) : undefined;

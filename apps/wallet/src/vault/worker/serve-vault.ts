@@ -1,6 +1,5 @@
 import { encodePrintable, mnemonicWords } from "@mobilecoin-ts/account";
 import {
-  accountKeysOf,
   listRestorableOutputs,
   memoryStore,
   type Network,
@@ -8,6 +7,7 @@ import {
   planScan,
   type Store,
 } from "@mobilecoin-ts/sdk";
+import { describeDeviceAddress } from "@mobilecoin-ts/sdk/ledger-device";
 import { Link } from "@mobilecoin-ts/sdk/worker/link";
 import { type MessageTarget, serveWallets } from "@mobilecoin-ts/sdk/worker/serve";
 import type { DeviceGate } from "../device-gate.ts";
@@ -55,10 +55,18 @@ export function serveVault({ store, cost, wallets, scope = globalThis }: ServeVa
       if (typeof account !== "string") return { ...wallets, account };
       const scan =
         typeof network === "string" ? {} : await accounts.readScanOptions(account, network.chainId);
-      const keys = await accounts.deviceKeys(account);
-      if (keys === undefined || deviceGate === undefined)
+      const device = await accounts.deviceAccount(
+        account,
+        typeof network === "string" ? undefined : network.fog,
+      );
+      if (device === undefined)
         return { ...wallets, ...scan, account: await accounts.walletAccount(account) };
-      return { ...wallets, ...scan, account: keys, signer: deviceSigner(deviceGate, keys) };
+      return {
+        ...wallets,
+        ...scan,
+        account: device.account,
+        ...(deviceGate && { signer: deviceSigner(deviceGate, device) }),
+      };
     },
     scope,
   );
@@ -111,10 +119,10 @@ function vaultCalls(
     saveToStorage: () => store.save(),
 
     accounts: () => accounts.list(),
-    addressOf: async (id: string, fog: Network["fog"]) => {
-      const keys = await accountKeysOf(await accounts.walletAccount(id), fog);
-      return encodePrintable({ kind: "publicAddress", address: keys.defaultSubaddress });
-    },
+    addressOf: async (id: string, fog: Network["fog"]) =>
+      encodePrintable({ kind: "publicAddress", address: await accounts.address(id, fog) }),
+    describeDeviceAddress: async (id: string, fog: Network["fog"]) =>
+      describeDeviceAddress(await accounts.address(id, fog)),
     readDeviceKeys,
     setDeviceGate,
     addAccount: (account: NewAccount) => accounts.add(account),

@@ -11,7 +11,7 @@ export function withTimeout(store: Store): Store {
   const limit = <T>(request: Promise<T>): Promise<T> => {
     const { promise, reject } = Promise.withResolvers<never>();
     const timer = setTimeout(() => {
-      // Closing the connection makes the next request open a new one.
+      // Closing the connection makes the next request open a new one. The caller gets the timeout even if this fails.
       store.close().catch(() => {});
       reject(
         new VaultError("StorageUnavailable", "the browser's storage did not respond: try again", {

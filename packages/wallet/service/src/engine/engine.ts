@@ -61,7 +61,7 @@ export interface WalletEngine extends EngineLists, AsyncDisposable {
    */
   importAccount(keys: ImportedKeys, options?: AccountOptions): Promise<ServiceAccount>;
   /**
-   * Imports the first account of the connected Ledger device as a view-only account. The device signs its payments.
+   * Imports an account of the connected Ledger device as a view-only account. The device signs its payments.
    *
    * @throws The `Device…` errors of the SDK's `ledgerSigner`; WalletServiceError `DeviceBusy`, `AccountExists`.
    */
@@ -174,6 +174,8 @@ export type ImportedKeys =
 export interface HardwareImportOptions extends AccountOptions {
   /** The account's index on the device. Defaults to 0. */
   readonly accountIndex?: number | undefined;
+  /** When the account was first paid: `new`, `all` or a month such as `2024-03`. An alternative to `firstBlockIndex`. */
+  readonly since?: string | undefined;
 }
 
 export interface AccountOptions {

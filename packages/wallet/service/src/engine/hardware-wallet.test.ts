@@ -384,3 +384,23 @@ test("the queue for the device is bounded, and closing the engine empties it", a
   await Promise.all(imports);
   expect([waiting.prompts, waiting.connections]).toEqual([["sync"], 0]);
 });
+
+test("a new account at another index skips old blocks, and pays after a restart", async () => {
+  restoreDevice();
+  await service.close();
+  service = await start("indices");
+  for (let i = 0; i < 110; i++) network.fund(stranger, [1n]);
+  for (const invalid of [
+    { account_index: 2 ** 31 },
+    { since: "March" },
+    { since: "new", first_block_index: "1" },
+  ])
+    expect((await call(IMPORT, invalid)).error.data.code).toMatch(/^Invalid/);
+  const { account } = (await call(IMPORT, { account_index: "4", since: "new" })).result;
+  expect(Number(account.first_block_index)).toBeGreaterThan(10);
+  await service.close();
+  service = await start("indices");
+  network.fund(AccountKey.fromMnemonic(mnemonic, 4).defaultSubaddress, [2n * MOB]);
+  await inStep(service.engine, network);
+  await expectPaid(await pay("fourth", OPERATOR, account.id, account.id));
+});

@@ -7,6 +7,7 @@ import {
   type NetworkState,
   type OpenWallet,
   type OpenWalletOptions,
+  planScan,
   type Store,
 } from "@mobilecoin-ts/sdk";
 import type { Logger } from "@mobilecoin-ts/service";
@@ -256,8 +257,24 @@ export class OpenedEngine extends EngineListMethods implements WalletEngine {
 
   async importFromHardwareWallet({
     accountIndex = 0,
+    since,
     ...options
   }: HardwareImportOptions = {}): Promise<ManagedAccount> {
+    if (since !== undefined) {
+      if (options.firstBlockIndex !== undefined)
+        throw new WalletServiceError(
+          "InvalidArgument",
+          "specify either since or first_block_index, not both",
+        );
+      const { firstBlock } = await planScan({
+        network: this.#options.network,
+        since,
+        signal: this.#closing.signal,
+      }).catch((error: unknown) => {
+        throw error instanceof RangeError ? new WalletServiceError("InvalidArgument", error.message) : error;
+      });
+      options.firstBlockIndex = firstBlock;
+    }
     const keys = await this.#options.hardwareWallet.readAccount(accountIndex, options.fog);
     return this.importAccount(
       { ...keys, isManagedByHardwareWallet: true, deviceAccountIndex: accountIndex },

@@ -29,6 +29,12 @@ const firstBlockIndex = take.optional(take.u64);
 
 const importing = { ...creation, firstBlockIndex, nextSubaddressIndex: take.optional(take.u64) };
 
+const deviceAccountIndex = take.converted(
+  take.count,
+  (index) => (index < 2 ** 31 ? index : undefined),
+  `is not an integer in the range 0..${2 ** 31 - 1}`,
+);
+
 const withFog = { fogInfo: take.optional(fogInfoParameter) };
 
 type Importing = Partial<ValuesOf<typeof importing & typeof withFog>>;
@@ -158,11 +164,17 @@ export const accountKeyMethods = [
     },
   }),
   method("import_view_only_account_from_hardware_wallet", {
-    summary: "Imports the account of the connected Ledger device, which then signs its payments.",
-    params: { ...creation, firstBlockIndex, ...withFog },
+    summary: "Imports an account of the connected Ledger device, which then signs its payments.",
+    params: {
+      ...creation,
+      firstBlockIndex,
+      ...withFog,
+      accountIndex: take.optional(deviceAccountIndex),
+      since: take.optional(take.code),
+    },
     result: { account: accountModel },
-    run: async ({ engine }, params) => ({
-      account: await engine.importFromHardwareWallet(accountOptions(params)),
+    run: async ({ engine }, { accountIndex, since, ...params }) => ({
+      account: await engine.importFromHardwareWallet({ ...accountOptions(params), accountIndex, since }),
     }),
   }),
   method("create_view_only_account_import_request", {
