@@ -5,7 +5,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { Writable } from "node:stream";
 import { AccountKey, encodePrintable, generateMnemonic } from "@mobilecoin-ts/account";
-import { openWallet, parseViewKeys } from "@mobilecoin-ts/sdk";
+import { formatNetwork, mainnet, openWallet, parseViewKeys } from "@mobilecoin-ts/sdk";
 import { simulatedLedgerDevice } from "@mobilecoin-ts/sdk/ledger-device/testing";
 import { MemoryLedger } from "@mobilecoin-ts/sdk/testing";
 import { afterAll, beforeAll, beforeEach, expect, test, vi } from "vitest";
@@ -175,5 +175,21 @@ test("the offline signer answers a view-only wallet with the device", async () =
   await wallet.acceptSigned(await signer("sign-tx", await payment.signingRequest()));
   expect(await (await wallet.submit(payment.id)).confirmed()).toBe(
     (await ledger.networkState()).blockCount - 1n,
+  );
+});
+
+test("a Fog account's address matches the device's screen, which shows no other index", async () => {
+  writeFileSync(
+    path("network"),
+    formatNetwork({ ...mainnet, consensus: ["mc://127.0.0.1:1/"], fogView: [], fogLedger: [], archives: [] }),
+  );
+  await run("account", "import", "foggy", "--ledger-device", "--device-fog", "--network", path("network"));
+  const { out, err } = await run("account", "address", "foggy", "--verify");
+  expect(out).toBe(`${AccountKey.fromMnemonic(mnemonic, 0, mainnet.fog).defaultSubaddress}\n`);
+  await device.press("right", "both");
+  expect(err).toContain('choose "MobileCoin MainNet"');
+  expect(err).toContain(`(1/4)  ${device.screen.slice(1).join(" ")}\n`);
+  expect((await run("account", "address", "savings", "--verify")).err).toContain(
+    "only the address of account 0",
   );
 });

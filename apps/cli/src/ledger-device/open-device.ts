@@ -1,4 +1,4 @@
-import type { ViewAccountKey } from "@mobilecoin-ts/account";
+import type { FogInfo, ViewAccountKey } from "@mobilecoin-ts/account";
 import type { LedgerSigner, LedgerSignerOptions, LedgerStatus } from "@mobilecoin-ts/sdk/ledger-device";
 import type { AccountInfo } from "@mobilecoin-ts/transaction/offline";
 import { interruptible } from "../core/interruptible.ts";
@@ -23,10 +23,11 @@ export function readViewKeys(
   terminal: Terminal,
   options: DeviceOptions,
   accountIndex: number,
+  fog?: FogInfo,
 ): Promise<ViewAccountKey> {
   return interruptible("nothing was changed", async (signal) => {
     await using device = await openDevice(terminal, options, { accountIndex });
-    return await device.viewKeys({ signal });
+    return await device.viewKeys({ fog, signal });
   });
 }
 

@@ -13,25 +13,30 @@ export function isInteractive({ err, input = process.stdin }: Terminal): boolean
  *
  * @throws CliError with exit status 130 on Ctrl-C
  */
-export function confirm(
+export async function confirm(terminal: Terminal, question: string, signal?: AbortSignal): Promise<boolean> {
+  return /^y(?:es)?$/i.test(await ask(terminal, `${question} [y/N] `, signal));
+}
+
+/** Prompts like `confirm`, and returns the trimmed answer, or an empty string if there is none. */
+export function ask(
   { err, input = process.stdin }: Terminal,
-  question: string,
+  prompt: string,
   signal?: AbortSignal,
-): Promise<boolean> {
+): Promise<string> {
   const lines = createInterface({ input, output: err, signal });
-  return new Promise<boolean>((resolve, reject) => {
+  return new Promise<string>((resolve, reject) => {
     const onUnanswered = () => {
       err.write("\n");
-      resolve(false);
+      resolve("");
     };
     lines.once("close", onUnanswered);
     lines.once("SIGINT", () => {
       reject(new CliError("stopped", { advice: "nothing was changed", exitCode: INTERRUPTED }));
       lines.close();
     });
-    lines.question(`${question} [y/N] `, (answer) => {
+    lines.question(prompt, (answer) => {
       lines.off("close", onUnanswered).close();
-      resolve(/^y(?:es)?$/i.test(answer.trim()));
+      resolve(answer.trim());
     });
   });
 }

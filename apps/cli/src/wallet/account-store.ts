@@ -9,9 +9,8 @@ import {
   type KeyFile,
   type PublicAddress,
   parseKeyFile,
-  ViewAccountKey,
+  type ViewAccountKey,
 } from "@mobilecoin-ts/account";
-import { Point, Scalar } from "@mobilecoin-ts/curve";
 import {
   DEVNET_ACCOUNT_COUNT,
   DEVNET_FOG_ACCOUNT_COUNT,
@@ -21,9 +20,13 @@ import {
   devnetFogAccountName,
 } from "@mobilecoin-ts/devnet/access";
 import { readTextFile } from "@mobilecoin-ts/documents/files";
-import { type AccountInfo, accountInfoFile } from "@mobilecoin-ts/transaction/offline";
 import { z } from "zod";
 import { CliError } from "../core/cli-error.ts";
+import {
+  type DeviceAccount,
+  formatDeviceAccount,
+  parseDeviceAccount,
+} from "../ledger-device/account-file.ts";
 import {
   decryptKeyFile,
   type EncryptedKeyFile,
@@ -174,7 +177,7 @@ export class AccountStore {
     }
     try {
       const text = readTextFile(path);
-      if (path.toLowerCase().endsWith(DEVICE_SUFFIX)) return deviceAccount(name, accountInfoFile.parse(text));
+      if (path.toLowerCase().endsWith(DEVICE_SUFFIX)) return { name, ...parseDeviceAccount(text) };
       if (path.toLowerCase().endsWith(ENCRYPTED_SUFFIX)) return parseEncryptedKeyFile(text);
       return { name, key: accountKeyOfKeyFile(parseKeyFile(text)) };
     } catch (cause) {
@@ -211,9 +214,9 @@ export class AccountStore {
   }
 
   /** Saves the view keys of an account on a Ledger device. @throws CliError if the name is invalid or in use. */
-  addDevice(name: string, info: AccountInfo, firstBlock?: bigint): NamedAccount {
-    this.#write(name, DEVICE_SUFFIX, accountInfoFile.format(info), firstBlock);
-    return deviceAccount(name, info);
+  addDevice(name: string, account: DeviceAccount, firstBlock?: bigint): NamedAccount {
+    this.#write(name, DEVICE_SUFFIX, formatDeviceAccount(account), firstBlock);
+    return { name, ...account };
   }
 
   #write(name: string, suffix: string, text: string, firstBlock?: bigint): void {
@@ -270,9 +273,4 @@ export class AccountStore {
       .filter(([name]) => NAME.test(name) && !ORIGIN_ACCOUNTS.has(name));
     return new Map(files.sort(([a], [b]) => (a < b ? -1 : 1)));
   }
-}
-
-function deviceAccount(name: string, { viewPrivate, spendPublic, accountIndex }: AccountInfo): NamedAccount {
-  const key = new ViewAccountKey(Scalar.fromBytes(viewPrivate), Point.decode(spendPublic));
-  return { name, key, deviceAccountIndex: accountIndex };
 }

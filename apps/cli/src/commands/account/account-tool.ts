@@ -1,14 +1,16 @@
 import { generateMnemonic, type KeyFile, parseKeyFile, shortAddressHash } from "@mobilecoin-ts/account";
 import { bytesToHex } from "@mobilecoin-ts/crypto";
-import { DEVNET_TEST_PHRASE, devnetAccountName } from "@mobilecoin-ts/devnet/access";
+import { DEVNET_TEST_PHRASE, devnetAccountName, readFogInfo } from "@mobilecoin-ts/devnet/access";
 import { readTextFile } from "@mobilecoin-ts/documents/files";
 import { formatTokenAmount } from "@mobilecoin-ts/sdk";
 import { CliError } from "../../core/cli-error.ts";
 import type { CommandContext } from "../../core/command-context.ts";
 import { describeFailure } from "../../core/describe-failure.ts";
 import type { DeviceOptions } from "../../ledger-device/device-options.ts";
-import { accountInfoOf, readViewKeys } from "../../ledger-device/open-device.ts";
+import { readViewKeys } from "../../ledger-device/open-device.ts";
+import { explainVerification } from "../../ledger-device/verify-address.ts";
 import type { AccountOptions, WalletOptions } from "../../options/wallet-options.ts";
+import { ask, isInteractive } from "../../terminal/confirm.ts";
 import { readSecret } from "../../terminal/secret-input.ts";
 import { printJson, printLine, printTable } from "../../terminal/terminal.ts";
 import type { AccountStore, NamedAccount } from "../../wallet/account-store.ts";
@@ -28,6 +30,7 @@ export interface NewOptions extends AccountOptions {
 export interface ImportOptions extends NewOptions, DeviceOptions {
   readonly since?: string | bigint;
   readonly ledgerDevice?: boolean;
+  readonly deviceFog?: boolean;
   readonly file?: string;
   /** The account index within the recovery phrase, a u32. */
   readonly index?: number;
@@ -36,6 +39,7 @@ export interface ImportOptions extends NewOptions, DeviceOptions {
 export interface SubaddressOptions extends WalletOptions {
   /** A subaddress index, or the name of an existing subaddress. */
   readonly subaddress?: string;
+  readonly verify?: boolean;
 }
 
 /** Implements the `mobilecoin account` subcommands. */
@@ -76,8 +80,15 @@ export class AccountTool {
 
   async #importDevice(store: AccountStore, name: string, options: ImportOptions): Promise<NamedAccount> {
     const { index = 0 } = options;
-    const keys = await readViewKeys(this.#scope.terminal, options, index);
-    return store.addDevice(name, accountInfoOf(keys, index), await this.#planScan(options.since));
+    const { network, dataDir, terminal } = this.#scope;
+    const networkFog = network === undefined ? readFogInfo(dataDir) : network.fog;
+    if (options.deviceFog && networkFog === undefined)
+      throw new CliError("this network has no Fog service", {
+        advice: "omit --device-fog, or select another network with --network",
+      });
+    const firstBlock = await this.#planScan(options.since ?? (await this.#askForStart()));
+    const key = await readViewKeys(terminal, options, index, options.deviceFog ? networkFog : undefined);
+    return store.addDevice(name, { key, deviceAccountIndex: index }, firstBlock);
   }
 
   async #importKeys(store: AccountStore, name: string, options: ImportOptions): Promise<NamedAccount> {
@@ -116,6 +127,7 @@ export class AccountTool {
   async address(name: string, options: SubaddressOptions): Promise<void> {
     const store = this.#scope.accounts;
     if (options.network !== undefined) store.requireOnNetwork(name);
+    if (options.verify) this.#scope.terminal.err.write(`${explainVerification(await store.open(name))}\n`);
     const { address: defaultAddress } = store.describe(name);
     const index = findSubaddress(store, name, options);
     // Record the subaddress so that the wallet scans it from now on.
@@ -193,6 +205,15 @@ export class AccountTool {
   #show({ json }: AccountOptions, value: unknown, text: () => void): void {
     if (json === true) printJson(this.#scope.terminal, value);
     else text();
+  }
+
+  async #askForStart(): Promise<string | undefined> {
+    const { network, isDevnet, running, terminal } = this.#scope;
+    if (isDevnet || !network?.fogLedger.length || running !== undefined || !isInteractive(terminal))
+      return undefined;
+    const prompt =
+      'When was this account first paid? Enter "new", a month such as 2024-03, or nothing to scan all blocks: ';
+    return (await ask(terminal, prompt)) || undefined;
   }
 
   #askForPhrase(): Promise<string> {

@@ -42,6 +42,14 @@ export function addAccountCommands(program: Command, context: CommandContext): v
         "import the view keys of a Ledger hardware wallet, which then signs the account's payments",
       ).conflicts("file"),
     )
+    .addOption(
+      new Option(
+        "--device-fog",
+        "give a Ledger account a Fog address, which briefly exposes its spend key to this computer",
+      )
+        .implies({ ledgerDevice: true })
+        .conflicts(["file", "fog"]),
+    )
     .addOption(deviceEmulatorOption())
     .option("--no-fog", NO_FOG)
     .addOption(sinceOption())
@@ -67,6 +75,11 @@ export function addAccountCommands(program: Command, context: CommandContext): v
 
   addSubaddressOption(addJsonOption(addAccountOptions(account.command("address <name>"))))
     .description("show the account's receiving address")
+    .addOption(
+      new Option("--verify", "explain how to compare the address with a Ledger device's screen").conflicts(
+        "subaddress",
+      ),
+    )
     .addHelpText(
       "after",
       examples("mobilecoin account address alice", "mobilecoin account address alice --subaddress 5"),

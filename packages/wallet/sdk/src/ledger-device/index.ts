@@ -1,5 +1,6 @@
 /** Signing with the MobileCoin app on a Ledger hardware wallet. */
 
+export { viewAccountKeyOf } from "../signing/view-keys.ts";
 export { type DeviceAddress, describeDeviceAddress } from "./display.ts";
 export {
   type LedgerSigner,
