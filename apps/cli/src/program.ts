@@ -6,6 +6,7 @@ import { hidePasswords } from "./core/hide-passwords.ts";
 import { allowFalseVariables } from "./options/environment.ts";
 import { reportIgnoredOptions } from "./options/ignored-option.ts";
 import { rejectStrayOptions } from "./options/option-guards.ts";
+import { applyProxyOption } from "./options/proxy-option.ts";
 import { readUserPaths } from "./options/user-path.ts";
 import { REFERENCE_COMMANDS } from "./reference/commands.ts";
 import { resolveCommand } from "./reference/programs.ts";
@@ -294,6 +295,7 @@ export async function buildProgram(args: readonly string[], context: CommandCont
   allowFalseVariables(program);
   reportIgnoredOptions(program, context.terminal);
   rejectStrayOptions(program);
+  applyProxyOption(program, context);
   return program;
 }
 

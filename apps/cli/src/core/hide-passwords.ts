@@ -1,5 +1,5 @@
 /** Matches a URL with credentials, or a connection string with a password parameter. */
-const HAS_PASSWORD = /:\/\/.*@|password\s*=/is;
+const HAS_PASSWORD = /:.*@|password\s*=/is;
 const OPTION_NAME = /^--[\w-]+=/;
 const HIDDEN = "[hidden]";
 

@@ -1,5 +1,6 @@
 import { type Command, InvalidArgumentError, Option } from "commander";
 import { type DeviceOptions, deviceEmulatorOption } from "../ledger-device/device-options.ts";
+import { proxyOption } from "./proxy-option.ts";
 import {
   addDataDirOption,
   addFogOptions,
@@ -12,6 +13,7 @@ import {
 /** The options of every command that uses the accounts in a data directory. */
 export interface AccountOptions extends SharedOptions {
   readonly network?: string;
+  readonly proxy?: string;
   readonly passphraseFile?: string;
 }
 
@@ -24,6 +26,7 @@ export interface WalletOptions extends AccountOptions, FogOptions, DeviceOptions
 export function addAccountOptions(command: Command): Command {
   return addDataDirOption(command)
     .option("--network <name>", `${NETWORK_NAMES} (default: the devnet in the data directory)`)
+    .addOption(proxyOption())
     .option(
       "--passphrase-file <file>",
       "read the passphrase of an encrypted account from this file (default: $MC_PASSWORD, or prompt)",

@@ -9,6 +9,8 @@ export type ServiceErrorCode =
   | "TlsFiles"
   /** The CA bundle is missing or invalid. */
   | "CaBundle"
+  /** The proxy URL is invalid, or a connection would bypass the proxy. */
+  | "Proxy"
   /** A log filter is not of the form `level,target=level,…`. */
   | "LogFilter"
   /** A bounded queue is full. */

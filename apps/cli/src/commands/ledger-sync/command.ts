@@ -23,6 +23,7 @@ import {
 } from "../../network/block-sources.ts";
 import { networkNamed } from "../../network/named-network.ts";
 import { collectList, logOption, withEnvironment } from "../../options/environment.ts";
+import { proxyOption } from "../../options/proxy-option.ts";
 import { examples, NETWORK_NAMES, parseSeconds } from "../../options/shared-options.ts";
 import { userPath } from "../../options/user-path.ts";
 import { adminOption, runServer } from "../../server/server-options.ts";
@@ -78,6 +79,7 @@ export function addLedgerSyncCommand(program: Command, { terminal }: CommandCont
     .option("--poll-interval <seconds>", "seconds between polls once the ledger is synced", parseSeconds, 5)
     .option("--once", "catch up with the network and exit", false)
     .addOption(adminOption("MC_LEDGER_SYNC_ADMIN_LISTEN_URI"))
+    .addOption(proxyOption())
     .addOption(logOption())
     .addHelpText(
       "after",

@@ -11,6 +11,7 @@ import { OfflineLedger } from "../../network/offline-ledger.ts";
 import { networkOption, pinEnclavesOption, trustedNetwork } from "../../network/trusted-network.ts";
 import { collectList, logOption, withEnvironment } from "../../options/environment.ts";
 import { IgnoredOption } from "../../options/ignored-option.ts";
+import { proxyOption } from "../../options/proxy-option.ts";
 import { required, uriOf } from "../../options/service-options.ts";
 import { examples, parseSeconds, parseWholeNumber } from "../../options/shared-options.ts";
 import { userPath } from "../../options/user-path.ts";
@@ -124,6 +125,7 @@ export function addMobilecoindCommand(program: Command, { terminal }: CommandCon
     .option("--t3-api-key <key>", "API key for the T3 server")
     .addOption(networkOption())
     .addOption(pinEnclavesOption())
+    .addOption(proxyOption())
     .addOption(logOption())
     .addHelpText(
       "after",

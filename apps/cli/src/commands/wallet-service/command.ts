@@ -5,6 +5,7 @@ import { deviceEmulatorOption } from "../../ledger-device/device-options.ts";
 import { DEFAULT_QUORUM_HELP } from "../../network/block-sources.ts";
 import { pinEnclavesOption } from "../../network/trusted-network.ts";
 import { collectList, ignoreBlankVariables, logOption, withEnvironment } from "../../options/environment.ts";
+import { proxyOption } from "../../options/proxy-option.ts";
 import { requireOptionIf } from "../../options/required-options.ts";
 import { uriOf } from "../../options/service-options.ts";
 import { examples, NETWORK_NAMES, parseSeconds, parseWholeNumber } from "../../options/shared-options.ts";
@@ -169,6 +170,7 @@ export function addWalletServiceCommand(program: Command, { terminal }: CommandC
       parsePoolSize,
     )
     .addOption(deviceEmulatorOption())
+    .addOption(proxyOption())
     .addOption(logOption())
     .addHelpText(
       "after",
@@ -194,12 +196,13 @@ MC_API_KEY sets the API key that has all scopes. For restricted keys, see: mobil
     });
   requireOptionIf(command, "--network", () => lacksNetwork(command.opts()));
   // Treat blank variables as unset, except for those listed here. If a blank path fell back to its default, the service
-  // would silently open a different wallet or ledger.
+  // would silently open a different wallet or ledger. A blank proxy would silently allow direct connections.
   ignoreBlankVariables(command, [
     "MC_WALLET_DB",
     "MC_WALLET_DATABASE_URL",
     "MC_LEDGER_DB",
     "MC_PASSPHRASE_FILE",
+    "MC_PROXY",
   ]);
   addMaintenanceCommands(command, terminal);
   addWalletServiceKeyCommands(command, terminal);

@@ -1,5 +1,6 @@
 import type { S3Client, S3ClientConfig } from "@aws-sdk/client-s3";
 import { decodePath } from "@mobilecoin-ts/ledger";
+import { getActiveProxy } from "@mobilecoin-ts/service/client";
 import { fetchHandler } from "./fetch-handler.ts";
 
 export interface S3Credentials {
@@ -39,10 +40,11 @@ const IDLE_TIMEOUT_MS = 30_000;
 const CONNECT_TIMEOUT_MS = 10_000;
 const DEFAULT_REGION = "us-east-1";
 
-/** Returns the region from the AWS environment variables or profile. Defaults to `us-east-1`. */
+/** Returns the region from the AWS environment variables or, without a proxy, the profile. Defaults to `us-east-1`. */
 export async function ambientRegion(): Promise<string> {
   const { AWS_REGION, AWS_DEFAULT_REGION } = process.env;
   if (AWS_REGION || AWS_DEFAULT_REGION) return AWS_REGION || AWS_DEFAULT_REGION || DEFAULT_REGION;
+  if (getActiveProxy() !== undefined) return DEFAULT_REGION;
   const { S3Client } = await import("@aws-sdk/client-s3");
   const unset = new S3Client({});
   // This rejects if the profile has no region.
@@ -64,6 +66,12 @@ export async function s3Client(
         ? { socketTimeout: IDLE_TIMEOUT_MS, connectionTimeout: CONNECT_TIMEOUT_MS }
         : fetchHandler(fetch),
     ...(credentials === undefined ? {} : { credentials }),
+    ...(getActiveProxy() !== undefined && {
+      requestHandler: fetchHandler(fetch ?? globalThis.fetch),
+      // The credential chain and the `auto` mode contact metadata and token services over connections of their own.
+      credentials: credentials ?? readEnvironmentCredentials,
+      defaultsMode: "standard",
+    }),
   };
   if (endpoint === undefined) return new S3Client(config);
   // Third-party stores do not support all of Amazon's checksums and reject unknown ones.
@@ -75,6 +83,17 @@ export async function s3Client(
     ...(asked ? {} : { requestChecksumCalculation: "WHEN_REQUIRED" }),
     ...(responded ? {} : { responseChecksumValidation: "WHEN_REQUIRED" }),
   });
+}
+
+async function readEnvironmentCredentials(): Promise<S3Credentials> {
+  const {
+    AWS_ACCESS_KEY_ID: accessKeyId,
+    AWS_SECRET_ACCESS_KEY: secretAccessKey,
+    AWS_SESSION_TOKEN: sessionToken,
+  } = process.env;
+  if (accessKeyId && secretAccessKey)
+    return { accessKeyId, secretAccessKey, ...(sessionToken && { sessionToken }) };
+  throw new Error("no S3 credentials: behind a proxy, set AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY");
 }
 
 /** Returns the request options that abort an S3 request when `signal` is aborted. */

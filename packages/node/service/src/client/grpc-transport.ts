@@ -4,9 +4,11 @@ import { Code, ConnectError, type Interceptor, type Transport } from "@connectrp
 import { createGrpcTransport } from "@connectrpc/connect-node";
 import { growingPause, sleep } from "@mobilecoin-ts/runtime";
 import { basicAuthorization, CookieJar, type ServiceUri } from "@mobilecoin-ts/wire";
+import { getActiveProxy } from "./active-proxy.ts";
 import type { ClientCredentials } from "./credentials.ts";
 import { CLIENT_WINDOW, KeepAliveSessionManager } from "./keep-alive-session-manager.ts";
 import { MessageStream, type MessageStreamOptions } from "./message-stream.ts";
+import { ProxiedSessionManager } from "./proxied-session-manager.ts";
 import { tlsClientOptions } from "./tls-client-options.ts";
 import { type HeaderTarget, UnaryCalls } from "./unary-calls.ts";
 
@@ -73,10 +75,15 @@ export function grpcTransport(uri: ServiceUri, options: GrpcTransportOptions = {
   const cookies = options.cookies ?? new CookieJar();
   const credentials = options.credentials ?? uriCredentials(uri);
   const baseUrl = `${uri.useTls ? "https" : "http"}://${uri.address}`;
-  const sessions = new KeepAliveSessionManager(baseUrl, keepAlive, {
-    ...sessionOptions(uri, options.caBundle),
-    ...(options.connect === undefined ? {} : { createConnection: options.connect }),
-  });
+  const proxy = getActiveProxy();
+  const settings = sessionOptions(uri, options.caBundle);
+  const sessions =
+    proxy !== undefined && options.connect === undefined
+      ? new ProxiedSessionManager(proxy, uri, keepAlive, settings)
+      : new KeepAliveSessionManager(baseUrl, keepAlive, {
+          ...settings,
+          ...(options.connect === undefined ? {} : { createConnection: options.connect }),
+        });
   const connection = new Connection(sessions, String(uri), options);
   const readMaxBytes = options.maxResponseBytes ?? MAX_RESPONSE_BYTES;
   const metadata = new CallMetadata(cookies, credentials, options.chainId);

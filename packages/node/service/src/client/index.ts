@@ -2,6 +2,7 @@
 
 export { retry } from "../run/retry.ts";
 export { onStopSignal, type SignalSource } from "../run/stop-signals.ts";
+export { getActiveProxy, requireNoProxyBypass } from "./active-proxy.ts";
 export {
   type ClientCredentials,
   type TokenCredentialsOptions,

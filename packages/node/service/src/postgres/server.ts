@@ -1,6 +1,7 @@
 import { randomInt } from "node:crypto";
 import { lookup } from "node:dns/promises";
 import { abortable, reasonOf, systemClock, withTimeLimit } from "@mobilecoin-ts/runtime";
+import { requireNoProxyBypass } from "../client/active-proxy.ts";
 import { PostgresError } from "./error.ts";
 import { type Connection, type Endpoint, logIn, logOut } from "./login.ts";
 import { Session } from "./session.ts";
@@ -27,9 +28,10 @@ export class PostgresServer {
   readonly #settings: Settings;
   readonly #options: PostgresServerOptions;
 
-  /** Parses a URL or a keyword/value string, without connecting. @throws PostgresError `InvalidUrl` */
+  /** Parses a URL or a keyword/value string, without connecting. @throws PostgresError `InvalidUrl`; ServiceError `Proxy` */
   constructor(url: string, options: PostgresServerOptions = {}) {
     this.#settings = settingsOf(url, options.env ?? process.env);
+    for (const { name, address } of this.#settings.hosts) requireNoProxyBypass(address ?? name);
     this.#options = options;
     this.description = describe(this.#settings, this.#settings.hosts);
   }

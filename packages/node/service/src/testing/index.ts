@@ -1,1 +1,2 @@
 export { selfSigned } from "./self-signed.ts";
+export { startTestProxy } from "./test-proxy.ts";

@@ -1,6 +1,7 @@
 import { request as requestHttp } from "node:http";
 import { request as requestHttps } from "node:https";
 import { isIP } from "node:net";
+import { getActiveProxy } from "@mobilecoin-ts/service/client";
 import { isPrivateAddress, privateAddress, publicLookup } from "./public-lookup.ts";
 import type { Webhook } from "./webhook.ts";
 
@@ -68,6 +69,11 @@ function post(
 ): Promise<Reply> {
   // IP addresses bypass the DNS lookup, so check them here.
   if (!allowPrivate && isPrivateUrl(url)) throw privateAddress(url.hostname);
+  const proxy = getActiveProxy();
+  // Only the proxy learns the address of a name. TLS then ensures that the name cannot lead to an unrelated private server.
+  if (proxy !== undefined && !allowPrivate && url.protocol !== "https:") {
+    throw new Error("a webhook behind a proxy must use https, unless it allows private addresses");
+  }
   return new Promise((resolve, reject) => {
     const send = url.protocol === "https:" ? requestHttps : requestHttp;
     const request = send(url, {
@@ -76,7 +82,7 @@ function post(
       signal: AbortSignal.any([signal, AbortSignal.timeout(TIMEOUT_MS)]),
       ...(allowPrivate ? {} : { lookup: publicLookup }),
       // Do not reuse connections: a pooled one may have been opened for a webhook that allows private addresses.
-      agent: false,
+      agent: proxy?.agent ?? false,
     });
     request.on("error", reject);
     request.on("response", (response) => {

@@ -1,0 +1,121 @@
+import { once } from "node:events";
+import { connect, isIP, isIPv6, type Socket } from "node:net";
+import { connect as connectTls } from "node:tls";
+import { abortable, reasonOf, systemClock, withTimeLimit } from "@mobilecoin-ts/runtime";
+import { basicAuthorization } from "@mobilecoin-ts/wire";
+import { SocksClient } from "socks";
+import { Client } from "undici";
+import type { TunnelTarget } from "../client/active-proxy.ts";
+import { ServiceError } from "../error.ts";
+
+const TIMEOUT_MS = 30_000;
+
+interface ProxyAddress {
+  readonly isSocks: boolean;
+  readonly host: string;
+  readonly port: number;
+  readonly username: string;
+  readonly password: string;
+}
+
+/** Parses a proxy URL. @throws ServiceError `Proxy`, whose message never repeats the URL. */
+export function parseProxyUrl(text: string): ProxyAddress {
+  const invalid = new ServiceError(
+    "Proxy",
+    "invalid proxy URL: expected socks5://[user:password@]host:port or http://[user:password@]host:port, with special characters percent-encoded",
+  );
+  const url = URL.parse(text);
+  if (url === null || !["socks5:", "socks5h:", "http:"].includes(url.protocol)) throw invalid;
+  // An unescaped character in a password would turn the user name into the host.
+  if (url.hostname === "" || !/^\/?$/.test(url.pathname + url.search + url.hash)) throw invalid;
+  const isSocks = url.protocol !== "http:";
+  try {
+    return {
+      isSocks,
+      host: removeBrackets(url.hostname),
+      port: Number(url.port || (isSocks ? 1080 : 80)),
+      username: decodeURIComponent(url.username),
+      password: decodeURIComponent(url.password),
+    };
+  } catch {
+    throw invalid;
+  }
+}
+
+/**
+ * Opens a connection through a proxy, which resolves the host name.
+ *
+ * @throws Error with the code `ECONNREFUSED`, which tells callers that the destination received nothing.
+ */
+export async function openTunnel(
+  proxy: ProxyAddress,
+  { host: hostname, port, tls, signal }: TunnelTarget,
+): Promise<Socket> {
+  const host = removeBrackets(hostname);
+  let socket = connect({ host: proxy.host, port: proxy.port, noDelay: true });
+  // Each owner of the socket reports its errors. This listener covers the moments between two owners.
+  socket.on("error", () => {});
+  try {
+    await withTimeLimit(systemClock, TIMEOUT_MS, signal, "the connection timed out", async (limited) => {
+      await once(socket, "connect", { signal: limited });
+      await abortable((proxy.isSocks ? requestSocks : requestConnect)(socket, proxy, host, port), limited);
+      if (tls === undefined) return;
+      const servername = tls.servername || (isIP(host) === 0 ? host : "");
+      socket = connectTls({ ...tls, socket, host, servername });
+      await once(socket, "secureConnect", { signal: limited });
+    });
+    return socket;
+  } catch (error) {
+    socket.destroy();
+    // The original error is not attached, because the SOCKS library's errors contain the credentials.
+    const message = `cannot reach ${formatAuthority(host, port)} through the proxy at ${formatAuthority(proxy.host, proxy.port)}: ${reasonOf(error)}`;
+    throw Object.assign(new Error(message), { code: "ECONNREFUSED" });
+  }
+}
+
+async function requestSocks(socket: Socket, proxy: ProxyAddress, host: string, port: number): Promise<void> {
+  await SocksClient.createConnection({
+    command: "connect",
+    existing_socket: socket,
+    proxy: { type: 5, host: proxy.host, port: proxy.port, userId: proxy.username, password: proxy.password },
+    destination: { host, port },
+  });
+  // The library returns any bytes that followed its handshake in the next iteration of the event loop, as a `data`
+  // event. An HTTP/2 server speaks first, so put those bytes back for the next reader.
+  const early: Uint8Array[] = [];
+  const collect = (chunk: Uint8Array) => early.push(chunk);
+  socket.on("data", collect);
+  await new Promise((resolve) => setImmediate(resolve));
+  socket.pause().off("data", collect);
+  if (early.length > 0) socket.unshift(Buffer.concat(early));
+}
+
+async function requestConnect(
+  socket: Socket,
+  proxy: ProxyAddress,
+  host: string,
+  port: number,
+): Promise<void> {
+  const { username, password } = proxy;
+  const path = formatAuthority(host, port);
+  const client = new Client(`http://${formatAuthority(proxy.host, proxy.port)}`, {
+    connect: (_, done) => queueMicrotask(() => done(null, socket)),
+  });
+  const { statusCode } = await client.connect({
+    path,
+    headers: {
+      host: path,
+      ...(username + password !== "" && { "proxy-authorization": basicAuthorization(username, password) }),
+    },
+  });
+  if (statusCode < 200 || statusCode > 299) throw new Error(`the proxy responded with status ${statusCode}`);
+}
+
+function formatAuthority(host: string, port: number): string {
+  return `${isIPv6(host) ? `[${host}]` : host}:${port}`;
+}
+
+/** Returns a URL's host name without the brackets around an IPv6 address. */
+function removeBrackets(hostname: string): string {
+  return hostname.replace(/^\[|\]$/g, "");
+}

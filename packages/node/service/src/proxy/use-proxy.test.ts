@@ -1,0 +1,110 @@
+import { once } from "node:events";
+import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { createSecureServer, createServer, type ServerHttp2Session } from "node:http2";
+import { get } from "node:https";
+import type { Server } from "node:net";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { inspect } from "node:util";
+import { createClient } from "@connectrpc/connect";
+import { connectNodeAdapter } from "@connectrpc/connect-node";
+import { ServiceUri } from "@mobilecoin-ts/wire";
+import { Health } from "@mobilecoin-ts/wire/gen/health_pb";
+import { describe, expect, onTestFinished, test } from "vitest";
+import { type GrpcTransportOptions, grpcTransport } from "../client/grpc-transport.ts";
+import { PostgresServer } from "../postgres/server.ts";
+import { selfSigned } from "../testing/self-signed.ts";
+import { startTestProxy } from "../testing/test-proxy.ts";
+import { DATA, echo } from "../testing/test-servers.ts";
+import { useProxy } from "./use-proxy.ts";
+
+const handler = connectNodeAdapter({ routes: echo });
+
+async function listen(server: Server): Promise<number> {
+  await once(server.listen(0, "127.0.0.1"), "listening");
+  onTestFinished(() => void server.close());
+  const address = server.address();
+  return typeof address === "object" && address !== null ? address.port : 0;
+}
+
+function createPing(uri: string, options?: GrpcTransportOptions) {
+  const transport = grpcTransport(new ServiceUri("consensusClient", uri), options);
+  onTestFinished(() => transport.close());
+  return async () => new Uint8Array((await createClient(Health, transport).ping({ data: DATA })).data);
+}
+
+describe.each(["socks5", "http"] as const)("a %s proxy", (scheme) => {
+  test("carries gRPC, also after the server closes the connection", async () => {
+    const sessions: ServerHttp2Session[] = [];
+    const port = await listen(createServer(handler).on("session", (session) => sessions.push(session)));
+    using proxy = await startTestProxy(scheme);
+    using _ = useProxy(proxy.url);
+    const ping = createPing(`insecure-mc://node.test:${port}/`);
+    expect(await Promise.all([ping(), ping()])).toEqual([DATA, DATA]);
+    await new Promise<void>((resolve) => sessions[0]?.close(resolve));
+    await expect.poll(ping).toEqual(DATA);
+    expect(proxy.targets).toEqual([`node.test:${port}`, `node.test:${port}`]);
+  });
+
+  test("carries TLS, which still verifies the destination", async () => {
+    const identity = selfSigned("node.test");
+    const port = await listen(createSecureServer({ ...identity, allowHTTP1: true }, handler));
+    const directory = mkdtempSync(join(tmpdir(), "proxy-"));
+    onTestFinished(() => rmSync(directory, { recursive: true }));
+    const caBundle = join(directory, "ca.pem");
+    writeFileSync(caBundle, identity.cert);
+    using proxy = await startTestProxy(scheme);
+    using _ = useProxy(proxy.url);
+    expect(await createPing(`mc://node.test:${port}/`, { caBundle })()).toEqual(DATA);
+    await expect(createPing(`mc://other.test:${port}/`, { caBundle })()).rejects.toThrow("altnames");
+    const [response] = await once(
+      get(`https://node.test:${port}/`, { ca: identity.cert, agent: false }),
+      "response",
+    );
+    expect(response.resume().statusCode).toBe(404);
+    await expect(fetch(`https://node.test:${port}/`)).rejects.toMatchObject({
+      cause: { message: expect.stringContaining("self-signed") },
+    });
+  });
+
+  test.each(["is down", "rejects the password", "rejects the destination"])(
+    "that %s causes no direct connection and reveals no credentials",
+    async (fault) => {
+      let connections = 0;
+      const port = await listen(createServer(handler).on("connection", () => connections++));
+      using proxy = await startTestProxy(scheme);
+      using _ = useProxy(
+        fault === "rejects the password" ? proxy.url.replace("hunter2", "hunter3") : proxy.url,
+      );
+      if (fault === "is down") proxy[Symbol.dispose]();
+      const calls = [
+        createPing(`insecure-mc://127.0.0.1:${port}/`)(),
+        fetch(`http://127.0.0.1:${port}/`),
+        once(get(`https://127.0.0.1:${port}/`), "response"),
+      ];
+      for (const result of await Promise.allSettled(calls)) {
+        const text = inspect(result, { depth: 20 });
+        expect(text).toMatch(/through the proxy.*ECONNREFUSED/s);
+        expect(text).not.toContain("hunter");
+      }
+      expect(connections).toBe(0);
+    },
+  );
+});
+
+test.each([
+  "",
+  "ann:hunter2@127.0.0.1:1",
+  "socks4://127.0.0.1:1",
+  "http://ann:1/hunter2@127.0.0.1",
+  "socks5://ann:hunter%@127.0.0.1",
+])("the proxy URL %j is rejected without being repeated", (url) => {
+  expect(() => useProxy(url)).toThrow(/^invalid proxy URL(?!.*hunter)/);
+});
+
+test("a database behind a proxy must be on this machine", async () => {
+  using proxy = await startTestProxy("socks5");
+  using _ = useProxy(proxy.url);
+  expect(() => new PostgresServer("postgres://ann@db.test/wallet")).toThrow("would bypass the proxy");
+  expect(new PostgresServer("postgres://ann@127.0.0.1/wallet").description).toContain("127.0.0.1");
+});

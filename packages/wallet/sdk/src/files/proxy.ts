@@ -1,0 +1,1 @@
+export { useProxy } from "@mobilecoin-ts/service/proxy";
