@@ -96,6 +96,12 @@ function reportFogProblem({ terminal }: WalletScope) {
 
 async function openDevnetFiles(request: AccessRequest): Promise<WalletAccess> {
   const { scope, account, options, canSubmit, cleanup } = request;
+  if (options.proxy !== undefined) {
+    throw new CliError("a proxy needs a network to connect to", {
+      advice: "add --network, or remove --proxy and MC_PROXY to use the data directory's devnet",
+      exitCode: 2,
+    });
+  }
   const { running, dataDir } = scope;
   const devnet = running?.dataDir === dataDir ? running : cleanup.use(await connectDevnet(dataDir));
   const ledger = cleanup.use(sessionLedger(devnet.ledger, canSubmit));

@@ -24,8 +24,9 @@ export async function resolveScope(
 ): Promise<WalletScope> {
   const dataDir = dataDirFor(context, options.dataDir);
   const name = options.network;
-  const isOwnDevnet = name === undefined || (name === "local" && hasNetworkPlan(dataDir));
-  const usesFiles = isOwnDevnet && options.ledgerDb === undefined && options.proxy === undefined;
+  const isOwnDevnet =
+    name === undefined || (name === "local" && options.proxy === undefined && hasNetworkPlan(dataDir));
+  const usesFiles = isOwnDevnet && options.ledgerDb === undefined;
   const network = usesFiles ? undefined : await networkNamed(name ?? "local", dataDir);
   const chainId = network?.chainId ?? DEVNET_CHAIN_ID;
   const isDevnet =

@@ -102,6 +102,12 @@ export class AccountTool {
     const imported = readKeyFile(text, accountIndex, file);
     // A key file specifies the account's address, but a recovery phrase does not.
     const keyFile = text.includes("{") ? imported : this.#withFog(imported, options);
+    if (keyFile !== imported && options.since !== undefined) {
+      throw new CliError("--since applies only to an account without Fog", {
+        advice: "add --no-fog, or omit --since; nothing was changed",
+        exitCode: 2,
+      });
+    }
     const account = await store.add(name, keyFile, await this.#planScan(options.since));
     if (keyFile !== imported) {
       this.#scope.terminal.err.write(

@@ -1,5 +1,6 @@
 import type { ClientHttp2Stream, SecureClientSessionOptions } from "node:http2";
 import type { Socket } from "node:net";
+import { Duplex } from "node:stream";
 import { Code, ConnectError } from "@connectrpc/connect";
 import type { ServiceUri } from "@mobilecoin-ts/wire";
 import type { ActiveProxy } from "./active-proxy.ts";
@@ -29,7 +30,7 @@ export class ProxiedSessionManager extends KeepAliveSessionManager {
         const tunnel = this.#tunnel;
         this.#tunnel = undefined;
         if (tunnel === undefined) throw NO_TUNNEL;
-        return tunnel;
+        return tunnel.readableLength === 0 ? tunnel : deferInput(tunnel);
       },
     });
     const tls = uri.useTls ? { ...options, ALPNProtocols: ["h2"] } : undefined;
@@ -75,4 +76,24 @@ export class ProxiedSessionManager extends KeepAliveSessionManager {
       this.#tunnel = undefined;
     }
   }
+}
+
+/**
+ * Wraps a socket so that its buffered input arrives in the next iteration of the event loop. If that input closed the
+ * session before the library had adopted it, the library would wait forever without yielding.
+ */
+function deferInput(socket: Socket): Duplex {
+  const stream = new Duplex({
+    allowHalfOpen: false,
+    read: () => void setImmediate(() => socket.resume()),
+    write: (chunk, _encoding, done) => void socket.write(chunk, done),
+    final: (done) => void socket.end(done),
+    destroy(error, done) {
+      socket.destroy();
+      done(error);
+    },
+  });
+  socket.pause().on("data", (chunk) => stream.push(chunk) || socket.pause());
+  socket.on("error", (error) => stream.destroy(error)).on("close", () => stream.destroy());
+  return stream;
 }

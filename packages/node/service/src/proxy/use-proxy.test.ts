@@ -2,7 +2,7 @@ import { once } from "node:events";
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { createSecureServer, createServer, type ServerHttp2Session } from "node:http2";
 import { get } from "node:https";
-import type { Server } from "node:net";
+import { createServer as createTcpServer, type Server } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { inspect } from "node:util";
@@ -44,6 +44,23 @@ describe.each(["socks5", "http"] as const)("a %s proxy", (scheme) => {
     await new Promise<void>((resolve) => sessions[0]?.close(resolve));
     await expect.poll(ping).toEqual(DATA);
     expect(proxy.targets).toEqual([`node.test:${port}`, `node.test:${port}`]);
+  });
+
+  test("reports a gRPC server that closes the session with its first bytes", async () => {
+    const settingsAndGoaway = Buffer.from("0000000400000000000000080700000000000000000000000001", "hex");
+    const port = await listen(
+      createTcpServer((socket) =>
+        socket
+          .on("error", () => socket.destroy())
+          .resume()
+          .end(settingsAndGoaway),
+      ),
+    );
+    using proxy = await startTestProxy(scheme);
+    using _ = useProxy(proxy.url);
+    await expect(createPing(`insecure-mc://node.test:${port}/`)()).rejects.toMatchObject({
+      name: "ConnectError",
+    });
   });
 
   test("carries TLS, which still verifies the destination", async () => {
