@@ -70,6 +70,8 @@ test.each([
       "--chain-id=memory",
       `--network=${network.file}`,
       `--ledger-db=${join(network.dataDir, "ledger")}`,
+      // The test node serves no block headers, so only the watcher reads the archive.
+      `--watcher-db=${join(network.dataDir, "watcher")}`,
       `--tx-source-url=s3://bucket/blocks?endpoint=http://s3.test:${port}`,
     ],
     { ...env, MC_PROXY: proxy.url },

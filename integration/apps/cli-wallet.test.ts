@@ -1,11 +1,17 @@
+import { once } from "node:events";
 import { readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { createServer } from "node:http";
 import { join } from "node:path";
 import { PassThrough } from "node:stream";
 import { addressOfPrintable } from "@mobilecoin-ts/account";
 import { createIdempotencyKey } from "@mobilecoin-ts/sdk";
+import { blockVersion } from "@mobilecoin-ts/transaction";
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
+import { networkNamed } from "../../apps/cli/src/network/named-network.ts";
 import { runWords } from "../../apps/cli/src/program.ts";
 import { removeWalletStores } from "../../apps/cli/src/wallet/wallet-stores.ts";
+import { DEFAULT_TOPOLOGY } from "../../packages/devnet/src/choose-plan.ts";
+import { makeNetworkPlan, withServices } from "../../packages/devnet/src/network-plan.ts";
 import { MOB, startCliNetwork } from "./cli-network.ts";
 
 let network: Awaited<ReturnType<typeof startCliNetwork>>;
@@ -128,4 +134,24 @@ test("a scan starts at the requested block, after an estimate of its size", asyn
   });
   expect(await balance("late --since all")).toBe("11 MOB");
   expect(await balance("late")).toBe("11 MOB");
+});
+
+test("the network `local` is the devnet of MOBILECOIN_DATA_DIR, on any port", async () => {
+  await using server = createServer((_, response) => response.end(readFileSync(network.file)));
+  await once(server.listen(0, "127.0.0.1"), "listening");
+  const address = server.address();
+  const app = `http://127.0.0.1:${typeof address === "object" && address?.port}`;
+  withServices(makeNetworkPlan(network.dataDir, DEFAULT_TOPOLOGY, blockVersion(4)), {
+    app,
+    fogReport: app,
+    fogView: app,
+    fogLedger: app,
+    fogIngest: app,
+    walletService: app,
+    faucet: undefined,
+    wallet: undefined,
+    explorer: undefined,
+  });
+  vi.stubEnv("MOBILECOIN_DATA_DIR", network.dataDir);
+  expect((await networkNamed("local")).name).toBe("memory");
 });
