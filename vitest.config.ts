@@ -12,7 +12,7 @@ declare module "vitest" {
 const END_TO_END = [
   "integration/{attest,browser,cli,consensus-node,consensus-results,fog-balance,fog-failover,fog-wallet,installed-package}.test.ts",
   "integration/{ledger-readers,ledger-sync-kill,minting,readme-examples,released-data,released-migration,released-wallets}.test.ts",
-  "integration/{apps,failures,operators,postgres}/*.test.ts",
+  "integration/{apps,failures,operators,postgres,rehearsal}/*.test.ts",
   "apps/cli/src/commands/demo/*.test.ts",
   "packages/devnet/src/{devnet*,fog/*,kit/*}.test.ts",
   "simulations/{fog-payments,kill/kill-test}.test.ts",
@@ -45,6 +45,7 @@ const SLOWEST = [
   "simulations/wallet-ui/short-walk.test.ts",
   "integration/operators/network.test.ts",
   "integration/installed-package.test.ts",
+  "integration/rehearsal/rehearsal.test.ts",
   "integration/apps/journeys.test.ts",
   "integration/cli.test.ts",
   "integration/fog-balance.test.ts",

@@ -21,6 +21,7 @@ const entries = {
   "test:long": ["scripts/test.ts", "--long"],
   "test:conformance": ["scripts/test.ts", "--conformance"],
   "test:mutation": ["scripts/mutation/main.ts"],
+  "test:rehearsal": ["simulations/rehearsal.ts"],
   bench: ["bench/main.ts"],
   fuzz: ["simulations/fuzz/main.ts"],
   "kill-test": ["simulations/kill-test.ts"],

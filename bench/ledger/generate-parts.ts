@@ -1,17 +1,13 @@
 import { once } from "node:events";
 import { availableParallelism } from "node:os";
 import { Worker } from "node:worker_threads";
-import { type ChainPart, type MadePart, makePart, OUTPUTS_PER_BLOCK } from "./synthetic-outputs.ts";
+import { type ChainPart, type ChainShape, type MadePart, makePart } from "./synthetic-outputs.ts";
 
 const BLOCKS_PER_PART = 200;
-/**
- * The number of recent outputs whose public keys are valid points. It covers the range that the scan benchmark reads.
- */
-const POINTS = 60_000;
 
 /** Generates the blocks for outputs `from` to `to`, with one thread per core, and yields the parts in order. */
-export async function* madeParts(from: number, to: number): AsyncGenerator<MadePart> {
-  const parts = partsOf(from, to);
+export async function* madeParts(from: number, to: number, shape: ChainShape): AsyncGenerator<MadePart> {
+  const parts = partsOf(from, to, shape);
   if (parts.length === 1) {
     // Starting threads would take longer than generating a single part.
     yield* parts.map(makePart);
@@ -41,11 +37,11 @@ export async function* madeParts(from: number, to: number): AsyncGenerator<MadeP
   }
 }
 
-function partsOf(from: number, to: number): ChainPart[] {
-  const length = BLOCKS_PER_PART * OUTPUTS_PER_BLOCK;
+function partsOf(from: number, to: number, { outputsPerBlock, scannableOutputs }: ChainShape): ChainPart[] {
+  const length = BLOCKS_PER_PART * outputsPerBlock;
   return Array.from({ length: Math.ceil((to - from) / length) }, (_, i) => {
     const first = from + i * length;
-    const blockCount = Math.min(BLOCKS_PER_PART, (to - first) / OUTPUTS_PER_BLOCK);
-    return { first, blockCount, arePoints: first + length > to - POINTS };
+    const blockCount = Math.min(BLOCKS_PER_PART, (to - first) / outputsPerBlock);
+    return { first, blockCount, outputsPerBlock, arePoints: first + length > to - scannableOutputs };
   });
 }

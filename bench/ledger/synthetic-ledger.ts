@@ -2,6 +2,7 @@ import { createPrivateKey, sign } from "node:crypto";
 import { ed25519PublicKey, encodeEd25519PrivateDer, u64le } from "@mobilecoin-ts/crypto";
 import {
   type Block,
+  type BlockContents,
   type BlockData,
   type BlockSignature,
   blockCodec,
@@ -28,11 +29,17 @@ import { rangeKey } from "../../packages/node/ledger-store/src/tx-out-store.ts";
 import { BulkTables } from "./bulk-tables.ts";
 import { madeParts } from "./generate-parts.ts";
 import { ScatteredEntries } from "./scattered-entries.ts";
-import { contentsOf, type MadePart, OUTPUTS_PER_BLOCK, TEMPLATE } from "./synthetic-outputs.ts";
+import { type ChainShape, contentsOf, type MadePart, TEMPLATE } from "./synthetic-outputs.ts";
 
 /** The version of every block after the origin block. It is the last version that does not require metadata. */
 const BLOCK_VERSION = 2;
 const GENESIS_TIME = 1_600_000_000n;
+
+/**
+ * The ledger benchmark's shape. In smaller blocks, signatures and headers dominate the cost of generation. The scannable
+ * outputs cover the range that the scan benchmark reads.
+ */
+const LARGE_BLOCKS: ChainShape = { outputsPerBlock: 50, scannableOutputs: 60_000, secondsPerBlock: 1n };
 
 const seed = new Uint8Array(32).fill(4);
 const signer = ed25519PublicKey(seed);
@@ -44,15 +51,16 @@ const signingKey = createPrivateKey({
 
 /**
  * Creates or extends the ledger in a directory until it has `outputs` outputs, using valid blocks of
- * `OUTPUTS_PER_BLOCK` outputs and key images. Writes directly into one table at a time, so hashing dominates the cost.
+ * the given shape. Writes directly into one table at a time, so hashing dominates the cost.
  *
- * @param outputs The target count. It must exceed the current count by a multiple of `OUTPUTS_PER_BLOCK`.
+ * @param outputs The target count. It must exceed the current count by a multiple of `shape.outputsPerBlock`.
  * @returns The resulting output count, which is above the target if the ledger was already larger.
  */
 export async function growLedger(
   directory: string,
   outputs: number,
   onProgress: (line: string) => void = () => {},
+  shape = LARGE_BLOCKS,
 ): Promise<number> {
   const end = await endOf(directory);
   const from = Number(end.tree.leafCount);
@@ -64,8 +72,8 @@ export async function growLedger(
     txOutIndexByHash: new ScatteredEntries(outputs - from),
     txOutIndexByPublicKey: new ScatteredEntries(outputs - from),
   };
-  for await (const part of madeParts(from, outputs)) {
-    tables.write(() => writePart(tables, end, part));
+  for await (const part of madeParts(from, outputs, shape)) {
+    tables.write(() => writePart(tables, end, part, shape));
     scattered.keyImages.add(part.keyImages);
     scattered.txOutIndexByHash.add(part.outputHashes);
     scattered.txOutIndexByPublicKey.add(part.publicKeys);
@@ -75,7 +83,7 @@ export async function growLedger(
   const firstSpending = Math.max(firstBlock, 1);
   onProgress("writing the key image index ...");
   scattered.keyImages.writeTo(tables, "keyImages", (i) =>
-    u64le(BigInt(firstSpending + Math.floor(i / OUTPUTS_PER_BLOCK))),
+    u64le(BigInt(firstSpending + Math.floor(i / shape.outputsPerBlock))),
   );
   for (const table of ["txOutIndexByHash", "txOutIndexByPublicKey"] as const) {
     onProgress("writing an output index ...");
@@ -92,9 +100,13 @@ export async function growLedger(
 
 /** Builds the next block for a ledger created by `growLedger`. */
 export function nextBlock(store: LedgerStore, outputCount: number): BlockData {
-  const contents = contentsOf(Number(store.txOutCount()), outputCount);
+  return nextBlockWith(store, contentsOf(Number(store.txOutCount()), outputCount), LARGE_BLOCKS);
+}
+
+/** Builds the next block from the given contents. */
+export function nextBlockWith(store: LedgerStore, contents: BlockContents, shape: ChainShape): BlockData {
   const block = makeChildBlock(store.latestBlock(), BLOCK_VERSION, contents, store.rootElement());
-  return { block, contents, signature: signatureOf(block), metadata: undefined };
+  return { block, contents, signature: signatureOf(block, shape), metadata: undefined };
 }
 
 /** The state of the chain's tip, which new blocks extend. */
@@ -111,7 +123,7 @@ async function endOf(directory: string): Promise<ChainEnd> {
   };
 }
 
-function writePart(tables: BulkTables, end: ChainEnd, part: MadePart): void {
+function writePart(tables: BulkTables, end: ChainEnd, part: MadePart, shape: ChainShape): void {
   const firstBlock = end.latest === undefined ? 0 : Number(end.latest.index) + 1;
   const keys = hashesIn(part.publicKeys).map((_, i) => integerKey(BigInt(part.first + i)));
   const output = Buffer.from(txOutCodec.encode(TEMPLATE));
@@ -121,15 +133,15 @@ function writePart(tables: BulkTables, end: ChainEnd, part: MadePart): void {
     tables.put("txOutByIndex", keys[i]!, output);
   }
   for (const [i, key] of keys.entries()) {
-    const block = integerKey(BigInt(firstBlock + Math.floor(i / OUTPUTS_PER_BLOCK)));
+    const block = integerKey(BigInt(firstBlock + Math.floor(i / shape.outputsPerBlock)));
     tables.put("blockNumberByTxOutIndex", key, block);
   }
   const hashes = hashesIn(part.outputHashes);
   const keyImages = hashesIn(part.keyImages);
   for (const contentsHash of hashesIn(part.contentsHashes)) {
-    const spent = end.latest === undefined ? [] : keyImages.splice(0, OUTPUTS_PER_BLOCK);
-    writeBlock(tables, end, contentsHash, spent);
-    for (const hash of hashes.splice(0, OUTPUTS_PER_BLOCK))
+    const spent = end.latest === undefined ? [] : keyImages.splice(0, shape.outputsPerBlock);
+    writeBlock(tables, end, contentsHash, spent, shape);
+    for (const hash of hashes.splice(0, shape.outputsPerBlock))
       writeNodes(tables, end.tree.push(merkleLeafOfHash(hash)));
   }
 }
@@ -140,10 +152,11 @@ function writeBlock(
   end: ChainEnd,
   contentsHash: Uint8Array,
   keyImages: readonly Uint8Array[],
+  shape: ChainShape,
 ): void {
   const index = end.latest === undefined ? 0n : end.latest.index + 1n;
   const firstTxOutIndex = end.tree.leafCount;
-  const txOutCount = BigInt(OUTPUTS_PER_BLOCK);
+  const txOutCount = BigInt(shape.outputsPerBlock);
   const header = {
     version: index === 0n ? 0 : BLOCK_VERSION,
     parentId: end.latest?.id ?? NO_PARENT_ID,
@@ -160,7 +173,7 @@ function writeBlock(
   tables.put("mintTxsByBlock", key, mintTxListCodec.encode({ txs: [] }));
   tables.put("mintConfigTxsByBlock", key, mintConfigTxListCodec.encode({ txs: [] }));
   tables.put("blocks", key, blockCodec.encode(block));
-  tables.put("blockSignatures", key, blockSignatureCodec.encode(signatureOf(block)));
+  tables.put("blockSignatures", key, blockSignatureCodec.encode(signatureOf(block, shape)));
 }
 
 function writeNodes(tables: BulkTables, nodes: readonly MerkleNode[]): void {
@@ -173,7 +186,7 @@ function hashesIn(bytes: Uint8Array): Uint8Array[] {
 }
 
 /** Signs a block like `signBlock`, but without parsing the key on every call. */
-function signatureOf(block: Block): BlockSignature {
+function signatureOf(block: Block, shape: ChainShape): BlockSignature {
   const signature = new Uint8Array(sign(null, blockSigningDigest(block), signingKey));
-  return { signature, signer, signedAt: GENESIS_TIME + block.index };
+  return { signature, signer, signedAt: GENESIS_TIME + block.index * shape.secondsPerBlock };
 }

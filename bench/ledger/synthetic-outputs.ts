@@ -5,8 +5,13 @@ import { type BlockContents, blockContentsHash } from "@mobilecoin-ts/ledger";
 import { blockVersion, createTxOut, type TxOut, txOutHash } from "@mobilecoin-ts/transaction";
 import { scatteredKey } from "../scattered-key.ts";
 
-/** The block size for bulk generation. In smaller blocks, signatures and headers dominate the cost. */
-export const OUTPUTS_PER_BLOCK = 50;
+export interface ChainShape {
+  /** The number of outputs in a block, which is also its number of key images. */
+  readonly outputsPerBlock: number;
+  /** The number of recent outputs whose public keys are valid points, so that wallets can scan them. */
+  readonly scannableOutputs: number;
+  readonly secondsPerBlock: bigint;
+}
 
 const KEY_IMAGES = 0;
 const PUBLIC_KEYS = 1;
@@ -24,11 +29,12 @@ export const TEMPLATE: TxOut = createTxOut({
   random: (length) => new Uint8Array(length).fill(1),
 }).txOut;
 
-/** One unit of work for a thread: a range of blocks with `OUTPUTS_PER_BLOCK` outputs each. */
+/** One unit of work for a thread: a range of blocks with `outputsPerBlock` outputs each. */
 export interface ChainPart {
   /** The index of the first output. */
   readonly first: number;
   readonly blockCount: number;
+  readonly outputsPerBlock: number;
   /**
    * Whether public keys are valid points, which wallet scanning requires. The ledger itself accepts arbitrary bytes.
    */
@@ -78,14 +84,14 @@ export function contentsOf(
 }
 
 export function makePart(part: ChainPart): MadePart {
-  const count = part.blockCount * OUTPUTS_PER_BLOCK;
+  const count = part.blockCount * part.outputsPerBlock;
   const publicKeys = part.arePoints
     ? pointsFrom(part.first, count)
     : keysFrom(PUBLIC_KEYS, part.first, count);
   const blocks = Array.from({ length: part.blockCount }, (_, i) => {
-    const start = i * OUTPUTS_PER_BLOCK;
-    const keys = publicKeys.slice(start, start + OUTPUTS_PER_BLOCK);
-    return contentsOf(part.first + start, OUTPUTS_PER_BLOCK, keys);
+    const start = i * part.outputsPerBlock;
+    const keys = publicKeys.slice(start, start + part.outputsPerBlock);
+    return contentsOf(part.first + start, part.outputsPerBlock, keys);
   });
   return {
     ...part,

@@ -34,6 +34,7 @@ export async function describeDevnet({ plan: { nodes, dataDir } }: Devnet): Prom
 export async function startWalletServiceProcess(
   directory: string,
   network: Network,
+  env = process.env,
 ): Promise<RunningCommand & { readonly url: string; readonly networkFile: string }> {
   const networkFile = join(directory, "network.json");
   await writeFile(networkFile, formatNetwork(network));
@@ -42,7 +43,7 @@ export async function startWalletServiceProcess(
       ...["wallet-service", "--network", networkFile, "--wallet-db", join(directory, "wallet")],
       ...["--sync-ledger", "--listen-port", "0", "--no-mobilecoind"],
     ],
-    { ...process.env, MC_PASSWORD: "practice" },
+    { ...env, MC_PASSWORD: "practice" },
   );
   const [, url = ""] = await service.says(/at (http:\S+)\/wallet\/v2/);
   return { ...service, url, networkFile };

@@ -202,7 +202,8 @@ export class DevnetFog implements AsyncDisposable {
   }
 }
 
-async function fogEnclaves(): Promise<FogEnclaves> {
+/** Returns the identities of this version's Fog enclaves. */
+export async function fogEnclaves(): Promise<FogEnclaves> {
   const [ingest, view, ledger] = await Promise.all(
     [ingestEnclaveProgram, viewProgram, ledgerProgram].map((program) => program.identity()),
   );
