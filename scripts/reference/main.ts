@@ -39,6 +39,14 @@ const ENTRIES: ReadonlyMap<string, { readonly name: string; readonly path: strin
       },
     ],
     [
+      "wallet/sdk/src/proxy",
+      {
+        name: "sdk-proxy",
+        path: "packages/wallet/sdk/src/proxy/index.ts",
+        intro: "SOCKS5 and HTTP proxies on Node.js",
+      },
+    ],
+    [
       "wallet/sdk/src/react-native",
       {
         name: "sdk-react-native",

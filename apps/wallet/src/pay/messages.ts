@@ -141,7 +141,8 @@ export const messages = defineMessages("pay", {
     deviceNoWebHid:
       "A Ledger needs Chrome, Edge or another Chromium-based browser on a computer, and a site that allows access to USB devices (WebHID).",
     deviceNotLoaded: "Ledger support couldn’t be downloaded. Check your connection and reload the page.",
-    deviceCanceled: "You canceled the request. If your Ledger still shows it, reject it there.",
+    deviceCanceled:
+      "You canceled the request. If your Ledger still shows it, reject it there. If your Ledger shows “Loading Transaction”, press both buttons.",
     unexpected: "An unexpected error occurred. Reload the page and check Activity before you try again.",
   },
 

@@ -162,7 +162,7 @@ export const pay: Pick<
       deviceNotLoaded:
         "Die Ledger-Unterstützung konnte nicht heruntergeladen werden. Prüfe deine Verbindung und lade die Seite neu.",
       deviceCanceled:
-        "Du hast die Anfrage abgebrochen. Falls dein Ledger sie noch anzeigt, lehne sie dort ab.",
+        "Du hast die Anfrage abgebrochen. Falls dein Ledger sie noch anzeigt, lehne sie dort ab. Wenn dein Ledger „Loading Transaction“ zeigt, drücke beide Tasten.",
       unexpected:
         "Ein unerwarteter Fehler ist aufgetreten. Lade die Seite neu und prüfe deine Aktivitäten, bevor du es erneut versuchst.",
     },
@@ -534,7 +534,7 @@ export const pay: Pick<
 
     addViewOnly: "Lesekonto hinzufügen",
     addViewOnlyText:
-      "Importiere einen View-Key, um das Guthaben eines Kontos zu sehen und Zahlungen zum Signieren vorzubereiten. Die erste Synchronisierung durchsucht die gesamte Blockchain und kann eine Weile dauern. Du kannst sie pausieren.",
+      "Importiere einen View-Key, um das Guthaben eines Kontos zu sehen und Zahlungen zum Signieren vorzubereiten. Die erste Synchronisierung durchsucht die Blockchain und kann eine Weile dauern. Du kannst sie pausieren.",
     name: "Kontoname",
     nameRequired: "Gib einen Namen für dieses Konto ein.",
     keysFile: "View-Key-Datei",

@@ -160,7 +160,8 @@ export const pay: Pick<
       deviceNoWebHid:
         "Para usar un Ledger necesitas Chrome, Edge u otro navegador basado en Chromium en una computadora, y un sitio que permita el acceso a dispositivos USB (WebHID).",
       deviceNotLoaded: "No se pudo descargar el módulo de Ledger. Revisa tu conexión y recarga la página.",
-      deviceCanceled: "Cancelaste la solicitud. Si tu Ledger aún la muestra, recházala en él.",
+      deviceCanceled:
+        "Cancelaste la solicitud. Si tu Ledger aún la muestra, recházala en él. Si tu Ledger muestra «Loading Transaction», pulsa ambos botones.",
       unexpected:
         "Se produjo un error inesperado. Vuelve a cargar la página y revisa Actividad antes de intentarlo de nuevo.",
     },
@@ -521,7 +522,7 @@ export const pay: Pick<
 
     addViewOnly: "Agregar una cuenta de solo lectura",
     addViewOnlyText:
-      "Importa una clave de visualización para ver el saldo de una cuenta y preparar pagos para firmar. La primera sincronización revisa toda la cadena de bloques y puede tardar un rato. Puedes pausarla.",
+      "Importa una clave de visualización para ver el saldo de una cuenta y preparar pagos para firmar. La primera sincronización revisa la cadena de bloques y puede tardar un rato. Puedes pausarla.",
     name: "Nombre de la cuenta",
     nameRequired: "Escribe un nombre para esta cuenta.",
     keysFile: "Archivo de clave de visualización",

@@ -166,7 +166,7 @@ export const pay: Pick<
       deviceNotLoaded:
         "Le module Ledger n’a pas pu être téléchargé. Vérifiez votre connexion et rechargez la page.",
       deviceCanceled:
-        "Vous avez annulé la demande. Si votre Ledger l’affiche encore, refusez-la sur l’appareil.",
+        "Vous avez annulé la demande. Si votre Ledger l’affiche encore, refusez-la sur l’appareil. Si votre Ledger affiche Loading Transaction, appuyez sur les deux boutons.",
       unexpected:
         "Une erreur inattendue s’est produite. Actualisez la page et consultez l’historique avant de réessayer.",
     },
@@ -534,7 +534,7 @@ export const pay: Pick<
 
     addViewOnly: "Ajouter un compte en lecture seule",
     addViewOnlyText:
-      "Importez une clé de lecture pour voir le solde d’un compte et préparer des paiements à signer. La première synchronisation analyse tout le registre, ce qui peut prendre du temps. Vous pouvez la suspendre.",
+      "Importez une clé de lecture pour voir le solde d’un compte et préparer des paiements à signer. La première synchronisation analyse le registre, ce qui peut prendre du temps. Vous pouvez la suspendre.",
     name: "Nom du compte",
     nameRequired: "Donnez un nom à ce compte.",
     keysFile: "Fichier de clé de lecture",

@@ -150,7 +150,7 @@ export const pay: Pick<
       deviceNotLoaded:
         "Não foi possível baixar o módulo da Ledger. Confira sua conexão e recarregue a página.",
       deviceCanceled:
-        "Você cancelou a solicitação. Se a sua Ledger ainda a mostra, rejeite-a no dispositivo.",
+        "Você cancelou a solicitação. Se a sua Ledger ainda a mostra, rejeite-a no dispositivo. Se sua Ledger mostrar “Loading Transaction”, pressione os dois botões.",
       unexpected:
         "Ocorreu um erro inesperado. Recarregue a página e confira o Extrato antes de tentar de novo.",
     },
@@ -497,7 +497,7 @@ export const pay: Pick<
     downloadKeys: "Baixar chave de visualização",
     addViewOnly: "Adicionar conta de consulta",
     addViewOnlyText:
-      "Importe uma chave de visualização para ver o saldo de uma conta e preparar pagamentos para assinatura. A primeira sincronização analisa toda a blockchain e pode demorar. Você pode pausá-la.",
+      "Importe uma chave de visualização para ver o saldo de uma conta e preparar pagamentos para assinatura. A primeira sincronização analisa a blockchain e pode demorar. Você pode pausá-la.",
     name: "Nome da conta",
     nameRequired: "Digite um nome para esta conta.",
     keysFile: "Arquivo da chave de visualização",

@@ -42,7 +42,7 @@ export const messages = defineMessages("settings/signing", {
 
   addViewOnly: "Add a view-only account",
   addViewOnlyText:
-    "Import a view key to see an account’s balance and prepare payments for signing. The first sync scans the whole ledger, which can take a while. You can pause it.",
+    "Import a view key to see an account’s balance and prepare payments for signing. The first sync scans the ledger, which can take a while. You can pause it.",
   name: "Account name",
   nameRequired: "Enter a name for this account.",
   keysFile: "View key file",
