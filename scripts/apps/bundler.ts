@@ -3,6 +3,8 @@ import { basename, dirname, join, relative } from "node:path";
 import { build } from "esbuild";
 import { type InputOptions, type OutputChunk, type Plugin, type RolldownOutput, rolldown } from "rolldown";
 import { DISPOSE_SYMBOLS } from "../package/dispose-symbols.ts";
+import { shrinkLibraries } from "../package/smaller-libraries.ts";
+import { dropUnusedConstants } from "../package/unused-constants.ts";
 import { oldestBrowsers, readManifest } from "../package/workspace.ts";
 
 /** The bundle directory within the app's output. */
@@ -82,7 +84,13 @@ export class Bundler {
       input: join(this.#root, entry),
       platform: "browser",
       transform: { target: this.#target, define },
-      plugins: [this.#programs(), withoutDefaultDevice(), ...plugins],
+      plugins: [
+        this.#programs(),
+        withoutDefaultDevice(),
+        dropUnusedConstants(),
+        shrinkLibraries(),
+        ...plugins,
+      ],
       // A plugin bundles the workers, so slow plugins are expected.
       checks: { pluginTimings: false },
     });

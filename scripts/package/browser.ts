@@ -8,6 +8,7 @@ import { build, type Plugin } from "esbuild";
 import { rolldown } from "rolldown";
 import { minifySync } from "rolldown/utils";
 import { DISPOSE_SYMBOLS } from "./dispose-symbols.ts";
+import { shrinkLibraries } from "./smaller-libraries.ts";
 import { dropUnusedConstants } from "./unused-constants.ts";
 import { packWords } from "./word-packing.ts";
 
@@ -26,7 +27,7 @@ export async function bundleScript(
     input: entry,
     platform: "browser",
     transform: { target },
-    plugins: [dropUnusedConstants()],
+    plugins: [dropUnusedConstants(), shrinkLibraries()],
     checks: { pluginTimings: false },
   });
   const { output } = await bundle.generate({

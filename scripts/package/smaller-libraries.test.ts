@@ -1,0 +1,29 @@
+import { fileURLToPath } from "node:url";
+import { x25519 } from "@noble/curves/ed25519.js";
+import { wordlist } from "@scure/bip39/wordlists/english.js";
+import { expect, test } from "vitest";
+import { bundleScript } from "./browser.ts";
+
+async function loadBundled(pathFromRoot: string) {
+  const script = await bundleScript(
+    fileURLToPath(new URL(`../../${pathFromRoot}`, import.meta.url)),
+    "es2022",
+  );
+  const exported = await import(`data:text/javascript;base64,${Buffer.from(script).toString("base64")}`);
+  return { script, exported };
+}
+
+test("a bundle has the exact wordlist in less space than its letters take", async () => {
+  const { script, exported } = await loadBundled("node_modules/@scure/bip39/wordlists/english.js");
+  expect(exported.wordlist).toEqual(wordlist);
+  expect(script.length).toBeLessThan(wordlist.join("").length);
+});
+
+test("a bundle derives the same X25519 public keys without Edwards arithmetic", async () => {
+  const { script, exported } = await loadBundled("packages/base/crypto/src/x25519.ts");
+  for (const byte of [0, 7, 0xa5, 0xff]) {
+    const key = new Uint8Array(32).fill(byte);
+    expect(exported.portableX25519.publicKey(key)).toEqual(x25519.getPublicKey(key));
+  }
+  expect(script.includes("isTorsionFree")).toBe(false);
+});

@@ -1,0 +1,51 @@
+import { wordlist } from "@scure/bip39/wordlists/english.js";
+import type { Plugin } from "rolldown";
+import { Visitor } from "rolldown/utils";
+
+const WORDLIST = /[/\\]@scure[/\\]bip39[/\\]wordlists[/\\]english\.js$/;
+const CURVE_25519 = /[/\\]@noble[/\\]curves[/\\]ed25519\.js$/;
+
+/** Returns the plugins that reduce the size of libraries in browser bundles, without changing their results. */
+export function shrinkLibraries(): Plugin[] {
+  return [compactWordlist(), dropX25519Tables()];
+}
+
+/**
+ * Returns a plugin that front-codes the BIP 39 wordlist, which gzip compresses poorly. Each word is stored as the length
+ * of the prefix that it shares with the previous word, followed by its remaining letters.
+ */
+function compactWordlist(): Plugin {
+  const coded = wordlist.map((word, i) => {
+    const shared = [...word].findIndex((letter, at) => letter !== wordlist[i - 1]?.[at]);
+    return shared + word.slice(shared);
+  });
+  const code = `export const wordlist = /* @__PURE__ */ (() => {
+    let word = "";
+    const decode = (coded) => (word = word.slice(0, +coded[0]) + coded.slice(1));
+    return Object.freeze("${coded.join("")}".match(/\\d\\D+/g).map(decode));
+  })();`;
+  return { name: "compact-wordlist", load: { filter: { id: WORDLIST }, handler: () => code } };
+}
+
+/**
+ * Returns a plugin that omits X25519's optional `scalarMultBase` hook, so that the library derives public keys with the
+ * same ladder as shared secrets. The hook needs all of Edwards arithmetic, and a wallet derives only a few keys.
+ */
+function dropX25519Tables(): Plugin {
+  return {
+    name: "x25519-tables",
+    transform: {
+      filter: { id: CURVE_25519 },
+      handler(source) {
+        let result = source;
+        new Visitor({
+          Property({ key, value }) {
+            if (key.type === "Identifier" && key.name === "scalarMultBase")
+              result = `${source.slice(0, value.start)}undefined${source.slice(value.end)}`;
+          },
+        }).visit(this.parse(source));
+        return result;
+      },
+    },
+  };
+}
