@@ -1,11 +1,19 @@
 import { readFileSync } from "node:fs";
 import { basename, dirname, join, relative } from "node:path";
 import { build } from "esbuild";
-import { type InputOptions, type OutputChunk, type Plugin, type RolldownOutput, rolldown } from "rolldown";
+import {
+  type InputOptions,
+  type OutputChunk,
+  type OutputOptions,
+  type Plugin,
+  type RolldownOutput,
+  rolldown,
+} from "rolldown";
 import { DISPOSE_SYMBOLS } from "../package/dispose-symbols.ts";
 import { shrinkLibraries } from "../package/smaller-libraries.ts";
 import { dropUnusedConstants } from "../package/unused-constants.ts";
 import { oldestBrowsers, readManifest } from "../package/workspace.ts";
+import { packWorker, READ_SCRIPT } from "./packed-worker.ts";
 
 /** The bundle directory within the app's output. */
 const FOLDER = "files";
@@ -78,10 +86,12 @@ export class Bundler {
     define = {},
     options: InputOptions = {},
   ): Promise<RolldownOutput["output"]> {
+    const input = join(this.#root, entry);
     const bundle = await rolldown({
       ...options,
       cwd: this.#root,
-      input: join(this.#root, entry),
+      input,
+      preserveEntrySignatures: "allow-extension",
       platform: "browser",
       transform: { target: this.#target, define },
       plugins: [
@@ -95,7 +105,7 @@ export class Bundler {
       checks: { pluginTimings: false },
     });
     const names = `${FOLDER}/[name]-[hash].js`;
-    const { output } = await bundle.generate({
+    const settings: OutputOptions = {
       format: "esm",
       minify: true,
       comments: false,
@@ -106,7 +116,16 @@ export class Bundler {
       entryFileNames: names,
       chunkFileNames: ({ moduleIds }) =>
         moduleIds.some((id) => ON_DEMAND.test(id)) ? `${FOLDER}/on-demand-[name]-[hash].js` : names,
-    });
+    };
+    let { output } = await bundle.generate(settings);
+    if (output[0].imports.length > 1) {
+      // Gzip compresses one file better than many small ones. The entry module stays separate, because it can await a
+      // lazy chunk that imports the shared code.
+      const initial = listInitialModules(output);
+      const test = (id: string) => id !== input && initial.has(id);
+      const codeSplitting = { includeDependenciesRecursively: false, groups: [{ name: "startup", test }] };
+      ({ output } = await bundle.generate({ ...settings, codeSplitting }));
+    }
     await bundle.close();
     const chunks = output.filter((part): part is OutputChunk => part.type === "chunk");
     for (const { fileName, code, moduleIds } of chunks) {
@@ -148,23 +167,43 @@ export class Bundler {
 
   /** Returns a plugin that bundles each worker into its own file and rewrites the worker's URL to match. */
   #programs(): Plugin {
+    // A page is generated twice, but each worker needs to be bundled only once.
+    const starters = new Map<string, Promise<string>>();
     return {
       name: "programs",
       load: {
         filter: { id: STARTER },
-        handler: async (path) => {
-          if (SDK_WORKER.test(path)) {
-            return 'export const startWorker = () => Promise.reject(new Error("this app provides its own worker"));';
-          }
-          const source = readFileSync(path, "utf8");
-          const [, program] = PROGRAM.exec(source) ?? [];
-          if (program === undefined) throw new Error(`no worker entry point found in ${path}`);
-          const file = await this.bundleWorker(relative(this.#root, join(dirname(path), program)));
-          return source.replace(program, `./${basename(file)}`);
+        handler: (path) => {
+          if (!starters.has(path)) starters.set(path, this.#loadStarter(path));
+          return starters.get(path);
         },
       },
     };
   }
+
+  async #loadStarter(path: string): Promise<string> {
+    if (SDK_WORKER.test(path)) {
+      return 'export const startWorker = () => Promise.reject(new Error("this app provides its own worker"));';
+    }
+    const source = readFileSync(path, "utf8");
+    const [, program] = PROGRAM.exec(source) ?? [];
+    if (program === undefined) throw new Error(`no worker entry point found in ${path}`);
+    const file = await this.bundleWorker(relative(this.#root, join(dirname(path), program)));
+    if (!source.includes(READ_SCRIPT)) return source.replace(program, `./${basename(file)}`);
+    const { text, hash, starter } = packWorker(String(this.files.get(file)), source);
+    const name = `${basename(program, ".ts")}-${hash}.js`;
+    this.files.set(`${FOLDER}/${name}`, text).delete(file);
+    return starter.replace(program, `./${name}`);
+  }
+}
+
+/** Returns the modules that load with the entry. Rolldown's `$initial` tag would also include unused re-exports. */
+function listInitialModules(output: RolldownOutput["output"]): ReadonlySet<string> {
+  const chunks = new Set([output[0]]);
+  for (const { imports } of chunks) {
+    for (const part of output) if (part.type === "chunk" && imports.includes(part.fileName)) chunks.add(part);
+  }
+  return new Set([...chunks].flatMap(({ moduleIds }) => moduleIds));
 }
 
 /** Returns a plugin that keeps Ledger's transports out of the worker, which must be a single file. */
@@ -179,6 +218,7 @@ function collectStyles(styles: string[]): Plugin {
     name: "styles",
     load: { filter: { id: /\.css$/ }, handler: () => ({ code: "", moduleType: "js" }) },
     buildEnd() {
+      styles.length = 0;
       const seen = new Set<string>();
       const walk = (id: string): void => {
         if (seen.has(id)) return;
