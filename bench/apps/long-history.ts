@@ -13,6 +13,9 @@ import { createPastPayments, MOB } from "../wallet-history/past-payments.ts";
 /** How long measuring continues after Home is shown, so that deferred work counts too, in milliseconds. */
 const SETTLE_MS = 1_000;
 
+/** The time allowed for the first unlock to review all payments on a busy machine, in milliseconds. */
+const REVIEW_TIMEOUT_MS = 900_000;
+
 /** Creates a wallet with `count` past payments, and returns a function that measures one unlock. */
 export async function prepareUnlock(apps: RunningApps, count: number): Promise<() => Promise<StepTimes>> {
   const words = generateMnemonic();
@@ -38,9 +41,11 @@ export async function prepareUnlock(apps: RunningApps, count: number): Promise<(
     await page.waitForSelector(`a[href^='#/history/${count}-']`);
     await page.waitForTimeout(SETTLE_MS);
   };
-  // The first unlock reviews every payment, as a real wallet does when it makes them.
+  // The first unlock reviews every payment in the background, as a real wallet does when it makes them. The wallet
+  // tries to sync only after it has saved the result.
   await wallet.enterPassword();
   await unlock();
+  await page.getByText(home.offline).waitFor({ timeout: REVIEW_TIMEOUT_MS });
   await page.reload();
   return async () => {
     await wallet.enterPassword();

@@ -112,6 +112,25 @@ export class AccountHistory {
     });
   }
 
+  /** Displays the balances and the newest entries before the first update, without checking for warnings. */
+  preview(): Promise<void> {
+    return this.#updates.run(async () => {
+      const { wallet, addresses } = this.#options;
+      const { snapshot } = wallet;
+      const { blockCount } = snapshot;
+      const balances = await readDisplayedBalances(snapshot);
+      const newest = await readWindow(
+        { wallet, contacts: await addresses() },
+        { from: blockCount, blockCount },
+      );
+      batch(() => {
+        this.#snapshot.value = snapshot;
+        this.#balances.value = balances;
+        this.#shown.value = newest;
+      });
+    });
+  }
+
   /** Makes the next update read the history again. */
   invalidate(): Promise<void> {
     return this.#updates.run(async () => {

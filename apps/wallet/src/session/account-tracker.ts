@@ -1,4 +1,4 @@
-import { TaskQueue } from "@mobilecoin-ts/runtime";
+import { abortable, TaskQueue } from "@mobilecoin-ts/runtime";
 import type { PageSnapshot } from "@mobilecoin-ts/sdk/worker";
 import { batch, computed, type ReadonlySignal, signal } from "@preact/signals";
 import { isSameVault } from "../vault/identity.ts";
@@ -136,15 +136,31 @@ export class AccountTracker {
   async #start(): Promise<void> {
     const { contacts, accounts } = this.#options;
     await this.#save(() => this.#adoptRecord());
-    if (!this.#isNewStore) {
-      await this.#show();
-      await this.#save(() => this.#saveProgress());
-    }
+    // If the preview fails, the full read reports the error.
+    const isPreviewed = !this.#isNewStore && (await this.#previewBacklog().catch(() => false));
+    const stored = this.#showStored();
+    if (!isPreviewed) await stored;
     const names = computed(() => [...contacts.value, ...accounts.value].map(({ id }) => id).join());
     // The next sync repeats a failed update, and reports the error if it persists.
     this.#unsubscribe = names.subscribe(() => void this.#show().catch(() => {}));
     this.#journal.followOtherTabs(this.#closing.signal);
-    this.#running = Promise.allSettled([this.#listen(), this.#poll()]);
+    // Closing does not wait for the backlog, and the first sync repeats a failed read.
+    const polling = abortable(stored, this.#closing.signal).finally(() => this.#poll());
+    this.#running = Promise.allSettled([this.#listen(), polling]);
+  }
+
+  /** Displays the funds and the open payments if reading the whole journal would delay unlocking. Returns whether it did. */
+  async #previewBacklog(): Promise<boolean> {
+    if (!(await this.#journal.hasBacklog())) return false;
+    for (const { id } of this.#options.wallet.openPayments) await this.#journal.read(id);
+    await this.#history.preview();
+    return true;
+  }
+
+  async #showStored(): Promise<void> {
+    if (this.#isNewStore) return;
+    await this.#show();
+    await this.#save(() => this.#saveProgress());
   }
 
   async #listen(): Promise<void> {

@@ -3,6 +3,7 @@ import { mainnet, openWallet } from "@mobilecoin-ts/sdk";
 import type { MemoryLedger } from "@mobilecoin-ts/sdk/test-ledger";
 import { beforeEach, expect, test, vi } from "vitest";
 import { readDeviceStatus } from "./device-status.ts";
+import { PaymentJournal } from "./payment-journal.ts";
 import { ledgerWithDecoys } from "./testing/decoys.ts";
 import { TestBrowser } from "./testing/test-browser.ts";
 
@@ -70,6 +71,29 @@ test("unlocking skips confirmed payments, but not the unsent ones before them", 
   expect([...view.value.payments.keys()]).toEqual(["unsent"]);
   await payments.read("first");
   expect(view.value.payments.get("first")?.status.state).toBe("paid");
+});
+
+test("unlocking does not wait for a long journal, and warns once it has been read", async () => {
+  const first = await openTab();
+  await spendElsewhere(MOB);
+  await first.refresh();
+  await first.wallet.prepare({ to: stranger, amount: MOB }, { idempotencyKey: "unsent" });
+  const total = first.view.value.balances.get(0n)?.total;
+  await first.session.lock();
+
+  const backlog = Promise.withResolvers<void>();
+  vi.spyOn(PaymentJournal.prototype, "hasBacklog").mockResolvedValueOnce(true);
+  vi.spyOn(PaymentJournal.prototype, "readAll").mockReturnValueOnce(backlog.promise);
+  const { session } = await browser.openTab();
+  const { view } = session.account.value;
+  expect(view.value).toMatchObject({ history: { length: 4 }, outbox: [{ id: "unsent" }] });
+  expect([view.value.balances.get(0n)?.total, readDeviceStatus(session).unchecked]).toEqual([
+    total,
+    ["Alice"],
+  ]);
+  backlog.resolve();
+  await vi.waitUntil(() => readDeviceStatus(session).unchecked.length === 0, 30_000);
+  expect(view.value.madeElsewhere).toMatchObject([{ amount: MOB }]);
 });
 
 test("keeps the notes and recognized payments of releases 0.2 and 0.3", async () => {

@@ -82,6 +82,12 @@ export class PaymentJournal implements Payments {
     });
   }
 
+  /** Returns whether more than one batch of payments follows the saved position, as it can after an upgrade. */
+  async hasBacklog(): Promise<boolean> {
+    const after = Number(this.#record.value.value.journal?.cursor ?? 0n) + BATCH_SIZE;
+    return (await this.#wallet.payments({ after, limit: 1 })).payments.length > 0;
+  }
+
   /** Reads the payments that were added since the last call, and rereads those whose status can still change. */
   readAll(): Promise<void> {
     return this.#read(async () => {
