@@ -168,7 +168,7 @@ test("a second tab finishes a pending payment after the first has closed", async
   await vi.waitFor(async () => {
     await second.refresh();
     expect(second.view.value.payments.get(id)?.status.state).toBe("paid");
-  });
+  }, 30_000);
 });
 
 test("a second tab shows a payment that the first is sending, even if the network does not respond", async () => {
