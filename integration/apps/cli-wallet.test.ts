@@ -64,11 +64,14 @@ test("nothing is sent without confirmation, above the confirmed fee, or to a dev
   await expect(run("send --from ann --to devnet-0 --amount 1 --yes")).rejects.toThrow(
     "neither a local account",
   );
+  await expect(run(`${send}0`, { answer: () => "n" })).rejects.toThrow("insufficient funds");
   const answer = () => {
     network.memory.minimumFees = new Map([[0n, MOB]]);
     return "y";
   };
-  await expect(run(send, { answer })).rejects.toMatchObject({ cause: { code: "FeeTooHigh" } });
+  await expect(run(send, { answer })).rejects.toMatchObject({
+    cause: { code: "FeeTooHigh", message: "the fee is 1 MOB, but at most 0.0004 MOB was approved" },
+  });
   expect(network.memory.proposed).toEqual([]);
   expect(await run("account balance ann")).toEqual({ out: "10 MOB\n", err: "" });
 });
@@ -103,13 +106,18 @@ test("new keys are encrypted and bound to their network", async () => {
   expect(stored).not.toContain(/^ {2}(\w+ \w+)/m.exec(out)?.[1]);
   const address = (await run("account address cat")).out.trim();
   expect(addressOfPrintable(address)?.fogReportUrl).toBe(network.ann.fogReportUrl);
-  await run("send --from ann --to cat --amount 1 --yes");
+  const pay = "send --from ann --to cat --amount 1 --yes";
+  await expect(run(pay)).rejects.toThrow("cannot verify the address");
   vi.stubEnv("MC_PASSWORD", "wrong horse");
   await expect(balance("cat")).rejects.toThrow("wrong passphrase");
   vi.stubEnv("MC_PASSWORD", "correct horse");
+  await run(pay);
   expect(await balance("cat")).toBe("1 MOB");
+  expect((await run(`account import copy --file ${path}`)).out).toContain(address);
   writeFileSync(path, stored.replace(address, String(network.bob)));
   await expect(balance("cat")).rejects.toThrow("modified");
+  await expect(run("account address cat")).rejects.toThrow("modified");
+  await expect(run(pay)).rejects.toThrow("cannot verify the address");
   writeFileSync(network.file, readFileSync(network.file, "utf8").replaceAll('"memory"', '"other"'));
   await expect(balance("cat")).rejects.toThrow('chain id "memory"');
   await expect(run("send --from ann --to cat --amount 1 --yes")).rejects.toThrow('chain id "memory"');
@@ -133,7 +141,46 @@ test("a scan starts at the requested block, after an estimate of its size", asyn
     err: expect.stringContaining("starts at block 3 of 4, and reads about 1 MB"),
   });
   expect(await balance("late --since all")).toBe("11 MOB");
+  rmSync(join(network.dataDir, "wallets"), { recursive: true });
   expect(await balance("late")).toBe("11 MOB");
+});
+
+test("a late scan start is reported, and does not outlast its command", async () => {
+  network.memory.fund(network.bob, [MOB]);
+  const { out, err } = await run("account balance bob --since 3 --json");
+  expect(JSON.parse(out)).toMatchObject({ firstBlock: "3" });
+  expect(err).toContain("before block 3 are not included");
+  expect(await balance("bob")).toBe("11 MOB");
+  expect(await run("account balance bob --since 3")).toEqual({ out: "11 MOB\n", err: "" });
+  expect((await run("account balance ann --since 3")).err).toMatch(/^note: --since has no effect.*\n$/);
+});
+
+test("send --all gives advice that works if the fee rises at submission", async () => {
+  const { memory } = network;
+  const propose = memory.propose.bind(memory);
+  memory.propose = (tx) => {
+    memory.minimumFees = new Map([[0n, MOB]]);
+    return propose(tx);
+  };
+  const sweep = "send --from ann --to bob --all --yes";
+  for (let i = 0; i < 2; i++) {
+    await expect(run(`${sweep} --idempotency-key a`)).rejects.toMatchObject({
+      advice: expect.stringContaining("with a new key"),
+    });
+  }
+  expect((await run(sweep)).out).toMatch(/^Paid 9 MOB/);
+});
+
+test("send --all leaves nothing behind if the fee drops during the prompt", async () => {
+  network.memory.minimumFees = new Map([[0n, MOB]]);
+  const answer = () => {
+    network.memory.minimumFees = new Map([[0n, MOB / 2n]]);
+    return "y";
+  };
+  const { out, err } = await run("send --from ann --to bob --all", { answer });
+  expect(err).toMatch(/Amount +9 MOB.*Amount +9.5 MOB/s);
+  expect(err).not.toContain("remains");
+  expect(out).toMatch(/^Paid 9.5 MOB, fee 0.5 MOB/);
 });
 
 test("the network `local` is the devnet of MOBILECOIN_DATA_DIR, on any port", async () => {

@@ -3,6 +3,23 @@ import { CliError } from "../core/cli-error.ts";
 import type { CommandContext } from "../core/command-context.ts";
 import type { DeviceOptions } from "../ledger-device/device-options.ts";
 
+/** The commands that connect only to the servers that they start on this machine. */
+const LOCAL_COMMANDS: ReadonlySet<string> = new Set(["devnet", "demo"]);
+
+/** The commands that open their own sockets, or host an enclave whose attestation libraries do. */
+const DIRECT_COMMANDS: ReadonlySet<string> = new Set([
+  "gateway",
+  "doctor",
+  "consensus-node",
+  "fog-ingest-server",
+  "fog-view",
+  "fog-view-router",
+  "fog-view-store",
+  "fog-ledger",
+  "fog-ledger-router",
+  "key-image-store",
+]);
+
 /** Returns `--proxy`. The value is parsed later, because a usage error would print it with its credentials. */
 export function proxyOption(): Option {
   return new Option(
@@ -12,13 +29,22 @@ export function proxyOption(): Option {
 }
 
 /**
- * Installs the proxy of any command with `--proxy` before its action starts. The proxy stays installed until the process
- * exits, so that work which outlives the command cannot connect directly.
+ * Installs the proxy from `--proxy` or `MC_PROXY` before a command starts, or stops a command that would bypass it. The
+ * proxy stays installed until the process exits, so that work which outlives the command cannot connect directly.
  */
 export function applyProxyOption(program: Command, { running }: CommandContext): void {
   program.hook("preAction", async (_program, called) => {
-    const { proxy, deviceEmulator } = called.opts<DeviceOptions & { readonly proxy?: string }>();
-    if (proxy === undefined) return;
+    const { proxy = process.env.MC_PROXY, deviceEmulator } = called.opts<
+      DeviceOptions & { readonly proxy?: string }
+    >();
+    const [name = ""] = program.args;
+    if (proxy === undefined || LOCAL_COMMANDS.has(name)) return;
+    if (DIRECT_COMMANDS.has(name)) {
+      throw new CliError(`MC_PROXY is set, but ${name} cannot use a proxy`, {
+        advice: "to let this command connect directly, run it without MC_PROXY",
+        exitCode: 2,
+      });
+    }
     if (running !== undefined) {
       throw new CliError("the devnet prompt cannot use a proxy", {
         advice: "run the command in another terminal, or remove --proxy and MC_PROXY",

@@ -46,6 +46,8 @@ export function sinceOption(): Option {
     "--since <when>",
     "for an account without Fog, when it was first paid: a month such as 2024-03, a block index, new (never), or all (unknown)",
   ).argParser((text) => {
+    if (/^20\d\d$/.test(text))
+      throw new InvalidArgumentError(`Write ${text}-01 for the year, or 0${text} for the block index.`);
     if (/^\d{1,19}$/.test(text)) return BigInt(text);
     if (/^(?:new|all|\d{4}-\d\d)$/.test(text)) return text;
     throw new InvalidArgumentError("Expected a month such as 2024-03, a block index, new or all.");

@@ -28,3 +28,8 @@ export async function readAccountPassphrase(
     advice: "enter one on a terminal, pass --passphrase-file, or set MC_PASSWORD; nothing was changed",
   });
 }
+
+/** Returns whether a passphrase is available without a prompt. */
+export function hasAccountPassphrase(file: string | undefined): boolean {
+  return file !== undefined || Boolean(process.env.MC_PASSWORD);
+}

@@ -1,4 +1,4 @@
-import { existsSync, mkdirSync, readdirSync, rmSync, writeFileSync } from "node:fs";
+import { existsSync, mkdirSync, readdirSync, renameSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import {
   type AccountKey,
@@ -67,6 +67,8 @@ const accountNetwork = z.object({ chainId: z.string(), firstBlock: z.string().re
 
 interface AccountStoreOptions {
   readonly chainId: string;
+  /** The flags to append to a suggested command. */
+  readonly suggestedFlags: string;
   /** The devnet's Fog service. Undefined on other networks, which have no funded accounts and encrypt new keys. */
   readonly devnet: { readonly fog: FogInfo | undefined } | undefined;
   readonly readPassphrase: (account: string, isNew: boolean) => Promise<string>;
@@ -123,7 +125,19 @@ export class AccountStore {
     return account;
   }
 
-  /** Returns an account's address without reading a passphrase. @throws CliError if the account cannot be read. */
+  /** Returns the text of a key file to import as `name`. @throws Error if the file or its passphrase is invalid. */
+  async decrypt(name: string, text: string): Promise<string> {
+    return formatKeyFile(
+      decryptKeyFile(parseEncryptedKeyFile(text), await this.#options.readPassphrase(name, false)),
+    );
+  }
+
+  /**
+   * Returns an account's address without reading a passphrase. Never pay this address, because only `open`
+   * authenticates an encrypted file.
+   *
+   * @throws CliError if the account cannot be read.
+   */
   describe(name: string): ListedAccount {
     const stored = this.#decrypted.get(name) ?? this.#read(name);
     if ("key" in stored) return { name, address: stored.key.defaultSubaddress, key: stored.key };
@@ -144,10 +158,22 @@ export class AccountStore {
     );
   }
 
-  /** Returns the first block that can contain an account's payments, if it was recorded when the account was added. */
-  findScanStart(name: string): bigint | undefined {
-    const firstBlock = this.#readNetwork(name)?.firstBlock;
-    return firstBlock === undefined ? undefined : BigInt(firstBlock);
+  /** Returns the first block that can contain an account's payments. */
+  findScanStart(name: string): bigint {
+    return BigInt(this.#readNetwork(name)?.firstBlock ?? 0);
+  }
+
+  /** Stores an account's first block, if it is earlier than the stored one. */
+  lowerScanStart(name: string, firstBlock: bigint): void {
+    if (firstBlock < this.findScanStart(name)) this.#writeNetwork(name, firstBlock);
+  }
+
+  #writeNetwork(name: string, firstBlock: bigint | undefined): void {
+    const path = join(this.#directory, `${name}.network.json`);
+    const temporary = `${path}.${process.pid}.tmp`;
+    const text = JSON.stringify({ chainId: this.#options.chainId, firstBlock: firstBlock?.toString() });
+    writeFileSync(temporary, text, { mode: 0o600, flush: true });
+    renameSync(temporary, path);
   }
 
   #readNetwork(name: string): z.infer<typeof accountNetwork> | undefined {
@@ -169,7 +195,7 @@ export class AccountStore {
     const path = this.#files().get(name);
     if (path === undefined) {
       const createHint = NAME.test(name)
-        ? `. Create it with: mobilecoin account new ${name}${this.#options.devnet ? "" : " --network <name>"}`
+        ? `. Create it with: mobilecoin account new ${name}${this.#options.suggestedFlags}`
         : "";
       throw new CliError(`there is no account "${name}"`, {
         advice: `available accounts: ${this.names().join(", ") || "none"}${createHint}`,
@@ -198,11 +224,16 @@ export class AccountStore {
   }
 
   /** Saves a new account. Never overwrites an existing account. @throws CliError if the name is invalid or in use. */
-  async add(name: string, keyFile: KeyFile, firstBlock?: bigint): Promise<NamedAccount> {
+  async add(
+    name: string,
+    keyFile: KeyFile,
+    firstBlock?: bigint,
+    wasEncrypted = false,
+  ): Promise<NamedAccount> {
     this.requireFree(name);
     const key = accountKeyOfKeyFile(keyFile);
     const { devnet, readPassphrase } = this.#options;
-    if (devnet !== undefined) this.#write(name, ".json", formatKeyFile(keyFile));
+    if (devnet !== undefined && !wasEncrypted) this.#write(name, ".json", formatKeyFile(keyFile));
     else
       this.#write(
         name,
@@ -221,18 +252,14 @@ export class AccountStore {
 
   #write(name: string, suffix: string, text: string, firstBlock?: bigint): void {
     this.requireFree(name);
-    const { chainId, devnet } = this.#options;
+    const { devnet } = this.#options;
     const path = join(this.#directory, name + suffix);
     const networkPath = join(this.#directory, `${name}.network.json`);
     try {
       mkdirSync(this.#directory, { recursive: true, mode: 0o700 });
       // The key file is written last, so that the account never exists with the settings of a deleted one.
       if (devnet !== undefined) rmSync(networkPath, { force: true });
-      else
-        writeFileSync(networkPath, JSON.stringify({ chainId, firstBlock: firstBlock?.toString() }), {
-          mode: 0o600,
-          flush: true,
-        });
+      else this.#writeNetwork(name, firstBlock);
       writeFileSync(path, text, { mode: 0o600, flag: "wx", flush: true });
     } catch (cause) {
       throw new CliError(`cannot save the account to ${path}`, {

@@ -49,6 +49,11 @@ export function encryptKeyFile(keyFile: KeyFile, passphrase: string): string {
   return `${JSON.stringify(file, undefined, 2)}\n`;
 }
 
+/** Returns whether text is meant to be an encrypted key file, even if it is malformed. */
+export function isEncryptedKeyFile(text: string): boolean {
+  return /"ciphertext"\s*:/.test(text);
+}
+
 /** Parses an encrypted key file without decrypting it. @throws Error if the text has another format. */
 export function parseEncryptedKeyFile(text: string): EncryptedKeyFile {
   const { data, error } = schema.safeParse(JSON.parse(text));

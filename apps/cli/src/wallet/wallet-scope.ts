@@ -5,6 +5,7 @@ import { networkNamed } from "../network/named-network.ts";
 import type { AccountOptions, WalletOptions } from "../options/wallet-options.ts";
 import { readAccountPassphrase } from "./account-passphrase.ts";
 import { AccountStore } from "./account-store.ts";
+import { formatAccountFlags } from "./suggested-flags.ts";
 
 /** The network and the accounts that one wallet command uses. */
 export interface WalletScope extends CommandContext {
@@ -33,6 +34,7 @@ export async function resolveScope(
     network === undefined || (chainId === DEVNET_CHAIN_ID && network.developmentRoot !== undefined);
   const accounts = new AccountStore(dataDir, {
     chainId,
+    suggestedFlags: formatAccountFlags(options),
     devnet: isDevnet ? { fog: network === undefined ? readFogInfo(dataDir) : network.fog } : undefined,
     readPassphrase: (account, isNew) =>
       readAccountPassphrase(context, options.passphraseFile, account, isNew),

@@ -1,5 +1,5 @@
 import { Code, ConnectError } from "@connectrpc/connect";
-import type { PublicAddress } from "@mobilecoin-ts/account";
+import { AccountKey, type PublicAddress } from "@mobilecoin-ts/account";
 import { reasonOf } from "@mobilecoin-ts/runtime";
 import {
   type FogAccess,
@@ -21,7 +21,9 @@ import type { WalletOptions } from "../options/wallet-options.ts";
 import { Progress } from "../terminal/progress.ts";
 import type { Terminal } from "../terminal/terminal.ts";
 import type { AccountStore, NamedAccount } from "./account-store.ts";
-import { announceScan } from "./scan-start.ts";
+import { findFirstBlock, reportSkippedBlocks, reportStaleLedger } from "./coverage.ts";
+import { describeScan, resolveScan } from "./scan-start.ts";
+import { idempotencyKeyFlag } from "./suggested-flags.ts";
 import { openAccess } from "./wallet-access.ts";
 import type { WalletScope } from "./wallet-scope.ts";
 import { prepareStoreDirectory } from "./wallet-stores.ts";
@@ -100,11 +102,15 @@ export async function withWallet<T>(
         : new CliError("stopped", { advice: "this command sent nothing", exitCode: INTERRUPTED });
     };
     const { since } = options;
-    const firstBlock =
-      since === undefined
-        ? accounts.findScanStart(account.name)
-        : await announceScan(terminal, { network: access, since, signal });
     const open = async (network: LedgerAccess | FogAccess) => {
+      const usesFogView = "openAccount" in network && (keys?.account ?? account.key) instanceof AccountKey;
+      if (usesFogView && since !== undefined)
+        terminal.err.write("note: --since has no effect, because the account syncs through Fog\n");
+      const plan =
+        usesFogView || since === undefined ? undefined : await resolveScan({ network, since, signal });
+      if (plan !== undefined) accounts.lowerScanStart(account.name, plan.firstBlock);
+      // The start is always explicit. Otherwise, the wallet would keep a later start that another command has stored.
+      const firstBlock = plan?.firstBlock ?? accounts.findScanStart(account.name);
       const subaddresses = accounts.subaddressesOf(account.name).indices();
       const wallet = await openWallet({
         account: account.key,
@@ -114,13 +120,18 @@ export async function withWallet<T>(
         gapLimit: GAP_LIMIT,
         ...(signer && { signer }),
         ...keys,
-        ...(firstBlock !== undefined && { firstBlock }),
+        firstBlock,
       });
       try {
-        if (downloadsBlocks && since === undefined && wallet.blockCount <= (firstBlock ?? 0n)) {
-          await announceScan(terminal, { network, since: firstBlock ?? 0n, signal });
+        const start = findFirstBlock(wallet) ?? 0n;
+        if ((downloadsBlocks || plan !== undefined) && wallet.blockCount === start) {
+          const scan =
+            plan?.firstBlock === start ? plan : await resolveScan({ network, since: start, signal });
+          if (start < scan.blockCount) terminal.err.write(`note: the scan ${describeScan(scan)}\n`);
         }
         await sync(wallet, terminal, signal);
+        reportSkippedBlocks(wallet, terminal);
+        if (options.ledgerDb !== undefined) await reportStaleLedger(wallet, network, terminal, signal);
       } catch (error) {
         const failure = await explainStop(wallet, error);
         await close(wallet);
@@ -175,11 +186,6 @@ function reportPending({ id, status, amount, tokenId }: Payment, terminal: Termi
     `note: an earlier payment of ${formatTokenAmount(amount, tokenId)} ${progress}; ` +
       `to finish it, rerun the original send command with ${idempotencyKeyFlag(id)}\n`,
   );
-}
-
-/** Returns the `--idempotency-key` flag for a key, quoted for a shell if necessary. */
-export function idempotencyKeyFlag(key: string): string {
-  return `--idempotency-key ${/^[\w.:/@+-]+$/.test(key) ? key : `'${key.replaceAll("'", `'"'"'`)}'`}`;
 }
 
 function isNotRunning(error: unknown): boolean {

@@ -13,8 +13,11 @@ import type { AccountOptions, WalletOptions } from "../../options/wallet-options
 import { ask, isInteractive } from "../../terminal/confirm.ts";
 import { readSecret } from "../../terminal/secret-input.ts";
 import { printJson, printLine, printTable } from "../../terminal/terminal.ts";
+import { hasAccountPassphrase } from "../../wallet/account-passphrase.ts";
 import type { AccountStore, NamedAccount } from "../../wallet/account-store.ts";
-import { announceScan } from "../../wallet/scan-start.ts";
+import { findFirstBlock } from "../../wallet/coverage.ts";
+import { isEncryptedKeyFile } from "../../wallet/encrypted-key-file.ts";
+import { describeScan, resolveScan } from "../../wallet/scan-start.ts";
 import { resolveScope, type WalletScope } from "../../wallet/wallet-scope.ts";
 import { syncWallet, withWallet } from "../../wallet/wallet-session.ts";
 import { codeOf, jsonOf, sorted, subaddressRows, textOf, totals, unspent } from "./subaddress-rows.ts";
@@ -99,7 +102,8 @@ export class AccountTool {
       });
     }
     const text = file === undefined ? await this.#askForPhrase() : readTextFile(file);
-    const imported = readKeyFile(text, accountIndex, file);
+    const isEncrypted = isEncryptedKeyFile(text);
+    const imported = readKeyFile(isEncrypted ? await store.decrypt(name, text) : text, accountIndex, file);
     // A key file specifies the account's address, but a recovery phrase does not.
     const keyFile = text.includes("{") ? imported : this.#withFog(imported, options);
     if (keyFile !== imported && options.since !== undefined) {
@@ -108,7 +112,7 @@ export class AccountTool {
         exitCode: 2,
       });
     }
-    const account = await store.add(name, keyFile, await this.#planScan(options.since));
+    const account = await store.add(name, keyFile, await this.#planScan(options.since), isEncrypted);
     if (keyFile !== imported) {
       this.#scope.terminal.err.write(
         "note: this account finds only payments to its Fog address; if the phrase comes from a wallet without Fog, import it with --no-fog\n",
@@ -134,6 +138,8 @@ export class AccountTool {
     const store = this.#scope.accounts;
     if (options.network !== undefined) store.requireOnNetwork(name);
     if (options.verify) this.#scope.terminal.err.write(`${explainVerification(await store.open(name))}\n`);
+    // Opening an encrypted key file authenticates its address.
+    if (hasAccountPassphrase(options.passphraseFile)) await store.open(name);
     const { address: defaultAddress } = store.describe(name);
     const index = findSubaddress(store, name, options);
     // Record the subaddress so that the wallet scans it from now on.
@@ -172,17 +178,20 @@ export class AccountTool {
         received: jsonOf(received),
         balances: jsonOf(balances),
       }));
-      this.#show(options, { name, blockCount: wallet.blockCount, subaddresses }, () =>
-        this.#table([
-          ["SUBADDRESS", "NAME", "BALANCE", "RECEIVED", "ADDRESS"],
-          ...rows.map(({ index, name: called = "", address = "", received, balances }) => [
-            address === "" ? "" : `${index}`,
-            called,
-            textOf(balances),
-            textOf(received),
-            address,
+      this.#show(
+        options,
+        { name, firstBlock: findFirstBlock(wallet), blockCount: wallet.blockCount, subaddresses },
+        () =>
+          this.#table([
+            ["SUBADDRESS", "NAME", "BALANCE", "RECEIVED", "ADDRESS"],
+            ...rows.map(({ index, name: called = "", address = "", received, balances }) => [
+              address === "" ? "" : `${index}`,
+              called,
+              textOf(balances),
+              textOf(received),
+              address,
+            ]),
           ]),
-        ]),
       );
     });
   }
@@ -198,7 +207,11 @@ export class AccountTool {
       const balances = unspent(snapshot, index);
       const unverified = totals(snapshot.unverified, index);
       const result = {
-        ...{ name, subaddressIndex: index, blockCount, balances: jsonOf(balances) },
+        name,
+        subaddressIndex: index,
+        firstBlock: findFirstBlock(wallet),
+        blockCount,
+        balances: jsonOf(balances),
         ...(unverified.size > 0 && { unverified: jsonOf(unverified) }),
       };
       this.#show(options, result, () => {
@@ -230,7 +243,9 @@ export class AccountTool {
   async #planScan(since: ImportOptions["since"]): Promise<bigint | undefined> {
     const { network, isDevnet, terminal } = this.#scope;
     if (since === undefined || isDevnet || !network?.fogLedger.length) return undefined;
-    return announceScan(terminal, { network, since });
+    const plan = await resolveScan({ network, since });
+    terminal.err.write(`note: the account's first sync without Fog ${describeScan(plan)}\n`);
+    return plan.firstBlock;
   }
 
   /** Adds the network's Fog service to an account, unless the options exclude it. */

@@ -1,5 +1,6 @@
 import { AccountError, type Printable, type PublicAddress, readPrintable } from "@mobilecoin-ts/account";
 import { CliError } from "../../core/cli-error.ts";
+import { INTERRUPTED } from "../../core/interruptible.ts";
 import type { AccountStore } from "../../wallet/account-store.ts";
 
 /** A payment recipient. If it was parsed from a payment request, it includes the request's details. */
@@ -22,9 +23,16 @@ export async function readRecipient(text: string, store: AccountStore): Promise<
   if (store.names().includes(name)) {
     store.requireOnNetwork(name);
     const index = subaddress === undefined ? undefined : store.subaddressesOf(name).find(subaddress);
+    const { key } = await store.open(name).catch((cause: unknown) => {
+      if (cause instanceof CliError && cause.exitCode === INTERRUPTED) throw cause;
+      throw new CliError(`cannot verify the address of the recipient "${name}"`, {
+        cause,
+        advice:
+          "check that account's key file and passphrase, or pass an address code to --to; this command sent nothing",
+      });
+    });
     return {
-      address:
-        index === undefined ? store.describe(name).address : (await store.open(name)).key.subaddress(index),
+      address: index === undefined ? key.defaultSubaddress : key.subaddress(index),
       amount: undefined,
       tokenId: undefined,
       paymentRequestId: undefined,

@@ -1,8 +1,9 @@
 import { encodePrintable, type PublicAddress } from "@mobilecoin-ts/account";
-import { formatTokenAmount, type OpenWallet, type Payment } from "@mobilecoin-ts/sdk";
+import { formatTokenAmount, type Payment } from "@mobilecoin-ts/sdk";
 import { CliError } from "../../core/cli-error.ts";
 import { confirm } from "../../terminal/confirm.ts";
-import { tableLines } from "../../terminal/terminal.ts";
+import { type Terminal, tableLines } from "../../terminal/terminal.ts";
+import { idempotencyKeyFlag } from "../../wallet/suggested-flags.ts";
 import type { WalletScope } from "../../wallet/wallet-scope.ts";
 import type { WalletSession } from "../../wallet/wallet-session.ts";
 
@@ -13,6 +14,10 @@ export interface PaymentOrder {
   readonly tokenId: bigint;
   readonly maxFee: bigint | undefined;
   readonly idempotencyKey: string;
+  /** Whether this command generated the key, so that no earlier payment can have used it. */
+  readonly isNewKey: boolean;
+  /** The flags to append to a suggested command. */
+  readonly suggestedFlags: string;
   /** Whether the user has waived the confirmation prompt. */
   readonly isConfirmed: boolean;
 }
@@ -27,6 +32,10 @@ export interface ApprovedPayment {
 }
 
 const NOT_SENT = "this command sent no new payment";
+
+/** A key is bound to the amount of its first transaction, and a whole balance leaves nothing for a higher fee. */
+export const SWEEP_AGAIN =
+  "this idempotency key is bound to its original amount; to send the current balance minus the current fee, repeat --all with a new key or without one";
 
 /**
  * Determines the amount and the fee of a payment. Outside a devnet, shows them and asks for confirmation. Nothing is
@@ -43,7 +52,7 @@ export async function reviewPayment(
   const { tokenId } = order;
   const format = (value: bigint) => formatTokenAmount(value, tokenId);
   const earlier = await wallet.payment(order.idempotencyKey);
-  const { amount, merges, fee: sweepFee } = await resolveAmount(session, order, earlier);
+  const { amount, merges, fee: sweepFee } = await resolveAmount(session, order, earlier, scope.terminal);
   if (scope.isDevnet || earlier?.status.state === "paid") return { amount, merges, maxFee: order.maxFee };
 
   const networkFee = sweepFee ?? (await access.networkState({ signal })).minimumFees.get(tokenId);
@@ -62,6 +71,14 @@ export async function reviewPayment(
     });
   }
   const fees = fee * BigInt(merges + 1);
+  const balance = sumFunds(session, tokenId);
+  // A key from an earlier run may already be paid even if the store has no record of it, and only `pay` reports that.
+  if (order.isNewKey && amount + fees > balance) {
+    throw new CliError(
+      `insufficient funds: the payment needs ${format(amount + fees)} including the fee, but the balance is ${format(balance)}`,
+      { advice: `lower --amount, or use --all; ${NOT_SENT}` },
+    );
+  }
   const lines = tableLines([
     ["Network", `${scope.network?.name} (chain id "${scope.chainId}")`.replace(/\p{C}/gu, "?")],
     ["From", account.name],
@@ -77,30 +94,60 @@ export async function reviewPayment(
   if (!order.isConfirmed && !(await confirm(scope.terminal, "Send this payment?", signal))) {
     throw new CliError("the payment was not confirmed", { advice: NOT_SENT });
   }
+  if (sweepFee !== undefined && !order.isConfirmed && (await wallet.minimumFee(tokenId)) < sweepFee) {
+    scope.terminal.err.write("note: the fee has dropped, so --all now sends a larger amount\n");
+    return reviewPayment(scope, session, order);
+  }
   return { amount, merges, maxFee: fee };
 }
 
+/** Returns an upper bound on the funds that the account can spend. */
+function sumFunds({ wallet }: WalletSession, tokenId: bigint): bigint {
+  const { total, unverified } = wallet.snapshot.balance(tokenId);
+  return total + unverified;
+}
+
 async function resolveAmount(
-  { wallet, account, signal }: WalletSession,
-  { to, amount, tokenId }: PaymentOrder,
+  session: WalletSession,
+  { to, amount, tokenId, suggestedFlags }: PaymentOrder,
   earlier: Payment | undefined,
+  terminal: Terminal,
 ): Promise<{ readonly amount: bigint; readonly merges: number; readonly fee?: bigint }> {
   if (amount !== "all") return { amount, merges: 0 };
+  const { wallet, account } = session;
   // The first run fixes the amount for its key. A retry must not send funds that have arrived since.
   if (earlier !== undefined) return { amount: earlier.amount, merges: 0 };
-  await waitForChange(wallet, tokenId, signal);
+  await waitForChange(session, tokenId, terminal);
   const { afterMerging } = await wallet.maxSpendable(tokenId);
   if (afterMerging > 0n) return wallet.quote({ to, amount: afterMerging, tokenId });
   throw new CliError(`the account "${account.name}" has nothing to send after the fee`, {
-    advice: `${NOT_SENT}; mobilecoin activity lists the account's earlier payments`,
+    advice: `${NOT_SENT}; list the earlier payments with: mobilecoin activity ${account.name}${suggestedFlags}`,
   });
 }
 
 /** Waits until no payment in a token is pending, because the balance includes the change of such payments. */
-async function waitForChange(wallet: OpenWallet, tokenId: bigint, signal: AbortSignal): Promise<void> {
+async function waitForChange(
+  { wallet, signal }: WalletSession,
+  tokenId: bigint,
+  { err }: Terminal,
+): Promise<void> {
   const pending = wallet.openPayments.filter(
     (payment) => payment.tokenId === tokenId && payment.status.state === "underWay",
   );
+  if (pending.length === 0) return;
+  const networkFee = await wallet.minimumFee(tokenId);
+  for (const { id, fee = networkFee, tombstoneBlock } of pending) {
+    // Only the original command can rebuild the transaction, because the user has to approve the new fee.
+    if (fee < networkFee) {
+      throw new CliError(
+        `--all is blocked by a pending payment whose fee of ${formatTokenAmount(fee, tokenId)} is below the network's fee of ${formatTokenAmount(networkFee, tokenId)}`,
+        {
+          advice: `rerun that payment's command with ${idempotencyKeyFlag(id)}, or wait until it expires at block ${tombstoneBlock}; ${NOT_SENT}`,
+        },
+      );
+    }
+    err.write(`waiting until the pending payment completes, or expires at block ${tombstoneBlock}\n`);
+  }
   // A payment that fails releases its inputs, so either outcome settles the balance.
   await Promise.allSettled(pending.map((payment) => payment.confirmed({ signal })));
   signal.throwIfAborted();

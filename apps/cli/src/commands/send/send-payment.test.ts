@@ -79,6 +79,26 @@ describe("mobilecoin send", () => {
     expect((await pay(0n, 0n)).out).toMatch(/^Paid 2 eUSD/);
   });
 
+  test("does not report a pending payment as paid, or wait for it if its fee is too low", async () => {
+    ledger.fates.push("forgotten");
+    expect((await send("1", ...KEY, "--no-wait")).out).toMatch(/^Submitted 1 MOB/);
+    ledger.minimumFees = new Map([[0n, MOB]]);
+    await expect(run("send", "--from", "devnet-0", "--to", to, "--all")).rejects.toThrow(
+      "below the network's fee of 1 MOB",
+    );
+  });
+
+  test("suggests a merge in the payment's token", async () => {
+    ledger.fund(payer, Array<bigint>(19).fill(1_000_000n), 1n);
+    ledger.minimumFees = new Map([
+      [0n, MOB],
+      [1n, 2560n],
+    ]);
+    await expect(send("18", "--token", "1")).rejects.toMatchObject({
+      advice: expect.stringMatching(/--amount "[\d.]+ eUSD" --token 1$/),
+    });
+  });
+
   test("does not reuse the state of a ledger that was reset", async () => {
     await send("1", ...KEY);
     ledger = newLedger();

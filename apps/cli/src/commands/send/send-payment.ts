@@ -14,10 +14,12 @@ import type { CommandContext } from "../../core/command-context.ts";
 import type { WalletOptions } from "../../options/wallet-options.ts";
 import { isInteractive } from "../../terminal/confirm.ts";
 import { printJson, printLine, type Terminal } from "../../terminal/terminal.ts";
+import { findFirstBlock } from "../../wallet/coverage.ts";
+import { formatWalletFlags, idempotencyKeyFlag } from "../../wallet/suggested-flags.ts";
 import { resolveScope } from "../../wallet/wallet-scope.ts";
-import { idempotencyKeyFlag, withWallet } from "../../wallet/wallet-session.ts";
+import { withWallet } from "../../wallet/wallet-session.ts";
 import { type Recipient, readRecipient } from "./recipient.ts";
-import { type ApprovedPayment, type PaymentOrder, reviewPayment } from "./review-payment.ts";
+import { type ApprovedPayment, type PaymentOrder, reviewPayment, SWEEP_AGAIN } from "./review-payment.ts";
 
 export interface SendOptions extends WalletOptions {
   readonly from: string;
@@ -68,7 +70,16 @@ export async function sendPayment(context: CommandContext, options: SendOptions)
       exitCode: 2,
     });
   }
-  const order = { to, amount, tokenId, maxFee, idempotencyKey, isConfirmed };
+  const order = {
+    to,
+    amount,
+    tokenId,
+    maxFee,
+    idempotencyKey,
+    isConfirmed,
+    isNewKey: options.idempotencyKey === undefined,
+    suggestedFlags: formatWalletFlags(options),
+  };
   const interruptAdvice = unknownOutcomeAdvice(idempotencyKey);
 
   await withWallet(
@@ -76,7 +87,7 @@ export async function sendPayment(context: CommandContext, options: SendOptions)
     { ...options, account, sending: { idempotencyKey, interruptAdvice } },
     async (session) => {
       const { wallet, signal } = session;
-      const waiting = { signal, onRetry: retryReporter(terminal) };
+      const waiting = { signal, onRetry: retryReporter(terminal, tokenId) };
       const syncedBlocks = wallet.blockCount;
       const approved = await reviewPayment(scope, session, order);
       const limits = { ...waiting, ...(approved.maxFee !== undefined && { maxFee: approved.maxFee }) };
@@ -87,8 +98,18 @@ export async function sendPayment(context: CommandContext, options: SendOptions)
         tokenId,
         ...(paymentRequestId !== undefined && { paymentRequestId }),
       };
-      let payment = await wallet.pay(payee, { idempotencyKey, ...limits }).catch((cause: unknown) => {
-        throw explain(cause, options, idempotencyKey);
+      let payment = await wallet.pay(payee, { idempotencyKey, ...limits }).catch(async (cause: unknown) => {
+        if (
+          amount === "all" &&
+          isUnaffordable(cause) &&
+          (await wallet.payment(idempotencyKey)) !== undefined
+        ) {
+          throw new CliError("the payment was not sent", {
+            cause: formatFees(cause, tokenId),
+            advice: SWEEP_AGAIN,
+          });
+        }
+        throw explain(formatFees(cause, tokenId), options, idempotencyKey);
       });
       const { status } = payment;
       const alreadyPaid = status.state === "paid" && status.blockIndex < syncedBlocks;
@@ -99,14 +120,23 @@ export async function sendPayment(context: CommandContext, options: SendOptions)
         const result = { payment, blockIndex, alreadyPaid };
         if (options.json) printJson(terminal, await resultJson(wallet, result));
         else printResult(terminal, result);
+        if (!options.json && blockIndex === undefined)
+          terminal.err.write(
+            `note: to confirm this payment, repeat the command without --no-wait and with ${idempotencyKeyFlag(idempotencyKey)}\n`,
+          );
       } catch (cause) {
         if (cause instanceof CliError) throw cause;
         // A node has accepted the payment, so it may still succeed unless the error is a definite failure.
         const hasFailed = cause instanceof SdkError && DEFINITE_FAILURES.has(cause.code);
-        throw hasFailed ? explain(cause, options, idempotencyKey) : unknownOutcome(cause, idempotencyKey);
+        throw hasFailed
+          ? explain(cause, options, idempotencyKey)
+          : unknownOutcome(formatFees(cause, tokenId), idempotencyKey);
       }
       // Let a Ledger device finish checking the change. A failure does not affect the payment, which has been reported.
       if (wallet.snapshot.unverified.length > 0) await wallet.sync({ signal }).catch(() => {});
+      const { total } = wallet.snapshot.balance(tokenId);
+      if (amount === "all" && options.wait && total > 0n)
+        terminal.err.write(`note: ${formatTokenAmount(total, tokenId)} remains in the account\n`);
     },
   );
 }
@@ -126,7 +156,7 @@ async function mergeOutputs(
     }
   } catch (cause) {
     throw new CliError("stopped while merging the account's outputs", {
-      ...(cause instanceof CliError ? { exitCode: cause.exitCode } : { cause }),
+      ...(cause instanceof CliError ? { exitCode: cause.exitCode } : { cause: formatFees(cause, tokenId) }),
       advice:
         "the recipient was not paid, but each completed merge cost a fee; repeat the command to continue",
     });
@@ -134,10 +164,10 @@ async function mergeOutputs(
 }
 
 /** Returns a callback that prints the reason for a retry. Each distinct reason is printed only once. */
-function retryReporter(terminal: Terminal): (reason: unknown) => void {
+function retryReporter(terminal: Terminal, tokenId: bigint): (reason: unknown) => void {
   const reported = new Set<string>();
   return (reason) => {
-    const text = reasonOf(reason);
+    const text = reasonOf(formatFees(reason, tokenId));
     if (!reported.has(text)) terminal.err.write(`retrying the same payment: ${text}\n`);
     reported.add(text);
   };
@@ -167,17 +197,17 @@ async function resultJson(
     blockIndex,
     idempotencyKey: id,
     alreadyPaid,
+    firstBlock: findFirstBlock(wallet),
   };
 }
 
 function printResult(terminal: Terminal, { payment, blockIndex, alreadyPaid }: SendResult): void {
   const { amount, tokenId, fee, txHash } = payment;
   const cost = `${formatTokenAmount(amount, tokenId)}${fee === undefined ? "" : `, fee ${formatTokenAmount(fee, tokenId)}`}`;
-  const status = blockIndex === undefined ? "accepted by the node" : `in block ${blockIndex}`;
-  printLine(
-    terminal,
-    alreadyPaid ? `Already paid ${cost}: ${status}. No new payment was sent.` : `Paid ${cost}: ${status}.`,
-  );
+  if (blockIndex === undefined) printLine(terminal, `Submitted ${cost}: accepted by the node.`);
+  else if (alreadyPaid)
+    printLine(terminal, `Already paid ${cost}: in block ${blockIndex}. No new payment was sent.`);
+  else printLine(terminal, `Paid ${cost}: in block ${blockIndex}.`);
   if (txHash !== undefined) printLine(terminal, `Transaction ${txHash}`);
 }
 
@@ -217,6 +247,29 @@ function amountToPay(options: SendOptions, request: Recipient): Pick<PaymentOrde
   return { amount, tokenId };
 }
 
+function isUnaffordable(error: unknown): boolean {
+  return error instanceof SdkError && (error.code === "FeeTooHigh" || error.code === "InsufficientFunds");
+}
+
+/** Returns an error in which any `FeeTooHigh` message uses the token's unit and omits the SDK's option name. */
+function formatFees(error: unknown, tokenId: bigint): unknown {
+  if (!(error instanceof SdkError)) return error;
+  const { code, data, retryable } = error;
+  if (code === "FeeTooHigh") {
+    const [fee, limit] = [data.fee, data.maxFee].map((value) =>
+      formatTokenAmount(BigInt(value ?? 0), tokenId),
+    );
+    return new SdkError("FeeTooHigh", `the fee is ${fee}, but at most ${limit} was approved`, { data });
+  }
+  const cause = formatFees(error.cause, tokenId);
+  if (cause === error.cause) return error;
+  return new SdkError(code, error.message.replace(reasonOf(error.cause), reasonOf(cause)), {
+    data,
+    retryable,
+    cause,
+  });
+}
+
 /** Returns the error to show for a failed payment. The error explains whether anything was paid and what to do next. */
 function explain(cause: unknown, options: SendOptions, key: string): unknown {
   if (!(cause instanceof SdkError)) return cause;
@@ -235,7 +288,7 @@ function explain(cause: unknown, options: SendOptions, key: string): unknown {
         `cannot determine from the ledger whether a payment was made with the idempotency key "${key}"`,
         {
           cause,
-          advice: `ask the recipient and check "mobilecoin activity ${options.from}${networkFlag(options)}" before you pay with a new key`,
+          advice: `before you pay with a new key, ask the recipient and check: mobilecoin activity ${options.from}${formatWalletFlags(options)}`,
         },
       );
     default:
@@ -260,10 +313,11 @@ function adviceFor({ code, data, retryable }: SdkError, options: SendOptions, ke
     case "FeeTooHigh":
       return `the fee is above the confirmed fee or --max-fee, so nothing was paid; to accept the new fee, repeat the command with ${idempotencyKeyFlag(key)}`;
     case "InsufficientFunds":
-      return `nothing was paid; check the balance with: mobilecoin account balance ${account}${networkFlag(options)}`;
+      return `nothing was paid; check the balance with: mobilecoin account balance ${account}${formatWalletFlags(options)}`;
     case "WouldNeedDefragmentation": {
-      const amount = formatTokenAmount(BigInt(data.mergeAmount ?? 0), BigInt(data.tokenId ?? 0));
-      return `nothing was paid; merge the account's outputs first: mobilecoin send --from ${account} --to ${account} --amount "${amount}"${networkFlag(options)}`;
+      const tokenId = BigInt(data.tokenId ?? 0);
+      const amount = formatTokenAmount(BigInt(data.mergeAmount ?? 0), tokenId);
+      return `nothing was paid; merge the account's outputs first: mobilecoin send --from ${account} --to ${account} --amount "${amount}" --token ${tokenId}${formatWalletFlags(options)}`;
     }
     case "NodeUnavailable":
       return options.network === undefined
@@ -277,10 +331,6 @@ function adviceFor({ code, data, retryable }: SdkError, options: SendOptions, ke
     default:
       return retryable ? `nothing was paid; retry with ${idempotencyKeyFlag(key)}` : "nothing was paid";
   }
-}
-
-function networkFlag({ network }: SendOptions): string {
-  return network === undefined ? "" : ` --network "${network}"`;
 }
 
 function isResult(name: string): name is ProposeTxResult {

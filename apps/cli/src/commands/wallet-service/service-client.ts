@@ -27,6 +27,12 @@ export async function callService<Answer extends object>(
 ): Promise<Answer> {
   const key = normalizeApiKey(process.env.MC_API_KEY, "MC_API_KEY");
   const [method = "", path = ""] = page.split(" ");
+  if (process.env.MC_PROXY !== undefined && !/^https:/i.test(url)) {
+    throw new CliError("MC_PROXY is set, and the proxy could read the API key in this unencrypted request", {
+      advice: "use an https: URL, or run this command without MC_PROXY to connect directly",
+      exitCode: 2,
+    });
+  }
   let response: Response;
   try {
     response = await fetch(new URL(path, `${url}/`), {

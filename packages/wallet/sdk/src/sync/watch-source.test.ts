@@ -4,6 +4,7 @@ import { parseViewKeys } from "../signing/view-keys.ts";
 import { memoryStore } from "../store/memory-store.ts";
 import { MemoryFogNetwork } from "../testing/memory-fog-network.ts";
 import { openWallet } from "../wallet/open-wallet.ts";
+import { WalletState } from "./wallet-state.ts";
 
 const MOB = 10n ** 12n;
 
@@ -48,4 +49,9 @@ test("a view-only wallet watches a Fog account and pays through an offline signe
   const left = (await keys.sync()).balance().total;
   expect(left).toBe(total - MOB - payment.fee!);
   expect(seen.total + seen.unverified).toBe(left);
+
+  // With the spend key, a single sync finds both the outputs and their spends.
+  const state = new WalletState(alice, [], 1n);
+  await network.fog.watchAccount?.(state).sync({});
+  expect(state.unspent().reduce((sum, { amount }) => sum + amount.value, 0n)).toBe(left);
 });

@@ -43,6 +43,10 @@ export class WatchSource implements AccountSource {
     try {
       const spent = await this.#querySpends(signal, ledgerCheck);
       const of = this.#blockCount;
+      if (this.outputs.blockCount >= of) return;
+      // With a spend key, the scan finds key images that the query did not include. The query is repeated after every
+      // scan, even an interrupted one, so that it does not reveal whether the account was paid.
+      this.#keyImages.invalidateFrom(this.outputs.blockCount);
       const checker = this.outputs.createChecker();
       for await (const blocks of fogBlocks(this.#ledger, this.outputs.blockCount, of, signal)) {
         for await (const batch of checkedBlocks(blocks, checker)) {
@@ -57,6 +61,7 @@ export class WatchSource implements AccountSource {
           if (throttle !== undefined) await abortable(throttle(), signal);
         }
       }
+      this.#noteEarlier((await collectSpends(this.#keyImages.query(this.#listUnspent(), { signal }))).spent);
     } catch (error) {
       signal?.throwIfAborted();
       throw fogUnavailable(error);
@@ -97,11 +102,15 @@ export class WatchSource implements AccountSource {
   ): Promise<ReadonlyMap<string, Spending>> {
     // Spends in blocks that the wallet has not read yet were not recorded.
     this.#keyImages.invalidateFrom(this.outputs.blockCount);
-    const unspent = () => this.outputs.unspent().map(({ keyImage }) => keyImage);
+    const unspent = () => this.#listUnspent();
     const { blockCount, spent } = await collectSpends(this.#keyImages.poll(unspent, { signal }), ledgerCheck);
     this.#blockCount = blockCount;
     this.#noteEarlier(spent);
     return spent;
+  }
+
+  #listUnspent(): Uint8Array[] {
+    return this.outputs.unspent().map(({ keyImage }) => keyImage);
   }
 
   #noteEarlier(spent: ReadonlyMap<string, Spending>): void {

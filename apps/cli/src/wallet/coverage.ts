@@ -1,0 +1,47 @@
+import { abortable, reasonOf, systemClock, withTimeLimit } from "@mobilecoin-ts/runtime";
+import { type FogAccess, type LedgerAccess, type OpenWallet, SdkError } from "@mobilecoin-ts/sdk";
+import type { Terminal } from "../terminal/terminal.ts";
+
+const NODE_TIMEOUT_MS = 10_000;
+
+/** Returns the first block that a wallet scans, or undefined if it skips no blocks. */
+export function findFirstBlock({ snapshot: { coverage } }: OpenWallet): bigint | undefined {
+  return coverage.kind === "fromBlock" ? coverage.firstBlock : undefined;
+}
+
+/** Prints a note if the wallet has skipped the oldest blocks. */
+export function reportSkippedBlocks(wallet: OpenWallet, { err }: Terminal): void {
+  const firstBlock = findFirstBlock(wallet);
+  if (firstBlock === undefined) return;
+  err.write(
+    `note: any funds and payments from before block ${firstBlock} are not included; to include them, use --since all\n`,
+  );
+}
+
+/** Warns unless the nodes confirm that a local ledger is current. @throws SdkError `LedgerMismatch`. */
+export async function reportStaleLedger(
+  { blockCount }: OpenWallet,
+  access: LedgerAccess | FogAccess,
+  { err }: Terminal,
+  signal: AbortSignal,
+): Promise<void> {
+  try {
+    const network = await withTimeLimit(
+      systemClock,
+      NODE_TIMEOUT_MS,
+      signal,
+      "no node responded",
+      (limited) => abortable(access.networkState({ signal: limited }), limited),
+    );
+    if (network.blockCount <= blockCount) return;
+    err.write(
+      `warning: --ledger-db has ${blockCount} of the network's ${network.blockCount} blocks, so newer payments are missing; check that ledger-sync is running\n`,
+    );
+  } catch (error) {
+    signal.throwIfAborted();
+    if (error instanceof SdkError && error.code === "LedgerMismatch") throw error;
+    err.write(
+      `warning: cannot check whether --ledger-db is current, so payments from block ${blockCount} on may be missing: ${reasonOf(error)}\n`,
+    );
+  }
+}
