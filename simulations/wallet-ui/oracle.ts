@@ -135,7 +135,14 @@ function* checkPayment({ intent, events, blocks, id }: Outcome, views: readonly 
   if (isPaid && isListed) yield "is in the ledger, but Home still lists it as unfinished";
   // Gifts and swaps are journaled only after they are confirmed, so an early interruption just leaves them undone.
   const needsTrace = intent.kind === "pay" || id !== undefined;
-  if (needsTrace && !isPaid && !isListed && !events.some(({ type }) => type === "cancel")) {
+  // Home does not repeat an error that the review showed.
+  if (
+    needsTrace &&
+    !isPaid &&
+    !isListed &&
+    !wasShown("error", sinceSend) &&
+    !events.some(({ type }) => type === "cancel")
+  ) {
     yield "was confirmed by the user, but vanished without a trace";
   }
 }

@@ -40,7 +40,7 @@ async function openAccount(values: readonly bigint[] = [3n * MOB], request: Devi
   const account = session.account.value;
   const { wallet, payments, view } = account;
   await account.refresh();
-  const spender = { wallet, payments, notes: session.notes, device: access, scope: id };
+  const spender = { wallet, payments, notes: session.notes, device: access };
   /** Reviews and sends 1 MOB. Returns the reason if it was not sent. */
   const pay = async () => {
     const order = { id: createIdempotencyKey(), to: recipient, amount: MOB, tokenId: 0n };

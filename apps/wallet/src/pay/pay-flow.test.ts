@@ -36,7 +36,7 @@ async function openTab(overrides: Partial<Spender["wallet"]> = {}) {
   const { wallet, payments, view } = account;
   await account.refresh();
   const flow = new PayFlow();
-  const spender = { wallet: { ...wallet, ...overrides }, payments, notes: session.notes, scope: "test" };
+  const spender = { wallet: { ...wallet, ...overrides }, payments, notes: session.notes };
   const reviewDraft = (amount: bigint) => {
     flow.review(amount);
     return open(flow.createSpend(spender, flow.order.value!));

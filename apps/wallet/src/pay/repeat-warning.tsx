@@ -1,12 +1,15 @@
 import { amount, date, Notice } from "@mobilecoin-ts/ui";
-import { InProgressNotice } from "../payments/in-progress-notice.tsx";
+import { InProgressNotice, type InProgressNoticeProps } from "../payments/in-progress-notice.tsx";
 import { tokenOf, useSession, useWholeHistory } from "../session/index.ts";
 import { earlierPaymentOf } from "./earlier-payment.ts";
 import { messages } from "./messages.ts";
 import type { Payee } from "./payee.ts";
 
-/** Warns if a payment request has already been paid, or if a payment to the same recipient is in progress. */
-export function RepeatWarning({ payee }: { readonly payee: Payee }) {
+/** Warns if a payment request has already been paid, or if a payment to the same recipient is in progress or recent. */
+export function RepeatWarning({
+  payee,
+  order,
+}: Pick<InProgressNoticeProps, "order"> & { readonly payee: Payee }) {
   const { network } = useSession();
   const { history } = useWholeHistory(payee.asked?.id !== undefined);
   const earlier = earlierPaymentOf(payee, history);
@@ -20,7 +23,7 @@ export function RepeatWarning({ payee }: { readonly payee: Payee }) {
           )}
         </Notice>
       )}
-      <InProgressNotice addressHash={payee.addressHash} />
+      <InProgressNotice addressHash={payee.addressHash} order={order} />
     </>
   );
 }

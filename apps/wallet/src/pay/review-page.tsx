@@ -28,15 +28,24 @@ export function ReviewPage({ order, review }: ReviewPageProps) {
   const { isBurn } = order.payee;
   // If the worker or the store failed, the page cannot know whether the journal has the payment.
   const isUncertain = state.is === "failed" && (state.reason === "unexpected" || state.reason === "storage");
+  const outcome =
+    state.is === "failed" && review.wasConfirmed && !isLedgerDevice
+      ? { "data-payment-id": order.id, "data-status": "error" }
+      : {};
   const hold = isBurn ? messages.holdToBurn(amount) : messages.holdToSend(amount);
   return (
     <Page title={messages.review} back="/pay/amount">
-      <div class="review-head" data-order-id={order.id}>
+      <div class="review-head" data-order-id={order.id} {...outcome}>
         <Money value={order.amount} token={token} size="balance" />
         <FiatValue value={order.amount} tokenId={order.tokenId} />
       </div>
       <PayeeHead payee={order.payee} />
-      {state.is !== "sending" && <RepeatWarning payee={order.payee} />}
+      {state.is !== "sending" && (
+        <RepeatWarning
+          payee={order.payee}
+          order={{ id: order.id, value: order.amount, tokenId: order.tokenId }}
+        />
+      )}
       {isBurn && <Notice tone="warning" title={messages.burnWarning} />}
       <ReviewFacts
         review={review}

@@ -1,36 +1,54 @@
+import type { Amount } from "@mobilecoin-ts/sdk/worker";
 import { amount, LinkButton, Notice } from "@mobilecoin-ts/ui";
 import { type PagePayment, tokenOf, useAccount, useSession } from "../session/index.ts";
 import { messages } from "./messages.ts";
+import { listRecentlyPaid, listUnsynced } from "./recent-payments.ts";
+import type { SpendIntent } from "./spend-intents.ts";
 import { statusPath } from "./status.ts";
+import { useUnjournaled } from "./use-intents.ts";
 import { usePayee } from "./use-payee.ts";
 
-interface InProgressNoticeProps {
+export interface InProgressNoticeProps {
   /** The recipient's short address hash, in hex. */
   readonly addressHash: string;
+  /** The payment under review, if any. */
+  readonly order?: (Amount & { readonly id: string }) | undefined;
 }
 
-/** Warns about each earlier payment to a recipient that can still be confirmed, so that the user does not pay twice. */
-export function InProgressNotice({ addressHash }: InProgressNoticeProps) {
-  const open = useAccount().view.value.outbox.filter(({ status }) => status.state !== "void");
+/** Warns about the open and just confirmed payments to a recipient, so that the user does not pay twice. */
+export function InProgressNotice({ addressHash, order }: InProgressNoticeProps) {
+  const view = useAccount().view.value;
+  const earlier = new Set([
+    ...useUnjournaled().filter(({ id, isRunning }) => isRunning && id !== order?.id),
+    ...view.outbox.filter(({ status }) => status.state !== "void"),
+    ...listUnsynced(view),
+    ...(order === undefined ? [] : listRecentlyPaid(view, order, Date.now())),
+  ]);
   return (
     <>
-      {open.map((payment) => (
+      {[...earlier].map((payment) => (
         <EarlierPayment key={payment.id} payment={payment} addressHash={addressHash} />
       ))}
     </>
   );
 }
 
-function EarlierPayment({ payment, addressHash }: InProgressNoticeProps & { readonly payment: PagePayment }) {
+function EarlierPayment({
+  payment,
+  addressHash,
+}: InProgressNoticeProps & { readonly payment: PagePayment | SpendIntent }) {
   const { network } = useSession();
   if (usePayee(payment)?.addressHash !== addressHash) return null;
+  if (payment.amount === undefined || payment.tokenId === undefined) return null;
+  const state = "status" in payment ? payment.status.state : undefined;
+  const value = amount(payment.amount, tokenOf(network, payment.tokenId));
   return (
     <Notice
       tone="lagging"
-      title={messages.earlierPayment}
-      action={<LinkButton to={statusPath(payment.id)}>{messages.viewPayment}</LinkButton>}
+      title={state === "paid" ? messages.justPaid : messages.earlierPayment}
+      action={state && <LinkButton to={statusPath(payment.id)}>{messages.viewPayment}</LinkButton>}
     >
-      {messages.earlierPaymentText(amount(payment.amount, tokenOf(network, payment.tokenId)))}
+      {state === "paid" ? messages.justPaidText(value) : messages.earlierPaymentText(value)}
     </Notice>
   );
 }

@@ -3,7 +3,10 @@ import { defineMessages } from "@mobilecoin-ts/ui/i18n";
 export const messages = defineMessages("payments", {
   outbox: "In progress",
   needsAttention: "Needs attention",
-  interrupted: "A payment stopped before it could be sent. No funds left your account.",
+  preparing: "This payment is being prepared. Keep the wallet open, and don’t send it again.",
+  updatingBalance: "Your balance and activity will update shortly.",
+  feeRose:
+    "The network fee went up after you confirmed this payment. The network is unlikely to accept it unless the fee goes down again. If it expires, the funds stay in your account.",
   payment: "Payment",
   to: (name: string) => `To ${name}`,
   toSeveral: (count: number) => `To ${count} recipients`,
@@ -58,6 +61,9 @@ export const messages = defineMessages("payments", {
     outputTaken: "This payment conflicted with another transaction. No funds left your account.",
     keyReused: "This payment conflicted with an earlier one. No funds left your account.",
   },
+  justPaid: "You just paid this recipient",
+  justPaidText: (amount: string) =>
+    `Your payment of ${amount} was confirmed. If you continue, you’ll send another payment.`,
   earlierPayment: "You already started a payment to this recipient",
   earlierPaymentText: (amount: string) =>
     `Your payment of ${amount} hasn’t been confirmed. If you continue, both payments could go through.`,

@@ -1,89 +1,77 @@
-import { Button, Money, Section, When } from "@mobilecoin-ts/ui";
-import { useEffect, useState } from "preact/hooks";
-import { useSpender } from "../pay/spend/use-spend-review.ts";
-import { type AccountView, type PagePayment, tokenOf, useSession } from "../session/index.ts";
+import { Money, Section, When } from "@mobilecoin-ts/ui";
+import { type AccountView, type PagePayment, tokenOf, useAccount, useSession } from "../session/index.ts";
 import { amountsOf } from "./amounts.ts";
-import { dismissInterrupted, listInterrupted } from "./interrupted.ts";
 import { messages } from "./messages.ts";
-import { PaymentStatus } from "./payment-status.tsx";
+import { IntentStatus, PaymentStatus } from "./payment-status.tsx";
+import { listUnsynced } from "./recent-payments.ts";
+import type { SpendIntent } from "./spend-intents.ts";
+import { useUnjournaled } from "./use-intents.ts";
 import { usePayee } from "./use-payee.ts";
 import "./outbox.css";
 
-/** Lists the payments in progress, and separately those that have stopped. Renders nothing if there are none. */
-export function Outbox({ view: { outbox, asOf } }: { readonly view: AccountView }) {
-  const { scope, wallet, payments } = useSpender();
-  const isInProgress = ({ id, status: { state } }: PagePayment) =>
-    ["waiting", "underWay", "unsigned"].includes(state) || payments.attempts.value.get(id)?.isRunning;
-  const [found, setFound] = useState<{ readonly scope: string; readonly ids: readonly string[] }>();
-  // If the journal cannot be read, the markers remain, and the next sync reads them again.
-  const load = () =>
-    void listInterrupted(scope, wallet).then(
-      (ids) => setFound({ scope, ids }),
-      () => {},
+type Item = PagePayment | SpendIntent;
+
+/** Lists each spend from the user's confirmation until the history has it, and separately those that have stopped. */
+export function Outbox({ view }: { readonly view: AccountView }) {
+  const { payments } = useAccount();
+  const items = [...listUnsynced(view), ...view.outbox, ...useUnjournaled()];
+  const isInProgress = (item: Item) =>
+    "status" in item
+      ? ["waiting", "underWay", "unsigned", "paid"].includes(item.status.state) ||
+        payments.attempts.value.get(item.id)?.isRunning
+      : item.isRunning;
+  const stopped = items.filter((item) => !isInProgress(item));
+  const renderSection = (title: string, listed: readonly Item[]) =>
+    listed.length > 0 && (
+      <Section title={title}>
+        <ul class="outbox">
+          {listed.map((item) => (
+            <OutboxItem key={item.id} item={item} />
+          ))}
+        </ul>
+      </Section>
     );
-  useEffect(load, [scope, asOf, outbox]);
-  const interrupted = found?.scope === scope ? found.ids : [];
-  const running = outbox.filter(isInProgress);
-  const stopped = outbox.filter((payment) => !isInProgress(payment));
-  const toItem = (payment: PagePayment) => <OutboxItem key={payment.id} payment={payment} />;
-  const dismiss = (id: string) => {
-    dismissInterrupted(scope, id);
-    load();
-  };
   return (
     <>
-      {running.length > 0 && (
-        <Section title={messages.outbox}>
-          <ul class="outbox">{running.map(toItem)}</ul>
-        </Section>
-      )}
-      {stopped.length + interrupted.length > 0 && (
-        <Section title={messages.needsAttention}>
-          <ul class="outbox">
-            {stopped.map(toItem)}
-            {interrupted.map((id) => (
-              <li key={id} class="outbox-item" data-payment-id={id} data-status="interrupted">
-                <strong>{messages.titles.notSent}</strong>
-                <p class="quiet">{messages.interrupted}</p>
-                <div>
-                  <Button onClick={() => dismiss(id)}>{messages.dismiss}</Button>
-                </div>
-              </li>
-            ))}
-          </ul>
-        </Section>
-      )}
+      {renderSection(messages.outbox, items.filter(isInProgress))}
+      {renderSection(messages.needsAttention, stopped)}
     </>
   );
 }
 
-function OutboxItem({ payment }: { readonly payment: PagePayment }) {
+function OutboxItem({ item }: { readonly item: Item }) {
   const { network, settings } = useSession();
-  const title = useTitle(payment);
-  const amount = settings.values.value.hidesBalances ? undefined : amountsOf(payment).amount;
+  const title = useTitle(item);
+  const { tokenId, createdAt } = item;
+  const { amount } = "status" in item ? amountsOf(item) : item;
   return (
     <li class="outbox-item">
       <div class="outbox-head">
         <p class="outbox-title">
           <strong>{title}</strong>{" "}
-          <span class="outbox-time">
-            · <When time={payment.createdAt} />
-          </span>
+          {createdAt && (
+            <span class="outbox-time">
+              · <When time={createdAt} />
+            </span>
+          )}
         </p>
-        {amount !== undefined && <Money value={amount} token={tokenOf(network, payment.tokenId)} />}
+        {amount !== undefined && tokenId !== undefined && !settings.values.value.hidesBalances && (
+          <Money value={amount} token={tokenOf(network, tokenId)} />
+        )}
       </div>
-      <PaymentStatus payment={payment} />
+      {"status" in item ? <PaymentStatus payment={item} /> : <IntentStatus intent={item} />}
     </li>
   );
 }
 
-function useTitle(payment: PagePayment): string {
+function useTitle(item: Item): string {
   const { people } = useSession();
-  const payee = usePayee(payment);
-  if (payment.recipients.length > 1) return messages.toSeveral(payment.recipients.length);
-  if (payee === undefined) return messages.purposes[payment.purpose];
+  const payee = usePayee(item);
+  if ("status" in item && item.recipients.length > 1) return messages.toSeveral(item.recipients.length);
+  if (payee === undefined) return messages.purposes[item.purpose ?? "pay"];
   if (payee.isBurn) return messages.burn;
   return messages.to(
-    people.byAddressHash(payee.addressHash)?.name ?? `${payee.code.slice(0, 4)}…${payee.code.slice(-4)}`,
+    people.byAddressHash(payee.addressHash)?.name ??
+      `${payee.address.slice(0, 4)}…${payee.address.slice(-4)}`,
   );
 }

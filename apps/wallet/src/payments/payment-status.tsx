@@ -7,9 +7,12 @@ import { ConfirmButton, ReviewFacts } from "../pay/spend/review-parts.tsx";
 import { useSpendReview } from "../pay/spend/use-spend-review.ts";
 import { type PagePayment, useAccount } from "../session/index.ts";
 import { isDismissible } from "../session/payment-journal.ts";
+import { amountsOf } from "./amounts.ts";
 import { estimateDuration } from "./block-time.ts";
 import { messages } from "./messages.ts";
+import type { SpendIntent } from "./spend-intents.ts";
 import { type Status, statusOf, statusPath } from "./status.ts";
+import { useIntents } from "./use-intents.ts";
 import "./payment-status.css";
 
 const ICONS: Readonly<Record<Status, IconName>> = {
@@ -39,7 +42,12 @@ export function PaymentStatus({ payment, isReviewed = false }: PaymentStatusProp
   const now = useNow(payment.status.state === "underWay");
   const status = statusOf(payment, attempt, view.value.syncStatus, now);
   const { tombstoneBlock } = payment;
-  const canExpire = tombstoneBlock !== undefined && ["delayed", "rejected", "canceled"].includes(status);
+  const isUnderpaid = useIsUnderpaid(payment, status === "delayed" || status === "rejected");
+  // Before the first sync, neither the remaining blocks nor the block rate is known.
+  const canExpire =
+    view.value.asOf !== undefined &&
+    tombstoneBlock !== undefined &&
+    ["delayed", "rejected", "canceled"].includes(status);
   const blocksLeft = (tombstoneBlock ?? 0n) - 1n - (view.value.blockIndex ?? 0n);
   const isInterrupted = payment.status.state === "void" && payment.status.reason === "interrupted";
   const reason =
@@ -52,15 +60,11 @@ export function PaymentStatus({ payment, isReviewed = false }: PaymentStatusProp
   return (
     <div class="payment-status" data-payment-id={payment.id} data-status={status} data-tone={shown}>
       <div class="payment-status-text" role="status">
-        <p class="payment-status-title">
-          <span class="payment-status-icon">
-            <Icon name={ICONS[shown]} />
-          </span>
-          {messages.titles[shown]}
-        </p>
+        <StatusTitle status={shown} />
+        {isUnderpaid && <p>{messages.feeRose}</p>}
         {reason !== undefined && <p>{payMessages.failures[reason]}</p>}
         <p class="payment-status-detail">
-          {detailOf(payment, status)}{" "}
+          {detailOf(payment, status)} {status === "confirmed" && !isReviewed && messages.updatingBalance}
           {canExpire &&
             messages.expiresAt(number(tombstoneBlock - 1n), estimateDuration(blocksLeft, view.value))}
         </p>
@@ -68,6 +72,49 @@ export function PaymentStatus({ payment, isReviewed = false }: PaymentStatusProp
       <Actions payment={payment} status={status} isReviewed={isReviewed} />
     </div>
   );
+}
+
+/** Shows the status of a spend that the journal does not have. */
+export function IntentStatus({ intent: { id, isRunning, purpose } }: { readonly intent: SpendIntent }) {
+  const intents = useIntents();
+  const status = isRunning ? "sending" : "notSent";
+  return (
+    <div
+      class="payment-status"
+      data-payment-id={purpose === "pay" || !isRunning ? id : undefined}
+      data-status={isRunning ? status : "interrupted"}
+      data-tone={status}
+    >
+      <div class="payment-status-text" role="status">
+        <StatusTitle status={status} />
+        <p class="payment-status-detail">{isRunning ? messages.preparing : messages.failures.interrupted}</p>
+      </div>
+      {!isRunning && <Button onClick={() => void intents.dismiss(id)}>{messages.dismiss}</Button>}
+    </div>
+  );
+}
+
+function StatusTitle({ status }: { readonly status: Status }) {
+  return (
+    <p class="payment-status-title">
+      <span class="payment-status-icon">
+        <Icon name={ICONS[status]} />
+      </span>
+      {messages.titles[status]}
+    </p>
+  );
+}
+
+/** Returns whether a stalled payment's fee is below the network's current minimum. */
+function useIsUnderpaid(payment: PagePayment, isStalled: boolean): boolean {
+  const { wallet, view } = useAccount();
+  const [minimum, setMinimum] = useState(0n);
+  const { tokenId } = amountsOf(payment).received ?? payment;
+  useEffect(() => {
+    // The next sync repeats a failed request.
+    if (isStalled) wallet.minimumFee(tokenId).then(setMinimum, () => {});
+  }, [isStalled, tokenId, view.value.asOf]);
+  return isStalled && payment.fee !== undefined && payment.fee < minimum;
 }
 
 function detailOf({ status: journal }: PagePayment, status: Status): string | undefined {

@@ -1,20 +1,24 @@
 import { useEffect, useState } from "preact/hooks";
 import { type Payee, understand } from "../pay/payee.ts";
 import { type PagePayment, useAccount } from "../session/index.ts";
+import type { SpendIntent } from "./spend-intents.ts";
 
 /** Returns a payment's only recipient, or undefined while it loads or if there is not exactly one. */
-export function usePayee({ id, recipients }: PagePayment): Payee | undefined {
+export function usePayee(payment: PagePayment | SpendIntent): Payee | undefined {
+  const { id } = payment;
+  const recipients = "status" in payment ? payment.recipients : [payment.to];
+  const to = recipients.length === 1 ? recipients[0] : undefined;
   const { wallet } = useAccount();
   const [found, setFound] = useState<{ readonly id: string; readonly payee: Payee }>();
   useEffect(() => {
-    const [address] = recipients;
-    if (address === undefined || recipients.length > 1) return;
-    wallet
-      .encodePrintable({ kind: "publicAddress", address })
+    if (to === undefined) return;
+    Promise.resolve(
+      typeof to === "string" ? to : wallet.encodePrintable({ kind: "publicAddress", address: to }),
+    )
       .then((code) => understand(code, wallet, []))
       .then((read) => read.kind === "payee" && setFound({ id, payee: read.payee }))
       // The wallet has closed, so the payment is no longer displayed.
       .catch(() => {});
-  }, [id]);
+  }, [id, to === undefined]);
   return found?.id === id ? found.payee : undefined;
 }

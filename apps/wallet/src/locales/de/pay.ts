@@ -409,7 +409,10 @@ export const pay: Pick<
   payments: {
     outbox: "In Bearbeitung",
     needsAttention: "Bitte prüfen",
-    interrupted: "Eine Zahlung wurde vor dem Senden unterbrochen. Es wurde nichts abgebucht.",
+    preparing: "Diese Zahlung wird vorbereitet. Lass die Wallet geöffnet und sende die Zahlung nicht erneut.",
+    updatingBalance: "Guthaben und Aktivität werden in Kürze aktualisiert.",
+    feeRose:
+      "Die Netzwerkgebühr ist nach deiner Bestätigung gestiegen. Das Netzwerk nimmt diese Zahlung voraussichtlich nur an, wenn die Gebühr wieder sinkt. Läuft die Zahlung ab, wird nichts abgebucht.",
     payment: "Zahlung",
     to: (name) => `An ${name}`,
     toSeveral: (count) => `An ${count} Empfänger`,
@@ -470,6 +473,9 @@ export const pay: Pick<
       keyReused:
         "Bei dieser Zahlung gab es einen Konflikt mit einer früheren. Von deinem Konto wurde nichts abgebucht.",
     },
+    justPaid: "Du hast diesen Empfänger gerade bezahlt",
+    justPaidText: (amount) =>
+      `Deine Zahlung über ${amount} wurde bestätigt. Wenn du fortfährst, sendest du eine weitere Zahlung.`,
     earlierPayment: "Du hast bereits eine Zahlung an diesen Empfänger begonnen",
     earlierPaymentText: (amount) =>
       `Deine Zahlung über ${amount} ist noch nicht bestätigt. Wenn du fortfährst, könnten beide Zahlungen ausgeführt werden.`,

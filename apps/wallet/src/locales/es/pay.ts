@@ -405,7 +405,10 @@ export const pay: Pick<
   payments: {
     outbox: "En curso",
     needsAttention: "Requiere atención",
-    interrupted: "Un pago se interrumpió antes de enviarse. No salieron fondos de la cuenta.",
+    preparing: "Este pago se está preparando. Mantén la aplicación abierta y no lo envíes de nuevo.",
+    updatingBalance: "Tu saldo y tu actividad se actualizarán en breve.",
+    feeRose:
+      "La comisión de red subió después de que confirmaras este pago. Es poco probable que la red lo acepte si la comisión no baja. Si vence, los fondos se quedan en tu cuenta.",
     payment: "Pago",
     to: (name) => `Para ${name}`,
     toSeveral: (count) => `Para ${count} destinatarios`,
@@ -460,6 +463,8 @@ export const pay: Pick<
       outputTaken: "Este pago entró en conflicto con otra transacción. No salieron fondos de tu cuenta.",
       keyReused: "Este pago entró en conflicto con uno anterior. No salieron fondos de tu cuenta.",
     },
+    justPaid: "Acabas de pagar a este destinatario",
+    justPaidText: (amount) => `Tu pago de ${amount} se confirmó. Si continúas, enviarás otro pago.`,
     earlierPayment: "Ya iniciaste un pago a este destinatario",
     earlierPaymentText: (amount) =>
       `Tu pago de ${amount} no se ha confirmado. Si continúas, podrían completarse los dos pagos.`,

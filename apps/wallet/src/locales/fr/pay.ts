@@ -412,7 +412,11 @@ export const pay: Pick<
   payments: {
     outbox: "En cours",
     needsAttention: "À vérifier",
-    interrupted: "Un paiement a été interrompu avant son envoi. Votre compte n’a pas été débité.",
+    preparing:
+      "Ce paiement est en préparation. Gardez le portefeuille ouvert et ne renvoyez pas le paiement.",
+    updatingBalance: "Votre solde et votre activité seront bientôt mis à jour.",
+    feeRose:
+      "Les frais de réseau ont augmenté après votre confirmation. Ce paiement a peu de chances d’être accepté s’ils ne baissent pas. S’il expire, votre compte ne sera pas débité.",
     payment: "Paiement",
     to: (name) => `À ${name}`,
     toSeveral: (count) => `À ${count} destinataires`,
@@ -469,6 +473,9 @@ export const pay: Pick<
         "Ce paiement était en conflit avec une autre transaction. Votre compte n’a pas été débité.",
       keyReused: "Ce paiement était en conflit avec un paiement précédent. Votre compte n’a pas été débité.",
     },
+    justPaid: "Vous venez de payer ce destinataire",
+    justPaidText: (amount) =>
+      `Votre paiement de ${amount} a été confirmé. Si vous continuez, vous enverrez un autre paiement.`,
     earlierPayment: "Vous avez déjà lancé un paiement vers ce destinataire",
     earlierPaymentText: (amount) =>
       `Votre paiement de ${amount} n’a pas été confirmé. Si vous continuez, les deux paiements pourraient aboutir.`,

@@ -382,7 +382,10 @@ export const pay: Pick<
   payments: {
     outbox: "Em andamento",
     needsAttention: "Requer atenção",
-    interrupted: "Um pagamento foi interrompido antes do envio. Nenhum valor saiu da conta.",
+    preparing: "Este pagamento está sendo preparado. Mantenha a carteira aberta e não o envie de novo.",
+    updatingBalance: "Seu saldo e sua atividade serão atualizados em instantes.",
+    feeRose:
+      "A taxa de rede subiu depois que você confirmou este pagamento. É improvável que a rede o aceite se a taxa não baixar. Se ele expirar, o valor fica na sua conta.",
     payment: "Pagamento",
     to: (name) => `Para ${name}`,
     toSeveral: (count) => `Para ${count} destinatários`,
@@ -438,6 +441,9 @@ export const pay: Pick<
       outputTaken: "Este pagamento entrou em conflito com outra transação. Nenhum valor saiu da sua conta.",
       keyReused: "Este pagamento entrou em conflito com um anterior. Nenhum valor saiu da sua conta.",
     },
+    justPaid: "Você acabou de pagar este destinatário",
+    justPaidText: (amount) =>
+      `Seu pagamento de ${amount} foi confirmado. Se você continuar, enviará outro pagamento.`,
     earlierPayment: "Você já iniciou um pagamento para este destinatário",
     earlierPaymentText: (amount) =>
       `Seu pagamento de ${amount} ainda não foi confirmado. Se você continuar, os dois pagamentos podem ser concluídos.`,

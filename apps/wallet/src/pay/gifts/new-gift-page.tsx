@@ -91,6 +91,7 @@ export function NewGiftPage({ list }: { readonly list: Pick<GiftList, "funding">
           pays={{ value, tokenId }}
           spend={{
             action: "createGift",
+            terms: { purpose: "fundGift", tokenId, amount: value },
             outflow: { value, tokenId },
             // A gift has the same fee as any other payment.
             quote: () => account.wallet.quote({ to: account.code, amount: value, tokenId }),

@@ -14,12 +14,14 @@ export function giftSpend(
   { code, value, tokenId }: Amount & { readonly code: string },
 ): Spend {
   const { gifts } = account.wallet;
+  const terms = { purpose, tokenId, amount: value };
   return {
     action: purpose,
+    terms,
     quote: () => quoteFee(account.wallet, tokenId),
     send: (maxFee) =>
       sendTracked(account, {
-        terms: { purpose, tokenId, amount: value },
+        terms,
         send: () =>
           purpose === "claimGift" ? gifts.claim(code, { maxFee }) : gifts.cancel(code, { maxFee }),
       }),
@@ -29,13 +31,15 @@ export function giftSpend(
 /** Returns the spend that accepts an offer. `terms` must be the terms for `fill`. */
 export function swapSpend(account: Account, { bytes, terms }: SwapOffer, fill?: bigint): Spend {
   const { gives, wants } = terms;
+  const swap = { purpose: "swap", tokenId: wants.tokenId, amount: wants.value } as const;
   return {
     action: "takeOffer",
+    terms: swap,
     outflow: wants,
     quote: () => quoteFee(account.wallet, gives.tokenId),
     send: (maxFee) =>
       sendTracked(account, {
-        terms: { purpose: "swap", tokenId: wants.tokenId, amount: wants.value },
+        terms: swap,
         send: () => account.wallet.swaps.accept(bytes, fill === undefined ? { maxFee } : { fill, maxFee }),
       }),
   };
@@ -44,12 +48,14 @@ export function swapSpend(account: Account, { bytes, terms }: SwapOffer, fill?: 
 /** Returns the spend that cancels one of the account's offers. */
 export function cancelOfferSpend(account: Account, { bytes, terms }: SwapOffer): Spend {
   const { tokenId } = terms.gives;
+  const cancellation = { purpose: "cancelSwap", tokenId } as const;
   return {
     action: "cancelOffer",
+    terms: cancellation,
     quote: () => quoteFee(account.wallet, tokenId),
     send: (maxFee) =>
       sendTracked(account, {
-        terms: { purpose: "cancelSwap", tokenId },
+        terms: cancellation,
         send: () => account.wallet.swaps.cancel(bytes, { maxFee }),
       }),
   };

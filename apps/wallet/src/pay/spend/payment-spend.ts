@@ -2,14 +2,11 @@ import type { PayOptions } from "@mobilecoin-ts/sdk";
 import { SdkError } from "@mobilecoin-ts/sdk/worker";
 import type { DeviceAccess } from "../../ledger-device/device-access.ts";
 import { amountsOf } from "../../payments/amounts.ts";
-import { markUntilStored } from "../../payments/interrupted.ts";
 import type { Notes, OpenAccount, PagePayment } from "../../session/session.ts";
 import { sendTracked } from "./journaled.ts";
 import type { Spend } from "./spend-review.ts";
 
 export interface Spender extends Pick<OpenAccount, "wallet" | "payments"> {
-  /** The name that identifies the account and its network. */
-  readonly scope: string;
   readonly notes: Pick<Notes, "set">;
   /** The Ledger device that signs for the account, if any. */
   readonly device?: Pick<DeviceAccess, "use"> | undefined;
@@ -28,7 +25,7 @@ export interface PaymentOrder {
 
 /** Returns the spend for a payment or a burn. */
 export function paymentSpend(spender: Spender, order: PaymentOrder): Spend {
-  const { wallet, payments, notes, device, scope } = spender;
+  const { wallet, payments, notes, device } = spender;
   const { id, to, amount, tokenId, note = "" } = order;
   const payee = { to, amount, tokenId };
   const saveNote = async () => {
@@ -37,12 +34,10 @@ export function paymentSpend(spender: Spender, order: PaymentOrder): Spend {
   const send = async (maxFee: bigint) => {
     const options = { ...order.options, idempotencyKey: id, maxFee };
     if (device === undefined) {
-      return markUntilStored(scope, id, async () => {
-        await saveNote();
-        return sendTracked(spender, {
-          terms: { id, purpose: "pay", tokenId },
-          send: () => wallet.pay(payee, options),
-        });
+      await saveNote();
+      return sendTracked(spender, {
+        terms: { id, purpose: "pay", tokenId },
+        send: () => wallet.pay(payee, options),
       });
     }
     const release = await payments.hold(id);
@@ -63,6 +58,8 @@ export function paymentSpend(spender: Spender, order: PaymentOrder): Spend {
   return {
     action: "pay",
     outflow: { value: amount, tokenId },
+    // With a device, the user confirms by approving the transaction, which the journal then stores immediately.
+    terms: device === undefined ? { id, purpose: "pay", ...payee } : undefined,
     quote: () => wallet.quote(payee, { ...order.options, idempotencyKey: id }),
     send: (maxFee) =>
       send(maxFee).catch(async (error: unknown) => {

@@ -5,6 +5,7 @@
 import type { Quote } from "@mobilecoin-ts/sdk";
 import type { Amount, PageWallet } from "@mobilecoin-ts/sdk/worker";
 import { type ReadonlySignal, signal } from "@preact/signals";
+import type { SpendIntents, SpendTerms } from "../../payments/spend-intents.ts";
 import type { Disclosure } from "../../session/index.ts";
 import { type FailureReason, failureReasonOf } from "../failure.ts";
 import { isUnusualFee } from "../fees.ts";
@@ -18,6 +19,8 @@ export interface Spend {
   readonly action?: Disclosure["action"];
   /** The amount that counts toward the password threshold. It is omitted if the account only gets funds back. */
   readonly outflow?: Amount;
+  /** The description to show until the journal has the spend. */
+  readonly terms?: SpendTerms | undefined;
   /** Returns the current cost. It must not sign or store anything. */
   readonly quote: () => Promise<Cost>;
   /** Performs the spend. Returns the id of the payment whose status the user should see next, if there is one. */
@@ -33,14 +36,21 @@ export type ReviewState =
 export class SpendReview {
   readonly spend: Spend;
   readonly #state = signal<ReviewState>({ is: "quoting" });
+  readonly #intents: SpendIntents | undefined;
   #isLeft = false;
+  #wasConfirmed = false;
 
-  constructor(spend: Spend) {
+  constructor(spend: Spend, intents?: SpendIntents) {
+    this.#intents = intents;
     this.spend = spend;
   }
 
   get state(): ReadonlySignal<ReviewState> {
     return this.#state;
+  }
+
+  get wasConfirmed(): boolean {
+    return this.#wasConfirmed;
   }
 
   get isLeft(): boolean {
@@ -66,8 +76,13 @@ export class SpendReview {
   async confirm(shown: ReviewState): Promise<{ readonly id: string | undefined } | undefined> {
     if (this.#isLeft || shown !== this.#state.value || shown.is !== "ready") return undefined;
     this.#state.value = { is: "sending", cost: shown.cost };
+    this.#wasConfirmed = true;
+    const { terms } = this.spend;
+    const send = () => this.spend.send(shown.cost.fee);
     try {
-      return { id: await this.spend.send(shown.cost.fee) };
+      return {
+        id: await (terms && this.#intents ? this.#intents.run(terms, send, () => !this.#isLeft) : send()),
+      };
     } catch (error) {
       const reason = failureReasonOf(error);
       this.#state.value = { is: "failed", reason: reason === "feeTooHigh" ? "feeChanged" : reason };

@@ -2,6 +2,7 @@ import { go } from "@mobilecoin-ts/ui";
 import { useLayoutEffect, useMemo } from "preact/hooks";
 import { ledgerDevice } from "../../ledger-device/this-browser.ts";
 import { statusPath } from "../../payments/status.ts";
+import { useIntents } from "../../payments/use-intents.ts";
 import { useAccount, useSession } from "../../session/index.ts";
 import { serversOf } from "../servers.ts";
 import type { Spender } from "./payment-spend.ts";
@@ -11,6 +12,7 @@ import { type ReviewState, type Spend, SpendReview } from "./spend-review.ts";
 export interface ShownReview {
   readonly state: ReviewState;
   readonly outflow: Spend["outflow"];
+  readonly wasConfirmed?: boolean;
   readonly confirm: () => void;
   readonly quoteAgain: () => void;
 }
@@ -23,7 +25,8 @@ export interface ShownReview {
 export function useSpendReview(spend: Spend, onSent = openStatus): ShownReview {
   const { disclosures, network } = useSession();
   const { wallet } = useAccount();
-  const review = useMemo(() => new SpendReview(spend), [wallet]);
+  const intents = useIntents();
+  const review = useMemo(() => new SpendReview(spend, intents), [wallet]);
   useLayoutEffect(() => {
     void review.quote();
     return () => review.leave();
@@ -38,7 +41,13 @@ export function useSpendReview(spend: Spend, onSent = openStatus): ShownReview {
       for (const who of ["ledger", ...serversOf(network)]) disclosures.note(action, who);
     if (!review.isLeft) onSent(sent.id);
   };
-  return { state, outflow, confirm: () => void confirm(), quoteAgain: () => void review.quote() };
+  return {
+    state,
+    outflow,
+    wasConfirmed: review.wasConfirmed,
+    confirm: () => void confirm(),
+    quoteAgain: () => void review.quote(),
+  };
 }
 
 function openStatus(id: string | undefined): void {
@@ -47,8 +56,8 @@ function openStatus(id: string | undefined): void {
 
 /** Returns the current account as the sender of a payment. */
 export function useSpender(): Spender {
-  const { notes, network } = useSession();
-  const { id, wallet, payments, isLedgerDevice } = useAccount();
+  const { notes } = useSession();
+  const { wallet, payments, isLedgerDevice } = useAccount();
   const device = isLedgerDevice ? ledgerDevice : undefined;
-  return { wallet, payments, notes, device, scope: `${id} ${network.chainId}` };
+  return { wallet, payments, notes, device };
 }

@@ -1,0 +1,193 @@
+/**
+ * Tracks each spend from the user's confirmation until the journal has it, so that every tab can show it. A lock means
+ * that a tab is still building the spend. A marker without a lock means that a payment stopped. Markers hold only random
+ * ids and are in `localStorage`, which is written synchronously and is not part of a backup. The details are in the vault.
+ */
+import { list, mapped, optional, refuseValue, struct, text, u64 } from "@mobilecoin-ts/documents";
+import { TaskQueue } from "@mobilecoin-ts/runtime";
+import { type ReadonlySignal, signal } from "@preact/signals";
+import { CONFIRMED_PREFIX } from "../local-storage.ts";
+import type { OpenAccount } from "../session/session.ts";
+import { moment, type VaultData, VaultRecord } from "../session/vault-record.ts";
+
+const PURPOSES = ["pay", "fundGift", "claimGift", "cancelGift", "swap", "cancelSwap"] as const;
+
+export interface SpendTerms {
+  /** The payment's id, if it is known in advance. Without it, the journal cannot prove that nothing was sent. */
+  readonly id?: string;
+  readonly purpose: (typeof PURPOSES)[number];
+  readonly tokenId: bigint;
+  readonly amount?: bigint | undefined;
+  /** An address or a payment request. */
+  readonly to?: string | undefined;
+}
+
+type Details = Required<SpendTerms> & { readonly createdAt: Date };
+
+/** A spend that the journal does not have. The details are missing if its tab could not store them. */
+export interface SpendIntent extends Partial<Details> {
+  readonly id: string;
+  readonly isRunning: boolean;
+}
+
+const recordShape = list(
+  struct<Details>({
+    id: ["id", text],
+    purpose: ["purpose", mapped(text, parsePurpose, String)],
+    tokenId: ["token_id", u64],
+    amount: ["amount", optional(u64)],
+    to: ["to", optional(text)],
+    createdAt: ["created_at", moment],
+  }),
+);
+
+type Account = Pick<OpenAccount, "payments" | "view">;
+
+export class SpendIntents {
+  readonly #vault: VaultData;
+  readonly #account: Account;
+  readonly #kind: string;
+  readonly #prefix: string;
+  readonly #all = signal<readonly SpendIntent[]>([]);
+  readonly #updates = new TaskQueue();
+  /** The ids of the spends whose end this tab is waiting for. */
+  readonly #awaited = new Set<string>();
+
+  /** @param scope the name that identifies the account and its network */
+  constructor(vault: VaultData, account: Account, scope: string) {
+    this.#vault = vault;
+    this.#account = account;
+    this.#kind = `intents ${scope}`;
+    this.#prefix = `${CONFIRMED_PREFIX}${scope} `;
+    const stop = vault.watch?.((change) => {
+      if (change.type === "locked") stop?.();
+      else if (change.type === "data" && change.kind === this.#kind) void this.refresh();
+    });
+  }
+
+  get all(): ReadonlySignal<readonly SpendIntent[]> {
+    return this.#all;
+  }
+
+  /**
+   * Lists a spend while `send` runs, which resolves with the payment's id once the journal has it.
+   *
+   * @param isWatched returns whether the user would see an error. If not, a failed payment stays listed.
+   */
+  run(terms: SpendTerms, send: () => Promise<string | undefined>, isWatched: () => boolean) {
+    const { id = crypto.randomUUID(), purpose, tokenId, amount, to } = terms;
+    const details = { id, purpose, tokenId, amount, to, createdAt: new Date() };
+    const sent = navigator.locks.request(this.#prefix + id, async () => {
+      await this.#update((record) => {
+        this.#all.value = [...omit(this.#all.value, id), { ...details, isRunning: true }];
+        return record.change((all) => [...omit(all, id), details]);
+      });
+      try {
+        const paymentId = await send();
+        // The payment also replaces any stopped one that the user has entered again.
+        for (const other of this.#all.value) {
+          if (!other.isRunning && other.to === to && other.amount === amount && other.tokenId === tokenId)
+            this.#unmark(other.id);
+        }
+        this.#unmark(id);
+        return paymentId;
+      } catch (error) {
+        // The read fails if the wallet was locked, which closes the review before the user can read the error.
+        const [read] = await Promise.allSettled([this.#account.payments.read(id)]);
+        if (read.status === "fulfilled" && isWatched()) this.#unmark(id);
+        throw error;
+      }
+    });
+    if (terms.id !== undefined) withStorage((storage) => storage.setItem(this.#prefix + id, ""));
+    return sent.finally(() => void this.refresh());
+  }
+
+  dismiss(id: string): Promise<void> {
+    this.#unmark(id);
+    return this.refresh();
+  }
+
+  /** Reads the intents of all tabs, without waiting for the running ones. */
+  refresh(): Promise<void> {
+    return this.#update(async (record) => {
+      const { payments, view } = this.#account;
+      const stored = record.value.value;
+      const marked = this.#listMarked();
+      const { held = [], pending = [] } = await navigator.locks.query();
+      const locks = [...held, ...pending].filter(({ mode }) => mode === "exclusive");
+      const running = this.#parseIds(locks.map(({ name = "" }) => name));
+      const intents: SpendIntent[] = [];
+      const known = [...this.#all.value, ...stored];
+      for (const id of new Set([...known.map((intent) => intent.id), ...marked, ...running])) {
+        const isRunning = running.includes(id);
+        if (isRunning) this.#refreshAfter(id);
+        else {
+          // The view gets the payment before its intent is removed, so that one of them is always visible.
+          await payments.read(id);
+          if (view.value.payments.has(id)) this.#unmark(id);
+          if (!marked.includes(id) || !this.#listMarked().includes(id)) continue;
+        }
+        intents.push({ ...known.findLast((intent) => intent.id === id), id, isRunning });
+      }
+      this.#all.value = intents;
+      for (const { id } of stored) {
+        if (!intents.some((intent) => intent.id === id)) await record.change((all) => omit(all, id));
+      }
+    });
+  }
+
+  /** Refreshes when a spend's lock is released, which also happens if its tab closes. */
+  #refreshAfter(id: string): void {
+    if (this.#awaited.has(id)) return;
+    this.#awaited.add(id);
+    void navigator.locks.request(this.#prefix + id, { mode: "shared" }, () => {
+      this.#awaited.delete(id);
+      void this.refresh();
+    });
+  }
+
+  async #update(update: (record: VaultRecord<readonly Details[]>) => Promise<void>): Promise<void> {
+    // The record is opened for each update, so it must not watch the vault.
+    const vault: VaultData = {
+      read: (kind) => this.#vault.read(kind),
+      update: (kind, change) => this.#vault.update(kind, change),
+    };
+    await this.#updates
+      .run(async () => update(await VaultRecord.open(vault, this.#kind, recordShape, [])))
+      // A storage failure must not stop a spend. The markers remain, and the next refresh reads them again.
+      .catch(() => {});
+  }
+
+  #listMarked(): string[] {
+    return this.#parseIds(withStorage(Object.keys) ?? []);
+  }
+
+  #parseIds(names: readonly string[]): string[] {
+    return names
+      .filter((name) => name.startsWith(this.#prefix))
+      .map((name) => name.slice(this.#prefix.length));
+  }
+
+  #unmark(id: string): void {
+    withStorage((storage) => storage.removeItem(this.#prefix + id));
+  }
+}
+
+function omit<T extends { readonly id: string }>(items: readonly T[], id: string): T[] {
+  return items.filter((item) => item.id !== id);
+}
+
+function withStorage<T>(access: (storage: Storage) => T): T | undefined {
+  try {
+    return access(localStorage);
+  } catch {
+    // A browser can block this storage. Only the reminder on Home is lost, and no funds depend on it.
+    return undefined;
+  }
+}
+
+function parsePurpose(name: string): SpendTerms["purpose"] {
+  const purpose = PURPOSES.find((known) => known === name);
+  if (purpose === undefined) throw refuseValue("is not a known purpose");
+  return purpose;
+}
