@@ -3,10 +3,13 @@ import { TaskQueue } from "@mobilecoin-ts/runtime";
 import type { PageSnapshot, PageWallet } from "@mobilecoin-ts/sdk/worker";
 import { batch, computed, type ReadonlySignal, signal } from "@preact/signals";
 import type { VaultAccount } from "../vault/vault.ts";
+import type { AccountRecord } from "./account-record.ts";
 import { type DeviceAlerts, formatCoverage, NO_REVIEW } from "./device-alerts.ts";
 import { describeHistory } from "./history.ts";
 import { extendWindow, type HistoryWindow, readWindow } from "./history-window.ts";
+import { formatChangeNoteKey } from "./notes.ts";
 import type { AccountView, Contact, HistoryEntry, Notes } from "./session.ts";
+import type { VaultRecord } from "./vault-record.ts";
 
 export interface AccountHistoryOptions {
   /** The name that identifies the account and its network in the vault's records. */
@@ -28,6 +31,7 @@ type HistoryView = Pick<
 export class AccountHistory {
   readonly #options: AccountHistoryOptions;
   readonly #alerts: DeviceAlerts;
+  readonly #record: VaultRecord<AccountRecord>;
   readonly #updates = new TaskQueue();
   readonly #snapshot = signal<PageSnapshot | undefined>(undefined);
   readonly #balances = signal<AccountView["balances"]>(new Map());
@@ -41,7 +45,8 @@ export class AccountHistory {
   #checkpoint = 0n;
   #saved = NO_REVIEW;
 
-  constructor(options: AccountHistoryOptions, alerts: DeviceAlerts) {
+  constructor(options: AccountHistoryOptions, alerts: DeviceAlerts, record: VaultRecord<AccountRecord>) {
+    this.#record = record;
     this.#options = options;
     this.#alerts = alerts;
   }
@@ -50,7 +55,8 @@ export class AccountHistory {
   readonly #entries = computed(() => {
     const { name, contacts, accounts, notes } = this.#options;
     const labels = { name, contacts: contacts.value, accounts: accounts.value, notes: notes.all.value };
-    return describeHistory(this.#shown.value?.entries ?? [], labels);
+    const { swaps, offers } = this.#record.value.value;
+    return describeHistory(this.#shown.value?.entries ?? [], { ...labels, swaps, offers });
   });
 
   readonly view: ReadonlySignal<HistoryView> = computed(() => {
@@ -76,6 +82,8 @@ export class AccountHistory {
       const { wallet, addresses } = this.#options;
       const { snapshot } = wallet;
       if (snapshot.blockCount === 0n) return;
+      // A backup can precede the next sync. If this fails, `save` repeats it and reports the error.
+      await this.#copyPendingNotes().catch(() => {});
       const contacts = await addresses();
       const unverified = [...snapshot.balances.values()].map((balance) => balance.unverified).filter(Boolean);
       const basis = [formatCoverage(snapshot), ...unverified, ...contacts.keys()].join();
@@ -177,16 +185,43 @@ export class AccountHistory {
   save(): Promise<void> {
     return this.#updates.run(async () => {
       const { notes } = this.#options;
+      await this.#copyPendingNotes();
+      await this.#saveSwaps();
       const [review, snapshot] = [this.#review.value, this.#snapshot.value];
       if (review === this.#saved || snapshot === undefined || this.#hasFailed.value) return;
-      for (const { noteKey, paymentId, note, isPending } of this.#entries.value) {
+      for (const { noteKey, otherNoteKeys, paymentId, note, isPending } of this.#entries.value) {
         if (isPending || paymentId === undefined || !notes.all.value.has(paymentId)) continue;
         await notes.set(noteKey, note ?? "");
-        await notes.set(paymentId, "");
+        for (const key of otherNoteKeys) await notes.set(key, "");
       }
       await this.#alerts.save(review, snapshot);
       this.#saved = review;
     });
+  }
+
+  /** Copies the notes of open payments to keys that stay valid without the journal. Throws the vault's errors. */
+  async #copyPendingNotes(): Promise<void> {
+    const { wallet, notes } = this.#options;
+    for (const { id } of wallet.openPayments) {
+      if (!notes.all.value.has(id)) continue;
+      for (const { role, publicKey } of (await wallet.payment(id))?.transactionOutputs ?? []) {
+        const [key, note] = [formatChangeNoteKey(publicKey), notes.all.value.get(id)];
+        if (role === "change" && note !== undefined && note !== notes.all.value.get(key))
+          await notes.set(key, note);
+      }
+    }
+  }
+
+  async #saveSwaps(): Promise<void> {
+    const found = (this.#window?.entries ?? []).flatMap((entry) =>
+      entry.proceeds !== undefined && entry.origin === "thisStore"
+        ? { ...entry, proceeds: entry.proceeds }
+        : [],
+    );
+    const listNew = ({ swaps }: AccountRecord) =>
+      found.filter(({ id }) => !swaps.some((swap) => swap.id === id));
+    if (listNew(this.#record.value.value).length > 0)
+      await this.#record.change((record) => ({ ...record, swaps: [...record.swaps, ...listNew(record)] }));
   }
 
   #publish(): void {

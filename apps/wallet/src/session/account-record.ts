@@ -1,5 +1,15 @@
 import { bytesToHex, hexToBytes } from "@mobilecoin-ts/crypto";
-import { list, mapped, optional, type Shape, struct, text, u64, withDefault } from "@mobilecoin-ts/documents";
+import {
+  bool,
+  list,
+  mapped,
+  optional,
+  type Shape,
+  struct,
+  text,
+  u64,
+  withDefault,
+} from "@mobilecoin-ts/documents";
 import type { SwapTerms } from "@mobilecoin-ts/sdk";
 import { type VaultData, VaultRecord } from "./vault-record.ts";
 
@@ -8,12 +18,26 @@ export interface OwnOffer {
   readonly terms: SwapTerms;
   /** The encoded offer. Release 0.3 kept taken offers without it. */
   readonly bytes: Uint8Array | undefined;
+  /** The blocks in which the offer may have been taken, excluding `untilBlock`. Only release 0.3 recorded them. */
+  readonly fromBlock?: bigint | undefined;
+  readonly untilBlock?: bigint | undefined;
+}
+
+/** The fields of a swap's history entry that the SDK cannot derive without its store. */
+export interface KnownSwap {
+  readonly id: string;
+  readonly blockIndex: bigint;
+  readonly amount: SwapTerms["gives"];
+  readonly proceeds: SwapTerms["wants"];
+  readonly outputKeys: readonly Uint8Array[];
 }
 
 /** The facts about an account that neither the ledger nor the SDK's journal holds. */
 export interface AccountRecord {
   /** The first block in which a payment from another device is reported. Undefined until the first sync. */
   readonly alertsFrom: bigint | undefined;
+  /** The blocks with a warning that the user has not recognized. After a restore, they precede `alertsFrom`. */
+  readonly warned: readonly bigint[];
   /** The number of blocks that need no warning, as long as the wallet's coverage stays the same. See `DeviceAlerts`. */
   readonly checked: { readonly blockCount: bigint; readonly coverage: string } | undefined;
   /** The position and id of a payment in the journal, and the ids up to it that unlocking still has to read. */
@@ -29,7 +53,12 @@ export interface AccountRecord {
   /** The ids of the payments that the user canceled after their transactions may have left the wallet. */
   readonly canceled: readonly string[];
   readonly offers: readonly OwnOffer[];
+  /** Whether release 0.3 created the record, so that `offers` has the taken offers that its SDK deleted. */
+  readonly hasTakenOffers: boolean;
+  readonly swaps: readonly KnownSwap[];
 }
+
+const bytesShape = mapped(text, hexToBytes, bytesToHex);
 
 const amountShape = struct<SwapTerms["gives"]>({ value: ["value", u64], tokenId: ["token_id", u64] });
 
@@ -47,7 +76,17 @@ const termsShape = struct<SwapTerms>({
 
 const offerShape = struct<OwnOffer>({
   terms: ["terms", termsShape],
-  bytes: ["bytes", optional(mapped(text, hexToBytes, bytesToHex))],
+  bytes: ["bytes", optional(bytesShape)],
+  fromBlock: ["from_block", optional(u64)],
+  untilBlock: ["until_block", optional(u64)],
+});
+
+const swapShape = struct<KnownSwap>({
+  id: ["id", text],
+  blockIndex: ["block_index", u64],
+  amount: ["amount", amountShape],
+  proceeds: ["proceeds", amountShape],
+  outputKeys: ["output_keys", list(bytesShape)],
 });
 
 const checkedShape = struct<NonNullable<AccountRecord["checked"]>>({
@@ -63,6 +102,7 @@ const journalShape = struct<NonNullable<AccountRecord["journal"]>>({
 
 export const accountRecordShape: Shape<AccountRecord> = struct<AccountRecord>({
   alertsFrom: ["alerts_from", optional(u64)],
+  warned: ["warned", withDefault(list(u64), () => [])],
   checked: ["checked", optional(checkedShape)],
   journal: ["journal", optional(journalShape)],
   recognized: ["recognized", withDefault(list(text), () => [])],
@@ -70,10 +110,13 @@ export const accountRecordShape: Shape<AccountRecord> = struct<AccountRecord>({
   dismissed: ["dismissed", list(text)],
   canceled: ["canceled", withDefault(list(text), () => [])],
   offers: ["offers", list(offerShape)],
+  hasTakenOffers: ["has_taken_offers", withDefault(bool, () => true)],
+  swaps: ["swaps", withDefault(list(swapShape), () => [])],
 });
 
 export const NEW_ACCOUNT_RECORD: AccountRecord = {
   alertsFrom: undefined,
+  warned: [],
   checked: undefined,
   journal: undefined,
   recognized: [],
@@ -81,6 +124,8 @@ export const NEW_ACCOUNT_RECORD: AccountRecord = {
   dismissed: [],
   canceled: [],
   offers: [],
+  hasTakenOffers: false,
+  swaps: [],
 };
 
 /** Opens an account's record. `name` identifies the account and its network. */

@@ -69,7 +69,7 @@ export class AccountTracker {
     this.#offers = new OwnOffers(wallet, record, () => this.#history.invalidate());
     this.#lacksOffers = this.#isNewStore && record.value.value.offers.length > 0;
     this.#alerts = new DeviceAlerts(options.vault, options.name, record);
-    this.#history = new AccountHistory(options, this.#alerts);
+    this.#history = new AccountHistory(options, this.#alerts, record);
     this.record = record;
     this.account = {
       ...{ ...account, wallet, code, view: this.#view, payments: this.#journal },

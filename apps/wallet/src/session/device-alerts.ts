@@ -1,5 +1,5 @@
 /**
- * Decides which of the SDK's `otherDevice` entries need a warning. No block before the stored checkpoint has such an
+ * Decides which of the SDK's history entries need a warning. No block before the stored checkpoint has such an
  * entry, so unlocking reads only the history after it. The checkpoint stops at the oldest warning, does not move while
  * unverified funds could hide a spend, and is void after a recovery scan, which can reveal spends in any block.
  */
@@ -7,6 +7,7 @@ import type { HistoryEntry as LedgerEntry } from "@mobilecoin-ts/sdk";
 import type { PageSnapshot } from "@mobilecoin-ts/sdk/worker";
 import type { AccountRecord } from "./account-record.ts";
 import { measureEffect } from "./history.ts";
+import { joinTakenOffers } from "./known-swaps.ts";
 import type { VaultData, VaultRecord } from "./vault-record.ts";
 
 /** All of the account's entries in one block. */
@@ -43,21 +44,24 @@ export class DeviceAlerts {
 
   /** Returns the first block that `review` needs. */
   findCheckpoint(snapshot: PageSnapshot): bigint {
-    const { alertsFrom = snapshot.blockCount, checked } = this.#record.value.value;
+    const { alertsFrom = snapshot.blockCount, checked, warned } = this.#record.value.value;
     const isValid = checked?.coverage === formatCoverage(snapshot) && checked.blockCount > alertsFrom;
-    return isValid ? checked.blockCount : alertsFrom;
+    let first = isValid ? checked.blockCount : alertsFrom;
+    for (const blockIndex of warned) if (blockIndex < first) first = blockIndex;
+    return first;
   }
 
   /** Finds the entries that need a warning, among all entries from the checkpoint on. */
   async review(entries: readonly LedgerEntry[]): Promise<DeviceReview> {
     const blocks = [...Map.groupBy(entries, ({ blockIndex }) => blockIndex).values()];
-    const suspect = blocks.filter((block) => block.some(isFromOtherDevice));
+    const record = this.#record.value.value;
+    const suspect = blocks.filter((block) => listSuspects(block, record).length > 0);
     if (suspect.length === 0) return { blocks, alerts: new Set() };
-    const recognized = new Set([
-      ...this.#record.value.value.recognized,
-      ...splitLines(await this.#vault.read(this.#kind)),
-    ]);
-    return { blocks, alerts: new Set(suspect.flatMap((block) => listUnrecognized(block, recognized))) };
+    const recognized = new Set([...record.recognized, ...splitLines(await this.#vault.read(this.#kind))]);
+    return {
+      blocks,
+      alerts: new Set(suspect.flatMap((block) => listUnrecognized(block, record, recognized))),
+    };
   }
 
   /** Records that the user has recognized the review's warnings. */
@@ -67,10 +71,14 @@ export class DeviceAlerts {
     );
   }
 
-  /** Records this browser's own spends, because it can lose the SDK's store, and advances the checkpoint. */
+  /** Records the warnings and this browser's own spends, because it can lose the SDK's store, and advances the checkpoint. */
   async save({ blocks, alerts }: DeviceReview, snapshot: PageSnapshot): Promise<void> {
     const isOpen = (block: Block) => block.some(({ id, origin }) => alerts.has(id) || origin === "unsettled");
     const settled = blocks.filter((block) => !isOpen(block));
+    await this.#saveWarnings(
+      blocks.flat().filter(({ id }) => alerts.has(id)),
+      settled.flat(),
+    );
     if (settled.length === 0) return;
     const own = settled.filter((block) => block.some(({ origin }) => origin === "thisStore"));
     const moved = new Set(this.#record.value.value.recognized);
@@ -82,6 +90,21 @@ export class DeviceAlerts {
       recognized: record.recognized.filter((key) => !moved.has(key)),
       checked: { blockCount, coverage: formatCoverage(snapshot) },
     }));
+  }
+
+  async #saveWarnings(open: readonly LedgerEntry[], settled: readonly LedgerEntry[]): Promise<void> {
+    // A restored wallet may need a signer or a recovery scan to find the spend again, so its absence closes nothing.
+    const spends = settled.filter(({ origin, kind }) =>
+      origin === "unknown" ? kind === "sent" : origin !== "thirdParty",
+    );
+    const closed = new Set(spends.map(({ blockIndex }) => blockIndex));
+    const update = ({ warned }: AccountRecord) =>
+      [...new Set([...warned, ...open.map(({ blockIndex }) => blockIndex)])].filter(
+        (index) => !closed.has(index),
+      );
+    const stored = this.#record.value.value;
+    if (update(stored).join() !== stored.warned.join())
+      await this.#record.change((record) => ({ ...record, warned: update(record) }));
   }
 
   async #recognize(keys: readonly string[]): Promise<void> {
@@ -101,8 +124,18 @@ function splitLines(stored: unknown): readonly string[] {
   return typeof stored === "string" ? stored.split("\n") : [];
 }
 
-function isFromOtherDevice({ origin }: LedgerEntry): boolean {
-  return origin === "otherDevice";
+/** Returns the spends that this browser did not make, or none if the block is not watched. */
+function listSuspects(block: Block, { alertsFrom, warned, offers, hasTakenOffers }: AccountRecord): Block {
+  return block.filter(({ id, kind, origin, blockIndex, amount }) => {
+    const isWatched = (alertsFrom !== undefined && blockIndex >= alertsFrom) || warned.includes(blockIndex);
+    if (!isWatched) return false;
+    if (origin !== "unknown" || kind !== "sent") return origin === "otherDevice";
+    // The SDK cannot tell this spend from a taken offer that an earlier release deleted.
+    if (hasTakenOffers)
+      return joinTakenOffers(block, offers).some((entry) => entry.id === id && entry.kind === "sent");
+    // Release 0.2 recorded no offers, but a swap always returns another token.
+    return block.every((entry) => entry.amount.tokenId === amount.tokenId);
+  });
 }
 
 /**
@@ -116,7 +149,11 @@ function identifyBlock(block: Block): string {
   return [block[0]?.blockIndex, ...[...sums].map((sum) => sum.join(":")).sort()].join(" ");
 }
 
-function listUnrecognized(block: Block, recognized: ReadonlySet<string>): readonly string[] {
+function listUnrecognized(
+  block: Block,
+  record: AccountRecord,
+  recognized: ReadonlySet<string>,
+): readonly string[] {
   if (recognized.has(identifyBlock(block))) return [];
   // Release 0.3 listed each spend by its amount and numbered equal ones. It also listed the browser's own.
   const counts = new Map<string, number>();
@@ -126,8 +163,8 @@ function listUnrecognized(block: Block, recognized: ReadonlySet<string>): readon
     counts.set(spend, ordinal + 1);
     return recognized.has(`${spend} ${ordinal}`);
   };
-  return [...block.filter(({ origin }) => origin === "thisStore"), ...block.filter(isFromOtherDevice)]
+  return [...block.filter(({ origin }) => origin === "thisStore"), ...listSuspects(block, record)]
     .filter((entry) => !isListed(entry))
-    .filter(isFromOtherDevice)
+    .filter(({ origin }) => origin !== "thisStore")
     .map(({ id }) => id);
 }

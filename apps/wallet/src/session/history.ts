@@ -1,10 +1,12 @@
 import { bytesToHex } from "@mobilecoin-ts/crypto";
 import type { HistoryKind, HistoryEntry as LedgerEntry } from "@mobilecoin-ts/sdk";
+import type { AccountRecord } from "./account-record.ts";
 import { listPositions } from "./entry-positions.ts";
-import { noteOfAddress } from "./notes.ts";
+import { joinSwaps, joinTakenOffers } from "./known-swaps.ts";
+import { formatChangeNoteKey, noteOfAddress } from "./notes.ts";
 import type { Contact, EntryCategory, HistoryEntry } from "./session.ts";
 
-export interface HistoryLabels {
+export interface HistoryLabels extends Pick<AccountRecord, "swaps" | "offers"> {
   /** The name that identifies the account and its network in the vault's records. */
   readonly name: string;
   /** The SDK's entries identify both contacts and the user's accounts by id. */
@@ -27,7 +29,7 @@ const CATEGORIES: Readonly<Record<HistoryKind, EntryCategory>> = {
   giftReceived: "giftReceived",
 };
 
-/** Adds the user's names and notes to the SDK's entries, which must cover whole blocks. Keeps their order. */
+/** Adds the user's names, notes and swaps to the SDK's entries, which must cover whole blocks. Keeps their order. */
 export function describeHistory(
   entries: readonly LedgerEntry[],
   labels: HistoryLabels,
@@ -67,7 +69,8 @@ export function describeHistory(
       ...(isIncoming ? { kind: "received" } : { kind: "sent", fee, recipients: payeeCount }),
     };
   };
-  return [...Map.groupBy(entries, ({ blockIndex }) => blockIndex).values()].flatMap((block) => {
+  return [...Map.groupBy(entries, ({ blockIndex }) => blockIndex).values()].flatMap((reported) => {
+    const block = joinTakenOffers(joinSwaps(reported, labels.swaps), labels.offers);
     const positions = listPositions(block);
     // The sender of such a deposit may be able to take it back, so it is not part of the displayed balance.
     return block.flatMap((entry, i) =>
@@ -112,6 +115,7 @@ function findNote(
     // Release 0.2 did not include the account's name.
     positions,
     paymentId === undefined ? [] : [paymentId],
+    outputKeys.map(formatChangeNoteKey),
   ].map((keys) => keys.filter((key) => notes.has(key)));
   const found = byPriority.find((keys) => keys.length > 0);
   return {

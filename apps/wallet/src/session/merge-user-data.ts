@@ -28,11 +28,13 @@ const MERGES: ReadonlyMap<string, Merge> = new Map([
       union(a, b, ({ id }) => id).sort((x, y) => +x.createdAt - +y.createdAt),
     ),
   ],
-  // Only open offers, which still have their bytes, are merged. The other fields describe the payments and alerts of one device.
+  // Only warnings, swaps and open offers, which still have their bytes, are merged. The other fields describe one device.
   [
     "tracking",
     merging(accountRecordShape, NEW_ACCOUNT_RECORD, (a, b) => ({
       ...a,
+      warned: union(a.warned, b.warned, (blockIndex) => blockIndex),
+      swaps: union(a.swaps, b.swaps, ({ id }) => id),
       offers: union(
         a.offers,
         b.offers.filter(({ bytes }) => bytes !== undefined),

@@ -1,3 +1,4 @@
+import { bytesToHex } from "@mobilecoin-ts/crypto";
 import { record, text } from "@mobilecoin-ts/documents";
 import type { Vault } from "../vault/vault.ts";
 import type { Notes } from "./session.ts";
@@ -13,6 +14,11 @@ export interface OpenNotes extends Notes {
 /** Returns the note key that stores the user's name for an address known only by its short hash, in hex. */
 export function noteOfAddress(addressHash: string): string {
   return `address ${addressHash}`;
+}
+
+/** Returns the key for the copy of a pending payment's note, which a wallet without the journal finds by the change output. */
+export function formatChangeNoteKey(publicKey: Uint8Array): string {
+  return `change ${bytesToHex(publicKey)}`;
 }
 
 export async function openNotes(vault: Vault): Promise<OpenNotes> {
