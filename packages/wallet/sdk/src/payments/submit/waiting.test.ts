@@ -7,7 +7,7 @@ import type { Store } from "../../store/store.ts";
 import type { MemoryLedger } from "../../testing/memory-ledger.ts";
 import { FEE, ledgerOfStrangers, MOB, QUICKLY } from "../../testing/people.ts";
 import { openWallet } from "../../wallet/open-wallet.ts";
-import { Tracker } from "./tracker.ts";
+import { Drafter } from "../plan/drafter.ts";
 
 const shop = AccountKey.random();
 const invoice = { to: AccountKey.random().defaultSubaddress, amount: MOB };
@@ -178,12 +178,16 @@ test.each([
     const stop = new AbortController();
     const deny = (reason: string) => () => Promise.reject(new Error(reason));
     const { result } = await startWaiting({ ...key, signal: stop.signal, authorize: deny("first limit") });
-    using joining = vi.spyOn(Tracker.prototype, "accepted");
+    using drafts = vi.spyOn(Drafter.prototype, "draft");
     const retry = expect(wallet.pay(invoice, { ...key, authorize: deny("second limit") })).rejects.toThrow(
       message,
     );
-    await expect.poll(() => joining).toHaveBeenCalled();
-    if (aborts) stop.abort();
+    // A build that is running during the abort still has the first call's options.
+    await expect.poll(() => drafts).toHaveResolved();
+    if (aborts) {
+      stop.abort();
+      await result;
+    }
     await releaseChange();
     await Promise.all([result, retry]);
     expect(countTransactions()).toBe(1);
