@@ -39,10 +39,10 @@ const ENTRIES: ReadonlyMap<string, { readonly name: string; readonly path: strin
       },
     ],
     [
-      "wallet/sdk/src/proxy",
+      "wallet/sdk/src/files/proxy",
       {
         name: "sdk-proxy",
-        path: "packages/wallet/sdk/src/proxy/index.ts",
+        path: "packages/wallet/sdk/src/files/proxy.ts",
         intro: "SOCKS5 and HTTP proxies on Node.js",
       },
     ],
