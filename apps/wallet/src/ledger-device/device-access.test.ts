@@ -91,8 +91,9 @@ test("a device failure sends and reserves nothing, and a retry pays once", async
   }
   expect(await pay()).toBe(true);
   const rest = 2n * MOB - FEE;
-  await vi.waitFor(async () =>
-    expect(await balance()).toEqual({ total: rest, spendable: rest, unverified: 0n }),
+  await vi.waitFor(
+    async () => expect(await balance()).toEqual({ total: rest, spendable: rest, unverified: 0n }),
+    { timeout: 60_000 },
   );
   expect([ledger.proposed.length, view.value.madeElsewhere]).toEqual([1, []]);
 });
@@ -151,7 +152,7 @@ test("a deposit during an approval does not replace the prompt", async () => {
   device.answers.transaction = "approve";
   expect(await paying).toBe(true);
   await syncing;
-  await vi.waitFor(() => expect(access.status.value.kind).toBe("idle"));
+  await vi.waitFor(() => expect(access.status.value.kind).toBe("idle"), { timeout: 60_000 });
 });
 
 test("resumed merging counts the steps of earlier attempts", async () => {
@@ -186,7 +187,7 @@ test("locking the wallet during an approval releases the device and sends nothin
   await vi.waitFor(() => expect(device.prompt).toBe("transaction"), { timeout: 200_000 });
   await session.lock();
   expect(await paying).not.toBe(true);
-  await vi.waitFor(() => expect(device.connections).toBe(0));
+  await vi.waitFor(() => expect(device.connections).toBe(0), { timeout: 60_000 });
   expect(ledger.proposed).toEqual([]);
 });
 

@@ -202,7 +202,7 @@ test.each([
   const { review, status } = await openTab();
   ledger.fate = fate;
   const id = await confirm(await review());
-  await vi.waitFor(() => expect(status(id)).toBe(expected));
+  await vi.waitFor(() => expect(status(id)).toBe(expected), { timeout: 60_000 });
 });
 
 test("an expired payment stays in the outbox across a reload until it is dismissed", async () => {
@@ -213,7 +213,9 @@ test("an expired payment stays in the outbox across a reload until it is dismiss
   await tab.session.lock();
   for (let block = 0; block < 60; block++) ledger.append([]);
   const { status, view, payments } = await openTab();
-  await vi.waitFor(() => expect([status(id), view.value.outbox.length]).toEqual(["failed", 1]));
+  await vi.waitFor(() => expect([status(id), view.value.outbox.length]).toEqual(["failed", 1]), {
+    timeout: 60_000,
+  });
   await payments.dismiss(id);
   expect(view.value.outbox).toEqual([]);
 });

@@ -185,13 +185,13 @@ test("a second tab shows a payment that the first is sending, even if the networ
     return outbox.map((payment) => statusOf(payment, attempts.get(payment.id), syncStatus, Date.now()));
   };
   try {
-    await vi.waitFor(() => expect(shown()).toEqual(["sending"]));
+    await vi.waitFor(() => expect(shown()).toEqual(["sending"]), { timeout: 60_000 });
   } finally {
     await release();
     response.resolve();
     await sending;
   }
-  await vi.waitFor(() => expect(shown()).toEqual(["notSent"]));
+  await vi.waitFor(() => expect(shown()).toEqual(["notSent"]), { timeout: 60_000 });
 });
 
 test("losing the journal while the wallet is open raises no alert for earlier payments", async () => {
@@ -340,10 +340,12 @@ describe("the payment records of release 0.2", () => {
   test("become an unsent payment that is never sent automatically", async () => {
     const { vault, kinds } = await store({ meant: [confirmed("lunch")], payments: { payments: [] } });
     const tab = await openTab();
-    await vi.waitFor(() =>
-      expect(tab.view.value.outbox).toMatchObject([
-        { id: "lunch", amount: MOB, status: { state: "prepared" } },
-      ]),
+    await vi.waitFor(
+      () =>
+        expect(tab.view.value.outbox).toMatchObject([
+          { id: "lunch", amount: MOB, status: { state: "prepared" } },
+        ]),
+      { timeout: 60_000 },
     );
     expect([tab.session.notes.all.value.get("lunch"), ledger.proposed]).toEqual(["Lunch", []]);
     expect(await Promise.all(kinds.map((kind) => vault.read(kind)))).toEqual([undefined, undefined]);

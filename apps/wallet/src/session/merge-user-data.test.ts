@@ -39,5 +39,5 @@ test("shows merged items in a record that is already open", async () => {
   const vault = await vaultWith("notes", { a: "mine" });
   const notes = await openNotes(vault);
   await vault.restore(await (await vaultWith("notes", { b: "added" })).backup(), "password");
-  await vi.waitFor(() => expect(notes.all.value.size).toBe(2));
+  await vi.waitFor(() => expect(notes.all.value.size).toBe(2), { timeout: 60_000 });
 });

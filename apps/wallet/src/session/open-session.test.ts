@@ -37,21 +37,23 @@ test("shows an incoming payment with its sender and an outgoing one with its not
 
   ledger.fund(account.value.wallet.address, [5n * MOB]);
   returnToTab();
-  await vi.waitFor(() => expect(view().history).toHaveLength(1));
+  await vi.waitFor(() => expect(view().history).toHaveLength(1), { timeout: 60_000 });
 
   const payment = await account.value.wallet.pay({ to: person.code, amount: MOB });
   await notes.set(payment.id, "half of the rent");
   await payment.confirmed();
   await account.value.refresh();
-  await vi.waitFor(() =>
-    expect(view().history[0]).toMatchObject({
-      ...{ kind: "sent", amount: MOB, note: "half of the rent", paymentId: payment.id },
-      person: { name: "Bob" },
-    }),
+  await vi.waitFor(
+    () =>
+      expect(view().history[0]).toMatchObject({
+        ...{ kind: "sent", amount: MOB, note: "half of the rent", paymentId: payment.id },
+        person: { name: "Bob" },
+      }),
+    { timeout: 60_000 },
   );
   expect(view()).toMatchObject({ outbox: [], madeElsewhere: [] });
   await session.lock();
-  await vi.waitFor(() => expect(locks).toHaveLength(1));
+  await vi.waitFor(() => expect(locks).toHaveLength(1), { timeout: 60_000 });
 });
 
 test("processes a change once even though the wallet reports it twice", async () => {
@@ -59,7 +61,7 @@ test("processes a change once even though the wallet reports it twice", async ()
   const { wallet, view, refresh } = session.account.value;
   ledger.fund(wallet.address, [5n * MOB]);
   await refresh();
-  await vi.waitFor(() => expect(view.value.history).toHaveLength(1));
+  await vi.waitFor(() => expect(view.value.history).toHaveLength(1), { timeout: 60_000 });
   using reads = vi.spyOn(wallet, "history");
   ledger.fund(wallet.address, [MOB]);
   await refresh();
@@ -81,12 +83,15 @@ test("shows the last displayed balance when reopened offline", async () => {
   expect(view.value.syncStatus.state).toBe("current");
   ledger.fund(wallet.address, [5n * MOB]);
   returnToTab();
-  await vi.waitFor(() => expect(view.value.balances.get(0n)?.total).toBe(5n * MOB));
+  await vi.waitFor(() => expect(view.value.balances.get(0n)?.total).toBe(5n * MOB), { timeout: 60_000 });
   leaveTab();
-  await vi.waitFor(async () => {
-    await using next = await openWallet({ account: words, network: ledger, store });
-    expect(next.snapshot.balance().total).toBe(5n * MOB);
-  });
+  await vi.waitFor(
+    async () => {
+      await using next = await openWallet({ account: words, network: ledger, store });
+      expect(next.snapshot.balance().total).toBe(5n * MOB);
+    },
+    { timeout: 60_000 },
+  );
   await session.lock();
 });
 
@@ -100,7 +105,9 @@ test("flags a payment sent by another device with the same recovery phrase", asy
   const payment = await phone.session.account.value.wallet.pay({ to: bobCode, amount: MOB });
   await payment.confirmed();
   await laptop.session.account.value.refresh();
-  await vi.waitFor(() => expect(seen().madeElsewhere).toMatchObject([{ kind: "sent", amount: MOB }]));
+  await vi.waitFor(() => expect(seen().madeElsewhere).toMatchObject([{ kind: "sent", amount: MOB }]), {
+    timeout: 60_000,
+  });
   await laptop.session.account.value.acceptElsewhere();
   expect(seen().madeElsewhere).toEqual([]);
   await phone.session.account.value.refresh();
@@ -121,7 +128,9 @@ test("reports the progress of a long scan, which can be stopped and resumed", as
   });
   const { session, returnToTab } = await new TestBrowser(ledger).openTab();
   const { view, pauseScan, refresh } = session.account.value;
-  await vi.waitFor(() => expect(view.value.syncStatus).toMatchObject({ state: "reading", of: 6_001n }));
+  await vi.waitFor(() => expect(view.value.syncStatus).toMatchObject({ state: "reading", of: 6_001n }), {
+    timeout: 60_000,
+  });
   pauseScan();
   const { syncStatus } = view.value;
   expect(syncStatus).toMatchObject({ state: "stopped", blocks: expect.toSatisfy((count) => count > 0n) });

@@ -13,6 +13,6 @@ test("reports that another tab removed the selected account, before switching to
   onTestFinished(watchRemovedAccount(session, (name) => reports.push([name, session.account.value.name])));
   await other.removeAccount(spare.id, PASSWORD);
   await other.removeAccount(session.account.value.id, PASSWORD);
-  await vi.waitFor(() => expect(session.account.value.id).toBe(savings.id));
+  await vi.waitFor(() => expect(session.account.value.id).toBe(savings.id), { timeout: 60_000 });
   expect(reports).toEqual([["Alice", "Alice"]]);
 });

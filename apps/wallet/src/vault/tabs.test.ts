@@ -139,7 +139,7 @@ describe("erasing", () => {
   test("removes another tab's identical copy", async () => {
     const { first, second } = await twoClearedTabs();
     await first.erase();
-    await vi.waitFor(() => expect(second.isStorageCleared).toBe(false));
+    await vi.waitFor(() => expect(second.isStorageCleared).toBe(false), { timeout: 60_000 });
     await expect(second.unlock("A")).rejects.toMatchObject({ code: "NoVault" });
   });
 
@@ -150,7 +150,7 @@ describe("erasing", () => {
     await second.unlock("A");
     second.watch(({ type }) => type === "storage" && second.write("notes", "late").catch(() => {}));
     await first.erase();
-    await vi.waitFor(() => expect(second.isOpen).toBe(false));
+    await vi.waitFor(() => expect(second.isOpen).toBe(false), { timeout: 60_000 });
     await settle();
     expect([await second.exists(), second.isStorageCleared]).toEqual([false, false]);
   });

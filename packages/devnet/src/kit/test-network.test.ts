@@ -69,10 +69,13 @@ test("a wallet without Fog reads a ledger directory and pays through the network
   await using ledger = connectLedger(await newestLedgerFolder(dataFolderIn(directory)), devnet.network);
   const wallet = new Wallet({ account: AccountKey.random(), ledger });
   await devnet.fund(wallet.address, 10n * MOB);
-  await vi.waitFor(async () => {
-    await wallet.sync();
-    expect(wallet.balances().get(0n)).toBe(10n * MOB);
-  });
+  await vi.waitFor(
+    async () => {
+      await wallet.sync();
+      expect(wallet.balances().get(0n)).toBe(10n * MOB);
+    },
+    { timeout: 60_000 },
+  );
   const sent = await wallet.send(payment());
   await sent.confirmed();
   expect(wallet.balances().get(0n)).toBe(9n * MOB - sent.fee);

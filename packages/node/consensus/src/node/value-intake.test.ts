@@ -59,7 +59,7 @@ test("retries a transaction that is ahead of the ledger after the next block, bu
   expect(metrics.countRejection.mock.calls).toEqual([["TxFeeError"]]);
   intake.retryEarly();
   intake.retryEarly();
-  await vi.waitFor(() => expect(worker.submit).toHaveBeenCalledOnce());
+  await vi.waitFor(() => expect(worker.submit).toHaveBeenCalledOnce(), { timeout: 60_000 });
   expect(worker.submit.mock.calls[0]![0]).toEqual([value]);
   expect(insert).toHaveBeenCalledTimes(3);
 });

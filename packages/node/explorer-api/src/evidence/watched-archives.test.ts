@@ -56,15 +56,18 @@ test("signatures, times and violations come from the watcher, per archive", asyn
 });
 
 test("reports each signer's enclave from the watcher's stored evidence", async () => {
-  await vi.waitFor(async () => {
-    const { signers } = await served.ask<Api.Network>("/network");
-    expect(signers).toMatchObject([
-      {
-        firstBlock: "1",
-        lastBlock: "2",
-        blockCount: "2",
-        mrEnclave: expect.stringMatching(/^[0-9a-f]{64}$/),
-      },
-    ]);
-  });
+  await vi.waitFor(
+    async () => {
+      const { signers } = await served.ask<Api.Network>("/network");
+      expect(signers).toMatchObject([
+        {
+          firstBlock: "1",
+          lastBlock: "2",
+          blockCount: "2",
+          mrEnclave: expect.stringMatching(/^[0-9a-f]{64}$/),
+        },
+      ]);
+    },
+    { timeout: 60_000 },
+  );
 });

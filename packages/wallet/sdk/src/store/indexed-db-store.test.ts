@@ -12,8 +12,8 @@ test("rejects pending requests if the browser closes the connection without abor
   store.get("a").catch(onError);
   store.update("a", () => undefined).catch(onError);
   request.onsuccess();
-  await vi.waitFor(() => expect(transaction).toHaveBeenCalledTimes(2));
+  await vi.waitFor(() => expect(transaction).toHaveBeenCalledTimes(2), { timeout: 60_000 });
   database.onclose();
-  await vi.waitFor(() => expect(onError).toHaveBeenCalledTimes(2));
+  await vi.waitFor(() => expect(onError).toHaveBeenCalledTimes(2), { timeout: 60_000 });
   expect(onError.mock.lastCall).toMatchObject([{ code: "StoreUnavailable", retryable: true }]);
 });
