@@ -28,16 +28,7 @@ export function describeFailure(failure: unknown): string {
   if (lines.length > MAX_LINES) shown.push(`  and ${lines.length - MAX_LINES} more`);
   shown.push(...exhaustionAdvice(first));
   if (first instanceof CliError && first.advice !== undefined) shown.push(`  ${first.advice}`);
-  return shown.map(adviseOnProxy).join("\n");
-}
-
-/** Corrects the SDK's advice for a failed connection, because the SDK's transports cannot detect a proxy. */
-function adviseOnProxy(line: string): string {
-  if (!line.includes("through the proxy at")) return line;
-  const subject = /status 407|authentication/i.test(line)
-    ? "the user name and password in the proxy URL"
-    : "the proxy";
-  return line.replaceAll("check the internet connection", `check ${subject}`);
+  return shown.join("\n");
 }
 
 /** Returns a line of advice if a failure was caused by a full disk or an open-file limit. */

@@ -1,7 +1,6 @@
 import { PassThrough } from "node:stream";
 import { Command } from "commander";
 import { afterEach, expect, test, vi } from "vitest";
-import { describeFailure } from "../core/describe-failure.ts";
 import { formatWalletFlags } from "../wallet/suggested-flags.ts";
 import { applyProxyOption } from "./proxy-option.ts";
 
@@ -28,11 +27,4 @@ test("a suggested command keeps the proxy, but not its credentials", () => {
   expect(formatWalletFlags({ proxy })).toBe(" --proxy <url>");
   vi.stubEnv("MC_PROXY", proxy);
   expect(formatWalletFlags({ proxy })).toBe(' --proxy "$MC_PROXY"');
-});
-
-test("a proxy's login failure is not blamed on the internet connection", () => {
-  const reason = "cannot reach a:1 through the proxy at b:2: the proxy responded with status 407";
-  expect(describeFailure(new Error(`${reason}; check the internet connection`))).toMatch(
-    /407; check the user name and password in the proxy URL$/,
-  );
 });

@@ -108,6 +108,8 @@ async function requestConnect(
       ...(username + password !== "" && { "proxy-authorization": basicAuthorization(username, password) }),
     },
   });
+  if (statusCode === 407)
+    throw new Error("the proxy responded with status 407; check the user name and password in the proxy URL");
   if (statusCode < 200 || statusCode > 299) throw new Error(`the proxy responded with status ${statusCode}`);
 }
 
