@@ -60,7 +60,7 @@ export class Relay {
     await withTimeLimit(systemClock, timeoutMs, disconnected.signal, "timed out", async (signal) => {
       try {
         const upstream = await this.#send(route, body, response.req, signal);
-        await this.#stream(upstream, response, signal);
+        await this.#stream(route, upstream, response, signal);
         this.#calls.inc({ server, status: response.statusCode });
         if (response.statusCode >= 500) this.#logFailure(server, "5xx", `HTTP status ${response.statusCode}`);
         else if (this.#failing.delete(server)) logger.info({ server }, "an upstream server has recovered");
@@ -89,7 +89,7 @@ export class Relay {
 
   /** Sends the request. The server's own cookies are the only header that is taken from the client. */
   #send(route: Route, body: Buffer, client: IncomingMessage, signal: AbortSignal): Promise<IncomingMessage> {
-    const cookie = cookiesForUpstream(client.headers.cookie);
+    const cookie = cookiesForUpstream(route.cookiePrefix, client.headers.cookie);
     const headers = {
       ...route.headers,
       "content-type": PROTOBUF,
@@ -106,7 +106,12 @@ export class Relay {
     });
   }
 
-  async #stream(upstream: IncomingMessage, response: ServerResponse, signal: AbortSignal): Promise<void> {
+  async #stream(
+    route: Route,
+    upstream: IncomingMessage,
+    response: ServerResponse,
+    signal: AbortSignal,
+  ): Promise<void> {
     const { maxResponseBytes = MAX_RESPONSE_BYTES } = this.#options;
     const { statusCode = 0, headers } = upstream;
     if (statusCode !== 200 && (statusCode < 400 || statusCode > 599)) {
@@ -118,7 +123,10 @@ export class Relay {
       if (value !== undefined) response.setHeader(name, value);
     }
     const isSecure = response.req.socket instanceof TLSSocket;
-    response.setHeader("set-cookie", cookiesForClient(headers["set-cookie"] ?? [], isSecure));
+    response.setHeader(
+      "set-cookie",
+      cookiesForClient(route.cookiePrefix, headers["set-cookie"] ?? [], isSecure),
+    );
     // The type is fixed, so that an upstream server cannot serve a page or a script from the wallet's origin.
     response.writeHead(statusCode, { "content-type": PROTOBUF });
     async function* limited(chunks: AsyncIterable<Buffer>): AsyncGenerator<Buffer> {

@@ -41,6 +41,8 @@ export interface Route {
   readonly tls: TlsClientOptions;
   /** The chain id and the operator's credentials, which are the same for all clients. */
   readonly headers: Readonly<Record<string, string>>;
+  /** Marks the client's cookies that belong to this route. Other cookies for the gateway's host are never forwarded. */
+  readonly cookiePrefix: string;
   /** Whether the method starts a session with a consensus node. Public nodes limit these calls per IP address. */
   readonly isNodeHandshake: boolean;
 }
@@ -71,6 +73,9 @@ export function routesOf(network: Network, reportServers: readonly string[]): Re
           ),
           tls,
           headers,
+          // A wallet calls Fog ledger's services concurrently, in separate sessions. If they shared a cookie, the last
+          // response would move the other sessions to a replica that does not know them.
+          cookiePrefix: kind === "fogLedger" ? `mc-relay-${method.parent.name}.` : "mc-relay.",
           isNodeHandshake: method === AttestedApi.method.auth,
         },
       ]);

@@ -8,6 +8,7 @@ import { join } from "node:path";
 import { connectNetwork, localNetwork, type Network, parseNetwork, testnet } from "@mobilecoin-ts/sdk";
 import { createLogger, MetricsRegistry, silentLogger } from "@mobilecoin-ts/service";
 import { selfSigned } from "@mobilecoin-ts/service/testing";
+import { CookieJar } from "@mobilecoin-ts/wire";
 import { afterAll, expect, onTestFinished, test } from "vitest";
 import { DEFAULT_LIMITS } from "./limits.ts";
 import { type GatewayOptions, startGateway } from "./start-gateway.ts";
@@ -174,6 +175,26 @@ test("returns a load balancer's cookie only for the client that received it", as
   await post(auth, { cookie: "login=alice; mc-relay.VIEW=a1" });
   await post(auth);
   expect(requests.map(({ headers }) => headers.cookie)).toEqual([undefined, "VIEW=a1", undefined]);
+});
+
+test("keeps each Fog ledger session on its replica after concurrent first calls", async () => {
+  let replicas = 0;
+  const { post, address } = await start(({ headers }, response) => {
+    const pin = headers.cookie ?? `LEDGER=${replicas++}`;
+    response.setHeader("set-cookie", pin).end(pin);
+  });
+  const jar = new CookieJar();
+  const call = async (method: string) => {
+    const response = await post(`insecure-fog-ledger/${address}/fog_ledger.${method}`, {
+      cookie: jar.header ?? "",
+    });
+    jar.store(response.headers);
+    return response.text();
+  };
+  const first = ["FogKeyImageAPI.Auth", "FogMerkleProofAPI.Auth", "FogBlockAPI.GetBlocks"];
+  const later = ["FogKeyImageAPI.CheckKeyImages", "FogMerkleProofAPI.GetOutputs", "FogBlockAPI.GetBlocks"];
+  const pins = await Promise.all(first.map(call));
+  expect(await Promise.all(later.map(call))).toEqual(pins);
 });
 
 test("passes on an upstream error, but not its content type or other headers", async () => {
