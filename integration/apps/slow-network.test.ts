@@ -49,20 +49,22 @@ describe.skipIf(chromiumPath === undefined)("the web wallet on a slow network", 
   });
   afterAll(() => apps?.[Symbol.asyncDispose]());
 
-  test("reviews the gift that the form shows, even if it changed while the fee was loading", async () => {
+  test("reviews the gift that the form shows, even if an earlier review's fee arrives late", async () => {
     const amount = page.getByRole("textbox", { name: "Amount" });
     const review = page.getByRole("button", { name: "Review" });
+    const sheet = page.getByRole("dialog");
     await wallet.go("/gifts/new");
     await amount.fill("0.001");
     const resume = stall();
     await review.click();
+    expect(await sheet.locator("button.hold").isDisabled()).toBe(true);
+    await sheet.getByRole("button", { name: "Close" }).click();
     await page.getByLabel("Token").selectOption("eUSD");
     await amount.fill("5");
-    resume("continue");
-    await page.locator("form [aria-busy=true]").waitFor({ state: "detached" });
-    expect(await page.getByRole("dialog").allInnerTexts()).toEqual([]);
     await review.click();
-    expect(await page.getByRole("dialog").textContent()).toMatch(/Total\s*5\.001024\s*eUSD/);
+    resume("continue");
+    await wallet.screen.first({ ready: { css: "button.hold" } });
+    expect(await sheet.textContent()).toMatch(/Total\s*5\.001024\s*eUSD/);
   });
 
   test("promises no longer lifetime for an offer than the Fog key allows", async () => {
@@ -83,15 +85,19 @@ describe.skipIf(chromiumPath === undefined)("the web wallet on a slow network", 
     expect([reviewed, await blocksIn("main")]).toEqual([100, 99]);
   });
 
-  test("reports a failed cancellation after its sheet was closed", async () => {
+  test("reports a failed cancellation after the user tried to close its sheet", async () => {
     await (await wallet.reviewGift("3"))();
     const cancel = await wallet.reviewGiftCancellation((await wallet.shareGift()).page);
     const resume = stall();
     await cancel?.();
+    // A page cannot prevent the second press from closing a dialog.
+    await page.keyboard.press("Escape");
     await page.keyboard.press("Escape");
     resume("abort");
     await page.locator("main [aria-busy=true]").waitFor({ state: "detached" });
-    expect(await page.locator("main").textContent()).toContain("The gift wasn’t canceled");
+    expect(await page.getByRole("dialog").allInnerTexts()).toEqual([
+      expect.stringContaining("The gift wasn’t canceled"),
+    ]);
   });
 
   test("does not announce a valid address as a search without matches", async () => {

@@ -47,7 +47,12 @@ export function Sheet({ open, onClose, title, children, actions, side = "center"
         onClose();
       }}
       // Browsers close the dialog on a second Esc even if the first was canceled.
-      onClose={({ currentTarget }) => open && currentTarget.isConnected && onClose()}
+      onClose={({ currentTarget }) => {
+        if (!open || !currentTarget.isConnected) return;
+        // The owner may decline to close, and must then stay visible.
+        currentTarget.showModal();
+        onClose();
+      }}
       onClick={(event) => event.target === dialog.current && onClose()}
     >
       {open && (
