@@ -3,7 +3,7 @@ import { FuzzRandom } from "../fuzz/random.ts";
 import { findViolations } from "./oracle.ts";
 import { readLedger } from "./read-ledger.ts";
 import { describeEvent, type FinalView } from "./record.ts";
-import { type Step, Walker } from "./walker.ts";
+import { Walker } from "./walker.ts";
 import { World } from "./world.ts";
 
 export interface WalkResult {
@@ -19,7 +19,7 @@ export interface WalkResult {
 export async function runWalk(
   chromiumPath: string,
   seed: number,
-  steps: number | readonly Step[],
+  steps: number | "script",
 ): Promise<WalkResult> {
   const startedAt = performance.now();
   await using apps = await RunningApps.start(chromiumPath);
@@ -28,7 +28,7 @@ export async function runWalk(
   const walk = async () => {
     await world.setUp();
     const walker = new Walker(world, random);
-    await (typeof steps === "number" ? walker.walk(steps) : walker.follow(steps));
+    await (steps === "script" ? walker.followScript() : walker.walk(steps));
     for (const actor of world.actors) await world.settle(actor);
     // Opening an account can resume a payment that a reload interrupted, so repeat until the ledger stays the same.
     for (;;) {

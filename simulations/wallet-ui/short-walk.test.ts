@@ -8,16 +8,13 @@ const chromiumPath = findChromium();
 const TIMEOUT_MS = 900_000;
 
 test.skipIf(chromiumPath === undefined)(
-  "the web wallet agrees with the ledger after a fee change, a spend from an unselected account and equal amounts",
+  "the web wallet agrees with the ledger after a reload, an equal spend from an unselected account and a fee change",
   async () => {
-    const { failure, counts } = await runWalk(chromiumPath ?? "", 1, [
-      "changeFee",
-      "pay",
-      "payUnselected",
-      "payEqual",
-    ]);
+    const { failure, counts } = await runWalk(chromiumPath ?? "", 1, "script");
     expect(failure).toBeUndefined();
-    expect(Object.keys(counts)).toEqual(expect.arrayContaining(["pay", "alarm"]));
+    expect(Object.keys(counts)).toEqual(
+      expect.arrayContaining(["interrupted", "notSent", "confirmed", "alarm"]),
+    );
   },
   TIMEOUT_MS,
 );

@@ -13,12 +13,14 @@ const STEPS = [
   ...(["createOffer", "createOffer", "takeOffer", "cancelOffer"] as const),
   ...(["payEqual", "payUnselected", "changeFee"] as const),
 ] as const;
-export type Step = (typeof STEPS)[number];
+type Step = (typeof STEPS)[number];
 
+const LAPTOP: Actor = { device: "laptop", account: "alice" };
 const PHONE: Actor = { device: "phone", account: "alice" };
 const PHONE_STEPS: readonly Step[] = ["payFromPhone", "payEqual", "payUnselected"];
 
 const NODE_ATTESTATION = /attest\.AttestedApi\/Auth$/;
+const RING_QUERY = /FogMerkleProofAPI\/GetOutputs$/;
 
 /** The devnet's minimum fee, in picoMOB. */
 const FEE = 400_000_000n;
@@ -95,9 +97,16 @@ export class Walker {
     this.#actors = world.actors.filter(({ device }) => device !== "phone");
   }
 
-  /** Takes the given kinds of steps in order. Their details are still random. */
-  async follow(steps: readonly Step[]): Promise<void> {
-    for (const step of steps) await this.#random.pick(this.#moves()[step])();
+  /** Takes a few fixed steps. Requests are held or dropped, so no outcome depends on the machine's speed. */
+  async followScript(): Promise<void> {
+    const bob: Actor = { device: "bob", account: "bob" };
+    await this.#pay(bob, "leaveInstead");
+    await this.#reloadWhileBuilding(bob);
+    // The laptop must not mistake the phone's payment for its own unsent payment of the same amount.
+    const amount = this.#newAmount();
+    await this.#leaveUnsent(LAPTOP, "savings", amount);
+    await this.#payUnselected("bob", amount);
+    await this.#changeFee(bob);
   }
 
   async walk(stepCount: number): Promise<void> {
@@ -196,18 +205,18 @@ export class Walker {
   async #payEqual(): Promise<void> {
     const interruption = this.#interruptions.draw((card) => card.endsWith("After"));
     const amount = this.#newAmount();
-    await this.#pay({ device: "laptop", account: "alice" }, interruption, "savings", amount);
+    await this.#pay(LAPTOP, interruption, "savings", amount);
     await this.#pay(PHONE, undefined, "bob", amount);
   }
 
   /** Spends on the phone from an account that none of the laptop's tabs shows. */
-  async #payUnselected(): Promise<void> {
+  async #payUnselected(to?: Actor["account"], amount?: string): Promise<void> {
     const tabs = this.#world.tabsOf("laptop");
     for (const tab of tabs) {
       await this.#world.setOffline(tab, false);
       await this.#world.select(tab, "savings");
     }
-    await (await this.#pay(PHONE, undefined)).wallet.waitForStatus("confirmed");
+    await (await this.#pay(PHONE, undefined, to, amount)).wallet.waitForStatus("confirmed");
     await this.#random
       .pick(tabs)
       .wallet.home("the unselected account's warning", (view) => view.hasOtherAlarm);
@@ -231,7 +240,10 @@ export class Walker {
     for (let tries = 0; ; tries++) {
       // One more failure can come from a connection to the node that was restarted.
       if (tries === 3) throw new Error("the wallet keeps failing after a fee change");
-      await wallet.screen.first({ ready: { css: "button.hold" } });
+      if ((await wallet.screen.first({ ready: { css: "button.hold" }, retry })) === "retry") {
+        await wallet.screen.click(retry);
+        continue;
+      }
       const { name } = await wallet.screen.find(withText("dl", pay.fee));
       await this.#logConfirmation(tab, intent, /[\d.]+/.exec(name)?.[0]);
       await wallet.confirm();
@@ -298,18 +310,40 @@ export class Walker {
     };
     let { tab, payment } = await unsent();
     if (payment === undefined) {
-      // A signed payment stays unsent if the wallet cannot open a session with a node. Reloading ends the current ones.
-      for (const other of this.#world.tabsOf(actor.device))
-        await this.#interrupt(other, actor, "reloadAfter");
-      await tab.context.route(NODE_ATTESTATION, (route) => route.abort());
-      await (await this.#pay(actor, undefined)).wallet.waitForStatus("notSent");
-      await tab.context.unroute(NODE_ATTESTATION);
+      await this.#leaveUnsent(actor);
       ({ tab, payment } = await unsent());
     }
     const actions = payment && (await tab.wallet.openUnsent(payment.id));
     if (payment === undefined || actions === undefined) return;
     this.#world.log(tab, { type, id: payment.id });
     await (type === "cancel" ? actions.cancel() : actions.send());
+  }
+
+  /** Confirms a payment that is signed but stays unsent, because the wallet cannot open a session with a node. */
+  async #leaveUnsent(actor: Actor, to?: Actor["account"], amount?: string): Promise<void> {
+    const tabs = this.#world.tabsOf(actor.device);
+    const { context } = tabs[0]!;
+    // Reloading ends the current sessions.
+    for (const tab of tabs) await this.#interrupt(tab, actor, "reloadAfter");
+    await context.route(NODE_ATTESTATION, (route) => route.abort());
+    await (await this.#pay(actor, undefined, to, amount)).wallet.waitForStatus("notSent");
+    await context.unroute(NODE_ATTESTATION);
+  }
+
+  /** Confirms a payment, and reloads while the wallet waits for the outputs of its rings. */
+  async #reloadWhileBuilding(actor: Actor): Promise<void> {
+    const intent: Intent = { ...actor, kind: "pay", amount: this.#newAmount(), to: this.#pickPayee(actor) };
+    const tab = await this.#start(intent);
+    const confirm = await tab.wallet.review(this.#world.addressOf(intent.to), intent.amount);
+    let isHeld = false;
+    await tab.context.route(RING_QUERY, () => {
+      isHeld = true;
+    });
+    await this.#logConfirmation(tab, intent);
+    await confirm();
+    await tab.wallet.screen.until("the request for the rings", async () => isHeld);
+    await this.#interrupt(tab, actor, "reloadAfter");
+    await tab.context.unroute(RING_QUERY);
   }
 
   /** Does something unrelated to any transaction, while the device may be offline. */

@@ -3,6 +3,7 @@ import { mnemonicFromEntropy } from "@mobilecoin-ts/account";
 import { commandDevnet } from "@mobilecoin-ts/devnet";
 import type { BrowserContext } from "playwright-core";
 import { messages as home } from "../../apps/wallet/src/home/messages.ts";
+import { CONFIRMED_PREFIX } from "../../apps/wallet/src/local-storage.ts";
 import { messages as start } from "../../apps/wallet/src/start/messages.ts";
 import { chromiumDriver } from "../../integration/apps/drivers/chromium.ts";
 import { WINDOW } from "../../integration/apps/drivers/driver.ts";
@@ -125,6 +126,7 @@ export class World {
     const { wallet } = await this.settle(actor);
     await wallet.waitForBlock(blockIndex);
     const rows = await wallet.activity();
+    await this.#waitForInterrupted(wallet, actor);
     const { balances, payments } = await wallet.home();
     const categoryOf = (title: string) => {
       if (title.startsWith(home.transferTo(""))) return "sent";
@@ -133,6 +135,21 @@ export class World {
     };
     const activity = rows.map(({ title, ...row }) => ({ ...row, category: categoryOf(title) }));
     return { ...actor, balances, activity, outbox: payments.map(({ id }) => id) };
+  }
+
+  /** Opens Home and waits for the payments that were interrupted before being stored, which it lists asynchronously. */
+  async #waitForInterrupted(wallet: WalletPage, { account }: Actor): Promise<void> {
+    const ids = this.events.flatMap((event) =>
+      event.type === "confirm" && event.intent.account === account ? (event.id ?? []) : [],
+    );
+    await wallet.home();
+    await wallet.screen.until("the interrupted payments", async () => {
+      const keys = await wallet.screen.driver.evaluate(() => Object.keys(localStorage), null);
+      const { payments } = await wallet.view();
+      return ids
+        .filter((id) => keys.some((key) => key.startsWith(CONFIRMED_PREFIX) && key.endsWith(id)))
+        .every((id) => payments.some((payment) => payment.id === id));
+    });
   }
 
   async #addDevice(device: DeviceName): Promise<Tab> {
