@@ -10,7 +10,8 @@ import { abortable, type Clock } from "@mobilecoin-ts/runtime";
 import { silentLogger } from "@mobilecoin-ts/service";
 import { describe, expect, test } from "vitest";
 import { type ArchiveSourceOptions, archiveFetcher, archiveSource } from "../sources/contents-source.ts";
-import { downloadContents, SourceRotation } from "./download-contents.ts";
+import { FakeClock } from "../testing/fake-clock.ts";
+import { downloadContents, MAX_BLOCKS_AHEAD, SourceRotation } from "./download-contents.ts";
 
 const chain: BlockData[] = [];
 while (chain.length < 30) chain.push(numberedBlock(chain.at(-1)?.block));
@@ -108,4 +109,30 @@ test("a hung archive is probed once", async () => {
   };
   expect(await readWithSync(archives, expiresOnce)).toEqual(headers);
   expect(archives.requests).toEqual({ all: 4, served: 3 });
+});
+
+test("does not time out while it delivers blocks that are already downloaded", async () => {
+  const blocks = [...chain];
+  while (blocks.length < MAX_BLOCKS_AHEAD + 10) blocks.push(numberedBlock(blocks.at(-1)?.block));
+  const source = archiveSource("https://archive.invalid/", {
+    mergeBuckets: [BigInt(blocks.length)],
+    fetch: async () => new Response(new Uint8Array(encodeArchiveBlocks(blocks))),
+  });
+  const clock = new FakeClock();
+  let taken = 0;
+  await downloadContents(
+    {
+      headers: blocks.map(({ block }) => block),
+      sources: new SourceRotation([source], stoppedClock),
+      rejectionReason: () => undefined,
+      clock,
+      log: silentLogger,
+      signal: undefined,
+    },
+    async () => {
+      if (taken++ < 4) await clock.sleep(10_000);
+      return true;
+    },
+  );
+  expect(taken).toBe(blocks.length);
 });

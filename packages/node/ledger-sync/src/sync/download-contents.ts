@@ -92,6 +92,8 @@ export async function downloadContents(
           const data = await pending.get(position)!;
           pending.delete(position);
           if (data === undefined || !(await take(data))) return;
+          // Blocks from a merged file that is already downloaded cause no traffic, but the attempt is not idle.
+          onProgress();
         }
       } finally {
         ended.abort();
