@@ -34,6 +34,7 @@ export const SECTIONS: readonly Section[] = [
           ["docs/sdk/api/sdk.md", "Wallets and payments"],
           ["docs/sdk/api/account.md", "Accounts and addresses"],
           ["docs/sdk/api/sdk-files.md", "File stores and local ledgers"],
+          ["docs/sdk/api/sdk-proxy.md", "Proxies"],
           ["docs/sdk/api/sdk-worker.md", "Browser workers"],
           ["docs/sdk/api/sdk-react-native.md", "React Native"],
           ["docs/sdk/api/sdk-ledger-device.md", "Ledger hardware wallets"],

@@ -103,6 +103,7 @@ describe.each(["socks5", "http"] as const)("a %s proxy", (scheme) => {
         const text = inspect(result, { depth: 20 });
         expect(text).toMatch(/through the proxy.*ECONNREFUSED/s);
         expect(text).not.toContain("hunter");
+        if (fault === "rejects the password") expect(text).toMatch(/user name and password|authentication/i);
       }
       expect(connections).toBe(0);
     },
