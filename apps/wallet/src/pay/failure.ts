@@ -9,6 +9,7 @@ export type FailureReason =
   | "feeTooHigh"
   /** The fee rose above the one that the user reviewed. */
   | "feeChanged"
+  | NetworkFeeError["reason"]
   /** The amount needs funds that the offline signer has not checked yet. */
   | "signerSyncNeeded"
   /** The recipient's Fog report server did not provide a usable key. */
@@ -91,6 +92,16 @@ export class SimilarPaymentError extends Error {
   }
 }
 
+/** The network's fee is above the fee of a stored transaction, or would use up the amount that the account receives. */
+export class NetworkFeeError extends Error {
+  readonly reason: "feeOutdated" | "nothingAfterFee";
+
+  constructor(reason: NetworkFeeError["reason"]) {
+    super(`cannot send the transaction at the current network fee (${reason})`);
+    this.reason = reason;
+  }
+}
+
 /** The page did not use a Ledger device, because of the browser or the user rather than the device. */
 export class DeviceAccessError extends Error {
   readonly reason: "deviceNoWebHid" | "deviceCanceled";
@@ -102,7 +113,7 @@ export class DeviceAccessError extends Error {
 }
 
 export function failureReasonOf(error: unknown): FailureReason {
-  if (error instanceof DeviceAccessError) return error.reason;
+  if (error instanceof DeviceAccessError || error instanceof NetworkFeeError) return error.reason;
   if (error instanceof SimilarPaymentError) return "similarPayment";
   if (!(error instanceof CodedError)) return "unexpected";
   // A dynamic import that cannot be downloaded throws a TypeError.

@@ -105,6 +105,9 @@ export const messages = defineMessages("pay", {
     unreachable: "The wallet can’t reach the network. Check your connection.",
     notEnough: "Your balance doesn’t cover the amount and the network fee.",
     signerSyncNeeded: "Your confirmed balance is too low. Sync with your signing device first.",
+    feeOutdated:
+      "The network fee went up after this payment was prepared, so the network would reject it. Cancel it and create a new payment, or try again later.",
+    nothingAfterFee: "The network fee would use up the whole amount you receive.",
     feeChanged:
       "The network fee went up after your review, so this transaction wasn’t sent. Review the new fee to continue.",
     feeTooHigh: "The network fee is unusually high right now. Try again later.",

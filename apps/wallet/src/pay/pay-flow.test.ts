@@ -182,6 +182,23 @@ test("a resend neither pays a fee above its review nor revives a canceled paymen
   expect([tab.status(first.id), ledger.proposed]).toEqual(["canceled", []]);
 });
 
+test("after a fee rise, a stored transaction stays unsent, and a swap that yields nothing is blocked", async () => {
+  fund([3n * MOB]);
+  const tab = await openTab();
+  const fee = 2n * ledger.minimumFees.get(0n)!;
+  const offer = await tab.wallet.swaps.offer(fee, { value: 5000n, tokenId: 1n });
+  const payment = await tab.wallet.prepare({ to: tab.code, amount: MOB });
+  const resend = await open(resendSpend(tab, payment));
+  ledger.minimumFees = new Map([[0n, fee]]);
+  await confirm(resend);
+  expect(resend.state.value).toEqual({ is: "failed", reason: "feeOutdated" });
+  expect([tab.status(payment.id), ledger.proposed]).toEqual(["notSent", []]);
+  expect((await open(swapSpend(tab, offer))).state.value).toEqual({
+    is: "failed",
+    reason: "nothingAfterFee",
+  });
+});
+
 test("a canceled transaction that left the wallet is listed until the ledger decides, and never fails", async () => {
   const { wallet, payments, view, review, refresh, code } = await openTab();
   const { id } = await wallet.prepare({ to: code, amount: MOB });

@@ -12,7 +12,7 @@ export interface InProgressNoticeProps {
   /** The recipient's short address hash, in hex. */
   readonly addressHash: string;
   /** The payment under review, if any. */
-  readonly order?: (Amount & { readonly id: string }) | undefined;
+  readonly order?: (Amount & { readonly id?: string }) | undefined;
 }
 
 /** Warns about the open and just confirmed payments to a recipient, so that the user does not pay twice. */

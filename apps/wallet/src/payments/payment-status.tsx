@@ -81,7 +81,7 @@ export function IntentStatus({ intent: { id, isRunning, purpose } }: { readonly 
   return (
     <div
       class="payment-status"
-      data-payment-id={purpose === "pay" || !isRunning ? id : undefined}
+      data-payment-id={purpose === "pay" || (!isRunning && purpose === undefined) ? id : undefined}
       data-status={isRunning ? status : "interrupted"}
       data-tone={status}
     >

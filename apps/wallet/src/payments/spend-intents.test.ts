@@ -6,7 +6,7 @@ import { SpendReview } from "../pay/spend/spend-review.ts";
 import { ledgerWithDecoys } from "../session/testing/decoys.ts";
 import { TestBrowser } from "../session/testing/test-browser.ts";
 import { listRecentlyPaid, listUnsynced } from "./recent-payments.ts";
-import { SpendIntents } from "./spend-intents.ts";
+import { isJournaled, SpendIntents } from "./spend-intents.ts";
 
 const MOB = 10n ** 12n;
 
@@ -87,4 +87,23 @@ test("does not report a payment as stopped if the journal has it", async () => {
   await done;
   await other.intents.refresh();
   expect([other.intents.all.value, other.view.value.outbox]).toMatchObject([[], [{ id }]]);
+});
+
+test("lists a claim that fails unseen, and recognizes its retry in the journal", async () => {
+  const { tab, other } = await openTabs();
+  const { code, value } = await tab.wallet.gifts.create(MOB);
+  const terms = { purpose: "claimGift", tokenId: 0n, amount: value } as const;
+  const run = (send: () => Promise<string>) => tab.intents.run(terms, send, () => false);
+  await expect(run(() => Promise.reject(new Error("offline")))).rejects.toThrow("offline");
+  await other.intents.refresh();
+  expect(other.intents.all.value).toMatchObject([{ ...terms, isRunning: false }]);
+  await run(async () => {
+    const intent = tab.intents.all.value.at(-1)!;
+    expect(isJournaled(intent, tab.view.value.payments)).toBe(false);
+    const { id } = await tab.wallet.gifts.claim(code);
+    await tab.payments.read(id);
+    expect(isJournaled(intent, tab.view.value.payments)).toBe(true);
+    return id;
+  });
+  await expect.poll(() => other.intents.all.value).toEqual([]);
 });

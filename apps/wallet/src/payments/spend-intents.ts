@@ -7,7 +7,8 @@ import { list, mapped, optional, refuseValue, struct, text, u64 } from "@mobilec
 import { TaskQueue } from "@mobilecoin-ts/runtime";
 import { type ReadonlySignal, signal } from "@preact/signals";
 import { CONFIRMED_PREFIX } from "../local-storage.ts";
-import type { OpenAccount } from "../session/session.ts";
+import { SimilarPaymentError } from "../pay/failure.ts";
+import type { OpenAccount, PagePayment } from "../session/session.ts";
 import { moment, type VaultData, VaultRecord } from "../session/vault-record.ts";
 
 const PURPOSES = ["pay", "fundGift", "claimGift", "cancelGift", "swap", "cancelSwap"] as const;
@@ -86,19 +87,22 @@ export class SpendIntents {
         const paymentId = await send();
         // The payment also replaces any stopped one that the user has entered again.
         for (const other of this.#all.value) {
-          if (!other.isRunning && other.to === to && other.amount === amount && other.tokenId === tokenId)
-            this.#unmark(other.id);
+          if (other.isRunning || other.purpose !== purpose) continue;
+          if (other.to === to && other.amount === amount && other.tokenId === tokenId) this.#unmark(other.id);
         }
         this.#unmark(id);
         return paymentId;
       } catch (error) {
         // The read fails if the wallet was locked, which closes the review before the user can read the error.
         const [read] = await Promise.allSettled([this.#account.payments.read(id)]);
-        if (read.status === "fulfilled" && isWatched()) this.#unmark(id);
+        if (read.status === "rejected") throw error;
+        if (isWatched()) this.#unmark(id);
+        // Any other error proves that nothing was sent, even if the payment's id is unknown.
+        else if (!(error instanceof SimilarPaymentError)) this.#mark(id);
         throw error;
       }
     });
-    if (terms.id !== undefined) withStorage((storage) => storage.setItem(this.#prefix + id, ""));
+    if (terms.id !== undefined) this.#mark(id);
     return sent.finally(() => void this.refresh());
   }
 
@@ -168,9 +172,27 @@ export class SpendIntents {
       .map((name) => name.slice(this.#prefix.length));
   }
 
+  #mark(id: string): void {
+    withStorage((storage) => storage.setItem(this.#prefix + id, ""));
+  }
+
   #unmark(id: string): void {
     withStorage((storage) => storage.removeItem(this.#prefix + id));
   }
+}
+
+/** Returns whether the journal has a spend. A running gift or swap has no payment id, so it is recognized by its terms. */
+export function isJournaled(intent: SpendIntent, payments: ReadonlyMap<string, PagePayment>): boolean {
+  const { id, isRunning, purpose = "pay", tokenId, amount, createdAt } = intent;
+  if (purpose === "pay") return payments.has(id);
+  if (!isRunning || createdAt === undefined) return false;
+  return [...payments.values()].some(
+    (payment) =>
+      payment.purpose === purpose &&
+      payment.tokenId === tokenId &&
+      payment.amount === (amount ?? payment.amount) &&
+      payment.createdAt >= createdAt,
+  );
 }
 
 function omit<T extends { readonly id: string }>(items: readonly T[], id: string): T[] {

@@ -1,6 +1,6 @@
 import { useEffect } from "preact/hooks";
 import { useAccount, useSession } from "../session/index.ts";
-import { type SpendIntent, SpendIntents } from "./spend-intents.ts";
+import { isJournaled, type SpendIntent, SpendIntents } from "./spend-intents.ts";
 
 const byWallet = new WeakMap<object, SpendIntents>();
 
@@ -19,5 +19,5 @@ export function useUnjournaled(): readonly SpendIntent[] {
   const intents = useIntents();
   const { payments, asOf } = useAccount().view.value;
   useEffect(() => void intents.refresh(), [intents, asOf]);
-  return intents.all.value.filter(({ id }) => !payments.has(id));
+  return intents.all.value.filter((intent) => !isJournaled(intent, payments));
 }

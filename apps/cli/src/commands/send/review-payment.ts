@@ -52,6 +52,8 @@ export async function reviewPayment(
   const { tokenId } = order;
   const format = (value: bigint) => formatTokenAmount(value, tokenId);
   const earlier = await wallet.payment(order.idempotencyKey);
+  if (order.amount === "all" && earlier?.tokenId === tokenId)
+    await checkRepeatedSweep(session, earlier, scope.terminal);
   const { amount, merges, fee: sweepFee } = await resolveAmount(session, order, earlier, scope.terminal);
   if (scope.isDevnet || earlier?.status.state === "paid") return { amount, merges, maxFee: order.maxFee };
 
@@ -107,6 +109,37 @@ function sumFunds({ wallet }: WalletSession, tokenId: bigint): bigint {
   return total + unverified;
 }
 
+/**
+ * Prints a note if `--all` resumes a payment of less than the whole balance.
+ *
+ * @throws CliError if the payment is pending with a fee that is too low, and the balance cannot cover a higher one.
+ */
+async function checkRepeatedSweep(
+  session: WalletSession,
+  earlier: Payment,
+  { err }: Terminal,
+): Promise<void> {
+  const { id, status, amount, tokenId, tombstoneBlock } = earlier;
+  if (status.state === "paid") return;
+  const format = (value: bigint) => formatTokenAmount(value, tokenId);
+  const networkFee = await session.wallet.minimumFee(tokenId);
+  const { fee = networkFee } = earlier;
+  const balance = sumFunds(session, tokenId);
+  if (status.state === "underWay" && fee < networkFee && amount + networkFee > balance) {
+    throw new CliError(
+      `the outcome of the payment is not known yet: it is still pending with a fee of ${format(fee)}, and the balance does not cover the network's new fee of ${format(networkFee)}`,
+      {
+        advice: `the payment may still complete until it expires at block ${tombstoneBlock}; after that block, repeat the command with ${idempotencyKeyFlag(id)} to see the outcome; ${NOT_SENT}`,
+      },
+    );
+  }
+  if (amount + fee < balance) {
+    err.write(
+      `note: this idempotency key is bound to its original amount, so --all sends ${format(amount)}, not the whole balance of ${format(balance)}\n`,
+    );
+  }
+}
+
 async function resolveAmount(
   session: WalletSession,
   { to, amount, tokenId, suggestedFlags }: PaymentOrder,
@@ -126,23 +159,22 @@ async function resolveAmount(
 }
 
 /** Waits until no payment in a token is pending, because the balance includes the change of such payments. */
-async function waitForChange(
-  { wallet, signal }: WalletSession,
-  tokenId: bigint,
-  { err }: Terminal,
-): Promise<void> {
+async function waitForChange(session: WalletSession, tokenId: bigint, { err }: Terminal): Promise<void> {
+  const { wallet, signal } = session;
   const pending = wallet.openPayments.filter(
     (payment) => payment.tokenId === tokenId && payment.status.state === "underWay",
   );
   if (pending.length === 0) return;
   const networkFee = await wallet.minimumFee(tokenId);
-  for (const { id, fee = networkFee, tombstoneBlock } of pending) {
+  for (const { id, amount, fee = networkFee, tombstoneBlock } of pending) {
     // Only the original command can rebuild the transaction, because the user has to approve the new fee.
     if (fee < networkFee) {
+      const canRebuild = amount + networkFee <= sumFunds(session, tokenId);
+      const rerun = canRebuild ? `rerun that payment's command with ${idempotencyKeyFlag(id)}, or ` : "";
       throw new CliError(
         `--all is blocked by a pending payment whose fee of ${formatTokenAmount(fee, tokenId)} is below the network's fee of ${formatTokenAmount(networkFee, tokenId)}`,
         {
-          advice: `rerun that payment's command with ${idempotencyKeyFlag(id)}, or wait until it expires at block ${tombstoneBlock}; ${NOT_SENT}`,
+          advice: `${rerun}wait until it expires at block ${tombstoneBlock}; ${NOT_SENT}`,
         },
       );
     }

@@ -34,6 +34,8 @@ async function run(...args: readonly string[]) {
 const to = encodePrintable({ kind: "publicAddress", address: payee });
 const send = (amount: string, ...flags: readonly string[]) =>
   run("send", "--from", "devnet-0", "--to", to, "--amount", amount, ...flags);
+const sweep = (...flags: readonly string[]) =>
+  run("send", "--from", "devnet-0", "--to", to, "--all", ...flags);
 const balance = () => run("account", "balance", "devnet-0");
 
 beforeEach(() => {
@@ -83,9 +85,23 @@ describe("mobilecoin send", () => {
     ledger.fates.push("forgotten");
     expect((await send("1", ...KEY, "--no-wait")).out).toMatch(/^Submitted 1 MOB/);
     ledger.minimumFees = new Map([[0n, MOB]]);
-    await expect(run("send", "--from", "devnet-0", "--to", to, "--all")).rejects.toThrow(
-      "below the network's fee of 1 MOB",
-    );
+    await expect(sweep()).rejects.toThrow("below the network's fee of 1 MOB");
+  });
+
+  test("reports a sweep as pending if it cannot afford a fee rise", async () => {
+    ledger.fates.push("forgotten");
+    await sweep(...KEY, "--no-wait");
+    ledger.minimumFees = new Map([[0n, MOB]]);
+    await expect(sweep()).rejects.toMatchObject({ advice: expect.stringMatching(/^wait until/) });
+    await expect(sweep(...KEY)).rejects.toMatchObject({
+      advice: expect.stringMatching(/may still complete until it expires at block \d+/),
+    });
+  });
+
+  test("notes that a sweep keeps the amount of its key", async () => {
+    ledger.fate = "forgotten";
+    await send("1", ...KEY, "--no-wait");
+    expect((await sweep(...KEY, "--no-wait")).err).toContain("sends 1 MOB, not the whole balance of 10 MOB");
   });
 
   test("suggests a merge in the payment's token", async () => {

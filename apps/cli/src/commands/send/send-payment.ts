@@ -113,8 +113,9 @@ export async function sendPayment(context: CommandContext, options: SendOptions)
       });
       const { status } = payment;
       const alreadyPaid = status.state === "paid" && status.blockIndex < syncedBlocks;
+      let blockIndex: bigint | undefined;
       try {
-        const blockIndex = options.wait || alreadyPaid ? await payment.confirmed(waiting) : undefined;
+        blockIndex = options.wait || alreadyPaid ? await payment.confirmed(waiting) : undefined;
         // The transaction may have been rebuilt while the command waited.
         payment = (await wallet.payment(idempotencyKey)) ?? payment;
         const result = { payment, blockIndex, alreadyPaid };
@@ -132,10 +133,13 @@ export async function sendPayment(context: CommandContext, options: SendOptions)
           ? explain(cause, options, idempotencyKey)
           : unknownOutcome(formatFees(cause, tokenId), idempotencyKey);
       }
-      // Let a Ledger device finish checking the change. A failure does not affect the payment, which has been reported.
-      if (wallet.snapshot.unverified.length > 0) await wallet.sync({ signal }).catch(() => {});
+      const sweepBlock = amount === "all" && options.wait ? blockIndex : undefined;
+      // Another command with the same key can confirm the payment before this wallet has scanned its block.
+      const isBehind = () => sweepBlock !== undefined && wallet.blockCount <= sweepBlock;
+      // The sync also lets a Ledger device check the change. A failure does not affect the reported payment.
+      if (isBehind() || wallet.snapshot.unverified.length > 0) await wallet.sync({ signal }).catch(() => {});
       const { total } = wallet.snapshot.balance(tokenId);
-      if (amount === "all" && options.wait && total > 0n)
+      if (sweepBlock !== undefined && !isBehind() && total > 0n)
         terminal.err.write(`note: ${formatTokenAmount(total, tokenId)} remains in the account\n`);
     },
   );

@@ -51,6 +51,9 @@ export const accounts: Pick<Catalog, "settings/accounts"> = {
       "Das Konto und seine Daten werden aus diesem Browser entfernt. Das Guthaben bleibt im Netzwerk, und mit der Wiederherstellungsphrase kannst du das Konto wiederherstellen.",
     removeViewOnlyText:
       "Das Konto wird aus diesem Browser entfernt. Das Signiergerät ist davon nicht betroffen.",
+    openPayments: "Laufende Zahlungen können noch bestätigt werden",
+    openPaymentsText:
+      "Wenn du dieses Konto entfernst, werden seine Zahlungen nicht abgebrochen. Prüfe vorher ihren Status, damit du nicht doppelt zahlst.",
     removeLastText: "Das ist dein einziges Konto. Um es zu entfernen, lösche die Wallet.",
 
     addText:

@@ -118,6 +118,9 @@ export const pay: Pick<
       notEnough: "Dein Guthaben reicht nicht für den Betrag und die Netzwerkgebühr.",
       signerSyncNeeded:
         "Dein bestätigtes Guthaben reicht nicht aus. Synchronisiere zuerst mit deinem Signiergerät.",
+      feeOutdated:
+        "Die Netzwerkgebühr ist seit der Vorbereitung dieser Zahlung gestiegen, daher würde das Netzwerk sie ablehnen. Brich sie ab und erstelle eine neue Zahlung, oder versuche es später erneut.",
+      nothingAfterFee: "Die Netzwerkgebühr würde den gesamten Betrag aufbrauchen, den du erhältst.",
       feeChanged:
         "Die Netzwerkgebühr ist seit der Prüfung gestiegen, daher wurde diese Transaktion nicht gesendet. Die neue Gebühr muss erst bestätigt werden.",
       feeTooHigh: "Die Netzwerkgebühr ist gerade ungewöhnlich hoch. Versuche es später erneut.",

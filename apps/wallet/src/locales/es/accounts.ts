@@ -49,6 +49,9 @@ export const accounts: Pick<Catalog, "settings/accounts"> = {
     removeText:
       "La cuenta y sus datos se eliminarán de este navegador. Sus fondos seguirán en la red y podrás restaurarla con su frase de recuperación.",
     removeViewOnlyText: "La cuenta se eliminará de este navegador. Esto no afecta al dispositivo de firma.",
+    openPayments: "Los pagos en curso aún pueden confirmarse",
+    openPaymentsText:
+      "Eliminar esta cuenta no cancela sus pagos. Revisa su estado antes de eliminarla para no pagar dos veces.",
     removeLastText: "Esta es tu única cuenta. Para eliminarla, borra la billetera.",
 
     addText:

@@ -118,6 +118,9 @@ export const pay: Pick<
       notEnough: "Tu saldo no cubre el importe y la comisión de red.",
       signerSyncNeeded:
         "Tu saldo confirmado es insuficiente. Primero sincroniza con tu dispositivo de firma.",
+      feeOutdated:
+        "La comisión de red subió después de preparar este pago, por lo que la red lo rechazaría. Cancélalo y crea otro pago, o inténtalo más tarde.",
+      nothingAfterFee: "La comisión de red consumiría todo el importe que recibes.",
       feeChanged:
         "La comisión de red subió después de la revisión, por lo que esta transacción no se envió. Es necesario revisar la nueva comisión.",
       feeTooHigh:

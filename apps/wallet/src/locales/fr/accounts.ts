@@ -50,6 +50,9 @@ export const accounts: Pick<Catalog, "settings/accounts"> = {
     removeText:
       "Le compte et ses données seront supprimés de ce navigateur. Ses fonds restent sur le réseau, et vous pouvez le restaurer avec sa phrase de récupération.",
     removeViewOnlyText: "Le compte sera retiré de ce navigateur. L’appareil de signature n’est pas affecté.",
+    openPayments: "Les paiements en cours peuvent encore être confirmés",
+    openPaymentsText:
+      "Retirer ce compte n’annule pas ses paiements. Vérifiez leur état avant de le retirer pour ne pas payer deux fois.",
     removeLastText: "C’est votre seul compte. Pour le retirer, effacez le portefeuille.",
 
     addText:

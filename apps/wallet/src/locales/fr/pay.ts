@@ -122,6 +122,9 @@ export const pay: Pick<
       notEnough: "Votre solde ne couvre pas le montant et les frais de réseau.",
       signerSyncNeeded:
         "Votre solde confirmé est insuffisant. Synchronisez d’abord le compte avec votre appareil de signature.",
+      feeOutdated:
+        "Les frais de réseau ont augmenté depuis la préparation de ce paiement. Le réseau le rejetterait donc. Annulez-le et créez un nouveau paiement, ou réessayez plus tard.",
+      nothingAfterFee: "Les frais de réseau absorberaient la totalité du montant que vous recevez.",
       feeChanged:
         "Les frais de réseau ont augmenté depuis la vérification. Cette transaction n’a donc pas été envoyée. Vérifiez les nouveaux frais pour continuer.",
       feeTooHigh: "Les frais de réseau sont anormalement élevés en ce moment. Réessayez plus tard.",

@@ -45,6 +45,9 @@ export const accounts: Pick<Catalog, "settings/accounts"> = {
     removeText:
       "Isso remove a conta e os dados dela deste navegador. O dinheiro continua na rede, e você pode restaurar a conta com a frase de recuperação.",
     removeViewOnlyText: "Isso remove a conta deste navegador. O dispositivo de assinatura não é afetado.",
+    openPayments: "Pagamentos em andamento ainda podem ser confirmados",
+    openPaymentsText:
+      "Remover esta conta não cancela os pagamentos dela. Confira o status deles antes de removê-la para não pagar duas vezes.",
     removeLastText: "Esta é sua única conta. Para removê-la, apague a carteira.",
     addText:
       "Cada conta tem seu próprio endereço, saldo e frase de recuperação. A blockchain não vincula suas contas entre si.",

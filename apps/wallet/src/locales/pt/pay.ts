@@ -108,6 +108,9 @@ export const pay: Pick<
       notEnough: "Seu saldo não cobre o valor mais a taxa de rede.",
       signerSyncNeeded:
         "Seu saldo confirmado é insuficiente. Primeiro, sincronize com o dispositivo de assinatura.",
+      feeOutdated:
+        "A taxa de rede aumentou depois que este pagamento foi preparado, por isso a rede o rejeitaria. Cancele-o e crie outro pagamento, ou tente mais tarde.",
+      nothingAfterFee: "A taxa de rede consumiria todo o valor que você recebe.",
       feeChanged:
         "A taxa de rede aumentou após a revisão, por isso esta transação não foi enviada. Revise a nova taxa para continuar.",
       feeTooHigh: "A taxa de rede está muito acima do normal agora. Tente de novo mais tarde.",

@@ -2,6 +2,7 @@
 import type { SwapOffer } from "@mobilecoin-ts/sdk";
 import type { Amount } from "@mobilecoin-ts/sdk/worker";
 import type { OpenAccount } from "../../session/session.ts";
+import { NetworkFeeError } from "../failure.ts";
 import { sendTracked } from "./journaled.ts";
 import { quoteFee, type Spend } from "./spend-review.ts";
 
@@ -36,7 +37,11 @@ export function swapSpend(account: Account, { bytes, terms }: SwapOffer, fill?: 
     action: "takeOffer",
     terms: swap,
     outflow: wants,
-    quote: () => quoteFee(account.wallet, gives.tokenId),
+    quote: async () => {
+      const cost = await quoteFee(account.wallet, gives.tokenId);
+      if (gives.value <= cost.fee) throw new NetworkFeeError("nothingAfterFee");
+      return cost;
+    },
     send: (maxFee) =>
       sendTracked(account, {
         terms: swap,

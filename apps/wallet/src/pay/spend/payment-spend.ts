@@ -3,6 +3,7 @@ import { SdkError } from "@mobilecoin-ts/sdk/worker";
 import type { DeviceAccess } from "../../ledger-device/device-access.ts";
 import { amountsOf } from "../../payments/amounts.ts";
 import type { Notes, OpenAccount, PagePayment } from "../../session/session.ts";
+import { NetworkFeeError } from "../failure.ts";
 import { sendTracked } from "./journaled.ts";
 import type { Spend } from "./spend-review.ts";
 
@@ -75,13 +76,15 @@ export function resendSpend(
   payment: PagePayment,
 ): Spend {
   const { id, amount, tokenId, fee = 0n } = payment;
+  const feeTokenId = (amountsOf(payment).received ?? payment).tokenId;
   return {
     action: "pay",
     outflow: { value: amount, tokenId },
-    quote: async () => ({ fee, tokenId: (amountsOf(payment).received ?? payment).tokenId, merges: 0 }),
+    quote: async () => ({ fee, tokenId: feeTokenId, merges: 0 }),
     send: (maxFee) =>
       payments.send(id, async () => {
-        const stored = (await wallet.payment(id))?.fee ?? 0n;
+        const current = await wallet.payment(id);
+        const stored = current?.fee ?? 0n;
         if (stored > maxFee) {
           throw new SdkError(
             "FeeTooHigh",
@@ -89,6 +92,9 @@ export function resendSpend(
             { data: { fee: stored, maxFee } },
           );
         }
+        // A rejected transaction would reserve its inputs until it expires, but an unsent one can be canceled.
+        if (current?.status.state === "prepared" && stored < (await wallet.minimumFee(feeTokenId)))
+          throw new NetworkFeeError("feeOutdated");
         // Naming the attempt would send it even if another tab has canceled the payment.
         await wallet.submit(id);
         return undefined;

@@ -20,6 +20,10 @@ export function AccountPage({ account }: AccountProps) {
   const session = useSession();
   const [name, setName] = useState(account.name);
   const { run, error } = useTask();
+  const current = session.account.value;
+  // Only the current account's journal is open.
+  const mayHaveOpenPayments =
+    current.id !== account.id || current.view.value.outbox.some(({ status }) => status.state !== "void");
   const rename = async () => {
     const next = name.trim();
     if (next === "") return setName(account.name);
@@ -88,6 +92,11 @@ export function AccountPage({ account }: AccountProps) {
       )}
       <Section title={messages.remove}>
         <p>{removeTextOf(account)}</p>
+        {mayHaveOpenPayments && (
+          <Notice tone="warning" title={messages.openPayments}>
+            {messages.openPaymentsText}
+          </Notice>
+        )}
         {session.accounts.value.length === 1 ? (
           <div class="stack stack-close">
             <p class="quiet">{messages.removeLastText}</p>

@@ -49,6 +49,9 @@ export const messages = defineMessages("settings/accounts", {
   removeText:
     "This removes the account and its data from this browser. Its funds stay on the network, and you can restore it with its recovery phrase.",
   removeViewOnlyText: "This removes the account from this browser. The signing device isn’t affected.",
+  openPayments: "Payments in progress may still be confirmed",
+  openPaymentsText:
+    "Removing this account doesn’t cancel its payments. Check their status before you remove it, so that you don’t pay twice.",
   removeLastText: "This is your only account. To remove it, erase the wallet.",
 
   addText:

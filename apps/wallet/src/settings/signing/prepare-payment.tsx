@@ -1,9 +1,11 @@
 import { Button, Field, language, Section } from "@mobilecoin-ts/ui";
 import { useState } from "preact/hooks";
+import { useBalanceCheck } from "../../pay/amount/balance-check.ts";
 import { readAmount } from "../../pay/amount/read-amount.ts";
 import { messages as payMessages } from "../../pay/messages.ts";
 import { type Payee, understand } from "../../pay/payee.ts";
 import { PayeeHead } from "../../pay/payee-head.tsx";
+import { RepeatWarning } from "../../pay/repeat-warning.tsx";
 import { quoteFee } from "../../pay/spend/spend-review.ts";
 import { SpendSheet } from "../../pay/spend/spend-sheet.tsx";
 import { tokenOf, useAccount, useSession } from "../../session/index.ts";
@@ -14,7 +16,7 @@ type Problem = "invalidRecipient" | "invalidAmount";
 /** Renders the form that builds a payment for signing on another device. */
 export function PreparePayment() {
   const { network } = useSession();
-  const { wallet, refresh, code: ownCode } = useAccount();
+  const { wallet, view, refresh, code: ownCode } = useAccount();
   const [code, setCode] = useState("");
   const [text, setText] = useState("");
   const [problem, setProblem] = useState<Problem>();
@@ -24,13 +26,17 @@ export function PreparePayment() {
     readonly tokenId: bigint;
   }>();
   const token = tokenOf(network, 0n);
+  const read = readAmount(text, token, language.value);
+  // Unverified funds may cover the amount, in which case the review asks for a sync with the signing device.
+  const isVerified = (view.value.balances.get(token.id)?.unverified ?? 0n) === 0n;
+  const balanceError = useBalanceCheck(isVerified && "amount" in read ? read.amount : undefined, token);
   const submit = async () => {
     setProblem(undefined);
-    const read = readAmount(text, token, language.value);
     // The field reports text that cannot be read.
     const to = await understand(code, wallet, []).catch(() => undefined);
     if (to?.kind !== "payee" || to.payee.asked !== undefined) return setProblem("invalidRecipient");
     if (!("amount" in read)) return setProblem("invalidAmount");
+    if (balanceError !== undefined) return;
     setOrder({ payee: to.payee, value: read.amount, tokenId: token.id });
   };
   const finish = () => {
@@ -63,7 +69,7 @@ export function PreparePayment() {
           value={text}
           suffix={token.symbol}
           autocomplete="off"
-          error={problem === "invalidAmount" && messages.invalidAmount}
+          error={problem === "invalidAmount" ? messages.invalidAmount : balanceError}
           onInput={setText}
         />
         <div>
@@ -88,6 +94,7 @@ export function PreparePayment() {
           onClose={() => setOrder(undefined)}
         >
           <PayeeHead payee={order.payee} />
+          <RepeatWarning payee={order.payee} order={order} />
         </SpendSheet>
       )}
     </Section>
