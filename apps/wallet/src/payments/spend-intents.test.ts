@@ -107,3 +107,14 @@ test("lists a claim that fails unseen, and recognizes its retry in the journal",
   });
   await expect.poll(() => other.intents.all.value).toEqual([]);
 });
+
+test("keeps a failed claim listed when another gift of the same value is claimed", async () => {
+  const { tab } = await openTabs();
+  const claim = (subject: string, send: () => Promise<undefined>) =>
+    tab.intents.run({ purpose: "claimGift", tokenId: 0n, amount: MOB, subject }, send, () => false);
+  await expect(claim("first", () => Promise.reject(new Error("offline")))).rejects.toThrow("offline");
+  await tab.intents.refresh();
+  await claim("second", async () => undefined);
+  await expect.poll(() => tab.intents.all.value.some(({ isRunning }) => isRunning)).toBe(false);
+  expect(tab.intents.all.value).toMatchObject([{ subject: "first" }]);
+});

@@ -21,6 +21,8 @@ export interface SpendTerms {
   readonly amount?: bigint | undefined;
   /** An address or a payment request. */
   readonly to?: string | undefined;
+  /** The gift code or the offer that the spend takes or cancels. */
+  readonly subject?: string | undefined;
 }
 
 type Details = Required<SpendTerms> & { readonly createdAt: Date };
@@ -38,6 +40,7 @@ const recordShape = list(
     tokenId: ["token_id", u64],
     amount: ["amount", optional(u64)],
     to: ["to", optional(text)],
+    subject: ["subject", optional(text)],
     createdAt: ["created_at", moment],
   }),
 );
@@ -76,8 +79,8 @@ export class SpendIntents {
    * @param isWatched returns whether the user would see an error. If not, a failed payment stays listed.
    */
   run(terms: SpendTerms, send: () => Promise<string | undefined>, isWatched: () => boolean) {
-    const { id = crypto.randomUUID(), purpose, tokenId, amount, to } = terms;
-    const details = { id, purpose, tokenId, amount, to, createdAt: new Date() };
+    const { id = crypto.randomUUID(), purpose, tokenId, amount, to, subject } = terms;
+    const details = { id, purpose, tokenId, amount, to, subject, createdAt: new Date() };
     const sent = navigator.locks.request(this.#prefix + id, async () => {
       await this.#update((record) => {
         this.#all.value = [...omit(this.#all.value, id), { ...details, isRunning: true }];
@@ -87,7 +90,7 @@ export class SpendIntents {
         const paymentId = await send();
         // The payment also replaces any stopped one that the user has entered again.
         for (const other of this.#all.value) {
-          if (other.isRunning || other.purpose !== purpose) continue;
+          if (other.isRunning || other.purpose !== purpose || other.subject !== subject) continue;
           if (other.to === to && other.amount === amount && other.tokenId === tokenId) this.#unmark(other.id);
         }
         this.#unmark(id);

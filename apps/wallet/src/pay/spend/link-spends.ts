@@ -1,4 +1,5 @@
 /** The spends that take or cancel a gift or an offer. Each pays its fee from the funds that the account receives. */
+import { bytesToHex } from "@mobilecoin-ts/crypto";
 import type { SwapOffer } from "@mobilecoin-ts/sdk";
 import type { Amount } from "@mobilecoin-ts/sdk/worker";
 import type { OpenAccount } from "../../session/session.ts";
@@ -18,7 +19,7 @@ export function giftSpend(
   const terms = { purpose, tokenId, amount: value };
   return {
     action: purpose,
-    terms,
+    terms: { ...terms, subject: code },
     quote: () => quoteFee(account.wallet, tokenId),
     send: (maxFee) =>
       sendTracked(account, {
@@ -35,7 +36,7 @@ export function swapSpend(account: Account, { bytes, terms }: SwapOffer, fill?: 
   const swap = { purpose: "swap", tokenId: wants.tokenId, amount: wants.value } as const;
   return {
     action: "takeOffer",
-    terms: swap,
+    terms: { ...swap, subject: bytesToHex(bytes) },
     outflow: wants,
     quote: async () => {
       const cost = await quoteFee(account.wallet, gives.tokenId);
@@ -56,7 +57,7 @@ export function cancelOfferSpend(account: Account, { bytes, terms }: SwapOffer):
   const cancellation = { purpose: "cancelSwap", tokenId } as const;
   return {
     action: "cancelOffer",
-    terms: cancellation,
+    terms: { ...cancellation, subject: bytesToHex(bytes) },
     quote: () => quoteFee(account.wallet, tokenId),
     send: (maxFee) =>
       sendTracked(account, {
