@@ -2,7 +2,11 @@ import { AccountKey } from "@mobilecoin-ts/account";
 import { hkdfSha512 } from "@mobilecoin-ts/crypto";
 import { type RandomBytes, systemRandom } from "@mobilecoin-ts/curve";
 import { type Clock, systemClock } from "@mobilecoin-ts/runtime";
-import { type ConnectOptions, connectNetwork } from "../network/connect/connect-network.ts";
+import {
+  type ConnectOptions,
+  connectNetwork,
+  NetworkConnection,
+} from "../network/connect/connect-network.ts";
 import type { FogAccess, LedgerAccess } from "../network/ledger-access.ts";
 import type { Network } from "../network/network.ts";
 import type { AccountKeys } from "../signing/account-keys.ts";
@@ -120,7 +124,8 @@ export async function openWalletWith(options: OpenWalletOptions, events: EventHu
     throw new RangeError(`expected history to be "full" or "paged", got "${history}"`);
   }
   const isData = "consensus" in network;
-  const account = await accountKeysOf(options.account, isData ? network.fog : undefined);
+  const description = network instanceof NetworkConnection ? network.network : isData ? network : undefined;
+  const account = await accountKeysOf(options.account, description?.fog);
   const damaged = new Set<string>();
   const records = new SealedStore({
     store,
