@@ -126,6 +126,11 @@ export class WalletState extends OwnedOutputs {
       : { kind: "fromBlock", firstBlock: this.#firstBlock };
   }
 
+  /** @internal Whether applying a block derives the key images of the outputs that it finds. */
+  get derivesKeyImages(): boolean {
+    return this.#account !== undefined;
+  }
+
   /** The total number of outputs in the applied blocks, across all accounts. */
   get txOutCount(): bigint {
     return this.#txOutCount;

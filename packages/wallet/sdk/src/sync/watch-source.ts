@@ -46,7 +46,8 @@ export class WatchSource implements AccountSource {
       if (this.outputs.blockCount >= of) return;
       // With a spend key, the scan finds key images that the query did not include. The query is repeated after every
       // scan, even an interrupted one, so that it does not reveal whether the account was paid.
-      this.#keyImages.invalidateFrom(this.outputs.blockCount);
+      const { derivesKeyImages } = this.outputs;
+      if (derivesKeyImages) this.#keyImages.invalidateFrom(this.outputs.blockCount);
       const checker = this.outputs.createChecker();
       for await (const blocks of fogBlocks(this.#ledger, this.outputs.blockCount, of, signal)) {
         for await (const batch of checkedBlocks(blocks, checker)) {
@@ -61,6 +62,7 @@ export class WatchSource implements AccountSource {
           if (throttle !== undefined) await abortable(throttle(), signal);
         }
       }
+      if (!derivesKeyImages) return;
       this.#noteEarlier((await collectSpends(this.#keyImages.query(this.#listUnspent(), { signal }))).spent);
     } catch (error) {
       signal?.throwIfAborted();

@@ -1,5 +1,5 @@
 import { AccountKey, generateMnemonic } from "@mobilecoin-ts/account";
-import { expect, test } from "vitest";
+import { expect, test, vi } from "vitest";
 import { connectNetwork } from "../network/connect/connect-network.ts";
 import { testnet } from "../network/testnet.ts";
 import { memoryStore } from "../store/memory-store.ts";
@@ -21,9 +21,13 @@ test("a phrase has its Fog address on an existing connection, and keeps the stat
     });
     await earlier.sync();
   }
-  const fetch = () => Promise.reject(new Error("opening a wallet must not use the network"));
-  await using network = connectNetwork({ ...testnet, fog }, { fetch });
+  const call = vi.fn(() => Promise.reject(new Error("opening a wallet must not use the network")));
+  await using network = connectNetwork(
+    { ...testnet, fog },
+    { transport: () => ({ unary: call, stream: call }) },
+  );
   await using wallet = await openWallet({ account, network, store });
   expect(wallet.address).toEqual(address);
   expect(wallet.snapshot.balance().total).toBe(MOB);
+  expect(call).not.toHaveBeenCalled();
 });
