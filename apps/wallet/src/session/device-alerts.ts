@@ -130,7 +130,7 @@ function listSuspects(block: Block, { alertsFrom, warned, offers, hasTakenOffers
     const isWatched = (alertsFrom !== undefined && blockIndex >= alertsFrom) || warned.includes(blockIndex);
     if (!isWatched) return false;
     if (origin !== "unknown" || kind !== "sent") return origin === "otherDevice";
-    // The SDK cannot tell this spend from a taken offer that an earlier release deleted.
+    // To the SDK, this spend is indistinguishable from a taken offer that an earlier release deleted.
     if (hasTakenOffers)
       return joinTakenOffers(block, offers).some((entry) => entry.id === id && entry.kind === "sent");
     // Release 0.2 recorded no offers, but a swap always returns another token.

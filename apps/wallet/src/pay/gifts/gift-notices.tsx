@@ -42,7 +42,7 @@ export function InterruptedNotice({ gift, onDismiss }: InterruptedNoticeProps) {
   );
 }
 
-/** Tells the user that a dismissal was not stored. */
+/** Reports a failure to store a dismissal. */
 export function reportDismissFailure(): void {
   toast(paymentMessages.dismissFailed);
 }

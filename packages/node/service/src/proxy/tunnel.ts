@@ -45,7 +45,7 @@ export function parseProxyUrl(text: string): ProxyAddress {
 /**
  * Opens a connection through a proxy, which resolves the host name.
  *
- * @throws Error with the code `ECONNREFUSED`, which tells callers that the destination received nothing.
+ * @throws Error with the code `ECONNREFUSED`. In that case, the destination has received no request.
  */
 export async function openTunnel(
   proxy: ProxyAddress,

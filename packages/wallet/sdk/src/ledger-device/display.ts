@@ -1,4 +1,4 @@
-/** Predicts what the app displays, so that a wallet can tell its user what to compare. */
+/** Predicts what the app displays, so that a wallet can show the same text for comparison. */
 import { encodePrintable, type PublicAddress } from "@mobilecoin-ts/account";
 import { fogIdOf } from "./commands.ts";
 
