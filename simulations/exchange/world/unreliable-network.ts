@@ -71,6 +71,8 @@ export class UnreliableNetwork {
 
   constructor(clock: Clock, random: FuzzRandom, fog: MemoryFogNetwork | undefined) {
     this.ledger = new Ledger(fog ?? new MemoryLedger());
+    // A restored service counts only the blocks that were signed after its start.
+    this.ledger.chain.readTime = () => BigInt(Date.now()) / 1000n;
     this.fog = fog;
     if (fog !== undefined) fog.isHeldBack = true;
     this.#clock = clock;

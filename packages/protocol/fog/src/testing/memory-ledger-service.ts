@@ -17,7 +17,11 @@ import { getOutputsRequestCodec, getOutputsResponseCodec, OUTPUT_CODES } from ".
 
 /** An in-memory Fog ledger for client tests (07 sections 2.8 to 2.10). */
 export class MemoryLedgerService {
-  readonly #blocks: { readonly firstTxOutIndex: bigint; readonly outputs: readonly TxOut[] }[] = [];
+  readonly #blocks: {
+    readonly firstTxOutIndex: bigint;
+    readonly outputs: readonly TxOut[];
+    readonly timestamp: bigint;
+  }[] = [];
   readonly #txOuts: { readonly txOut: TxOut; readonly blockIndex: bigint }[] = [];
   readonly #tree = new MerkleTree();
   /** Maps each spent key image, in hex, to its block index. */
@@ -32,11 +36,11 @@ export class MemoryLedgerService {
           blocks: ranges.flatMap(({ startBlock, endBlock }) =>
             this.#blocks
               .slice(Number(startBlock), Number(endBlock))
-              .map(({ firstTxOutIndex, outputs }, i) => ({
+              .map(({ firstTxOutIndex, outputs, timestamp }, i) => ({
                 index: startBlock + BigInt(i),
                 globalTxoCount: firstTxOutIndex + BigInt(outputs.length),
                 outputs: outputs.map((txOut) => fromBinary(TxOutSchema, txOutCodec.encode(txOut))),
-                timestamp: NO_TIMESTAMP,
+                timestamp,
               })),
           ),
         }),
@@ -57,9 +61,9 @@ export class MemoryLedgerService {
   };
   readonly client: LedgerClient = new LedgerClient(this.services);
 
-  append(outputs: readonly TxOut[], keyImages: readonly Uint8Array[] = []): void {
+  append(outputs: readonly TxOut[], keyImages: readonly Uint8Array[] = [], timestamp = NO_TIMESTAMP): void {
     const blockIndex = BigInt(this.#blocks.length);
-    this.#blocks.push({ firstTxOutIndex: BigInt(this.#txOuts.length), outputs });
+    this.#blocks.push({ firstTxOutIndex: BigInt(this.#txOuts.length), outputs, timestamp });
     for (const keyImage of keyImages) this.#spent.set(bytesToHex(keyImage), blockIndex);
     for (const txOut of outputs) {
       this.#txOuts.push({ txOut, blockIndex });

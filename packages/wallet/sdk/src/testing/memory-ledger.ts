@@ -48,6 +48,8 @@ export class MemoryLedger implements LedgerAccess {
   readonly fates: Fate[] = [];
   /** Whether to validate transactions fully, as a node does. This is slow. */
   validates = false;
+  /** Returns the timestamp of a new block, in Unix seconds. By default, blocks have no timestamp. */
+  readTime: () => bigint | undefined = () => undefined;
 
   /** Appends a block and returns its index. */
   append(outputs: readonly TxOut[], keyImages: readonly Uint8Array[] = []): bigint {
@@ -57,7 +59,7 @@ export class MemoryLedger implements LedgerAccess {
       firstTxOutIndex,
       outputs,
       keyImages,
-      signedAt: undefined,
+      signedAt: this.readTime(),
     });
     for (const keyImage of keyImages) this.#spent.add(bytesToHex(keyImage));
     for (const output of outputs) {

@@ -191,6 +191,7 @@ test.each(["restored", "marked"])("a %s store shows no failure while a lost retr
     await using service = await openOn(copy);
     expect(await readStatus(service)).toBe("pending");
   }
+  network.readTime = () => BigInt(Date.now()) / 1000n;
   for (let i = 0; i < 60; i++) network.append([]);
   await using service = await openOn(copy);
   expect(await readStatus(service)).toBe("pending");

@@ -1,17 +1,21 @@
 import { AccountKey } from "@mobilecoin-ts/account";
 import { memoryStore, openWallet } from "@mobilecoin-ts/sdk";
 import { TxStatus } from "@mobilecoin-ts/wire/gen/mobilecoind_api_pb";
-import { expect, onTestFinished, test, vi } from "vitest";
+import { expect, onTestFinished, test } from "vitest";
 import { createMark } from "../../backup/restore-mark.ts";
+import { transactionLogModel } from "../../json-rpc/models/transaction-log.ts";
 import { Mobilecoind } from "../../mobilecoind/mobilecoind.ts";
 import { eventually } from "../../testing/eventually.ts";
 import { ledgerOfStrangers, MOB, synced, testEngine } from "../../testing/test-engine.ts";
+import { logRecordCodec, transactionLogOf } from "../views/log-record.ts";
 
 const owner = AccountKey.random();
 const payees = [{ to: AccountKey.random().defaultSubaddress, amount: { value: MOB, tokenId: 0n } }];
+const readTime = () => BigInt(Date.now()) / 1000n;
 
 async function openRestored(transactionLifetime: bigint) {
   const [network, store] = [ledgerOfStrangers(), memoryStore()];
+  network.readTime = readTime;
   network.fund(owner.defaultSubaddress, [5n * MOB]);
   await (await testEngine({ network, store })).close();
   const { name, bytes } = createMark({ transactionLifetime });
@@ -56,13 +60,42 @@ test("an unlogged receipt fails only after the horizon, and only if no output ha
   expect(await readStatus(outputs[0]!.publicKey)).toBe(TxStatus.Unknown);
 });
 
-test("old blocks that a lagging node delivers late do not shorten the wait", async () => {
-  const { engine, advance } = await openRestored(3n);
-  const block = await engine.ledger.blockOutputs(1n);
-  const old = vi.spyOn(engine.ledger, "blockOutputs").mockResolvedValue({ ...block, signedAt: 1n });
+test.each([1n, undefined])("late blocks with the timestamp %s do not shorten the wait", async (signedAt) => {
+  const { network, engine, advance } = await openRestored(3n);
+  network.readTime = () => signedAt;
   await advance(5);
   await eventually(() => expect(engine.syncStatus.restoreBlocksRemaining).toBe(3n));
-  old.mockRestore();
+  network.readTime = readTime;
   await advance(3);
   expect(engine.syncStatus.restoreBlocksRemaining).toBeUndefined();
+});
+
+test("the default wait also ends on a ledger without timestamps", async () => {
+  const { network, engine, advance } = await openRestored(20_160n);
+  network.readTime = () => undefined;
+  await advance(5);
+  expect(engine.syncStatus.restoreBlocksRemaining).toBe(20_155n);
+});
+
+test.each(["history", "none"] as const)(
+  "a recreated log has its fee, with memos set to %s",
+  async (memos) => {
+    const { network, engine, advance } = await openRestored(0n);
+    const accountKey = AccountKey.random();
+    network.fund(accountKey.defaultSubaddress, [5n * MOB]);
+    await using lost = await openWallet({ network, account: accountKey });
+    await lost.pay(payees, { idempotencyKey: "a", memos });
+    const account = await engine.importAccount({ accountKey });
+    await advance(0);
+    const log = await account.pay({ payees, idempotencyKey: "a" });
+    expect(transactionLogModel.write(log)).toMatchObject({
+      status: "succeeded",
+      fee_amount: { value: "400000000" },
+    });
+  },
+);
+
+test("a fee that the ledger does not record is reported as null", () => {
+  const log = { ...logRecordCodec.decode(new Uint8Array()), status: "succeeded", isPaidByOther: true };
+  expect(transactionLogModel.write(transactionLogOf(log))).toMatchObject({ fee_amount: null });
 });

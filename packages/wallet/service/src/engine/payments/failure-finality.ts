@@ -7,7 +7,7 @@ import { equalBytes } from "@mobilecoin-ts/crypto";
 import { record } from "@mobilecoin-ts/documents";
 import { TaskQueue } from "@mobilecoin-ts/runtime";
 import type { Store } from "@mobilecoin-ts/sdk";
-import type { BlockCount } from "@mobilecoin-ts/transaction";
+import { type BlockCount, MAX_TOMBSTONE_BLOCKS } from "@mobilecoin-ts/transaction";
 import { RESTORE_MARK, readLifetime } from "../../backup/restore-mark.ts";
 import { decimal } from "../../records/shapes.ts";
 import { type EngineRecords, StoredValue } from "../../records/stored-value.ts";
@@ -45,7 +45,7 @@ export class FailureFinality {
   readonly #hidden = new Map<string, Map<string, LogRecord>>();
   readonly #chain: Chain;
   readonly #storedStart: StoredValue<ReadonlyMap<string, bigint>>;
-  /** The `time` and `lifetime` with which the horizon was set. It is empty once a later block has been seen. */
+  /** The `time`, `height` and `lifetime` with which the horizon was set. It is empty once a later block has been seen. */
   #start: ReadonlyMap<string, bigint> = new Map();
   /** The lifetime in a restore mark that has not become a horizon yet. */
   #markedLifetime: bigint | undefined;
@@ -103,15 +103,21 @@ export class FailureFinality {
     return tombstone <= (this.#horizons.get(ALL) ?? 0n) && hasOutput();
   }
 
-  /** Postpones the horizon by the blocks that already existed when it was set, but that the node did not have. */
+  /**
+   * Postpones the horizon by the blocks that may have existed when it was set, but that the node did not have. A block
+   * without a timestamp is one of them, until the wait is as long as the default wait.
+   */
   async correctHorizon(blockCount: BlockCount): Promise<void> {
     if (!this.isProvisional) return;
     await this.#updates.run(async () => {
-      const { time, lifetime } = Object.fromEntries(this.#start);
+      const { time, height = 0n, lifetime } = Object.fromEntries(this.#start);
       const horizon = this.#horizons.get(ALL);
       if (time === undefined || lifetime === undefined || horizon === undefined) return;
       let next = horizon > lifetime ? horizon - lifetime : 0n;
-      while (next < blockCount && ((await this.#chain.readTimestamp(next)) || time) < time) next++;
+      for (; next < blockCount; next++) {
+        const signedAt = await this.#chain.readTimestamp(next);
+        if (signedAt ? signedAt >= time : next + lifetime >= height + MAX_TOMBSTONE_BLOCKS) break;
+      }
       if (next + lifetime > horizon)
         await this.#saveHorizons(new Map(this.#horizons).set(ALL, next + lifetime));
       if (next < blockCount) await this.#saveStart({});
@@ -182,8 +188,9 @@ export class FailureFinality {
       if (isMarked) {
         // An account can catch up with an outdated local ledger before the node has responded.
         const reported = lifetime > 0n ? await this.#chain.readBlockCount() : 0n;
-        horizons.set(ALL, (reported > blockCount ? reported : blockCount) + lifetime);
-        await this.#saveStart(lifetime > 0n ? { lifetime, time: BigInt(Date.now()) / 1000n } : {});
+        const height = reported > blockCount ? reported : blockCount;
+        horizons.set(ALL, height + lifetime);
+        await this.#saveStart(lifetime > 0n ? { height, lifetime, time: BigInt(Date.now()) / 1000n } : {});
       }
       for (const { idempotencyKey, submittedBlockIndex: start, tombstoneBlockIndex: end } of overtaken) {
         if (start === undefined || end === undefined) continue;

@@ -124,6 +124,8 @@ export interface TransactionLog {
   readonly outputs: readonly LoggedOutput[];
   readonly change: readonly LoggedOutput[];
   readonly fee: Amount;
+  /** Whether `fee` is meaningless, because another wallet built the transaction and no memo records its fee. */
+  readonly isFeeUnknown?: boolean;
   /** The amounts paid, excluding change, in smallest units by token id. */
   readonly values: ReadonlyMap<bigint, bigint>;
   /** The block count at submission, which is the index of the first block that can contain the transaction. */

@@ -16,6 +16,7 @@ export interface LogRecord {
   readonly inputs: readonly LogInput[];
   readonly outputs: readonly LogOutput[];
   readonly change: readonly LogOutput[];
+  /** The fee, or 0 if it is unknown. No network accepts a transaction without a fee. */
   readonly fee: bigint;
   readonly feeTokenId: bigint;
   readonly submittedBlockIndex: bigint | undefined;
@@ -100,6 +101,7 @@ export function transactionLogOf(log: LogRecord): TransactionLog {
     outputs: outputs.map(toLoggedOutput),
     change: change.map(toLoggedOutput),
     fee: { value: fee, tokenId: feeTokenId },
+    isFeeUnknown: fee === 0n && isPaidByOther === true,
     values,
     createdAt: Number(createdAt),
   };

@@ -75,7 +75,7 @@ export async function sentLog(
     changeTxos: log.change.map(outputSummary),
     assignedAddressId: outputTxos[0]?.recipientAddressId,
     valuePmob: log.outputs.reduce((sum, { amount }) => sum + amount.value, 0n),
-    feePmob: log.fee.value,
+    feePmob: log.isFeeUnknown ? undefined : log.fee.value,
     submittedBlockIndex: log.submittedBlockIndex,
     finalizedBlockIndex: log.finalizedBlockIndex,
     status: `tx_status_${log.status === "signed" ? "built" : log.status}`,
