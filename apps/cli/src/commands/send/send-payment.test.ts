@@ -5,6 +5,7 @@ import { PassThrough } from "node:stream";
 import { AccountKey, encodePrintable } from "@mobilecoin-ts/account";
 import { devnetAccount } from "@mobilecoin-ts/devnet/access";
 import { MemoryLedger } from "@mobilecoin-ts/sdk/test-ledger";
+import { keyImagesOf } from "@mobilecoin-ts/transaction";
 import { afterEach, beforeEach, describe, expect, test, vi } from "vitest";
 import { CliError } from "../../core/cli-error.ts";
 import { runWords } from "../../program.ts";
@@ -95,6 +96,53 @@ describe("mobilecoin send", () => {
     await expect(sweep()).rejects.toMatchObject({ advice: expect.stringMatching(/^wait until/) });
     await expect(sweep(...KEY)).rejects.toMatchObject({
       advice: expect.stringMatching(/may still complete until it expires at block \d+/),
+    });
+  });
+
+  test("notes a remainder after a sweep only if there is one", async () => {
+    const propose = ledger.propose.bind(ledger);
+    vi.spyOn(ledger, "propose").mockImplementationOnce((tx) => {
+      ledger.fund(payer, [2n * MOB]);
+      return propose(tx);
+    });
+    expect((await sweep()).err).toBe("note: 2 MOB remains in the account\n");
+    expect(await sweep()).toEqual({ out: expect.stringMatching(/^Paid 1.9996 MOB/), err: "" });
+  });
+
+  describe("repeats a sweep after a fee rise", () => {
+    beforeEach(async () => {
+      ledger.fates.push("forgotten");
+      await sweep(...KEY, "--no-wait");
+      ledger.minimumFees = new Map([[0n, MOB]]);
+    });
+
+    test("without paying again if the first transaction is confirmed late", async () => {
+      const { prefix, signature } = ledger.proposed[0]!;
+      ledger.append(prefix.outputs, keyImagesOf(signature));
+      const paid = /^Already paid 9.9996 MOB, fee 0.0004 MOB: in block 2/;
+      expect((await sweep(...KEY)).out).toMatch(paid);
+      ledger.fund(payer, [20n * MOB]);
+      expect((await sweep(...KEY)).out).toMatch(paid);
+      removeWalletStores(dataDir);
+      await expect(sweep(...KEY)).rejects.toThrow("already used for a different payment");
+      expect((await balance()).out).toBe("20 MOB\n");
+    });
+
+    test("with a conflicting transaction if new funds cover the fee", async () => {
+      ledger.fund(payer, [20n * MOB]);
+      expect((await sweep(...KEY)).out).toMatch(/^Paid 9.9996 MOB, fee 1 MOB/);
+      expect((await balance()).out).toBe("19.0004 MOB\n");
+      ledger.minimumFees = new Map();
+      expect(ledger.refusalOf(ledger.proposed[0]!)).toMatch(/^Contains/);
+    });
+
+    test("and reports it as not sent only once it has expired", async () => {
+      const { tombstoneBlock } = ledger.proposed[0]!.prefix;
+      for (let index = 2n; index < tombstoneBlock - 1n; index++) ledger.append([]);
+      await expect(sweep(...KEY)).rejects.toThrow("not known yet");
+      ledger.append([]);
+      await expect(sweep(...KEY)).rejects.toThrow("the payment was not sent");
+      expect((await balance()).out).toBe("10 MOB\n");
     });
   });
 
