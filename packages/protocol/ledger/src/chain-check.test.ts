@@ -81,3 +81,18 @@ test("a node that is always one block behind confirms the ledger", async () => {
   Object.assign(chains, { local: "abc", nodes: ["ab"] });
   expect(await check()).toBe("same");
 });
+
+test("a confirmed ledger that is catching up is compared periodically, and again when it has caught up", async () => {
+  let blockCount = 1n;
+  const block = { id: utf8("a") };
+  const fetchBlocks = vi.fn(async (_from: bigint) => [block]);
+  const check = new ChainCheck(
+    { blockCount: () => blockCount, block: () => block, isCatchingUp: () => blockCount < 25n },
+    [{ name: "node", fetchBlocks, lastBlockInfo: async () => ({ index: 24n }) }],
+  );
+  for (; blockCount <= 25n; blockCount++) {
+    expect(await check.check()).toEqual({ kind: "same" });
+    await vi.advanceTimersByTimeAsync(1_000);
+  }
+  expect(fetchBlocks.mock.calls.map(([from]) => from)).toEqual([0n, 10n, 20n, 24n]);
+});

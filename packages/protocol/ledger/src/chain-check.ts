@@ -19,6 +19,11 @@ const SPREAD_DELAYS_MS = [100, 400];
 export interface ComparedLedger {
   blockCount(): bigint;
   block(index: bigint): { readonly id: Uint8Array };
+  /**
+   * Returns whether the ledger is still downloading blocks that a quorum of the same nodes has agreed on. Such blocks
+   * need no second comparison, so a confirmed ledger is compared only periodically until it has caught up.
+   */
+  isCatchingUp?(): boolean;
 }
 
 /** A consensus node that `ChainCheck` queries. */
@@ -83,7 +88,8 @@ export class ChainCheck {
     if (blockCount === 0n) return this.#verdict;
     const isUrgent = this.#last === undefined || (isOnline && this.#verdict.kind === "unknown");
     const isConfirmed = this.#verdict.kind === "same";
-    const hasGrown = blockCount !== this.#last?.blockCount;
+    const ignoresGrowth = isConfirmed && this.#ledger.isCatchingUp?.() === true;
+    const hasGrown = !ignoresGrowth && blockCount !== this.#last?.blockCount;
     const age = Math.abs(this.#clock.now() - (this.#last?.at ?? 0));
     const isOld = age >= MAX_AGE_MS[isConfirmed ? "confirmed" : "unconfirmed"];
     if (isUrgent || hasGrown || isOld) this.#pending ??= this.#start(blockCount, isUrgent);

@@ -27,7 +27,8 @@ export interface ConnectLedgerOptions extends ConnectOptions {
   readonly scanThreads?: ScanThreads;
   /**
    * Returns the highest block count that a quorum of nodes has reported, if this process syncs the ledger. The
-   * connection never reports a lower network height.
+   * connection never reports a lower network height. Below this height, it compares the ledger with the nodes only
+   * periodically.
    */
   readonly quorumBlockCount?: () => bigint;
 }
@@ -100,7 +101,12 @@ export class LedgerConnection extends StoreAccess implements AsyncDisposable {
     this.#quorumBlockCount = quorumBlockCount;
     this.#headers = headers;
     const compared = openComparedNodes(headers);
-    this.#chain = new ChainCheck(store, compared);
+    const ledger = {
+      blockCount: () => store.blockCount(),
+      block: (index: bigint) => store.block(index),
+      isCatchingUp: () => store.blockCount() < quorumBlockCount(),
+    };
+    this.#chain = new ChainCheck(ledger, compared);
     this.networkId = [nodes.network.chainId, ...compared.map(({ name }) => name).sort()].join(" ");
   }
 
