@@ -44,6 +44,8 @@ export class Supervisor {
   #session: Session | undefined;
   #instance: Promise<Instance> | undefined;
   #chosen: ChosenEngine;
+  /** Whether the app has requested a rescan that is not recorded in the store yet. */
+  #needsRescan: boolean;
   /** An engine that has started, but has no wallet yet. */
   #unused: Engine | undefined;
   #holds = 0;
@@ -57,6 +59,7 @@ export class Supervisor {
     this.#options = options;
     this.#chosen = options.engine;
     this.#unused = options.engine.first;
+    this.#needsRescan = options.wanted.rescan ?? options.wanted.readsAnew ?? false;
     this.#watchForFasterEngine();
   }
 
@@ -172,7 +175,8 @@ export class Supervisor {
   }
 
   async #open(generation: number, previous: Promise<Instance> | undefined): Promise<Instance> {
-    const { wanted, store, onObject } = this.#options;
+    const { store, onObject } = this.#options;
+    const wanted = { ...this.#options.wanted, rescan: this.#needsRescan };
     if (previous !== undefined) {
       // Closing stops the wallet's background work and saves its sync progress. If that fails, the next engine repeats
       // the sync, as after a crash. Payments are already in the journal.
@@ -195,12 +199,25 @@ export class Supervisor {
         if (instance !== undefined) instance.state = next;
         this.#publish(next);
       });
+      if (wanted.rescan) await this.#saveRescan(served);
       instance = { ...served, generation, services, state: latest ?? served.state };
       this.#publish(instance.state);
       for (const listener of this.#openListeners) listener(instance);
       return instance;
     } catch (error) {
       await session.end(error);
+      throw error;
+    }
+  }
+
+  /** Overwrites the discarded state, so that later engines continue the rescan instead of starting it again. */
+  async #saveRescan({ methods }: ServedWallet): Promise<void> {
+    try {
+      await methods.save();
+      this.#needsRescan = false;
+    } catch (error) {
+      // The first error is the one to report.
+      await methods.close().catch(() => {});
       throw error;
     }
   }

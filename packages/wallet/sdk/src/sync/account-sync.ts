@@ -333,6 +333,7 @@ export class AccountSync {
       if (pieces !== undefined)
         await records.replace(ACCOUNT_STATE, id, pieces, (stored) => coversMore(stored, pieces));
       else if (state !== undefined) await records.update(ACCOUNT_STATE, id, () => state);
+      await this.#options.binding?.removeOutdated();
     } catch (error) {
       this.#isSaved = false;
       throw error;

@@ -80,6 +80,16 @@ export class LedgerBinding {
     this.#isBound = stored !== undefined && equalBytes(stored, publicKey);
   }
 
+  /**
+   * Removes a stored binding that has yet to be replaced, so that a rescan can continue after the wallet is reopened.
+   * Call it only after the discarded state has been overwritten.
+   */
+  async removeOutdated(): Promise<void> {
+    const { records, rebinds } = this.#options;
+    if (!rebinds || this.#isBound) return;
+    await records.update(LEDGER, "", (current) => (this.#isBound ? current : undefined));
+  }
+
   async #publicKeyAt(index: bigint, signal: AbortSignal | undefined): Promise<Uint8Array> {
     const { network } = this.#options;
     let cause: unknown;

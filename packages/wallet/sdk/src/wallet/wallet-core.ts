@@ -77,6 +77,7 @@ export class WalletCore {
       throttle: options.throttle,
       signer: signer && withKeyImageSignal(signer, () => this.pipeline.tracker.closing),
     });
+    if (options.rescan) this.sync.markUnsaved();
     this.sync.subscribe((event) => {
       if (event.type === "changed") this.#publishSnapshot();
       else events.emit({ type: "unreachable", error: event.error });

@@ -9,7 +9,10 @@ import type { PageSnapshot } from "./page-snapshot.ts";
 import type { ReadCode } from "./read-code.ts";
 
 export interface PageWalletOptions
-  extends Pick<OpenWalletOptions, "gapLimit" | "history" | "subaddresses" | "tombstoneDistance"> {
+  extends Pick<
+    OpenWalletOptions,
+    "gapLimit" | "history" | "readsAnew" | "rescan" | "subaddresses" | "tombstoneDistance"
+  > {
   /**
    * The account, which is sent to the worker once and not retained in the page. If the worker manages accounts itself,
    * pass a string that identifies the account.

@@ -185,7 +185,6 @@ export class AccountWallet {
     try {
       if (rescan) {
         // The tables will lack the outputs of the discarded state, so a restart must not load that state.
-        wallet.trackSubaddresses(0n);
         await wallet.save();
       }
       await opened.#startIndexing(outputSource);
