@@ -14,7 +14,7 @@ test.skipIf(chromiumPath === undefined)(
     await using apps = await RunningApps.start(chromiumPath ?? "");
     const [sending, receiving] = [
       await apps.newVisitor({ permissions: ["clipboard-read", "clipboard-write"] }),
-      await apps.newVisitor(),
+      await apps.newVisitor({ serviceWorkers: "block" }),
     ];
     const sender = await WalletPage.open(chromiumDriver(await sending.newPage()), apps.wallet);
     await sender.create();
@@ -42,8 +42,25 @@ test.skipIf(chromiumPath === undefined)(
     await recipient.screen.find(summary(/^5 ?MOB Ready to claim/));
     await recipient.screen.click(byRole("button", "Unlock wallet"));
     await recipient.unlock();
+
+    // The tab closes while the claim waits for the network.
+    await recipient.screen.first({ claim: byRole("button", "Claim gift") });
+    await receiving.route("**/*", (route) =>
+      route.request().method() === "POST" ? undefined : route.fallback(),
+    );
+    await recipient.screen.click(byRole("button", "Claim gift"));
+    await recipient.go("/");
+    await recipient.screen.find({ css: ".outbox-item:has([data-status=sending])", name: "Gift claim" });
+    await recipient.screen.driver.goto("about:blank");
+    await receiving.unrouteAll();
+    await recipient.screen.driver.goto(apps.wallet);
+    await recipient.unlock();
+    await recipient.screen.find({ css: "[data-status=interrupted]" });
+    await recipient.go(link);
     await recipient.screen.click(byRole("button", "Claim gift"));
     await recipient.screen.find({ css: "[data-status=confirmed]" });
+    await recipient.home();
+    await recipient.screen.gone({ css: "[data-status=interrupted]" });
 
     await sender.screen.find(summary(/Claimed$/));
     expect(requests.filter((url) => url.includes(code))).toEqual([]);

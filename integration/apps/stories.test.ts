@@ -1,5 +1,6 @@
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from "vitest";
 import { ui as german } from "../../apps/ui/src/locales/de.ts";
+import { SAMPLE_CODE } from "../../apps/wallet/src/session/testing/sample-session.ts";
 import { Gallery } from "../../scripts/apps/gallery/gallery.ts";
 import { CHECKS } from "../../scripts/apps/gallery/views.ts";
 import { findChromium } from "../browser/pages.ts";
@@ -21,6 +22,37 @@ describe.skipIf(chromium === undefined)("app screens", () => {
       found.push(...(await gallery.findings()).map((finding) => `${name}: ${finding}`));
     }
     expect(found).toEqual([]);
+  });
+
+  test("offline signing checks the balance, and warns about a repeated payment", async () => {
+    await gallery.show("payments/prepare-again");
+    const { frame } = gallery;
+    const amount = frame.getByRole("textbox").last();
+    await frame.getByRole("textbox").first().fill(SAMPLE_CODE.slice(1));
+    await amount.fill("2000");
+    await frame.getByText("Der Betrag übersteigt dein Guthaben").waitFor();
+    await amount.press("Enter");
+    expect(await gallery.findings()).toEqual([]);
+    expect(await frame.getByRole("dialog").count()).toBe(0);
+    await amount.fill("5");
+    await amount.press("Enter");
+    await frame
+      .getByRole("dialog")
+      .getByText("Du hast bereits eine Zahlung an diesen Empfänger begonnen")
+      .waitFor();
+    expect(await gallery.findings()).toEqual([]);
+  });
+
+  test.for([
+    ["payments/remove-account-pending", 1],
+    ["payments/remove-account-failed", 0],
+    // This account is not the current one.
+    ["settings/account", 1],
+  ] as const)("account removal warns only if payments may be open: %s", async ([name, count]) => {
+    await gallery.show(name);
+    expect(await gallery.frame.getByText("Laufende Zahlungen können noch bestätigt werden").count()).toBe(
+      count,
+    );
   });
 
   describe("pointer, keyboard and screen reader interaction", () => {

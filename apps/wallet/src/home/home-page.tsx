@@ -2,6 +2,7 @@ import { Button, Empty, Later, Link, LinkButton, Notice, Page, Section, Waiting 
 import { UnverifiedFunds } from "../ledger-device/unverified-funds.tsx";
 import { DueGifts } from "../pay/gifts/due-gifts.tsx";
 import { Outbox } from "../payments/outbox.tsx";
+import { useIntents } from "../payments/use-intents.ts";
 import { type AccountView, useAccount } from "../session/index.ts";
 import { ScanOffer } from "../settings/accounts/scan-offer.tsx";
 import { InstallHint } from "../settings/install/install-hint.tsx";
@@ -28,6 +29,7 @@ export function HomePage() {
 export function Home({ faucet }: { readonly faucet?: string | undefined }) {
   const account = useAccount();
   const view = account.view.value;
+  const intents = useIntents();
   // Until the account has something to lose, the recovery phrase reminder comes last.
   const hasHistory = view.history.length > 0;
   const refresh = () => void account.refresh();
@@ -45,7 +47,7 @@ export function Home({ faucet }: { readonly faucet?: string | undefined }) {
       <NoticeStack key={account.id}>
         <OtherDeviceNotice view={view} />
         <OtherAccountNotices />
-        {view.hasUnsavedRecords && (
+        {(view.hasUnsavedRecords || intents.hasFailed.value) && (
           <Notice tone="failed" title={messages.saveFailed}>
             {messages.saveFailedAdvice}
           </Notice>

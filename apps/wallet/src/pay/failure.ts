@@ -1,5 +1,6 @@
 import { CodedError } from "@mobilecoin-ts/runtime";
 import type { SdkErrorCode } from "@mobilecoin-ts/sdk/worker";
+import { VaultError } from "../vault/error.ts";
 
 /** The reason a funds transfer failed, at the level of detail that matters to the user. */
 export type FailureReason =
@@ -29,7 +30,6 @@ export type FailureReason =
   | "offerGone"
   | "offerInvalid"
   | "inPieces"
-  | "similarPayment"
   /** The amount needs funds that the Ledger device has not checked yet. */
   | "fundsUnchecked"
   | "deviceNotConnected"
@@ -85,13 +85,6 @@ const GIFTS: Readonly<Record<string, FailureReason>> = {
   pending: "giftPending",
 };
 
-/** A call failed, and the wallet cannot tell whether it concerned an earlier payment that is still open. */
-export class SimilarPaymentError extends Error {
-  constructor(cause: unknown) {
-    super("the call failed while a payment with the same terms is open", { cause });
-  }
-}
-
 /** The network's fee is above the fee of a stored transaction, or would use up the amount that the account receives. */
 export class NetworkFeeError extends Error {
   readonly reason: "feeOutdated" | "nothingAfterFee";
@@ -114,7 +107,8 @@ export class DeviceAccessError extends Error {
 
 export function failureReasonOf(error: unknown): FailureReason {
   if (error instanceof DeviceAccessError || error instanceof NetworkFeeError) return error.reason;
-  if (error instanceof SimilarPaymentError) return "similarPayment";
+  if (error instanceof VaultError && (error.code === "StorageFull" || error.code === "StorageUnavailable"))
+    return "storage";
   if (!(error instanceof CodedError)) return "unexpected";
   // A dynamic import that cannot be downloaded throws a TypeError.
   if (error.code === "DeviceNotConnected" && error.cause instanceof TypeError) return "deviceNotLoaded";

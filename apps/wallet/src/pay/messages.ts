@@ -129,8 +129,6 @@ export const messages = defineMessages("pay", {
     inPieces: "This amount is spread over too many small deposits. Merge your funds first.",
     fundsUnchecked:
       "This amount needs funds that your Ledger hasn’t checked yet. Select “Check with Ledger” on Home, and then try again.",
-    similarPayment:
-      "A similar transaction is still in progress. Check its status on Home before you try again.",
     deviceNotConnected:
       "Your Ledger isn’t connected, or it was unplugged. Plug it in, close Ledger Live and try again.",
     deviceLocked: "Your Ledger is locked. Enter your PIN on it and try again.",

@@ -10,7 +10,7 @@ import { isDismissible } from "../session/payment-journal.ts";
 import { amountsOf } from "./amounts.ts";
 import { estimateDuration } from "./block-time.ts";
 import { messages } from "./messages.ts";
-import type { SpendIntent } from "./spend-intents.ts";
+import { LINK_PREFIX, type SpendIntent } from "./spend-intents.ts";
 import { type Status, statusOf, statusPath } from "./status.ts";
 import { useIntents } from "./use-intents.ts";
 import "./payment-status.css";
@@ -75,13 +75,13 @@ export function PaymentStatus({ payment, isReviewed = false }: PaymentStatusProp
 }
 
 /** Shows the status of a spend that the journal does not have. */
-export function IntentStatus({ intent: { id, isRunning, purpose } }: { readonly intent: SpendIntent }) {
+export function IntentStatus({ intent: { id, isRunning } }: { readonly intent: SpendIntent }) {
   const intents = useIntents();
   const status = isRunning ? "sending" : "notSent";
   return (
     <div
       class="payment-status"
-      data-payment-id={purpose === "pay" || (!isRunning && purpose === undefined) ? id : undefined}
+      data-payment-id={id.startsWith(LINK_PREFIX) ? undefined : id}
       data-status={isRunning ? status : "interrupted"}
       data-tone={status}
     >

@@ -1,10 +1,13 @@
 import { AccountKey } from "@mobilecoin-ts/account";
 import { createIdempotencyKey } from "@mobilecoin-ts/sdk/worker";
 import { afterEach, expect, test, vi } from "vitest";
+import { giftSpend } from "../pay/spend/link-spends.ts";
 import { paymentSpend } from "../pay/spend/payment-spend.ts";
 import { SpendReview } from "../pay/spend/spend-review.ts";
 import { ledgerWithDecoys } from "../session/testing/decoys.ts";
+import { samplePayment } from "../session/testing/sample-session.ts";
 import { TestBrowser } from "../session/testing/test-browser.ts";
+import { VaultError } from "../vault/error.ts";
 import { listRecentlyPaid, listUnsynced } from "./recent-payments.ts";
 import { isJournaled, SpendIntents } from "./spend-intents.ts";
 
@@ -24,7 +27,12 @@ async function openTabs() {
   const openTab = async () => {
     const { vault, notes, account } = (await browser.openTab()).session;
     await account.value.refresh();
-    return { ...account.value, notes, intents: new SpendIntents(vault, account.value, account.value.id) };
+    return {
+      ...account.value,
+      vault,
+      notes,
+      intents: new SpendIntents(vault, account.value, account.value.id),
+    };
   };
   const [tab, other] = [await openTab(), await openTab()];
   /** Confirms a payment that stalls until `gate` settles, and waits until the other tab lists it. */
@@ -89,32 +97,70 @@ test("does not report a payment as stopped if the journal has it", async () => {
   expect([other.intents.all.value, other.view.value.outbox]).toMatchObject([[], [{ id }]]);
 });
 
-test("lists a claim that fails unseen, and recognizes its retry in the journal", async () => {
+test("lists a claim until the journal has that claim, not another one of the same value", async () => {
   const { tab, other } = await openTabs();
-  const { code, value } = await tab.wallet.gifts.create(MOB);
-  const terms = { purpose: "claimGift", tokenId: 0n, amount: value } as const;
-  const run = (send: () => Promise<string>) => tab.intents.run(terms, send, () => false);
-  await expect(run(() => Promise.reject(new Error("offline")))).rejects.toThrow("offline");
+  const first = giftSpend(tab, "claimGift", await tab.wallet.gifts.create(MOB));
+  const second = giftSpend(tab, "claimGift", await tab.wallet.gifts.create(MOB));
+  const gate = Promise.withResolvers<undefined>();
+  const stalled = tab.intents.run(
+    first.terms!,
+    () => gate.promise,
+    () => false,
+  );
+  // The marker would survive a closed tab, and reveals nothing about the gift.
+  expect(Object.keys(localStorage).at(-1)).toMatch(/ link-[0-9a-f-]{36}$/);
+  await tab.payments.read(
+    (await tab.intents.run(
+      second.terms!,
+      () => second.send(MOB),
+      () => false,
+    ))!,
+  );
+  expect(
+    tab.intents.all.value.filter((intent) => !isJournaled(intent, tab.view.value.payments)),
+  ).toHaveLength(1);
+  gate.reject(new Error("offline"));
+  await expect(stalled).rejects.toThrow("offline");
   await other.intents.refresh();
-  expect(other.intents.all.value).toMatchObject([{ ...terms, isRunning: false }]);
-  await run(async () => {
-    const intent = tab.intents.all.value.at(-1)!;
-    expect(isJournaled(intent, tab.view.value.payments)).toBe(false);
-    const { id } = await tab.wallet.gifts.claim(code);
-    await tab.payments.read(id);
-    expect(isJournaled(intent, tab.view.value.payments)).toBe(true);
-    return id;
-  });
-  await expect.poll(() => other.intents.all.value).toEqual([]);
+  expect(other.intents.all.value).toMatchObject([{ purpose: "claimGift", amount: MOB, isRunning: false }]);
+  await first.send(MOB);
+  await other.intents.refresh();
+  expect(other.intents.all.value).toEqual([]);
 });
 
-test("keeps a failed claim listed when another gift of the same value is claimed", async () => {
+test("does not mistake an earlier failure for its retry", () => {
+  const failed = samplePayment({ status: { state: "void", reason: "expired" }, createdAt: new Date(2) });
+  const check = (time: number) =>
+    isJournaled(
+      { id: "retry", paymentId: failed.id, isRunning: true, createdAt: new Date(time) },
+      new Map([[failed.id, failed]]),
+    );
+  expect([check(1), check(3)]).toEqual([true, false]);
+});
+
+test("reports failed writes, and sends nothing without a record", async () => {
   const { tab } = await openTabs();
-  const claim = (subject: string, send: () => Promise<undefined>) =>
-    tab.intents.run({ purpose: "claimGift", tokenId: 0n, amount: MOB, subject }, send, () => false);
-  await expect(claim("first", () => Promise.reject(new Error("offline")))).rejects.toThrow("offline");
-  await tab.intents.refresh();
-  await claim("second", async () => undefined);
-  await expect.poll(() => tab.intents.all.value.some(({ isRunning }) => isRunning)).toBe(false);
-  expect(tab.intents.all.value).toMatchObject([{ subject: "first" }]);
+  const update = vi.fn(tab.vault.update.bind(tab.vault));
+  const intents = new SpendIntents({ read: (kind) => tab.vault.read(kind), update }, tab, "full");
+  const full = new VaultError("StorageFull", "the disk is full");
+  const id = createIdempotencyKey();
+  const review = new SpendReview(paymentSpend(tab, { id, to: tab.code, amount: MOB, tokenId: 0n }), intents);
+  await review.quote();
+  update.mockRejectedValueOnce(full);
+  await review.confirm(review.state.value);
+  expect([review.state.value, await tab.wallet.payment(id)]).toEqual([
+    { is: "failed", reason: "storage" },
+    undefined,
+  ]);
+
+  await intents.run(
+    review.spend.terms!,
+    async () => void update.mockRejectedValue(full),
+    () => true,
+  );
+  await intents.refresh();
+  expect(intents.hasFailed.value).toBe(true);
+  update.mockReset();
+  await intents.refresh();
+  expect(intents.hasFailed.value).toBe(false);
 });

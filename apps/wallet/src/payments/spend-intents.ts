@@ -7,25 +7,32 @@ import { list, mapped, optional, refuseValue, struct, text, u64 } from "@mobilec
 import { TaskQueue } from "@mobilecoin-ts/runtime";
 import { type ReadonlySignal, signal } from "@preact/signals";
 import { CONFIRMED_PREFIX } from "../local-storage.ts";
-import { SimilarPaymentError } from "../pay/failure.ts";
 import type { OpenAccount, PagePayment } from "../session/session.ts";
 import { moment, type VaultData, VaultRecord } from "../session/vault-record.ts";
 
 const PURPOSES = ["pay", "fundGift", "claimGift", "cancelGift", "swap", "cancelSwap"] as const;
 
+/** Starts the random intent id of a gift or swap. The intent of a payment has that payment's id. */
+export const LINK_PREFIX = "link-";
+
 export interface SpendTerms {
-  /** The payment's id, if it is known in advance. Without it, the journal cannot prove that nothing was sent. */
-  readonly id?: string;
+  /**
+   * The payment's random id, or a function that derives the id from a gift or an offer. A derived id identifies the
+   * transaction in the ledger, so it is stored only in the vault.
+   */
+  readonly id: string | (() => Promise<string>);
   readonly purpose: (typeof PURPOSES)[number];
   readonly tokenId: bigint;
   readonly amount?: bigint | undefined;
   /** An address or a payment request. */
   readonly to?: string | undefined;
-  /** The gift code or the offer that the spend takes or cancels. */
-  readonly subject?: string | undefined;
 }
 
-type Details = Required<SpendTerms> & { readonly createdAt: Date };
+interface Details extends Required<SpendTerms> {
+  readonly id: string;
+  readonly paymentId: string | undefined;
+  readonly createdAt: Date;
+}
 
 /** A spend that the journal does not have. The details are missing if its tab could not store them. */
 export interface SpendIntent extends Partial<Details> {
@@ -40,7 +47,7 @@ const recordShape = list(
     tokenId: ["token_id", u64],
     amount: ["amount", optional(u64)],
     to: ["to", optional(text)],
-    subject: ["subject", optional(text)],
+    paymentId: ["payment_id", optional(text)],
     createdAt: ["created_at", moment],
   }),
 );
@@ -53,6 +60,7 @@ export class SpendIntents {
   readonly #kind: string;
   readonly #prefix: string;
   readonly #all = signal<readonly SpendIntent[]>([]);
+  readonly #hasFailed = signal(false);
   readonly #updates = new TaskQueue();
   /** The ids of the spends whose end this tab is waiting for. */
   readonly #awaited = new Set<string>();
@@ -73,39 +81,45 @@ export class SpendIntents {
     return this.#all;
   }
 
+  /** Whether the last refresh could not read or write the records. The next refresh retries. */
+  get hasFailed(): ReadonlySignal<boolean> {
+    return this.#hasFailed;
+  }
+
   /**
    * Lists a spend while `send` runs, which resolves with the payment's id once the journal has it.
    *
    * @param isWatched returns whether the user would see an error. If not, a failed payment stays listed.
+   * @throws the error of `send`, or the vault's error if the details cannot be stored, in which case nothing is sent
    */
   run(terms: SpendTerms, send: () => Promise<string | undefined>, isWatched: () => boolean) {
-    const { id = crypto.randomUUID(), purpose, tokenId, amount, to, subject } = terms;
-    const details = { id, purpose, tokenId, amount, to, subject, createdAt: new Date() };
+    const { purpose, tokenId, amount, to } = terms;
+    const id =
+      purpose === "pay" && typeof terms.id === "string" ? terms.id : LINK_PREFIX + crypto.randomUUID();
     const sent = navigator.locks.request(this.#prefix + id, async () => {
-      await this.#update((record) => {
-        this.#all.value = [...omit(this.#all.value, id), { ...details, isRunning: true }];
-        return record.change((all) => [...omit(all, id), details]);
-      });
       try {
-        const paymentId = await send();
-        // The payment also replaces any stopped one that the user has entered again.
+        const paymentId = typeof terms.id === "string" ? terms.id : await terms.id();
+        const details = { id, paymentId, purpose, tokenId, amount, to, createdAt: new Date() };
+        await this.#update((record) => {
+          this.#all.value = [...omit(this.#all.value, id), { ...details, isRunning: true }];
+          return record.change((all) => [...omit(all, id), details]);
+        });
+        const sentId = await send();
+        // A stopped payment or new gift gets another id when the user enters it again, so the journal cannot replace it.
         for (const other of this.#all.value) {
-          if (other.isRunning || other.purpose !== purpose || other.subject !== subject) continue;
+          if (other.isRunning || other.purpose !== purpose || typeof terms.id !== "string") continue;
           if (other.to === to && other.amount === amount && other.tokenId === tokenId) this.#unmark(other.id);
         }
         this.#unmark(id);
-        return paymentId;
+        return sentId;
       } catch (error) {
         // The read fails if the wallet was locked, which closes the review before the user can read the error.
         const [read] = await Promise.allSettled([this.#account.payments.read(id)]);
-        if (read.status === "rejected") throw error;
-        if (isWatched()) this.#unmark(id);
-        // Any other error proves that nothing was sent, even if the payment's id is unknown.
-        else if (!(error instanceof SimilarPaymentError)) this.#mark(id);
+        if (read.status === "fulfilled" && isWatched()) this.#unmark(id);
         throw error;
       }
     });
-    if (terms.id !== undefined) this.#mark(id);
+    this.#mark(id);
     return sent.finally(() => void this.refresh());
   }
 
@@ -115,7 +129,12 @@ export class SpendIntents {
   }
 
   /** Reads the intents of all tabs, without waiting for the running ones. */
-  refresh(): Promise<void> {
+  async refresh(): Promise<void> {
+    const [{ status }] = await Promise.allSettled([this.#reconcile()]);
+    this.#hasFailed.value = status === "rejected";
+  }
+
+  #reconcile(): Promise<void> {
     return this.#update(async (record) => {
       const { payments, view } = this.#account;
       const stored = record.value.value;
@@ -124,17 +143,20 @@ export class SpendIntents {
       const locks = [...held, ...pending].filter(({ mode }) => mode === "exclusive");
       const running = this.#parseIds(locks.map(({ name = "" }) => name));
       const intents: SpendIntent[] = [];
-      const known = [...this.#all.value, ...stored];
+      // A spend may have stored its payment's id and stopped since the record was opened.
+      await record.refresh();
+      const known = [...this.#all.value, ...stored, ...record.value.value];
       for (const id of new Set([...known.map((intent) => intent.id), ...marked, ...running])) {
         const isRunning = running.includes(id);
+        const intent: SpendIntent = { ...known.findLast((other) => other.id === id), id, isRunning };
         if (isRunning) this.#refreshAfter(id);
         else {
           // The view gets the payment before its intent is removed, so that one of them is always visible.
-          await payments.read(id);
-          if (view.value.payments.has(id)) this.#unmark(id);
+          await payments.read(intent.paymentId ?? id);
+          if (isJournaled(intent, view.value.payments)) this.#unmark(id);
           if (!marked.includes(id) || !this.#listMarked().includes(id)) continue;
         }
-        intents.push({ ...known.findLast((intent) => intent.id === id), id, isRunning });
+        intents.push(intent);
       }
       this.#all.value = intents;
       for (const { id } of stored) {
@@ -159,10 +181,7 @@ export class SpendIntents {
       read: (kind) => this.#vault.read(kind),
       update: (kind, change) => this.#vault.update(kind, change),
     };
-    await this.#updates
-      .run(async () => update(await VaultRecord.open(vault, this.#kind, recordShape, [])))
-      // A storage failure must not stop a spend. The markers remain, and the next refresh reads them again.
-      .catch(() => {});
+    await this.#updates.run(async () => update(await VaultRecord.open(vault, this.#kind, recordShape, [])));
   }
 
   #listMarked(): string[] {
@@ -184,18 +203,12 @@ export class SpendIntents {
   }
 }
 
-/** Returns whether the journal has a spend. A running gift or swap has no payment id, so it is recognized by its terms. */
+/** Returns whether the journal has a spend. */
 export function isJournaled(intent: SpendIntent, payments: ReadonlyMap<string, PagePayment>): boolean {
-  const { id, isRunning, purpose = "pay", tokenId, amount, createdAt } = intent;
-  if (purpose === "pay") return payments.has(id);
-  if (!isRunning || createdAt === undefined) return false;
-  return [...payments.values()].some(
-    (payment) =>
-      payment.purpose === purpose &&
-      payment.tokenId === tokenId &&
-      payment.amount === (amount ?? payment.amount) &&
-      payment.createdAt >= createdAt,
-  );
+  const payment = payments.get(intent.paymentId ?? intent.id);
+  if (payment === undefined) return false;
+  // A retry has the same payment id as the attempt that failed before it.
+  return payment.status.state !== "void" || payment.createdAt >= (intent.createdAt ?? payment.createdAt);
 }
 
 function omit<T extends { readonly id: string }>(items: readonly T[], id: string): T[] {

@@ -9,6 +9,8 @@ import {
   sampleSession,
   sampleView,
 } from "../session/testing/sample-session.ts";
+import { AccountPage } from "../settings/accounts/account-page.tsx";
+import { PreparePayment } from "../settings/signing/prepare-payment.tsx";
 import { Outbox } from "./outbox.tsx";
 import { StatusPage } from "./status-page.tsx";
 
@@ -61,6 +63,19 @@ const outbox = () => {
   );
 };
 
+const removal = (status: PagePayment["status"]) => () =>
+  inSession(<AccountPage account={sampleSession().account.value} />, {
+    view: { outbox: [paymentOf(status)] },
+  });
+
+const prepareAgain = () =>
+  inSession(
+    <Page title="Offline signing">
+      <PreparePayment />
+    </Page>,
+    { view: { outbox: [paymentOf({ state: "unsigned" })] } },
+  );
+
 export const stories = {
   "payments/sending": page({ state: "prepared" }, { isRunning: true }),
   "payments/not-sent": page({ state: "prepared" }, { error: new SdkError("NodeUnavailable", "offline") }),
@@ -72,4 +87,7 @@ export const stories = {
   "payments/confirmed": page({ state: "paid", blockIndex: 1_276_884n }),
   "payments/failed": page({ state: "void", reason: "expired" }),
   "payments/outbox": outbox,
+  "payments/prepare-again": prepareAgain,
+  "payments/remove-account-pending": removal({ state: "underWay" }),
+  "payments/remove-account-failed": removal({ state: "void", reason: "expired" }),
 };

@@ -147,8 +147,6 @@ export const pay: Pick<
       inPieces: "Dieser Betrag verteilt sich auf zu viele kleine Eingänge. Bündle zuerst dein Guthaben.",
       fundsUnchecked:
         "Für diesen Betrag wird Guthaben benötigt, das dein Ledger noch nicht geprüft hat. Wähle auf der Startseite „Mit Ledger prüfen“ und versuche es dann erneut.",
-      similarPayment:
-        "Eine ähnliche Transaktion ist noch in Bearbeitung. Prüfe ihren Status auf der Startseite, bevor du es erneut versuchst.",
       deviceNotConnected:
         "Dein Ledger ist nicht verbunden oder wurde getrennt. Schließe ihn an, beende Ledger Live und versuche es erneut.",
       deviceLocked: "Dein Ledger ist gesperrt. Gib darauf deine PIN ein und versuche es erneut.",

@@ -147,8 +147,6 @@ export const pay: Pick<
       inPieces: "Este importe está repartido en demasiados depósitos pequeños. Primero consolida tus fondos.",
       fundsUnchecked:
         "Este importe necesita fondos que tu Ledger aún no ha comprobado. Selecciona «Comprobar con el Ledger» en Inicio y vuelve a intentarlo.",
-      similarPayment:
-        "Hay una transacción similar todavía en curso. Consulta su estado en Inicio antes de volver a intentarlo.",
       deviceNotConnected:
         "Tu Ledger no está conectado o se desconectó. Conéctalo, cierra Ledger Live y vuelve a intentarlo.",
       deviceLocked: "Tu Ledger está bloqueado. Escribe tu PIN en él y vuelve a intentarlo.",

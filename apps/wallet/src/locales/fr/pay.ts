@@ -151,8 +151,6 @@ export const pay: Pick<
         "Ce montant est réparti sur un trop grand nombre de petits dépôts. Regroupez d’abord vos fonds.",
       fundsUnchecked:
         "Ce montant nécessite des fonds que votre Ledger n’a pas encore vérifiés. Sélectionnez « Vérifier avec le Ledger » sur l’accueil, puis réessayez.",
-      similarPayment:
-        "Une transaction similaire est encore en cours. Vérifiez son statut sur l’accueil avant de réessayer.",
       deviceNotConnected:
         "Votre Ledger n’est pas connecté ou a été débranché. Branchez-le, fermez Ledger Live et réessayez.",
       deviceLocked: "Votre Ledger est verrouillé. Saisissez-y votre code PIN et réessayez.",

@@ -135,8 +135,6 @@ export const pay: Pick<
       inPieces: "Este valor está dividido em muitos depósitos pequenos. Agrupe seu saldo primeiro.",
       fundsUnchecked:
         "Este valor precisa de saldo que sua Ledger ainda não verificou. Selecione “Verificar com a Ledger” no Início e tente de novo.",
-      similarPayment:
-        "Uma transação parecida ainda está em andamento. Confira o status no Início antes de tentar de novo.",
       deviceNotConnected:
         "Sua Ledger não está conectada ou foi desconectada. Conecte-a, feche o Ledger Live e tente de novo.",
       deviceLocked: "Sua Ledger está bloqueada. Digite seu PIN nela e tente de novo.",

@@ -1,8 +1,8 @@
 import { useAsync } from "../use-async.ts";
-import { InterruptedNotice, ReminderNotice, reportDismissFailure } from "./gift-notices.tsx";
+import { ReminderNotice } from "./gift-notices.tsx";
 import { useGiftList } from "./use-gift-list.ts";
 
-/** Shows the gifts that need attention: those that are unclaimed on their reminder date, and interrupted ones. */
+/** Shows the gifts that are unclaimed on their reminder date. */
 export function DueGifts() {
   const list = useGiftList();
   const refresh = () => {
@@ -11,15 +11,6 @@ export function DueGifts() {
   useAsync(refresh, list, list?.failure.value !== undefined);
   if (list === undefined) return null;
   return (
-    <>
-      {list.interrupted.value.map((gift) => (
-        <InterruptedNotice
-          key={gift.id}
-          gift={gift}
-          onDismiss={(id) => void list.dismiss(id).catch(reportDismissFailure)}
-        />
-      ))}
-      {list.gifts.value?.map((gift) => gift.isDue && <ReminderNotice key={gift.number} gift={gift} />)}
-    </>
+    <>{list.gifts.value?.map((gift) => gift.isDue && <ReminderNotice key={gift.number} gift={gift} />)}</>
   );
 }

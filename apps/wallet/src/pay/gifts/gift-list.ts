@@ -87,11 +87,13 @@ export class GiftList {
   }
 
   /** Returns the call that funds a new gift. It throws the same errors as `gifts.create`. */
-  funding(gift: NewGift, maxFee: bigint): PaymentCall {
+  funding(gift: NewGift, maxFee: bigint, id: string = createIdempotencyKey()): PaymentCall {
     const { value, tokenId, note } = gift;
-    const id = createIdempotencyKey();
     const send = async () => {
-      await this.#records.change((all) => [...all, { ...gift, id, createdAt: this.#now(), code: undefined }]);
+      await this.#records.change((all) => [
+        ...all.filter((record) => record.id !== id),
+        { ...gift, id, createdAt: this.#now(), code: undefined },
+      ]);
       try {
         await this.#wallet.gifts.create(value, { tokenId, note, idempotencyKey: id, maxFee });
         return { id };
@@ -100,10 +102,7 @@ export class GiftList {
         throw error;
       }
     };
-    return {
-      terms: { id, purpose: "fundGift", tokenId, amount: value },
-      send: () => navigator.locks.request(LOCK_PREFIX + id, send),
-    };
+    return { id, send: () => navigator.locks.request(LOCK_PREFIX + id, send) };
   }
 
   /** Returns the number of the gift that a payment funded, or undefined if the payment is not confirmed. */

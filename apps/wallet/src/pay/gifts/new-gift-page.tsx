@@ -1,5 +1,6 @@
+import { createIdempotencyKey } from "@mobilecoin-ts/sdk/worker";
 import { Button, date, Field, go, language, Notice, Page } from "@mobilecoin-ts/ui";
-import { useState } from "preact/hooks";
+import { useMemo, useState } from "preact/hooks";
 import { tokenOf, useAccount, useSession } from "../../session/index.ts";
 import { AmountField } from "../amount/amount-field.tsx";
 import { Available } from "../amount/available.tsx";
@@ -32,6 +33,8 @@ export function NewGiftPage({ list }: { readonly list: Pick<GiftList, "funding">
   const tokens = useOwnTokens();
   const read = readAmount(typed, token, language.value);
   const value = "amount" in read ? read.amount : undefined;
+  // Each review funds a different gift.
+  const id = useMemo(createIdempotencyKey, [isReviewing, value, tokenId]);
   const balanceError = useBalanceCheck(value, token);
   const isTooLong = new TextEncoder().encode(note.trim()).length > MAX_NOTE_BYTES;
   // Claiming or canceling a gift pays a fee from it.
@@ -85,23 +88,23 @@ export function NewGiftPage({ list }: { readonly list: Pick<GiftList, "funding">
       </form>
       {isReviewing && value !== undefined && (
         <SpendSheet
-          key={`${value} ${tokenId}`}
+          key={id}
           title={messages.reviewGift}
           amount={{ value, tokenId }}
           pays={{ value, tokenId }}
           spend={{
             action: "createGift",
-            terms: { purpose: "fundGift", tokenId, amount: value },
+            terms: { id, purpose: "fundGift", tokenId, amount: value },
             outflow: { value, tokenId },
             // A gift has the same fee as any other payment.
             quote: () => account.wallet.quote({ to: account.code, amount: value, tokenId }),
             send: (maxFee) =>
-              sendTracked(account, list.funding({ value, tokenId, note: note.trim(), remindAt }, maxFee)),
+              sendTracked(account, list.funding({ value, tokenId, note: note.trim(), remindAt }, maxFee, id)),
           }}
           facts={[remindAt && { name: messages.reminder, value: date(remindAt) }]}
           label={messages.holdToCreate}
           onInPieces={setMergeCost}
-          onSent={(id = "") => go(fundingPath(id), { replace: true })}
+          onSent={() => go(fundingPath(id), { replace: true })}
           onClose={() => setReviewing(false)}
         >
           <Notice tone="warning" title={messages.viewKeyTitle}>

@@ -68,7 +68,7 @@ export const stories = {
   "gifts/offline": () => list({ gifts, failure: "unreachable" }),
   "gifts/interrupted": () => list({ interrupted: [interrupted] }),
   "gifts/new": () =>
-    inSession(<NewGiftPage list={{ funding: () => ({ terms: funding, send: async () => funding }) }} />),
+    inSession(<NewGiftPage list={{ funding: () => ({ id: "gift", send: async () => funding }) }} />),
   "gifts/funding": () =>
     inSession(<FundingPage list={{ numberOf: async () => undefined }} id={funding.id} />, {
       view: { ...sampleView, payments: new Map([[funding.id, funding]]) },

@@ -1,6 +1,5 @@
 import { expect, test } from "vitest";
 import { MemoryWallet } from "../../session/testing/memory-wallet.ts";
-import { failureReasonOf } from "../failure.ts";
 import { sendUntilJournaled } from "./journaled.ts";
 
 const MOB = 10n ** 12n;
@@ -10,22 +9,21 @@ test("returns the id that the SDK derived, even if the call fails after storing 
   const wallet = await account.open();
   const { code } = await wallet.gifts.create(MOB);
   const { id, sending } = await sendUntilJournaled(wallet, {
-    terms: { purpose: "cancelGift", tokenId: 0n, amount: MOB },
+    id: await wallet.gifts.paymentId(code, "cancelGift"),
     send: () => wallet.gifts.cancel(code).then(() => Promise.reject(new Error("connection lost"))),
   });
   await expect(sending).rejects.toThrow("connection lost");
   expect(await wallet.payment(id)).toMatchObject({ purpose: "cancelGift" });
 });
 
-test("neither claims that nothing was sent nor reports the status of an earlier, similar payment", async () => {
+test("reports an earlier payment after a failure only if it has the same id", async () => {
   await using account = new MemoryWallet([3n * MOB]);
   const wallet = await account.open();
-  await wallet.prepare({ to: wallet.address, amount: MOB });
-  const call = sendUntilJournaled(wallet, {
-    terms: { purpose: "pay", tokenId: 0n, amount: MOB },
-    send: () => Promise.reject(new Error("offline")),
-  });
-  expect(await call.catch(failureReasonOf)).toBe("similarPayment");
+  await wallet.prepare({ to: wallet.address, amount: MOB }, { idempotencyKey: "earlier" });
+  const call = (id: string) =>
+    sendUntilJournaled(wallet, { id, send: () => Promise.reject(new Error("offline")) });
+  await expect(call("other")).rejects.toThrow("offline");
+  expect((await call("earlier")).id).toBe("earlier");
 });
 
 test("does not report the payment of a concurrent call with the same terms", async () => {
@@ -33,7 +31,7 @@ test("does not report the payment of a concurrent call with the same terms", asy
   const wallet = await account.open();
   const call = (idempotencyKey: string) =>
     sendUntilJournaled(wallet, {
-      terms: { purpose: "pay", tokenId: 0n },
+      id: idempotencyKey,
       send: () => wallet.pay({ to: wallet.address, amount: MOB }, { idempotencyKey }),
     });
   const calls = await Promise.all([call("first"), call("second")]);
@@ -45,7 +43,7 @@ test("throws if the journal has no payment", async () => {
   await using account = new MemoryWallet([MOB]);
   const wallet = await account.open();
   const call = sendUntilJournaled(wallet, {
-    terms: { id: "gift", purpose: "fundGift", tokenId: 0n },
+    id: "gift",
     send: () => wallet.gifts.create(5n * MOB, { idempotencyKey: "gift" }).then(() => ({ id: "gift" })),
   });
   await expect(call).rejects.toMatchObject({ code: "InsufficientFunds" });

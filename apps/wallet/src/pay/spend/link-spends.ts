@@ -1,5 +1,4 @@
 /** The spends that take or cancel a gift or an offer. Each pays its fee from the funds that the account receives. */
-import { bytesToHex } from "@mobilecoin-ts/crypto";
 import type { SwapOffer } from "@mobilecoin-ts/sdk";
 import type { Amount } from "@mobilecoin-ts/sdk/worker";
 import type { OpenAccount } from "../../session/session.ts";
@@ -16,14 +15,14 @@ export function giftSpend(
   { code, value, tokenId }: Amount & { readonly code: string },
 ): Spend {
   const { gifts } = account.wallet;
-  const terms = { purpose, tokenId, amount: value };
+  const deriveId = () => gifts.paymentId(code, purpose);
   return {
     action: purpose,
-    terms: { ...terms, subject: code },
+    terms: { id: deriveId, purpose, tokenId, amount: value },
     quote: () => quoteFee(account.wallet, tokenId),
-    send: (maxFee) =>
+    send: async (maxFee) =>
       sendTracked(account, {
-        terms,
+        id: await deriveId(),
         send: () =>
           purpose === "claimGift" ? gifts.claim(code, { maxFee }) : gifts.cancel(code, { maxFee }),
       }),
@@ -33,20 +32,21 @@ export function giftSpend(
 /** Returns the spend that accepts an offer. `terms` must be the terms for `fill`. */
 export function swapSpend(account: Account, { bytes, terms }: SwapOffer, fill?: bigint): Spend {
   const { gives, wants } = terms;
-  const swap = { purpose: "swap", tokenId: wants.tokenId, amount: wants.value } as const;
+  const options = fill === undefined ? {} : { fill };
+  const deriveId = () => account.wallet.swaps.paymentId(bytes, "swap", options);
   return {
     action: "takeOffer",
-    terms: { ...swap, subject: bytesToHex(bytes) },
+    terms: { id: deriveId, purpose: "swap", tokenId: wants.tokenId, amount: wants.value },
     outflow: wants,
     quote: async () => {
       const cost = await quoteFee(account.wallet, gives.tokenId);
       if (gives.value <= cost.fee) throw new NetworkFeeError("nothingAfterFee");
       return cost;
     },
-    send: (maxFee) =>
+    send: async (maxFee) =>
       sendTracked(account, {
-        terms: swap,
-        send: () => account.wallet.swaps.accept(bytes, fill === undefined ? { maxFee } : { fill, maxFee }),
+        id: await deriveId(),
+        send: () => account.wallet.swaps.accept(bytes, { ...options, maxFee }),
       }),
   };
 }
@@ -54,14 +54,14 @@ export function swapSpend(account: Account, { bytes, terms }: SwapOffer, fill?: 
 /** Returns the spend that cancels one of the account's offers. */
 export function cancelOfferSpend(account: Account, { bytes, terms }: SwapOffer): Spend {
   const { tokenId } = terms.gives;
-  const cancellation = { purpose: "cancelSwap", tokenId } as const;
+  const deriveId = () => account.wallet.swaps.paymentId(bytes, "cancelSwap");
   return {
     action: "cancelOffer",
-    terms: { ...cancellation, subject: bytesToHex(bytes) },
+    terms: { id: deriveId, purpose: "cancelSwap", tokenId },
     quote: () => quoteFee(account.wallet, tokenId),
-    send: (maxFee) =>
+    send: async (maxFee) =>
       sendTracked(account, {
-        terms: cancellation,
+        id: await deriveId(),
         send: () => account.wallet.swaps.cancel(bytes, { maxFee }),
       }),
   };

@@ -36,10 +36,7 @@ export function paymentSpend(spender: Spender, order: PaymentOrder): Spend {
     const options = { ...order.options, idempotencyKey: id, maxFee };
     if (device === undefined) {
       await saveNote();
-      return sendTracked(spender, {
-        terms: { id, purpose: "pay", tokenId },
-        send: () => wallet.pay(payee, options),
-      });
+      return sendTracked(spender, { id, send: () => wallet.pay(payee, options) });
     }
     const release = await payments.hold(id);
     try {

@@ -189,6 +189,7 @@ export function sampleSession(options: SampleSessionOptions = {}): Session {
   return {
     vault: only<Vault>("vault", {
       addressOf: async () => SAMPLE_CODE,
+      read: async () => undefined,
       passkey: async () => undefined,
       isStorageCleared: false,
       watch: () => () => {},

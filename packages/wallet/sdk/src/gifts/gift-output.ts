@@ -42,7 +42,8 @@ export async function findGift(core: PaymentContext, text: string): Promise<Gift
   }
 }
 
-async function readGiftCode(core: PaymentContext, text: string): Promise<TxOutGiftCode | undefined> {
+/** Decodes a gift code. Returns undefined for a legacy transfer code whose output is not in the ledger yet. */
+export async function readGiftCode(core: PaymentContext, text: string): Promise<TxOutGiftCode | undefined> {
   const content = readPrintable(text);
   if (content.kind === "txOutGiftCode") return content.giftCode;
   if (content.kind === "transferPayload") return giftCodeOfTransfer(core, content.payload);

@@ -4,6 +4,7 @@ import {
   GiftCodeCancellationMemoBuilder,
   GiftCodeFundingMemoBuilder,
   GiftCodeSenderMemoBuilder,
+  keyImageOf,
 } from "@mobilecoin-ts/transaction";
 import { SdkError } from "../error.ts";
 import { missingBlock } from "../network/call-failure.ts";
@@ -18,10 +19,10 @@ import type { PaymentContext } from "../payments/context.ts";
 import { type Intent, sweepIntent } from "../payments/intent.ts";
 import type { Payment } from "../payments/payment.ts";
 import type { FeeLimit, WaitOptions } from "../payments/prepared-payment.ts";
-import type { RepeatOptions } from "../payments/terms.ts";
+import { idOfSpending, type RepeatOptions } from "../payments/terms.ts";
 import { requireSpendKey } from "../signing/account-keys.ts";
 import { type Gift, isGift, readGift, readGiftState } from "./gift.ts";
-import { findGift } from "./gift-output.ts";
+import { findGift, readGiftCode } from "./gift-output.ts";
 
 export interface GiftOptions extends FeeLimit, WaitOptions {
   /** The token of the gift. Defaults to the token of the amount, and otherwise to 0 (MOB). */
@@ -251,6 +252,24 @@ export class Gifts {
       () => new GiftCodeCancellationMemoBuilder(own.globalIndex),
     );
     return this.#take(intent, code, waiting);
+  }
+
+  /**
+   * Returns the id of the payment that claims or cancels a gift, without sending anything. Only a legacy transfer code
+   * requires a network request. The id identifies the transaction in the ledger, so keep it private.
+   *
+   * @throws SdkError `InvalidGift`, or `GiftUnavailable` if a transfer code is not funded yet. AccountError if the code
+   * is malformed.
+   * @example
+   * ```ts
+   * const claim = await wallet.payment(await wallet.gifts.paymentId(giftCode, "claimGift"));
+   * console.log(claim?.status.state);
+   * ```
+   */
+  async paymentId(code: string, purpose: "claimGift" | "cancelGift"): Promise<string> {
+    const giftCode = await readGiftCode(this.#core, code);
+    if (giftCode === undefined) throw unavailable("pending");
+    return idOfSpending(purpose, keyImageOf(giftCode.onetimePrivateKey));
   }
 
   async #take(intent: Intent, code: string, waiting: WaitOptions): Promise<Payment> {

@@ -95,7 +95,9 @@ test("a partial fill pays a proportional price", async () => {
     state: "open",
     terms: { gives: { value: 2n * MOB } },
   });
+  const id = await taker.swaps.paymentId(offer, "swap", { fill: 2n * MOB });
   await (await taker.swaps.accept(offer, { fill: 2n * MOB })).confirmed(QUICKLY);
+  expect(await taker.payment(id)).toMatchObject({ purpose: "swap" });
   const [made, taken] = [await maker.sync(), await taker.sync()];
   expect([made.balance().total, made.balance(1n).total]).toEqual([11n * MOB, 6_000_000n]);
   expect([taken.balance().total, taken.balance(1n).total]).toEqual([2n * MOB - FEE, 14_000_000n]);
@@ -124,7 +126,9 @@ test("offered funds stay reserved across restarts until the offer is cancelled o
   await using wallet = await walletOf(alice, ledger, store);
   expect((await wallet.sync()).balance()).toEqual({ total: 13n * MOB, spendable: 0n, unverified: 0n });
   expect(await wallet.swaps.list()).toHaveLength(2);
+  const id = await wallet.swaps.paymentId(offer, "cancelSwap");
   await (await wallet.swaps.cancel(offer)).confirmed(QUICKLY);
+  expect(await wallet.payment(id)).toMatchObject({ purpose: "cancelSwap" });
   expect(await wallet.swaps.inspect(offer.bytes)).toMatchObject({ state: "cancelled" });
   expect((await wallet.sync()).balance().spendable).toBe(5n * MOB - FEE);
   expect(wallet.snapshot.activity().at(-1)).toMatchObject({

@@ -13,6 +13,7 @@ import { historyMemos, sweepIntent } from "../payments/intent.ts";
 import type { Payment } from "../payments/payment.ts";
 import { TOMBSTONE_DISTANCE } from "../payments/pipeline.ts";
 import type { FeeLimit, WaitOptions } from "../payments/prepared-payment.ts";
+import { idOfSpending } from "../payments/terms.ts";
 import type { GiftsAndOffers } from "./earmarks.ts";
 import { readTombstone } from "./offer-log.ts";
 import { acceptanceIntent, shortByRing } from "./swap-acceptance.ts";
@@ -268,6 +269,29 @@ export class Swaps {
       offerTombstone: readTombstone(withdrawn),
     };
     return this.#withOfferState(withdrawn, termsOf(withdrawn), () => pay(intent, waiting));
+  }
+
+  /**
+   * Returns the id of the payment that accepts or cancels an offer, without contacting the network. The id identifies
+   * the transaction in the ledger, so keep it private.
+   *
+   * @param options.fill The amount to take, as in `accept`.
+   * @throws SdkError `InvalidOffer`.
+   * @example
+   * ```ts
+   * const swap = await wallet.payment(await wallet.swaps.paymentId(offerBytes, "swap"));
+   * console.log(swap?.status.state);
+   * ```
+   */
+  async paymentId(
+    offer: SwapOffer | Uint8Array,
+    purpose: "swap" | "cancelSwap",
+    options: { readonly fill?: AmountInput } = {},
+  ): Promise<string> {
+    const input = readOffer(bytesOf(offer));
+    if (purpose === "cancelSwap") return idOfSpending(purpose, sciKeyImage(input));
+    const fill = readFill(input, options.fill);
+    return acceptanceIntent(input, termsOf(input, fill), fill).id;
   }
 
   async #requireOpen(offer: SignedContingentInput, terms: SwapTerms): Promise<void> {
