@@ -132,6 +132,7 @@ export class MemoryView {
     this.queries.push(searchKeys.length);
     const { lastEventId } = viewQueryAadCodec.decode(aad);
     const events = this.#events.slice(Number(lastEventId));
+    const results = searchKeys.map((searchKey) => this.#find(searchKey));
     return viewAnswerCodec.encode({
       blockCount: this.#blockCount,
       blockTimestamp: 0n,
@@ -139,10 +140,15 @@ export class MemoryView {
       missedBlocks: events.flatMap((event) => ("missed" in event ? event.missed : [])),
       rngs: events.flatMap((event) => ("rng" in event ? event.rng : [])),
       endedInvocations: events.flatMap((event) => ("ended" in event ? event.ended : [])),
-      formerResults: [],
+      formerResults: results.map(({ searchKey, code, ciphertext, payloadLength }) => ({
+        searchKey,
+        code,
+        ciphertext: ciphertext.subarray(0, payloadLength),
+        padding: ciphertext.subarray(payloadLength),
+      })),
       knownBlockCount: this.#knownBlockCount,
       knownTxOutCount: this.#txOutCount,
-      results: searchKeys.map((searchKey) => this.#find(searchKey)),
+      results,
     });
   };
 
