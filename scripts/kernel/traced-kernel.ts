@@ -1,147 +1,25 @@
 import binaryen from "assemblyscript/binaryen";
 
-/** The parts of binaryen that its type declarations omit. */
-interface Expressions {
-  readonly Block: {
-    getNumChildren(e: number): number;
-    getChildAt(e: number, i: number): number;
-  };
-  readonly Loop: {
-    getBody(e: number): number;
-  };
-  readonly If: {
-    getCondition(e: number): number;
-    getIfTrue(e: number): number;
-    getIfFalse(e: number): number;
-    setCondition(e: number, condition: number): void;
-  };
-  readonly Break: {
-    getCondition(e: number): number;
-    setCondition(e: number, condition: number): void;
-  };
-  readonly Select: {
-    getCondition(e: number): number;
-    getIfTrue(e: number): number;
-    getIfFalse(e: number): number;
-    setCondition(e: number, condition: number): void;
-  };
-  readonly LocalSet: { getValue(e: number): number };
-  readonly GlobalSet: { getValue(e: number): number };
-  readonly Drop: { getValue(e: number): number };
-  readonly Return: { getValue(e: number): number };
-  readonly Unary: { getValue(e: number): number };
-  readonly SIMDExtract: { getVec(e: number): number };
-  readonly SIMDTernary: { getA(e: number): number; getB(e: number): number; getC(e: number): number };
-  readonly SIMDShuffle: { getLeft(e: number): number; getRight(e: number): number };
-  readonly SIMDReplace: { getVec(e: number): number; getValue(e: number): number };
-  readonly SIMDShift: { getVec(e: number): number; getShift(e: number): number };
-  readonly Store: { getPtr(e: number): number; getValue(e: number): number };
-  readonly Load: { getPtr(e: number): number };
-  readonly MemoryCopy: {
-    getDest(e: number): number;
-    getSource(e: number): number;
-    getSize(e: number): number;
-  };
-  readonly Binary: { getLeft(e: number): number; getRight(e: number): number };
-  readonly Call: { getNumOperands(e: number): number; getOperandAt(e: number, i: number): number };
-}
+/** The imported functions that record an operand and return it, with the operand's type. */
+const PROBES = { condition: "i32", load: "i32", store: "i32", word: "i32", long: "i64" } as const;
+type Probe = keyof typeof PROBES;
 
-const expressions = binaryen as object as Expressions;
+/** The operands that an instruction reveals, by position. A negative position counts from the last operand. */
+const REVEALED: readonly (readonly [instruction: RegExp, probe: Probe, ...positions: number[]])[] = [
+  [/^if$/, "condition", 0],
+  [/^(br_if|select)$/, "condition", -1],
+  [/^(br_table|(return_)?call_indirect|memory\.grow)$/, "word", -1],
+  [/\.load/, "load", 0],
+  [/\.(store|atomic\.rmw)/, "store", 0],
+  [/^memory\.(copy|init)$/, "word", 0, 1, 2],
+  [/^memory\.fill$/, "word", 0, 2],
+  // The duration of a division depends on its operands.
+  [/^i32\.(div|rem)_/, "word", 0, 1],
+  [/^i64\.(div|rem)_/, "long", 0, 1],
+];
 
-/** Wraps each condition in the expression in a call to `log_decision`. */
-function reportDecisions(module: binaryen.Module, expression: number, ids: { next: number }): void {
-  const reported = (condition: number): number =>
-    module.call("log_decision", [module.i32.const(ids.next++), condition], binaryen.i32);
-  const visit = (e: number): void => {
-    if (e === 0) return;
-    switch (binaryen.getExpressionId(e)) {
-      case binaryen.BlockId:
-        for (let i = 0; i < expressions.Block.getNumChildren(e); i++)
-          visit(expressions.Block.getChildAt(e, i));
-        break;
-      case binaryen.LoopId:
-        visit(expressions.Loop.getBody(e));
-        break;
-      case binaryen.IfId:
-        visit(expressions.If.getCondition(e));
-        visit(expressions.If.getIfTrue(e));
-        visit(expressions.If.getIfFalse(e));
-        expressions.If.setCondition(e, reported(expressions.If.getCondition(e)));
-        break;
-      case binaryen.BreakId: {
-        const condition = expressions.Break.getCondition(e);
-        if (condition === 0) break;
-        visit(condition);
-        expressions.Break.setCondition(e, reported(condition));
-        break;
-      }
-      case binaryen.SelectId:
-        visit(expressions.Select.getCondition(e));
-        visit(expressions.Select.getIfTrue(e));
-        visit(expressions.Select.getIfFalse(e));
-        expressions.Select.setCondition(e, reported(expressions.Select.getCondition(e)));
-        break;
-      case binaryen.SwitchId:
-        throw new Error("the kernel contains a br_table, which the tracer does not support yet");
-      case binaryen.LocalSetId:
-        visit(expressions.LocalSet.getValue(e));
-        break;
-      case binaryen.GlobalSetId:
-        visit(expressions.GlobalSet.getValue(e));
-        break;
-      case binaryen.DropId:
-        visit(expressions.Drop.getValue(e));
-        break;
-      case binaryen.ReturnId:
-        visit(expressions.Return.getValue(e));
-        break;
-      case binaryen.StoreId:
-        visit(expressions.Store.getPtr(e));
-        visit(expressions.Store.getValue(e));
-        break;
-      case binaryen.LoadId:
-        visit(expressions.Load.getPtr(e));
-        break;
-      case binaryen.MemoryCopyId:
-        visit(expressions.MemoryCopy.getDest(e));
-        visit(expressions.MemoryCopy.getSource(e));
-        visit(expressions.MemoryCopy.getSize(e));
-        break;
-      case binaryen.UnaryId:
-        visit(expressions.Unary.getValue(e));
-        break;
-      case binaryen.BinaryId:
-        visit(expressions.Binary.getLeft(e));
-        visit(expressions.Binary.getRight(e));
-        break;
-      case binaryen.SIMDExtractId:
-        visit(expressions.SIMDExtract.getVec(e));
-        break;
-      case binaryen.SIMDTernaryId:
-        visit(expressions.SIMDTernary.getA(e));
-        visit(expressions.SIMDTernary.getB(e));
-        visit(expressions.SIMDTernary.getC(e));
-        break;
-      case binaryen.SIMDShuffleId:
-        visit(expressions.SIMDShuffle.getLeft(e));
-        visit(expressions.SIMDShuffle.getRight(e));
-        break;
-      case binaryen.SIMDReplaceId:
-        visit(expressions.SIMDReplace.getVec(e));
-        visit(expressions.SIMDReplace.getValue(e));
-        break;
-      case binaryen.SIMDShiftId:
-        visit(expressions.SIMDShift.getVec(e));
-        visit(expressions.SIMDShift.getShift(e));
-        break;
-      case binaryen.CallId:
-        for (let i = 0; i < expressions.Call.getNumOperands(e); i++)
-          visit(expressions.Call.getOperandAt(e, i));
-        break;
-    }
-  };
-  visit(expression);
-}
+/** The prefix under which an instrumented module exports its mutable globals. */
+const STATE = "state:";
 
 /** A kernel instrumented to report its execution. */
 export interface TracedKernel {
@@ -153,83 +31,132 @@ export interface TracedKernel {
   call(name: string, ...values: number[]): number;
   /** Returns the count and hash of all events that occur during `run`. */
   trace(run: () => void): { events: number; hash: number };
+  /** Returns the count and hash of the events since the previous cut, and resets both. */
+  cut(): { events: number; hash: number };
+  /** Returns a function that restores the memory and the globals to their current state. */
+  snapshot(): () => void;
 }
 
 export interface TraceOptions {
   /** The module's imports, apart from the tracing functions. */
   readonly imports?: Record<string, Record<string, (...values: number[]) => number | undefined>>;
-  /** Maps an address to the value that is recorded. Defaults to the identity function. */
-  readonly place?: (address: number) => number;
+  /** Maps the address of a load or store to the value that is recorded. Defaults to the identity function. */
+  readonly place?: (address: number, isStore: boolean) => number;
+  /** The name of the only instruction to trace, for tests that need many samples. Defaults to all instructions. */
+  readonly only?: string | undefined;
 }
 
-/** The event ids differ each time a module is instrumented, so instances must share one for their traces to match. */
-const instrumented = new WeakMap<Uint8Array, WebAssembly.Module>();
-
-function instrument(code: Uint8Array): WebAssembly.Module {
-  const module = binaryen.readBinary(code);
-  module.setFeatures(binaryen.Features.All);
-  module.addFunctionImport(
-    "log_decision",
-    "env",
-    "log_decision",
-    binaryen.createType([binaryen.i32, binaryen.i32]),
-    binaryen.i32,
-  );
-  const conditions = module.emitText().match(/\((if|br_if|select)\b/g)?.length ?? 0;
-  const ids = { next: 0 };
-  for (let i = 0; i < module.getNumFunctions(); i++) {
-    const info = binaryen.getFunctionInfo(module.getFunctionByIndex(i));
-    if (info.module === "") reportDecisions(module, info.body, ids);
+/** Returns the first and last line of each operand. Binaryen prints one instruction per line, indented by its depth. */
+function findOperands(
+  depths: readonly number[],
+  lines: readonly string[],
+  parent: number,
+): [number, number][] {
+  const operands: [number, number][] = [];
+  const depth = depths[parent]! + 1;
+  for (let i = parent + 1; depths[i]! >= depth; i++) {
+    if (depths[i] !== depth) continue;
+    if (lines[i]![depth] === "(") operands.push([i, i]);
+    if (lines[i]![depth] === ")") operands.at(-1)![1] = i;
   }
-  if (ids.next !== conditions)
-    throw new Error(`only ${ids.next} of ${conditions} conditions were instrumented`);
-  module.runPasses(["instrument-memory", "log-execution"]);
-  if (module.validate() === 0) throw new Error("the instrumented kernel is invalid");
-  return new WebAssembly.Module(module.emitBinary().slice());
+  return operands;
 }
+
+function instrument(code: Uint8Array, only: string | undefined): WebAssembly.Module {
+  const original = binaryen.readBinary(code);
+  const lines = original
+    .emitText()
+    .replace(/ ;; .*$/gm, "")
+    .split("\n");
+  original.dispose();
+  const depths = lines.map((line) => line.search(/\S/));
+  const output = [...lines];
+  for (const [name, type] of Object.entries(PROBES)) {
+    output[0] += `(import "probes" "${name}" (func $${name} (param i32 i32 ${type}) (result ${type})))`;
+  }
+  for (const [site, line] of lines.entries()) {
+    const global = /^ \(global (\S+) \(mut [if]/.exec(line)?.[1];
+    if (global !== undefined) output[0] += `(export "${STATE}${global}" (global ${global}))`;
+    const instruction = /\(([\w.]+)/.exec(line)?.[1] ?? "";
+    const rule = REVEALED.find(([pattern]) => pattern.test(instruction));
+    if (rule === undefined || instruction !== (only ?? instruction)) continue;
+    const [, probe, ...positions] = rule;
+    const offset = /offset=(\d+)/.exec(line)?.[1] ?? 0;
+    for (const position of positions) {
+      const operand = findOperands(depths, lines, site).at(position);
+      if (operand === undefined) throw new Error(`cannot find operand ${position} of ${instruction}`);
+      const [first, last] = operand;
+      output[first] = `(call $${probe} (i32.const ${site}) (i32.const ${offset}) ${output[first]}`;
+      output[last] += ")";
+    }
+  }
+  const module = binaryen.parseText(output.map((line) => line.trimStart()).join("\n"));
+  module.setFeatures(binaryen.Features.All);
+  const binary = module.emitBinary().slice();
+  module.dispose();
+  return new WebAssembly.Module(binary);
+}
+
+const instrumented = new WeakMap<Uint8Array, Map<string | undefined, WebAssembly.Module>>();
 
 /**
- * Instruments a kernel to report every condition (if, br_if, select), loop entry, function entry and exit, and memory
- * address read or written.
+ * Instruments a kernel to report every condition, jump target, memory address, copied or filled range, and division.
  *
- * @throws Error if any condition cannot be instrumented.
+ * @throws Error if an instruction cannot be instrumented.
  */
 export function tracedKernel(code: Uint8Array, options: TraceOptions = {}): TracedKernel {
-  const { place = (address) => address } = options;
+  const { place = (address) => address, only } = options;
+  const variants = instrumented.get(code) ?? new Map<string | undefined, WebAssembly.Module>();
+  const compiled = variants.get(only) ?? instrument(code, only);
+  instrumented.set(code, variants.set(only, compiled));
+
   let events = 0;
   let hash = 0;
-  const report = (...values: number[]): void => {
+  const record = <Operand>(site: number, observed: number, operand: Operand): Operand => {
     events++;
-    for (const value of values) hash = (Math.imul(hash ^ value, 0x9e3779b1) + (hash >>> 15)) | 0;
+    hash = Math.imul(Math.imul(hash ^ site, 0x85ebca6b) ^ observed, 0x9e3779b1);
+    hash ^= hash >>> 15;
+    return operand;
   };
-  const compiled = instrumented.get(code) ?? instrument(code);
-  instrumented.set(code, compiled);
-  const env: Record<string, (...values: number[]) => unknown> = {};
-  for (const { name } of WebAssembly.Module.imports(compiled)) env[name] = (_id, value) => value;
-  env.log_decision = (id, taken) => {
-    report(id!, taken === 0 ? 0 : 1);
-    return taken;
+  const cut = () => {
+    const digest = { events, hash };
+    events = 0;
+    hash = 0;
+    return digest;
   };
-  env.log_execution = (id) => report(id!);
-  const address = (id: number, bytes: number, offset: number, pointer: number): number => {
-    report(id, bytes, place(pointer + offset));
-    return pointer;
+  const probes = {
+    condition: (site: number, _: number, value: number) => record(site, value === 0 ? 0 : 1, value),
+    load: (site: number, offset: number, base: number) => record(site, place(base + offset, false), base),
+    store: (site: number, offset: number, base: number) => record(site, place(base + offset, true), base),
+    word: (site: number, _: number, value: number) => record(site, value, value),
+    long: (site: number, _: number, value: bigint) => record(site, Number(value % 0x7fff_ffffn), value),
   };
-  env.load_ptr = address as (...values: number[]) => unknown;
-  env.store_ptr = address as (...values: number[]) => unknown;
-  const exports = new WebAssembly.Instance(compiled, { ...options.imports, env }).exports;
+  const { exports } = new WebAssembly.Instance(compiled, { ...options.imports, probes });
+  const memory = () => new Uint8Array((exports.memory as WebAssembly.Memory).buffer);
   return {
     exports,
     get memory() {
-      return new Uint8Array((exports.memory as WebAssembly.Memory).buffer);
+      return memory();
     },
     global: (name) => (exports[name] as WebAssembly.Global).value,
     call: (name, ...values) => (exports[name] as (...values: number[]) => number)(...values),
+    cut,
     trace(run) {
-      events = 0;
-      hash = 0;
+      cut();
       run();
-      return { events, hash };
+      return cut();
+    },
+    snapshot() {
+      const bytes = memory().slice();
+      const globals = Object.entries(exports).flatMap(([name, global]) =>
+        name.startsWith(STATE) && global instanceof WebAssembly.Global
+          ? [{ global, value: global.value }]
+          : [],
+      );
+      return () => {
+        memory().set(bytes);
+        for (const { global, value } of globals) global.value = value;
+      };
     },
   };
 }

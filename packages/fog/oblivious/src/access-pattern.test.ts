@@ -1,130 +1,98 @@
 import { describe, expect, test } from "vitest";
-import type { Operation } from "./kernel.ts";
-import type { Layout } from "./layout.ts";
-import { items, range } from "./testing/fixtures.ts";
-import { TracedTable } from "./testing/traced-table.ts";
+import { BATCH, type Operation } from "./kernel.ts";
+import { type Layout, layoutOf } from "./layout.ts";
+import { range } from "./testing/fixtures.ts";
+import { CROWDED, LARGE, STRIPED } from "./testing/layouts.ts";
+import { type Observation, TracedTable } from "./testing/traced-table.ts";
 
-// An observer sees two things: the paths that are read, and everything else. The tests check that everything else is
-// identical for all keys, and that the paths are uniformly random and independent of each other.
+// An observer sees two things: the paths that are read, and everything else. These tests check that everything else is
+// identical for all keys, values and random numbers. revealed-paths.test.ts checks the paths.
 
-/** A map whose position map recurses twice and whose values have two stripes. */
-const RECURSIVE: Layout = {
-  keySize: 8,
-  valueSize: 32,
-  maxEntries: 512,
-  leafCount: 256,
-  bucketCount: 2048,
-  overflowCount: 8,
-  scanLimit: 2,
-  stripes: [
-    { offset: 0, size: 16 },
-    { offset: 16, size: 16 },
-  ],
-};
+const OPERATIONS = ["read", "write", "count", "remove"] as const;
+const ABSENT = 1_000_000;
 
-/** A map in which half of the keys are in the overflow list. */
-const CROWDED: Layout = { ...RECURSIVE, bucketCount: 2, overflowCount: 128 };
-
-const LOADED = range(1, 120);
-
-function loaded(layout: Layout, seed: number): TracedTable {
-  const traced = new TracedTable(layout);
-  traced.reseed(seed);
-  traced.table.stage(items(LOADED), items(LOADED, layout.valueSize));
-  traced.table.finishStaging();
-  return traced;
-}
-
-function access({ table }: TracedTable, operation: Operation, key: number): () => void {
-  return () => table.access(operation, items([key]), items([key], RECURSIVE.valueSize));
-}
-
-/** Checks that the lowest and the highest three bits of each tree's leaves are uniformly distributed. */
-function expectUniform(
-  samples: readonly (readonly number[])[],
-  leafCounts: readonly number[],
-  label: string,
-): void {
-  for (const [tree, leafCount] of leafCounts.entries()) {
-    // The innermost position map has a single leaf.
-    if (leafCount === 1) continue;
-    for (const divisor of [1, leafCount / 8]) {
-      const bins = samples.map((leaves) => Math.floor((leaves[tree] ?? Number.NaN) / divisor) % 8);
-      const expected = samples.length / 8;
-      const chiSquare = range(0, 8)
-        .map((bin) => (bins.filter((found) => found === bin).length - expected) ** 2 / expected)
-        .reduce((sum, term) => sum + term);
-      // With 7 degrees of freedom, chi-squared exceeds 35 about once in 100,000 checks.
-      expect(chiSquare, `${label}, tree ${tree}`).toBeLessThan(35);
+/** Returns the first segment that differs between two observations, although its path has the same length in both. */
+function findDifference(observations: readonly Observation[]): string | undefined {
+  const digests = new Map<string, string>();
+  for (const [run, { segments }] of observations.entries()) {
+    if (segments.length !== observations[0]?.segments.length)
+      return `run ${run}: the number of paths differs`;
+    for (const [i, { pathLength, digest }] of segments.entries()) {
+      const label = `segment ${i} with path length ${pathLength}`;
+      const expected = digests.get(label) ?? digest;
+      if (digest !== expected) return `run ${run}, ${label}: expected ${expected}, got ${digest}`;
+      digests.set(label, digest);
     }
   }
+  return undefined;
 }
 
-const xor = (a: readonly number[] = [], b: readonly number[] = []) =>
-  a.map((leaf, tree) => leaf ^ (b[tree] ?? 0));
+/** Returns a function that observes operations on a batch. Each call starts from the same map, with new randomness. */
+function prepare(layout: Layout, fill: (table: TracedTable) => void) {
+  const table = new TracedTable(layout);
+  fill(table);
+  const restore = table.snapshot();
+  let seed = 1;
+  return (operations: readonly Operation[], keys: readonly number[]): Observation => {
+    restore(seed++);
+    const observation = table.observe(() => {
+      for (const operation of operations) table.access(operation, keys);
+    });
+    for (const leaves of observation.leaves) expect(leaves).toHaveLength(operations.length * keys.length);
+    return observation;
+  };
+}
+
+/** Every order of hits and misses in three keys, followed by repeats and invalid keys. Keys 1 to 84 are present. */
+const MIXES = [
+  ...range(0, 8).map((bits) => range(0, 3).map((i) => 1 + bits + 36 * i + ((bits >> i) & 1) * ABSENT)),
+  [84, 84, 84],
+  [ABSENT, ABSENT, ABSENT],
+  [1, ABSENT, 1],
+  [ABSENT, 84, ABSENT],
+  [0, 2, 0],
+  [0, 0, 0],
+];
 
 describe.each([
-  ["a recursive map", RECURSIVE, [1024, 32, 1, 256, 256]],
-  ["a map with full buckets", CROWDED, [1, 256, 256]],
-])("apart from the paths, the execution of %s is the same", (_name, layout, leafCounts) => {
-  const traced = loaded(layout, 2);
+  ["a striped map", STRIPED],
+  ["a map with an overflowing bucket", CROWDED],
+  ["a view store", layoutOf({ capacity: 68, keySize: 16, valueSize: 240 })],
+])("%s", (_name, layout) => {
+  const keys = range(1, layout.maxEntries - 1);
+  const observe = prepare(layout, (table) => table.load(keys));
 
-  test.each(["read", "write", "count", "remove"] as const)(
-    "for a %s of any key, present or not",
-    (operation) => {
-      expect(traced.leafCounts).toEqual(leafCounts);
-      const expected = traced.trace(access(traced, operation, 1));
-      for (const { events } of expected) expect(events).toBeGreaterThan(1000);
-      const absent = 1000 * operation.length;
-      for (const key of [1, 2, 60, 119, 120, 0, absent, absent, absent + 1]) {
-        expect(traced.trace(access(traced, operation, key)), `key ${key}`).toEqual(expected);
-      }
-    },
-  );
+  test.each(OPERATIONS)("with one free entry hides hits, misses and repeats in a %s", (operation) => {
+    expect(findDifference(MIXES.map((mix) => observe([operation], mix)))).toBeUndefined();
+  });
 
-  test("control: the trace distinguishes operations, and paths unless they are hidden", () => {
-    const read = access(traced, "read", 5);
-    expect(traced.trace(read)).not.toEqual(traced.trace(access(traced, "write", 5)));
-    expect(traced.trace(read, { hidesPaths: false })).not.toEqual(traced.trace(read, { hidesPaths: false }));
+  test("hides the leaves and values of a bulk load", () => {
+    const table = new TracedTable(layout);
+    const restore = table.snapshot();
+    const loads = range(1, 3).map((seed) => {
+      restore(seed);
+      return table.observe(() => table.load(keys));
+    });
+    expect(findDifference(loads)).toBeUndefined();
+  });
+
+  test("control: the trace distinguishes operations", () => {
+    expect(findDifference([observe(["read"], [1]), observe(["write"], [1])])).toMatch(/segment/);
   });
 });
 
-test("from a known state, every path is uniformly random and independent of the previous one", () => {
-  const traced = new TracedTable(RECURSIVE);
-  const restore = traced.snapshot();
-  const steps = ["read", "read", "write", "read", "remove", "read"] as const;
-  const trials = range(1, 80).map((seed) => {
-    restore();
-    traced.reseed(seed);
-    return steps.map((operation) => traced.leavesOf(access(traced, operation, 7)));
-  });
-  for (const step of steps.keys()) {
-    const samples = trials.map((leaves) => leaves[step] ?? []);
-    expectUniform(samples, traced.leafCounts, `step ${step}`);
-    const changes = trials.map((leaves) => xor(leaves[step], leaves.at(step - 1)));
-    expectUniform(changes, traced.leafCounts, `change at step ${step}`);
-  }
+test("a large map that was filled by writes hides the keys of earlier operations", () => {
+  const observe = prepare(LARGE, (table) => table.access("write", range(1, 84)));
+  expect(findDifference(MIXES.map((mix) => observe([...OPERATIONS, "read"], mix)))).toBeUndefined();
 });
 
-test("a bulk load does not reveal the leaves that it assigns, and assigns them at random", () => {
-  const [first, second] = [3, 4].map((seed) => {
-    const traced = new TracedTable(RECURSIVE);
-    traced.reseed(seed);
-    const values = items(range(seed * 1000, LOADED.length), RECURSIVE.valueSize);
-    const load = () => {
-      traced.table.stage(items(LOADED), values);
-      traced.table.finishStaging();
-    };
-    const trace = traced.trace(load, { hidesPaths: false });
-    return {
-      trace,
-      leafCounts: traced.leafCounts,
-      leaves: LOADED.map((key) => traced.leavesOf(access(traced, "read", key))),
-    };
-  });
-  if (first === undefined || second === undefined) throw new Error("expected two loads");
-  expect(first.trace).toEqual(second.trace);
-  expectUniform(first.leaves, first.leafCounts, "leaves");
-  const differences = first.leaves.map((leaves, i) => xor(leaves, second.leaves[i]));
-  expectUniform(differences, first.leafCounts, "differences between two loads");
+// The map sends only reads and writes in batches.
+test.each(["read", "write"] as const)("a %s hides its keys across the batch boundary", (operation) => {
+  // In even trees, all paths have the same length, so every segment of these few runs is compared with all others.
+  const layout = { ...layoutOf({ capacity: 409, keySize: 16, valueSize: 8 }), bucketCount: 32 };
+  const hits = range(1, BATCH + 2);
+  const observe = prepare(layout, (table) => table.load(hits));
+  const misses = range(ABSENT, hits.length);
+  const repeats = hits.map((i) => (i % 7 < 3 ? ABSENT : 1));
+  expect(findDifference([hits, misses, repeats].map((keys) => observe([operation], keys)))).toBeUndefined();
 });

@@ -11,5 +11,5 @@ export {
   stageKeys,
 } from "./key-index";
 export { ticketsAddress } from "./tickets";
-export { nodeSizeOf, rootOf, stashSize } from "./tree";
+export { leafCountOf, nodeSizeOf, pathAddress, rootOf, stashSize } from "./tree";
 export { accessValues, createValues, finishValues, stageValues, valuesAddress, valueTree } from "./values";

@@ -337,3 +337,12 @@ export function rootOf(address: usize): usize {
 export function nodeSizeOf(address: usize): u32 {
   return changetype<Tree>(address).nodeSize;
 }
+
+export function leafCountOf(address: usize): u32 {
+  return changetype<Tree>(address).leafCount;
+}
+
+/** Returns the address that is written once at the start of each path, so that tests can split a trace into paths. */
+export function pathAddress(address: usize): usize {
+  return entryOf(changetype<Tree>(address), STASH);
+}

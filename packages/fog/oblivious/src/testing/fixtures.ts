@@ -20,6 +20,14 @@ export function items(numbers: readonly number[], size = 8): Uint8Array {
   return bytes;
 }
 
+/** Returns one `size`-byte item per number, concatenated. Every byte varies with the number, and 0 yields all zeros. */
+export function scrambled(numbers: readonly number[], size: number): Uint8Array {
+  return new Uint8Array(numbers.length * size).map((_, at) => {
+    const word = Math.imul(numbers[Math.floor(at / size)] ?? 0, 0x9e3779b1 + 0x3c6ef372 * (at % size));
+    return Math.imul(word ^ (word >>> 15), 0x85ebca6b) >>> 24;
+  });
+}
+
 /** Returns `count` consecutive numbers. */
 export function range(first: number, count: number): number[] {
   return Array.from({ length: count }, (_, i) => first + i);

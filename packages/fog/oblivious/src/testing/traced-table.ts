@@ -1,84 +1,135 @@
 import { type TracedKernel, tracedKernel } from "../../../../../scripts/kernel/traced-kernel.ts";
 import { kernelCode } from "../generated/kernel.ts";
-import type { HostImports, KernelExports } from "../kernel.ts";
+import type { HostImports, KernelExports, Operation } from "../kernel.ts";
 import type { Layout } from "../layout.ts";
 import { Table } from "../table.ts";
-import { seeded } from "./fixtures.ts";
+import { scrambled, seeded } from "./fixtures.ts";
 
 const CODE = kernelCode();
 
-/** The memory of a tree whose number of leaves is a power of two. */
-interface TreeRegion {
+/** An access reads one path, and then evicts along two. */
+const PATHS_PER_ACCESS = 3;
+
+interface Tree {
   readonly root: number;
+  readonly end: number;
   readonly nodeSize: number;
   readonly leafCount: number;
-  /** The first leaf that was accessed since it was last reset. An access reads its own path before it evicts. */
-  leaf?: number | undefined;
+  readonly pathAddress: number;
+  pathCount: number;
+  /** The leaf of each path that was read. */
+  readonly leaves: number[];
+}
+
+/** A kernel's execution from the start of one path to the start of the next. */
+interface Segment {
+  /** The length of the path that was read, which varies in an uneven tree. It is 0 if no address is hidden. */
+  readonly pathLength: number;
+  /** A digest of all events. Addresses on the path that was read are reduced to a level and an offset in the node. */
+  readonly digest: string;
+}
+
+/** Everything that the host observes, split into the part that must be random and the part that must be fixed. */
+export interface Observation {
+  /** The leaves that were read in each tree, in the order of `leafCounts`. */
+  readonly leaves: readonly (readonly number[])[];
+  readonly segments: readonly Segment[];
+}
+
+/** Returns the leaf of a path, given each node's position in its level. Throws if the nodes are not a whole path. */
+function findLeaf(leafCount: number, positions: readonly number[]): number {
+  const depth = 31 - Math.clz32(leafCount);
+  const stem = positions[depth] ?? Number.NaN;
+  const side = (positions[depth + 1] ?? 0) & 1;
+  const isLong = stem + (1 << depth) < leafCount;
+  for (let level = 0; level <= depth + 1; level++) {
+    const expected = level <= depth ? stem % (1 << level) : isLong ? 2 * stem + side : undefined;
+    if (positions[level] !== expected) throw new Error(`the nodes ${positions} are not a path to a leaf`);
+  }
+  return stem + (side << depth);
 }
 
 /** An instrumented kernel instance. */
 class Instance {
   readonly kernel: TracedKernel;
-  readonly trees: TreeRegion[] = [];
-  /** Whether to record addresses in a tree as a level and an offset in the node, which hides only the path. */
-  hidesPaths = true;
+  readonly trees: Tree[] = [];
+  readonly segments: Segment[] = [];
   pool = { address: 0, length: 0 };
+  /** The tree whose path is being read, and the first node that was accessed in each of its levels. */
+  #reading: Tree | undefined;
+  #positions: number[] = [];
 
-  constructor(host: HostImports) {
+  constructor(host: HostImports, only: string | undefined) {
     const fillRandom = (address: number, length: number): undefined => {
       this.pool = { address, length };
       host.fillRandom?.(address, length);
     };
     this.kernel = tracedKernel(CODE, {
       imports: { host: { ...host, fillRandom } },
-      place: (address) => this.#normalize(address),
+      place: (address, isStore) => this.#hidePath(address, isStore),
+      only,
     });
   }
 
-  addTree(tree: number, leafCount: number): void {
+  addTree(tree: number): void {
     const { call } = this.kernel;
-    this.trees.push({ root: call("rootOf", tree), nodeSize: call("nodeSizeOf", tree), leafCount });
+    const root = call("rootOf", tree);
+    const nodeSize = call("nodeSizeOf", tree);
+    const leafCount = call("leafCountOf", tree);
+    const end = root + (2 * leafCount - 1) * nodeSize;
+    const pathAddress = call("pathAddress", tree);
+    this.trees.push({ root, end, nodeSize, leafCount, pathAddress, pathCount: 0, leaves: [] });
   }
 
-  #normalize(address: number): number {
-    // The position in the random pool depends only on the number of earlier operations.
-    if (address >= this.pool.address && address < this.pool.address + this.pool.length) return -1;
-    for (const tree of this.trees) {
-      const node = Math.floor((address - tree.root) / tree.nodeSize) + 1;
-      if (node < 1 || node >= 2 * tree.leafCount) continue;
-      if (node >= tree.leafCount) tree.leaf ??= node - tree.leafCount;
-      if (this.hidesPaths)
-        return -(tree.root + Math.clz32(node) * tree.nodeSize + ((address - tree.root) % tree.nodeSize));
+  endSegment(): void {
+    const { events, hash } = this.kernel.cut();
+    this.segments.push({ pathLength: this.#positions.length, digest: `${events} events, hash ${hash}` });
+    this.#reading?.leaves.push(findLeaf(this.#reading.leafCount, this.#positions));
+    this.#reading = undefined;
+    this.#positions = [];
+  }
+
+  #hidePath(address: number, isStore: boolean): number {
+    for (let i = 0; isStore && i < this.trees.length; i++) {
+      const tree = this.trees[i]!;
+      if (address !== tree.pathAddress) continue;
+      this.endSegment();
+      // Evictions follow a public schedule, so their addresses stay in the digest.
+      if (tree.pathCount++ % PATHS_PER_ACCESS === 0) this.#reading = tree;
     }
-    return address;
+    const tree = this.#reading;
+    if (tree === undefined || address < tree.root || address >= tree.end) return address;
+    const node = Math.floor((address - tree.root) / tree.nodeSize);
+    const level = 31 - Math.clz32(node + 1);
+    const position = node + 1 - (1 << level);
+    this.#positions[level] ??= position;
+    return this.#positions[level] === position ? -(address - position * tree.nodeSize) : address;
   }
 }
 
 /** A table whose kernels report every branch and address, as a host that single-steps an enclave would see them. */
 export class TracedTable {
-  readonly table: Table;
+  readonly #table: Table;
+  readonly #layout: Layout;
   readonly #instances: Instance[] = [];
-  #random = seeded(1);
+  #random = seeded(0);
 
-  /** Every table gets the same hash key. The layout must give each tree a power of two as its number of leaves. */
-  constructor(layout: Layout) {
-    this.table = new Table(layout, {
+  /** Every table gets the same hash key. With `leavesOnly`, it runs much faster, but its digests are incomplete. */
+  constructor(layout: Layout, { leavesOnly = false } = {}) {
+    this.#layout = layout;
+    this.#table = new Table(layout, {
       random: (length) => this.#random(length),
       instantiate: (host) => {
-        const instance = new Instance(host);
+        const instance = new Instance(host, leavesOnly ? "i32.store" : undefined);
         this.#instances.push(instance);
         return instance.kernel.exports as object as KernelExports;
       },
     });
     const [index, ...stripes] = this.#instances;
-    for (
-      let level = 0, length = layout.bucketCount;
-      index?.kernel.call("indexTree", level);
-      level++, length /= 32
-    ) {
-      index.addTree(index.kernel.call("indexTree", level), length / 2);
+    for (let level = 0; index?.kernel.call("indexTree", level); level++) {
+      index.addTree(index.kernel.call("indexTree", level));
     }
-    for (const stripe of stripes) stripe.addTree(stripe.kernel.call("valueTree"), layout.leafCount);
+    for (const stripe of stripes) stripe.addTree(stripe.kernel.call("valueTree"));
   }
 
   /** The number of leaves in each tree: the index's, its position maps', and then the stripes'. */
@@ -86,39 +137,44 @@ export class TracedTable {
     return this.#instances.flatMap(({ trees }) => trees.map(({ leafCount }) => leafCount));
   }
 
-  /** Replaces all randomness that the kernels have not used yet. */
-  reseed(seed: number): void {
-    this.#random = seeded(seed);
-    for (const { kernel, pool } of this.#instances)
-      kernel.memory.set(this.#random(pool.length), pool.address);
+  /** Bulk-loads keys with random values. */
+  load(keys: readonly number[]): void {
+    const { keySize, valueSize } = this.#layout;
+    const fits = this.#table.stage(scrambled(keys, keySize), this.#random(keys.length * valueSize));
+    if (!fits) throw new Error(`the table has no room for ${keys.length} keys`);
+    this.#table.finishStaging();
   }
 
-  /** Returns a function that restores the trees and position maps to their current state. */
-  snapshot(): () => void {
-    const copies = this.#instances.map(({ kernel }) => ({ kernel, memory: kernel.memory.slice() }));
-    return () => {
-      for (const { kernel, memory } of copies) kernel.memory.set(memory);
+  /** Applies an operation to a batch of keys. */
+  access(operation: Operation, keys: readonly number[]): void {
+    const { keySize, valueSize } = this.#layout;
+    this.#table.access(operation, scrambled(keys, keySize), scrambled(keys, valueSize));
+  }
+
+  /** Returns a function that restores the current state, and replaces all randomness that has not been used yet. */
+  snapshot(): (seed: number) => void {
+    const copies = this.#instances.map(({ kernel, pool }) => ({ kernel, pool, restore: kernel.snapshot() }));
+    return (seed) => {
+      this.#random = seeded(seed);
+      for (const { kernel, pool, restore } of copies) {
+        restore();
+        kernel.memory.set(this.#random(pool.length), pool.address);
+      }
     };
   }
 
-  /** Returns a digest of each kernel's execution during `run`. */
-  trace(run: () => void, { hidesPaths = true } = {}): { events: number; hash: number }[] {
-    const traces: { events: number; hash: number }[] = [];
-    for (const instance of this.#instances) instance.hidesPaths = hidesPaths;
-    this.#instances.reduce(
-      (inner, { kernel }) =>
-        () =>
-          void traces.push(kernel.trace(inner)),
-      run,
-    )();
-    return traces;
+  /** Returns the host's view of `run`. */
+  observe(run: () => void): Observation {
+    this.#takeObservation();
+    run();
+    return this.#takeObservation();
   }
 
-  /** Returns the leaf whose path one operation reads in each tree. */
-  leavesOf(run: () => void): number[] {
-    const trees = this.#instances.flatMap((instance) => instance.trees);
-    for (const tree of trees) tree.leaf = undefined;
-    run();
-    return trees.map(({ leaf }) => leaf ?? Number.NaN);
+  #takeObservation(): Observation {
+    for (const instance of this.#instances) instance.endSegment();
+    return {
+      leaves: this.#instances.flatMap(({ trees }) => trees.map(({ leaves }) => leaves.splice(0))),
+      segments: this.#instances.flatMap(({ segments }) => segments.splice(0)),
+    };
   }
 }
