@@ -11,6 +11,11 @@ function expectIdentical(enclave: string, outcomes: Record<string, string>): voi
   const executions = all.filter((execution) => execution.enclave === enclave);
   expect(Object.fromEntries(executions.map(({ name, outcome }) => [name, outcome]))).toEqual(outcomes);
   expect(differences(executions)).toEqual([]);
+  const pools = executions.flatMap(({ randomPools }) => randomPools);
+  expect(pools.length).toBeGreaterThanOrEqual(executions.length);
+  expect(new Set(pools).size, "the kernels must never receive the same random bytes twice").toBe(
+    pools.length,
+  );
 }
 
 test("ingest runs identically for every recipient and search key counter (T10)", () => {
@@ -28,6 +33,8 @@ test("view runs identically for every search key and result (T4)", () => {
     "a hit in both stores and one in the second": "code 1, 237 bytes; code 1, 237 bytes",
     "an old record and the longest one": "code 1, 161 bytes; code 1, 239 bytes",
     "an empty record and an invalid key": "code 1, 0 bytes; code 3, 237 bytes",
+    "a miss and a hit": "code 2, 237 bytes; code 1, 237 bytes",
+    "the same miss twice": "code 2, 237 bytes; code 2, 237 bytes",
     "the same key twice": "code 1, 237 bytes; code 1, 237 bytes",
   });
 });
@@ -36,7 +43,23 @@ test("ledger runs identically for spent and unspent key images (T3, T4)", () => 
   expectIdentical("ledger", {
     unspent: "code 2, block 1; code 2, block 1",
     "spent in each store": "code 1, block 0; code 1, block 4294967295",
+    "unspent and spent": "code 2, block 1; code 1, block 0",
     "the same key image twice": "code 1, block 4294967295; code 1, block 4294967295",
     "the zero key image and a later start block": "code 2, block 1; code 2, block 1",
   });
+});
+
+test("ingest runs identically for blocks that are split between workers (T10)", () => {
+  expectIdentical("ingest batch", { "no Fog": "0 found", "one user": "19 found" });
+});
+
+/** Matches an outcome in which more than 256 results all have the same code. */
+const allWithCode = (code: number) => expect.stringMatching(`^(code ${code},[^;]+(; |$)){257,}$`);
+
+test("view runs identically for queries that span several kernel calls (T4)", () => {
+  expectIdentical("view batch", { misses: allWithCode(2), hits: allWithCode(1) });
+});
+
+test("ledger runs identically for queries that span several kernel calls (T3, T4)", () => {
+  expectIdentical("ledger batch", { unspent: allWithCode(2), spent: allWithCode(1) });
 });

@@ -10,7 +10,7 @@ export type Trace = <Result>(run: () => Result | Promise<Result>) => Promise<Res
  */
 export type Scenario = (trace: Trace) => Promise<string>;
 
-/** Scenarios by name, which must differ only in secrets. Each starts from the same seed of `crypto.getRandomValues`. */
+/** Scenarios by name, which must differ only in secrets. Random numbers are secrets too, so each has its own seed. */
 export type Scenarios = Readonly<Record<string, Scenario>>;
 
 /** A recorded execution. */
@@ -18,12 +18,16 @@ export interface Execution {
   readonly enclave: string;
   readonly name: string;
   readonly outcome: string;
+  /** A hash of each pool of random bytes that a kernel received, including during the setup. */
+  readonly randomPools: readonly string[];
   /** The number of times that each function and each block of JavaScript ran. */
   readonly blocks: readonly string[];
+  /** A hash of the values of each computed index and each condition in the source, in order. */
+  readonly operands: readonly string[];
   /** The calls to WebAssembly and to the built-in functions that can expose a value, in order. */
   readonly calls: readonly string[];
   /**
-   * The bytes allocated on the JavaScript heap before each call, summed over all calls. The final count alone could hide a
+   * The bytes allocated on the JavaScript heap so far, summed over regular samples. The final count alone could hide a
    * small allocation, because it includes the unused end of each heap page.
    */
   readonly heapUse: number;
@@ -57,17 +61,19 @@ export async function recordExecutions(): Promise<Execution[]> {
   return executions;
 }
 
-/** Returns the first block, the first call and the heap use in which each execution differs from the first one. */
+/** Returns the first block, operand and call, and the heap use in which each execution differs from the first one. */
 export function differences([first, ...others]: readonly Execution[]): string[] {
   if (
     first === undefined ||
     first.blocks.length === 0 ||
+    first.operands.length === 0 ||
     !first.calls.some((call) => call.startsWith("wasm.accessKeys"))
   ) {
-    throw new Error("a trace must contain JavaScript blocks and an access to an oblivious map");
+    throw new Error("a trace must contain JavaScript blocks, operands and an access to an oblivious map");
   }
   return others.flatMap((other) => [
     ...firstDifference(`${other.name}: block`, first.blocks, other.blocks),
+    ...firstDifference(`${other.name}: operand`, first.operands, other.operands),
     ...firstDifference(`${other.name}: call`, first.calls, other.calls),
     ...firstDifference(`${other.name}: heap use`, [first.heapUse], [other.heapUse]),
   ]);

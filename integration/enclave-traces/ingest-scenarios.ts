@@ -24,7 +24,7 @@ const wrongPadding: Hint = (key) =>
 function scan(earlier: readonly Hint[], traced: readonly Hint[]): Scenario {
   return async (trace) => {
     // The pool runs its task on this thread, so that the trace includes the task and its messages.
-    const addressRecords = addressIn({ size: 1, run: async (_task, input) => addressingTask(input) });
+    const addressRecords = addressIn({ size: 2, run: async (_task, input) => addressingTask(input) });
     const program = await ingestProgram({ addressRecords });
     const { ingressPublicKey, egressKey } = program.init({
       responderId: "ingest.test:8453",
@@ -49,4 +49,12 @@ export const ingestScenarios: Scenarios = {
   "later payments to one user": scan([toUser], [toUser, toUser]),
   "no Fog": scan([withoutFog], [withoutFog, withoutFog]),
   "another Fog, and wrong padding": scan([withoutFog], [toOtherFog, wrongPadding]),
+};
+
+/** Returns enough hints that a block is split between two workers. */
+const fillBlock = (hint: Hint) => Array.from({ length: 18 }, () => hint);
+
+export const ingestBatchScenarios: Scenarios = {
+  "no Fog": scan([withoutFog], fillBlock(withoutFog)),
+  "one user": scan([toUser], fillBlock(toUser)),
 };

@@ -18,6 +18,8 @@ import { ALL_BLOCKS } from "@mobilecoin-ts/fog-shards";
 import { type ShardedService, ShardProgram } from "@mobilecoin-ts/fog-shards/trusted";
 import { packSpends } from "../../packages/fog/ledger/src/calls/index.ts";
 import { KeyImageService } from "../../packages/fog/ledger/src/enclave/key-image-service.ts";
+import { BATCH } from "../../packages/fog/oblivious/src/kernel.ts";
+import { scrambled } from "../../packages/fog/oblivious/src/testing/fixtures.ts";
 import { ViewService } from "../../packages/fog/view/src/enclave/view-service.ts";
 import type { Scenario, Scenarios, Trace } from "./execution-trace.ts";
 
@@ -88,8 +90,8 @@ async function connect<Query, Part>(createStores: () => readonly ShardedService<
   };
 }
 
-const searchKey = (byte: number) => new Uint8Array(16).fill(byte);
-const keyImage = (byte: number) => new Uint8Array(32).fill(byte);
+const searchKey = (byte: number) => scrambled([byte], 16);
+const keyImage = (byte: number) => scrambled([byte], 32);
 
 /** Creates a view store from the payload length of each search key's record. */
 function viewStore(payloadLengths: Record<number, number>): ViewService {
@@ -98,7 +100,7 @@ function viewStore(payloadLengths: Record<number, number>): ViewService {
   service.add(
     Object.entries(payloadLengths).map(([byte, length]) => ({
       searchKey: searchKey(Number(byte)),
-      payload: new Uint8Array(length).fill(0xff),
+      payload: scrambled([Number(byte)], length),
     })),
   );
   service.finishLoading();
@@ -130,7 +132,7 @@ const queryLedger = await connect(() => [
   ledgerStore(2n ** 32n - 1n, 1_700_000_000n, 2),
 ]);
 
-/** Returns a scenario that searches for keys that each consist of one repeated byte. */
+/** Returns a scenario that searches for keys that are each derived from one byte. */
 function search(...keyBytes: number[]): Scenario {
   return async (trace) => {
     const request = viewQueryCodec.encode({ searchKeys: keyBytes.map(searchKey) }, "wire");
@@ -144,10 +146,12 @@ export const viewScenarios: Scenarios = {
   "a hit in both stores and one in the second": search(3, 5),
   "an old record and the longest one": search(1, 4),
   "an empty record and an invalid key": search(2, 0),
+  "a miss and a hit": search(200, 3),
+  "the same miss twice": search(255, 255),
   "the same key twice": search(5, 5),
 };
 
-/** Returns a scenario that checks key images that each consist of one repeated byte. */
+/** Returns a scenario that checks key images that are each derived from one byte. */
 function check(startBlock: bigint, ...keyBytes: number[]): Scenario {
   return async (trace) => {
     const queries = keyBytes.map((byte) => ({ keyImage: keyImage(byte), startBlock }));
@@ -160,6 +164,22 @@ function check(startBlock: bigint, ...keyBytes: number[]): Scenario {
 export const ledgerScenarios: Scenarios = {
   unspent: check(1n, 8, 9),
   "spent in each store": check(1n, 1, 2),
+  "unspent and spent": check(1n, 255, 1),
   "the same key image twice": check(1n, 2, 2),
   "the zero key image and a later start block": check(2n ** 40n, 0, 9),
+};
+
+/** Returns the bytes of more keys than one kernel call takes, by repeating a pattern. */
+const fillBatch = (...pattern: number[]) =>
+  Array.from({ length: BATCH + 2 }, (_, i) => pattern[i % pattern.length]!);
+const MISSES = Array.from({ length: 240 }, (_, i) => 10 + i);
+
+export const viewBatchScenarios: Scenarios = {
+  misses: search(...fillBatch(...MISSES)),
+  hits: search(...fillBatch(1, 3, 3)),
+};
+
+export const ledgerBatchScenarios: Scenarios = {
+  unspent: check(1n, ...fillBatch(...MISSES)),
+  spent: check(1n, ...fillBatch(2, 1, 1)),
 };
