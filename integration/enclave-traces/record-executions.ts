@@ -91,6 +91,8 @@ async function recordAll(enclave: string, scenarios: Scenarios): Promise<Executi
   for (const [i, [name, scenario]] of entries.entries()) {
     executions.push({ enclave, name, ...(await record(scenario, i)) });
   }
+  // Executions that already differ do not need exact heap measurements.
+  if (new Set(executions.map(({ operands, calls }) => `${operands}${calls}`)).size > 1) return executions;
   // A long-lived hash table occasionally grows during a trace. That only adds bytes, so use each scenario's minimum.
   for (let round = 0; round < MAX_REMEASUREMENTS; round++) {
     const least = Math.min(...executions.map(({ heapUse }) => heapUse));
