@@ -9,7 +9,8 @@ export type {
 } from "./ingress-keys.ts";
 export type { IngestableRange, NewInvocation } from "./invocations.ts";
 export type { PostgresOptions } from "./postgres.ts";
-export { RecoveryDatabase } from "./recovery-database.ts";
+export { type DurableReader, RecoveryDatabase } from "./recovery-database.ts";
+export { findAwaitedStandbys, findReplicationRisks, readReplication } from "./replication.ts";
 export type { NewReport, StoredReport } from "./reports.ts";
 export type { ScanPosition } from "./scan-position.ts";
 export { NO_EVENTS, type UserEvent, type UserEvents } from "./user-events.ts";

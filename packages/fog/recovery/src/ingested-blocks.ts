@@ -151,7 +151,7 @@ const MAX_RECORD_BYTES = 4 * 1024 * 1024;
  * protobuf messages decode as one, so the database returns a single row, which is much cheaper than a row per block.
  */
 export async function recordsOfKey(
-  sql: Sql,
+  sql: Queries,
   ingressPublicKey: Uint8Array,
   startBlock: bigint,
   limit: number,

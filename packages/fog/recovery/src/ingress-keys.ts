@@ -88,7 +88,7 @@ export async function lastScannedBlock(queries: Queries, key: Uint8Array): Promi
 }
 
 export async function ingressKeyRecords(
-  sql: Sql,
+  sql: Queries,
   filter: IngressKeyFilter,
 ): Promise<readonly IngressKeyRecord[]> {
   const {

@@ -3,6 +3,8 @@ import { type Logger, type MetricsRegistry, PeriodicTask, silentLogger } from "@
 import { PostgresError, PostgresServer, type PostgresSession } from "@mobilecoin-ts/service/postgres";
 import { RecoveryError } from "./error.ts";
 import { Reachability } from "./reachability.ts";
+import { readReplication } from "./replication.ts";
+import { ReplicationMonitor } from "./replication-monitor.ts";
 import { PoolBusyError, SessionPool } from "./session-pool.ts";
 import type { Parameter, Sql } from "./sql.ts";
 
@@ -27,7 +29,7 @@ export interface PostgresOptions {
   readonly onIdleError?: (error: Error) => void;
   /** Receives a message when a connection is lost, and when the database becomes unreachable or reachable. */
   readonly logger?: Logger;
-  /** Receives the `fog_recovery_db_…` metrics. To keep them current, an idle client then checks the database regularly. */
+  /** Receives the `fog_recovery_db_…` metrics. To keep them current, the client then checks the database regularly. */
   readonly metrics?: MetricsRegistry;
 }
 
@@ -71,10 +73,14 @@ export function postgres(options: PostgresOptions): Sql {
     }
   }
 
+  const query = (statement: string, ...parameters: readonly Parameter[]) =>
+    retrying((session) => session.query(statement, parameters));
+
+  const monitor = new ReplicationMonitor(logger, metrics);
   const check = async (): Promise<void> => {
-    if (reachability.hasSucceededWithin(CHECK_INTERVAL_MS)) return;
-    // `retrying` has already recorded the failure.
-    await retrying((session) => session.query("SELECT 1")).catch(() => {});
+    // `retrying` has already recorded an outage, and durable reads report any other failure of this query.
+    const replication = await readReplication({ query }).catch(() => undefined);
+    if (replication !== undefined) monitor.observe(replication);
   };
   const checks =
     metrics && new PeriodicTask(check, { name: "database check", intervalMs: CHECK_INTERVAL_MS });
@@ -101,8 +107,7 @@ export function postgres(options: PostgresOptions): Sql {
     get isReachable() {
       return reachability.isReachable;
     },
-    query: (statement, ...parameters: readonly Parameter[]) =>
-      retrying((session) => session.query(statement, parameters)),
+    query,
     transaction: (work) =>
       retrying((session, attempt) =>
         session.transaction((queries) =>

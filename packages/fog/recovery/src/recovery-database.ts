@@ -1,4 +1,6 @@
 import type { BlockIndex } from "@mobilecoin-ts/transaction";
+import { durableReads } from "./durable-reads.ts";
+import { DurableReports } from "./durable-reports.ts";
 import { type EmbeddedOptions, embedded } from "./embedded.ts";
 import {
   type AddedBlock,
@@ -42,6 +44,9 @@ import { checkScanPosition, type ScanPosition } from "./scan-position.ts";
 import type { Sql } from "./sql.ts";
 import { type UserEvents, userEvents } from "./user-events.ts";
 
+/** The reads whose results clients remember: records, events, and the keys that determine the processed block count. */
+export type DurableReader = Pick<RecoveryDatabase, "ingressKeyRecords" | "recordsOfKey" | "userEvents">;
+
 /**
  * The database that Fog servers share. It holds ingress keys, ingest invocations, each block's records, user events and
  * reports (06 section 2.11). Each method is one transaction and takes effect only once, even if the connection is lost.
@@ -49,9 +54,14 @@ import { type UserEvents, userEvents } from "./user-events.ts";
  */
 export class RecoveryDatabase implements AsyncDisposable {
   readonly #sql: Sql;
+  /** An embedded database has no standbys to wait for. */
+  readonly #isEmbedded: boolean;
+  readonly #reports: DurableReports;
 
-  private constructor(sql: Sql) {
+  private constructor(sql: Sql, { isEmbedded = false } = {}) {
     this.#sql = sql;
+    this.#isEmbedded = isEmbedded;
+    this.#reports = new DurableReports(sql);
   }
 
   /**
@@ -65,7 +75,7 @@ export class RecoveryDatabase implements AsyncDisposable {
 
   /** Opens and migrates an in-process database. */
   static async embedded(options: EmbeddedOptions = {}): Promise<RecoveryDatabase> {
-    const database = new RecoveryDatabase(await embedded(options));
+    const database = new RecoveryDatabase(await embedded(options), { isEmbedded: true });
     await database.migrate();
     return database;
   }
@@ -73,6 +83,20 @@ export class RecoveryDatabase implements AsyncDisposable {
   /** False from a failure to reach the database until the next success. */
   get isReachable(): boolean {
     return this.#sql.isReachable;
+  }
+
+  /**
+   * Returns a reader whose results a failover cannot lose. Each read waits until the standbys have its data, or until
+   * the signal is aborted. Without standbys, it does not wait.
+   */
+  durable(signal: AbortSignal): DurableReader {
+    if (this.#isEmbedded) return this;
+    const queries = durableReads(this.#sql, signal);
+    return {
+      ingressKeyRecords: (filter = {}) => ingressKeyRecords(queries, filter),
+      recordsOfKey: (key, startBlock, limit) => recordsOfKey(queries, key, startBlock, limit),
+      userEvents: (after) => userEvents(queries, after),
+    };
   }
 
   /** Creates or upgrades the schema, and returns the number of migrations applied. @throws RecoveryError `Schema` */
@@ -218,9 +242,9 @@ export class RecoveryDatabase implements AsyncDisposable {
     return publishReport(this.#sql, report);
   }
 
-  /** Returns all reports, in the order in which their ids were first published. */
+  /** Returns the latest reports that a failover cannot lose, in the order in which their ids were first published. */
   reports(): Promise<readonly StoredReport[]> {
-    return allReports(this.#sql);
+    return this.#isEmbedded ? allReports(this.#sql) : this.#reports.read();
   }
 
   removeReport(fogReportId: string): Promise<void> {

@@ -1,6 +1,6 @@
 import { RecoveryError } from "./error.ts";
 import { type IngressKeyStatus, ingressKeyStatus } from "./ingress-keys.ts";
-import { bytesOf, type Sql, textOf, toBigint, u64Of } from "./sql.ts";
+import { bytesOf, type Queries, type Sql, textOf, toBigint, u64Of } from "./sql.ts";
 
 /** A report that the report server serves (07 section 2.3). */
 export interface StoredReport {
@@ -57,7 +57,7 @@ export function publishReport(sql: Sql, report: NewReport): Promise<IngressKeySt
 }
 
 /** Returns all reports, in the order in which their ids were first published. */
-export async function allReports(sql: Sql): Promise<readonly StoredReport[]> {
+export async function allReports(sql: Queries): Promise<readonly StoredReport[]> {
   const rows = await sql.query(
     "SELECT fog_report_id, ingress_public_key, report, pubkey_expiry::text FROM reports ORDER BY id",
   );

@@ -1,6 +1,6 @@
 import { RecoveryError } from "./error.ts";
 import { nextId } from "./next-id.ts";
-import { bytesOf, i64Of, isNull, type Queries, type Row, type Sql, textOf, toBigint, u64Of } from "./sql.ts";
+import { bytesOf, i64Of, isNull, type Queries, type Row, textOf, toBigint, u64Of } from "./sql.ts";
 
 /** An event that every wallet receives, in order (06 sections 2.9 and 2.13). */
 export type UserEvent = UserEventContent & {
@@ -67,7 +67,7 @@ export interface UserEvents {
 }
 
 /** Returns the events with an id greater than `after`. For `NO_EVENTS`, returns none without querying the database. */
-export async function userEvents(sql: Sql, after: bigint): Promise<UserEvents> {
+export async function userEvents(sql: Queries, after: bigint): Promise<UserEvents> {
   if (after === NO_EVENTS) return { events: [], next: after };
   const rows = await sql.query(
     `SELECT e.id::text, e.event_type::text, e.missing_blocks_start::text, e.missing_blocks_end::text,

@@ -26,6 +26,15 @@ const newRecordsCodec: Codec<NewRecords> = message<NewRecords>("NewRecords", {
   ),
 });
 
+/** The search keys of records that the recovery database has lost. */
+export interface LostRecords {
+  readonly searchKeys: readonly Uint8Array[];
+}
+
+const lostRecordsCodec: Codec<LostRecords> = message<LostRecords>("LostRecords", {
+  searchKeys: f.repeatedBytes(1),
+});
+
 /** The declaration of all view enclave calls. */
 export const viewEnclave = defineEnclave({
   name: "fog view",
@@ -36,6 +45,8 @@ export const viewEnclave = defineEnclave({
     /** Store: allocates the record map. Can be called only once. */
     makeRoom: call(storeSizeCodec, nothingCodec),
     addRecords: call(newRecordsCodec, nothingCodec, { maxInput: 64 * MIB }),
+    /** Store: removes records. Absent keys are ignored. */
+    removeRecords: call(lostRecordsCodec, nothingCodec),
     /** Store: completes the bulk load of the records added so far. Later records are added one at a time. */
     finishLoading: call(nothingCodec, nothingCodec),
     /** Store: sets the state that subsequent replies report. */

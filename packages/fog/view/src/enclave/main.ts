@@ -20,6 +20,10 @@ enclaveMain({
         service.add(records);
         return NOTHING;
       },
+      removeRecords({ searchKeys }) {
+        service.remove(searchKeys);
+        return NOTHING;
+      },
       finishLoading() {
         service.finishLoading();
         return NOTHING;

@@ -70,6 +70,11 @@ export class ViewService implements ShardedService<ViewRequest, ViewPart> {
     this.#store.add(records);
   }
 
+  /** @throws ObliviousError */
+  remove(searchKeys: readonly Uint8Array[]): void {
+    this.#store.remove(searchKeys);
+  }
+
   /** @throws ObliviousError `StashFull` */
   finishLoading(): void {
     this.#store.finishLoading();

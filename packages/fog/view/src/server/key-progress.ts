@@ -1,6 +1,6 @@
 import { bytesToHex } from "@mobilecoin-ts/crypto";
 import type { BlockRange } from "@mobilecoin-ts/fog-shards";
-import type { IngestableRange, IngressKeyRecord } from "@mobilecoin-ts/recovery";
+import type { BlockRecords, IngestableRange, IngressKeyRecord } from "@mobilecoin-ts/recovery";
 import type { BlockCount, BlockIndex } from "@mobilecoin-ts/transaction";
 
 const FOR_EVER = 2n ** 64n - 1n;
@@ -16,17 +16,27 @@ function blocksOf(key: IngressKeyRecord): BlockRange {
   return { startBlock, endBlock: retired ? publicKeyExpiry : FOR_EVER };
 }
 
-/** The last block that a store has loaded from one ingest invocation. */
-interface Checkpoint {
+const SEARCH_KEY_LENGTH = 16;
+
+/** Consecutive blocks that a store has loaded with one ingress key. */
+interface Batch extends BlockRange {
+  /** The invocation that scanned the last block. */
   readonly invocation: bigint;
-  readonly blockIndex: BlockIndex;
+  /** The concatenated search keys, which are needed to remove the records if the database loses them. */
+  readonly searchKeys: Uint8Array;
+}
+
+/** Blocks whose records a store must remove. */
+export interface LostBatch {
+  readonly startBlock: BlockIndex;
+  readonly searchKeys: readonly Uint8Array[];
 }
 
 /** Tracks a store's loading progress for each ingress key (06 section 2.16). */
 export class KeyProgress {
   readonly #blocks: BlockRange;
-  /** The checkpoints of each key, in block order. Loading continues after the last one. */
-  readonly #checkpoints = new Map<string, Checkpoint[]>();
+  /** The batches of each key, in block order. Loading continues after the last one. */
+  readonly #batches = new Map<string, Batch[]>();
   #blockCount = 0n;
 
   /** @param blocks The store's block range. */
@@ -39,47 +49,51 @@ export class KeyProgress {
     let { startBlock, endBlock } = blocksOf(key);
     if (startBlock < this.#blocks.startBlock) startBlock = this.#blocks.startBlock;
     if (endBlock > this.#blocks.endBlock) endBlock = this.#blocks.endBlock;
-    const last = this.#checkpoints.get(bytesToHex(key.ingressPublicKey))?.at(-1);
-    const next = last === undefined || last.blockIndex < startBlock ? startBlock : last.blockIndex + 1n;
+    const last = this.#batches.get(bytesToHex(key.ingressPublicKey))?.at(-1);
+    const next = last === undefined || last.endBlock < startBlock ? startBlock : last.endBlock;
     return next < endBlock ? { startBlock: next, endBlock } : undefined;
   }
 
-  /** Records that a key's blocks are loaded up to and including `blockIndex`, which `invocation` scanned. */
-  loaded(key: IngressKeyRecord, blockIndex: BlockIndex, invocation: bigint): void {
+  /** Records that the store has loaded a key's blocks from `startBlock`. */
+  loaded(key: IngressKeyRecord, startBlock: BlockIndex, blocks: Required<BlockRecords>): void {
+    const { blockCount, records, lastInvocation: invocation } = blocks;
+    const searchKeys = new Uint8Array(records.length * SEARCH_KEY_LENGTH);
+    for (const [i, { searchKey }] of records.entries()) searchKeys.set(searchKey, i * SEARCH_KEY_LENGTH);
     const name = bytesToHex(key.ingressPublicKey);
-    const checkpoints = this.#checkpoints.get(name) ?? [];
-    if (checkpoints.at(-1)?.invocation === invocation) checkpoints.pop();
-    this.#checkpoints.set(name, [...checkpoints, { invocation, blockIndex }]);
+    const batches = this.#batches.get(name) ?? [];
+    batches.push({ startBlock, endBlock: startBlock + BigInt(blockCount), invocation, searchKeys });
+    this.#batches.set(name, batches);
   }
 
   /** Returns whether the store has loaded a block beyond the last one that the database has for its key. */
   isAheadOf(keys: readonly IngressKeyRecord[]): boolean {
     const scanned = new Map(keys.map((key) => [bytesToHex(key.ingressPublicKey), key.lastScannedBlock]));
-    return [...this.#checkpoints].some(
-      ([name, checkpoints]) => (checkpoints.at(-1)?.blockIndex ?? -1n) > (scanned.get(name) ?? -1n),
+    return [...this.#batches].some(
+      ([name, batches]) => (batches.at(-1)?.endBlock ?? 0n) > (scanned.get(name) ?? -1n) + 1n,
     );
   }
 
   /**
-   * Forgets the blocks that the database has lost in a restore or failover, and lowers the height accordingly. Ingest
-   * scans them again under other search keys, so they must be loaded again. Returns whether there were any.
+   * Yields each key's batches from the newest back to the first that the database no longer has in full. A batch is
+   * forgotten once the caller has handled it, so that its blocks are loaded again.
    */
-  discardLost(invocations: readonly IngestableRange[]): boolean {
-    const stored = new Map(invocations.map((range) => [range.invocation, range.lastIngestedBlock ?? -1n]));
-    let hasLost = false;
-    for (const checkpoints of this.#checkpoints.values()) {
-      const first = checkpoints.findIndex(
-        (loaded) => (stored.get(loaded.invocation) ?? -1n) < loaded.blockIndex,
-      );
+  *takeLost(invocations: readonly IngestableRange[]): Generator<LostBatch> {
+    const stored = new Map(invocations.map((range) => [range.invocation, range.lastIngestedBlock]));
+    for (const batches of this.#batches.values()) {
+      const first = batches.findIndex((batch) => batch.endBlock > (stored.get(batch.invocation) ?? -1n) + 1n);
       if (first < 0) continue;
-      const { invocation } = checkpoints.splice(first)[0]!;
-      const blockIndex = stored.get(invocation) ?? -1n;
-      if (blockIndex >= 0n) checkpoints.push({ invocation, blockIndex });
-      // The next call to `height` raises it to the first block that is missing.
-      this.#blockCount = 0n;
-      hasLost = true;
+      for (const { startBlock, searchKeys } of batches.slice(first).reverse()) {
+        yield {
+          startBlock,
+          searchKeys: Array.from({ length: searchKeys.length / SEARCH_KEY_LENGTH }, (_, i) =>
+            searchKeys.subarray(i * SEARCH_KEY_LENGTH, (i + 1) * SEARCH_KEY_LENGTH),
+          ),
+        };
+        batches.pop();
+        // The next call to `height` raises it to the first block that is missing.
+        this.#blockCount = 0n;
+      }
     }
-    return hasLost;
   }
 
   /**

@@ -58,6 +58,10 @@ function startStore(blocks: BlockRange = ALL_BLOCKS, capacity = 256) {
           throw new EnclaveError("CallFailed", message, { remote: { code, message, data: {} } });
         }
       },
+      async removeRecords({ searchKeys }) {
+        service.remove(searchKeys);
+        return {};
+      },
       async finishLoading() {
         service.finishLoading();
         calls.push("finish");

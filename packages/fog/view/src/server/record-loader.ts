@@ -26,15 +26,15 @@ const GAP_TIMEOUT_MS = 60_000;
 /** The number of fetches per ingress key between updates of the height, during the initial load. */
 const BULK_FETCHES_PER_PASS = 16;
 
+/** The number of records to remove per enclave call. Queries wait for each call. */
+const REMOVALS_PER_CALL = 256;
+
 /** The outcome of fetching the next blocks of an ingress key. */
 type FetchOutcome = "loaded" | "caughtUp" | "gap";
 
 export interface RecordLoaderOptions {
-  readonly database: Pick<
-    RecoveryDatabase,
-    "ingressKeyRecords" | "recordsOfKey" | "userEvents" | "blockFacts" | "ingestableRanges"
-  >;
-  readonly enclave: Pick<ViewEnclave, "addRecords" | "finishLoading" | "publish">;
+  readonly database: Pick<RecoveryDatabase, "durable" | "blockFacts" | "ingestableRanges">;
+  readonly enclave: Pick<ViewEnclave, "addRecords" | "removeRecords" | "finishLoading" | "publish">;
   readonly status: StoreStatus;
   /** The store's block range. */
   readonly blocks: BlockRange;
@@ -46,7 +46,13 @@ export interface RecordLoaderOptions {
   readonly now?: () => number;
 }
 
-/** Loads the records for a store's blocks from the recovery database into its enclave (06 section 2.16). */
+/**
+ * Loads the records for a store's blocks from the recovery database into its enclave (06 section 2.16).
+ *
+ * Ingest rescans lost blocks under new search keys, and the phone SDKs count every record that they receive. The store
+ * therefore loads only data that a failover cannot lose. If the database loses blocks anyway, the store removes their
+ * records before it announces the invocation that replaces them.
+ */
 export class RecordLoader {
   readonly #options: RecordLoaderOptions;
   readonly #progress: KeyProgress;
@@ -89,8 +95,8 @@ export class RecordLoader {
         signal.throwIfAborted();
         // Read the keys after loading blocks. A sender can use a key only once it is in the database, so this list
         // includes every key that may have been used in the loaded blocks.
-        const keys = await this.#ingressKeys();
-        if (!(await this.#publish(keys))) continue;
+        const keys = await this.#ingressKeys(signal);
+        if (!(await this.#publish(keys, signal))) continue;
         if (status.hasStopped) return;
         const outcomes: FetchOutcome[] = [];
         for (const key of keys) {
@@ -110,10 +116,10 @@ export class RecordLoader {
     }
   }
 
-  #ingressKeys(): Promise<readonly IngressKeyRecord[]> {
+  #ingressKeys(signal: AbortSignal): Promise<readonly IngressKeyRecord[]> {
     const { metrics, database } = this.#options;
     return metrics.time("load_ingress_keys_time", () =>
-      database.ingressKeyRecords({ includeLost: true, includeRetired: true }),
+      database.durable(signal).ingressKeyRecords({ includeLost: true, includeRetired: true }),
     );
   }
 
@@ -121,8 +127,8 @@ export class RecordLoader {
    * Publishes the store's height and all events to the enclave. Returns false without publishing if the database has
    * lost blocks, because `keys` may then be outdated.
    */
-  async #publish(keys: readonly IngressKeyRecord[]): Promise<boolean> {
-    const { metrics, database, enclave, status, log } = this.#options;
+  async #publish(keys: readonly IngressKeyRecord[], signal: AbortSignal): Promise<boolean> {
+    const { metrics, database } = this.#options;
     const { blockCount, knownBlockCount, waitsFor } = this.#progress.height(keys);
     const before = this.#state;
     this.#warnIfStuck(blockCount, waitsFor);
@@ -130,35 +136,63 @@ export class RecordLoader {
     // Read events after keys, so that wallets learn of every invocation whose blocks count toward the height. Reread
     // all events when there are new blocks, because a decommission event includes its invocation's last block.
     const last = before?.events.at(-1)?.id ?? 0n;
-    const { events } = await metrics.time("load_missing_block_ranges_time", () =>
-      database.userEvents(isFurther ? 0n : last),
-    );
+    const readEvents = (after: bigint) =>
+      metrics.time("load_missing_block_ranges_time", () => database.durable(signal).userEvents(after));
+    // Include the last known event, to notice if the database has lost it.
+    const mayBeUnchanged = !isFurther && !this.#progress.isAheadOf(keys);
+    if (mayBeUnchanged && (await readEvents(last > 0n ? last - 1n : 0n)).next === last) return true;
+    const { events, next } = await readEvents(0n);
     // Lost blocks are either still missing or have been scanned again, which always adds an event.
-    const mayHaveLost = this.#progress.isAheadOf(keys) || (events.at(-1)?.id ?? last) !== last;
-    if (mayHaveLost && this.#progress.discardLost(await database.ingestableRanges())) {
-      log.warn(
-        "the recovery database has lost blocks; they will be loaded again after ingest has rescanned them",
-      );
-      return false;
-    }
-    if (!isFurther && events.length === 0) return true;
+    const mayHaveLost = this.#progress.isAheadOf(keys) || next !== last;
+    if (mayHaveLost && (await this.#removeLost(signal))) return false;
 
     const known = await this.#factsBefore(knownBlockCount);
     const own = blockCount === knownBlockCount ? known : await this.#factsBefore(blockCount);
-    const state: StoreState = {
+    await this.#setState({
       blockCount,
       blockTimestamp: own === undefined ? (before?.blockTimestamp ?? 0n) : reportedTimestamp(own),
       knownBlockCount,
       knownTxOutCount: known?.cumulativeTxoCount ?? before?.knownTxOutCount ?? 0n,
-      events: [...(isFurther ? [] : (before?.events ?? [])), ...events.map(storeEventOf)],
-    };
+      events: events.map(storeEventOf),
+    });
+    return true;
+  }
+
+  async #setState(state: StoreState): Promise<void> {
+    const { metrics, enclave, status } = this.#options;
+    const { blockCount, knownBlockCount } = state;
     await enclave.publish(state);
     this.#state = state;
     status.reached(blockCount);
     metrics.gauge("highest_processed_block_count", Number(blockCount));
     metrics.gauge("last_known_block_count", Number(knownBlockCount));
     metrics.gauge("last_known_block_cumulative_txo_count", Number(state.knownTxOutCount));
-    return true;
+  }
+
+  /** Removes the records of blocks that the database has lost, and returns whether there were any. */
+  async #removeLost(signal: AbortSignal): Promise<boolean> {
+    const { database, enclave, status, log } = this.#options;
+    let hasLost = false;
+    for (const { startBlock, searchKeys } of this.#progress.takeLost(await database.ingestableRanges())) {
+      if (!hasLost) {
+        log.warn(
+          "the recovery database has lost blocks; they will be loaded again after ingest has rescanned them",
+        );
+      }
+      hasLost = true;
+      if (this.#state !== undefined && startBlock < this.#state.blockCount) {
+        await this.#setState({ ...this.#state, blockCount: startBlock });
+      }
+      // Remove the newest records first, so that no wallet's sequence of search keys has a gap.
+      for (let end = searchKeys.length; end > 0; end -= REMOVALS_PER_CALL) {
+        signal.throwIfAborted();
+        await enclave.removeRecords({
+          searchKeys: searchKeys.slice(Math.max(end - REMOVALS_PER_CALL, 0), end),
+        });
+      }
+      status.added(-searchKeys.length);
+    }
+    return hasLost;
   }
 
   /** Returns the facts for the last block below `blockCount`. */
@@ -193,7 +227,7 @@ export class RecordLoader {
     const { startBlock, endBlock } = missing;
     const count = endBlock - startBlock < batchSize ? Number(endBlock - startBlock) : batchSize;
     const { blockCount, records, lastInvocation } = await metrics.time("get_tx_outs_by_block_time", () =>
-      database.recordsOfKey(ingressPublicKey, startBlock, count),
+      database.durable(signal).recordsOfKey(ingressPublicKey, startBlock, count),
     );
     if (lastInvocation === undefined) {
       const block = `${startBlock}`;
@@ -206,7 +240,7 @@ export class RecordLoader {
     metrics.count("blocks_fetched_count", blockCount);
     metrics.count("txos_fetched_count", records.length);
     await this.#add(records, signal);
-    this.#progress.loaded(key, startBlock + BigInt(blockCount - 1), lastInvocation);
+    this.#progress.loaded(key, startBlock, { blockCount, records, lastInvocation });
     this.#loadedAt = this.#now;
     status.added(records.length);
     metrics.count("blocks_added_count", blockCount);

@@ -1,0 +1,54 @@
+import { isDeepStrictEqual } from "node:util";
+import { abortable } from "@mobilecoin-ts/runtime";
+import { durableReads } from "./durable-reads.ts";
+import { RecoveryError } from "./error.ts";
+import { allReports, type StoredReport } from "./reports.ts";
+import type { Sql } from "./sql.ts";
+
+/** How long callers wait for the standbys to receive a new report. */
+const WAIT_MS = 2000;
+
+/**
+ * Reads the latest reports that a failover cannot lose. A report is a promise to scan a key up to its expiry, so the
+ * database must not forget one that a sender has used.
+ */
+export class DurableReports {
+  readonly #sql: Sql;
+  #confirmed: readonly StoredReport[] | undefined;
+  /** The pending confirmation. All callers share it and its deadline, so requests do not pile up behind a standby. */
+  #confirming: Promise<void> | undefined;
+
+  constructor(sql: Sql) {
+    this.#sql = sql;
+  }
+
+  /** Returns the latest reports, or the previous ones while a standby is behind. @throws RecoveryError `Connection` */
+  async read(): Promise<readonly StoredReport[]> {
+    if (!isDeepStrictEqual(await allReports(this.#sql), this.#confirmed)) {
+      this.#confirming ??= this.#confirm();
+      await this.#confirming;
+    }
+    if (this.#confirmed !== undefined) return this.#confirmed;
+    throw new RecoveryError(
+      "Connection",
+      "the recovery database's standbys have not confirmed the reports; run mobilecoin doctor on the database",
+    );
+  }
+
+  async #confirm(): Promise<void> {
+    const deadline = AbortSignal.timeout(WAIT_MS);
+    const reading = allReports(durableReads(this.#sql))
+      .then((reports) => {
+        this.#confirmed = reports;
+      })
+      .finally(() => {
+        this.#confirming = undefined;
+      });
+    try {
+      await abortable(reading, deadline);
+    } catch (error) {
+      // The read continues after the deadline. If it then fails, the next caller starts another one.
+      if (!deadline.aborted) throw error;
+    }
+  }
+}

@@ -1,0 +1,47 @@
+import { systemClock } from "@mobilecoin-ts/runtime";
+import type { Logger, MetricsRegistry } from "@mobilecoin-ts/service";
+import { findAwaitedStandbys, findReplicationRisks, type Replication } from "./replication.ts";
+
+const WARN_AFTER_MS = 10_000;
+
+/** Reports unsafe and stalled replication in metrics and in the log. */
+export class ReplicationMonitor {
+  readonly #logger: Logger;
+  #problems: readonly string[] = [];
+  /** The observed state whose position the standbys have yet to reach. */
+  #pending: { readonly seen: Replication; readonly since: number } | undefined;
+  #waitMs = 0;
+
+  constructor(logger: Logger, metrics: MetricsRegistry | undefined) {
+    this.#logger = logger;
+    metrics?.gauge({
+      name: "fog_recovery_db_replication_unsafe",
+      help: "1 if a failover of the recovery database could lose data that clients have received, or else 0",
+      collect: (gauge) => gauge.set(Number(this.#problems.length > 0)),
+    });
+    metrics?.gauge({
+      name: "fog_recovery_db_replication_wait_seconds",
+      help: "How long a write to the recovery database has been waiting to reach the standbys",
+      collect: (gauge) => gauge.set(Math.floor(this.#waitMs / 1000)),
+    });
+  }
+
+  observe(replication: Replication, now = systemClock.now()): void {
+    const risks = findReplicationRisks(replication);
+    for (const risk of risks) {
+      if (this.#problems.includes(risk.problem)) continue;
+      this.#logger.warn({ ...risk }, "the recovery database's replication is unsafe");
+    }
+    this.#problems = risks.map(({ problem }) => problem);
+
+    const pending =
+      this.#pending?.seen.server === replication.server ? this.#pending : { seen: replication, since: now };
+    const waitsFor = findAwaitedStandbys(replication, pending.seen.position);
+    const hasWarned = this.#waitMs >= WARN_AFTER_MS;
+    this.#pending = waitsFor === undefined ? undefined : pending;
+    this.#waitMs = waitsFor === undefined ? 0 : now - pending.since;
+    if (!hasWarned && this.#waitMs >= WARN_AFTER_MS) {
+      this.#logger.warn({ waitsFor }, "new records and reports are withheld until a standby has them");
+    }
+  }
+}
