@@ -1,5 +1,6 @@
 import { evidenceVerifier, ownIdentity } from "@mobilecoin-ts/attestation";
 import { balancesOf, connectFog, FogAccount } from "@mobilecoin-ts/fog/client";
+import { StrictPhone } from "@mobilecoin-ts/fog/testing";
 import { ledgerBlocks, signatureTimestamps } from "@mobilecoin-ts/fog-blocks";
 import { startFogLedger } from "@mobilecoin-ts/fog-ledger";
 import { startFogView } from "@mobilecoin-ts/fog-view";
@@ -100,6 +101,8 @@ test("wallets miss no payment when PostgreSQL fails over to a lagging replica", 
     chain.add(user.output(value, key, VERSION));
     total += value;
     await checkWallets();
+    const phone = new StrictPhone(user.account, "android");
+    expect((await phone.sync({ queryView, fogLedger })).balance).toBe(total);
   };
 
   // The replica lacks the end of the current invocation. Ingest rescans it without waiting for a new block.

@@ -39,9 +39,11 @@ export interface TemporaryPostgres extends Disposable {
   /** Starts a streaming replica without TLS on another port. `promote` makes it writable. */
   startStandby(port: number): { promote(): void };
   /**
-   * Starts a streaming replica and stops it again, so that it lacks everything that is committed afterwards. `promote`
-   * crashes the primary and promotes the replica at the primary's address.
+   * Starts a streaming replica. `slot` names both its new replication slot and the replica. `promote` crashes the
+   * primary and promotes the replica at the primary's address.
    */
+  startReplica(options?: { readonly slot?: string }): { readonly url: string; stop(): void; promote(): void };
+  /** Starts a replica without a slot and stops it again, so that it lacks everything that is committed afterwards. */
   startLaggingReplica(): { promote(): void };
 }
 
@@ -82,12 +84,31 @@ export function temporaryPostgres(
     run("pg_ctl", data, "-w", "-m", data === dataDirectory ? "fast" : "immediate", "stop");
     started.delete(data);
   };
-  const copyPrimary = (): string => {
+  const copyPrimary = (...options: string[]): string => {
     const replica = mkdtempSync(join(directory, "replica-"));
     giveToServer(replica);
     const source = ["-h", directory, "-p", String(primaryPort), "-U", "postgres"];
-    run("pg_basebackup", replica, ...source, "-R", "-c", "fast", "--no-sync");
+    run("pg_basebackup", replica, ...source, ...options, "-R", "-c", "fast", "--no-sync");
     return replica;
+  };
+  const formatUrl = (port: number) => `postgres://postgres@/postgres?host=${directory}&port=${port}`;
+  let replicaCount = 0;
+  const startReplica: TemporaryPostgres["startReplica"] = ({ slot } = {}) => {
+    const replica =
+      slot === undefined ? copyPrimary() : copyPrimary("-C", "-S", slot, "-d", `application_name=${slot}`);
+    const port = primaryPort + ++replicaCount;
+    start(replica, port, false);
+    return {
+      url: formatUrl(port),
+      stop: () => stop(replica),
+      promote() {
+        stop(primary);
+        if (started.has(replica)) stop(replica);
+        primary = replica;
+        startPrimary();
+        run("pg_ctl", primary, "-w", "promote");
+      },
+    };
   };
   using resources = new DisposableStack();
   resources.defer(() => rmSync(directory, { recursive: true, force: true }));
@@ -119,7 +140,7 @@ export function temporaryPostgres(
   process.once("SIGINT", onInterrupt);
   running.defer(() => process.off("SIGINT", onInterrupt));
   return {
-    url: `postgres://postgres@/postgres?host=${directory}&port=${primaryPort}`,
+    url: formatUrl(primaryPort),
     socketDirectory: directory,
     stop: () => stop(primary),
     start: startPrimary,
@@ -129,18 +150,11 @@ export function temporaryPostgres(
       start(standby, port, true);
       return { promote: () => run("pg_ctl", standby, "-w", "promote") };
     },
+    startReplica,
     startLaggingReplica() {
-      const replica = copyPrimary();
-      start(replica, primaryPort + 1, false);
-      stop(replica);
-      return {
-        promote() {
-          stop(primary);
-          primary = replica;
-          startPrimary();
-          run("pg_ctl", primary, "-w", "promote");
-        },
-      };
+      const replica = startReplica();
+      replica.stop();
+      return replica;
     },
     [Symbol.dispose]: () => running.dispose(),
   };

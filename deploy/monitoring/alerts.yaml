@@ -149,6 +149,22 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} lost a connection to the recovery database"
           runbook_url: "{{ with $externalLabels.manual }}{{ . }}{{ else }}docs/operators{{ end }}/alerts.md#recoverydatabaseconnectionsarelost"
+      - alert: RecoveryDatabaseReplicationIsUnsafe
+        expr: fog_recovery_db_replication_unsafe == 1
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: "{{ $labels.instance }} reports that a database failover could make phones count a payment twice"
+          runbook_url: "{{ with $externalLabels.manual }}{{ . }}{{ else }}docs/operators{{ end }}/alerts.md#recoverydatabasereplicationisunsafe"
+      - alert: RecoveryDatabaseStandbyIsBehind
+        expr: fog_recovery_db_replication_wait_seconds >= 10
+        for: 1m
+        labels:
+          severity: critical
+        annotations:
+          summary: "{{ $labels.instance }} reports that a database standby is behind, so users see no new payments"
+          runbook_url: "{{ with $externalLabels.manual }}{{ . }}{{ else }}docs/operators{{ end }}/alerts.md#recoverydatabasestandbyisbehind"
       - alert: RecoveryDatabaseLostBlocks
         expr: increase(fog_ingest{op="blocks_lost_count"}[1h]) > 0
         for: 1m

@@ -76,6 +76,26 @@ export const fogAlerts: AlertGroup = {
       example: { 'fog_recovery_db_connections_lost{instance="a"}': "0+1x30" },
     },
     {
+      name: "RecoveryDatabaseReplicationIsUnsafe",
+      when: "fog_recovery_db_replication_unsafe == 1",
+      lasting: "5m",
+      severity: "warning",
+      summary:
+        "{{ $labels.instance }} reports that a database failover could make phones count a payment twice",
+      todo: "Run `mobilecoin doctor` with the server's `DATABASE_URL` to find the reason, and correct the [replication settings](postgresql.md#replication).",
+      example: { 'fog_recovery_db_replication_unsafe{instance="a"}': "1x30" },
+    },
+    {
+      name: "RecoveryDatabaseStandbyIsBehind",
+      when: "fog_recovery_db_replication_wait_seconds >= 10",
+      lasting: "1m",
+      severity: "critical",
+      summary:
+        "{{ $labels.instance }} reports that a database standby is behind, so users see no new payments",
+      todo: "Run `mobilecoin doctor` with the server's `DATABASE_URL` to identify the standby. Start it, or [remove it](postgresql.md#if-a-standby-is-down). Do not restart view or report servers until then.",
+      example: { 'fog_recovery_db_replication_wait_seconds{instance="a"}': "60+60x30" },
+    },
+    {
       name: "RecoveryDatabaseLostBlocks",
       when: 'increase(fog_ingest{op="blocks_lost_count"}[1h]) > 0',
       lasting: "1m",

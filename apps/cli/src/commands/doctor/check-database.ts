@@ -1,4 +1,5 @@
-import { abortable, reasonOf } from "@mobilecoin-ts/runtime";
+import { findAwaitedStandbys, findReplicationRisks, readReplication } from "@mobilecoin-ts/recovery";
+import { abortable, reasonOf, sleep } from "@mobilecoin-ts/runtime";
 import { PostgresError, type PostgresRow, PostgresServer } from "@mobilecoin-ts/service/postgres";
 import type { Findings } from "./findings.ts";
 
@@ -7,6 +8,8 @@ const READERS = new Set(["fog-report-server", "fog-view", "fog-view-store"]);
 /** The commands that create their own tables. */
 const CREATORS = new Set(["fog-sql-recovery-db-migrations", "wallet-service"]);
 const SELECTS_STANDBY = /target_session_attrs\s*=\s*'?(?:read-only|standby)/;
+
+const REPLICATION_POLL_MS = 100;
 
 const FIND_TABLES = `SELECT pg_catalog.to_regclass('ingress_keys') IS NOT NULL AS has_fog_tables,
   EXISTS (SELECT FROM pg_catalog.pg_tables WHERE schemaname = ANY (pg_catalog.current_schemas(false))) AS has_tables`;
@@ -53,6 +56,15 @@ export async function checkDatabase(
       );
     }
   }
+  if (tables?.has_fog_tables === true) {
+    await checkReplication(findings, about, server, timeoutMs).catch((error: unknown) => {
+      findings.problem(
+        about,
+        `cannot read the replication state: ${reasonOf(error)}`,
+        "check that the role may read pg_stat_replication and pg_replication_slots",
+      );
+    });
+  }
   const mayBeReadOnly = command === undefined ? SELECTS_STANDBY.test(url) : READERS.has(command);
   await findTables(open(true), timeoutMs).catch((error: unknown) => {
     findings[mayBeReadOnly ? "warning" : "problem"](
@@ -61,6 +73,41 @@ export async function checkDatabase(
       "ingest servers, the overseer and the wallet service need the primary; add its host to the URL, or promote the replica",
     );
   });
+}
+
+/** Checks that a failover cannot lose what Fog serves, and that the standbys catch up within the timeout. */
+async function checkReplication(
+  findings: Findings,
+  about: string,
+  server: PostgresServer,
+  timeoutMs: number,
+): Promise<void> {
+  await using session = await server.connect();
+  const read = () =>
+    abortable(
+      readReplication({ query: (statement) => session.query(statement) }),
+      AbortSignal.timeout(timeoutMs),
+    );
+  const seen = await read();
+  for (const { problem, fix } of findReplicationRisks(seen)) {
+    findings[seen.isStandby ? "warning" : "problem"](
+      about,
+      `a failover could make phones count a payment twice: ${problem}`,
+      `${fix}; see Replication in docs/operators/postgresql.md`,
+    );
+  }
+  const deadline = AbortSignal.timeout(timeoutMs);
+  let awaited = findAwaitedStandbys(seen, seen.position);
+  while (awaited !== undefined && !deadline.aborted) {
+    await sleep(REPLICATION_POLL_MS);
+    awaited = findAwaitedStandbys(await read(), seen.position);
+  }
+  if (awaited === undefined) return;
+  findings.problem(
+    about,
+    `Fog withholds new records and reports, because it is waiting for ${awaited}`,
+    "start the standby, or remove it as described under Replication in docs/operators/postgresql.md",
+  );
 }
 
 async function findTables(server: PostgresServer, timeoutMs: number): Promise<PostgresRow | undefined> {

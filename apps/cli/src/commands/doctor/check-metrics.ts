@@ -171,6 +171,21 @@ function checkFog({ findings, about }: ServerCheck, metrics: Metrics): void {
       "check the database from the server's machine: mobilecoin doctor $DATABASE_URL",
     );
   }
+  if (metrics.value("fog_recovery_db_replication_unsafe") === 1) {
+    findings.warning(
+      about,
+      "the recovery database's replication is unsafe, so a failover could make phones count a payment twice",
+      "find the reason with mobilecoin doctor $DATABASE_URL",
+    );
+  }
+  const waitSeconds = metrics.value("fog_recovery_db_replication_wait_seconds") ?? 0;
+  if (waitSeconds >= 10) {
+    findings.problem(
+      about,
+      `new records and reports have been waiting for a database standby for ${waitSeconds} s`,
+      "identify the standby with mobilecoin doctor $DATABASE_URL",
+    );
+  }
   const dropped = metrics.value("fog_recovery_db_connections_lost") ?? 0;
   if (dropped > 0) {
     findings.warning(
