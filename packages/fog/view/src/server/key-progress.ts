@@ -28,7 +28,7 @@ interface Batch extends BlockRange {
 
 /** Blocks whose records a store must remove. */
 export interface LostBatch {
-  readonly startBlock: BlockIndex;
+  readonly startBlock: bigint;
   readonly searchKeys: readonly Uint8Array[];
 }
 
