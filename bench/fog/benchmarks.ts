@@ -48,6 +48,11 @@ export function benchmarks(isQuick: boolean): readonly Benchmark[] {
         (await import("./throughput-figures.ts")).overloadFigures(isQuick ? 12_000 : 196_608, seconds, keys),
     })),
     {
+      name: "calls.",
+      isComparable: true,
+      measure: async () => (await import("./call-figures.ts")).callFigures(isQuick ? 1000 : 4000),
+    },
+    {
       name: "poll.",
       isComparable: true,
       measure: async () => (await import("./poll-figures.ts")).pollFigures(isQuick ? 500 : 5000),

@@ -3,7 +3,7 @@
  * Usage: startup-server.ts view|ledger SOURCE RECORDS CAPACITY SECONDS
  */
 import { deepStrictEqual } from "node:assert";
-import { globSync, mkdtempDisposableSync, readFileSync } from "node:fs";
+import { mkdtempDisposableSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { createClient } from "@connectrpc/connect";
@@ -30,36 +30,15 @@ import { ServiceUri } from "@mobilecoin-ts/wire";
 import { FogKeyImageAPI } from "@mobilecoin-ts/wire/gen/fog_ledger_pb";
 import { FogViewAPI } from "@mobilecoin-ts/wire/gen/fog_view_pb";
 import type { Figure } from "./figure.ts";
+import { readUsage } from "./process-usage.ts";
 import { spendAt } from "./startup-ledger.ts";
 import { openDatabase, recordAt } from "./startup-records.ts";
 
 /** The number of keys per query. About half of them are in the map. */
 const KEYS = 100;
 
-/** The unit of the CPU times in /proc, in microseconds. */
-const CLOCK_TICK = 10_000;
-
 const [kind, source = "", ...numbers] = process.argv.slice(2);
 const [records = 0, mapCapacity = 0, seconds = 0] = numbers.map(Number);
-
-/** Returns the CPU time (µs) and memory (bytes) of this process and its children, which include the enclave. */
-function usage({ isEnclaveOnly = false } = {}): { readonly cpu: number; readonly memory: number } {
-  const read = (path: string) => readFileSync(path, "utf8");
-  const children = globSync("/proc/self/task/*/children").flatMap((path) => read(path).match(/\d+/g) ?? []);
-  let [cpu, memory] = [0, 0];
-  for (const pid of isEnclaveOnly ? children : ["self", ...children]) {
-    const [user = 0, system = 0] = read(`/proc/${pid}/stat`)
-      .split(") ")
-      .at(-1)!
-      .split(" ")
-      .slice(11, 13)
-      .map(Number);
-    cpu += (user + system) * CLOCK_TICK;
-    // File-backed pages are excluded, because they are mostly the operating system's cache of the ledger.
-    memory += 1024 * Number(/RssAnon:\s+(\d+)/.exec(read(`/proc/${pid}/status`))?.[1] ?? 0);
-  }
-  return { cpu, memory };
-}
 
 async function measure(): Promise<Figure[]> {
   await using stack = new AsyncDisposableStack();
@@ -75,12 +54,12 @@ async function measure(): Promise<Figure[]> {
       throw error;
     },
   } as const;
-  const withoutDatabase = usage();
+  const withoutDatabase = readUsage();
   const database = kind === "view" ? stack.use(await openDatabase(source)) : undefined;
-  const before = usage();
+  const before = readUsage();
   let peakMemory = 0;
   const sampleMemory = () => {
-    peakMemory = Math.max(peakMemory, usage().memory - (before.memory - withoutDatabase.memory));
+    peakMemory = Math.max(peakMemory, readUsage().memory - (before.memory - withoutDatabase.memory));
   };
 
   const startedAt = performance.now();
@@ -102,7 +81,7 @@ async function measure(): Promise<Figure[]> {
     await sleep(50);
   }
   const startupSeconds = (performance.now() - startedAt) / 1000;
-  const startupCpu = usage().cpu - before.cpu;
+  const startupCpu = readUsage().cpu - before.cpu;
   // A key image store can be ready up to 100 blocks early.
   await sleep(1000);
 
@@ -161,11 +140,11 @@ async function measure(): Promise<Figure[]> {
   const query = kind === "view" ? queryView : queryLedger;
   await query([0, records - 1, records]);
   latencies.length = 0;
-  const cpuBeforeQueries = usage({ isEnclaveOnly: true }).cpu;
+  const cpuBeforeQueries = readUsage({ isEnclaveOnly: true }).cpu;
   const end = performance.now() + seconds * 1000;
   do await query(Array.from({ length: KEYS }, () => Math.floor(Math.random() * 2 * records)));
   while (performance.now() < end);
-  const cpuPerKey = (usage({ isEnclaveOnly: true }).cpu - cpuBeforeQueries) / (latencies.length * KEYS);
+  const cpuPerKey = (readUsage({ isEnclaveOnly: true }).cpu - cpuBeforeQueries) / (latencies.length * KEYS);
   sampleMemory();
 
   const name = `startup.${kind}.${records}`;

@@ -11,20 +11,28 @@ export function nativeKeys(curve: keyof typeof CURVES) {
   const crypto = globalThis.process?.getBuiltinModule?.("node:crypto");
   if (crypto === undefined) return undefined;
   const algorithm = [0x30, 5, 6, 3, 0x2b, 0x65, CURVES[curve]];
-  // The DER prefixes that precede the raw key in PKCS #8 and in SubjectPublicKeyInfo.
+  // The DER prefix that precedes the raw key in PKCS #8.
   const privatePrefix = Uint8Array.of(0x30, 0x2e, 2, 1, 0, ...algorithm, 4, 0x22, 4, 0x20);
-  const publicPrefix = Uint8Array.of(0x30, 0x2a, ...algorithm, 3, 0x21, 0);
-  const der = (prefix: Uint8Array, key: Uint8Array) => globalThis.Buffer.from(concat(prefix, key));
+  const { Buffer } = globalThis;
+  // JWK is several times faster than DER, but it is only used for public keys, because it turns a key into a string.
+  const crv = curve === "x25519" ? "X25519" : "Ed25519";
   return {
     crypto,
     privateKey: (bytes: Uint8Array) =>
-      crypto.createPrivateKey({ key: der(privatePrefix, bytes), format: "der", type: "pkcs8" }),
+      crypto.createPrivateKey({
+        key: Buffer.from(concat(privatePrefix, bytes)),
+        format: "der",
+        type: "pkcs8",
+      }),
     publicKey: (bytes: Uint8Array) =>
-      crypto.createPublicKey({ key: der(publicPrefix, bytes), format: "der", type: "spki" }),
+      crypto.createPublicKey({
+        key: { kty: "OKP", crv, x: Buffer.from(bytes).toString("base64url") },
+        format: "jwk",
+      }),
     /** Returns the 32-byte public key for a private key. */
     publicBytes(privateKey: ReturnType<typeof crypto.createPrivateKey>): Uint8Array {
-      const encoded = crypto.createPublicKey(privateKey).export({ format: "der", type: "spki" });
-      return new Uint8Array(encoded.subarray(publicPrefix.length));
+      const { x = "" } = crypto.createPublicKey(privateKey).export({ format: "jwk" });
+      return new Uint8Array(Buffer.from(x, "base64url"));
     },
   };
 }

@@ -48,3 +48,10 @@ test("the OpenSSL and portable implementations produce the same bytes", () => {
     { numRuns: 50 },
   );
 });
+
+test("a private key that is modified after its first use is imported again", () => {
+  const key = new Uint8Array(32).fill(1);
+  x25519PublicKey(key);
+  key.fill(2);
+  expect(x25519PublicKey(key)).toEqual(portableX25519.publicKey(key));
+});

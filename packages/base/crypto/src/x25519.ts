@@ -28,11 +28,23 @@ export const portableX25519: X25519Arithmetic = {
 export function nativeX25519(): X25519Arithmetic | undefined {
   const native = nativeKeys("x25519");
   if (native === undefined) return undefined;
+  // Importing a key costs twice as much as using it, and a handshake uses each key several times.
+  const imported = new WeakMap<
+    Uint8Array,
+    { readonly bytes: Uint8Array; readonly key: ReturnType<typeof native.privateKey> }
+  >();
+  const importKey = (bytes: Uint8Array) => {
+    const known = imported.get(bytes);
+    if (known !== undefined && native.crypto.timingSafeEqual(known.bytes, bytes)) return known.key;
+    const key = native.privateKey(bytes);
+    imported.set(bytes, { bytes: new Uint8Array(bytes), key });
+    return key;
+  };
   return {
-    publicKey: (privateKey) => native.publicBytes(native.privateKey(privateKey)),
+    publicKey: (privateKey) => native.publicBytes(importKey(privateKey)),
     sharedSecret(privateKey, publicKey) {
       try {
-        const keys = { privateKey: native.privateKey(privateKey), publicKey: native.publicKey(publicKey) };
+        const keys = { privateKey: importKey(privateKey), publicKey: native.publicKey(publicKey) };
         return new Uint8Array(native.crypto.diffieHellman(keys));
       } catch {
         // OpenSSL rejects all-zero results but may also lack the curve. Fall back instead of assuming a zero result.

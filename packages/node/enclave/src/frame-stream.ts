@@ -5,6 +5,9 @@ import { EnclaveError } from "./error.ts";
 const MAX_FRAME = 640 * 1024 * 1024;
 const LENGTH_BYTES = 4;
 
+/** The number of bytes that may wait for more frames. */
+const MAX_HELD_BYTES = 16 * 1024;
+
 /** Sends and receives frames over a byte stream. Each frame is prefixed with its length (4 bytes, little-endian). */
 export class FrameStream {
   readonly #stream: Duplex;
@@ -27,13 +30,25 @@ export class FrameStream {
     stream.once("close", () => onEnd());
   }
 
+  /**
+   * Sends a frame. The first one in a turn of the event loop is written immediately. Small frames that follow it share
+   * one write at the end of the turn, because waking the other process costs more than a short call.
+   */
   send(frame: Uint8Array): void {
     const length = new Uint8Array(LENGTH_BYTES);
     new DataView(length.buffer).setUint32(0, frame.length, true);
-    this.#stream.cork();
-    this.#stream.write(length);
-    this.#stream.write(frame);
-    this.#stream.uncork();
+    const stream = this.#stream;
+    const isFirst = stream.writableCorked === 0;
+    if (isFirst) {
+      stream.cork();
+      setImmediate(() => stream.uncork());
+    }
+    stream.write(length);
+    stream.write(frame);
+    if (isFirst || stream.writableLength > MAX_HELD_BYTES) {
+      stream.uncork();
+      stream.cork();
+    }
   }
 
   close(): void {

@@ -1,5 +1,5 @@
 import { type RandomBytes, systemRandom } from "@mobilecoin-ts/curve";
-import { concat } from "../bytes.ts";
+import { concat, equalBytes } from "../bytes.ts";
 import { CryptoError, requireLength } from "../error.ts";
 import { X25519_KEY_LENGTH, x25519PublicKey, x25519SharedSecret } from "../x25519.ts";
 import { NoiseCipherState } from "./cipher-state.ts";
@@ -60,7 +60,7 @@ export class NoiseHandshake {
       throw new CryptoError("ExistingStaticKey", "the NX initiator must not have a static key");
     }
     if (staticPrivateKey !== undefined) requireLength(staticPrivateKey, X25519_KEY_LENGTH, "static key");
-    this.#static = staticPrivateKey?.slice();
+    this.#static = staticPrivateKey && copyStaticKey(staticPrivateKey);
     this.#ephemeral = random(X25519_KEY_LENGTH);
     this.#pattern = PATTERNS[pattern];
     this.#symmetric = new NoiseSymmetricState(`Noise_${pattern}_25519_AESGCM_SHA512`);
@@ -174,4 +174,15 @@ export class NoiseHandshake {
       throw new CryptoError("MissingStaticKey", "a key required by the handshake pattern is missing");
     return key;
   }
+}
+
+const staticCopies = new WeakMap<Uint8Array, Uint8Array>();
+
+/** Returns a private copy of a key. All handshakes with that key share the copy, so the platform imports it only once. */
+function copyStaticKey(key: Uint8Array): Uint8Array {
+  const known = staticCopies.get(key);
+  if (known !== undefined && equalBytes(known, key)) return known;
+  const copy = new Uint8Array(key);
+  staticCopies.set(key, copy);
+  return copy;
 }

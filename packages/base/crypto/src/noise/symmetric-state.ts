@@ -1,9 +1,16 @@
-import { sha512 } from "@noble/hashes/sha2.js";
 import { concat, utf8 } from "../bytes.ts";
 import { hmacSha512 } from "../hkdf.ts";
+import { sha512 } from "../sha512-kernel.ts";
 import { NoiseCipherState } from "./cipher-state.ts";
 
 const EMPTY = new Uint8Array(0);
+
+const native = globalThis.process?.getBuiltinModule?.("node:crypto");
+
+/** Hashes with OpenSSL if it is available, because a handshake carries many kilobytes of evidence. */
+const hashLong = native
+  ? (data: Uint8Array) => new Uint8Array(native.hash("sha512", data, "buffer"))
+  : sha512;
 
 /** The handshake hash, chaining key and handshake cipher (05 section 2.4). */
 export class NoiseSymmetricState {
@@ -29,7 +36,7 @@ export class NoiseSymmetricState {
   }
 
   mixHash(data: Uint8Array): void {
-    this.#hash = sha512(concat(this.#hash, data));
+    this.#hash = hashLong(concat(this.#hash, data));
   }
 
   mixKey(input: Uint8Array): void {

@@ -11,10 +11,13 @@ import {
 import { errorFromJsonBytes } from "@connectrpc/connect/protocol-connect";
 import { utf8 } from "@mobilecoin-ts/crypto";
 import { type Codec, f, message } from "@mobilecoin-ts/wire";
+import { nodeHeaders } from "../web-headers.ts";
+import { isCompressed } from "./request-encodings.ts";
 
 /*
  * The HTTP protocol that mobile clients use (07 section 2.12): a POST request with one protobuf or JSON message, and a response
- * with one message. The reference runs a gateway in front of each server for this. Here, such calls are passed to Connect,
+ * with one message. The reference runs a gateway in front of each server for this. Here, `UnaryCalls` handles the
+ * plain binary calls. The others are passed to Connect,
  * whose protocol is nearly identical, and the response is translated to the gateway's format.
  */
 
@@ -71,6 +74,34 @@ export function isGatewayCall({ method, headers }: Request): boolean {
   );
 }
 
+/** Returns whether a gateway call is binary in both directions, declares an allowed size and needs no header translation. */
+export function isPlainGatewayCall({ headers }: Request, maxBytes: number): boolean {
+  return (
+    headers["content-type"] === CONTENT_TYPES.protobuf &&
+    formatNamed(headers.accept) !== "json" &&
+    Number(headers["content-length"]) <= maxBytes &&
+    !isCompressed({ headers }) &&
+    !Object.keys(headers).some((name) => METADATA_PREFIX.test(name) || name.startsWith("connect-"))
+  );
+}
+
+/** Sends the response message or the error of a plain gateway call, with the headers that its handler has set. */
+export function sendGatewayResult(
+  response: Response,
+  result: Uint8Array | ConnectError,
+  header: Headers | undefined,
+): void {
+  const isError = result instanceof ConnectError;
+  const metadata = isError ? new Headers([...(header ?? []), ...result.metadata]) : header;
+  const { status, body } = isError ? translateError(result, "protobuf") : { status: 200, body: result };
+  const headers = metadata
+    ? nodeHeaders(gatewayHeaders(metadata, "protobuf"))
+    : { "content-type": CONTENT_TYPES.protobuf };
+  response.statusCode = status;
+  for (const [name, value = ""] of Object.entries(headers)) response.setHeader(name, value);
+  response.end(body);
+}
+
 function formatNamed(types: string | null | undefined): Format | undefined {
   for (const part of types?.split(",") ?? []) {
     const type = part.split(";", 1)[0]?.trim().toLowerCase();
@@ -120,15 +151,18 @@ export async function handleGatewayCall(
     return { ...responded, status, body: createAsyncIterable([bytes]) };
   }
   const unknown = new ConnectError(`HTTP status ${status}`, Code.Unknown);
-  const { code: reportedCode, rawMessage } = errorFromJsonBytes(response, undefined, unknown);
+  const failure = translateError(errorFromJsonBytes(response, undefined, unknown), wanted);
+  return { ...responded, status: failure.status, body: createAsyncIterable([failure.body]) };
+}
+
+function translateError({ code: reportedCode, rawMessage }: ConnectError, format: Format) {
   // gRPC reports an undecodable message as INTERNAL. The reference's gateway decodes messages itself and reports a
   // client error.
   const code =
     reportedCode === Code.Internal && rawMessage.startsWith("parse binary:")
       ? Code.InvalidArgument
       : reportedCode;
-  const errorBody = createAsyncIterable([statusIn(wanted, code, rawMessage)]);
-  return { ...responded, status: HTTP_STATUSES[code], body: errorBody };
+  return { status: HTTP_STATUSES[code], body: statusIn(format, code, rawMessage) };
 }
 
 function connectHeaders(received: Headers, format: Format): Headers {

@@ -158,8 +158,9 @@ export function createRpcHandler(options: RpcHandlerOptions): RpcHandler {
       .set(rawHeadersKey, isGateway ? gatewayMetadata(request.rawHeaders) : request.rawHeaders)
       .set(connectionKey, connection)
       .set(closingKey, closing);
-    const universal = universalRequestFromNodeRequest(request, response, undefined, values);
     const share = memory.share(response, connection);
+    if (isGateway && unaryCalls.answerGateway(handler.requestPath, request, response, values, share)) return;
+    const universal = universalRequestFromNodeRequest(request, response, undefined, values);
     let arrived = 0;
     const hold = (bytes: number): void => {
       arrived += bytes;

@@ -1,4 +1,5 @@
-import type { IncomingHttpHeaders, ServerHttp2Stream } from "node:http2";
+import type { EventEmitter } from "node:events";
+import type { IncomingHttpHeaders } from "node:http2";
 import type { DescMethodUnary, DescService, Message } from "@bufbuild/protobuf";
 import {
   Code,
@@ -13,14 +14,17 @@ import { webHeaders } from "../web-headers.ts";
 
 export interface UnaryCallOptions {
   readonly method: DescMethodUnary;
-  readonly stream: ServerHttp2Stream;
+  /** Emits "close" when the client disconnects or the server cancels the call. */
+  readonly stream: EventEmitter;
   readonly headers: IncomingHttpHeaders;
   readonly values: ContextValues;
   /** The call timeout, or undefined if the client set no deadline. */
   readonly timeoutMs: number | undefined;
-  /** Aborted when the server cancels in-flight calls. */
-  readonly shutdownSignal: AbortSignal;
 }
+
+/** The abort reasons that all calls share, because capturing a stack trace costs as much as a short call. */
+const DISCONNECTED = new ConnectError("the client disconnected", Code.Canceled);
+const COMPLETED = new DOMException("the call has completed", "AbortError");
 
 /**
  * The handler context of a fast-path call. Headers and signals are created lazily, because most handlers never use them
@@ -38,15 +42,15 @@ export class UnaryCall implements HandlerContext {
   #responseTrailer: Headers | undefined;
   #response: UnaryResponse | undefined;
   #controller: AbortController | undefined;
-  #signal: AbortSignal | undefined;
   #timer: NodeJS.Timeout | undefined;
-  #ended = false;
+  #endReason: Error | undefined;
 
   constructor(options: UnaryCallOptions) {
     this.#options = options;
     this.method = options.method;
     this.values = options.values;
     if (options.timeoutMs !== undefined) this.#deadline = performance.now() + options.timeoutMs;
+    options.stream.on("close", () => this.end(DISCONNECTED));
   }
 
   get service(): DescService {
@@ -54,7 +58,12 @@ export class UnaryCall implements HandlerContext {
   }
 
   get url(): string {
-    const { ":scheme": scheme, ":authority": authority, ":path": path } = this.#options.headers;
+    const {
+      host,
+      ":scheme": scheme = "http",
+      ":authority": authority = host,
+      ":path": path,
+    } = this.#options.headers;
     return `${scheme}://${authority}${path}`;
   }
 
@@ -154,31 +163,20 @@ export class UnaryCall implements HandlerContext {
 
   /** Aborted when the client disconnects, the deadline passes, the server shuts down or the call completes. */
   get signal(): AbortSignal {
-    this.#signal ??= this.#makeSignal();
-    return this.#signal;
-  }
-
-  #makeSignal(): AbortSignal {
-    const { stream, shutdownSignal } = this.#options;
-    const controller = new AbortController();
-    this.#controller = controller;
-    const hangUp = (): void => controller.abort(new ConnectError("the client disconnected", Code.Canceled));
-    const expire = (): void =>
-      controller.abort(new ConnectError("the operation timed out", Code.DeadlineExceeded));
+    if (this.#controller !== undefined) return this.#controller.signal;
+    this.#controller = new AbortController();
+    const expire = (): void => this.end(new ConnectError("the operation timed out", Code.DeadlineExceeded));
     const leftMs = this.timeoutMs();
-    if (this.#ended || stream.destroyed) hangUp();
-    else stream.once("close", hangUp);
-    if (leftMs !== undefined) {
-      if (leftMs <= 0) expire();
-      else if (!controller.signal.aborted) this.#timer = setTimeout(expire, leftMs);
-    }
-    return AbortSignal.any([controller.signal, shutdownSignal]);
+    if (this.#endReason !== undefined) this.end();
+    else if (leftMs !== undefined && leftMs <= 0) expire();
+    else if (leftMs !== undefined) this.#timer = setTimeout(expire, leftMs);
+    return this.#controller.signal;
   }
 
   /** Clears the call's timer and aborts its signal. */
-  end(): void {
-    this.#ended = true;
+  end(reason: Error = COMPLETED): void {
+    this.#endReason ??= reason;
     clearTimeout(this.#timer);
-    this.#controller?.abort();
+    this.#controller?.abort(this.#endReason);
   }
 }

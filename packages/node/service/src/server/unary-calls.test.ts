@@ -70,3 +70,27 @@ test.each([
   expect(short).toEqual(library);
   expect(short?.at(-1)).toMatchObject({ "grpc-status": status });
 });
+
+test.each([
+  ["a message", PING, {}, 200],
+  ["headers", PING, { wish: "tell", seen: "x" }, 200],
+  ["a ConnectError", PING, { wish: "refuse" }, 404],
+  ["an unexpected error", PING, { wish: "fail" }, 500],
+  ["an undecodable message", Uint8Array.of(8, 1), {}, 400],
+  ["an oversized message", new Uint8Array(101), {}, 429],
+])("a gateway call with %s gets the same response as from the library", async (_, body, headers, status) => {
+  const { port } = await serve({ routes, maxRequestBytes: 100 });
+  const [short, library] = await Promise.all(
+    WAYS.map(async (way) => {
+      const response = await fetch(`http://127.0.0.1:${port}/gw/grpc.health.v1.Health/Ping`, {
+        method: "POST",
+        headers: Object.assign({ "content-type": "application/x-protobuf" }, headers, way),
+        body,
+      });
+      const names = ["content-type", "set-cookie", "grpc-metadata-seen", "grpc-metadata-left"];
+      return [response.status, await response.bytes(), ...names.map((name) => response.headers.get(name))];
+    }),
+  );
+  expect(short).toEqual(library);
+  expect(short?.[0]).toBe(status);
+});

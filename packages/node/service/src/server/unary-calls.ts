@@ -1,15 +1,18 @@
-import type { IncomingHttpHeaders, OutgoingHttpHeaders, ServerHttp2Stream } from "node:http2";
-import {
-  create,
-  type DescMethodUnary,
-  type Message,
-  type MessageInitShape,
-  toBinary,
-} from "@bufbuild/protobuf";
+import type { IncomingMessage, ServerResponse } from "node:http";
+import type {
+  Http2ServerRequest,
+  Http2ServerResponse,
+  IncomingHttpHeaders,
+  OutgoingHttpHeaders,
+  ServerHttp2Stream,
+} from "node:http2";
+import type { Readable } from "node:stream";
+import { create, type DescMethodUnary, type MessageInitShape, toBinary } from "@bufbuild/protobuf";
 import {
   Code,
   ConnectError,
   type ConnectRouter,
+  type ContextValues,
   createContextValues,
   type HandlerContext,
   type Interceptor,
@@ -26,6 +29,7 @@ import { nodeHeaders } from "../web-headers.ts";
 import { readMessage } from "./api-requests.ts";
 import { connectionKey } from "./call-limit.ts";
 import { closingKey } from "./closing-key.ts";
+import { isPlainGatewayCall, sendGatewayResult } from "./http-gateway.ts";
 import { checkMessageLimits } from "./message-limits.ts";
 import { isPlainCall } from "./plain-call.ts";
 import { rawHeadersKey } from "./raw-headers.ts";
@@ -42,7 +46,6 @@ export interface UnaryCallsOptions {
   readonly maxHeaderBytes: number;
   readonly requestTimeoutMs: number;
   readonly closing: AbortSignal;
-  readonly shutdownSignal: AbortSignal;
 }
 
 type Next = Parameters<Interceptor>[0];
@@ -61,7 +64,8 @@ const HEADERS: OutgoingHttpHeaders = {
 const TRAILERS: OutgoingHttpHeaders = { "grpc-status": grpcStatusOk };
 
 /**
- * A fast path for the most common calls: uncompressed binary unary gRPC over HTTP/2. The library's pipeline is designed
+ * A fast path for the most common calls: uncompressed binary unary gRPC over HTTP/2, and the phones' binary gateway calls.
+ * The library's pipeline is designed
  * for streams in any protocol, and its overhead is several times the cost of a typical call between nodes. The library
  * handles all other calls. Both paths have the same interceptors, limits, headers and errors.
  */
@@ -109,24 +113,22 @@ export class UnaryCalls {
     dropOversizedTimeout({ headers });
     const timeout = parseTimeout((headers["grpc-timeout"] as string | undefined) ?? null, Infinity);
     if (timeout.error !== undefined) return false;
-    const { closing, shutdownSignal, logger } = this.#options;
+    const { closing, logger, memory, readMaxBytes } = this.#options;
     const values = createContextValues()
       .set(rawHeadersKey, rawHeaders)
       .set(connectionKey, stream.session)
       .set(closingKey, closing);
     const { method, implementation } = called;
     const { timeoutMs } = timeout;
-    const call = new UnaryCall({ method, stream, headers, values, timeoutMs, shutdownSignal });
+    const call = new UnaryCall({ method, stream, headers, values, timeoutMs });
     // The stream fails if the client resets it, and there is no client left to notify.
     stream.on("error", (error) =>
       logger.debug({ reason: error.message }, "request failed with a connection error"),
     );
     closeAfterResponse(stream);
-    this.#receive(stream)
-      .then((bytes) => {
-        checkMessageLimits(bytes, headers);
-        return this.#run(call, implementation, readMessage(method.input, bytes));
-      })
+    const hold = stream.session && memory.share(stream, stream.session);
+    this.#receive(stream, new GrpcFrameReader("input", readMaxBytes), hold)
+      .then((bytes) => this.#run(call, implementation, bytes, headers))
       .then(
         (message) => send(stream, call, message),
         (error: unknown) => sendFailure(stream, call, error),
@@ -139,11 +141,43 @@ export class UnaryCalls {
     return true;
   }
 
+  /** Handles a gateway call to the method at `path` and returns true. Returns false if the library must handle it. */
+  answerGateway(
+    path: string,
+    request: IncomingMessage | Http2ServerRequest,
+    response: ServerResponse | Http2ServerResponse,
+    values: ContextValues,
+    hold: (bytes: number) => void,
+  ): boolean {
+    const called = this.#methods.get(path);
+    if (called === undefined || !isPlainGatewayCall(request, this.#options.readMaxBytes)) return false;
+    const { method, implementation } = called;
+    const headers = { ...request.headers, ":path": path };
+    const call = new UnaryCall({ method, stream: response, headers, values, timeoutMs: undefined });
+    const chunks: Uint8Array[] = [];
+    this.#receive(
+      request,
+      { add: (chunk) => chunks.push(chunk), end: () => new Uint8Array(Buffer.concat(chunks)) },
+      hold,
+    )
+      .then((bytes) => this.#run(call, implementation, bytes, headers))
+      .catch(toPublicError)
+      .then((result) => sendGatewayResult(response, result, call.writtenHeader))
+      .catch((error: unknown) => {
+        this.#options.logger.warn({ method: method.name, err: error }, "failed to send a response");
+        response.destroy();
+      })
+      .finally(() => call.end());
+    return true;
+  }
+
   /** Resolves to the request message once it has fully arrived. */
-  #receive(stream: ServerHttp2Stream): Promise<Uint8Array> {
-    const { memory, readMaxBytes, requestTimeoutMs } = this.#options;
-    const hold = stream.session === undefined ? undefined : memory.share(stream, stream.session);
-    const reader = new GrpcFrameReader("input", readMaxBytes);
+  #receive(
+    stream: Readable,
+    reader: Pick<GrpcFrameReader, "add" | "end">,
+    hold: ((bytes: number) => void) | undefined,
+  ): Promise<Uint8Array> {
+    const { requestTimeoutMs } = this.#options;
     let arrived = 0;
     enforceRequestTimeout(
       stream,
@@ -177,9 +211,15 @@ export class UnaryCalls {
   }
 
   /** Calls the handler through the interceptors and returns the encoded response. */
-  async #run(call: UnaryCall, implementation: Implementation, message: Message): Promise<Uint8Array> {
+  async #run(
+    call: UnaryCall,
+    implementation: Implementation,
+    bytes: Uint8Array,
+    headers: IncomingHttpHeaders,
+  ): Promise<Uint8Array> {
     const { method } = call;
-    const request = call.requestOf(message);
+    checkMessageLimits(bytes, headers);
+    const request = call.requestOf(readMessage(method.input, bytes));
     const handle: Next = async (passed) => {
       if (passed.stream) throw new Error("expected a unary request, got a stream");
       // An interceptor may have replaced the request.
@@ -213,8 +253,11 @@ function send(stream: ServerHttp2Stream, call: UnaryCall, message: Uint8Array | 
 }
 
 function sendFailure(stream: ServerHttp2Stream, call: UnaryCall, reason: unknown): void {
-  // The details of unexpected errors are not sent to the client.
-  const error = reason instanceof ConnectError ? reason : new ConnectError("internal error", Code.Internal);
-  setTrailerStatus(call.responseTrailer, error);
+  setTrailerStatus(call.responseTrailer, toPublicError(reason));
   send(stream, call, undefined);
+}
+
+/** Hides the details of an unexpected error from the client. */
+function toPublicError(reason: unknown): ConnectError {
+  return reason instanceof ConnectError ? reason : new ConnectError("internal error", Code.Internal);
 }
