@@ -137,6 +137,18 @@ export const MUTATIONS: readonly Mutation<Property>[] = [
     ],
   },
   {
+    // Redirected change keeps the Fog hint of ordinary change, which breaks the account on Android.
+    name: "redirected-hint",
+    violates: "wrongHint",
+    edits: [
+      {
+        file: `${SDK}/payments/plan/build.ts`,
+        find: "const finalOwner = requested.",
+        replace: "const finalOwner = own.",
+      },
+    ],
+  },
+  {
     // A view-only Fog wallet accepts key images from its signer without checking whether they are spent.
     name: "verified-but-spent",
     violates: "wrongBalance",

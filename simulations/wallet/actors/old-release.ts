@@ -98,9 +98,15 @@ export async function payWithOldRelease(world: World, invoices: Invoices): Promi
   }
   const changeTo = plan.features.has("payOptions") && random.once(3) ? { changeIndex: SAVINGS_INDEX } : {};
   const change = { value: coin.value - sumOf(legs, tokenId) - FEE, tokenId };
-  builder.addChangeOutput(change, reservedSubaddresses(account, changeTo), {
-    txPrivateKey: oldChangeKey(intent.key),
-  });
+  const reserved = reservedSubaddresses(account, changeTo);
+  // Release 0.2 addressed the hints of all change to the default address.
+  builder.addChangeOutput(
+    change,
+    { ...reserved, standardChangeSubaddress: reserved.changeSubaddress },
+    {
+      txPrivateKey: oldChangeKey(intent.key),
+    },
+  );
   builder.setTombstoneBlock(ledger.blockCount + 1n);
   world.history.requests.push({ store: "release 0.2", intent });
   world.log("release 0.2", `pay ${describeIntent(intent)}`);

@@ -23,6 +23,7 @@ export type Property =
   | "staleStatus"
   | "unauthorizedSpend"
   | "extraOutput"
+  | "wrongHint"
   | "maskReuse"
   | "keystreamReuse"
   | "wrongBalance"

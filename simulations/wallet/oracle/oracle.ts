@@ -1,6 +1,7 @@
 import type { Block } from "../world/ledger.ts";
 import { checkBalances } from "./check-balances.ts";
 import { checkEntries } from "./check-entries.ts";
+import { checkHints } from "./check-hints.ts";
 import { checkKeyErrors } from "./check-key-errors.ts";
 import { checkLookups } from "./check-lookups.ts";
 import { checkCancelled, checkPaid, checkSpending, checkVoid } from "./check-payments.ts";
@@ -20,6 +21,7 @@ export function findViolations(history: History, blocks: readonly Block[]): Viol
     ...checkKeyErrors(history, facts),
     ...checkBalances(history, facts),
     ...checkPrivacy(history),
+    ...checkHints(history),
     ...checkOutputCounts(history, facts),
     ...checkSummaries(history),
     ...checkEntries(history, facts),

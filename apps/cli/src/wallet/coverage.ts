@@ -9,8 +9,13 @@ export function findFirstBlock({ snapshot: { coverage } }: OpenWallet): bigint |
   return coverage.kind === "fromBlock" ? coverage.firstBlock : undefined;
 }
 
-/** Prints a note if the wallet has skipped the oldest blocks. */
+/** Prints a note if the wallet has skipped the oldest blocks, and a warning if Fog has skipped a payment. */
 export function reportSkippedBlocks(wallet: OpenWallet, { err }: Terminal): void {
+  if (wallet.snapshot.coverage.hasMissingRecords) {
+    err.write(
+      "warning: Fog is missing a payment to this account, so the balance may be too low; to include it, use --ledger-db\n",
+    );
+  }
   const firstBlock = findFirstBlock(wallet);
   if (firstBlock === undefined) return;
   err.write(

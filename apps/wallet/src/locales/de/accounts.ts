@@ -106,6 +106,9 @@ export const accounts: Pick<Catalog, "settings/accounts"> = {
       providerTitle: "Dein Fog-Anbieter hat sich geändert",
       providerText:
         "Guthaben, das an deine alte Adresse gesendet wurde, erscheint möglicherweise erst nach einer Guthabensuche.",
+      missingTitle: "Das angezeigte Guthaben ist möglicherweise zu niedrig",
+      missingText:
+        "Der Fog-Anbieter hat eine Zahlung nicht übermittelt. Eine Suche in allen Blöcken findet sie.",
       offerAction: "Guthaben suchen",
       dismiss: "Ausblenden",
       view: "Suche anzeigen",

@@ -104,6 +104,9 @@ export const accounts: Pick<Catalog, "settings/accounts"> = {
       providerTitle: "Tu proveedor de Fog cambió",
       providerText:
         "Puede que los fondos enviados a tu dirección anterior no aparezcan hasta que hagas una búsqueda de fondos.",
+      missingTitle: "El saldo puede estar incompleto",
+      missingText:
+        "El proveedor de Fog no entregó un pago. Para encontrarlo, hay que buscar en todos los bloques.",
       offerAction: "Buscar fondos",
       dismiss: "Descartar",
       view: "Ver búsqueda",

@@ -105,6 +105,9 @@ export const accounts: Pick<Catalog, "settings/accounts"> = {
       providerTitle: "Votre fournisseur Fog a changé",
       providerText:
         "Les fonds envoyés à votre ancienne adresse peuvent ne pas apparaître tant que vous n’avez pas lancé de recherche de fonds.",
+      missingTitle: "Votre solde est peut-être incomplet",
+      missingText:
+        "Votre fournisseur Fog n’a pas transmis un de vos paiements. Analysez tous les blocs pour le retrouver.",
       offerAction: "Rechercher des fonds",
       dismiss: "Ignorer",
       view: "Voir la recherche",

@@ -98,6 +98,9 @@ export const accounts: Pick<Catalog, "settings/accounts"> = {
       providerTitle: "Seu provedor Fog mudou",
       providerText:
         "Valores enviados ao seu endereço antigo podem não aparecer até você fazer uma busca de saldo.",
+      missingTitle: "Seu saldo pode estar incompleto",
+      missingText:
+        "Seu provedor Fog não entregou um dos seus pagamentos. Faça uma busca em todos os blocos para encontrá-lo.",
       offerAction: "Buscar saldo",
       dismiss: "Dispensar",
       view: "Ver busca",

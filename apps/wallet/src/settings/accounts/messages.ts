@@ -102,6 +102,8 @@ export const messages = defineMessages("settings/accounts", {
     offerText: "Funds received in Signal or the desktop wallet may not appear until you run a recovery scan.",
     providerTitle: "Your Fog provider has changed",
     providerText: "Funds sent to your old address may not appear until you run a recovery scan.",
+    missingTitle: "Your balance may be too low",
+    missingText: "Your Fog provider did not deliver one of your payments. Scan all blocks to find it.",
     offerAction: "Scan for funds",
     dismiss: "Dismiss",
     view: "View scan",

@@ -28,6 +28,13 @@ export function ScanOffer() {
   if (status !== "idle") {
     return <Notice title={text[status]} action={<LinkButton to={SCAN_PATH}>{text.view}</LinkButton>} />;
   }
+  if (wallet.snapshot.coverage.hasMissingRecords) {
+    return (
+      <Notice title={text.missingTitle} action={<LinkButton to={SCAN_PATH}>{text.offerAction}</LinkButton>}>
+        {text.missingText}
+      </Notice>
+    );
+  }
   const use = usedUnder(record?.value.value.accounts.get(account.id), fogProviderOf(network));
   const reason = scanReason(account, use);
   return reason && wallet.snapshot.coverage.kind === "fogOnly" ? <Offer reason={reason} /> : null;

@@ -23,6 +23,7 @@ import {
 import type { EnclaveCall } from "./enclave-call.ts";
 import { balancesOf, FogAccount, type FogAccountOptions, type FogSnapshot } from "./fog-account.ts";
 import type { LedgerClient } from "./ledger-client.ts";
+import { decodeStoredAccount, encodeStoredAccount } from "./stored-account.ts";
 
 const account = AccountKey.fromRootEntropy(new Uint8Array(32).fill(5));
 const stranger = AccountKey.fromRootEntropy(new Uint8Array(32).fill(6));
@@ -164,17 +165,17 @@ describe("a Fog account", () => {
   test.each([
     [
       [0, 1],
-      [0, 2],
+      [0, 4],
     ],
     [
-      [2, 5],
-      [0, 2, 4],
+      [2, 9],
+      [0, 4, 8],
     ],
     [
-      [6, 13],
-      [0, 2, 4, 8],
+      [10, 25],
+      [0, 4, 8, 16],
     ],
-    [[14], [0, 2, 4, 8, 16]],
+    [[26], [0, 4, 8, 16, 32]],
   ])("sends the same queries for any of %j records", async (counts, queries) => {
     for (const count of counts) {
       view = new MemoryView();
@@ -191,7 +192,7 @@ describe("a Fog account", () => {
   test.each([0, 31])("finds %i records with one query in its first sync", async (count) => {
     append(Array.from({ length: count }, () => pay(1n)));
     expect((await open().sync()).txOuts).toHaveLength(count);
-    expect(view.queries).toEqual([0, 32]);
+    expect(view.queries).toEqual([0, 40]);
   });
 
   test("syncs in three round trips after a week and 20 payments", async () => {
@@ -340,7 +341,8 @@ describe("a Fog account", () => {
     expect(summarize(await wallet.sync())).toEqual([1n, 1n]);
   });
 
-  test("scans the ledger for records that Fog has lost", async () => {
+  test("reports a record that Fog has lost, and requests no blocks", async () => {
+    const blocks = vi.spyOn(ledger.client, "blocks");
     append([pay(1n)]);
     const wallet = open({
       queryView: altered((response) => ({
@@ -354,7 +356,48 @@ describe("a Fog account", () => {
     expect(summarize(await wallet.sync())).toEqual([1n, 1n]);
     append([pay(2n)]);
     append([pay(4n)]);
-    expect(summarize(await wallet.sync())).toEqual([3n, 7n]);
+    expect(summarize(await wallet.sync())).toEqual([3n, 5n]);
+    expect(wallet.snapshot.recordGaps).toEqual([{ startBlock: 0n, endBlock: 3n }]);
+    expect(blocks).not.toHaveBeenCalled();
+  });
+
+  test("retries a failed lookup that precedes a record", async () => {
+    append([pay(1n), pay(2n)]);
+    const queryView = altered((response) => ({
+      ...response,
+      results: response.results.map((one, i) => (i === 0 ? { ...one, code: SEARCH_CODES.rateLimited } : one)),
+    }));
+    const wallet = open({ queryView });
+    expect(await wallet.sync()).toMatchObject({ blockCount: 0n, recordGaps: [] });
+    expect(summarize(await open({ stored: wallet.store() }).sync())).toEqual([1n, 3n]);
+  });
+
+  test("does not request missed blocks again if a payment extends the search", async () => {
+    view.lose();
+    append([]);
+    view.replace();
+    const blocks = vi.spyOn(ledger.client, "blocks").mockResolvedValue([]);
+    await open({ onPaid: vi.fn(() => false).mockReturnValueOnce(true) }).sync();
+    expect(blocks).toHaveBeenCalledOnce();
+  });
+
+  test("finds earlier records of the change subaddress with state from release 0.3", async () => {
+    const eFogHint = encryptFogHint(view.ingressPublicKey, account.subaddress(CHANGE_SUBADDRESS));
+    append([pay(1n), { txOut: { ...pay(2n, 1n).txOut, eFogHint } }]);
+    view.restart();
+    append([]);
+    const wallet = open();
+    await wallet.sync();
+    const { search, txOuts, ...rest } = decodeStoredAccount(account, wallet.store());
+    const invocations = search.invocations.map((one) => ({ ...one, users: one.users.slice(0, 1) }));
+    const released = {
+      ...rest,
+      txOuts: txOuts.slice(0, 1),
+      search: { ...search, subaddresses: [0n], invocations },
+    };
+    const upgraded = open({ stored: encodeStoredAccount(account, released) });
+    expect(summarize(upgraded.snapshot)).toEqual([2n, 1n]);
+    expect(summarize(await upgraded.sync())).toEqual([2n, 3n]);
   });
 
   test("does not report blocks whose search keys it cannot derive", async () => {

@@ -1,5 +1,5 @@
 import { Code, ConnectError } from "@connectrpc/connect";
-import type { AccountKey, ViewAccountKey } from "@mobilecoin-ts/account";
+import { type AccountKey, CHANGE_SUBADDRESS, type ViewAccountKey } from "@mobilecoin-ts/account";
 import { TaskQueue } from "@mobilecoin-ts/runtime";
 import {
   type BlockCount,
@@ -10,6 +10,7 @@ import {
   USUAL_SUBADDRESSES,
 } from "@mobilecoin-ts/transaction";
 import { FogError } from "../error.ts";
+import type { BlockRange } from "../view-messages.ts";
 import { greater, lesser } from "./block-ranges.ts";
 import type { CallOptions, EnclaveCall } from "./enclave-call.ts";
 import { KeyImagePoller } from "./key-image-poller.ts";
@@ -36,6 +37,8 @@ export interface FogAccountOptions {
   readonly ledger: Pick<LedgerClient, "blocks" | "checkKeyImages">;
   /** The subaddresses whose outputs belong to the account. Later additions take effect at the next `sync`. */
   readonly subaddresses?: SubaddressTable;
+  /** Returns the index for a spend public key that is not in `subaddresses`. Fog view is not queried for that index. */
+  readonly findSubaddress?: (spendPublicKey: Uint8Array) => bigint | undefined;
   /** State previously returned by `store`. */
   readonly stored?: Uint8Array;
   /** Resets the stored `recoveredBlockCount` to 0, because the scan starts over. Adopted outputs are kept. */
@@ -78,6 +81,11 @@ export interface FogSnapshot {
   readonly unclaimed: readonly UnclaimedTxOut[];
   /** The block count of the last scan whose outputs are included; 0 if none was passed to `adopt`. */
   readonly recoveredBlockCount: BlockCount;
+  /**
+   * The block ranges in which Fog view lost or withheld one of the account's records. Outputs are missing unless an
+   * adopted scan covered these ranges. Never request them from a server: their bounds are the account's payments.
+   */
+  readonly recordGaps: readonly BlockRange[];
   /** The highest block count that any server reported. If it is far above `blockCount`, a server is lagging. */
   readonly knownBlockCount: BlockCount;
   /** The block count of each service, as of its last response. */
@@ -130,6 +138,7 @@ export class FogAccount {
     markers: [],
     unclaimed: [],
     recoveredBlockCount: 0n,
+    recordGaps: [],
     knownBlockCount: 0n,
     heights: { view: 0n, ledger: 0n },
   };
@@ -150,7 +159,7 @@ export class FogAccount {
     for (const index of [...(known?.search.subaddresses ?? []), ...this.#paid]) this.#recognise(index);
     this.#txOuts = new ReceivedTxOuts(
       account,
-      this.#subaddresses,
+      { find: (key) => this.#subaddresses.find(key) ?? options.findSubaddress?.(key) },
       onProblem,
       known?.txOuts,
       options.isMarker,
@@ -158,6 +167,8 @@ export class FogAccount {
     this.#settle();
     // Restart after settling, so that the stored outputs stay in the snapshot until the new search catches up.
     if (known?.isSameProvider === false) this.#search.restart();
+    // Gifts and redirected change have their records here. Every wallet queries it, so the query does not reveal them.
+    this.#search.searchFor(CHANGE_SUBADDRESS);
   }
 
   /** The snapshot from the last `sync`. */
@@ -165,14 +176,14 @@ export class FogAccount {
     return this.#snapshot;
   }
 
-  /** The indices of the subaddresses that Fog view is queried for. */
+  /** The indices of the subaddresses that Fog view is queried for, in addition to the change subaddress. */
   get searchedSubaddresses(): readonly bigint[] {
-    return this.#search.state.subaddresses;
+    return this.#search.state.subaddresses.filter((index) => index !== CHANGE_SUBADDRESS);
   }
 
   /**
-   * Also searches for payments to this subaddress, starting with the next `sync`. Initially only the default subaddress
-   * is searched, which also covers change. Each subaddress costs two search keys whenever there are new blocks.
+   * Also searches for payments to this subaddress, starting with the next `sync`. Initially only the default and change
+   * subaddresses are searched. Each subaddress costs two search keys whenever there are new blocks.
    */
   searchFor(subaddressIndex: bigint): void {
     this.#recognise(subaddressIndex);
@@ -245,19 +256,24 @@ export class FogAccount {
 
   async #fetchUpdates(options: CallOptions): Promise<FogSnapshot> {
     const searchedBefore = this.#search.blockCount;
-    do {
-      this.#claim();
-      for await (const records of this.#search.poll(options)) {
-        // New outputs are in blocks that had not been searched, and cannot be spent in the block that creates them.
-        this.#keyImages.invalidateFrom(this.#search.blockCount + 1n);
-        for (const record of records) this.#add(record);
-      }
-      await this.#readMissedBlocks(options);
-    } while (this.#options.onPaid?.(new Set([...this.#paid, ...this.#txOuts.paidSubaddresses])) === true);
+    await this.#fetchRecords(options);
+    // Blocks are requested outside the enclave, so this step must not repeat when the account is paid.
+    await this.#readMissedBlocks(options);
+    while (this.#options.onPaid?.(new Set([...this.#paid, ...this.#txOuts.paidSubaddresses])) === true)
+      await this.#fetchRecords(options);
     const searched = this.#search.blockCount;
     await this.#checkKeyImages(searched > searchedBefore ? searched : 0n, options);
     this.#settle();
     return this.#snapshot;
+  }
+
+  async #fetchRecords(options: CallOptions): Promise<void> {
+    this.#claim();
+    for await (const records of this.#search.poll(options)) {
+      // New outputs are in blocks that had not been searched, and cannot be spent in the block that creates them.
+      this.#keyImages.invalidateFrom(this.#search.blockCount + 1n);
+      for (const record of records) this.#add(record);
+    }
   }
 
   /**
@@ -327,6 +343,7 @@ export class FogAccount {
       this.#search.blockCount,
     );
     const ledgerState = {
+      recordGaps: this.#search.recordGaps.list,
       knownBlockCount: greater(this.#knownBlockCount, this.#search.knownBlockCount),
       heights: {
         view: lesser(this.#search.missedBlocks.first ?? this.#search.blockCount, this.#search.blockCount),

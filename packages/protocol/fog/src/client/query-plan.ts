@@ -1,3 +1,4 @@
+import { CHANGE_SUBADDRESS } from "@mobilecoin-ts/account";
 import type { UserRng } from "./user-rng.ts";
 
 /** The maximum number of search keys per query. */
@@ -9,9 +10,9 @@ const MIN_SEARCH_KEYS = 2;
 /**
  * The initial number of search keys for a wallet that starts at the origin block or is more than `blocks` behind, so
  * that a week of payments takes one query. This leaks nothing, because servers already know which blocks are new to a
- * wallet.
+ * wallet. The change subaddress gets fewer keys, because it has records only for gifts and redirected change.
  */
-const CATCH_UP = { blocks: 100n, searchKeys: 32 };
+const CATCH_UP = { blocks: 100n, searchKeys: 32, changeSearchKeys: 8 };
 
 /** The number of search keys that one user contributes to a query. */
 interface Share {
@@ -20,7 +21,7 @@ interface Share {
 }
 
 /**
- * Chooses the sizes of one poll's Fog view queries. Every user is first queried with the same number of search keys.
+ * Chooses the sizes of one poll's Fog view queries. Every user is first queried with a fixed number of search keys.
  * The users that may have more records then share follow-up queries, whose sizes do not depend on how many users those
  * are.
  */
@@ -45,8 +46,12 @@ export class QueryPlan {
     const group = users.slice(0, MAX_SEARCH_KEYS / MIN_SEARCH_KEYS);
     const count = Math.min(this.#initialCount, Math.floor(MAX_SEARCH_KEYS / group.length));
     for (const user of group) this.#queried.add(user);
-    this.#size += count * group.length;
-    return group.map((user) => ({ user, count }));
+    const shares = group.map((user) => ({
+      user,
+      count: user.subaddressIndex === CHANGE_SUBADDRESS ? Math.min(count, CATCH_UP.changeSearchKeys) : count,
+    }));
+    for (const share of shares) this.#size += share.count;
+    return shares;
   }
 
   #followUp(users: readonly UserRng[]): readonly Share[] {

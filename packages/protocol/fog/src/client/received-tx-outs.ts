@@ -75,7 +75,7 @@ interface OwnedEntry extends Pick<ReceivedTxOut, "subaddressIndex" | "keyImage">
 /** The outputs paid to an account and their spent status (07 section 2.14.1). */
 export class ReceivedTxOuts {
   readonly #account: AccountKey;
-  readonly #subaddresses: SubaddressTable;
+  readonly #subaddresses: Pick<SubaddressTable, "find">;
   readonly #onProblem: (problem: FogError) => void;
   /** All entries, by public key in hex. */
   readonly #entries = new Map<string, Entry>();
@@ -88,7 +88,7 @@ export class ReceivedTxOuts {
 
   constructor(
     account: AccountKey,
-    subaddresses: SubaddressTable,
+    subaddresses: Pick<SubaddressTable, "find">,
     onProblem: (problem: FogError) => void,
     stored: readonly RecordedTxOut[] = [],
     isMarker?: MarkerTest,

@@ -65,6 +65,7 @@ const searchCodec: Codec<SearchState> = message("Search", {
   blockCount: f.uint64(3),
   missedBlocks: f.repeated(4, blockRangeCodec),
   invocations: f.repeated(5, invocationCodec),
+  recordGaps: f.repeated(6, blockRangeCodec),
 });
 
 const spendingCodec: Codec<Spending> = message("Spending", {

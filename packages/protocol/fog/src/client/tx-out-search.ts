@@ -23,6 +23,7 @@ export interface SearchState {
   readonly lastEventId: bigint;
   readonly blockCount: BlockCount;
   readonly missedBlocks: readonly BlockRange[];
+  readonly recordGaps: readonly BlockRange[];
   readonly invocations: readonly KnownInvocation[];
 }
 
@@ -31,6 +32,7 @@ const INITIAL_STATE: SearchState = {
   lastEventId: 0n,
   blockCount: 0n,
   missedBlocks: [],
+  recordGaps: [],
   invocations: [],
 };
 
@@ -57,8 +59,10 @@ export class TxOutSearch {
   readonly #invocations = new Map<string, FollowedInvocation>();
   /** The last block of each decommissioned invocation, by id. */
   readonly #ended = new Map<bigint, bigint>();
-  /** The blocks that Fog has no records for. The caller removes them after scanning them from the ledger. */
+  /** The blocks that Fog reports as missed for all users. The caller removes them after scanning them from the ledger. */
   readonly missedBlocks: BlockRanges;
+  /** See `FogSnapshot.recordGaps`. */
+  readonly recordGaps: BlockRanges;
   #lastEventId: bigint;
   #blockCount: BlockCount;
   #knownBlockCount = 0n;
@@ -69,13 +73,14 @@ export class TxOutSearch {
     this.#lastEventId = state.lastEventId;
     this.#blockCount = state.blockCount;
     this.missedBlocks = new BlockRanges(state.missedBlocks);
+    this.recordGaps = new BlockRanges(state.recordGaps);
     for (const { lastBlock, users, ...record } of state.invocations) {
       if (lastBlock !== undefined) this.#ended.set(record.invocationId, lastBlock);
       this.#follow(record, new Map(users.map((user) => [user.subaddressIndex, user])));
     }
   }
 
-  /** The block count below which all records have been found, except in `missedBlocks`. */
+  /** The block count below which all records have been found, except in `missedBlocks` and `recordGaps`. */
   get blockCount(): BlockCount {
     return this.#blockCount;
   }
@@ -91,6 +96,7 @@ export class TxOutSearch {
       lastEventId: this.#lastEventId,
       blockCount: this.#blockCount,
       missedBlocks: this.missedBlocks.list,
+      recordGaps: this.recordGaps.list,
       invocations: [...this.#invocations.values()].map(({ record, users }) => ({
         ...record,
         lastBlock: this.#ended.get(record.invocationId),
@@ -109,7 +115,7 @@ export class TxOutSearch {
     }
   }
 
-  /** Discards the progress that is specific to one Fog provider. Subaddresses and unscanned missed blocks are kept. */
+  /** Discards the progress that is specific to one Fog provider. Subaddresses, missed blocks and record gaps are kept. */
   restart(): void {
     this.#invocations.clear();
     this.#ended.clear();
@@ -139,8 +145,8 @@ export class TxOutSearch {
       const taken = group.map(({ user }, i) =>
         user.take(searchKeys[i]!, reply, this.#ended.get(user.invocationId)),
       );
-      for (const [i, { missedBlocks, problems, hasMore, ...rest }] of taken.entries()) {
-        for (const range of missedBlocks) this.missedBlocks.add(range);
+      for (const [i, { recordGaps, problems, hasMore, ...rest }] of taken.entries()) {
+        for (const range of recordGaps) this.recordGaps.add(range);
         for (const problem of problems) this.#options.onProblem(problem);
         if (!hasMore) done.add(group[i]!.user);
         isComplete &&= rest.isComplete;

@@ -27,8 +27,8 @@ export interface RngPosition {
 /** The results for one user in one response. */
 interface Taken {
   readonly records: readonly TxOutRecord[];
-  /** The block ranges that may contain a missing record. */
-  readonly missedBlocks: readonly BlockRange[];
+  /** The block ranges that contain the output of a missing or unreadable record. */
+  readonly recordGaps: readonly BlockRange[];
   readonly problems: readonly FogError[];
   /** Whether every queried key had a record, so that there may be more. */
   readonly hasMore: boolean;
@@ -91,19 +91,24 @@ export class UserRng {
    */
   take(searchKeys: readonly Uint8Array[], reply: ViewReply, lastBlock: bigint | undefined): Taken {
     const records: TxOutRecord[] = [];
-    const missedBlocks: BlockRange[] = [];
+    const recordGaps: BlockRange[] = [];
     const problems: FogError[] = [];
     const outcomes: readonly SearchOutcome[] = searchKeys.map(
       (key) => reply.outcomes.get(bytesToHex(key)) ?? { kind: "failed" },
     );
     let done = 0;
     for (const [i, outcome] of outcomes.entries()) {
+      if (outcome.kind === "failed") break;
       if (outcome.kind !== "found") continue;
       const record = this.#open(outcome.payload, problems);
-      if (i > done) {
+      if (record === undefined) {
+        const endBlock = [reply.blockCount, reply.knownBlockCount, this.#blockIndex + 1n].reduce(greater);
+        recordGaps.push({ startBlock: this.#blockIndex, endBlock });
+      } else if (i > done) {
         // Keys are used in order. If the server is still loading blocks, the missing record will arrive later.
-        if (record === undefined || record.blockIndex >= reply.blockCount) break;
-        missedBlocks.push({ startBlock: this.#blockIndex, endBlock: record.blockIndex + 1n });
+        if (record.blockIndex >= reply.blockCount) break;
+        problems.push(new FogError("BadAnswer", "Fog view is missing a record; run a recovery scan"));
+        recordGaps.push({ startBlock: this.#blockIndex, endBlock: record.blockIndex + 1n });
       }
       done = i + 1;
       if (record === undefined) continue;
@@ -120,7 +125,7 @@ export class UserRng {
     const isAfterEnd =
       lastBlock !== undefined && reply.blockCount > greater(lastBlock + 1n, this.#source.startBlock);
     if (isEmpty && isAfterEnd) this.#isOver = true;
-    return { records, missedBlocks, problems, hasMore: rest.length === 0, isComplete };
+    return { records, recordGaps, problems, hasMore: rest.length === 0, isComplete };
   }
 
   #open(payload: Uint8Array, problems: FogError[]): TxOutRecord | undefined {

@@ -1,6 +1,8 @@
 import type { PublicAddress } from "@mobilecoin-ts/account";
+import { equalBytes } from "@mobilecoin-ts/crypto";
 import type { Point, RandomBytes } from "@mobilecoin-ts/curve";
 import { TransactionError } from "../error.ts";
+import type { ReservedSubaddresses } from "../memos/memo-builders/memo-builder.ts";
 import { encryptFogHint, fakeFogHint } from "../tx-out/fog-hint.ts";
 
 /** The largest block index. It represents "no tombstone" and "never expires". */
@@ -30,14 +32,37 @@ export interface ResolvedFogHint {
   readonly expiry: bigint;
 }
 
+/** The destination of an output's Fog record. */
+export interface FogHintTarget {
+  /** The address that identifies the Fog service. */
+  readonly address: PublicAddress;
+  /** The address whose search keys find the record. Defaults to `address`. */
+  readonly user?: PublicAddress;
+}
+
 /**
- * Returns the Fog hint for an output to `address` (02 section 2.18). If the address has no Fog report URL, returns a
+ * Returns the hint target for an output that an account pays to its own subaddress `owner`.
+ *
+ * The Android SDK queries Fog for the default address, and fails permanently on a record that belongs to neither the
+ * default nor the change subaddress. Unlike in the reference, all other records therefore go to the change subaddress.
+ * `FogAccount` always queries it, and the phone SDKs never do.
+ */
+export function chooseOwnHintTarget(reserved: ReservedSubaddresses, owner: PublicAddress): FogHintTarget {
+  const { primaryAddress: address, standardChangeSubaddress: change = reserved.changeSubaddress } = reserved;
+  const isKnownToPhones = [address, change].some((one) =>
+    equalBytes(one.spendPublicKey, owner.spendPublicKey),
+  );
+  return { address, user: isKnownToPhones ? address : change };
+}
+
+/**
+ * Returns the Fog hint for an output (02 section 2.18). If the address has no Fog report URL, returns a
  * fake hint that is indistinguishable from a real one.
  *
  * @throws TransactionError `FogPublicKey` (area `builder`), with the resolver's error as the cause.
  */
 export function resolveFogHint(
-  address: PublicAddress,
+  { address, user = address }: FogHintTarget,
   resolver: FogResolver | undefined,
   random: RandomBytes,
 ): ResolvedFogHint {
@@ -50,7 +75,7 @@ export function resolveFogHint(
   } catch (cause) {
     throw fogKeyError("cannot resolve the recipient's Fog public key", cause);
   }
-  return { eFogHint: encryptFogHint(key.ingressPublicKey, address, random), expiry: key.expiry };
+  return { eFogHint: encryptFogHint(key.ingressPublicKey, user, random), expiry: key.expiry };
 }
 
 function fogKeyError(message: string, cause?: unknown): TransactionError<"builder"> {

@@ -22,8 +22,8 @@ export interface AddressSource {
 }
 
 /**
- * Returns the addresses that an account uses to pay itself (02 section 2.18). The primary address is subaddress 0. Its
- * view key is encrypted in the Fog hints of change and gift code outputs.
+ * Returns the addresses that an account uses to pay itself (02 section 2.18). The primary address is subaddress 0, and
+ * identifies the account's Fog service.
  *
  * @throws AccountError `IndexOutOfRange` if an index is not a u64.
  */
@@ -31,9 +31,12 @@ export function reservedSubaddresses(
   account: AddressSource,
   options: ReservedSubaddressOptions = {},
 ): ReservedSubaddresses {
+  const { changeIndex } = options;
+  const standardChangeSubaddress = account.subaddress(CHANGE_SUBADDRESS);
   return {
     primaryAddress: account.subaddress(DEFAULT_SUBADDRESS),
-    changeSubaddress: account.subaddress(options.changeIndex ?? CHANGE_SUBADDRESS),
+    changeSubaddress: changeIndex === undefined ? standardChangeSubaddress : account.subaddress(changeIndex),
+    standardChangeSubaddress,
     giftCodeSubaddress: account.subaddress(options.giftCodeIndex ?? GIFT_CODE_SUBADDRESS),
   };
 }

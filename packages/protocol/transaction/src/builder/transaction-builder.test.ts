@@ -172,7 +172,7 @@ describe("transaction builder", () => {
     expect(matchViewKey(gift.txOut, alice.viewPrivateKey)).toMatchObject({ matches: true });
   });
 
-  test("encrypts the Fog hints of change and gift code outputs for the primary address", () => {
+  test("gives the primary address Fog records only for the default and change subaddresses", () => {
     const { world, builder } = setUp(V3);
     const ingress = Scalar.fromBigInt(9n);
     const carol = AccountKey.random(world.random, {
@@ -194,15 +194,18 @@ describe("transaction builder", () => {
     const reserved = reservedSubaddresses(carol);
     const hints = [
       withFog.addChangeOutput(mob(1n), reserved),
+      withFog.addChangeOutput(mob(1n), reservedSubaddresses(carol, { changeIndex: 0n })),
       withFog.addGiftCodeOutput(mob(1n), reserved),
+      withFog.addChangeOutput(mob(1n), reservedSubaddresses(carol, { changeIndex: 1n })),
     ].map(({ txOut }) => cryptoBoxDecrypt(ingress, txOut.eFogHint));
-    for (const hint of hints) {
+    for (const [i, hint] of hints.entries()) {
+      const user = i < 2 ? carol.defaultSubaddress : reserved.changeSubaddress;
       expect(hint).toEqual({
         authentic: true,
-        plaintext: concat(carol.defaultSubaddress.viewPublicKey, Uint8Array.of(0x2a, 0x2a)),
+        plaintext: concat(user.viewPublicKey, Uint8Array.of(0x2a, 0x2a)),
       });
     }
-    expect(requests).toEqual([carol.defaultSubaddress.viewPublicKey, carol.defaultSubaddress.viewPublicKey]);
+    expect(requests).toEqual(hints.map(() => carol.defaultSubaddress.viewPublicKey));
     expect(rejection(() => builder.addChangeOutput(mob(1n), reserved))).toBe("builder: FogPublicKey");
   });
 

@@ -15,7 +15,7 @@ import type { Amount } from "../tx-out/amount.ts";
 import { type BlockVersion, MAX_BLOCK_VERSION, supports } from "../tx-out/block-version.ts";
 import { txOutEquals } from "../tx-out/tx-out.ts";
 import { type BuiltOutput, makeOutput, type OutputWithSecrets, requireFeeToken } from "./built-output.ts";
-import { type FogResolver, resolveFogHint } from "./fog-resolver.ts";
+import { chooseOwnHintTarget, type FogHintTarget, type FogResolver, resolveFogHint } from "./fog-resolver.ts";
 import { type InputCredentials, signableRing } from "./input-credentials.ts";
 import { TombstoneLimit } from "./tombstone-limit.ts";
 import type { TxBlueprint, TxBlueprintOutput } from "./tx-blueprint.ts";
@@ -38,10 +38,15 @@ export interface AddOutputOptions {
   /** The transaction private key for the output. Defaults to a random key. Never reuse a key. */
   readonly txPrivateKey?: Scalar | undefined;
   /**
-   * The address used for the Fog hint. Defaults to the recipient. Only an account's primary address identifies its Fog
-   * service.
+   * The address used for the Fog hint. Defaults to the recipient. To pay one of the sender's own subaddresses, use
+   * `addOwnOutput` instead, which chooses a hint that is safe for the Android SDK.
    */
   readonly fogHintAddress?: PublicAddress | undefined;
+}
+
+interface AddChangeOptions extends AddOutputOptions {
+  /** The subaddress that will own the output, if the caller replaces its target key before signing. */
+  readonly finalOwner?: PublicAddress | undefined;
 }
 
 type BuilderInput =
@@ -155,7 +160,20 @@ export class TransactionBuilder {
    * - `KeyError` if a key in the recipient's address is invalid.
    */
   addOutput(amount: Amount, recipient: PublicAddress, options: AddOutputOptions = {}): BuiltOutput {
-    return this.#addOutput(amount, recipient, options.fogHintAddress ?? recipient, options);
+    return this.#addOutput(amount, recipient, { address: options.fogHintAddress ?? recipient }, options);
+  }
+
+  /**
+   * Adds an output to one of the sender's subaddresses and returns it. Fog delivers it even if the sender does not query
+   * that subaddress. Throws the same errors as `addOutput`.
+   */
+  addOwnOutput(
+    amount: Amount,
+    recipient: PublicAddress,
+    reserved: ReservedSubaddresses,
+    options: AddOutputOptions = {},
+  ): BuiltOutput {
+    return this.#addOutput(amount, recipient, chooseOwnHintTarget(reserved, recipient), options);
   }
 
   /**
@@ -165,9 +183,12 @@ export class TransactionBuilder {
   addChangeOutput(
     amount: Amount,
     reserved: ReservedSubaddresses,
-    options: AddOutputOptions = {},
+    options: AddChangeOptions = {},
   ): BuiltOutput {
-    return this.#addOutput(amount, reserved.changeSubaddress, reserved.primaryAddress, options, reserved);
+    const hintTarget = chooseOwnHintTarget(reserved, options.finalOwner ?? reserved.changeSubaddress);
+    // A blueprint stores the finished hint, and its format has no field for this address.
+    const { standardChangeSubaddress: _, ...destination } = reserved;
+    return this.#addOutput(amount, reserved.changeSubaddress, hintTarget, options, destination);
   }
 
   /** Adds an output to the sender's gift code subaddress and returns it. Throws the same errors as `addOutput`. */
@@ -176,7 +197,7 @@ export class TransactionBuilder {
     reserved: ReservedSubaddresses,
     options: AddOutputOptions = {},
   ): BuiltOutput {
-    return this.#addOutput(amount, reserved.giftCodeSubaddress, reserved.primaryAddress, options);
+    return this.addOwnOutput(amount, reserved.giftCodeSubaddress, reserved, options);
   }
 
   /**
@@ -237,11 +258,11 @@ export class TransactionBuilder {
   #addOutput(
     amount: Amount,
     recipient: PublicAddress,
-    fogHintAddress: PublicAddress,
+    hintTarget: FogHintTarget,
     options: AddOutputOptions,
     changeDestination?: ReservedSubaddresses,
   ): BuiltOutput {
-    const { eFogHint, expiry } = resolveFogHint(fogHintAddress, this.#fogResolver, this.#random);
+    const { eFogHint, expiry } = resolveFogHint(hintTarget, this.#fogResolver, this.#random);
     requireFeeToken(amount.tokenId, this.#fee, this.#blockVersion);
     const { txOut, unblinding, confirmationNumber, sharedSecret } = makeOutput({
       blockVersion: this.#blockVersion,

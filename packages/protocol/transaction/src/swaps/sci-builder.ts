@@ -2,7 +2,13 @@ import type { PublicAddress } from "@mobilecoin-ts/account";
 import { compareBytes } from "@mobilecoin-ts/crypto";
 import { type RandomBytes, Scalar, systemRandom } from "@mobilecoin-ts/curve";
 import { type BuiltOutput, makeOutput, type OutputWithSecrets } from "../builder/built-output.ts";
-import { type FogResolver, MAX_TOMBSTONE_BLOCK, resolveFogHint } from "../builder/fog-resolver.ts";
+import {
+  chooseOwnHintTarget,
+  type FogHintTarget,
+  type FogResolver,
+  MAX_TOMBSTONE_BLOCK,
+  resolveFogHint,
+} from "../builder/fog-resolver.ts";
 import { type InputCredentials, signableRing } from "../builder/input-credentials.ts";
 import { TombstoneLimit } from "../builder/tombstone-limit.ts";
 import { EmptyMemoBuilder } from "../memos/memo-builders/empty-memo-builder.ts";
@@ -198,13 +204,14 @@ export class SignedContingentInputBuilder {
   }
 
   #outputTo(amount: Amount, recipient: PublicAddress): BuiltOutput & OutputWithSecrets {
-    return this.#make(amount, recipient, recipient, (context) =>
+    return this.#make(amount, recipient, { address: recipient }, (context) =>
       this.#memoBuilder.memoForOutput(amount, recipient, context),
     );
   }
 
   #changeOutput(amount: Amount, reserved: ReservedSubaddresses): BuiltOutput & OutputWithSecrets {
-    return this.#make(amount, reserved.changeSubaddress, reserved.primaryAddress, (context) =>
+    const hintTarget = chooseOwnHintTarget(reserved, reserved.changeSubaddress);
+    return this.#make(amount, reserved.changeSubaddress, hintTarget, (context) =>
       this.#memoBuilder.memoForChange(amount, reserved, context),
     );
   }
@@ -212,10 +219,10 @@ export class SignedContingentInputBuilder {
   #make(
     amount: Amount,
     recipient: PublicAddress,
-    fogHintAddress: PublicAddress,
+    hintTarget: FogHintTarget,
     memo: (context: MemoContext) => Uint8Array,
   ): BuiltOutput & OutputWithSecrets {
-    const { eFogHint, expiry } = resolveFogHint(fogHintAddress, this.#fogResolver, this.#random);
+    const { eFogHint, expiry } = resolveFogHint(hintTarget, this.#fogResolver, this.#random);
     const output = makeOutput({
       blockVersion: this.#blockVersion,
       amount,

@@ -93,11 +93,14 @@ test("a partial fill that pays another account is verified from its block, once"
 test("a spend that returns an offer's change without its price is another device's payment", async () => {
   await using maker = await openMaker();
   spendOffered(await maker.swaps.offer(give, want), [0n]);
+  const requests = vi.spyOn(network.ledgerService.client, "blocks");
   expect((await readCheckedHistory(maker))[0]).toMatchObject({
     kind: "sent",
     origin: "otherDevice",
     amount: give,
   });
+  // The wallet sees the same if Fog withholds the record of the price.
+  expect(requests).not.toHaveBeenCalled();
 });
 
 test("a spend at the price of an expired offer is another device's payment", async () => {

@@ -38,8 +38,9 @@ export async function explainOffer(
   let found = logged.isSearched ? logged.found : synced;
   const findTaken = () => offers.find((offer) => satisfiesRules(offer, found));
   if (!logged.isSearched && findTaken() === undefined) {
-    // Syncing does not find an output that pays another account, or that has no Fog hint.
-    if (synced.length === 0 && required.every(open)) return undefined;
+    // Syncing does not find an output that pays another account. The account's own outputs are never requested from
+    // Fog ledger, because the operator could then identify the maker by withholding one record.
+    if ((pipeline.ledger.isRemote || synced.length === 0) && required.every(open)) return undefined;
     const contents = await pipeline.ledger.contentsOf(block.blockIndex);
     found = (await Promise.all(required.map(({ publicKey }) => contents(publicKey)))).filter(
       (txOut) => txOut !== undefined,

@@ -60,7 +60,7 @@ export type ReceiptStatus =
        */
       readonly publicKey: Uint8Array;
     } & Amount)
-  /** The output is not in the ledger yet, and there is no guarantee that it ever will be. */
+  /** The wallet has not found the output yet, and there is no guarantee that it ever will. */
   | { readonly state: "pending" }
   /**
    * The receipt's transaction has expired. If the payer retries with the same idempotency key, the status can still
@@ -122,6 +122,11 @@ export async function verifyReceipt(core: Recipient, bytes: Uint8Array): Promise
   await core.sync();
   const { outputs, heights } = core.source;
   const { receipt, amount } = claim;
+  const minBlockCount = receipt.tombstoneBlock - MAX_TOMBSTONE_BLOCKS;
+  // The synced services may be behind, so check the node's block count before rejecting the receipt. This comes
+  // first so that the request does not reveal whether the payment has arrived.
+  const isPossible =
+    minBlockCount <= heights.known || minBlockCount <= (await core.network.networkState()).blockCount;
   const output = (await outputs.load([receipt.publicKey])).received(receipt.publicKey);
   if (output !== undefined) {
     // A gift code reveals the spend key of the gift subaddress, so anyone who holds a code can take back an output sent
@@ -132,11 +137,9 @@ export async function verifyReceipt(core: Recipient, bytes: Uint8Array): Promise
     const { publicKey } = output.txOut;
     return { state: "received", value, tokenId, blockIndex: output.blockIndex, publicKey };
   }
-  if (receipt.tombstoneBlock <= outputs.blockCount) return { state: "expired" };
-  const minBlockCount = receipt.tombstoneBlock - MAX_TOMBSTONE_BLOCKS;
-  // The synced services may be behind, so check the node's block count before rejecting the receipt.
-  const isPossible =
-    minBlockCount <= heights.known || minBlockCount <= (await core.network.networkState()).blockCount;
+  // A missing Fog record could be this payment.
+  if (receipt.tombstoneBlock <= outputs.blockCount)
+    return { state: outputs.coverage.hasMissingRecords ? "pending" : "expired" };
   return isPossible ? { state: "pending" } : { state: "invalid", why: "tombstone" };
 }
 

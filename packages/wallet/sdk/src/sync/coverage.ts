@@ -1,7 +1,15 @@
 import type { BlockCount, BlockIndex } from "@mobilecoin-ts/transaction";
 
 /** Describes which of the account's incoming payments a snapshot covers. */
-export type Coverage =
+export type Coverage = ScannedBlocks & {
+  /**
+   * Set if Fog has lost or withheld one of the account's records, so that the balance may be too low. A recovery scan
+   * that covers the payment clears it. Let the user start that scan: an automatic one shows Fog whose record it was.
+   */
+  readonly hasMissingRecords?: true;
+};
+
+type ScannedBlocks =
   /** The wallet has scanned every block. */
   | { readonly kind: "allBlocks" }
   /** The wallet has scanned the blocks from `firstBlock` on. Earlier payments are not included. */

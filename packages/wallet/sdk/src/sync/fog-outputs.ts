@@ -20,6 +20,7 @@ export class FogOutputs extends OwnedOutputs {
   firstBlock: BlockIndex;
   #blockCount: BlockCount;
   #recoveredBlockCount: BlockCount;
+  #recordGaps: FogSnapshot["recordGaps"] = [];
   /** The key images, in hex, of outputs that were spent after the synced `blockCount`. */
   #spentSince: ReadonlySet<string> = new Set();
 
@@ -37,9 +38,13 @@ export class FogOutputs extends OwnedOutputs {
 
   override get coverage(): Coverage {
     const blockCount = this.#recoveredBlockCount;
-    return blockCount === 0n
-      ? { kind: "fogOnly" }
-      : { kind: "recovered", firstBlock: this.firstBlock, blockCount };
+    const { firstBlock } = this;
+    const scanned: Coverage =
+      blockCount === 0n ? { kind: "fogOnly" } : { kind: "recovered", firstBlock, blockCount };
+    const isComplete = this.#recordGaps.every(
+      (gap) => firstBlock <= gap.startBlock && gap.endBlock <= blockCount,
+    );
+    return isComplete ? scanned : { ...scanned, hasMissingRecords: true };
   }
 
   get state(): StoredState {
@@ -60,6 +65,12 @@ export class FogOutputs extends OwnedOutputs {
     this.firstBlock = firstBlock;
     this.#recoveredBlockCount = 0n;
     this.revise();
+  }
+
+  takeRecordGaps({ recordGaps }: FogSnapshot): void {
+    const { hasMissingRecords } = this.coverage;
+    this.#recordGaps = recordGaps;
+    if (this.coverage.hasMissingRecords !== hasMissingRecords) this.revise();
   }
 
   takeLocks(locks: readonly Lock[]): void {

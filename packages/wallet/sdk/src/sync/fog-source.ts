@@ -94,8 +94,11 @@ export class FogSource implements AccountSource {
     this.#issuedOverLedger = issued?.overLedger ?? [];
     this.#recoveryGapLimit = gapLimit > GAP_LIMIT ? options.gapLimit : undefined;
     if (known.recovery.length > 0) this.#scan = this.#openScan(joinPieces(known.recovery));
+    // Fog delivers change for untracked subaddresses too. Recognize those with which a ledger wallet would start.
+    const untracked = new SubaddressBook(this.#view, options.gapLimit);
     this.#fog = new FogAccount({
       account,
+      findSubaddress: (spendPublicKey) => untracked.find(spendPublicKey),
       // The first query of a sync has no search keys, and nothing else happens until it returns.
       queryView: async (...call) => (await Promise.all([queryView(...call), this.#preconditions]))[0],
       ledger: fogLedger,
@@ -116,6 +119,7 @@ export class FogSource implements AccountSource {
     }
     for (const one of subaddresses) this.lookAt(one);
     this.#trackWithinLimit(this.#issuedOverLedger);
+    this.outputs.takeRecordGaps(this.#fog.snapshot);
     // Outputs that may be archived cannot be checked without reading the store, so they wait for the first sync.
     if (this.outputs.listUnknownKeys(this.#fog.snapshot).length === 0) this.#takeSnapshot();
   }
@@ -139,6 +143,7 @@ export class FogSource implements AccountSource {
       throw fogUnavailable(error);
     }
     await this.outputs.load(this.outputs.listUnknownKeys(this.#fog.snapshot));
+    this.outputs.takeRecordGaps(this.#fog.snapshot);
     this.#takeSnapshot();
     onProgress?.({ blocks: this.outputs.blockCount, of: this.heights.known });
   }

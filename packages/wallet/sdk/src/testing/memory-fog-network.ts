@@ -25,7 +25,7 @@ export class MemoryFogNetwork extends MemoryLedger {
     super();
     this.reports = reports;
     this.fog = new FogNetwork({
-      queryView: this.view.query,
+      queryView: (...call) => this.view.query(...call),
       fogLedger: this.ledgerService.client,
       consensus: {
         propose: (tx) => this.propose(tx),

@@ -18,6 +18,8 @@ export interface ReservedSubaddresses {
   readonly primaryAddress: PublicAddress;
   readonly changeSubaddress: PublicAddress;
   readonly giftCodeSubaddress: PublicAddress;
+  /** Subaddress 2^64-2, which determines Fog hints. It can be omitted only if it equals `changeSubaddress`. */
+  readonly standardChangeSubaddress?: PublicAddress;
 }
 
 /**

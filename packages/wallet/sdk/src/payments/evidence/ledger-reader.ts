@@ -3,7 +3,7 @@ import { LruMap } from "@mobilecoin-ts/runtime";
 import type { BlockIndex, TxOut } from "@mobilecoin-ts/transaction";
 import type { SdkError } from "../../error.ts";
 import { missingBlock } from "../../network/call-failure.ts";
-import type { PaymentAccess } from "../../network/ledger-access.ts";
+import type { FogAccess, PaymentAccess } from "../../network/ledger-access.ts";
 import { OutputLookup } from "../../network/output-lookup.ts";
 import type { AccountSource } from "../../sync/account-source.ts";
 import type { OwnedOutputs } from "../../sync/owned-outputs.ts";
@@ -24,7 +24,7 @@ interface IndexedBlock {
 export class LedgerReader {
   readonly lookup: OutputLookup;
   readonly #source: AccountSource;
-  readonly #network: PaymentAccess;
+  readonly #network: PaymentAccess & Pick<FogAccess, "findTxOutBlock">;
   readonly #blocks = new LruMap<IndexedBlock>(CACHED_BLOCKS);
 
   constructor(source: AccountSource, network: PaymentAccess) {
@@ -90,6 +90,13 @@ export class LedgerReader {
   async locate(publicKey: Uint8Array): Promise<BlockIndex | undefined> {
     const known = await this.findOwn(publicKey);
     if (known !== undefined) return known;
+    // The search below would reveal the synced block count, which can stop at an incoming payment if Fog ledger lags.
+    if (this.#network.findTxOutBlock !== undefined) {
+      const blockIndex = await this.#network.findTxOutBlock(publicKey, this.owned.blockCount);
+      if (blockIndex === undefined || blockIndex >= this.owned.blockCount) return undefined;
+      if ((await this.findOwn(publicKey, [blockIndex])) === undefined) throw this.inconsistent(blockIndex);
+      return blockIndex;
+    }
     const globalIndex = await this.lookup.txOutIndex(publicKey, this.owned.blockCount);
     if (globalIndex === undefined) return undefined;
     // The output is usually recent, so search backwards from the newest block in increasing steps.

@@ -91,8 +91,9 @@ export async function buildUnsigned(
     const txPrivateKey = lock?.legKeys[i];
     if (role === "proceeds" || role === "swapLeg")
       return builder.addChangeOutput(amount, { ...own, changeSubaddress: recipient }, { txPrivateKey });
-    const fogHintAddress = role === "gift" || role === "merged" ? own.primaryAddress : recipient;
-    return builder.addOutput(amount, recipient, { txPrivateKey, fogHintAddress });
+    if (role === "gift" || role === "merged")
+      return builder.addOwnOutput(amount, recipient, own, { txPrivateKey });
+    return builder.addOutput(amount, recipient, { txPrivateKey });
   });
   const outputs: RecordedOutput[] = legs.map((leg, i) => {
     const { txOut, sharedSecret } = builtLegs[i]!;
@@ -105,13 +106,9 @@ export async function buildUnsigned(
     const amount = { value: plan.change, tokenId: terms.tokenId };
     const target = isChangeLock ? own : requested;
     const txPrivateKey = isChangeLock ? lock.privateKey : undefined;
-    outputs.push(
-      otherOutput(
-        "change",
-        builder.addChangeOutput(amount, target, { txPrivateKey }).txOut.publicKey,
-        amount,
-      ),
-    );
+    const finalOwner = requested.changeSubaddress;
+    const { txOut } = builder.addChangeOutput(amount, target, { txPrivateKey, finalOwner });
+    outputs.push(otherOutput("change", txOut.publicKey, amount));
   }
   if (lock !== undefined && !isChangeLock) {
     // The lock output uses the fee's token, which is public. Several attempts can therefore share an amount mask
@@ -120,7 +117,10 @@ export async function buildUnsigned(
     builder.addChangeOutput(amount, own, { txPrivateKey: lock.privateKey });
     outputs.push(otherOutput("lock", lock.publicKey, amount));
     if (lock.legacy !== undefined) {
-      builder.addChangeOutput(amount, requested, { txPrivateKey: lock.legacy.privateKey });
+      builder.addChangeOutput(amount, requested, {
+        txPrivateKey: lock.legacy.privateKey,
+        finalOwner: own.changeSubaddress,
+      });
       outputs.push(otherOutput("lock", lock.legacy.publicKey, amount));
     }
   }

@@ -45,6 +45,7 @@ export const coverageModel = model(
     firstBlockIndex: nullable(decimal),
     blockCount: nullable(decimal),
     tracksAllAddresses: bool,
+    hasMissingRecords: bool,
     recovery: nullable(object({ scannedBlockCount: decimal, targetBlockCount: decimal })),
   },
   ({ coverage, recovery, tracksAllAddresses }: ServiceAccount) => ({
@@ -52,6 +53,7 @@ export const coverageModel = model(
     firstBlockIndex: "firstBlock" in coverage ? coverage.firstBlock : undefined,
     blockCount: "blockCount" in coverage ? coverage.blockCount : undefined,
     tracksAllAddresses,
+    hasMissingRecords: coverage.hasMissingRecords === true,
     recovery,
   }),
 );
