@@ -11,7 +11,7 @@ const USAGE = `usage: npm run -s fog-test [-- --payments N] [--accounts N] [--se
 
 Pays Fog accounts on a local network whose Fog servers stop, lag, rotate keys and restart. Every balance that a wallet reports
 must be correct for the block it is synced to, and every payment must eventually be found. Half of the wallets use routers whose
-replicas stop and restart, and none of their queries may fail.
+replicas stop and restart, and none of their queries may fail. Each account is also synced with the rules of the Android and iOS SDKs.
   --payments N    the number of payments (default: 1000, which takes several minutes)
   --accounts N    the number of recipient accounts (default: 50)
   --seed N        selects the faults and their timing (default: random)

@@ -1,9 +1,12 @@
 import { mkdtempDisposable } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { AccountKey } from "@mobilecoin-ts/account";
 import { Devnet, devnetAccount } from "@mobilecoin-ts/devnet";
+import { StrictPhone } from "@mobilecoin-ts/fog/testing";
 import { Wallet } from "@mobilecoin-ts/sdk";
 import { expect, test } from "vitest";
+import { fogUrisOf, openFog, readFogTrust } from "../../packages/devnet/src/fog/fog-access.ts";
 import { mobilecoinHere } from "../mobilecoin.ts";
 import { AlertObserver, hasPromtool } from "./observer.ts";
 
@@ -29,9 +32,16 @@ test.skipIf(!hasPromtool())(
     const doctor = async (...words: string[]) =>
       (await mobilecoinHere(["doctor", "--network", app, "--timeout", "60", ...words])).out;
     const wallet = new Wallet({ account: devnetAccount(0), ledger: devnet.ledger });
+    const account = AccountKey.random().withFog(fog.info);
+    const phone = new StrictPhone(account);
+    await using connection = openFog(
+      fogUrisOf(devnet.plan.services!),
+      await readFogTrust(directory.path),
+      "",
+    );
     const addBlocks = async (count: number) => {
       for (let i = 0; i < count; i++) {
-        const payment = await wallet.send({ to: devnetAccount(1).defaultSubaddress, amount: 1n });
+        const payment = await wallet.send({ to: account.defaultSubaddress, amount: 1n });
         await payment.confirmed({ pollInterval: 20 });
       }
     };
@@ -55,8 +65,13 @@ test.skipIf(!hasPromtool())(
         `insecure-mca://127.0.0.1:${adminPort}/`,
       ),
     ).toContain(`Fog ingest is ${LAG} blocks behind`);
+    expect(await phone.sync(connection)).toEqual({
+      blockCount: devnet.store.blockCount() - BigInt(LAG),
+      balance: 0n,
+    });
 
     await fog.heal();
+    await expect.poll(() => phone.sync(connection)).toMatchObject({ balance: BigInt(LAG) });
     await expect.poll(() => doctor()).toMatch(/^No problem found\./);
     expect(await alerts.firingAfter(1)).toEqual([]);
 

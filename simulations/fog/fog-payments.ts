@@ -1,7 +1,14 @@
 import { AccountKey } from "@mobilecoin-ts/account";
 import { Devnet, type DevnetOptions, devnetAccount, type FogFault } from "@mobilecoin-ts/devnet";
+import { PHONE_SDKS, PhoneContractError, StrictPhone } from "@mobilecoin-ts/fog/testing";
 import { Wallet } from "@mobilecoin-ts/sdk";
-import { fogAccessOf } from "../../packages/devnet/src/fog/fog-access.ts";
+import {
+  type FogConnection,
+  fogAccessOf,
+  fogUrisOf,
+  openFog,
+  readFogTrust,
+} from "../../packages/devnet/src/fog/fog-access.ts";
 import { SeededRandom } from "../../packages/protocol/scp/src/simulator/random.ts";
 import { type ReplicatedFog, startReplicatedFog } from "./replicated-fog.ts";
 
@@ -29,6 +36,7 @@ export interface FogPaymentsReport {
 
 /** A balance that a wallet reported. It is checked once all payments are known. */
 interface Claim {
+  readonly client: string;
   readonly account: number;
   readonly blockCount: bigint;
   readonly balance: bigint;
@@ -46,7 +54,7 @@ const CATCH_UP_TIMEOUT_MS = 60_000;
 /**
  * Pays Fog accounts while the Fog servers stop, lag, rotate keys, restart with the whole network and lose their
  * database connections. Checks that every reported balance is correct for its block count and that every payment is
- * eventually found.
+ * eventually found, both by our wallet and by clients with the rules of the official phone SDKs.
  */
 export async function fogPayments(options: FogPaymentsOptions): Promise<FogPaymentsReport> {
   const { payments, accounts, dataDir, dropDatabase, signal, onProgress = () => undefined } = options;
@@ -72,6 +80,8 @@ export async function fogPayments(options: FogPaymentsOptions): Promise<FogPayme
   const keys = Array.from({ length: accounts }, () => AccountKey.random().withFog(info));
   const received: { readonly account: number; readonly block: bigint; readonly amount: bigint }[] = [];
   const claims: Claim[] = [];
+  const openPhones = (key: AccountKey) => PHONE_SDKS.map((sdk) => new StrictPhone(key, sdk));
+  const phones = keys.map(openPhones);
   let fogWallets = await openFogWallets(devnet, replicated, keys);
   let payer = new Wallet({ account: devnetAccount(0), ledger: devnet.ledger });
 
@@ -103,11 +113,15 @@ export async function fogPayments(options: FogPaymentsOptions): Promise<FogPayme
   /** Stops replicas while new wallets keep syncing from the start, which queries both routers. */
   async function stopReplicas(fog: ReplicatedFog): Promise<void> {
     const ledger = fogAccessOf(fog.connection, devnet.ledger);
-    const account = keys[received.at(-1)?.account ?? 0]!;
+    const index = received.at(-1)?.account ?? 0;
+    const account = keys[index]!;
     const sync = () =>
-      new Wallet({ account, ledger })
-        .sync()
-        .catch((error) => wrong.push(`a sync failed while replicas stopped: ${error}`));
+      Promise.all([
+        new Wallet({ account, ledger }).sync(),
+        ...[...phones[index]!, ...openPhones(account)].map((phone) =>
+          checkPhone(index, phone, fog.connection),
+        ),
+      ]).catch((error) => wrong.push(`a sync failed while replicas stopped: ${error}`));
     let isStopping = true;
     const syncing = (async () => {
       while (isStopping) await sync();
@@ -129,12 +143,34 @@ export async function fogPayments(options: FogPaymentsOptions): Promise<FogPayme
     await devnet.close();
   }
 
+  /** Syncs a phone and returns its block count, or 0 if the sync failed. */
+  async function checkPhone(account: number, phone: StrictPhone, fog: FogConnection): Promise<bigint> {
+    try {
+      const synced = await phone.sync(fog);
+      claims.push({ client: phone.sdk, account, ...synced });
+      return synced.blockCount;
+    } catch (error) {
+      // Other errors are expected while servers are down or lag.
+      const problem = `${phone.sdk} account ${account}: ${error}`;
+      if (error instanceof PhoneContractError && !wrong.includes(problem)) wrong.push(problem);
+      return 0n;
+    }
+  }
+
+  /** Syncs an account's wallet and phones, and returns the lowest of their block counts. */
   async function check(account: number): Promise<bigint> {
     const wallet = fogWallets.wallets[account]!;
     // A sync may fail while servers are down, but the reported balance must still be correct.
     await wallet.sync().catch(() => undefined);
-    claims.push({ account, blockCount: wallet.blockCount, balance: wallet.balances().get(0n) ?? 0n });
-    return wallet.blockCount;
+    claims.push({
+      client: "wallet",
+      account,
+      blockCount: wallet.blockCount,
+      balance: wallet.balances().get(0n) ?? 0n,
+    });
+    const fog = (account % 2 === 0 ? replicated?.connection : undefined) ?? fogWallets.connection;
+    const counts = await Promise.all(phones[account]!.map((phone) => checkPhone(account, phone, fog)));
+    return BigInt(Math.min(...[wallet.blockCount, ...counts].map(Number)));
   }
 
   try {
@@ -153,6 +189,8 @@ export async function fogPayments(options: FogPaymentsOptions): Promise<FogPayme
     const blockCount = devnet.store.blockCount();
     const end = performance.now() + CATCH_UP_TIMEOUT_MS;
     for (let account = 0; account < accounts; account++) {
+      // Newly installed phones must find the whole history too.
+      phones[account]!.push(...openPhones(keys[account]!));
       while ((await check(account)) < blockCount) {
         if (performance.now() > end) {
           wrong.push(`account ${account} did not sync all ${blockCount} blocks`);
@@ -160,12 +198,14 @@ export async function fogPayments(options: FogPaymentsOptions): Promise<FogPayme
         }
       }
     }
-    for (const { account, blockCount: count, balance } of claims) {
+    for (const { client, account, blockCount: count, balance } of claims) {
       const right = received
         .filter((payment) => payment.account === account && payment.block < count)
         .reduce((sum, { amount }) => sum + amount, 0n);
       if (right !== balance)
-        wrong.push(`account ${account} at ${count} blocks: expected a balance of ${right}, got ${balance}`);
+        wrong.push(
+          `${client} account ${account} at ${count} blocks: expected a balance of ${right}, got ${balance}`,
+        );
     }
     return { payments: done, blocks: Number(blockCount), checks: claims.length, events, wrong };
   } finally {
@@ -175,6 +215,8 @@ export async function fogPayments(options: FogPaymentsOptions): Promise<FogPayme
 
 interface FogWallets extends AsyncDisposable {
   readonly wallets: readonly Wallet[];
+  /** The connection to the network's own Fog servers. */
+  readonly connection: FogConnection;
 }
 
 /**
@@ -187,13 +229,15 @@ async function openFogWallets(
   keys: readonly AccountKey[],
   before?: FogWallets,
 ): Promise<FogWallets> {
-  const ledger = await devnet.connectFog();
+  const connection = openFog(fogUrisOf(devnet.plan.services!), await readFogTrust(devnet.dataDir), "");
+  const ledger = fogAccessOf(connection, devnet.ledger);
   const routed = replicated === undefined ? ledger : fogAccessOf(replicated.connection, devnet.ledger);
   return {
     wallets: keys.map(
       (account, i) =>
         new Wallet({ account, ledger: i % 2 === 0 ? routed : ledger, stored: before?.wallets[i]?.store() }),
     ),
-    [Symbol.asyncDispose]: () => ledger[Symbol.asyncDispose](),
+    connection,
+    [Symbol.asyncDispose]: () => connection[Symbol.asyncDispose](),
   };
 }

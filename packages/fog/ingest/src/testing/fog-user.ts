@@ -1,7 +1,14 @@
 import { AccountKey } from "@mobilecoin-ts/account";
 import { bytesToHex, cryptoBoxOpen, KexRng } from "@mobilecoin-ts/crypto";
 import { Point } from "@mobilecoin-ts/curve";
-import type { EncryptedTxOutRecord } from "@mobilecoin-ts/fog";
+import {
+  type EncryptedTxOutRecord,
+  type RngRecord,
+  SEARCH_CODES,
+  viewAnswerCodec,
+  viewQueryCodec,
+} from "@mobilecoin-ts/fog";
+import { StrictPhone } from "@mobilecoin-ts/fog/testing";
 import {
   blockVersion,
   createTxOut,
@@ -22,6 +29,7 @@ export function outputToNobody(value = 1n, version = 4): TxOut {
 /** A minimal Fog wallet for ingest tests. */
 export class FogUser {
   readonly account: AccountKey = AccountKey.random();
+  readonly #phone = new StrictPhone(this.account);
 
   /** Creates an output addressed to this user. */
   output(value: bigint, ingressPublicKey: Uint8Array, version = 4): TxOut {
@@ -32,6 +40,21 @@ export class FogUser {
       recipient,
       eFogHint: encryptFogHint(Point.decode(ingressPublicKey), recipient),
     }).txOut;
+  }
+
+  /** Serves records to this user's phone, which keeps its state between calls, and returns all values it has found. */
+  async syncPhone(records: readonly EncryptedTxOutRecord[], rngs: readonly RngRecord[]): Promise<bigint[]> {
+    const byKey = new Map(records.map(({ searchKey, payload }) => [bytesToHex(searchKey), payload]));
+    const empty = new Uint8Array(0);
+    await this.#phone.syncView(async ({ plaintext }) => {
+      const formerResults = viewQueryCodec.decode(plaintext).searchKeys.map((searchKey) => {
+        const payload = byKey.get(bytesToHex(searchKey));
+        const code = payload === undefined ? SEARCH_CODES.notFound : SEARCH_CODES.found;
+        return { searchKey, code, ciphertext: payload ?? empty, padding: empty };
+      });
+      return viewAnswerCodec.encode({ ...viewAnswerCodec.decode(empty), rngs, formerResults });
+    });
+    return [...this.#phone.received];
   }
 
   /** Returns the values of this user's outputs. Like a wallet, it tries successive search keys until one is missing. */

@@ -68,7 +68,11 @@ export class TestCluster implements AsyncDisposable {
     return { server, client, [Symbol.asyncDispose]: close };
   }
 
-  /** Returns the output values that a user's wallet would find in the database, ordered by egress key. */
+  /**
+   * Syncs a user's phone with the database, and returns the values of its outputs in block order.
+   *
+   * @throws PhoneContractError
+   */
   async valuesOf(user: FogUser): Promise<bigint[]> {
     const keys = await this.database.ingressKeyRecords({ includeLost: true, includeRetired: true });
     const blocks = await Promise.all(
@@ -78,9 +82,16 @@ export class TestCluster implements AsyncDisposable {
     );
     const records = blocks.flat().flatMap((block) => block.records);
     const { events } = await this.database.userEvents(0n);
-    return events.flatMap((event) =>
-      event.kind === "newInvocation" ? user.find(records, event.egressPublicKey) : [],
+    const rngs = events.flatMap((event) =>
+      event.kind === "newInvocation"
+        ? {
+            invocationId: event.invocation,
+            egressKey: { publicKey: event.egressPublicKey, version: event.rngVersion },
+            startBlock: event.startBlock,
+          }
+        : [],
     );
+    return user.syncPhone(records, rngs);
   }
 
   async [Symbol.asyncDispose](): Promise<void> {
