@@ -14,10 +14,13 @@ import {
   ownIdentity,
 } from "@mobilecoin-ts/attestation";
 import { connectFog, type FogEndpoint } from "@mobilecoin-ts/fog/client";
+import { StrictPhone } from "@mobilecoin-ts/fog/testing";
 import { ledgerBlocks, signatureTimestamps } from "@mobilecoin-ts/fog-blocks";
 import { startFogLedger } from "@mobilecoin-ts/fog-ledger";
+import { startFogView } from "@mobilecoin-ts/fog-view";
 import { makeOriginBlock } from "@mobilecoin-ts/ledger";
 import { LedgerStore } from "@mobilecoin-ts/ledger-store";
+import { RecoveryDatabase } from "@mobilecoin-ts/recovery";
 import { sleep } from "@mobilecoin-ts/runtime";
 import { httpTransport } from "@mobilecoin-ts/sdk";
 import { grpcTransport, MetricsRegistry, silentLogger } from "@mobilecoin-ts/service";
@@ -26,18 +29,22 @@ import { ServiceUri } from "@mobilecoin-ts/wire";
 import { LedgerAPI } from "@mobilecoin-ts/wire/gen/fog_ledger_pb";
 import { Health } from "@mobilecoin-ts/wire/gen/health_pb";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
+import type { FogTrust } from "../../packages/devnet/src/fog/fog-access.ts";
 import { freePorts } from "../../packages/devnet/src/ports.ts";
+import { connectPhone, PHONE_PROTOCOLS } from "../../packages/devnet/src/testing/connect-phone.ts";
 import { mobilecoinHere } from "../mobilecoin.ts";
 import { createPrivateCa, hasOpenSsl } from "./certificate-steps.ts";
 
 const page = readFileSync(new URL("../../docs/operators/load-balancing.md", import.meta.url), "utf8");
 const [, documented = ""] = /```nginx\n([\s\S]*?)```/.exec(page) ?? [];
 const hasNginx = spawnSync("nginx", ["-v"]).status === 0;
-const responderId = "ledger.example.com:443";
+const responderId = "fog.example.com:443";
 
 describe.skipIf(!hasNginx || !hasOpenSsl())("the manual's nginx configuration", () => {
   const resources = new AsyncDisposableStack();
   const replicas: { server: Awaited<ReturnType<typeof startFogLedger>>; metrics: MetricsRegistry }[] = [];
+  const views: Awaited<ReturnType<typeof startFogView>>[] = [];
+  let trust: FogTrust;
   let directory: string;
   let verify: EvidenceVerifier;
 
@@ -58,23 +65,35 @@ describe.skipIf(!hasNginx || !hasOpenSsl())("the manual's nginx configuration", 
     });
     ledger.appendBlock({ ...makeOriginBlock([txOut]), signature: undefined, metadata: undefined });
     const authority = await createDevelopmentRoot({ now: new Date() });
+    const shared = {
+      site: { kind: "worker", authority, sealFolder: join(directory, "seal") },
+      responderId,
+      mapCapacity: 1024,
+      logger: silentLogger,
+      onFatal(error: unknown) {
+        throw error;
+      },
+    } as const;
+    const database = resources.use(await RecoveryDatabase.embedded());
     for (const metrics of [new MetricsRegistry(), new MetricsRegistry()]) {
+      const listen = new ServiceUri("fogView", "insecure-fog-view://127.0.0.1:0/");
+      const view = await startFogView({ ...shared, database, listen, metrics: new MetricsRegistry() });
+      views.push(resources.use(view));
       const server = await startFogLedger({
-        site: { kind: "worker", authority, sealFolder: join(directory, "seal") },
+        ...shared,
         provider: ledgerBlocks({ ledger, timestamps: signatureTimestamps(ledger) }),
         listen: new ServiceUri("fogLedger", "insecure-fog-ledger://127.0.0.1:0/"),
-        responderId,
-        mapCapacity: 1024,
-        logger: silentLogger,
         metrics,
-        onFatal(error) {
-          throw error;
-        },
       });
       replicas.push({ server: resources.use(server), metrics });
-      while (!server.isReady()) await sleep(20);
+      while (!server.isReady() || !view.isReady()) await sleep(20);
     }
     const identities = [ownIdentity(replicas[0]!.server.measurement!.mrEnclave)];
+    trust = {
+      view: [ownIdentity(views[0]!.measurement!.mrEnclave)],
+      ledger: identities,
+      root: authority.root,
+    };
     verify = evidenceVerifier({ identities, root: authority.root, time: () => new Date() });
   });
   afterAll(() => resources.disposeAsync());
@@ -86,6 +105,8 @@ describe.skipIf(!hasNginx || !hasOpenSsl())("the manual's nginx configuration", 
     const configuration = documented
       .replace("10.0.0.11:3228", replicas[0]!.server.uri.address)
       .replace("10.0.0.12:3228", replicas[1]!.server.uri.address)
+      .replace("10.0.0.21:3225", views[0]!.uri.address)
+      .replace("10.0.0.22:3225", views[1]!.uri.address)
       .replace("listen 443", `listen 127.0.0.1:${port}`)
       .replaceAll("/etc/mobilecoin", directory);
     const paths = ["client_body", "proxy", "fastcgi", "uwsgi", "scgi"].map(
@@ -156,6 +177,17 @@ describe.skipIf(!hasNginx || !hasOpenSsl())("the manual's nginx configuration", 
     const responses = await Array.fromAsync(createClient(LedgerAPI, transport).request(handshakes()));
     expect(responses.map(({ responseData }) => responseData.case)).toEqual(["auth", "auth"]);
   });
+
+  test.for(PHONE_PROTOCOLS)(
+    "serves Fog view and Fog ledger to phones at one URL over %s",
+    async (protocol) => {
+      const { href } = await startNginx();
+      await using fog = connectPhone(href.replace("fog-ledger:", "fog:"), protocol, trust);
+      const phone = new StrictPhone(AccountKey.random());
+      for (let i = 0; i < 10; i++) expect(await phone.sync(fog)).toMatchObject({ balance: 0n });
+      expect(await fog.fogLedger.blocks([{ startBlock: 0n, endBlock: 1n }])).toHaveLength(1);
+    },
+  );
 
   test("spreads gRPC and HTTP sessions over the replicas, and moves them when one stops", async () => {
     const uri = await startNginx();

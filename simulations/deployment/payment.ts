@@ -1,12 +1,16 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import { generateMnemonic } from "@mobilecoin-ts/account";
+import { AccountKey, generateMnemonic } from "@mobilecoin-ts/account";
+import { readAttestationRoot } from "@mobilecoin-ts/attestation/files";
+import { StrictPhone } from "@mobilecoin-ts/fog/testing";
 import { openWallet, parseNetwork } from "@mobilecoin-ts/sdk";
 import { connectLedger } from "@mobilecoin-ts/sdk/files";
 import { z } from "zod";
+import { connectPhone, PHONE_PROTOCOLS } from "../../packages/devnet/src/testing/connect-phone.ts";
 import type { Sandbox } from "./sandbox/sandbox.ts";
 
 const MOB = 1_000_000_000_000n;
+const FUNDS = 10n * MOB;
 
 type WalletOptions = Parameters<typeof openWallet>[0];
 
@@ -27,12 +31,31 @@ export class Payments {
     const treasury = JSON.parse(this.#read("accounts/accounts/treasury.json"));
     const { mnemonic } = z.object({ mnemonic: z.string() }).parse(treasury);
     await using network = connectLedger(join(this.#directory, "origin-ledger"), this.#network());
-    await this.#pay({ network, account: mnemonic }, this.#fogAccount, 10n * MOB);
+    await this.#pay({ network, account: mnemonic }, this.#fogAccount, FUNDS);
   }
 
   /** Pays a new account from the Fog account, which gets its rings and proofs from Fog ledger. */
   fromFogAccount(): Promise<void> {
     return this.#pay({ network: this.#network(), account: this.#fogAccount }, generateMnemonic(), MOB);
+  }
+
+  /** Checks that phones find the treasury's payment through a single Fog URL, over both protocols. */
+  async checkPhones(url: string): Promise<void> {
+    const { trust, chainId } = this.#network();
+    const root = await readAttestationRoot(join(this.#directory, "attestation/development-root.pem"));
+    for (const protocol of PHONE_PROTOCOLS) {
+      await using fog = connectPhone(
+        url,
+        protocol,
+        { view: trust.fogView, ledger: trust.fogLedger, root },
+        chainId,
+      );
+      const phone = new StrictPhone(AccountKey.fromMnemonic(this.#fogAccount, 0));
+      await this.#sandbox.eventually(async () => {
+        const { balance } = await phone.sync(fog);
+        if (balance !== FUNDS) throw new Error(`expected ${FUNDS} picoMOB over ${protocol}, got ${balance}`);
+      });
+    }
   }
 
   async #pay(from: WalletOptions, to: string, amount: bigint): Promise<void> {

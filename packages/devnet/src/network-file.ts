@@ -18,7 +18,7 @@ import {
 import { readTextFile } from "@mobilecoin-ts/documents/files";
 import { type BlockVersion, blockVersion, MAX_BLOCK_VERSION } from "@mobilecoin-ts/transaction";
 import { DevnetError } from "./error.ts";
-import { DEFAULT_APP_URL, type ServiceUrls } from "./fog/service-urls.ts";
+import { DEFAULT_APP_URL, DEFAULT_COMBINED_FOG_URL, type ServiceUrls } from "./fog/service-urls.ts";
 import type { NetworkPlan, NodePlan } from "./plan-types.ts";
 import { replaceFile } from "./replace-file.ts";
 import { topologyOf } from "./topology.ts";
@@ -68,6 +68,7 @@ const serviceUrls: Shape<ServiceUrls> = struct<ServiceUrls>({
   fogReport: ["fogReport", text],
   fogView: ["fogView", text],
   fogLedger: ["fogLedger", text],
+  fogCombined: ["fogCombined", withDefault(text, () => DEFAULT_COMBINED_FOG_URL)],
   fogIngest: ["fogIngest", text],
   app: ["app", withDefault(text, () => DEFAULT_APP_URL)],
   faucet: ["faucet", optional(text)],

@@ -14,8 +14,8 @@ import { Cluster } from "./cluster.ts";
 import { kubectl } from "./kubectl.ts";
 import { Storage } from "./storage.ts";
 
-/** The capacity of Fog stores. This is the only value that differs from the manifests, which need about 20 GB. */
-const CAPACITY = "MC_OMAP_CAPACITY";
+/** The capacities of Fog stores and ingest. Only these values differ from the manifests, which need over 20 GB. */
+const CAPACITIES = ["MC_OMAP_CAPACITY", "MC_USER_CAPACITY"];
 
 /** Deploys the `simulated` manifests as the manual describes, uses the network, and then disturbs it. */
 export function* kubernetesScenario(sandbox: Sandbox): Checks {
@@ -31,7 +31,7 @@ export function* kubernetesScenario(sandbox: Sandbox): Checks {
     if (found === undefined) throw new Error(`the test has no stand-in for the image ${name}`);
     return found;
   };
-  const overrides = new Map([[CAPACITY, "4096"]]);
+  const overrides = new Map(CAPACITIES.map((name) => [name, "4096"]));
   const kubelet = { sandbox, storage: new Storage(sandbox), image, overrides };
   const cluster = new Cluster(kubelet, EXAMPLES.simulated.ingressNamespace);
 

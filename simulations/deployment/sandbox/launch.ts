@@ -19,7 +19,7 @@ export function missingPrerequisite(): string | undefined {
   if (process.platform !== "linux") return "Linux namespaces are required";
   const succeeds = (command: string, ...args: string[]) =>
     spawnSync(command, args, { env: { PATH } }).status === 0;
-  const missing = ["unshare", "nsenter", "ip", "bash", "curl", "openssl"].filter(
+  const missing = ["unshare", "nsenter", "ip", "bash", "curl", "openssl", "haproxy"].filter(
     (program) => !succeeds("/bin/sh", "-c", `command -v ${program}`),
   );
   if (missing.length > 0) return `install ${missing.join(", ")}`;

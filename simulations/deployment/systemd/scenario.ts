@@ -1,3 +1,6 @@
+import { spawn } from "node:child_process";
+import { once } from "node:events";
+import { join } from "node:path";
 import { mobilecoinImage, precompile, SERVICE_USER } from "../images/mobilecoin-image.ts";
 import { postgresImage } from "../images/stand-ins.ts";
 import { Payments } from "../payment.ts";
@@ -24,10 +27,21 @@ export function* systemdScenario(sandbox: Sandbox): Checks {
     () => Promise.all([operator.createNetworkFiles(), precompile(sandbox, image), startDatabase(sandbox)]),
   ];
   yield ["the manual starts the example's units", () => operator.follow("systemd.md")];
+  yield ["HAProxy starts with the example's configuration", () => startProxy(sandbox)];
   const payments = new Payments(sandbox, directory);
   yield ["a Fog account receives a payment", () => payments.fromTreasury()];
+  yield ["phones find it through one Fog URL", () => payments.checkPhones("insecure-fog://localhost:3220")];
   yield ["that account pays another Fog account", () => payments.fromFogAccount()];
   yield ["every unit stops gracefully", () => machine.shutDown()];
+}
+
+/** Starts HAProxy, which exits with the sandbox. */
+async function startProxy(sandbox: Sandbox): Promise<void> {
+  const configuration = join(sandbox.deploy, "systemd/example/haproxy.cfg");
+  const proxy = spawn("haproxy", ["-db", "-f", configuration], { stdio: ["ignore", "ignore", "inherit"] });
+  proxy.unref();
+  await once(proxy, "spawn");
+  await sandbox.eventually(() => fetch("http://localhost:3220/", { method: "HEAD" }));
 }
 
 /** Starts the PostgreSQL server that the manual expects the machine to have. */

@@ -1,7 +1,9 @@
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { Code } from "@connectrpc/connect";
 import { AccountKey, encodePrintable } from "@mobilecoin-ts/account";
+import { StrictPhone } from "@mobilecoin-ts/fog/testing";
 import { sleep } from "@mobilecoin-ts/runtime";
 import { connectNetwork, localNetwork, Wallet } from "@mobilecoin-ts/sdk";
 import { afterAll, beforeAll, expect, test } from "vitest";
@@ -9,7 +11,9 @@ import { Devnet } from "../devnet.ts";
 import { devnetAccount } from "../devnet-accounts.ts";
 import { NetworkAccess } from "../network-access.ts";
 import { readNetworkPlan } from "../network-file.ts";
+import { connectPhone, PHONE_PROTOCOLS } from "../testing/connect-phone.ts";
 import { readTrustedEnclave } from "../trusted-enclave.ts";
+import { readFogTrust } from "./fog-access.ts";
 import { devnetFogAccount } from "./fog-accounts.ts";
 import { SeenBlocks } from "./seen-blocks.ts";
 
@@ -99,6 +103,25 @@ test("apps pay over plain HTTP using the network's published description", async
   await payment.confirmed({ pollInterval: 20 });
   await wallet.sync();
   expect(wallet.balances().get(0n)).toBe(before - payment.fee);
+});
+
+test.for(PHONE_PROTOCOLS)("phones reach Fog view and Fog ledger at one URL over %s", async (protocol) => {
+  const url = devnet.plan.services!.fogCombined.replace("http:", "insecure-fog:");
+  const trust = await readFogTrust(dataDir);
+  await using fog = connectPhone(url, protocol, trust, "local");
+  const account = devnetFogAccount(1, devnet.fog!.info);
+  const wallet = new Wallet({ account, ledger: devnet.ledger });
+  await wallet.sync();
+  const phone = new StrictPhone(account);
+  await expect
+    .poll(() => phone.sync(fog))
+    .toEqual({ blockCount: wallet.blockCount, balance: wallet.balances().get(0n) });
+  expect(await fog.fogLedger.provenTxOuts([0n])).toHaveLength(1);
+  const [block] = await fog.fogLedger.blocks([{ startBlock: 1n, endBlock: 2n }]);
+  expect((await fog.fogLedger.findTxOuts([block!.outputs[0]!.publicKey])).blockIndices).toEqual([1n]);
+
+  await using otherChain = connectPhone(url, protocol, trust, "other");
+  await expect(otherChain.fogLedger.blocks([])).rejects.toMatchObject({ code: Code.FailedPrecondition });
 });
 
 test("a block counts as visible only once Fog ledger has it too", async () => {

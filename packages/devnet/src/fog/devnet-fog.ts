@@ -14,6 +14,7 @@ import { ServiceUri } from "@mobilecoin-ts/wire";
 import { DEVNET_CHAIN_ID } from "../network-file.ts";
 import { devnetCors } from "../run-node.ts";
 import { type FogEnclaves, writeTrustedFog } from "../trusted-enclave.ts";
+import { startCombinedFog } from "./combined-fog.ts";
 import { FaultyReports } from "./faulty-reports.ts";
 import type { FogFault } from "./fog-fault.ts";
 import { readFogInfo } from "./fog-info.ts";
@@ -121,30 +122,42 @@ export class DevnetFog implements AsyncDisposable {
       mapCapacity: MAP_CAPACITY,
       pollIntervalMs: POLL_INTERVAL_MS,
     };
-    const view = startFogView({
-      ...shared,
-      database,
-      listen: listenAt("fogView", "insecure-fog-view", urls.fogView),
-      responderId: new URL(urls.fogView).host,
-      logger: logger.child({ module: "view" }),
-      metrics: metrics["fog-view"],
-      onFatal: (error) => onFailure("fog-view", error),
-    });
-    const ledgerServices = startFogLedger({
-      ...shared,
-      provider: served,
-      listen: listenAt("fogLedger", "insecure-fog-ledger", urls.fogLedger),
-      responderId: new URL(urls.fogLedger).host,
-      logger: logger.child({ module: "ledger" }),
-      metrics: metrics["fog-ledger"],
-      onFatal: (error) => onFailure("fog-ledger", error),
-    });
+    const startView = (url: string, port: number, registry: MetricsRegistry) =>
+      startFogView({
+        ...shared,
+        database,
+        listen: listenAt("fogView", "insecure-fog-view", port),
+        responderId: new URL(url).host,
+        logger: logger.child({ module: "view" }),
+        metrics: registry,
+        onFatal: (error) => onFailure("fog-view", error),
+      });
+    const startLedger = (url: string, port: number, registry: MetricsRegistry) =>
+      startFogLedger({
+        ...shared,
+        provider: served,
+        listen: listenAt("fogLedger", "insecure-fog-ledger", port),
+        responderId: new URL(url).host,
+        logger: logger.child({ module: "ledger" }),
+        metrics: registry,
+        onFatal: (error) => onFailure("fog-ledger", error),
+      });
+    parts.use(
+      await startCombinedFog({
+        listen: listenAt("fogReport", "insecure-fog", portOf(urls.fogCombined)),
+        startView: () => startView(urls.fogCombined, 0, new MetricsRegistry()),
+        startLedger: () => startLedger(urls.fogCombined, 0, new MetricsRegistry()),
+        logger: logger.child({ module: "combined" }),
+      }),
+    );
+    const view = startView(urls.fogView, portOf(urls.fogView), metrics["fog-view"]);
+    const ledgerServices = startLedger(urls.fogLedger, portOf(urls.fogLedger), metrics["fog-ledger"]);
     const reportServer = startReportServer({
       database: reports,
       signer,
       chainId: DEVNET_CHAIN_ID,
       cors: devnetCors(),
-      listen: listenAt("fogReport", "insecure-fog", urls.fogReport),
+      listen: listenAt("fogReport", "insecure-fog", portOf(urls.fogReport)),
       logger: logger.child({ module: "report" }),
       metrics: metrics["fog-report"],
     });
@@ -213,7 +226,7 @@ export async function fogEnclaves(): Promise<FogEnclaves> {
 function listenAt(
   kind: ConstructorParameters<typeof ServiceUri>[0],
   scheme: string,
-  url: string,
+  port: number,
 ): ServiceUri {
-  return new ServiceUri(kind, `${scheme}://127.0.0.1:${portOf(url)}/`);
+  return new ServiceUri(kind, `${scheme}://127.0.0.1:${port}/`);
 }

@@ -31,6 +31,9 @@ const EXPIRY_WINDOW = 100n;
 /** The polling interval while waiting for a server to determine whether it can resume, in milliseconds. */
 const RESUME_POLL_MS = 10;
 
+/** The number of outputs per egress key. The production default would need gigabytes of memory. */
+const USER_CAPACITY = 2 ** 17;
+
 const STATE_FILE = /^server-(\d+)$/;
 
 /**
@@ -86,6 +89,7 @@ export class IngestCluster {
         enclave: site,
         stateFile: join(folder, `server-${number}`),
         pubkeyExpiryWindow: EXPIRY_WINDOW,
+        userCapacity: USER_CAPACITY,
         pollIntervalMs,
         logger,
         metrics,

@@ -9,6 +9,8 @@ interface OwnPorts {
   readonly fogReport: string;
   readonly fogView: string;
   readonly fogLedger: string;
+  /** Fog view and Fog ledger at one URL, for the official Android and iOS SDKs. */
+  readonly fogCombined: string;
   /** The ingest server's operator API. */
   readonly fogIngest: string;
   /** The gateway, which serves the network description and the faucet. */
@@ -34,6 +36,7 @@ const DEFAULT_PORTS: Readonly<Record<keyof OwnPorts, number>> = {
   fogReport: 6200,
   fogView: 5200,
   fogLedger: 7200,
+  fogCombined: 8200,
   fogIngest: 4200,
   app: 3100,
   walletService: 9090,
@@ -41,6 +44,9 @@ const DEFAULT_PORTS: Readonly<Record<keyof OwnPorts, number>> = {
 
 /** The gateway URL assumed for networks created before the gateway existed. */
 export const DEFAULT_APP_URL = `http://localhost:${DEFAULT_PORTS.app}`;
+
+/** The combined Fog URL assumed for networks created before it existed. */
+export const DEFAULT_COMBINED_FOG_URL = `http://localhost:${DEFAULT_PORTS.fogCombined}`;
 
 export function portOf(url: string): number {
   return Number(new URL(url).port);
@@ -75,6 +81,7 @@ export async function settledUrls(
     fogReport: await settled("fogReport"),
     fogView: await settled("fogView"),
     fogLedger: await settled("fogLedger"),
+    fogCombined: await settled("fogCombined"),
     fogIngest: await settled("fogIngest"),
     app,
     faucet: `${app}/faucet`,

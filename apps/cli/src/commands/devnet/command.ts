@@ -245,6 +245,10 @@ async function introduce(
     );
     printLine(
       terminal,
+      `Fog URL for the Android and iOS SDKs: insecure-fog://${new URL(services.fogCombined).host}`,
+    );
+    printLine(
+      terminal,
       `For apps: ${app}/network.json describes this network, ${faucet} provides test funds`,
     );
     if (walletService !== undefined) {
