@@ -67,6 +67,8 @@ async function catchUp(database: RecoveryDatabase, backlog: Backlog) {
   const server = resources.use(
     await startIngestServer({
       localNodeId: "bench:1",
+      // With the default capacity, a short run would mostly measure the first use of each memory page.
+      userCapacity: 2 ** 18,
       clientListen: { host: "127.0.0.1", port: 0 },
       peerListen: { host: "127.0.0.1", port: 0 },
       blocks: ledgerBlocks({ ledger, timestamps: signatureTimestamps(ledger) }),

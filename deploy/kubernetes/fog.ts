@@ -21,8 +21,10 @@ import {
 import type { Settings } from "./settings.ts";
 
 const INGEST_SERVERS = 2;
-/** The size of the view and ledger enclaves, which is the default of `mobilecoin enclave manifest`. */
-const STORE_ENCLAVE_GIB = 16;
+/** The size of the ingest, view and ledger enclaves, which is the default of `mobilecoin enclave manifest`. */
+const ENCLAVE_GIB = 16;
+/** The memory limit of an SGX enclave and its host process. */
+const SGX_MEMORY = `${ENCLAVE_GIB + 1}Gi`;
 const DATABASE = "recovery-database";
 const BLOCKS = { MC_LEDGER_DB: "/blocks/ledger", MC_WATCHER_DB: "/blocks/watcher" };
 
@@ -147,13 +149,17 @@ function ingest(settings: Settings): object[] {
       MC_PEERS: peers.join(),
       MC_STATE_FILE: "/state/ingest",
       MC_PUBKEY_EXPIRY_WINDOW: "100",
+      MC_USER_CAPACITY: `${2 ** 24}`,
     },
     secrets: [DATABASE],
     ports,
     mounts: { blocks: "/blocks", state: "/state" },
     healthPort: ports.client,
     startMinutes: 60,
-    resources: RESOURCES["fog-ingest-server"],
+    resources:
+      settings.enclaves === "sgx"
+        ? { ...RESOURCES["fog-ingest-server"], memory: SGX_MEMORY }
+        : RESOURCES["fog-ingest-server"],
     enclave: "fog-ingest",
     sealFolder: "/state",
   });
@@ -219,7 +225,7 @@ interface ShardedService {
 /** Returns the memory limit of a router (with a capacity of 0) or a store. */
 function memoryLimit(settings: Settings, kind: ShardedService, capacity: number): string {
   // Routers run the same signed enclave as their stores, and SGX commits all of an enclave's memory at startup.
-  if (settings.enclaves === "sgx") return `${STORE_ENCLAVE_GIB + 1}Gi`;
+  if (settings.enclaves === "sgx") return SGX_MEMORY;
   // The 2 GiB are for the session table and for the Node.js processes of the host and the enclave.
   return `${Math.ceil((capacity * kind.bytesPerEntry) / 2 ** 30) + 2}Gi`;
 }

@@ -8,7 +8,7 @@ export const RESOURCES = {
   "ledger-distribution": { cpu: "100m", memory: "1Gi" },
   "ledger-sync": { cpu: "250m", memory: "1Gi" },
   watcher: { cpu: "100m", memory: "1Gi" },
-  "fog-ingest-server": { cpu: "1", memory: "5Gi" },
+  "fog-ingest-server": { cpu: "1", memory: "7Gi" },
   "fog-report-server": { cpu: "250m", memory: "512Mi" },
   postgres: { cpu: "1", memory: "2Gi" },
   seaweedfs: { cpu: "250m", memory: "1Gi" },

@@ -125,6 +125,14 @@ groups:
         annotations:
           summary: No idle ingest server has a copy of the ingress key
           runbook_url: "{{ with $externalLabels.manual }}{{ . }}{{ else }}docs/operators{{ end }}/alerts.md#noingestbackup"
+      - alert: IngestInvocationsAreGrowing
+        expr: max by (network) (fog_ingest_gauge{op="invocation_count"}) - min by (network) (min_over_time(fog_ingest_gauge{op="invocation_count"}[7d])) > 3
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: Ingest created {{ $value }} invocations within a week, and phones will query each one forever
+          runbook_url: "{{ with $externalLabels.manual }}{{ . }}{{ else }}docs/operators{{ end }}/alerts.md#ingestinvocationsaregrowing"
       - alert: IngestIsBehind
         expr: max by (network) (ledger_db_gauge{op="num_blocks"}) - 1 - on (network) max by (network) (fog_ingest_gauge{op="last_processed_block_index"}) > 5
         for: 2m

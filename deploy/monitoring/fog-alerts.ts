@@ -46,6 +46,16 @@ export const fogAlerts: AlertGroup = {
       example: { [ingest("mode_is_idle", ',instance="a"')]: "0x30" },
     },
     {
+      name: "IngestInvocationsAreGrowing",
+      when: `max by (network) (${ingest("invocation_count")}) - min by (network) (min_over_time(${ingest("invocation_count")}[7d])) > 3`,
+      lasting: "5m",
+      severity: "warning",
+      summary:
+        "Ingest created {{ $value }} invocations within a week, and phones will query each one forever",
+      todo: "Find out whether the active ingest server keeps restarting, failing to store blocks or filling its user table, and [keep invocations rare](phone-sdks.md#invocations).",
+      example: { [ingest("invocation_count", ',instance="a"')]: "2x3 6x30" },
+    },
+    {
       name: "IngestIsBehind",
       when: `${NETWORK_BLOCKS} - 1 - on (network) max by (network) (${ingest("last_processed_block_index")}) > 5`,
       lasting: "2m",

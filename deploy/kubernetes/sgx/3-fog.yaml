@@ -213,6 +213,8 @@ spec:
               value: /state/ingest
             - name: MC_PUBKEY_EXPIRY_WINDOW
               value: "100"
+            - name: MC_USER_CAPACITY
+              value: "16777216"
             - name: MC_ENCLAVE_MODE
               value: gramine
             - name: MC_GRAMINE_MANIFEST
@@ -263,10 +265,10 @@ spec:
           resources:
             requests:
               cpu: "1"
-              memory: 5Gi
+              memory: 17Gi
               sgx.intel.com/epc: 512Ki
             limits:
-              memory: 5Gi
+              memory: 17Gi
               sgx.intel.com/epc: 512Ki
           securityContext:
             allowPrivilegeEscalation: false

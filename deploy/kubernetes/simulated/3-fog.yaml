@@ -231,6 +231,8 @@ spec:
               value: /state/ingest
             - name: MC_PUBKEY_EXPIRY_WINDOW
               value: "100"
+            - name: MC_USER_CAPACITY
+              value: "16777216"
             - name: MC_ENCLAVE_MODE
               value: process
             - name: MC_DEVELOPMENT_ROOT
@@ -277,9 +279,9 @@ spec:
           resources:
             requests:
               cpu: "1"
-              memory: 5Gi
+              memory: 7Gi
             limits:
-              memory: 5Gi
+              memory: 7Gi
           securityContext:
             allowPrivilegeEscalation: false
             readOnlyRootFilesystem: true

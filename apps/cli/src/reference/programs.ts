@@ -26,7 +26,10 @@ export const REFERENCE_PROGRAMS: Readonly<Record<string, ReferenceProgram>> = {
   "fog-report-cli": { command: "fog-report-cli" },
   "fog-sql-recovery-db-migrations": { command: "fog-sql-recovery-db-migrations" },
   fog_ingest_client: { command: "fog-ingest-client" },
-  fog_ingest_server: { command: "fog-ingest-server", environment: ENCLAVE_SERVER },
+  fog_ingest_server: {
+    command: "fog-ingest-server",
+    environment: { ...ENCLAVE_SERVER, MC_USER_CAPACITY: "262144" },
+  },
   fog_overseer_server: { command: "fog-overseer", environment: SERVER },
   fog_view_router: { command: "fog-view-router", environment: ENCLAVE_SERVER },
   fog_view_server: { command: "fog-view-store", environment: ENCLAVE_SERVER },

@@ -46,7 +46,11 @@ const PROGRAMS: Readonly<Record<string, () => Promise<MeasuredProgram>>> = {
  * The default enclave sizes of the programs whose maps must hold 10 million entries. Each of a map's WebAssembly
  * memories takes up 4 GiB of the enclave's address space, however little of it is used.
  */
-const FOG_STORE_SIZES_GIB: Readonly<Record<string, number>> = { "fog-view": 16, "fog-ledger": 16 };
+const FOG_SIZES_GIB: Readonly<Record<string, number>> = {
+  "fog-ingest": 16,
+  "fog-view": 16,
+  "fog-ledger": 16,
+};
 
 function programOption(): Option {
   return new Option("--program <name>", "server that the enclave belongs to")
@@ -181,7 +185,7 @@ ${examples(
     .addOption(
       new Option(
         "--size-gib <number>",
-        "enclave size in GiB, a power of two (default: 16 for fog-view and fog-ledger, otherwise 4)",
+        "enclave size in GiB, a power of two (default: 16 for the Fog programs, otherwise 4)",
       ).argParser(parseWholeNumber(2, 1024)),
     )
     .option("--node-flag <flag>", "flag to pass to Node or V8; may be repeated", collect, [])
@@ -213,7 +217,7 @@ ${examples(
           securityVersion,
           node,
           nodeFlags: nodeFlag,
-          size: BigInt(sizeGib ?? FOG_STORE_SIZES_GIB[name] ?? 4) * GIB,
+          size: BigInt(sizeGib ?? FOG_SIZES_GIB[name] ?? 4) * GIB,
           workers,
           debug,
           dynamicMemory: edmm,

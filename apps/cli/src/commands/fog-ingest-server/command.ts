@@ -86,9 +86,9 @@ export function addFogIngestServerCommand(program: Command, { terminal }: Comman
     .addOption(
       number(
         "--user-capacity <n>",
-        "number of outputs after which the egress key is rotated",
+        "number of outputs after which the egress key is rotated; each needs 160 bytes of memory",
         "MC_USER_CAPACITY",
-        262_144,
+        2 ** 24,
       ),
     )
     .addOption(

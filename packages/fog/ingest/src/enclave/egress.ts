@@ -10,9 +10,11 @@ const COUNTER_LENGTH = 8;
 export class Egress {
   readonly privateKey: Scalar;
   readonly publicKey: KexRngPublicKey;
-  readonly #counters: ObliviousMap;
+  #counters: ObliviousMap | undefined;
 
-  constructor(userCapacity: number, random: RandomBytes) {
+  /** @param previous The key to replace. Its table is released first, because an enclave has room for only one. */
+  constructor(userCapacity: number, random: RandomBytes, previous?: Egress) {
+    if (previous !== undefined) previous.#counters = undefined;
     this.privateKey = Scalar.random(random);
     this.publicKey = {
       publicKey: Point.multiplyBase(this.privateKey).encode(),
@@ -33,6 +35,7 @@ export class Egress {
    * @throws ObliviousError `Full`, `StashFull`. Discard this object afterwards, because it could repeat a search key.
    */
   nextSearchKey(secret: Uint8Array): Uint8Array {
+    if (this.#counters === undefined) throw new TypeError("cannot use an egress key that was replaced");
     const key = secret.slice();
     // The map reserves the all-zero key. A point encoding never starts with an odd byte, so flipping the first byte
     // cannot produce that key.

@@ -124,7 +124,7 @@ export class IngestProgram {
   newEgressKey(): IngestKeys {
     this.#requireNoScan();
     const started = this.#required;
-    started.egress = new Egress(started.userCapacity, this.#random);
+    started.egress = new Egress(started.userCapacity, this.#random, started.egress);
     return this.#keys;
   }
 
@@ -180,7 +180,7 @@ export class IngestProgram {
       for (let overflows = 0; overflows <= MAX_OVERFLOWS; overflows++) {
         const blocks = await this.#attempt(started, hinted, request.blocks.length);
         if (blocks !== undefined) return { blocks, newEgressKey };
-        started.egress = new Egress(started.userCapacity, this.#random);
+        started.egress = new Egress(started.userCapacity, this.#random, started.egress);
         newEgressKey = started.egress.publicKey;
       }
     } finally {

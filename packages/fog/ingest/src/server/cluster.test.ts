@@ -1,6 +1,6 @@
 import { EnclaveError } from "@mobilecoin-ts/enclave";
 import { RecoveryError } from "@mobilecoin-ts/recovery";
-import { silentLogger } from "@mobilecoin-ts/service";
+import { MetricsRegistry, silentLogger } from "@mobilecoin-ts/service";
 import { PostgresError } from "@mobilecoin-ts/service/postgres";
 import { IngestControllerMode, type IngestSummary } from "@mobilecoin-ts/wire/gen/ingest_common_pb";
 import { afterAll, afterEach, beforeAll, expect, test, vi } from "vitest";
@@ -265,4 +265,18 @@ test("if two servers scan with the same key, one backs off and no payment is los
   const winner = (await modeOf(one)) === Active ? one : two;
   await caughtUp(winner);
   expect((await cluster.valuesOf(user)).sort()).toEqual([1n, 2n, 3n, 4n, 5n, 6n]);
+});
+
+test("reports the number of invocations, including decommissioned ones", async () => {
+  for (const run of ["start", "restart"]) {
+    await using server = await cluster.start("counted");
+    if (run === "start") await server.client.activate();
+    cluster.chain.addEmpty(1);
+    await caughtUp(server);
+  }
+  const { length } = await cluster.database.ingestableRanges();
+  expect(length).toBeGreaterThanOrEqual(2);
+  const metrics = new MetricsRegistry();
+  await using _idle = await cluster.start("counting", { metrics });
+  await expect.poll(() => metrics.text()).toContain(`fog_ingest_gauge{op="invocation_count"} ${length}\n`);
 });

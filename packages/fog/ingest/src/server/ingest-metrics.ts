@@ -1,10 +1,11 @@
 import type { OpMetrics } from "@mobilecoin-ts/service";
 
-/** The ingest metrics. All but `blocks_lost_count` also exist in the reference implementation. */
+/** The ingest metrics. All but `blocks_lost_count` and `invocation_count` also exist in the reference implementation. */
 export type IngestMetrics = OpMetrics<{
   readonly gauge:
     | "last_processed_block_index"
     | "last_published_pubkey_expiry"
+    | "invocation_count"
     | "mode"
     | "mode_is_idle"
     | "mode_is_active"

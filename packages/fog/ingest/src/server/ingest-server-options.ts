@@ -26,7 +26,7 @@ export interface IngestServerOptions {
   readonly stateFile?: string;
   /** The report id that appears in users' addresses. Defaults to an empty string. */
   readonly fogReportId?: string;
-  /** The number of outputs after which the egress key is rotated. Defaults to 262,144. */
+  /** The number of outputs after which the egress key is rotated. Defaults to 16,777,216. */
   readonly userCapacity?: number;
   /** The maximum number of outputs per enclave call. Defaults to 100,000. */
   readonly maxTransactions?: number;
@@ -48,3 +48,9 @@ export interface IngestServerOptions {
   /** Aborts startup while it is waiting for attestation evidence. */
   readonly signal?: AbortSignal;
 }
+
+/**
+ * The default number of outputs per egress key. Each rotation adds an invocation that phones query forever, so the table
+ * is large: it grows to 2.5 GiB as its pages are first used.
+ */
+export const DEFAULT_USER_CAPACITY: number = 2 ** 24;

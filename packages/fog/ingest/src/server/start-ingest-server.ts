@@ -21,7 +21,8 @@ import { Backups } from "./backups.ts";
 import { BlockScanner } from "./block-scanner.ts";
 import { IngestController } from "./ingest-controller.ts";
 import type { IngestMetrics } from "./ingest-metrics.ts";
-import type { IngestServerOptions } from "./ingest-server-options.ts";
+import { DEFAULT_USER_CAPACITY, type IngestServerOptions } from "./ingest-server-options.ts";
+import { trackInvocationCount } from "./invocation-count.ts";
 import { syncKeyRecords } from "./key-records.ts";
 import { addOperatorService } from "./operator-service.ts";
 import { addPeerService } from "./peer-service.ts";
@@ -59,7 +60,7 @@ export interface IngestServer extends AsyncDisposable {
 export async function startIngestServer(options: IngestServerOptions): Promise<IngestServer> {
   const { localNodeId, peers, database, blocks, logger = silentLogger } = options;
   const { onFatal = () => undefined, metrics: registry = new MetricsRegistry() } = options;
-  const { userCapacity = 262_144 } = options;
+  const { userCapacity = DEFAULT_USER_CAPACITY } = options;
   if (peers !== undefined) requireDistinct(peers);
   const initialPeers = peers && new PeerSet(localNodeId, peers);
   const metrics: IngestMetrics = new OpMetrics(registry, "fog_ingest", "Fog ingest");
@@ -164,6 +165,7 @@ export async function startIngestServer(options: IngestServerOptions): Promise<I
       { name: "ingress key records", intervalMs: KEY_RECORDS_INTERVAL_MS, logger },
     ),
   );
+  parts.use(trackInvocationCount(database, metrics, logger));
   parts.defer(async () => {
     closing.abort();
     await Promise.allSettled([resuming, scanning]);
