@@ -193,6 +193,7 @@ test("the network `local` is the devnet of MOBILECOIN_DATA_DIR, on any port", as
     fogReport: app,
     fogView: app,
     fogLedger: app,
+    fogCombined: app,
     fogIngest: app,
     walletService: app,
     faucet: undefined,
