@@ -105,6 +105,7 @@ describe.skipIf(!hasPostgres())("a replicated recovery database", () => {
       await pay(1n);
       await expectReceived([...phones, ...sleepingPhones], [1n]);
       const blockCount = chain.ledger.blockCount();
+      await expect.poll(() => reader.reports()).toHaveLength(1);
       const reports = await reader.reports();
 
       // The standby misses the end of an invocation, its decommission, the next invocation and two reports.

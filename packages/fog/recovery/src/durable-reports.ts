@@ -1,12 +1,8 @@
 import { isDeepStrictEqual } from "node:util";
-import { abortable } from "@mobilecoin-ts/runtime";
 import { durableReads } from "./durable-reads.ts";
 import { RecoveryError } from "./error.ts";
 import { allReports, type StoredReport } from "./reports.ts";
 import type { Sql } from "./sql.ts";
-
-/** How long callers wait for the standbys to receive a new report. */
-const WAIT_MS = 2000;
 
 /**
  * Reads the latest reports that a failover cannot lose. A report is a promise to scan a key up to its expiry, so the
@@ -15,7 +11,7 @@ const WAIT_MS = 2000;
 export class DurableReports {
   readonly #sql: Sql;
   #confirmed: readonly StoredReport[] | undefined;
-  /** The pending confirmation. All callers share it and its deadline, so requests do not pile up behind a standby. */
+  /** The pending confirmation. All callers share it, so requests do not pile up behind a standby. */
   #confirming: Promise<void> | undefined;
 
   constructor(sql: Sql) {
@@ -35,20 +31,17 @@ export class DurableReports {
     );
   }
 
-  async #confirm(): Promise<void> {
-    const deadline = AbortSignal.timeout(WAIT_MS);
-    const reading = allReports(durableReads(this.#sql))
-      .then((reports) => {
-        this.#confirmed = reports;
-      })
-      .finally(() => {
-        this.#confirming = undefined;
-      });
-    try {
-      await abortable(reading, deadline);
-    } catch (error) {
-      // The read continues after the deadline. If it then fails, the next caller starts another one.
-      if (!deadline.aborted) throw error;
-    }
+  /** Resolves when the reports are confirmed or the standbys stall. A stalled read continues in the background. */
+  #confirm(): Promise<void> {
+    return new Promise((resolve, reject) => {
+      allReports(durableReads(this.#sql, { onStalled: resolve }))
+        .then((reports) => {
+          this.#confirmed = reports;
+        })
+        .finally(() => {
+          this.#confirming = undefined;
+        })
+        .then(resolve, reject);
+    });
   }
 }

@@ -91,7 +91,7 @@ export class RecoveryDatabase implements AsyncDisposable {
    */
   durable(signal: AbortSignal): DurableReader {
     if (this.#isEmbedded) return this;
-    const queries = durableReads(this.#sql, signal);
+    const queries = durableReads(this.#sql, { signal });
     return {
       ingressKeyRecords: (filter = {}) => ingressKeyRecords(queries, filter),
       recordsOfKey: (key, startBlock, limit) => recordsOfKey(queries, key, startBlock, limit),
