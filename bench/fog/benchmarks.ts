@@ -38,9 +38,14 @@ export function benchmarks(isQuick: boolean): readonly Benchmark[] {
       })),
     ),
     {
-      name: "throughput.",
+      name: "throughput.partitions.",
       measure: async () =>
-        (await import("./throughput-figures.ts")).throughputFigures(isQuick ? 12_000 : 196_608, seconds, 100),
+        (await import("./throughput-figures.ts")).partitionFigures(2 ** exponent, seconds, 100),
+    },
+    {
+      name: "throughput.replicas.",
+      measure: async () =>
+        (await import("./throughput-figures.ts")).replicaFigures(isQuick ? 12_000 : 196_608, seconds, 100),
     },
     ...[100, 500].map((keys) => ({
       name: `overload.${keys}.`,

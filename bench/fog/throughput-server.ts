@@ -21,10 +21,7 @@ export interface ServerAddress {
 
 const RECORDS_PER_BLOCK = 1000;
 
-/** The share of the map's capacity that is filled. */
-const LOAD = 0.75;
-
-const [records = 0, enclaves = 1, replicas = 0] = process.argv.slice(2).map(Number);
+const [records = 0, capacity = 0, partitions = 1, replicas = 0] = process.argv.slice(2).map(Number);
 const stopped = once(process, "disconnect");
 // Ctrl-C also reaches the parent, whose exit then stops this process gracefully.
 process.on("SIGINT", () => undefined);
@@ -42,7 +39,8 @@ const options = () =>
   ({
     site: { kind: "process", authority, sealFolder },
     database,
-    mapCapacity: Math.ceil(records / LOAD),
+    mapCapacity: capacity,
+    partitions,
     listen: new ServiceUri("fogView", "insecure-fog-view://127.0.0.1:0/"),
     logger: silentLogger,
     metrics: new MetricsRegistry(),
@@ -63,7 +61,7 @@ while (shardUris.length < replicas) {
   shardUris.push(`${(await ready(startViewStore({ ...options(), listen }))).uri}`);
 }
 const { responderId, measurement } = await ready(
-  replicas === 0 ? startFogView({ ...options(), enclaves }) : startViewRouter({ ...options(), shardUris }),
+  replicas === 0 ? startFogView(options()) : startViewRouter({ ...options(), shardUris }),
 );
 const address: ServerAddress = {
   responderId,

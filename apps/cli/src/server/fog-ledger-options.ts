@@ -3,11 +3,11 @@ import { type Command, Option } from "commander";
 import { parseWholeNumber } from "../options/shared-options.ts";
 import type { BlockSourceOptions } from "./block-source-options.ts";
 import { MAX_INTEGER_OPTION } from "./server-options.ts";
-import type { RouterOrStoreOptions } from "./shard-server.ts";
+import { type PartitionFlags, partitionsOption, type RouterOrStoreOptions } from "./shard-server.ts";
 
 export type LedgerOptions = RouterOrStoreOptions & BlockSourceOptions;
 
-export interface MapOptions {
+export interface MapOptions extends PartitionFlags {
   readonly omapCapacity: number;
   /** The polling interval, in milliseconds. The name uses underscores to match the reference program's flag. */
   readonly poll_interval_ms: number;
@@ -18,6 +18,7 @@ export const LOG_NAME = "mc_fog_ledger";
 
 export function addMapOptions(command: Command): Command {
   return command
+    .addOption(partitionsOption())
     .addOption(
       new Option("--omap-capacity <n>", "maximum number of key images in the oblivious map")
         .env("MC_OMAP_CAPACITY")
@@ -33,5 +34,9 @@ export function addMapOptions(command: Command): Command {
 }
 
 export function storeSettings(options: MapOptions): StoreSettings {
-  return { mapCapacity: options.omapCapacity, pollIntervalMs: options.poll_interval_ms };
+  return {
+    mapCapacity: options.omapCapacity,
+    partitions: options.partitions ?? options.enclaves,
+    pollIntervalMs: options.poll_interval_ms,
+  };
 }

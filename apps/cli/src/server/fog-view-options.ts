@@ -2,8 +2,9 @@ import type { StoreSettings } from "@mobilecoin-ts/fog-view";
 import type { Command } from "commander";
 import { addDatabaseOptions, type DatabaseOptions } from "./database-options.ts";
 import { numberOptions } from "./server-options.ts";
+import { type PartitionFlags, partitionsOption } from "./shard-server.ts";
 
-export interface RecordOptions extends DatabaseOptions {
+export interface RecordOptions extends DatabaseOptions, PartitionFlags {
   readonly omapCapacity: number;
   readonly blockQueryBatchSize: number;
   readonly dbPollingIntervalMs: number;
@@ -15,6 +16,7 @@ export const LOG_NAME = "mc_fog_view";
 export function addRecordOptions(command: Command): Command {
   const number = numberOptions(1);
   return addDatabaseOptions(command)
+    .addOption(partitionsOption())
     .addOption(
       number(
         "--omap-capacity <n>",
@@ -44,6 +46,7 @@ export function addRecordOptions(command: Command): Command {
 export function storeSettings(options: RecordOptions): StoreSettings {
   return {
     mapCapacity: options.omapCapacity,
+    partitions: options.partitions ?? options.enclaves,
     batchSize: options.blockQueryBatchSize,
     pollIntervalMs: options.dbPollingIntervalMs,
   };

@@ -1,7 +1,7 @@
 import {
   ALL_BLOCKS,
   type BlockRange,
-  MAX_ENCLAVES,
+  MAX_PARTITIONS,
   parseShardBlocks,
   ShardError,
   type ShardServer,
@@ -49,14 +49,25 @@ export function addRouterOrStoreOptions(command: Command, ...kinds: readonly Ser
   return addEnclaveOptions(addTokenOptions(command));
 }
 
-/** Returns `--enclaves`, for the servers that are both router and store. */
-export function enclavesOption(): Option {
+export interface PartitionFlags {
+  readonly partitions?: number;
+  readonly enclaves?: number;
+}
+
+/** Returns `--partitions`, for the servers that hold a map. */
+export function partitionsOption(): Option {
   const meaning =
-    "number of enclaves that serve queries, up to one per core; each holds a full copy of the map";
-  return new Option("--enclaves <n>", meaning)
+    "number of threads among which the oblivious map is divided, up to one per core (default: 1)";
+  return new Option("--partitions <n>", meaning)
+    .env("MC_PARTITIONS")
+    .argParser(parseWholeNumber(1, MAX_PARTITIONS));
+}
+
+/** Returns the deprecated `--enclaves`, for the servers that are both router and store. */
+export function enclavesOption(): Option {
+  return new Option("--enclaves <n>", "deprecated alias of --partitions")
     .env("MC_ENCLAVES")
-    .default(1)
-    .argParser(parseWholeNumber(1, MAX_ENCLAVES));
+    .argParser(parseWholeNumber(1, MAX_PARTITIONS));
 }
 
 /** Returns `--sharding-strategy`, which selects the blocks that a store holds. */

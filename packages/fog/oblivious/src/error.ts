@@ -7,7 +7,7 @@ export type ObliviousErrorCode =
   | "Memory"
   /** A key or value has the wrong length, or a key is all zeros. */
   | "Argument"
-  /** The data in external storage differs from what was last written. */
+  /** The data in external storage differs from what was last written, or a partition's thread has failed. */
   | "Damaged"
   /** The ORAM stash overflowed. This is extremely unlikely, and no access pattern can force it. */
   | "StashFull";

@@ -7,3 +7,5 @@ export {
   type ObliviousMapOptions,
 } from "./oblivious-map.ts";
 export { outsideMemory } from "./outside-memory.ts";
+export { createPartitionTasks, type PartitionThreads } from "./partitions/partition.ts";
+export { type Awaitable, createStoreMap, mapResult, type StoreMap } from "./partitions/store-map.ts";

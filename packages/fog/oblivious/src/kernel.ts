@@ -29,6 +29,12 @@ export interface KernelExports {
     leafCount: number,
     levelsInside: number,
   ): number;
+  createRouter(keySize: number, valueSize: number, partitions: number, maxSlots: number): number;
+  routedKeysAddress(): number;
+  routedCodesAddress(): number;
+  routedValuesAddress(): number;
+  routeKeys(count: number, share: number, hasValues: boolean, hasRandomPadding: boolean): number;
+  routeResults(count: number, share: number): void;
   keysAddress(): number;
   codesAddress(): number;
   ticketsAddress(): number;

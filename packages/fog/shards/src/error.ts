@@ -11,7 +11,7 @@ export type ShardErrorCode =
   | "ShardUri"
   /** A string is not a valid block range. */
   | "ShardBlocks"
-  /** The number of enclaves is out of range. */
+  /** The number of partitions is out of range. */
   | "EnclaveCount"
   /** The router already has this shard. */
   | "KnownShard";

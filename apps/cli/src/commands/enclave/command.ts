@@ -178,7 +178,7 @@ ${examples(
     )
     .option("--node <file>", "path of the Node binary on the server", "/usr/bin/node")
     .addOption(
-      new Option("--workers <number>", "number of validation threads")
+      new Option("--workers <number>", "number of validation threads or Fog map partitions")
         .default(0)
         .argParser(parseWholeNumber(0, 256)),
     )

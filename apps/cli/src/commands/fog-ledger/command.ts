@@ -29,7 +29,7 @@ export function addFogLedgerCommand(program: Command, { terminal }: CommandConte
           `      --client-listen-uri insecure-fog-ledger://0.0.0.0:3228/ --ledger-db ledger ${EXAMPLE_ENCLAVE_FLAGS}`,
       ),
     )
-    .action((options: LedgerOptions & MapOptions & { readonly enclaves: number }) =>
+    .action((options: LedgerOptions & MapOptions) =>
       runRouterOrStore({
         logName: LOG_NAME,
         name: "Fog Ledger",
@@ -40,7 +40,6 @@ export function addFogLedgerCommand(program: Command, { terminal }: CommandConte
           startFogLedger({
             ...server,
             ...storeSettings(options),
-            enclaves: options.enclaves,
             provider: keep(openBlockSource(options, metrics)),
           }),
       }),

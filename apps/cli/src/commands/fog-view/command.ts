@@ -33,7 +33,7 @@ export function addFogViewCommand(program: Command, { terminal }: CommandContext
           `      --client-listen-uri insecure-fog-view://0.0.0.0:3225/ ${EXAMPLE_DATABASE_FLAG} ${EXAMPLE_ENCLAVE_FLAGS}`,
       ),
     )
-    .action((options: RouterOrStoreOptions & RecordOptions & { readonly enclaves: number }) =>
+    .action((options: RouterOrStoreOptions & RecordOptions) =>
       runRouterOrStore({
         logName: LOG_NAME,
         name: "Fog View",
@@ -44,7 +44,6 @@ export function addFogViewCommand(program: Command, { terminal }: CommandContext
           startFogView({
             ...server,
             ...storeSettings(options),
-            enclaves: options.enclaves,
             database: openDatabase(options, "read", parts),
           }),
       }),

@@ -22,9 +22,9 @@ test("finds spent key images with their block and timestamp, including the all-z
   expect(map.find([])).toHaveLength(0);
 });
 
-test("reports an error instead of unspent for the invalid point that maps to the all-zero key", () => {
+test("reports an error instead of unspent for the invalid point that maps to the all-zero key", async () => {
   const map = new KeyImageMap({ capacity: 10 });
-  expect(map.find([keyImage(0).with(0, 0xff)])[16]).toBe(KEY_IMAGE_CODES.error);
+  expect((await map.find([keyImage(0).with(0, 0xff)]))[16]).toBe(KEY_IMAGE_CODES.error);
 });
 
 test("throws when the map is full", () => {

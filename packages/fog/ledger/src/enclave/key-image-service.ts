@@ -1,6 +1,7 @@
 import { concat } from "@mobilecoin-ts/crypto";
 import { checkKeyImagesResponseCodec, type LedgerStanding } from "@mobilecoin-ts/fog";
 import { ShardError, type ShardedService, type ShardPart } from "@mobilecoin-ts/fog-shards/trusted";
+import { type Awaitable, mapResult, type PartitionThreads } from "@mobilecoin-ts/oblivious";
 import { keyImageCodec, MAX_BLOCK_VERSION } from "@mobilecoin-ts/transaction";
 import { type Codec, f, message } from "@mobilecoin-ts/wire";
 import { KEY_IMAGE_QUERY_BYTES, type MapSize, type SpentBlocks } from "../calls/index.ts";
@@ -45,13 +46,20 @@ const storeFindingsCodec: Codec<StoreFindings> = message<StoreFindings>("StoreFi
 /** The store and router logic for checking which key images are spent (07 section 2.9). */
 export class KeyImageService implements ShardedService<KeyImages, StoreFindings> {
   readonly part = storeFindingsCodec;
+  readonly #threads: PartitionThreads | undefined;
   #map: KeyImageMap | undefined;
   #standing = NOTHING_READ;
 
+  /** @param threads The threads among which the map is divided. Without them, every method is synchronous. */
+  constructor(threads?: PartitionThreads) {
+    this.#threads = threads;
+  }
+
   /** Allocates the key image map. @throws ShardError `InvalidState` if called twice; ObliviousError `Memory` */
-  openMap({ capacity }: MapSize): void {
+  openMap({ capacity }: MapSize): Awaitable<unknown> {
     if (this.#map !== undefined) throw new ShardError("InvalidState", "the key image map is already open");
-    this.#map = new KeyImageMap({ capacity });
+    this.#map = new KeyImageMap({ capacity }, this.#threads);
+    return this.#map.opened;
   }
 
   /**
@@ -61,23 +69,30 @@ export class KeyImageService implements ShardedService<KeyImages, StoreFindings>
    * @throws ShardError `InvalidState` if the blocks are out of order; ObliviousError `Full`, in which case the height
    * does not advance
    */
-  addBlocks({ startBlock, endBlock, txOutCount, latestBlockVersion, ...spent }: SpentBlocks): void {
+  addBlocks({
+    startBlock,
+    endBlock,
+    txOutCount,
+    latestBlockVersion,
+    ...spent
+  }: SpentBlocks): Awaitable<void> {
     const { start, end } = this.#standing;
     if ((end !== 0n && startBlock !== end) || endBlock <= startBlock) {
       throw new ShardError("InvalidState", `expected blocks from ${end}, got ${startBlock}-${endBlock}`);
     }
-    this.#openedMap.add(spent);
-    this.#standing = {
-      start: end === 0n ? startBlock : start,
-      end: endBlock,
-      txOutCount,
-      latestBlockVersion,
-    };
+    return mapResult(this.#openedMap.add(spent), () => {
+      this.#standing = {
+        start: end === 0n ? startBlock : start,
+        end: endBlock,
+        txOutCount,
+        latestBlockVersion,
+      };
+    });
   }
 
   /** @throws ObliviousError `StashFull` */
-  finishLoading(): void {
-    this.#openedMap.finishLoading();
+  finishLoading(): Awaitable<void> {
+    return this.#openedMap.finishLoading();
   }
 
   get #openedMap(): KeyImageMap {
@@ -101,8 +116,10 @@ export class KeyImageService implements ShardedService<KeyImages, StoreFindings>
     return queries.map(({ keyImage }) => keyImage);
   }
 
-  answer(keyImages: KeyImages): StoreFindings {
-    return { standing: this.#standing, findings: this.#openedMap.find(keyImages) };
+  answer(keyImages: KeyImages): Awaitable<StoreFindings> {
+    // Read the height before the lookup, so that it never covers a key image that the lookup could miss.
+    const standing = this.#standing;
+    return mapResult(this.#openedMap.find(keyImages), (findings) => ({ standing, findings }));
   }
 
   collate(keyImages: KeyImages, parts: readonly ShardPart<StoreFindings>[]): Uint8Array {

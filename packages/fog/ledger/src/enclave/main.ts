@@ -1,6 +1,7 @@
 import { enclaveMain } from "@mobilecoin-ts/enclave/trusted";
 import { type GetOutputsRequest, getOutputsRequestCodec, getOutputsResponseCodec } from "@mobilecoin-ts/fog";
 import { ShardError, ShardProgram } from "@mobilecoin-ts/fog-shards/trusted";
+import { createPartitionTasks } from "@mobilecoin-ts/oblivious";
 import { WireError } from "@mobilecoin-ts/wire";
 import { ledgerEnclave } from "../calls/index.ts";
 import { KeyImageService } from "./key-image-service.ts";
@@ -20,21 +21,22 @@ function readOutputsRequest(plaintext: Uint8Array): GetOutputsRequest {
 enclaveMain({
   declaration: ledgerEnclave,
   bundle: new URL(import.meta.url),
-  setup: ({ platform }) => {
-    const keyImages = new KeyImageService();
+  tasks: createPartitionTasks(),
+  setup: ({ platform, pool }) => {
+    const keyImages = new KeyImageService(pool);
     const program = new ShardProgram(platform, keyImages);
     return {
       ...program.handlers,
-      openMap(size) {
-        keyImages.openMap(size);
+      async openMap(size) {
+        await keyImages.openMap(size);
         return {};
       },
-      addBlocks(blocks) {
-        keyImages.addBlocks(blocks);
+      async addBlocks(blocks) {
+        await keyImages.addBlocks(blocks);
         return {};
       },
-      finishLoading() {
-        keyImages.finishLoading();
+      async finishLoading() {
+        await keyImages.finishLoading();
         return {};
       },
       readOutputsRequest: (request) => readOutputsRequest(program.endpoint().clientDecrypt(request)),

@@ -1,12 +1,17 @@
 import type { BlockRange } from "@mobilecoin-ts/fog";
 import type { BlockProvider } from "@mobilecoin-ts/fog-blocks";
-import { type StoreConnection, type StoreReply, StoreStatus } from "@mobilecoin-ts/fog-shards";
+import {
+  type PartitionOptions,
+  type StoreConnection,
+  type StoreReply,
+  StoreStatus,
+} from "@mobilecoin-ts/fog-shards";
 import type { Logger } from "@mobilecoin-ts/service";
 import { KeyImageFeed } from "./key-image-feed.ts";
 import type { LedgerEnclave, LedgerServerParts } from "./ledger-server.ts";
 
 /** The tuning options for a key image store. */
-export interface StoreSettings {
+export interface StoreSettings extends PartitionOptions {
   /** The number of key images that the store must be able to hold. Defaults to 2^20 (about one million). */
   readonly mapCapacity?: number;
   /** The interval between polls for new blocks, in milliseconds. Defaults to 250. */

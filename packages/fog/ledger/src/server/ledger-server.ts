@@ -1,6 +1,5 @@
 import { type EnclaveCalls, enclaveProgram } from "@mobilecoin-ts/enclave";
 import {
-  type SessionAffinity,
   type ShardServer,
   type ShardServerKind,
   type ShardServerOptions,
@@ -38,8 +37,8 @@ type Kind<Service extends AsyncDisposable> = ShardServerKind<
 /** Starts a Fog ledger server. @throws any error from `startShardServer`. */
 export function startLedgerServer<Service extends AsyncDisposable>(
   options: ShardServerOptions,
-  kind: Pick<Kind<Service>, "isReady" | "routes" | "maxRequestBytes" | "enclaves"> & {
-    readonly begin: (parts: LedgerServerParts, affinity: SessionAffinity) => Promise<Service>;
+  kind: Pick<Kind<Service>, "isReady" | "routes" | "maxRequestBytes" | "partitions"> & {
+    readonly begin: (parts: LedgerServerParts) => Promise<Service>;
   },
 ): Promise<{ readonly server: ShardServer; readonly service: Service }> {
   const metrics: LedgerMetrics = new OpMetrics(options.metrics, "fog_ledger", "Fog ledger");
@@ -48,6 +47,6 @@ export function startLedgerServer<Service extends AsyncDisposable>(
     service: "fog_ledger",
     program: ledgerProgram,
     onEvidence: () => metrics.gauge("enclave_attestation_evidence_timestamp", Math.floor(Date.now() / 1000)),
-    begin: (enclave, responderId, affinity) => kind.begin({ enclave, responderId, metrics }, affinity),
+    begin: (enclave, responderId) => kind.begin({ enclave, responderId, metrics }),
   });
 }

@@ -24,17 +24,17 @@ export type FogLedgerOptions = LedgerSource & CombinedServerOptions & StoreSetti
  * @throws any error from `startShardServer`; LedgerError or LedgerSyncError if a directory contains no database.
  */
 export async function startFogLedger(options: FogLedgerOptions): Promise<ShardServer> {
-  const { logger: log, metrics } = options;
+  const { logger: log, metrics, partitions = options.enclaves } = options;
   await using parts = new AsyncDisposableStack();
   const provider = "provider" in options ? options.provider : parts.use(openLedgerBlocks(options));
   const { server } = await startLedgerServer(options, {
-    enclaves: options.enclaves,
-    async begin(made, affinity) {
+    partitions,
+    async begin(made) {
       const { enclave } = made;
       const store = await KeyImageStore.start({ ...options, ...made, provider, blocks: ALL_BLOCKS, log });
       const queries = singleStore({
         enclave: store.guardedEnclave,
-        affinity,
+        partitions,
         bytesPerLookup: KEY_IMAGE_QUERY_BYTES,
         service: "fog_ledger",
         metrics,

@@ -19,13 +19,21 @@ export interface KeyImageStoreServerOptions extends ShardServerOptions, StoreSet
 
 /** Starts a key image store that serves remote routers. @throws any error from `startShardServer`. */
 export async function startKeyImageStore(options: KeyImageStoreServerOptions): Promise<ShardServer> {
-  const { logger: log, blocks = ALL_BLOCKS } = options;
+  const { logger: log, blocks = ALL_BLOCKS, partitions } = options;
   const { server } = await startLedgerServer(options, {
+    partitions,
     begin: (parts) => KeyImageStore.start({ ...options, ...parts, blocks, log }),
     isReady: (store) => store.isReady(),
     maxRequestBytes: MAX_ROUTER_REQUEST_BYTES,
     routes: (rpc, store, checks) =>
-      addStoreService(rpc, { store, checks, metrics: options.metrics, log, useTls: options.listen.useTls }),
+      addStoreService(rpc, {
+        store,
+        checks,
+        partitions,
+        metrics: options.metrics,
+        log,
+        useTls: options.listen.useTls,
+      }),
   });
   return server;
 }

@@ -1,6 +1,6 @@
 import type { ConnectRouter } from "@connectrpc/connect";
 import { attestedAuth } from "@mobilecoin-ts/enclave/grpc";
-import { routerQueryHandler, type StoreAnswer } from "@mobilecoin-ts/fog-shards";
+import { type PartitionOptions, routerQueryHandler, type StoreAnswer } from "@mobilecoin-ts/fog-shards";
 import type { Logger, MetricsRegistry, RequestChecks } from "@mobilecoin-ts/service";
 import { ServiceUri } from "@mobilecoin-ts/wire";
 import {
@@ -19,7 +19,7 @@ const STATUS: Readonly<Record<StoreAnswer["status"], Status>> = {
   unknown: Status.UNKNOWN,
 };
 
-export interface StoreServiceOptions {
+export interface StoreServiceOptions extends PartitionOptions {
   /** Returns the store, or throws if it has not started yet. */
   readonly store: () => KeyImageStore;
   /** Whether routers connect over TLS. */
@@ -31,9 +31,10 @@ export interface StoreServiceOptions {
 
 /** Registers `fog_ledger.KeyImageStoreAPI`, which remote routers call (07 section 2.9.3). */
 export function addStoreService(router: ConnectRouter, options: StoreServiceOptions): void {
-  const { store, useTls, checks, metrics, log } = options;
+  const { store, useTls, checks, metrics, log, partitions } = options;
   const query = routerQueryHandler(store, {
     service: "fog_ledger",
+    partitions,
     metrics,
     bytesPerLookup: KEY_IMAGE_QUERY_BYTES,
   });

@@ -10,6 +10,14 @@ export {
   keysAddress,
   stageKeys,
 } from "./key-index";
+export {
+  createRouter,
+  routedCodesAddress,
+  routedKeysAddress,
+  routedValuesAddress,
+  routeKeys,
+  routeResults,
+} from "./routing";
 export { ticketsAddress } from "./tickets";
 export { leafCountOf, nodeSizeOf, pathAddress, rootOf, stashSize } from "./tree";
 export { accessValues, createValues, finishValues, stageValues, valuesAddress, valueTree } from "./values";

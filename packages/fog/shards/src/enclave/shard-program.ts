@@ -43,7 +43,7 @@ export interface ShardedService<Query, Part> {
    */
   readQuery(aad: Uint8Array, plaintext: Uint8Array): Query;
   /** Returns this store's result for a query. Its execution must not reveal the query's contents. */
-  answer(query: Query): Part;
+  answer(query: Query): Part | Promise<Part>;
   readonly part: Codec<Part>;
   /**
    * Combines all shard results into the client's response. The response length and the execution path must not depend
@@ -91,6 +91,8 @@ export class ShardProgram<Query, Part> {
   readonly #random: RandomBytes;
   readonly #cipher: MessageCipher;
   #endpoint: AttestedEndpoint | undefined;
+  /** Resolves when the responses to all client queries so far have been encrypted or have failed. */
+  #responded: Promise<unknown> = Promise.resolve();
 
   constructor(
     platform: QuotingPlatform,
@@ -199,7 +201,7 @@ export class ShardProgram<Query, Part> {
     return this.#service.part.decode(plaintext);
   }
 
-  #answerRouter({ messages }: RouterMessages): NonceMessage {
+  async #answerRouter({ messages }: RouterMessages): Promise<NonceMessage> {
     const endpoint = this.endpoint();
     for (const request of messages) {
       let query: StoreQuery;
@@ -210,7 +212,7 @@ export class ShardProgram<Query, Part> {
         if (error instanceof AttestationError) continue;
         throw error;
       }
-      const part = this.#service.answer(this.#read(request.aad, query.plaintext));
+      const part = await this.#service.answer(this.#read(request.aad, query.plaintext));
       return endpoint.frontendEncrypt(request.channelId, query.id, this.#service.part.encode(part));
     }
     throw new AttestationError(
@@ -219,12 +221,17 @@ export class ShardProgram<Query, Part> {
     );
   }
 
-  #answerClient(request: AttestedMessage): AttestedMessage {
+  #answerClient(request: AttestedMessage): Promise<AttestedMessage> {
     const { aad, channelId } = request;
     const query = this.#read(aad, this.endpoint().clientDecrypt(request));
-    const part = this.#service.answer(query);
-    const reply = this.#service.collate(query, [{ blocks: ALL_BLOCKS, part }]);
-    return this.endpoint().clientEncrypt(channelId, aad, reply);
+    // A client session's nonces are implicit, so responses must be encrypted in the order of the queries.
+    const response = Promise.allSettled([this.#service.answer(query), this.#responded]).then(([part]) => {
+      if (part.status === "rejected") throw part.reason;
+      const reply = this.#service.collate(query, [{ blocks: ALL_BLOCKS, part: part.value }]);
+      return this.endpoint().clientEncrypt(channelId, aad, reply);
+    });
+    this.#responded = Promise.allSettled([response]);
+    return response;
   }
 
   #read(aad: Uint8Array, plaintext: Uint8Array): Query {

@@ -3,9 +3,9 @@ import type { AcceptedHandshake, AttestedMessage } from "@mobilecoin-ts/attestat
 import { remoteRefusalOf } from "@mobilecoin-ts/enclave";
 import { attestationRefusal } from "@mobilecoin-ts/enclave/grpc";
 import type { MetricsRegistry } from "@mobilecoin-ts/service";
-import type { SessionAffinity } from "./enclave-pool.ts";
 import { QueryQueue, queryCost } from "./query-queue.ts";
 import { RouterMetrics } from "./router-metrics.ts";
+import type { SessionAffinity } from "./session-affinity.ts";
 import type { ShardEnclave } from "./store-connection.ts";
 
 /**
@@ -27,7 +27,9 @@ export interface ClientQueries {
 
 export interface SingleStoreOptions {
   readonly enclave: Pick<ShardEnclave, "clientAccept" | "answerClient">;
-  /** The assignment of sessions to enclaves, if `enclave` stands for several. Each enclave gets its own queue. */
+  /** The number of partitions in the enclave's map. Defaults to 1. */
+  readonly partitions?: number | undefined;
+  /** @deprecated This option has no effect, because a server runs one enclave. */
   readonly affinity?: SessionAffinity;
   /** The size of one lookup in a query, from which the query's cost is estimated. Defaults to 18 bytes. */
   readonly bytesPerLookup?: number;
@@ -38,19 +40,16 @@ export interface SingleStoreOptions {
 
 /** Returns a query handler for an enclave that holds all blocks. Each query takes one enclave call. */
 export function singleStore(options: SingleStoreOptions): ClientQueries {
-  const { enclave, affinity, bytesPerLookup } = options;
+  const { enclave, partitions = 1, bytesPerLookup } = options;
   const metrics = new RouterMetrics(options.metrics, options.service);
-  const queues = Array.from({ length: affinity?.size ?? 1 }, () => new QueryQueue(options));
+  const queue = new QueryQueue({ ...options, partitions: () => partitions });
   return {
     accept(request) {
       metrics.client();
-      if (affinity === undefined) return queues[0]!.handshake(() => enclave.clientAccept(request));
-      const index = affinity.next();
-      return queues[index]!.handshake(() => affinity.acceptAt(index, request));
+      return queue.handshake(() => enclave.clientAccept(request));
     },
     async query(query, signal, timeoutMs) {
       const started = performance.now();
-      const queue = queues[affinity?.indexOf(query.channelId) ?? 0]!;
       const cost = queryCost(query, bytesPerLookup);
       try {
         const reply = await queue.query(cost, { signal, timeoutMs }, () => enclave.answerClient(query));

@@ -28,6 +28,18 @@ const HANDSHAKE_CAPACITY = CAPACITY / 2;
 const PIPELINE_COST = 1024;
 const MIN_PIPELINE_LENGTH = 2;
 
+/**
+ * The pipeline cost per partition of a partitioned map. One half runs as a batch while the other half forms the next
+ * one, and a larger batch needs proportionally less padding.
+ */
+const PARTITION_PIPELINE_COST = 4096;
+
+/** The number of partitions beyond which the enclave's main thread limits throughput. */
+const MAX_PARALLELISM = 4;
+
+/** The maximum number of running requests, which is below the enclave's limit on pending calls. */
+const MAX_PIPELINE_LENGTH = 2048;
+
 /** The size of one search key in a Fog view query, which is the smallest lookup of any service. */
 const DEFAULT_BYTES_PER_LOOKUP = 18;
 
@@ -49,6 +61,8 @@ export interface Caller {
 export interface QueryQueueOptions {
   /** Returns the number of workers, such as replicas, that share the queue's work. Defaults to one. */
   readonly workers?: () => number;
+  /** Returns the number of partitions in each worker's map. Defaults to one. */
+  readonly partitions?: () => number;
   /** The status of a rejection. Defaults to UNAVAILABLE, which wallets retry. */
   readonly overloadCode?: Code;
   /** The metric name prefix, such as `fog_view`. */
@@ -100,7 +114,11 @@ export class QueryQueue {
   }
 
   get #workers(): number {
-    return this.#options.workers?.() ?? 1;
+    return (this.#options.workers?.() ?? 1) * this.#parallelism;
+  }
+
+  get #parallelism(): number {
+    return Math.min(this.#options.partitions?.() ?? 1, MAX_PARALLELISM);
   }
 
   #run<T>(cost: number, capacity: number, { signal, timeoutMs }: Caller, work: () => Promise<T>): Promise<T> {
@@ -130,8 +148,10 @@ export class QueryQueue {
   }
 
   #hasRoom(): boolean {
+    if (this.#running >= MAX_PIPELINE_LENGTH) return false;
     const workers = this.#workers;
-    return this.#running < MIN_PIPELINE_LENGTH * workers || this.#runningCost < PIPELINE_COST * workers;
+    const pipelineCost = this.#parallelism === 1 ? PIPELINE_COST : PARTITION_PIPELINE_COST;
+    return this.#running < MIN_PIPELINE_LENGTH * workers || this.#runningCost < pipelineCost * workers;
   }
 
   async #execute<T>(cost: number, work: () => Promise<T>): Promise<T> {

@@ -23,6 +23,7 @@ export class Replica {
   #health: "up" | "notReady" | "down" = "up";
   #responderId = "";
   #blockCount = 0n;
+  #partitions = 1;
   #reportedBlocks: BlockRange | undefined;
   /** The timer that marks the store as down. It is defined while a probe is pending. */
   #probeTimer: NodeJS.Timeout | undefined;
@@ -58,6 +59,11 @@ export class Replica {
   /** The height that the store last reported. */
   get blockCount(): bigint {
     return this.#blockCount;
+  }
+
+  /** The number of partitions that the store last reported. */
+  get partitions(): number {
+    return this.#partitions;
   }
 
   /** Whether the store is down, or may have hung because a query was canceled after the store's last response. */
@@ -117,7 +123,14 @@ export class Replica {
     this.#health = "down";
   }
 
-  #observe({ answer, responderId, blocks, headerBlocks, blockCount = 0n }: StoreReply): ReplicaAnswer {
+  #observe({
+    answer,
+    responderId,
+    blocks,
+    headerBlocks,
+    blockCount = 0n,
+    partitions = 1,
+  }: StoreReply): ReplicaAnswer {
     this.#probeTimer?.refresh();
     this.#wasQueryCanceled = false;
     const [has, wanted] = [
@@ -130,6 +143,7 @@ export class Replica {
     }
     this.#responderId = responderId;
     this.#blockCount = blockCount;
+    this.#partitions = partitions;
     this.#reportedBlocks = blocks ?? headerBlocks;
     if (answer.status === "unknown") this.markDown("a store failed to process a query");
     else {

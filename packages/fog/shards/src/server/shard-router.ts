@@ -87,6 +87,8 @@ export class ShardRouter implements ClientQueries {
   #groupKeys: readonly string[] = [];
   /** The number of replicas of the range that has the fewest, which limits the throughput. */
   #redundancy = 1;
+  /** The smallest number of partitions in any store that is up, or 1 if none is. */
+  #partitions = 1;
 
   /** @throws ShardError `KnownShard` */
   constructor(options: ShardRouterOptions) {
@@ -94,7 +96,12 @@ export class ShardRouter implements ClientQueries {
     this.#options = options;
     this.#sessions = new StoreSessions(enclave);
     this.#metrics = new RouterMetrics(metrics, service);
-    this.#queue = new QueryQueue({ service, metrics, workers: () => this.#redundancy });
+    this.#queue = new QueryQueue({
+      service,
+      metrics,
+      workers: () => this.#redundancy,
+      partitions: () => this.#partitions,
+    });
     for (const shard of shards) this.add(shard);
     this.#probes = setInterval(() => {
       for (const range of this.#regroup()) range.probe(this.#failoverMs);
@@ -144,6 +151,8 @@ export class ShardRouter implements ClientQueries {
     const groups = Map.groupBy(this.#replicas, ({ groupKey }) => groupKey);
     this.#ranges = Array.from(groups.values(), (replicas) => new ReplicaSet(replicas));
     this.#redundancy = Math.min(...this.#ranges.map(({ replicas }) => replicas.length));
+    const up = this.#ranges.flatMap(({ replicas }) => replicas.filter(({ health }) => health === "up"));
+    this.#partitions = up.length === 0 ? 1 : Math.min(...up.map(({ partitions }) => partitions));
     return this.#ranges;
   }
 

@@ -15,8 +15,15 @@ import {
 } from "@mobilecoin-ts/service";
 import type { ServiceUri } from "@mobilecoin-ts/wire";
 import { ShardError } from "../error.ts";
-import { EnclavePool, MAX_ENCLAVES, type PooledCalls, type SessionAffinity } from "./enclave-pool.ts";
 import { initEnclave } from "./init-enclave.ts";
+import { createAffinity, type SessionAffinity } from "./session-affinity.ts";
+import type { ShardEnclave } from "./store-connection.ts";
+
+/** The maximum number of partitions in a store's map. */
+export const MAX_PARTITIONS = 64;
+
+/** @deprecated Use `MAX_PARTITIONS`. @alias */
+export const MAX_ENCLAVES: number = MAX_PARTITIONS;
 
 /** The options common to all routers and stores. */
 export interface ShardServerOptions extends RequestCheckOptions {
@@ -35,12 +42,15 @@ export interface ShardServerOptions extends RequestCheckOptions {
   readonly onFatal: (error: unknown) => void;
 }
 
+/** The options of a server that holds a map. */
+export interface PartitionOptions {
+  /** The number of enclave threads among which the map is divided, up to one per core. Defaults to 1. */
+  readonly partitions?: number | undefined;
+}
+
 /** The options of a server that is both router and store. */
-export interface CombinedServerOptions extends ShardServerOptions {
-  /**
-   * The number of enclaves to run. Each holds a full copy of the map and serves a share of the clients, so throughput
-   * grows with the number of cores, and memory use with the number of enclaves. Defaults to 1.
-   */
+export interface CombinedServerOptions extends ShardServerOptions, PartitionOptions {
+  /** @deprecated Use `partitions`, for which this is an alias. */
   readonly enclaves?: number;
 }
 
@@ -59,18 +69,22 @@ export interface ShardServer extends AsyncDisposable {
 
 /** The parts of a running enclave that all servers use. */
 type StartedEnclave = Parameters<typeof initEnclave>[0] &
-  AsyncDisposable & { readonly calls: PooledCalls; readonly measurement: Measurement | undefined };
+  AsyncDisposable & {
+    readonly calls: Pick<ShardEnclave, "clientAccept">;
+    readonly measurement: Measurement | undefined;
+  };
 
 /** The definition of one kind of server. */
-export interface ShardServerKind<Enclave extends StartedEnclave, Service extends AsyncDisposable> {
+export interface ShardServerKind<Enclave extends StartedEnclave, Service extends AsyncDisposable>
+  extends PartitionOptions {
   /** The metric name prefix, such as `fog_view`. */
   readonly service: string;
   readonly program: { start(options: StartProgramOptions): Promise<Enclave> };
   /** Called whenever the enclave gets new attestation evidence. */
   readonly onEvidence: () => void;
-  /** The number of identical enclaves to run behind one interface. Defaults to 1. */
+  /** @deprecated Use `partitions`, for which this is an alias. */
   readonly enclaves?: number | undefined;
-  /** Starts the service once the enclaves have their responder id and evidence. */
+  /** Starts the service once the enclave has its responder id and evidence. */
   readonly begin: (
     enclave: Enclave["calls"],
     responderId: string,
@@ -96,9 +110,9 @@ export async function startShardServer<Enclave extends StartedEnclave, Service e
   kind: ShardServerKind<Enclave, Service>,
 ): Promise<{ readonly server: ShardServer; readonly service: Service }> {
   const { listen, site, logger, metrics, cors, signal, onFatal } = options;
-  const { enclaves: count = 1 } = kind;
-  if (!Number.isInteger(count) || count < 1 || count > MAX_ENCLAVES) {
-    throw new ShardError("EnclaveCount", `expected 1 to ${MAX_ENCLAVES} enclaves, got ${count}`);
+  const partitions = kind.partitions ?? kind.enclaves ?? 1;
+  if (!Number.isInteger(partitions) || partitions < 1 || partitions > MAX_PARTITIONS) {
+    throw new ShardError("EnclaveCount", `expected 1 to ${MAX_PARTITIONS} partitions, got ${partitions}`);
   }
   const checks = requestChecks(options);
   let begun: Service | undefined;
@@ -128,28 +142,25 @@ export async function startShardServer<Enclave extends StartedEnclave, Service e
   const stopListening = (): Promise<void> => listener.close({ graceMs: GRACE_MS });
   parts.defer(stopListening);
   const responderId = options.responderId ?? listener.uri.address;
-  const enclaves: Enclave[] = [];
-  while (enclaves.length < count) {
-    const enclave = parts.use(
-      await kind.program.start({
-        ...startOptionsAt(site),
-        onLog: (level, text) => logger[level]({ enclave: true }, text),
-        onExit: (reason) => onFatal(new Error(`the enclave exited: ${reason}`)),
-      }),
-    );
-    parts.use(
-      await initEnclave(enclave, {
-        site,
-        responderId,
-        log: logger,
-        onEvidence: kind.onEvidence,
-        ...(signal === undefined ? {} : { signal }),
-      }),
-    );
-    enclaves.push(enclave);
-  }
-  const pool = new EnclavePool<Enclave["calls"]>(enclaves.map(({ calls }) => calls));
-  const service = parts.use(await kind.begin(pool.calls, responderId, pool));
+  const enclave = parts.use(
+    await kind.program.start({
+      ...startOptionsAt(site),
+      // An undivided map stays in the enclave's main thread.
+      workers: partitions === 1 ? 0 : partitions,
+      onLog: (level, text) => logger[level]({ enclave: true }, text),
+      onExit: (reason) => onFatal(new Error(`the enclave exited: ${reason}`)),
+    }),
+  );
+  parts.use(
+    await initEnclave(enclave, {
+      site,
+      responderId,
+      log: logger,
+      onEvidence: kind.onEvidence,
+      ...(signal === undefined ? {} : { signal }),
+    }),
+  );
+  const service = parts.use(await kind.begin(enclave.calls, responderId, createAffinity(enclave.calls)));
   // Register this again so that the listener closes first, which lets in-flight requests finish.
   parts.defer(stopListening);
   begun = service;
@@ -160,7 +171,7 @@ export async function startShardServer<Enclave extends StartedEnclave, Service e
     server: {
       uri: listener.uri,
       responderId,
-      measurement: enclaves[0]?.measurement,
+      measurement: enclave.measurement,
       isReady,
       close,
       [Symbol.asyncDispose]: close,

@@ -37,6 +37,8 @@ export interface StoreReply {
   readonly headerBlocks?: BlockRange;
   /** The height up to which the store has loaded its blocks, if it reports one. Routers avoid replicas that lag. */
   readonly blockCount?: bigint;
+  /** The number of partitions in the store's map, if it reports one. Routers send such a store more queries at a time. */
+  readonly partitions?: number;
 }
 
 /**

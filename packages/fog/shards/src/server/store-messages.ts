@@ -34,27 +34,33 @@ export const BLOCK_COUNT_HEADER = "fog-block-count";
 /** The response header in which a store reports its block range. */
 export const BLOCK_RANGE_HEADER = "fog-block-range";
 
+/** The response header in which a store reports the number of partitions in its map. */
+export const PARTITIONS_HEADER = "fog-partitions";
+
 /**
- * Calls a store's query RPC, and returns the response with the height and block range that the store reported, if any.
+ * Calls a store's query RPC, and returns the response with the values that the store reported in its headers.
  *
  * @throws ShardError `ShardBlocks` if the reported range is invalid; any error from `call`
  */
 export async function callStore<Response>(
   signal: AbortSignal | undefined,
   call: (options: CallOptions) => Promise<Response>,
-): Promise<{ readonly response: Response } & Pick<StoreReply, "blockCount" | "headerBlocks">> {
+): Promise<{ readonly response: Response } & Pick<StoreReply, "blockCount" | "headerBlocks" | "partitions">> {
   let height = "";
   let range = "";
+  let partitions = "";
   const response = await call({
     ...(signal === undefined ? {} : { signal }),
     onHeader(headers) {
       height = headers.get(BLOCK_COUNT_HEADER) ?? "";
+      partitions = headers.get(PARTITIONS_HEADER) ?? "";
       range = headers.get(BLOCK_RANGE_HEADER) ?? "";
     },
   });
   return {
     response,
     ...(/^\d{1,20}$/.test(height) ? { blockCount: BigInt(height) } : {}),
+    ...(/^[1-9]\d?$/.test(partitions) ? { partitions: Number(partitions) } : {}),
     ...(range === "" ? {} : { headerBlocks: parseShardBlocks(range) }),
   };
 }

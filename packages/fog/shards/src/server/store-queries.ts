@@ -4,20 +4,30 @@ import { formatShardBlocks } from "../shard-blocks.ts";
 import type { SingleStoreOptions } from "./client-queries.ts";
 import { QueryQueue, queryCost } from "./query-queue.ts";
 import type { StoreConnection, StoreReply } from "./store-connection.ts";
-import { BLOCK_COUNT_HEADER, BLOCK_RANGE_HEADER } from "./store-messages.ts";
+import { BLOCK_COUNT_HEADER, BLOCK_RANGE_HEADER, PARTITIONS_HEADER } from "./store-messages.ts";
 
 const NO_QUERY = { aad: new Uint8Array(0), data: new Uint8Array(0) };
 
 /**
- * Returns a store's handler for the queries of remote routers. It queues each query and reports the store's height and
- * block range in response headers. An overloaded store responds with RESOURCE_EXHAUSTED, so that the router tries
- * another replica.
+ * Returns a store's handler for the queries of remote routers. It queues each query and reports the store's height,
+ * block range and partition count in response headers. An overloaded store responds with RESOURCE_EXHAUSTED, so that
+ * the router tries another replica.
  */
 export function routerQueryHandler(
   store: () => Pick<StoreConnection, "query">,
-  { service, metrics, bytesPerLookup }: Pick<SingleStoreOptions, "service" | "metrics" | "bytesPerLookup">,
+  {
+    service,
+    metrics,
+    bytesPerLookup,
+    partitions = 1,
+  }: Pick<SingleStoreOptions, "service" | "metrics" | "bytesPerLookup" | "partitions">,
 ): (queries: readonly NonceMessage[], context: HandlerContext) => Promise<StoreReply> {
-  const queue = new QueryQueue({ service, metrics, overloadCode: Code.ResourceExhausted });
+  const queue = new QueryQueue({
+    service,
+    metrics,
+    partitions: () => partitions,
+    overloadCode: Code.ResourceExhausted,
+  });
   return async (queries, context) => {
     const messages = queries.map(({ aad, channelId, data, nonce }) => ({ aad, channelId, data, nonce }));
     // All messages are copies of one query, and the store runs only one of them.
@@ -27,6 +37,7 @@ export function routerQueryHandler(
     if (reply.blockCount !== undefined) context.responseHeader.set(BLOCK_COUNT_HEADER, `${reply.blockCount}`);
     if (reply.blocks !== undefined)
       context.responseHeader.set(BLOCK_RANGE_HEADER, formatShardBlocks(reply.blocks));
+    if (partitions > 1) context.responseHeader.set(PARTITIONS_HEADER, `${partitions}`);
     return reply;
   };
 }

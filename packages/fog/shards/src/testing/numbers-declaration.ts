@@ -16,3 +16,6 @@ export const numbersEnclave = defineEnclave({
   securityVersion: 1,
   calls: { ...shardCalls, keep: call(numbersCodec, nothingCodec) },
 });
+
+/** A query for this number finishes only after the next query. */
+export const SLOW_NUMBER = 424_242;

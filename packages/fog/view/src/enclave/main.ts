@@ -1,5 +1,6 @@
 import { enclaveMain } from "@mobilecoin-ts/enclave/trusted";
 import { ShardProgram } from "@mobilecoin-ts/fog-shards/trusted";
+import { createPartitionTasks } from "@mobilecoin-ts/oblivious";
 import { viewEnclave } from "../enclave-api/index.ts";
 import { ViewService } from "./view-service.ts";
 
@@ -8,24 +9,25 @@ const NOTHING = {};
 enclaveMain({
   declaration: viewEnclave,
   bundle: new URL(import.meta.url),
-  setup: ({ platform }) => {
-    const service = new ViewService();
+  tasks: createPartitionTasks(),
+  setup: ({ platform, pool }) => {
+    const service = new ViewService(pool);
     return {
       ...new ShardProgram(platform, service).handlers,
-      makeRoom({ capacity }) {
-        service.makeRoom(capacity);
+      async makeRoom({ capacity }) {
+        await service.makeRoom(capacity);
         return NOTHING;
       },
-      addRecords({ records }) {
-        service.add(records);
+      async addRecords({ records }) {
+        await service.add(records);
         return NOTHING;
       },
-      removeRecords({ searchKeys }) {
-        service.remove(searchKeys);
+      async removeRecords({ searchKeys }) {
+        await service.remove(searchKeys);
         return NOTHING;
       },
-      finishLoading() {
-        service.finishLoading();
+      async finishLoading() {
+        await service.finishLoading();
         return NOTHING;
       },
       publish(state) {

@@ -9,6 +9,7 @@ import {
 } from "@mobilecoin-ts/fog";
 import { expect, test } from "vitest";
 import type { StoreState } from "../enclave-api/index.ts";
+import { answerNow } from "../testing/answer-now.ts";
 import { ViewService } from "./view-service.ts";
 
 const ALL = { startBlock: 0n, endBlock: 2n ** 64n - 1n };
@@ -45,7 +46,7 @@ function ask(
   const query = router.readQuery(aad, viewQueryCodec.encode({ searchKeys }, "wire"));
   const parts = stores.map((store) => ({
     blocks: ALL,
-    part: store.part.decode(store.part.encode(store.answer(query))),
+    part: store.part.decode(store.part.encode(answerNow(store, query))),
   }));
   return router.collate(query, parts);
 }
@@ -159,7 +160,7 @@ test("rejects a query that has many more keys than its size accounts for", () =>
 test("a missed range does not hide blocks that no shard has searched", () => {
   const router = storeOf();
   const query = { lastEventId: 0n, searchKeys: [] };
-  const part = router.answer(query);
+  const part = answerNow(router, query);
   // Block 3 is in the missed range, but another ingress key may have records in it.
   const later = { blocks: { startBlock: 4n, endBlock: 9n }, part };
   for (const endBlock of [4n, 3n]) {

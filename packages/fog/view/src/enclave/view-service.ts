@@ -1,6 +1,7 @@
 import { concat } from "@mobilecoin-ts/crypto";
 import { viewAnswerCodec, viewQueryAadCodec, viewQueryCodec } from "@mobilecoin-ts/fog";
 import type { ShardedService, ShardPart } from "@mobilecoin-ts/fog-shards/trusted";
+import { type Awaitable, mapResult, type PartitionThreads } from "@mobilecoin-ts/oblivious";
 import type { NewRecords, StoreState } from "../enclave-api/index.ts";
 import { commonHeight } from "./common-height.ts";
 import { RecordError } from "./error.ts";
@@ -50,34 +51,41 @@ const NOTHING_YET: StoreState = {
 /** The Fog view logic that runs on top of the generic sharded service (06 sections 2.14 to 2.17). */
 export class ViewService implements ShardedService<ViewRequest, ViewPart> {
   readonly part = viewPartCodec;
+  readonly #threads: PartitionThreads | undefined;
   #records: RecordStore | undefined;
   #state = NOTHING_YET;
   #recentInvocations = recentInvocations(NOTHING_YET);
 
+  /** @param threads The threads among which the map is divided. Without them, loads and queries are synchronous. */
+  constructor(threads?: PartitionThreads) {
+    this.#threads = threads;
+  }
+
   /** Allocates the record store. @throws RecordError `EnclaveNotInitialized`; ObliviousError `Memory` */
-  makeRoom(capacity: number): void {
+  makeRoom(capacity: number): Awaitable<unknown> {
     if (this.#records !== undefined) {
       throw new RecordError(
         "EnclaveNotInitialized",
         "the store is already initialized; start a new enclave to change its capacity",
       );
     }
-    this.#records = new RecordStore(capacity);
+    this.#records = new RecordStore(capacity, this.#threads);
+    return this.#records.opened;
   }
 
   /** @throws RecordError */
-  add(records: NewRecords["records"]): void {
-    this.#store.add(records);
+  add(records: NewRecords["records"]): Awaitable<void> {
+    return this.#store.add(records);
   }
 
   /** @throws ObliviousError */
-  remove(searchKeys: readonly Uint8Array[]): void {
-    this.#store.remove(searchKeys);
+  remove(searchKeys: readonly Uint8Array[]): Promise<void> {
+    return this.#store.remove(searchKeys);
   }
 
   /** @throws ObliviousError `StashFull` */
-  finishLoading(): void {
-    this.#store.finishLoading();
+  finishLoading(): Awaitable<void> {
+    return this.#store.finishLoading();
   }
 
   publish(state: StoreState): void {
@@ -100,14 +108,15 @@ export class ViewService implements ShardedService<ViewRequest, ViewPart> {
     return { lastEventId: cursor < 0n ? 0n : cursor, searchKeys };
   }
 
-  answer({ lastEventId, searchKeys }: ViewRequest): ViewPart {
+  answer({ lastEventId, searchKeys }: ViewRequest): Awaitable<ViewPart> {
     const { events: _events, ...heights } = this.#state;
-    return {
+    // Read the state before the lookup, so that the height never covers a record that the lookup could miss.
+    const state = {
       ...heights,
       ...eventsBehind(lastEventId, this.#state),
-      findings: this.#store.find(searchKeys),
       recentInvocations: this.#recentInvocations,
     };
+    return mapResult(this.#store.find(searchKeys), (findings) => ({ ...state, findings }));
   }
 
   collate({ searchKeys }: ViewRequest, shards: readonly ShardPart<ViewPart>[]): Uint8Array {

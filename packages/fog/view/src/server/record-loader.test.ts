@@ -5,6 +5,7 @@ import { MetricsRegistry, OpMetrics, silentLogger } from "@mobilecoin-ts/service
 import { afterAll, afterEach, beforeAll, expect, onTestFinished, test, vi } from "vitest";
 import { RecordError } from "../enclave/error.ts";
 import { ViewService } from "../enclave/view-service.ts";
+import { answerNow } from "../testing/answer-now.ts";
 import { TestIngest } from "../testing/test-fog.ts";
 import { RecordLoader } from "./record-loader.ts";
 import type { ViewMetrics } from "./view-metrics.ts";
@@ -59,7 +60,7 @@ function startStore(blocks: BlockRange = ALL_BLOCKS, capacity = 256) {
         }
       },
       async removeRecords({ searchKeys }) {
-        service.remove(searchKeys);
+        await service.remove(searchKeys);
         return {};
       },
       async finishLoading() {
@@ -74,7 +75,7 @@ function startStore(blocks: BlockRange = ALL_BLOCKS, capacity = 256) {
     },
     batchSize: 2,
   });
-  const ask = (searchKeys: readonly Uint8Array[] = []) => service.answer({ lastEventId: 0n, searchKeys });
+  const ask = (searchKeys: readonly Uint8Array[] = []) => answerNow(service, { lastEventId: 0n, searchKeys });
   return {
     loader,
     clock,

@@ -20,12 +20,17 @@ export interface FogViewOptions extends CombinedServerOptions, StoreSettings {
  * @throws any error from `startShardServer`.
  */
 export async function startFogView(options: FogViewOptions): Promise<ShardServer> {
-  const { logger: log, metrics } = options;
+  const { logger: log, metrics, partitions = options.enclaves } = options;
   const { server } = await startViewServer(options, {
-    enclaves: options.enclaves,
-    async begin(parts, affinity) {
+    partitions,
+    async begin(parts) {
       const store = await ViewStore.start({ ...options, ...parts, blocks: ALL_BLOCKS, log });
-      const queries = singleStore({ enclave: store.guardedEnclave, affinity, service: "fog_view", metrics });
+      const queries = singleStore({
+        enclave: store.guardedEnclave,
+        partitions,
+        service: "fog_view",
+        metrics,
+      });
       return { store, queries, [Symbol.asyncDispose]: () => store.close() };
     },
     isReady: ({ store }) => store.isReady(),

@@ -110,7 +110,7 @@ describe("Fog view in one process", () => {
 describe("Fog view with shards", () => {
   const startStore = async (sharding: string, listen = STORE): Promise<ShardServer> => {
     const [startBlock = 0n, endBlock = 0n] = sharding.split("-").map(BigInt);
-    return startViewStore({ ...options, database, listen, blocks: { startBlock, endBlock } });
+    return startViewStore({ ...options, database, listen, partitions: 2, blocks: { startBlock, endBlock } });
   };
   const shardUri = ({ uri }: ShardServer, sharding: string) => `${uri}?sharding_strategy=${sharding}`;
 

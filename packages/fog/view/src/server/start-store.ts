@@ -19,8 +19,9 @@ export interface ViewStoreServerOptions extends ShardServerOptions, StoreSetting
 
 /** Starts a view store that serves remote routers. @throws any error from `startShardServer`. */
 export async function startViewStore(options: ViewStoreServerOptions): Promise<ShardServer> {
-  const { logger, blocks = ALL_BLOCKS } = options;
+  const { logger, blocks = ALL_BLOCKS, partitions } = options;
   const { server } = await startViewServer(options, {
+    partitions,
     begin: ({ enclave, responderId, metrics }) =>
       ViewStore.start({ ...options, enclave: enclave, responderId, blocks, metrics, log: logger }),
     isReady: (store) => store.isReady(),
@@ -29,6 +30,7 @@ export async function startViewStore(options: ViewStoreServerOptions): Promise<S
       addStoreService(rpc, {
         store,
         checks,
+        partitions,
         metrics: options.metrics,
         log: logger,
         useTls: options.listen.useTls,

@@ -1,6 +1,6 @@
 import type { ConnectRouter } from "@connectrpc/connect";
 import { attestedAuth } from "@mobilecoin-ts/enclave/grpc";
-import { routerQueryHandler, type StoreAnswer } from "@mobilecoin-ts/fog-shards";
+import { type PartitionOptions, routerQueryHandler, type StoreAnswer } from "@mobilecoin-ts/fog-shards";
 import type { Logger, MetricsRegistry, RequestChecks } from "@mobilecoin-ts/service";
 import { ServiceUri } from "@mobilecoin-ts/wire";
 import {
@@ -18,7 +18,7 @@ const STATUS: Readonly<Record<StoreAnswer["status"], Status>> = {
   unknown: Status.UNKNOWN,
 };
 
-export interface StoreServiceOptions {
+export interface StoreServiceOptions extends PartitionOptions {
   /** Returns the store, or throws if it has not started yet. */
   readonly store: () => ViewStore;
   /** Whether routers connect over TLS. */
@@ -33,8 +33,8 @@ export interface StoreServiceOptions {
  * need not send one.
  */
 export function addStoreService(router: ConnectRouter, options: StoreServiceOptions): void {
-  const { store, useTls, checks, metrics, log } = options;
-  const query = routerQueryHandler(store, { service: "fog_view", metrics });
+  const { store, useTls, checks, metrics, log, partitions } = options;
+  const query = routerQueryHandler(store, { service: "fog_view", partitions, metrics });
   router.service(FogViewStoreAPI, {
     auth: attestedAuth({
       checkChainId: () => undefined,

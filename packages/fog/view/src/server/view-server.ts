@@ -1,6 +1,5 @@
 import { type EnclaveCalls, enclaveProgram } from "@mobilecoin-ts/enclave";
 import {
-  type SessionAffinity,
   type ShardServer,
   type ShardServerKind,
   type ShardServerOptions,
@@ -31,8 +30,8 @@ type Kind<Service extends AsyncDisposable> = ShardServerKind<
 /** Starts a Fog view server. @throws any error from `startShardServer`. */
 export function startViewServer<Service extends AsyncDisposable>(
   options: ShardServerOptions,
-  kind: Pick<Kind<Service>, "isReady" | "routes" | "maxRequestBytes" | "enclaves"> & {
-    readonly begin: (parts: ViewServerParts, affinity: SessionAffinity) => Promise<Service>;
+  kind: Pick<Kind<Service>, "isReady" | "routes" | "maxRequestBytes" | "partitions"> & {
+    readonly begin: (parts: ViewServerParts) => Promise<Service>;
   },
 ): Promise<{ readonly server: ShardServer; readonly service: Service }> {
   const metrics: ViewMetrics = new OpMetrics(options.metrics, "fog_view", "Fog view");
@@ -41,6 +40,6 @@ export function startViewServer<Service extends AsyncDisposable>(
     service: "fog_view",
     program: viewProgram,
     onEvidence: () => metrics.gauge("enclave_attestation_evidence_timestamp", Math.floor(Date.now() / 1000)),
-    begin: (enclave, responderId, affinity) => kind.begin({ enclave, responderId, metrics }, affinity),
+    begin: (enclave, responderId) => kind.begin({ enclave, responderId, metrics }),
   });
 }

@@ -1,6 +1,7 @@
 import type { NonceMessage } from "@mobilecoin-ts/attestation";
 import {
   type BlockRange,
+  type PartitionOptions,
   type StoreConnection,
   type StoreReply,
   StoreStatus,
@@ -12,7 +13,7 @@ import type { ViewMetrics } from "./view-metrics.ts";
 import type { ViewEnclave } from "./view-server.ts";
 
 /** The tuning options for a Fog view store. */
-export interface StoreSettings {
+export interface StoreSettings extends PartitionOptions {
   /** The number of records that the store must be able to hold. Defaults to 2^20 (about one million). */
   readonly mapCapacity?: number;
   /** The number of blocks to fetch per database query. Defaults to 1000. */

@@ -14,8 +14,12 @@ export interface EnclavePlatform extends QuotingPlatform, SealKeys {
 export interface TaskPool {
   /** The number of worker threads, or 0 if tasks run in the caller's thread. */
   readonly size: number;
-  /** Runs a task and returns its output. If the task throws in a worker, rejects with `EnclaveError` `CallFailed`. */
-  run(task: string, input: Uint8Array): Promise<Uint8Array>;
+  /**
+   * Runs a task and returns its output. If the task throws in a worker, rejects with `EnclaveError` `CallFailed`.
+   *
+   * @param worker The index of the worker, for a task that stores state in its thread. Defaults to the least busy one.
+   */
+  run(task: string, input: Uint8Array, worker?: number): Promise<Uint8Array>;
 }
 
 export type LogLevel = "debug" | "info" | "warn" | "error";
@@ -28,5 +32,5 @@ export interface EnclaveEnvironment {
   readonly log: (level: LogLevel, text: string) => void;
 }
 
-/** A stateless function from bytes to bytes that the pool's workers run. */
+/** A function from bytes to bytes that the pool's workers run. A worker that is replaced loses the function's state. */
 export type EnclaveTask = (input: Uint8Array) => Uint8Array | Promise<Uint8Array>;

@@ -48,8 +48,8 @@ interface PoolWorker {
 }
 
 /**
- * A pool of threads that run the same bundle inside the enclave. Each task goes to the least busy worker. A worker that
- * exits is replaced.
+ * A pool of threads that run the same bundle inside the enclave. By default, a task goes to the least busy worker. A
+ * worker that exits is replaced.
  */
 export class WorkerPool implements TaskPool {
   readonly size: number;
@@ -65,8 +65,7 @@ export class WorkerPool implements TaskPool {
     for (let slot = 0; slot < size; slot++) this.#start(slot);
   }
 
-  run(task: string, input: Uint8Array): Promise<Uint8Array> {
-    const slot = this.#leastBusy();
+  run(task: string, input: Uint8Array, slot: number = this.#leastBusy()): Promise<Uint8Array> {
     // Replace a worker only when there is a task for it. Otherwise, workers that exit immediately would be restarted
     // forever.
     const { worker, waiting } = this.#workers[slot] ?? this.#start(slot);
