@@ -121,8 +121,6 @@ export class ViewService implements ShardedService<ViewRequest, ViewPart> {
 
   collate({ searchKeys }: ViewRequest, shards: readonly ShardPart<ViewPart>[]): Uint8Array {
     const parts = shards.flatMap(({ part }) => (part === undefined ? [] : [part]));
-    const [findings = nothingFound(searchKeys.length), ...others] = parts.map((part) => part.findings);
-    for (const other of others) joinFindings(findings, other);
     const { knownBlockCount, knownTxOutCount } =
       furthest(parts, (part) => part.knownBlockCount) ?? NOTHING_YET;
     const heights = shards.map(({ blocks, part }) => ({
@@ -130,10 +128,17 @@ export class ViewService implements ShardedService<ViewRequest, ViewPart> {
       blockCount: part === undefined ? 0n : verifiedHeight(part, parts),
       blockTimestamp: part?.blockTimestamp ?? 0n,
     }));
+    // Never skip missed ranges: another ingress key may have records there, and a wallet that misses one record
+    // cannot find the later ones. Each shard's own height already accounts for lost keys.
+    const height = commonHeight(heights, []);
+    // Records beyond a missing or lagging shard would leave a gap in a user's search keys, which corrupts the Android
+    // SDK's state. Shard heights are public.
+    const [findings = nothingFound(searchKeys.length), ...others] = shards.flatMap(({ blocks, part }) =>
+      part === undefined || blocks.startBlock > height.blockCount ? [] : [part.findings],
+    );
+    for (const other of others) joinFindings(findings, other);
     const answer = {
-      // Never skip missed ranges: another ingress key may have records there, and a wallet that misses one record
-      // cannot find the later ones. Each shard's own height already accounts for lost keys.
-      ...commonHeight(heights, []),
+      ...height,
       knownBlockCount,
       knownTxOutCount,
       ...joinEvents(parts),
