@@ -18,7 +18,7 @@ const BUSY_WALLETS = 96;
 
 /** The number of search keys in an idle phone's query. */
 const SMALL_QUERY_KEYS = 10;
-const SINGLE_QUERIES = 200;
+const SINGLE_QUERIES = 100;
 
 /** The share of a map's capacity that is filled. */
 const LOAD = 0.75;

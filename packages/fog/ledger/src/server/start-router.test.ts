@@ -63,6 +63,7 @@ beforeAll(async () => {
   const startStore = (blocks: string, metrics: MetricsRegistry) =>
     startKeyImageStore({
       ...site,
+      partitions: 2,
       metrics,
       provider,
       blocks: parseShardBlocks(blocks),

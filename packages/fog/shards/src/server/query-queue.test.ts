@@ -4,9 +4,9 @@ import { expect, onTestFinished, test, vi } from "vitest";
 import { type Caller, QueryQueue } from "./query-queue.ts";
 
 /** Returns a queue whose queries finish only after `finish` is called. */
-function blockedQueue() {
+function blockedQueue(partitions = 1) {
   const metrics = new MetricsRegistry();
-  const queue = new QueryQueue({ service: "test", metrics });
+  const queue = new QueryQueue({ service: "test", metrics, partitions: () => partitions });
   const { promise, resolve: finish } = Promise.withResolvers<void>();
   const started: string[] = [];
   const send = (name: string, cost: number, caller: Caller = {}) =>
@@ -33,6 +33,14 @@ test("runs queries in order, and immediately rejects those that do not fit", asy
   expect(started).toEqual(["a", "b", "c", "d", "small"]);
   expect(await send("large", 4500)).toBe("served");
   expect(await metrics.text()).toContain('test_dropped_requests{reason="overloaded"} 1');
+});
+
+test("sends a partitioned map enough queries for two large batches", async () => {
+  const { started, send, finish } = blockedQueue(2);
+  const outcomes = Array.from({ length: 30 }, (_, i) => send(`${i}`, 1024));
+  expect(started).toHaveLength(8);
+  finish();
+  expect(new Set(await Promise.all(outcomes))).toEqual(new Set(["served"]));
 });
 
 test("admits a query that is larger than the queue, and small queries behind it", async () => {
