@@ -16,6 +16,7 @@ import {
 } from "@mobilecoin-ts/fog";
 import { ALL_BLOCKS } from "@mobilecoin-ts/fog-shards";
 import { type ShardedService, ShardProgram } from "@mobilecoin-ts/fog-shards/trusted";
+import { createPartitionTasks, type PartitionThreads } from "@mobilecoin-ts/oblivious";
 import { packSpends } from "../../packages/fog/ledger/src/calls/index.ts";
 import { KeyImageService } from "../../packages/fog/ledger/src/enclave/key-image-service.ts";
 import { BATCH } from "../../packages/fog/oblivious/src/kernel.ts";
@@ -56,8 +57,8 @@ async function startProgram<Query, Part>(responderId: string, service: () => Sha
  *
  * @param createStores Creates the stores' contents. Each query gets new maps, so that they all start in the same state.
  */
-async function connect<Query, Part>(createStores: () => readonly ShardedService<Query, Part>[]) {
-  let services = createStores();
+async function connect<Query, Part>(createStores: () => readonly Promise<ShardedService<Query, Part>>[]) {
+  let services = await Promise.all(createStores());
   const stores = await Promise.all(
     STORES.map((responderId, i) => startProgram(responderId, () => services[i]!)),
   );
@@ -70,7 +71,7 @@ async function connect<Query, Part>(createStores: () => readonly ShardedService<
   client.processAuthResponse((await router.clientAccept(client.authRequest())).response);
 
   return async (trace: Trace, plaintext: Uint8Array): Promise<Uint8Array> => {
-    services = createStores();
+    services = await Promise.all(createStores());
     const [direct, routed] = [client.encrypt(NO_AAD, plaintext), client.encrypt(NO_AAD, plaintext)];
     const [directResponse, routedResponse] = await trace(async () => {
       const response = await router.answerClient(direct);
@@ -93,43 +94,57 @@ async function connect<Query, Part>(createStores: () => readonly ShardedService<
 const searchKey = (byte: number) => scrambled([byte], 16);
 const keyImage = (byte: number) => scrambled([byte], 32);
 
+/** Returns two partitions that run in this thread, so that they are traced too. */
+function createThreads(): PartitionThreads {
+  const threads = [createPartitionTasks(), createPartitionTasks()];
+  return { size: threads.length, run: async (task, input, thread) => threads[thread]![task](input) };
+}
+
 /** Creates a view store from the payload length of each search key's record. */
-function viewStore(payloadLengths: Record<number, number>): ViewService {
-  const service = new ViewService();
-  service.makeRoom(CAPACITY);
-  service.add(
+async function viewStore(
+  payloadLengths: Record<number, number>,
+  threads?: PartitionThreads,
+): Promise<ViewService> {
+  const service = new ViewService(threads);
+  await service.makeRoom(CAPACITY);
+  await service.add(
     Object.entries(payloadLengths).map(([byte, length]) => ({
       searchKey: searchKey(Number(byte)),
       payload: scrambled([Number(byte)], length),
     })),
   );
-  service.finishLoading();
+  await service.finishLoading();
   return service;
 }
 
 /** Creates a key image store with one block that spends one key image. */
-function ledgerStore(index: bigint, timestamp: bigint, byte: number): KeyImageService {
-  const service = new KeyImageService();
-  service.openMap({ capacity: CAPACITY });
+async function ledgerStore(
+  index: bigint,
+  timestamp: bigint,
+  byte: number,
+  threads?: PartitionThreads,
+): Promise<KeyImageService> {
+  const service = new KeyImageService(threads);
+  await service.openMap({ capacity: CAPACITY });
   const spends = packSpends([{ index, timestamp, keyImages: [keyImage(byte)] }]);
-  service.addBlocks({
+  await service.addBlocks({
     ...spends,
     startBlock: index,
     endBlock: index + 1n,
     txOutCount: 9n,
     latestBlockVersion: 3,
   });
-  service.finishLoading();
+  await service.finishLoading();
   return service;
 }
 
 const queryView = await connect(() => [
   viewStore({ 1: 161, 2: 0, 3: 237 }),
-  viewStore({ 3: 237, 4: 239, 5: 237 }),
+  viewStore({ 3: 237, 4: 239, 5: 237 }, createThreads()),
 ]);
 const queryLedger = await connect(() => [
   ledgerStore(0n, NO_TIMESTAMP, 1),
-  ledgerStore(2n ** 32n - 1n, 1_700_000_000n, 2),
+  ledgerStore(2n ** 32n - 1n, 1_700_000_000n, 2, createThreads()),
 ]);
 
 /** Returns a scenario that searches for keys that are each derived from one byte. */

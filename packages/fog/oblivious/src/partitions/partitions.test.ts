@@ -3,7 +3,7 @@ import { expect, test } from "vitest";
 import { type TracedKernel, tracedKernel } from "../../../../../scripts/kernel/traced-kernel.ts";
 import { kernelCode } from "../generated/kernel.ts";
 import type { KernelExports } from "../kernel.ts";
-import { items, range, seeded } from "../testing/fixtures.ts";
+import { items, range, scrambled, seeded } from "../testing/fixtures.ts";
 import { ALIAS_SIZE, BatchRouter, type Purpose } from "./batch-router.ts";
 import { createPartitionTasks } from "./partition.ts";
 import { PartitionedMap } from "./partitioned-map.ts";
@@ -166,7 +166,11 @@ function traceRouting(purpose: Purpose, seed: number, keys: readonly number[]) {
     values: random(share * SIZES.valueSize),
   }));
   return kernel?.trace(() => {
-    router.split(purpose, { keys: items(keys), values: valuesOf(keys) }, share);
+    router.split(
+      purpose,
+      { keys: scrambled(keys, SIZES.keySize), values: scrambled(keys, SIZES.valueSize) },
+      share,
+    );
     if (purpose === "read") router.merge(results, keys.length, share);
   });
 }
