@@ -1,4 +1,4 @@
-import { globSync, readFileSync } from "node:fs";
+import { globSync, readFileSync, readlinkSync } from "node:fs";
 
 /** The unit of the CPU times in /proc, in microseconds. */
 const CLOCK_TICK = 10_000;
@@ -14,20 +14,51 @@ export function readUsage({ isEnclaveOnly, except }: Selection = {}): {
   readonly cpu: number;
   readonly memory: number;
 } {
-  const read = (path: string) => readFileSync(path, "utf8");
-  const children = globSync("/proc/self/task/*/children").flatMap((path) => read(path).match(/\d+/g) ?? []);
+  const children = listChildren("self");
   let [cpu, memory] = [0, 0];
   for (const pid of isEnclaveOnly ? children : ["self", ...children]) {
     if (Number(pid) === except) continue;
-    const [user = 0, system = 0] = read(`/proc/${pid}/stat`)
-      .split(") ")
-      .at(-1)!
-      .split(" ")
-      .slice(11, 13)
-      .map(Number);
-    cpu += (user + system) * CLOCK_TICK;
-    // File-backed pages are excluded, because they are mostly the operating system's cache of the ledger.
-    memory += 1024 * Number(/RssAnon:\s+(\d+)/.exec(read(`/proc/${pid}/status`))?.[1] ?? 0);
+    cpu += readCpuTime(`/proc/${pid}`);
+    memory += readMemory(pid);
   }
   return { cpu, memory };
+}
+
+/** Returns the CPU time in microseconds of a server, of its enclave processes, and of the main threads of those. */
+export function readCpuTimes(pid: number): Readonly<Record<"host" | "enclave" | "mainThread", number>> {
+  return {
+    host: readCpuTime(`/proc/${pid}`),
+    enclave: sumOverEnclaves(pid, (id) => readCpuTime(`/proc/${id}`)),
+    mainThread: sumOverEnclaves(pid, (id) => readCpuTime(`/proc/${id}/task/${id}`)),
+  };
+}
+
+/** Returns the memory of a server's enclave processes, in bytes. */
+export function readEnclaveMemory(pid: number): number {
+  return sumOverEnclaves(pid, readMemory);
+}
+
+function sumOverEnclaves(pid: number, measure: (id: string) => number): number {
+  // The bundler can also be a child process.
+  const enclaves = listChildren(`${pid}`).filter(
+    (id) => readlinkSync(`/proc/${id}/exe`) === process.execPath,
+  );
+  return enclaves.reduce((sum, id) => sum + measure(id), 0);
+}
+
+function listChildren(pid: string): string[] {
+  return globSync(`/proc/${pid}/task/*/children`).flatMap(
+    (path) => readFileSync(path, "utf8").match(/\d+/g) ?? [],
+  );
+}
+
+function readMemory(pid: string): number {
+  // File-backed pages are excluded, because they are mostly the operating system's cache of the ledger.
+  return 1024 * Number(/RssAnon:\s+(\d+)/.exec(readFileSync(`/proc/${pid}/status`, "utf8"))?.[1] ?? 0);
+}
+
+function readCpuTime(directory: string): number {
+  const stat = readFileSync(`${directory}/stat`, "utf8");
+  const [user, system] = stat.slice(stat.lastIndexOf(")")).split(" ").slice(12);
+  return (Number(user) + Number(system)) * CLOCK_TICK;
 }

@@ -3,7 +3,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { fileURLToPath } from "node:url";
 import type { Figure } from "./figure.ts";
 import { openSessions } from "./load-generator.ts";
-import { readCpuTimes, readEnclaveMemory } from "./server-usage.ts";
+import { readCpuTimes, readEnclaveMemory } from "./process-usage.ts";
 import type { ServerAddress } from "./throughput-server.ts";
 
 const SERVER = fileURLToPath(new URL("./throughput-server.ts", import.meta.url));

@@ -16,7 +16,10 @@ export interface PartitionThreads {
   run(task: "partition", input: Uint8Array, thread: number): Promise<Uint8Array>;
 }
 
-/** Returns the task that makes a thread the owner of one partition. */
+/**
+ * Returns the task that makes a thread the owner of one partition. The task takes ownership of each request's buffer, and
+ * its reply is valid until the next request.
+ */
 export function createPartitionTasks(): { readonly partition: (request: Uint8Array) => Uint8Array } {
   let map: ObliviousMap | undefined;
   let valueSize = 0;
@@ -42,16 +45,26 @@ export function createPartitionTasks(): { readonly partition: (request: Uint8Arr
     }
     return [];
   };
+  let reply: Uint8Array = new Uint8Array(0);
   return {
     partition(request) {
+      release(reply);
       try {
-        return concat(Uint8Array.of(STATUSES.indexOf("Ok")), ...serve(request[0], request.subarray(1)));
+        const results = serve(request[0], request.subarray(1));
+        reply = concat(Uint8Array.of(STATUSES.indexOf("Ok")), ...results);
+        for (const bytes of [request, ...results]) release(bytes);
       } catch (error) {
         if (!(error instanceof ObliviousError)) throw error;
-        return concat(Uint8Array.of(STATUSES.indexOf(error.code)), new TextEncoder().encode(error.message));
+        reply = concat(Uint8Array.of(STATUSES.indexOf(error.code)), new TextEncoder().encode(error.message));
       }
+      return reply;
     },
   };
+}
+
+/** Frees a buffer immediately. A partition's thread rarely collects garbage, so large buffers would accumulate. */
+function release({ buffer }: Uint8Array): void {
+  if (buffer instanceof ArrayBuffer) buffer.transfer(0);
 }
 
 /** An `ObliviousMap` in another thread. Every method copies its arguments before it returns. */

@@ -21,7 +21,7 @@ async function open(partitions: number, capacity: number, seed = 1) {
     {
       size: partitions,
       async run(task, input, thread) {
-        requests.push(input);
+        requests.push(input.slice());
         return tasks[thread]![task](input);
       },
     },
