@@ -9,6 +9,9 @@ import { ALIAS_SIZE, type Entries } from "./batch-router.ts";
 const REQUESTS = { open: 0, load: 1, finishLoading: 2, lookUp: 3, delete: 4 } as const;
 const STATUSES = ["Ok", "Full", "Memory", "Argument", "Damaged", "StashFull"] as const;
 
+/** Loads are sent in small requests, because the memory allocator retains the space that large ones have used. */
+const ENTRIES_PER_REQUEST = 1024;
+
 /** Threads in the same enclave, each of which serves `createPartitionTasks()`. */
 export interface PartitionThreads {
   /** The number of threads, which is the number of partitions. */
@@ -62,12 +65,12 @@ export function createPartitionTasks(): { readonly partition: (request: Uint8Arr
   };
 }
 
-/** Frees a buffer immediately. A partition's thread rarely collects garbage, so large buffers would accumulate. */
-function release({ buffer }: Uint8Array): void {
-  if (buffer instanceof ArrayBuffer) buffer.transfer(0);
+/** Frees a buffer immediately. Otherwise, tens of megabytes per thread would accumulate between collections. */
+export function release({ buffer }: Uint8Array): void {
+  if (buffer instanceof ArrayBuffer && !buffer.detached) buffer.transfer(0);
 }
 
-/** An `ObliviousMap` in another thread. Every method copies its arguments before it returns. */
+/** An `ObliviousMap` in another thread. */
 export class Partition {
   readonly #threads: PartitionThreads;
   readonly #index: number;
@@ -82,7 +85,16 @@ export class Partition {
   }
 
   async load({ keys, values }: Entries): Promise<void> {
-    await this.#send(REQUESTS.load, keys, values);
+    const count = keys.length / ALIAS_SIZE;
+    const valueSize = values.length / count;
+    for (let start = 0; start < count; start += ENTRIES_PER_REQUEST) {
+      const end = start + ENTRIES_PER_REQUEST;
+      await this.#send(
+        REQUESTS.load,
+        keys.subarray(start * ALIAS_SIZE, end * ALIAS_SIZE),
+        values.subarray(start * valueSize, end * valueSize),
+      );
+    }
   }
 
   async delete(keys: Uint8Array): Promise<void> {
@@ -100,12 +112,14 @@ export class Partition {
   }
 
   async #send(request: number, ...parts: Uint8Array[]): Promise<Uint8Array> {
+    const input = concat(Uint8Array.of(request), ...parts);
     let reply: Uint8Array;
     try {
-      reply = await this.#threads.run("partition", concat(Uint8Array.of(request), ...parts), this.#index);
+      reply = await this.#threads.run("partition", input, this.#index);
     } catch (cause) {
       throw new ObliviousError("Damaged", `partition ${this.#index}: its thread failed`, cause);
     }
+    release(input);
     const [status, body] = [STATUSES[reply[0]!]!, reply.subarray(1)];
     if (status === "Ok") return body;
     throw new ObliviousError(status, `partition ${this.#index}: ${new TextDecoder().decode(body)}`);

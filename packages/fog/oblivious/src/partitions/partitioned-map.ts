@@ -9,7 +9,7 @@ import { ObliviousError } from "../error.ts";
 import type { LookUpAnswers, ObliviousMapOptions } from "../oblivious-map.ts";
 import { BatchRouter, type Entries, type Purpose } from "./batch-router.ts";
 import { LoadBuffer } from "./load-buffer.ts";
-import { Partition, type PartitionThreads } from "./partition.ts";
+import { Partition, type PartitionThreads, release } from "./partition.ts";
 import { computeShareSize } from "./share-size.ts";
 
 /** The limits of src/kernel/routing.ts. A batch of the maximum size has 4% to 7% of padding. */
@@ -169,7 +169,9 @@ export class PartitionedMap {
     const buffer = this.#buffer;
     if (buffer === undefined) return;
     this.#buffer = undefined;
-    await this.#write("stage", buffer.takeChunk());
+    const lastChunk = buffer.takeChunk();
+    await this.#write("stage", lastChunk);
+    release(lastChunk.values);
     await Promise.all(this.#partitions.map((partition) => partition.finishLoading()));
     while (buffer.repeats.length > 0) {
       const repeats = buffer.repeats.splice(0, REPEATS_PER_BATCH);
@@ -193,6 +195,7 @@ export class PartitionedMap {
         shares.map((share, i) => this.#partitions[i]!.lookUp(share.keys, missing)),
       );
       parts.push(this.#router.merge(results, count, shareSize));
+      for (const { values } of results) release(values);
     }
     if (parts.length === 1) return parts[0]!;
     return {

@@ -96,12 +96,12 @@ test("request sizes depend on neither the hash key nor the queried keys", async 
 test("no alias repeats in a bulk load, even if the host repeats a key in another chunk", async () => {
   const { load, requests } = await open(2, 70_000);
   await load([...range(1, 33_000), 1, ...range(33_001, 33_000)]);
-  expect(requests).toHaveLength(4);
   const aliases = requests.flatMap((request) => {
     const view = new DataView(request.buffer, request.byteOffset + 1);
     const count = (request.length - 1) / (ALIAS_SIZE + SIZES.valueSize);
     return range(0, count).map((i) => view.getBigUint64(i * ALIAS_SIZE));
   });
+  expect(aliases).toHaveLength(4 * computeShareSize(32_768, 2));
   expect(new Set(aliases).size).toBe(aliases.length);
 });
 
