@@ -18,13 +18,13 @@ const BUSY_WALLETS = 96;
 
 /** The number of search keys in an idle phone's query. */
 const SMALL_QUERY_KEYS = 10;
-const SINGLE_QUERIES = 100;
+const SINGLE_QUERIES = 200;
 
 /** The share of a map's capacity that is filled. */
 const LOAD = 0.75;
 
 /** A share that loads quickly but still causes a bulk load, after which memory and lookup time follow the capacity. */
-const SPARSE_LOAD = 0.08;
+const SPARSE_LOAD = 0.07;
 
 const OVERLOAD_FACTOR = 5;
 /** The time after which a wallet gives up during the overload. */
@@ -76,10 +76,19 @@ export async function partitionFigures(capacity: number, seconds: number, keys: 
     report(`${partitions}.enclave-main-thread-cpu`, cpuPerQuery.mainThread / keys, "µs per key");
     report(`${partitions}.single-query.${SMALL_QUERY_KEYS}`, small, "ms");
     report(`${partitions}.single-query.${keys}`, large, "ms");
-    return { rate, memory, cpu: cpuPerQuery.enclave, small, large };
+    return {
+      rate,
+      memory,
+      cpu: cpuPerQuery.enclave,
+      totalCpu: cpuPerQuery.enclave + cpuPerQuery.host,
+      small,
+      large,
+    };
   };
   const [one, two, four] = [await measure(1, "0"), await measure(2, "0,1"), await measure(4, "0,1")];
   report("second-core", two.rate / one.rate, "x (target: at least 1.6)");
+  // The load generator takes CPU time from the server on two cores, but not from the server on one.
+  report("second-core-by-cpu-time", (2 * one.totalCpu) / two.totalCpu, "x (estimate for two whole cores)");
   report("second-core-memory", two.memory / one.memory, "x (target: at most 1.2)");
   report("four-partitions-cpu", four.cpu / one.cpu, "x (target: at most 1.5)");
   report("single-query", Math.max(two.small / one.small, two.large / one.large), "x (target: at most 1.5)");

@@ -16,6 +16,12 @@ import { computeShareSize } from "./share-size.ts";
 const MAX_PARTITIONS = 64;
 const MAX_KEYS_PER_PARTITION = 16_384;
 
+/**
+ * The number of keys per partition from which a batch accepts no more lookups. A batch that took all pending lookups
+ * would leave the partitions idle while its results are processed.
+ */
+const FULL_BATCH = 1400;
+
 /** The number of repeated entries that are written together at the end of a bulk load. */
 const REPEATS_PER_BATCH = 4096;
 
@@ -126,7 +132,7 @@ export class PartitionedMap {
 
   /**
    * Looks up the concatenated keys. If the map is idle, the lookup starts immediately. Otherwise, it shares a batch and
-   * its padding with all lookups that arrive in the meantime.
+   * its padding with other lookups that arrive in the meantime.
    *
    * @throws ObliviousError `Argument`, `Damaged`, `StashFull`
    */
@@ -144,6 +150,7 @@ export class PartitionedMap {
     const [start, end] = [batch.count, batch.count + count];
     batch.keys.push(keys);
     batch.count = end;
+    if (end >= FULL_BATCH * this.#partitions.length) this.#nextBatch = undefined;
     const { codes, values } = await batch.results;
     return { codes: codes.subarray(start, end), values: values.subarray(start * valueSize, end * valueSize) };
   }

@@ -29,8 +29,8 @@ const PIPELINE_COST = 1024;
 const MIN_PIPELINE_LENGTH = 2;
 
 /**
- * The pipeline cost per partition of a partitioned map. One half runs as a batch while the other half forms the next
- * one, and a larger batch needs proportionally less padding.
+ * The pipeline cost per partition of a partitioned map. It covers between two and three full batches, so the next
+ * batch is ready when one finishes.
  */
 const PARTITION_PIPELINE_COST = 4096;
 
