@@ -8,8 +8,9 @@ const WARN_AFTER_MS = 10_000;
 export class ReplicationMonitor {
   readonly #logger: Logger;
   #problems: readonly string[] = [];
-  /** The observed state whose position the standbys have yet to reach. */
-  #pending: { readonly seen: Replication; readonly since: number } | undefined;
+  #server: string | undefined;
+  /** The observed WAL positions that the standbys have yet to reach, oldest first. */
+  #pending: { readonly position: bigint; readonly since: number }[] = [];
   #waitMs = 0;
 
   constructor(logger: Logger, metrics: MetricsRegistry | undefined) {
@@ -34,13 +35,16 @@ export class ReplicationMonitor {
     }
     this.#problems = risks.map(({ problem }) => problem);
 
-    const pending =
-      this.#pending?.seen.server === replication.server ? this.#pending : { seen: replication, since: now };
-    const waitsFor = findAwaitedStandbys(replication, pending.seen.position);
+    const { server, position } = replication;
+    if (server !== this.#server) this.#pending = [];
+    this.#server = server;
+    if (this.#pending.at(-1)?.position !== position) this.#pending.push({ position, since: now });
+    const oldest = this.#pending.findIndex((seen) => findAwaitedStandbys(replication, seen.position) !== undefined);
+    this.#pending.splice(0, oldest < 0 ? this.#pending.length : oldest);
     const hasWarned = this.#waitMs >= WARN_AFTER_MS;
-    this.#pending = waitsFor === undefined ? undefined : pending;
-    this.#waitMs = waitsFor === undefined ? 0 : now - pending.since;
+    this.#waitMs = now - (this.#pending[0]?.since ?? now);
     if (!hasWarned && this.#waitMs >= WARN_AFTER_MS) {
+      const waitsFor = findAwaitedStandbys(replication, position);
       this.#logger.warn({ waitsFor }, "new records and reports are withheld until a standby has them");
     }
   }
