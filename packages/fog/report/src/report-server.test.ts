@@ -10,6 +10,7 @@ import {
 import type { StoredReport } from "@mobilecoin-ts/recovery";
 import { grpcTransport, silentLogger } from "@mobilecoin-ts/service";
 import { ServiceUri } from "@mobilecoin-ts/wire";
+import { Health, HealthCheckResponse_ServingStatus as Status } from "@mobilecoin-ts/wire/gen/health_pb";
 import { ReportAPI, ReportResponseSchema } from "@mobilecoin-ts/wire/gen/report_pb";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import verdicts from "./reference-verdicts.json" with { type: "json" };
@@ -26,7 +27,7 @@ const stored: StoredReport = {
   evidence: encodeEvidence(evidence),
   publicKeyExpiry: 7n,
 };
-let reports: () => Promise<readonly StoredReport[]>;
+let reports = (): Promise<readonly StoredReport[]> => Promise.reject(new Error("a standby is behind"));
 let server: Awaited<ReturnType<typeof startReportServer>>;
 let transport: ReturnType<typeof grpcTransport>;
 
@@ -49,6 +50,13 @@ async function ask(headers = {}) {
   const answer = await createClient(ReportAPI, transport).getReports({}, { headers });
   return reportListCodec.decode(toBinary(ReportResponseSchema, answer));
 }
+
+test("keeps reading the reports without any request, and is ready only after it has them", async () => {
+  const checkHealth = async () => (await createClient(Health, transport).check({})).status;
+  expect(await checkHealth()).toBe(Status.NOT_SERVING);
+  reports = async () => [stored];
+  await expect.poll(checkHealth).toBe(Status.SERVING);
+});
 
 test("serves published reports with a signature that senders accept", async () => {
   reports = async () => [stored, { ...stored, fogReportId: "other" }];

@@ -1,11 +1,13 @@
 import type { ReportSigner } from "@mobilecoin-ts/fog";
 import type { RecoveryDatabase } from "@mobilecoin-ts/recovery";
+import { abortable } from "@mobilecoin-ts/runtime";
 import {
   buildInfoRoutes,
   type CorsPolicy,
   healthRoutes,
   type Logger,
   MetricsRegistry,
+  PeriodicTask,
   type RunningServer,
   requestChecks,
   serviceMetrics,
@@ -15,10 +17,12 @@ import type { ServiceUri } from "@mobilecoin-ts/wire";
 import { referenceRejection } from "./reference-rejection.ts";
 import { addReportService } from "./report-service.ts";
 
+const REFRESH_INTERVAL_MS = 1000;
+
 export interface ReportServerOptions {
   /** The URI to listen on. Its kind must be `fogReport`. */
   readonly listen: ServiceUri;
-  /** The health status is NOT_SERVING while the database is unreachable. */
+  /** The health status is NOT_SERVING until the reports have been read, and while the database is unreachable. */
   readonly database: Pick<RecoveryDatabase, "reports"> & Partial<Pick<RecoveryDatabase, "isReachable">>;
   readonly signer: ReportSigner;
   readonly logger: Logger;
@@ -31,7 +35,7 @@ export interface ReportServerOptions {
  * Starts a report server (07 section 2.3), which runs until it is closed. Logs a warning if the reference's clients
  * would reject the signer's certificate chain.
  */
-export function startReportServer(options: ReportServerOptions): Promise<RunningServer> {
+export async function startReportServer(options: ReportServerOptions): Promise<RunningServer> {
   const { listen, database, signer, logger, chainId, cors, metrics = new MetricsRegistry() } = options;
   const checks = requestChecks(chainId === undefined ? {} : { chainId });
   const reason = referenceRejection(signer.chain, new Date());
@@ -41,7 +45,8 @@ export function startReportServer(options: ReportServerOptions): Promise<Running
       "wallets built on the reference implementation will reject the certificate chain",
     );
   }
-  return startServer({
+  let hasReports = false;
+  const server = await startServer({
     listen,
     logger,
     metrics,
@@ -49,8 +54,33 @@ export function startReportServer(options: ReportServerOptions): Promise<Running
     ...(cors === undefined ? {} : { cors }),
     routes: (router) => {
       addReportService(router, { database, signer, checks, logger });
-      healthRoutes(router, { status: () => (database.isReachable === false ? "NOT_SERVING" : "SERVING") });
+      healthRoutes(router, { status: () => (hasReports && database.isReachable !== false ? "SERVING" : "NOT_SERVING") });
       buildInfoRoutes(router);
     },
   });
+  // While a standby is behind, the database returns the reports of an earlier read, so that read must be recent.
+  const refreshing = new PeriodicTask(
+    async (signal) => {
+      try {
+        await abortable(database.reports(), signal);
+        hasReports = true;
+      } catch (error) {
+        // Outages, stalled standbys and failed requests have their own log messages.
+        logger.debug({ err: error }, "cannot refresh the reports");
+      }
+    },
+    { name: "report refresh", intervalMs: REFRESH_INTERVAL_MS },
+  );
+  const close: RunningServer["close"] = async (closeOptions) => {
+    await Promise.all([server.close(closeOptions), refreshing.close()]);
+  };
+  return {
+    port: server.port,
+    uri: server.uri,
+    get connectionCount() {
+      return server.connectionCount;
+    },
+    close,
+    [Symbol.asyncDispose]: close,
+  };
 }
