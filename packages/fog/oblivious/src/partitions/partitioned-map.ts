@@ -6,7 +6,7 @@
 import { concat, equalBytes } from "@mobilecoin-ts/crypto";
 import { systemRandom } from "@mobilecoin-ts/curve";
 import { ObliviousError } from "../error.ts";
-import type { LookUpAnswers, ObliviousMapOptions } from "../oblivious-map.ts";
+import { LOOK_UP_CODES, type LookUpAnswers, type ObliviousMapOptions } from "../oblivious-map.ts";
 import { BatchRouter, type Entries, type Purpose } from "./batch-router.ts";
 import { LoadBuffer } from "./load-buffer.ts";
 import { Partition, type PartitionThreads, release } from "./partition.ts";
@@ -110,7 +110,7 @@ export class PartitionedMap {
   }
 
   /**
-   * Removes a public key if it is present. The capacity that it used is not released.
+   * Removes a public key if it is present, and releases one unit of capacity.
    *
    * @throws ObliviousError `Argument`, `Damaged`, `StashFull`
    */
@@ -119,6 +119,9 @@ export class PartitionedMap {
     requireThat(key.some(Boolean), "the all-zero key is reserved");
     await this.#enqueue(async () => {
       await this.#finishLoading();
+      // The host supplied every key, so it knows whether this one is present. The lookup hides which partition has it.
+      const { codes } = await this.#read(key, new Uint8Array(this.#options.valueSize));
+      if (codes[0] === LOOK_UP_CODES.found) this.#loaded -= 1;
       for (const { shares } of this.#route("read", { keys: key, values: NO_BYTES })) {
         await Promise.all(shares.map(({ keys }, i) => this.#partitions[i]!.delete(keys)));
       }
