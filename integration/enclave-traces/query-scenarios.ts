@@ -29,6 +29,7 @@ const NO_AAD = new Uint8Array(0);
 const ROUTER = "router.test:443";
 const STORES = [ROUTER, "store.test:443"];
 const CAPACITY = 64;
+const SHARDS = [0n, 20n, 10n].map((startBlock) => ({ startBlock, endBlock: startBlock + 10n }));
 
 const authority = await createDevelopmentRoot({ now: NOW });
 const { root } = authority;
@@ -42,7 +43,15 @@ async function startProgram<Query, Part>(responderId: string, service: () => Sha
     part: service().part,
     readQuery: (...input) => service().readQuery(...input),
     answer: (...input) => service().answer(...input),
-    collate: (...input) => service().collate(...input),
+    collate(query, parts) {
+      const response = service().collate(query, parts);
+      if (parts.length > 1)
+        service().collate(
+          query,
+          SHARDS.map((blocks, i) => ({ blocks, part: parts[i]?.part })),
+        );
+      return response;
+    },
   });
   await handlers.init({ responderId });
   const { report, contents } = await handlers.newReport({});
@@ -53,7 +62,7 @@ async function startProgram<Query, Part>(responderId: string, service: () => Sha
 /**
  * Connects a client and two stores, the first of which also acts as the router. Returns a function that traces a query
  * from its decryption to the encryption of its response, and returns that response. The query is sent both through the
- * router and directly to the first store.
+ * router and directly to the first store. The router also collates it as if a shard between the stores were down.
  *
  * @param createStores Creates the stores' contents. Each query gets new maps, so that they all start in the same state.
  */

@@ -1,7 +1,7 @@
 /** The process that `recordExecutions` starts. It runs each scenario and sends the execution to its parent. */
 import { type Cipheriv, createCipheriv } from "node:crypto";
 import { Session } from "node:inspector/promises";
-import { getHeapSpaceStatistics } from "node:v8";
+import { GCProfiler, getHeapSpaceStatistics } from "node:v8";
 import {
   describe,
   recordFunctions,
@@ -64,6 +64,8 @@ async function record(scenario: Scenario, seed: number): Promise<Omit<Execution,
     const calls: unknown[][] = [];
     const heapSizes: number[] = [];
     resetProbes();
+    const collections = new GCProfiler();
+    collections.start();
     const start = youngBytes();
     setCallListener((call) => {
       if (calls.push(call) % CALLS_PER_SAMPLE === 0) heapSizes.push(youngBytes());
@@ -71,11 +73,13 @@ async function record(scenario: Scenario, seed: number): Promise<Omit<Execution,
     const result = await run();
     setCallListener(undefined);
     heapSizes.push(youngBytes());
+    // External memory can trigger a collection, which invalidates the heap measurement.
+    const wasCollected = collections.stop().statistics.length > 0;
     execution = {
       blocks: await takeBlockCounts(),
       operands: readProbes(),
       calls: calls.map((call) => call.map(describe).join(", ")),
-      heapUse: heapSizes.reduce((sum, size) => sum + size - start, 0),
+      heapUse: wasCollected ? Infinity : heapSizes.reduce((sum, size) => sum + size - start, 0),
     };
     return result;
   });
@@ -97,10 +101,13 @@ async function recordAll(enclave: string, scenarios: Scenarios): Promise<Executi
   for (let round = 0; round < MAX_REMEASUREMENTS; round++) {
     const least = Math.min(...executions.map(({ heapUse }) => heapUse));
     for (const [i, execution] of executions.entries()) {
-      if (execution.heapUse === least) continue;
+      if (execution.heapUse === least && least !== Infinity) continue;
       const { heapUse } = await record(entries[i]![1], i);
       executions[i] = { ...execution, heapUse: Math.min(execution.heapUse, heapUse) };
     }
+  }
+  if (executions.some(({ heapUse }) => heapUse === Infinity)) {
+    throw new Error(`garbage collection interrupted every measurement of a scenario for ${enclave}`);
   }
   return executions;
 }

@@ -43,13 +43,15 @@ async function startDatabase(resources: AsyncDisposableStack, file: string) {
   };
 }
 
-/** Starts Fog view in one process or as a router with two stores, and returns its query function. */
+/** Starts Fog view in one process or as a router with two partitioned stores, and returns its query function. */
 async function startView(resources: AsyncDisposableStack, database: RecoveryDatabase, isSharded: boolean) {
   const site = resources.use(await testSite());
   const options = () => ({ ...site, database, pollIntervalMs: 100, metrics: new MetricsRegistry() });
   const startShard = async (startBlock: bigint, endBlock: bigint) => {
     const blocks = { startBlock, endBlock };
-    const { uri } = resources.use(await startViewStore({ ...options(), listen: STORE, blocks }));
+    const { uri } = resources.use(
+      await startViewStore({ ...options(), listen: STORE, blocks, partitions: 2 }),
+    );
     return `${uri}?sharding_strategy=${startBlock}-${endBlock}`;
   };
   const view = resources.use(

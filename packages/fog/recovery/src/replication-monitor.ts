@@ -39,7 +39,9 @@ export class ReplicationMonitor {
     if (server !== this.#server) this.#pending = [];
     this.#server = server;
     if (this.#pending.at(-1)?.position !== position) this.#pending.push({ position, since: now });
-    const oldest = this.#pending.findIndex((seen) => findAwaitedStandbys(replication, seen.position) !== undefined);
+    const oldest = this.#pending.findIndex(
+      (seen) => findAwaitedStandbys(replication, seen.position) !== undefined,
+    );
     this.#pending.splice(0, oldest < 0 ? this.#pending.length : oldest);
     const hasWarned = this.#waitMs >= WARN_AFTER_MS;
     this.#waitMs = now - (this.#pending[0]?.since ?? now);

@@ -54,7 +54,9 @@ export async function startReportServer(options: ReportServerOptions): Promise<R
     ...(cors === undefined ? {} : { cors }),
     routes: (router) => {
       addReportService(router, { database, signer, checks, logger });
-      healthRoutes(router, { status: () => (hasReports && database.isReachable !== false ? "SERVING" : "NOT_SERVING") });
+      healthRoutes(router, {
+        status: () => (hasReports && database.isReachable !== false ? "SERVING" : "NOT_SERVING"),
+      });
       buildInfoRoutes(router);
     },
   });

@@ -61,6 +61,27 @@ test.each([2, 3, 7])("%i partitions behave like one map, up to its capacity", as
   await check(range(0, 701));
 });
 
+test("deleting an entry releases its capacity, but deleting an absent key does not", async () => {
+  const { load, remove, check } = await open(3, 40);
+  for (let first = 1; first < 200; first += 40) {
+    await load(range(first, 40));
+    await expect(load([500])).rejects.toMatchObject({ code: "Full" });
+    await check(range(1, 200));
+    await Promise.all([...range(first, 40), first, 500].map(remove));
+  }
+});
+
+test("which keys share a partition depends on the secret hash key", () => {
+  const [first, second] = [1, 2].map((seed) => {
+    const router = new BatchRouter({ ...SIZES, partitions: 2, maxShare: 1 }, { random: seeded(seed) });
+    return range(2, 400).map(
+      (key) => router.split("read", { keys: items([1, key]), values: valuesOf([]) }, 1) === undefined,
+    );
+  });
+  const agreements = range(0, 400).filter((i) => first?.[i] === second?.[i]);
+  expect(Math.abs(agreements.length - 200)).toBeLessThan(40);
+});
+
 test("a bulk load of several chunks fits in the partitions", async () => {
   const { load, check } = await open(2, 34_000);
   await load([...range(1, 33_999), 1]);
