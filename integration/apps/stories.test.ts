@@ -43,6 +43,32 @@ describe.skipIf(chromium === undefined)("app screens", () => {
     expect(await gallery.findings()).toEqual([]);
   });
 
+  test("offline signing leaves room for the fee", async () => {
+    await gallery.show("payments/prepare-again");
+    await gallery.frame.getByRole("textbox").last().fill("1234,5678");
+    await gallery.frame.getByText(/gebühr/i).waitFor();
+    expect(await gallery.frame.getByRole("textbox").last().getAttribute("aria-invalid")).toBe("true");
+  });
+
+  test("account removal warns about a payment that is still being built", async () => {
+    await gallery.show("payments/remove-account-building");
+    await gallery.frame.getByText("Laufende Zahlungen können noch bestätigt werden").waitFor();
+    expect(await gallery.findings()).toEqual([]);
+  });
+
+  test("a missing record is reported as soon as a sync detects it", async () => {
+    await gallery.show("settings/scan-missing-after-sync");
+    await gallery.frame.getByRole("button", { name: "Sync" }).click();
+    await gallery.frame.getByText("Das angezeigte Guthaben ist möglicherweise zu niedrig").waitFor();
+    expect(await gallery.findings()).toEqual([]);
+  });
+
+  test("a missing record is reported after a scan that did not cover it", async () => {
+    await gallery.show("settings/scan-missing");
+    await gallery.frame.getByText("Das angezeigte Guthaben ist möglicherweise zu niedrig").waitFor();
+    expect(await gallery.findings()).toEqual([]);
+  });
+
   test.for([
     ["payments/remove-account-pending", 1],
     ["payments/remove-account-failed", 0],

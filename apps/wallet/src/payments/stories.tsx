@@ -1,6 +1,7 @@
 import { SdkError } from "@mobilecoin-ts/sdk/worker";
 import { Page } from "@mobilecoin-ts/ui";
 import type { ComponentChildren } from "preact";
+import { CONFIRMED_PREFIX } from "../local-storage.ts";
 import { type PagePayment, SessionProvider } from "../session/index.ts";
 import {
   SAMPLE_CODE,
@@ -68,6 +69,20 @@ const removal = (status: PagePayment["status"]) => () =>
     view: { outbox: [paymentOf(status)] },
   });
 
+function removalWhileBuilding() {
+  const session = sampleSession({
+    accounts: [{ id: "building", name: "Everyday", createdAt: 1, wordCount: 24 }],
+  });
+  // A tab holds this lock until the journal has its payment.
+  const lock = `${CONFIRMED_PREFIX}building ${session.network.chainId} payment-1`;
+  void navigator.locks.request(lock, () => new Promise(() => {}));
+  return (
+    <SessionProvider value={session}>
+      <AccountPage account={session.account.value} />
+    </SessionProvider>
+  );
+}
+
 const prepareAgain = () =>
   inSession(
     <Page title="Offline signing">
@@ -89,5 +104,6 @@ export const stories = {
   "payments/outbox": outbox,
   "payments/prepare-again": prepareAgain,
   "payments/remove-account-pending": removal({ state: "underWay" }),
+  "payments/remove-account-building": removalWhileBuilding,
   "payments/remove-account-failed": removal({ state: "void", reason: "expired" }),
 };

@@ -1,6 +1,7 @@
 import { Button, Field, go, LinkButton, List, Notice, Page, Section } from "@mobilecoin-ts/ui";
 import { useState } from "preact/hooks";
 import { messages as deviceMessages } from "../../ledger-device/messages.ts";
+import { useUnjournaled } from "../../payments/use-intents.ts";
 import { useSession } from "../../session/index.ts";
 import { PasswordPrompt } from "../../start/password-prompt.tsx";
 import { PhraseQuiz } from "../../start/phrase-quiz.tsx";
@@ -21,9 +22,12 @@ export function AccountPage({ account }: AccountProps) {
   const [name, setName] = useState(account.name);
   const { run, error } = useTask();
   const current = session.account.value;
+  const isBuilding = useUnjournaled().some(({ isRunning }) => isRunning);
   // Only the current account's journal is open.
   const mayHaveOpenPayments =
-    current.id !== account.id || current.view.value.outbox.some(({ status }) => status.state !== "void");
+    current.id !== account.id ||
+    isBuilding ||
+    current.view.value.outbox.some(({ status }) => status.state !== "void");
   const rename = async () => {
     const next = name.trim();
     if (next === "") return setName(account.name);

@@ -9,6 +9,7 @@ import { useTask } from "../../start/use-task.ts";
 import { messages } from "./messages.ts";
 import { SCAN_PATH } from "./paths.ts";
 import { RecoveryScan, type ScanReason, scanReason } from "./recovery-scan.ts";
+import { useCoverage } from "./use-coverage.ts";
 
 /** The keys of the offers that the user has dismissed. */
 const useDismissed = perAccount(({ vault }) =>
@@ -22,13 +23,14 @@ export function ScanOffer() {
   const { network } = useSession();
   const account = useAccount();
   const { wallet } = account;
+  const coverage = useCoverage();
   const record = useNetworkRecord();
   const { status } = RecoveryScan.of(wallet).state.value;
   const text = messages.scan;
   if (status !== "idle") {
     return <Notice title={text[status]} action={<LinkButton to={SCAN_PATH}>{text.view}</LinkButton>} />;
   }
-  if (wallet.snapshot.coverage.hasMissingRecords) {
+  if (coverage.hasMissingRecords) {
     return (
       <Notice title={text.missingTitle} action={<LinkButton to={SCAN_PATH}>{text.offerAction}</LinkButton>}>
         {text.missingText}
@@ -37,7 +39,7 @@ export function ScanOffer() {
   }
   const use = usedUnder(record?.value.value.accounts.get(account.id), fogProviderOf(network));
   const reason = scanReason(account, use);
-  return reason && wallet.snapshot.coverage.kind === "fogOnly" ? <Offer reason={reason} /> : null;
+  return reason && coverage.kind === "fogOnly" ? <Offer reason={reason} /> : null;
 }
 
 function Offer({ reason: { kind, key } }: { readonly reason: ScanReason }) {

@@ -2,17 +2,19 @@ import { Button, Fold, go, Notice, number, Page } from "@mobilecoin-ts/ui";
 import { useEffect } from "preact/hooks";
 import { useAccount, useSession } from "../../session/index.ts";
 import { OtherWallets } from "../../start/other-wallets.tsx";
+import { useTask } from "../../start/use-task.ts";
 import { messages } from "./messages.ts";
 import { MoveFunds } from "./move-funds.tsx";
 import { accountPath } from "./paths.ts";
 import { RecoveryScan } from "./recovery-scan.ts";
 import { ScanStartForm } from "./scan-start.tsx";
+import { useCoverage } from "./use-coverage.ts";
 import "./accounts.css";
 
 /** Renders `#/settings/accounts/scan`, which scans the ledger for funds that the current account does not show yet. */
 export function ScanPage() {
-  const { id, name, wallet } = useAccount();
-  const { coverage } = wallet.snapshot;
+  const { id, name } = useAccount();
+  const coverage = useCoverage();
   const text = messages.scan;
   return (
     <Page
@@ -56,26 +58,44 @@ function StartForm(props: { readonly before?: bigint; readonly onStored: (firstB
 }
 
 function Recovery() {
-  const { network } = useSession();
-  const { wallet, refresh, scanStart } = useAccount();
+  const { vault, network, refreshAccounts } = useSession();
+  const { run, error } = useTask();
+  const { id, wallet, refresh, scanStart } = useAccount();
   const scan = RecoveryScan.of(wallet);
   const { status, progress } = scan.state.value;
   useEffect(() => scan.acknowledge(), [status]);
-  const { coverage } = wallet.snapshot;
+  const coverage = useCoverage();
   const text = messages.scan;
   const chosen = scanStart?.chainId === network.chainId ? scanStart.firstBlock : undefined;
   const start = (firstBlock: bigint | undefined) => void scan.start(firstBlock).then(refresh);
+  const scanAll = async () => {
+    // Store the start, so that a paused scan does not resume from a later block.
+    await vault.setScanStart(id, { chainId: network.chainId, firstBlock: 0n });
+    await refreshAccounts();
+    start(0n);
+  };
   const isIdle = status === "idle" || status === "complete";
   if (isIdle && coverage.kind === "recovered") {
     return (
       <>
-        <Notice
-          tone="good"
-          title={text.complete}
-          action={<Button onClick={() => start(chosen)}>{text.scanAgain}</Button>}
-        >
-          {text.completeText(number(coverage.blockCount - coverage.firstBlock))}
-        </Notice>
+        {coverage.hasMissingRecords ? (
+          <Notice
+            tone="warning"
+            title={text.missingTitle}
+            action={<Button onClick={() => void run(scanAll)}>{text.start}</Button>}
+          >
+            {text.missingText}
+            {error !== undefined && <p role="alert">{error}</p>}
+          </Notice>
+        ) : (
+          <Notice
+            tone="good"
+            title={text.complete}
+            action={<Button onClick={() => start(chosen)}>{text.scanAgain}</Button>}
+          >
+            {text.completeText(number(coverage.blockCount - coverage.firstBlock))}
+          </Notice>
+        )}
         <MoveFunds scannedCount={coverage.blockCount} />
         {coverage.firstBlock > 0n && (
           <Fold title={messages.scanStart.earlier}>

@@ -1,9 +1,10 @@
 import type { Snapshot } from "@mobilecoin-ts/sdk";
 import type { PageSnapshot, PageWallet } from "@mobilecoin-ts/sdk/worker";
-import { Page } from "@mobilecoin-ts/ui";
+import { Button, Page } from "@mobilecoin-ts/ui";
+import { signal } from "@preact/signals";
 import type { ComponentChildren } from "preact";
 import { SessionProvider } from "../../session/index.ts";
-import { sampleSession } from "../../session/testing/sample-session.ts";
+import { sampleSession, sampleView } from "../../session/testing/sample-session.ts";
 import { ConfirmPassword } from "../../start/confirm-password.tsx";
 import { messages as lockMessages } from "../lock/messages.ts";
 import { AccountPage } from "./account-page.tsx";
@@ -44,6 +45,28 @@ function story(
   };
 }
 
+/** Renders the offer with a button that simulates a sync in which a record is missing. */
+function missingAfterSync() {
+  const snapshot: { coverage: Snapshot["coverage"] } = { coverage: { kind: "fogOnly" } };
+  const session = sampleSession({ wallet: { snapshot: snapshot as PageSnapshot } });
+  const view = signal(sampleView);
+  const sync = () => {
+    snapshot.coverage = { kind: "fogOnly", hasMissingRecords: true };
+    view.value = { ...sampleView };
+  };
+  const Home = () => (
+    <Page title={`Block ${view.value.blockIndex}`}>
+      <ScanOffer />
+      <Button onClick={sync}>Sync</Button>
+    </Page>
+  );
+  return (
+    <SessionProvider value={{ ...session, account: signal({ ...session.account.value, view }) }}>
+      <Home />
+    </SessionProvider>
+  );
+}
+
 const output = {
   amount: { value: 7_716_049_312_500_001n, tokenId: 0n },
   blockIndex: 1n,
@@ -72,6 +95,13 @@ export const stories = {
     undefined,
     20,
   ),
+  "settings/scan-missing": story(<ScanPage />, {
+    kind: "recovered",
+    firstBlock: progress.blocks,
+    blockCount: progress.of,
+    hasMissingRecords: true,
+  }),
+  "settings/scan-missing-after-sync": missingAfterSync,
   "settings/scan-earlier": story(<ScanPage />, { kind: "fromBlock", firstBlock: progress.blocks }),
   "settings/scan-start-offline": story(
     <Page title="Recovery scan">

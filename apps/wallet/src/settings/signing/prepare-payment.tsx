@@ -1,6 +1,6 @@
 import { Button, Field, language, Section } from "@mobilecoin-ts/ui";
 import { useState } from "preact/hooks";
-import { useBalanceCheck } from "../../pay/amount/balance-check.ts";
+import { useBalanceCheck, useMaxAmount } from "../../pay/amount/balance-check.ts";
 import { readAmount } from "../../pay/amount/read-amount.ts";
 import { messages as payMessages } from "../../pay/messages.ts";
 import { type Payee, understand } from "../../pay/payee.ts";
@@ -29,7 +29,8 @@ export function PreparePayment() {
   const read = readAmount(text, token, language.value);
   // Unverified funds may cover the amount, in which case the review asks for a sync with the signing device.
   const isVerified = (view.value.balances.get(token.id)?.unverified ?? 0n) === 0n;
-  const balanceError = useBalanceCheck(isVerified && "amount" in read ? read.amount : undefined, token);
+  const max = useMaxAmount(token.id);
+  const balanceError = useBalanceCheck(isVerified && "amount" in read ? read.amount : undefined, token, max);
   const submit = async () => {
     setProblem(undefined);
     // The field reports text that cannot be read.
