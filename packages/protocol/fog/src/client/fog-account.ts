@@ -125,7 +125,7 @@ export class FogAccount {
   readonly #subaddresses: SubaddressTable;
   readonly #recognised = new Set<bigint>();
   readonly #syncs = new TaskQueue();
-  /** The subaddresses of pruned and adopted outputs. */
+  /** The subaddresses of stored, pruned and adopted outputs. */
   readonly #paid: Set<bigint>;
   #recoveredBlockCount: BlockCount;
   /** The size of the subaddress table when outputs were last claimed. */
@@ -259,12 +259,18 @@ export class FogAccount {
     await this.#fetchRecords(options);
     // Blocks are requested outside the enclave, so this step must not repeat when the account is paid.
     await this.#readMissedBlocks(options);
-    while (this.#options.onPaid?.(new Set([...this.#paid, ...this.#txOuts.paidSubaddresses])) === true)
-      await this.#fetchRecords(options);
+    do {
+      while (this.#options.onPaid?.(this.#listPaid()) === true) await this.#fetchRecords(options);
+      // `findSubaddress` may know more subaddresses after `onPaid`.
+    } while (this.#txOuts.claim());
     const searched = this.#search.blockCount;
     await this.#checkKeyImages(searched > searchedBefore ? searched : 0n, options);
     this.#settle();
     return this.#snapshot;
+  }
+
+  #listPaid(): ReadonlySet<bigint> {
+    return new Set([...this.#paid, ...this.#txOuts.paidSubaddresses]);
   }
 
   async #fetchRecords(options: CallOptions): Promise<void> {
@@ -284,7 +290,7 @@ export class FogAccount {
     const stored = {
       search: this.#search.state,
       txOuts: this.#txOuts.records,
-      paid: [...this.#paid],
+      paid: [...this.#listPaid()],
       recoveredBlockCount: this.#recoveredBlockCount,
       sizeClass: this.#keyImages.sizeClass,
     };

@@ -143,9 +143,11 @@ export class ReceivedTxOuts {
     }
   }
 
-  /** Claims the outputs of subaddresses that have been added to the table. */
-  claim(): void {
+  /** Claims the outputs of subaddresses that have been added to the table, and returns whether there were any. */
+  claim(): boolean {
+    const { size } = this.#unclaimed;
     for (const entry of this.#unclaimed) this.#claim(entry);
+    return this.#unclaimed.size < size;
   }
 
   #claim(entry: Entry): void {

@@ -90,3 +90,16 @@ test("verifying a receipt queries the node equally often before and after the pa
   expect((await wallet.verifyReceipt(receipt)).state).toBe("received");
   expect(queries).toHaveBeenCalledTimes(2);
 });
+
+test("a restored wallet follows redirected change as far as a ledger wallet does", async () => {
+  network.fund(account.defaultSubaddress, [5n * MOB]);
+  await using wallet = await open();
+  for (const changeTo of [90n, 150n])
+    await wallet.pay({ to: bob.defaultSubaddress, amount: 1n }, { ...QUICKLY, changeTo });
+  const expected = (await wallet.sync()).balance();
+  const store = memoryStore();
+  for (let opened = 0; opened < 2; opened++) {
+    await using restored = await open(store);
+    expect((await restored.sync()).balance()).toEqual(expected);
+  }
+});

@@ -94,7 +94,7 @@ export class FogSource implements AccountSource {
     this.#issuedOverLedger = issued?.overLedger ?? [];
     this.#recoveryGapLimit = gapLimit > GAP_LIMIT ? options.gapLimit : undefined;
     if (known.recovery.length > 0) this.#scan = this.#openScan(joinPieces(known.recovery));
-    // Fog delivers change for untracked subaddresses too. Recognize those with which a ledger wallet would start.
+    // Fog delivers change for untracked subaddresses too. Recognize those that a ledger wallet would find.
     const untracked = new SubaddressBook(this.#view, options.gapLimit);
     this.#fog = new FogAccount({
       account,
@@ -107,7 +107,10 @@ export class FogSource implements AccountSource {
         isLockOutput({ amount, subaddressIndex, memoPayload: decryptMemo(eMemo, sharedSecret) }),
       // If Fog delivers an archived output again, `FogOutputs.take` recognizes it.
       isPruned: (publicKey) => this.outputs.hasInMemory(publicKey),
-      onPaid: (indices) => this.#extendGapLimit(indices),
+      onPaid: (indices) => {
+        for (const index of indices) untracked.noteUse(index);
+        return this.#extendGapLimit(indices);
+      },
       ...(known.fog === undefined ? {} : { stored: known.fog }),
       ...(onProblem === undefined ? {} : { onProblem }),
     });
