@@ -95,10 +95,12 @@ export class SignedContingentInputBuilder {
   /**
    * Adds a required output to `recipient` and returns it.
    *
+   * @param own The signer's addresses, if `recipient` is one of its subaddresses. The output then gets the same Fog hint
+   * as in `TransactionBuilder.addOwnOutput`.
    * @throws TransactionError in area `builder`: `FogPublicKey`, `NewTx`, `KeyError`.
    */
-  addRequiredOutput(amount: Amount, recipient: PublicAddress): BuiltOutput {
-    return this.#require(this.#outputTo(amount, recipient));
+  addRequiredOutput(amount: Amount, recipient: PublicAddress, own?: ReservedSubaddresses): BuiltOutput {
+    return this.#require(this.#outputTo(amount, recipient, own));
   }
 
   /**
@@ -112,11 +114,12 @@ export class SignedContingentInputBuilder {
   /**
    * Adds an output to `recipient` that a partial fill must pay in proportion to the amount filled, and returns it.
    *
+   * @param own See `addRequiredOutput`.
    * @throws TransactionError `FeatureNotSupportedAtBlockVersion` (area `sci`), or any error from `addRequiredOutput`.
    */
-  addPartialFillOutput(amount: Amount, recipient: PublicAddress): BuiltOutput {
+  addPartialFillOutput(amount: Amount, recipient: PublicAddress, own?: ReservedSubaddresses): BuiltOutput {
     this.#requirePartialFills();
-    const output = this.#outputTo(amount, recipient);
+    const output = this.#outputTo(amount, recipient, own);
     this.#partialFillOutputs.push(reveal(output));
     return withoutSecrets(output);
   }
@@ -203,8 +206,13 @@ export class SignedContingentInputBuilder {
     return withoutSecrets(output);
   }
 
-  #outputTo(amount: Amount, recipient: PublicAddress): BuiltOutput & OutputWithSecrets {
-    return this.#make(amount, recipient, { address: recipient }, (context) =>
+  #outputTo(
+    amount: Amount,
+    recipient: PublicAddress,
+    own?: ReservedSubaddresses,
+  ): BuiltOutput & OutputWithSecrets {
+    const hintTarget = own === undefined ? { address: recipient } : chooseOwnHintTarget(own, recipient);
+    return this.#make(amount, recipient, hintTarget, (context) =>
       this.#memoBuilder.memoForOutput(amount, recipient, context),
     );
   }

@@ -1,4 +1,5 @@
-import { AccountKey } from "@mobilecoin-ts/account";
+import { AccountKey, CHANGE_SUBADDRESS } from "@mobilecoin-ts/account";
+import { StrictPhone } from "@mobilecoin-ts/fog/testing";
 import { sciKeyImage, signedContingentInputCodec } from "@mobilecoin-ts/transaction";
 import { beforeEach, expect, onTestFinished, test, vi } from "vitest";
 import { openOutput } from "../payments/outputs.ts";
@@ -71,6 +72,33 @@ test("a swap is one entry for each party, and the maker requests no block from F
     { kind: "received" },
   ]);
   expect(requests).not.toHaveBeenCalled();
+});
+
+test.for([
+  ["an untracked subaddress", () => alice.subaddress(7n), want.value, false],
+  ["a subaddress beyond the gap limit", () => alice.subaddress(500n), 0n, false],
+  ["the change subaddress", () => alice.subaddress(CHANGE_SUBADDRESS), want.value, true],
+  ["the address without Fog", () => alice.viewAccountKey().subaddress(0n), want.value, true],
+] as const)("Fog delivers proceeds that go to %s", async ([, payTo, balance, isOnPhone]) => {
+  await using maker = await openMaker();
+  spendOffered(await maker.swaps.offer(give, want, { payTo: payTo() }), [0n, 1n]);
+  const requests = vi.spyOn(network.ledgerService.client, "blocks");
+  expect((await readCheckedHistory(maker))[0]).toMatchObject({ kind: "swap", proceeds: want });
+  expect(maker.snapshot.balance(1n).total).toBe(balance);
+  expect(requests).not.toHaveBeenCalled();
+  const phone = new StrictPhone(alice);
+  await phone.syncView(network.view.query);
+  expect(phone.received.includes(want.value)).toBe(isOnPhone);
+});
+
+test("an offer without Fog hints or tracked outputs is a swap over a ledger and over Fog", async () => {
+  await using maker = await walletOf(AccountKey.fromRootEntropy(new Uint8Array(32).fill(3)), network);
+  const payTo = alice.viewAccountKey().subaddress(500n);
+  const offer = await maker.swaps.offer(toMob(5n * MOB), want, { payTo });
+  spendOffered(offer, [1n]);
+  await using restored = await openMaker();
+  await restored.swaps.reserve(offer);
+  for (const wallet of [maker, restored]) expect((await readCheckedHistory(wallet))[0]?.kind).toBe("swap");
 });
 
 test("a partial fill that pays another account is verified from its block, once", async () => {

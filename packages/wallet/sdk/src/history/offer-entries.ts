@@ -28,19 +28,22 @@ export async function explainOffer(
 ): Promise<Explanation | undefined> {
   const logged = await offerLog.read(input.keyImage);
   const offers = logged.offers.filter((offer) => !hasExpired(offer, block.blockIndex));
+  if (offers.length === 0) return undefined;
   const open = (txOut: TxOut) => openOutput(txOut, account.viewPrivateKey)?.amount;
   const required = offers.flatMap(requiredOutputsOf);
   // Fog does not return hints, which do not affect who can spend an output.
   const synced = required.flatMap(({ publicKey, eFogHint }) => {
-    const own = block.received.find(({ txOut }) => equalBytes(txOut.publicKey, publicKey));
-    return own === undefined ? [] : { ...own.txOut, eFogHint };
+    const own =
+      block.received.find(({ txOut }) => equalBytes(txOut.publicKey, publicKey)) ??
+      pipeline.ledger.owned.findUnclaimed(publicKey);
+    return own?.blockIndex === block.blockIndex ? { ...own.txOut, eFogHint } : [];
   });
   let found = logged.isSearched ? logged.found : synced;
   const findTaken = () => offers.find((offer) => satisfiesRules(offer, found));
-  if (!logged.isSearched && findTaken() === undefined) {
-    // Syncing does not find an output that pays another account. The account's own outputs are never requested from
-    // Fog ledger, because the operator could then identify the maker by withholding one record.
-    if ((pipeline.ledger.isRemote || synced.length === 0) && required.every(open)) return undefined;
+  // A request to Fog ledger must not depend on which records arrived, because the operator could then identify the
+  // maker by withholding one.
+  const needsBlock = pipeline.ledger.isRemote ? !logged.usesOwnFog : findTaken() === undefined;
+  if (needsBlock && !logged.isSearched) {
     const contents = await pipeline.ledger.contentsOf(block.blockIndex);
     found = (await Promise.all(required.map(({ publicKey }) => contents(publicKey)))).filter(
       (txOut) => txOut !== undefined,

@@ -79,14 +79,15 @@ export class GiftsAndOffers implements Earmarks {
   /**
    * Stores an offer. Call this before returning the offer to the application.
    *
+   * @param usesOwnFog See `OfferLog.add`.
    * @throws SdkError The store's error if the offer was not stored, or `OutcomeUnknown` if it may have been.
    */
-  async add(offer: SignedContingentInput): Promise<void> {
+  async add(offer: SignedContingentInput, usesOwnFog = false): Promise<void> {
     await this.#source.outputs.load([sciKeyImage(offer)]);
-    await this.#store([offer]);
+    await this.#store([offer], usesOwnFog);
   }
 
-  async #store(added: Offers): Promise<void> {
+  async #store(added: Offers, usesOwnFog = false): Promise<void> {
     const { outputs } = this.#source;
     // Earlier releases did not log their offers, so log the closed ones before they leave the list.
     const closed = [...this.#offers.values()].flat().filter((offer) => !this.#isOpen(offer));
@@ -94,6 +95,7 @@ export class GiftsAndOffers implements Earmarks {
       await this.log.add(
         offer,
         outputs.findUnspent(sciKeyImage(offer)) === undefined ? 0n : outputs.blockCount,
+        usesOwnFog && added.includes(offer),
       );
     }
     let offers: Offers = [];

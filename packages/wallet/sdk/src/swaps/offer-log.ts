@@ -19,12 +19,15 @@ interface OfferedOutput {
   readonly isSearched: boolean;
   /** The result of that search. */
   readonly found: readonly TxOut[];
+  /** Whether the account's Fog service is known to deliver every output that `offers` require. */
+  readonly usesOwnFog: boolean;
 }
 
 const codec = message<OfferedOutput>("OfferedOutput", {
   offers: f.repeated(1, signedContingentInputCodec),
   isSearched: f.bool(2),
   found: f.repeated(3, txOutCodec),
+  usesOwnFog: f.bool(4),
 });
 
 /** The record with an empty id holds the first block from which the log is complete. */
@@ -85,22 +88,29 @@ export class OfferLog {
    * Records an offer. The call is idempotent.
    *
    * @param unspentAt A block count at which the offered output was unspent. Its offers that expired by then are deleted.
+   * @param usesOwnFog Whether the account's Fog service is known to deliver the offer's outputs. An offer's bytes do not
+   * show this, because its hints are encrypted.
    */
-  async add(offer: SignedContingentInput, unspentAt: bigint): Promise<void> {
+  async add(offer: SignedContingentInput, unspentAt: bigint, usesOwnFog = false): Promise<void> {
     const encoded = signedContingentInputCodec.encode(offer);
     await this.#records.update(OFFERED, bytesToHex(sciKeyImage(offer)), (bytes) => {
-      const { offers } = decode(bytes);
+      const { offers, ...stored } = decode(bytes);
       if (offers.some((other) => equalBytes(signedContingentInputCodec.encode(other), encoded))) return bytes;
       const kept = offers.filter((other) => !hasExpired(other, unspentAt));
-      return codec.encode({ offers: [...kept, offer], isSearched: false, found: [] });
+      return codec.encode({
+        offers: [...kept, offer],
+        isSearched: false,
+        found: [],
+        usesOwnFog: usesOwnFog && (kept.length === 0 || stored.usesOwnFog),
+      });
     });
   }
 
   /** Stores the result of searching a block, unless an offer has been added since the search started. */
-  async saveSearch(keyImage: Uint8Array, { offers, found }: OfferedOutput): Promise<void> {
+  async saveSearch(keyImage: Uint8Array, searched: OfferedOutput): Promise<void> {
     await this.#records.update(OFFERED, bytesToHex(keyImage), (bytes) =>
-      decode(bytes).offers.length === offers.length
-        ? codec.encode({ offers, isSearched: true, found })
+      decode(bytes).offers.length === searched.offers.length
+        ? codec.encode({ ...searched, isSearched: true })
         : bytes,
     );
   }

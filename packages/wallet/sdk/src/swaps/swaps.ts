@@ -17,7 +17,7 @@ import { idOfSpending } from "../payments/terms.ts";
 import type { GiftsAndOffers } from "./earmarks.ts";
 import { readTombstone } from "./offer-log.ts";
 import { acceptanceIntent, shortByRing } from "./swap-acceptance.ts";
-import { type OfferTerms, signOffer } from "./swap-offer.ts";
+import { type OfferTerms, signOffer, usesOwnFog } from "./swap-offer.ts";
 import { offerStateOf } from "./swap-state.ts";
 import { readOffer, type SwapTerms, termsOf } from "./swap-terms.ts";
 
@@ -134,7 +134,7 @@ export class Swaps {
       await Promise.all([pipeline.reload(), this.#earmarks.refresh()]);
       const output = source.outputs.findUnspent(sciKeyImage(offer));
       if (output === undefined || planner.isReserved(output)) continue;
-      await this.#earmarks.add(offer);
+      await this.#earmarks.add(offer, usesOwnFog(this.#core.account, terms.payTo));
       return offerOf(offer);
     }
   }

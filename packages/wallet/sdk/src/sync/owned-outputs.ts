@@ -236,6 +236,11 @@ export abstract class OwnedOutputs {
     return this.#lookUp(publicKey) !== undefined;
   }
 
+  /** @internal Returns the output with this public key, if it belongs to a subaddress that the wallet does not know. */
+  findUnclaimed(publicKey: Uint8Array): UnclaimedTxOut | undefined {
+    return this.#unclaimed.get(bytesToHex(publicKey));
+  }
+
   /** @internal Works like `has` for owned, unclaimed and lock outputs, but ignores the archived part of the history. */
   hasInMemory(publicKey: Uint8Array): boolean {
     const known = this.findUnspentByPublicKey(publicKey) ?? this.#unclaimed.get(bytesToHex(publicKey));

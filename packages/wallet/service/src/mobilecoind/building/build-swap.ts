@@ -31,11 +31,11 @@ export async function buildSwap(engine: WalletEngine, order: SwapOrder): Promise
   const builder = new SignedContingentInputBuilder({
     blockVersion: blockVersion(terms.network.blockVersion),
     credentials: credentialsOf(account, input, rings[0]!),
-    fogResolver: await fogResolverFor(engine, terms, [reserved.primaryAddress, receiver]),
+    fogResolver: await fogResolverFor(engine, terms, [reserved.primaryAddress]),
   });
-  if (minPartialFill === undefined) builder.addRequiredOutput(asked, receiver);
+  if (minPartialFill === undefined) builder.addRequiredOutput(asked, receiver, reserved);
   else {
-    builder.addPartialFillOutput(asked, receiver);
+    builder.addPartialFillOutput(asked, receiver, reserved);
     builder.addPartialFillChange(input.amount, reserved);
     builder.setMinPartialFillValue(minPartialFill);
   }
