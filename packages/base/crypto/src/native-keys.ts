@@ -19,20 +19,36 @@ export function nativeKeys(curve: keyof typeof CURVES) {
   return {
     crypto,
     privateKey: (bytes: Uint8Array) =>
-      crypto.createPrivateKey({
-        key: Buffer.from(concat(privatePrefix, bytes)),
-        format: "der",
-        type: "pkcs8",
-      }),
+      withoutStackTraces(() =>
+        crypto.createPrivateKey({
+          key: Buffer.from(concat(privatePrefix, bytes)),
+          format: "der",
+          type: "pkcs8",
+        }),
+      ),
     publicKey: (bytes: Uint8Array) =>
-      crypto.createPublicKey({
-        key: { kty: "OKP", crv, x: Buffer.from(bytes).toString("base64url") },
-        format: "jwk",
-      }),
+      withoutStackTraces(() =>
+        crypto.createPublicKey({
+          key: { kty: "OKP", crv, x: Buffer.from(bytes).toString("base64url") },
+          format: "jwk",
+        }),
+      ),
     /** Returns the 32-byte public key for a private key. */
     publicBytes(privateKey: ReturnType<typeof crypto.createPrivateKey>): Uint8Array {
       const { x = "" } = crypto.createPublicKey(privateKey).export({ format: "jwk" });
       return new Uint8Array(Buffer.from(x, "base64url"));
     },
   };
+}
+
+/** Runs a key import. Node.js throws and catches several errors in each one, and their stack traces double its cost. */
+function withoutStackTraces<Key>(importKey: () => Key): Key {
+  const limit = Error.stackTraceLimit;
+  // Unlike an assignment, this does not throw if the built-in objects are frozen.
+  Reflect.set(Error, "stackTraceLimit", 0);
+  try {
+    return importKey();
+  } finally {
+    Reflect.set(Error, "stackTraceLimit", limit);
+  }
 }
