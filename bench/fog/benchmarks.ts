@@ -40,7 +40,7 @@ export function benchmarks(isQuick: boolean): readonly Benchmark[] {
     {
       name: "throughput.partitions.",
       measure: async () =>
-        (await import("./throughput-figures.ts")).partitionFigures(2 ** exponent, seconds, 100),
+        (await import("./throughput-figures.ts")).partitionFigures(2 ** (exponent + 1), seconds, 100),
     },
     {
       name: "throughput.replicas.",
