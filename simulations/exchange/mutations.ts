@@ -34,8 +34,8 @@ export const MUTATIONS: readonly Mutation<Property>[] = [
   // A restored service reports a failure while the lost service's retry can still land.
   mutation("restore-trusts-failure", "wrongPayout", [
     "engine/payments/failure-finality.ts",
-    "(reported > blockCount ? reported : blockCount) + lifetime",
-    "blockCount",
+    "const isMarked = lifetime !== undefined;",
+    "const isMarked = false;",
   ]),
   // Submitting a transaction that cannot land returns the status of its payment.
   mutation("superseded-is-accepted", "wrongPayout", [
