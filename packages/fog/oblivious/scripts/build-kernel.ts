@@ -6,6 +6,15 @@ const sizes = await compileKernel({
   packageRoot: fileURLToPath(new URL("..", import.meta.url)),
   target: "src/generated/kernel.ts",
   forms: [{ name: "kernelCode", description: "The oblivious map's kernel.", features: "simd" }],
-  flags: ["--initialMemory", "4", "--lowMemoryUnused"],
+  // Each instance imports a memory whose maximum is the size that it needs (src/memory-sizes.ts).
+  flags: [
+    "--importMemory",
+    "--zeroFilledMemory",
+    "--initialMemory",
+    "4",
+    "--maximumMemory",
+    "65536",
+    "--lowMemoryUnused",
+  ],
 });
 if (sizes !== undefined) process.stderr.write(`oblivious kernel: compiled, ${sizes.join(" and ")} bytes\n`);

@@ -1,10 +1,13 @@
 import type { RandomBytes } from "@mobilecoin-ts/curve";
+import { ObliviousError } from "./error.ts";
 import { kernelCode } from "./generated/kernel.ts";
 
 /** The operation codes, batch size and ticket size. These must match src/kernel/tickets.ts. */
 export const OPERATIONS = { read: 0, write: 1, remove: 2, count: 3 } as const;
 export const BATCH = 256;
 export const TICKET_SIZE = 32;
+
+const PAGE_BYTES = 65_536;
 
 export type Operation = keyof typeof OPERATIONS;
 
@@ -60,17 +63,20 @@ export interface NodeStore {
   store(node: number, from: Uint8Array, counter: DataView): void;
 }
 
-/** The functions that the module imports as `host`. */
-export type HostImports = Record<string, (...values: number[]) => undefined>;
+/** The module's imports. */
+export type KernelImports = {
+  readonly host: Record<string, (...values: number[]) => undefined>;
+  readonly env: { readonly memory: WebAssembly.Memory };
+};
 
 /** Creates an instance of the module. Tests substitute one that is instrumented. */
-type Instantiate = (host: HostImports) => KernelExports;
+type Instantiate = (imports: KernelImports) => KernelExports;
 
 let compiled: WebAssembly.Module | undefined;
 
-const instantiateModule: Instantiate = (host) => {
+const instantiateModule: Instantiate = (imports) => {
   compiled ??= new WebAssembly.Module(kernelCode());
-  return new WebAssembly.Instance(compiled, { host }).exports as object as KernelExports;
+  return new WebAssembly.Instance(compiled, imports).exports as object as KernelExports;
 };
 
 export interface KernelOptions {
@@ -79,21 +85,37 @@ export interface KernelOptions {
   readonly instantiate?: Instantiate | undefined;
 }
 
+/** Creates a memory that cannot grow. V8 reserves addresses up to a memory's maximum, and an enclave has few of them. */
+function createMemory(bytes: number): WebAssembly.Memory {
+  const pages = Math.ceil(bytes / PAGE_BYTES);
+  try {
+    return new WebAssembly.Memory({ initial: pages, maximum: pages });
+  } catch (cause) {
+    throw new ObliviousError(
+      "Memory",
+      `not enough memory for a map: cannot allocate ${Math.ceil(bytes / 2 ** 20)} MiB; reduce the capacity or split the data into shards`,
+      cause,
+    );
+  }
+}
+
 /** A kernel instance. Its memory is freed with the map that it belongs to. */
 export class Kernel {
   readonly exports: KernelExports;
 
-  constructor({ random, nodes, instantiate = instantiateModule }: KernelOptions) {
+  /** @throws ObliviousError `Memory` */
+  constructor(memoryBytes: number, { random, nodes, instantiate = instantiateModule }: KernelOptions) {
     const node = (address: number) => this.bytes(address, this.exports.nodeSizeOf(this.exports.valueTree()));
     const counter = (address: number) => new DataView(this.exports.memory.buffer, address >>> 0, 8);
-    this.exports = instantiate({
+    const host: KernelImports["host"] = {
       fillRandom: (address, length) => void this.bytes(address, length).set(random(length)),
       fetchNode: (index, address, counterAt) => void nodes?.fetch(index, node(address), counter(counterAt)),
       storeNode: (index, address, counterAt) => void nodes?.store(index, node(address), counter(counterAt)),
-    });
+    };
+    this.exports = instantiate({ host, env: { memory: createMemory(memoryBytes) } });
   }
 
-  /** Returns a view of the kernel's memory, which is valid until the memory grows. */
+  /** Returns a view of the kernel's memory. */
   bytes(address: number, length: number): Uint8Array {
     return new Uint8Array(this.exports.memory.buffer, address >>> 0, length);
   }

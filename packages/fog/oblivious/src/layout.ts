@@ -1,11 +1,11 @@
 import { ObliviousError } from "./error.ts";
 
 /** The sizes of a slot header and of a node's write counters. These must match src/kernel/tree.ts. */
-const HEADER = 16;
+export const HEADER = 16;
 const COUNTERS = 16;
 
 /** The bulk load's working memory per slot, in bytes. */
-const SCRATCH = 8;
+export const SCRATCH = 8;
 
 /** The number of bytes that a tree can use. The rest of the 4 GiB WebAssembly memory is for buffers. */
 const TREE_BYTES = 2 ** 32 - 2 ** 26;
@@ -82,6 +82,6 @@ export function tooLarge(capacity: number): ObliviousError {
   );
 }
 
-function roundUp(bytes: number): number {
+export function roundUp(bytes: number): number {
   return Math.ceil(bytes / 16) * 16;
 }

@@ -15,7 +15,7 @@ const FAILED = 2;
  * The load factor from which a bulk load is faster than inserting each entry. Part of its cost is proportional to the
  * capacity.
  */
-const BULK_LOAD_FACTOR = 1 / 16;
+export const BULK_LOAD_FACTOR: number = 1 / 16;
 
 export interface ObliviousMapOptions {
   /** The number of entries that the map must be able to hold. */

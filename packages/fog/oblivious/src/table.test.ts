@@ -41,7 +41,7 @@ describe("a table", () => {
 });
 
 test("key ids are SipHash-2-4 digests", () => {
-  const kernel = new Kernel({ random: (length) => Uint8Array.from(range(0, length)) });
+  const kernel = new Kernel(2 ** 20, { random: (length) => Uint8Array.from(range(0, length)) });
   const { exports } = kernel;
   exports.createIndex(16, 1, 1, 1, 1, 1);
   kernel.bytes(exports.keysAddress(), 16).set(range(0, 16));

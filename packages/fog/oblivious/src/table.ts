@@ -1,5 +1,6 @@
 import { BATCH, Kernel, type KernelOptions, OPERATIONS, type Operation, TICKET_SIZE } from "./kernel.ts";
 import { type Layout, tooLarge } from "./layout.ts";
+import { computeIndexBytes, computeStripeBytes } from "./memory-sizes.ts";
 
 /** A kernel instance that holds one stripe of the values, and views of its buffers. */
 interface ValueTree {
@@ -24,7 +25,7 @@ export class Table {
   constructor(layout: Layout, options: KernelOptions) {
     const { keySize, valueSize, maxEntries, leafCount, bucketCount, overflowCount, scanLimit } = layout;
     this.#layout = layout;
-    this.#index = new Kernel(options);
+    this.#index = new Kernel(computeIndexBytes(layout), options);
     const index = this.#index.exports;
     if (!index.createIndex(keySize, maxEntries, leafCount, bucketCount, overflowCount, scanLimit)) {
       throw tooLarge(maxEntries);
@@ -33,7 +34,7 @@ export class Table {
     this.#codes = this.#index.bytes(index.codesAddress(), BATCH);
     this.#tickets = this.#index.bytes(index.ticketsAddress(), BATCH * TICKET_SIZE);
     this.#trees = layout.stripes.map(({ offset, size }) => {
-      const kernel = new Kernel(options);
+      const kernel = new Kernel(computeStripeBytes(layout, size), options);
       const { exports } = kernel;
       if (!exports.createValues(valueSize, offset, size, leafCount, layout.external?.levelsInside ?? 0)) {
         throw tooLarge(maxEntries);

@@ -2,12 +2,10 @@
 
 let next: usize = (__heap_base + 63) & ~(<usize>63);
 
-/** Allocates zeroed, 64-byte-aligned memory. Returns 0 if the memory cannot grow. */
+/** Allocates zeroed, 64-byte-aligned memory. Returns 0 if the memory is too small. */
 export function allocate(bytes: u64): usize {
   const end = u64(next) + ((bytes + 63) & ~(<u64>63));
-  if (end > 0xffff_0000) return 0;
-  const missing = i64(end) - (i64(memory.size()) << 16);
-  if (missing > 0 && memory.grow(i32((missing + 0xffff) >> 16)) < 0) return 0;
+  if (end >= u64(memory.size()) << 16) return 0;
   const address = next;
   next = usize(end);
   return address;

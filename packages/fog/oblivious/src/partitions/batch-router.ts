@@ -1,5 +1,6 @@
 import { Kernel, type KernelOptions } from "../kernel.ts";
 import { tooLarge } from "../layout.ts";
+import { computeRouterBytes, type RouterDimensions } from "../memory-sizes.ts";
 import type { LookUpAnswers } from "../oblivious-map.ts";
 
 /** The size of the keyed hash that replaces a key in its partition. It must match src/kernel/routing.ts. */
@@ -14,22 +15,20 @@ export interface Entries {
 /** The use of a batch. `stage` is part of a bulk load, which would reveal padding that repeats. */
 export type Purpose = "read" | "write" | "stage";
 
-type Dimensions = Readonly<Record<"keySize" | "valueSize" | "partitions" | "maxShare", number>>;
-
 /** The kernel instance that holds the partitioning key. This class only copies bytes, and never reads them. */
 export class BatchRouter {
-  readonly #dimensions: Dimensions;
+  readonly #dimensions: RouterDimensions;
   readonly #kernel: Kernel;
   readonly #keys: Uint8Array;
   readonly #codes: Uint8Array;
   readonly #values: Uint8Array;
 
   /** @throws ObliviousError `Memory` */
-  constructor(dimensions: Dimensions, options: KernelOptions) {
+  constructor(dimensions: RouterDimensions, options: KernelOptions) {
     const { keySize, valueSize, partitions, maxShare } = dimensions;
     const slots = partitions * maxShare;
     this.#dimensions = dimensions;
-    this.#kernel = new Kernel(options);
+    this.#kernel = new Kernel(computeRouterBytes(dimensions), options);
     const { exports } = this.#kernel;
     if (!exports.createRouter(keySize, valueSize, partitions, slots)) throw tooLarge(slots);
     this.#keys = this.#kernel.bytes(exports.routedKeysAddress(), slots * Math.max(keySize, ALIAS_SIZE));

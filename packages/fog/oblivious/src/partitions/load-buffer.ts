@@ -1,7 +1,7 @@
 import type { Entries } from "./batch-router.ts";
 
 /** With these parameters, a full Bloom filter mistakes about one new key in 400 for a repeat. */
-const FILTER_BYTES_PER_KEY = 2;
+export const FILTER_BYTES_PER_KEY = 2;
 const FILTER_PROBES = 4;
 
 type Dimensions = Readonly<Record<"capacity" | "keySize" | "valueSize" | "chunkSize", number>>;

@@ -63,24 +63,16 @@ export class PartitionedMap {
   constructor(options: PartitionedMapOptions, threads: PartitionThreads) {
     const { capacity, keySize, valueSize, random = systemRandom } = options;
     const partitions = threads.size;
-    requireThat(
-      partitions >= 2 && partitions <= MAX_PARTITIONS,
-      `expected 2 to ${MAX_PARTITIONS} partitions, got ${partitions}`,
-    );
+    const { maxBatch, maxShare, chunkSize, partitionCapacity } = planPartitions(capacity, partitions);
     requireThat(keySize > 0 && keySize % 8 === 0, "keySize must be a positive multiple of 8");
     requireThat(Number.isInteger(capacity) && capacity >= 1, "capacity must be a positive integer");
     this.#options = options;
     this.#partitions = Array.from({ length: partitions }, (_, i) => new Partition(threads, i));
-    this.#maxBatch = partitions * MAX_KEYS_PER_PARTITION;
-    const maxShare = computeShareSize(this.#maxBatch, partitions);
+    this.#maxBatch = maxBatch;
     this.#router = new BatchRouter({ keySize, valueSize, partitions, maxShare }, { random });
-    const chunkSize = Math.min(capacity, this.#maxBatch);
     this.#buffer = new LoadBuffer({ capacity, keySize, valueSize, chunkSize });
-    // Each chunk of the bulk load stores its padding. The same margin per chunk covers the uneven spread of later entries.
-    const margin = computeShareSize(chunkSize, partitions) - chunkSize / partitions + 2;
-    const each = Math.ceil(capacity / partitions + (Math.ceil(capacity / chunkSize) + 1) * margin);
     this.opened = this.#enqueue(() =>
-      Promise.all(this.#partitions.map((partition) => partition.open(each, valueSize))),
+      Promise.all(this.#partitions.map((partition) => partition.open(partitionCapacity, valueSize))),
     );
   }
 
@@ -242,6 +234,23 @@ export class PartitionedMap {
     requireThat(Number.isInteger(count), "the length of keys must be a multiple of the key size");
     return count;
   }
+}
+
+/** Returns the dimensions of a partitioned map, in entries. @throws ObliviousError `Argument` */
+export function planPartitions(
+  capacity: number,
+  partitions: number,
+): Readonly<Record<"maxBatch" | "maxShare" | "chunkSize" | "partitionCapacity", number>> {
+  requireThat(
+    partitions >= 2 && partitions <= MAX_PARTITIONS,
+    `expected 2 to ${MAX_PARTITIONS} partitions, got ${partitions}`,
+  );
+  const maxBatch = partitions * MAX_KEYS_PER_PARTITION;
+  const chunkSize = Math.min(capacity, maxBatch);
+  // Each chunk of the bulk load stores its padding. The same margin per chunk covers the uneven spread of later entries.
+  const margin = computeShareSize(chunkSize, partitions) - chunkSize / partitions + 2;
+  const partitionCapacity = Math.ceil(capacity / partitions + (Math.ceil(capacity / chunkSize) + 1) * margin);
+  return { maxBatch, maxShare: computeShareSize(maxBatch, partitions), chunkSize, partitionCapacity };
 }
 
 function requireThat(condition: boolean, problem: string): void {

@@ -176,8 +176,8 @@ function traceRouting(purpose: Purpose, seed: number, keys: readonly number[]) {
     { ...SIZES, partitions: 3, maxShare: share },
     {
       random,
-      instantiate(host) {
-        kernel = tracedKernel(CODE, { imports: { host } });
+      instantiate(imports) {
+        kernel = tracedKernel(CODE, { imports });
         return kernel.exports as object as KernelExports;
       },
     },

@@ -1,12 +1,13 @@
 import type { RandomBytes } from "@mobilecoin-ts/curve";
 import { Kernel, OPERATIONS, TICKET_SIZE } from "../kernel.ts";
+import { computeStripeBytes } from "../memory-sizes.ts";
 
 /**
  * Fills a tree to its limit and reads its blocks in a cycle, which is the worst case for a tree ORAM's stash. Returns
  * how many accesses left 0, 1, 2, ... blocks in the stash.
  */
 export function stashOccupancy(leafCount: number, accesses: number, random: RandomBytes): number[] {
-  const kernel = new Kernel({ random });
+  const kernel = new Kernel(computeStripeBytes({ valueSize: 8, leafCount }, 8), { random });
   const { exports } = kernel;
   exports.createValues(8, 0, 8, leafCount, 0);
   const ticket = new Uint32Array(exports.memory.buffer, exports.ticketsAddress(), TICKET_SIZE / 4);

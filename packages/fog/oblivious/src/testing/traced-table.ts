@@ -1,6 +1,6 @@
 import { type TracedKernel, tracedKernel } from "../../../../../scripts/kernel/traced-kernel.ts";
 import { kernelCode } from "../generated/kernel.ts";
-import type { HostImports, KernelExports, Operation } from "../kernel.ts";
+import type { KernelExports, KernelImports, Operation } from "../kernel.ts";
 import type { Layout } from "../layout.ts";
 import { Table } from "../table.ts";
 import { scrambled, seeded } from "./fixtures.ts";
@@ -59,13 +59,13 @@ class Instance {
   #reading: Tree | undefined;
   #positions: number[] = [];
 
-  constructor(host: HostImports, only: string | undefined) {
+  constructor({ host, env }: KernelImports, only: string | undefined) {
     const fillRandom = (address: number, length: number): undefined => {
       this.pool = { address, length };
       host.fillRandom?.(address, length);
     };
     this.kernel = tracedKernel(CODE, {
-      imports: { host: { ...host, fillRandom } },
+      imports: { env, host: { ...host, fillRandom } },
       place: (address, isStore) => this.#hidePath(address, isStore),
       only,
     });
@@ -119,8 +119,8 @@ export class TracedTable {
     this.#layout = layout;
     this.#table = new Table(layout, {
       random: (length) => this.#random(length),
-      instantiate: (host) => {
-        const instance = new Instance(host, leavesOnly ? "i32.store" : undefined);
+      instantiate: (imports) => {
+        const instance = new Instance(imports, leavesOnly ? "i32.store" : undefined);
         this.#instances.push(instance);
         return instance.kernel.exports as object as KernelExports;
       },
