@@ -79,7 +79,8 @@ export async function loopbackChannel(
   events: ChannelEvents,
   connectWithinMs: number = CONNECT_TIMEOUT_MS,
 ): Promise<EnclaveChannel> {
-  const server = createServer();
+  // With Nagle's algorithm, a frame that follows another would wait 40 ms for a delayed acknowledgment.
+  const server = createServer({ noDelay: true });
   await new Promise<void>((resolve, reject) => {
     server.once("error", reject);
     server.listen(0, "127.0.0.1", resolve);
@@ -101,8 +102,8 @@ export async function loopbackChannel(
       timer = setTimeout(() => reject(new EnclaveError("StartFailed", late)), connectWithinMs);
       server.once("connection", resolve);
       child.once("error", reject);
-      child.once("exit", (code) =>
-        reject(new EnclaveError("StartFailed", `${program} exited with code ${code}`)),
+      child.once("exit", (code, signal) =>
+        reject(new EnclaveError("StartFailed", `${program} exited with ${signal ?? `code ${code}`}`)),
       );
     });
     return childChannel(child, new FrameStream(socket, events.onFrame, () => undefined), events);

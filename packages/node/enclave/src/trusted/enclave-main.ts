@@ -61,7 +61,7 @@ export function enclaveMain<const Calls extends AnyCalls>(options: EnclaveMainOp
   const hostPort = Number(process.env[HOST_PORT_VARIABLE]);
   const socket =
     Number.isInteger(hostPort) && hostPort > 0
-      ? new Socket().connect(hostPort, "127.0.0.1")
+      ? new Socket().connect(hostPort, "127.0.0.1").setNoDelay()
       : new Socket({ fd: HOST_CHANNEL_FD });
   const receive = serveCalls(options, tasks, (frame) => stream.send(frame));
   // Exit when the host disconnects.
