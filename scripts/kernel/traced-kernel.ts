@@ -39,7 +39,7 @@ export interface TracedKernel {
 
 export interface TraceOptions {
   /** The module's imports, apart from the tracing functions. */
-  readonly imports?: Record<string, Record<string, (...values: number[]) => number | undefined>>;
+  readonly imports?: WebAssembly.Imports;
   /** Maps the address of a load or store to the value that is recorded. Defaults to the identity function. */
   readonly place?: (address: number, isStore: boolean) => number;
   /** The name of the only instruction to trace, for tests that need many samples. Defaults to all instructions. */
