@@ -78,11 +78,12 @@ describe("mobilecoin enclave", () => {
 
   it("prints a manifest that pins the bundle by its hash", async () => {
     await run("measure", "--json");
-    const { bundleSha256, bundleFile } = JSON.parse(out);
+    const { bundleSha256 } = JSON.parse(out);
     out = "";
     await run("manifest", "--workers", "3", "--size-gib", "8", "--node-flag=--max-old-space-size=2048");
     expect(out).toContain(`sha256 = "${bundleSha256}"`);
-    expect(out).toContain(`file:${bundleFile}`);
+    expect(out).toContain(`"file:${bundleSha256}.mjs"`);
+    expect(out).not.toContain(directory);
     expect(out).toContain('enclave_size = "8192M"');
     expect(out).toContain("max_threads = 35");
     expect(out).toContain("--max-old-space-size=2048");

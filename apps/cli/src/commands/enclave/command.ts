@@ -1,20 +1,13 @@
-import { resolve } from "node:path";
-import {
-  parseSigStruct,
-  type SimulatedEnclaveIdentity,
-  simulatedMeasurement,
-  simulatedSigStruct,
-} from "@mobilecoin-ts/attestation";
+import { parseSigStruct, simulatedMeasurement, simulatedSigStruct } from "@mobilecoin-ts/attestation";
 import { bytesToHex, equalBytes } from "@mobilecoin-ts/crypto";
-import { type EnclaveBundle, gramineManifest } from "@mobilecoin-ts/enclave";
-import { type Command, Option } from "commander";
+import type { Command } from "commander";
 import type { CommandContext } from "../../core/command-context.ts";
 import { addOverwriteOption, requireFreeOutput, writeOutput } from "../../files/output-file.ts";
 import type { TrustOptions } from "../../files/trust-files.ts";
-import { addJsonOption, examples, parseWholeNumber } from "../../options/shared-options.ts";
+import { addJsonOption, examples } from "../../options/shared-options.ts";
 import { printJson, printLine, printTable } from "../../terminal/terminal.ts";
-
-const GIB = 2n ** 30n;
+import { addManifestOptions, buildTemplate, type ManifestOptions } from "./manifest-options.ts";
+import { programNamed, programOption } from "./programs.ts";
 
 /** The help text that explains how to start a server once its manifest is generated. */
 const NEXT_STEPS = `
@@ -25,63 +18,12 @@ and on the server:
   $ mobilecoin consensus-node ... --enclave-mode gramine --gramine-manifest consensus
 `;
 
-/** The parts of an enclave program that are needed to measure it. */
-interface MeasuredProgram {
-  bundle(directory?: string): Promise<EnclaveBundle>;
-  identity(directory?: string): Promise<SimulatedEnclaveIdentity>;
-}
-
-/**
- * The loaders of the enclave programs, keyed by server name. Programs load on demand because each imports its entire
- * server.
- */
-const PROGRAMS: Readonly<Record<string, () => Promise<MeasuredProgram>>> = {
-  consensus: async () => (await import("@mobilecoin-ts/consensus/enclave")).consensusProgram,
-  "fog-ingest": async () => (await import("@mobilecoin-ts/fog-ingest")).ingestEnclaveProgram,
-  "fog-ledger": async () => (await import("@mobilecoin-ts/fog-ledger")).ledgerProgram,
-  "fog-view": async () => (await import("@mobilecoin-ts/fog-view")).viewProgram,
-};
-
-/**
- * The default enclave sizes of the programs whose maps must hold 10 million entries. Each of a map's WebAssembly
- * memories takes up 4 GiB of the enclave's address space, however little of it is used.
- */
-const FOG_SIZES_GIB: Readonly<Record<string, number>> = {
-  "fog-ingest": 16,
-  "fog-view": 16,
-  "fog-ledger": 16,
-};
-
-function programOption(): Option {
-  return new Option("--program <name>", "server that the enclave belongs to")
-    .choices(Object.keys(PROGRAMS))
-    .default("consensus");
-}
-
-function programNamed(name: string): Promise<MeasuredProgram> {
-  const load = PROGRAMS[name];
-  if (load === undefined) throw new Error(`unknown enclave ${name}`);
-  return load();
-}
-
 interface MeasureOptions {
   readonly program: string;
   readonly bundleFolder?: string;
   readonly css?: string;
   readonly overwrite?: boolean;
   readonly json?: boolean;
-}
-
-interface ManifestOptions {
-  readonly program: string;
-  readonly bundleFolder?: string;
-  readonly node: string;
-  readonly workers: number;
-  readonly sizeGib?: number;
-  readonly nodeFlag: readonly string[];
-  readonly debug: boolean;
-  readonly edmm: boolean;
-  readonly allowUnmitigatedPeers: boolean;
 }
 
 /** Adds `mobilecoin enclave`, which measures a server's enclave and prepares it for SGX hardware. */
@@ -168,34 +110,9 @@ ${examples(
       printLine(terminal, `The development root is in ${folder}. Copy this directory to every server.`);
     });
 
-  enclave
-    .command("manifest")
+  addManifestOptions(enclave.command("manifest"))
+    .option("--bundle-folder <folder>", "directory for a copy of the bundle (default: NAME-enclave)")
     .description("print a Gramine manifest that runs an enclave on SGX (not yet tested on hardware)")
-    .addOption(programOption())
-    .option(
-      "--bundle-folder <folder>",
-      "directory for the bundle that the manifest refers to (default: NAME-enclave)",
-    )
-    .option("--node <file>", "path of the Node binary on the server", "/usr/bin/node")
-    .addOption(
-      new Option("--workers <number>", "number of validation threads or Fog map partitions")
-        .default(0)
-        .argParser(parseWholeNumber(0, 256)),
-    )
-    .addOption(
-      new Option(
-        "--size-gib <number>",
-        "enclave size in GiB, a power of two (default: 16 for the Fog programs, otherwise 4)",
-      ).argParser(parseWholeNumber(2, 1024)),
-    )
-    .option("--node-flag <flag>", "flag to pass to Node or V8; may be repeated", collect, [])
-    .option("--debug", "build a debug enclave, which clients reject", false)
-    .option(
-      "--allow-unmitigated-peers",
-      "share secrets with peer enclaves on CPUs that need software mitigations, which these enclaves lack",
-      false,
-    )
-    .option("--edmm", "allocate memory on demand if the kernel and CPU support it", false)
     .addHelpText(
       "after",
       examples(
@@ -204,34 +121,11 @@ ${examples(
       ) + NEXT_STEPS,
     )
     .action(async (options: ManifestOptions) => {
-      const { node, workers, sizeGib, nodeFlag, debug, edmm, allowUnmitigatedPeers } = options;
-      const { program: name, bundleFolder = `${name}-enclave` } = options;
-      const measured = await programNamed(name);
-      const { file, sha256 } = await measured.bundle(resolve(bundleFolder));
-      const { productId, securityVersion } = await measured.identity(resolve(bundleFolder));
-      terminal.out.write(
-        `${gramineManifest({
-          bundleFile: file,
-          bundleSha256: sha256,
-          productId,
-          securityVersion,
-          node,
-          nodeFlags: nodeFlag,
-          size: BigInt(sizeGib ?? FOG_SIZES_GIB[name] ?? 4) * GIB,
-          workers,
-          debug,
-          dynamicMemory: edmm,
-          allowUnmitigatedPeers,
-        }).trimEnd()}\n`,
-      );
+      terminal.out.write(await buildTemplate({ bundleFolder: `${options.program}-enclave`, ...options }));
     });
 }
 
 /** Returns whether a file is the SIGSTRUCT of some version of the simulated enclave. */
 function isOwnSigStruct(content: Uint8Array): boolean {
   return equalBytes(parseSigStruct(content).mrSigner, simulatedMeasurement(new Uint8Array(32), 0).mrSigner);
-}
-
-function collect(value: string, before: readonly string[]): readonly string[] {
-  return [...before, value];
 }

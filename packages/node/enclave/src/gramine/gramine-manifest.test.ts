@@ -7,6 +7,17 @@ import { type GramineManifestOptions, gramineManifest } from "./gramine-manifest
 const THREE_MEMORIES =
   "const made = [1, 2, 3].map(() => new WebAssembly.Memory({ initial: 1 })); console.log(made.length)";
 
+const LIBRARIES = [
+  ...["ld-linux-x86-64.so.2", "libc.so.6", "libdl.so.2", "libm.so.6", "libpthread.so.0"].map((name) => ({
+    path: `/lib/${name}`,
+    uri: `file:{{ gramine.runtimedir() }}/${name}`,
+  })),
+  ...["libgcc_s.so.1", "libstdc++.so.6"].map((name) => ({
+    path: `/lib/${name}`,
+    uri: `file:/usr/lib/x86_64-linux-gnu/${name}`,
+  })),
+];
+
 const options: GramineManifestOptions = {
   bundleFile: "/srv/enclave.mjs",
   bundleSha256: new Uint8Array(32).fill(0xab),
@@ -28,16 +39,14 @@ describe("a Gramine manifest", () => {
         log_level: "error",
         argv: ["node", "--disable-wasm-trap-handler", "--jitless", "/enclave/enclave.mjs"],
         env: {
-          LD_LIBRARY_PATH: "/lib:/lib/x86_64-linux-gnu:/usr/lib/x86_64-linux-gnu",
+          LD_LIBRARY_PATH: "/lib",
           MC_ENCLAVE_HOST_PORT: { passthrough: true },
         },
       },
       libos: { entrypoint: "/usr/bin/node" },
       fs: {
         mounts: [
-          { path: "/lib", uri: "file:{{ gramine.runtimedir() }}" },
-          { path: "/lib/x86_64-linux-gnu", uri: "file:/lib/x86_64-linux-gnu" },
-          { path: "/usr/lib/x86_64-linux-gnu", uri: "file:/usr/lib/x86_64-linux-gnu" },
+          ...LIBRARIES,
           { path: "/usr/bin/node", uri: "file:/usr/bin/node" },
           { path: "/enclave/enclave.mjs", uri: "file:/srv/enclave.mjs" },
           { type: "tmpfs", path: "/tmp" },
@@ -53,13 +62,9 @@ describe("a Gramine manifest", () => {
         edmm_enable: false,
         use_exinfo: false,
         file_check_policy: "strict",
-        allowed_files: [],
         trusted_files: [
-          "file:{{ gramine.libos }}",
-          "file:{{ gramine.runtimedir() }}/",
+          ...LIBRARIES.map(({ uri }) => uri),
           "file:/usr/bin/node",
-          "file:/lib/x86_64-linux-gnu/",
-          "file:/usr/lib/x86_64-linux-gnu/",
           { uri: "file:/srv/enclave.mjs", sha256: "ab".repeat(32) },
         ],
       },
@@ -104,7 +109,7 @@ describe("a Gramine manifest", () => {
 
   test.each<[string, Partial<GramineManifestOptions>]>([
     ["a hash of the wrong length", { bundleSha256: new Uint8Array(31) }],
-    ["a relative path", { bundleFile: "enclave.mjs" }],
+    ["a relative path", { bundleFile: "bundles/enclave.mjs" }],
     ["an out-of-range product id", { productId: 65536 }],
     ["an out-of-range security version", { securityVersion: -1 }],
     ["less memory than Node needs to start", { size: 2n ** 30n }],

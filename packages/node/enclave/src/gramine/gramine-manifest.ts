@@ -1,13 +1,8 @@
-import { bytesToHex } from "@mobilecoin-ts/crypto";
 import { stringify } from "smol-toml";
 import { EnclaveError } from "../error.ts";
 import { HOST_PORT_VARIABLE } from "../trusted/enclave-main.ts";
 import { UNMITIGATED_PEERS_VARIABLE } from "./gramine-platform.ts";
-
-/** The path of the bundle inside the enclave. */
-const BUNDLE_PATH = "/enclave/enclave.mjs";
-const NODE_PATH = "/usr/bin/node";
-const LIBRARY_DIRECTORIES = ["/lib/x86_64-linux-gnu", "/usr/lib/x86_64-linux-gnu"];
+import { BUNDLE_PATH, listMeasuredFiles, type MeasuredFileOptions, NODE_PATH } from "./measured-files.ts";
 
 /**
  * The flag that prevents V8 from reserving at least 8 GiB of address space for each WebAssembly memory. Node.js skips
@@ -23,18 +18,10 @@ const DEFAULT_SIZE = 2n ** 32n;
 const BASE_THREADS = 32;
 const STACK_SIZE = "4M";
 
-export interface GramineManifestOptions {
-  /** The path of the bundle on the machine that signs the manifest. */
-  readonly bundleFile: string;
-  /** The SHA-256 hash of the bundle (32 bytes). Signing fails if the file does not match. */
-  readonly bundleSha256: Uint8Array;
+export interface GramineManifestOptions extends MeasuredFileOptions {
   /** ISVPRODID and ISVSVN, as in the enclave's declaration. */
   readonly productId: number;
   readonly securityVersion: number;
-  /** The path of the Node binary on the signing machine. Defaults to `/usr/bin/node`. */
-  readonly node?: string;
-  /** The directories that contain Node's shared libraries. Defaults to the Debian x86-64 directories. */
-  readonly libraryFolders?: readonly string[];
   /** Flags for Node and V8. They are included in the measurement. */
   readonly nodeFlags?: readonly string[];
   /** The enclave size in bytes, which must be a power of two and at least 2 GiB. Defaults to 4 GiB. */
@@ -65,19 +52,19 @@ export interface GramineManifestOptions {
  * @throws EnclaveError `Bundle` if the options are invalid.
  */
 export function gramineManifest(options: GramineManifestOptions): string {
-  const { bundleFile, bundleSha256, productId, securityVersion, nodeFlags = [], workers = 0 } = options;
-  const { node = NODE_PATH, libraryFolders = LIBRARY_DIRECTORIES, size = DEFAULT_SIZE } = options;
+  const { productId, securityVersion, nodeFlags = [], workers = 0 } = options;
+  const { size = DEFAULT_SIZE } = options;
   const { debug = false, dynamicMemory = false, encryptedFolder } = options;
   requireOptions(options, size);
 
-  const directories = libraryFolders.map((directory) => directory.replace(/\/+$/, ""));
+  const files = listMeasuredFiles(options);
   return stringify({
     loader: {
       entrypoint: { uri: "file:{{ gramine.libos }}" },
       log_level: "error",
       argv: ["node", SMALL_WASM_MEMORIES, ...nodeFlags, BUNDLE_PATH],
       env: {
-        LD_LIBRARY_PATH: ["/lib", ...directories].join(":"),
+        LD_LIBRARY_PATH: files.libraryPath,
         // This is only a loopback port. A wrong value makes the enclave unreachable but does no other harm.
         [HOST_PORT_VARIABLE]: { passthrough: true },
         ...(options.allowUnmitigatedPeers === true ? { [UNMITIGATED_PEERS_VARIABLE]: "1" } : {}),
@@ -86,10 +73,7 @@ export function gramineManifest(options: GramineManifestOptions): string {
     libos: { entrypoint: NODE_PATH },
     fs: {
       mounts: [
-        { path: "/lib", uri: "file:{{ gramine.runtimedir() }}" },
-        ...directories.map((directory) => ({ path: directory, uri: `file:${directory}` })),
-        { path: NODE_PATH, uri: `file:${node}` },
-        { path: BUNDLE_PATH, uri: `file:${bundleFile}` },
+        ...files.mounts,
         { type: "tmpfs", path: "/tmp" },
         ...(encryptedFolder === undefined
           ? []
@@ -114,14 +98,7 @@ export function gramineManifest(options: GramineManifestOptions): string {
       // V8 maps memory without reserving it, which EDMM supports only with this option.
       use_exinfo: dynamicMemory,
       file_check_policy: "strict",
-      allowed_files: [],
-      trusted_files: [
-        "file:{{ gramine.libos }}",
-        "file:{{ gramine.runtimedir() }}/",
-        `file:${node}`,
-        ...directories.map((directory) => `file:${directory}/`),
-        { uri: `file:${bundleFile}`, sha256: bytesToHex(bundleSha256) },
-      ],
+      trusted_files: files.trustedFiles,
     },
     sys: { stack: { size: STACK_SIZE }, disallow_subprocesses: true },
   });
@@ -133,8 +110,8 @@ function requireOptions(options: GramineManifestOptions, size: bigint): void {
   const problem =
     bundleSha256.length !== 32
       ? "the bundle's SHA-256 hash must be 32 bytes"
-      : !bundleFile.startsWith("/")
-        ? "the bundle path must be absolute"
+      : bundleFile.includes("/") && !bundleFile.startsWith("/")
+        ? "the bundle path must be absolute or a file name"
         : !isU16(productId) || !isU16(securityVersion)
           ? "the product id and security version must be integers from 0 to 65535"
           : size < MIN_SIZE || (size & (size - 1n)) !== 0n

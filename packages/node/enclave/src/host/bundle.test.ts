@@ -1,3 +1,4 @@
+import { execFileSync } from "node:child_process";
 import {
   chmodSync,
   mkdirSync,
@@ -45,6 +46,21 @@ describe("a bundle", () => {
     const other = await bundle(program("sources", "2"));
     expect(other.sha256).not.toEqual(first.sha256);
     expect(readFileSync(other.file, "utf8")).toContain("2");
+  });
+
+  test("does not depend on comments, line breaks or file names", async () => {
+    writeFileSync(entry, "class A { m() { return [1, { a: 2 }]; } } console.log(new A());");
+    const renamed = join(directory, "renamed.ts");
+    writeFileSync(
+      renamed,
+      "/*! Notice */ class A {\n/** Doc. */\nm() { return [\n// One\n1, {\n/* Two */ a: 2 }]; } }\nconsole.log(new A());",
+    );
+    expect((await bundle(renamed)).sha256).toEqual((await bundle()).sha256);
+  });
+
+  test("preserves the names of error classes", async () => {
+    writeFileSync(entry, "class RingError extends Error {} console.log(new RingError().constructor.name);");
+    expect(execFileSync(process.execPath, [(await bundle()).file], { encoding: "utf8" })).toBe("RingError\n");
   });
 
   test("is built only once if nothing changes", async () => {

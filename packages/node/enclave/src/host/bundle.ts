@@ -2,8 +2,8 @@ import { createHash, randomUUID } from "node:crypto";
 import { readFileSync, renameSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { dirname, join, resolve } from "node:path";
-import { build, version } from "esbuild";
-import { EnclaveError } from "../error.ts";
+import { version } from "esbuild";
+import { compileProgram } from "./compile-program.ts";
 import { ensurePrivateDirectory } from "./private-directory.ts";
 
 /** A trusted program bundled into one file. A simulated enclave's measurement is derived from the file's hash. */
@@ -14,15 +14,8 @@ export interface EnclaveBundle {
   readonly sha256: Uint8Array;
 }
 
-/** The modules that a bundle may import at run time. Everything else is inlined. */
-const RUNTIME_MODULES = ["node:*"];
-
-/** Defines `require`, which some libraries use to load built-in modules. */
-const BANNER =
-  'import { createRequire as $createRequire } from "node:module"; const require = $createRequire(import.meta.url);';
-
 /** The cache record version. Increment it whenever the bundling method changes, to invalidate older records. */
-const RECORD_FORMAT = 2;
+const RECORD_FORMAT = 3;
 
 /** The files that affect import resolution if they are in any ancestor directory of a source file. */
 const RESOLUTION_FILES = ["package.json", "tsconfig.json", "node_modules/.package-lock.json"];
@@ -43,8 +36,8 @@ interface BundleRecord {
 
 /**
  * Bundles a trusted program with all of its imports. The same sources produce the same bytes, and therefore the same
- * measurement, regardless of their location. If the sources are unchanged, the cached bundle is returned after its hash
- * is verified. A program that is already a bundle, as in the published packages, is left unchanged.
+ * measurement, regardless of their location and comments. If the sources are unchanged, the cached bundle is returned
+ * after its hash is verified. A program that is already a bundle, as in the published packages, is left unchanged.
  *
  * @param entry The path of the program's main file.
  * @throws EnclaveError `Bundle` if bundling fails or the cache directory is unsafe.
@@ -57,7 +50,7 @@ export async function bundleEnclave(entry: string, options: BundleOptions = {}):
   const known = bundleOfRecord(directory, readRecord(record));
   if (known !== undefined) return known;
 
-  const { code, sources } = await bundled(main);
+  const { code, sources } = await compileProgram(main);
   const bundle = hashOf(code);
   const file = fileOf(directory, bundle);
   writeAtomically(file, code);
@@ -125,45 +118,4 @@ function writeAtomically(file: string, bytes: Uint8Array): void {
   const next = `${file}.${randomUUID()}`;
   writeFileSync(next, bytes, { mode: 0o600 });
   renameSync(next, file);
-}
-
-interface Bundled {
-  readonly code: Uint8Array;
-  /** The absolute paths of all bundled source files. */
-  readonly sources: readonly string[];
-}
-
-async function bundled(entry: string): Promise<Bundled> {
-  const directory = dirname(entry);
-  try {
-    const program = readFileSync(entry);
-    if (program.toString("latin1", 0, BANNER.length) === BANNER) return { code: program, sources: [entry] };
-    const { outputFiles, metafile } = await build({
-      entryPoints: [entry],
-      // Paths in the bundle's comments are relative to this directory, so the output does not depend on the checkout's
-      // location.
-      absWorkingDir: directory,
-      bundle: true,
-      write: false,
-      metafile: true,
-      format: "esm",
-      platform: "node",
-      target: "node22",
-      external: RUNTIME_MODULES,
-      charset: "utf8",
-      legalComments: "none",
-      logLevel: "silent",
-      banner: { js: BANNER },
-    });
-    const [output] = outputFiles;
-    if (output === undefined) throw new EnclaveError("Bundle", `bundling ${entry} produced no output file`);
-    return {
-      code: output.contents,
-      sources: Object.keys(metafile.inputs).map((path) => resolve(directory, path)),
-    };
-  } catch (cause) {
-    if (cause instanceof EnclaveError) throw cause;
-    const why = cause instanceof Error ? cause.message : "";
-    throw new EnclaveError("Bundle", `${entry} could not be bundled: ${why}`, { cause });
-  }
 }

@@ -6,6 +6,7 @@ import { Worker } from "node:worker_threads";
 import { reasonOf } from "@mobilecoin-ts/runtime";
 import { EnclaveError } from "../error.ts";
 import { FrameStream } from "../frame-stream.ts";
+import { resolveCommand } from "../gramine/resolve-command.ts";
 import { HOST_CHANNEL_FD, HOST_PORT_VARIABLE } from "../trusted/enclave-main.ts";
 import { PROCESS_LIMITS, THREAD_LIMITS } from "../young-generation.ts";
 
@@ -73,11 +74,13 @@ export function processChannel(file: string, events: ChannelEvents): EnclaveChan
  * between the enclave and its host.
  *
  * @param command The command that runs the bundle: `gramine-sgx` and its manifest.
+ * @param directory The working directory, in which Gramine looks for the bundle.
  */
 export async function loopbackChannel(
   command: readonly [string, ...string[]],
   events: ChannelEvents,
   connectWithinMs: number = CONNECT_TIMEOUT_MS,
+  directory = ".",
 ): Promise<EnclaveChannel> {
   // With Nagle's algorithm, a frame that follows another would wait 40 ms for a delayed acknowledgment.
   const server = createServer({ noDelay: true });
@@ -89,8 +92,9 @@ export async function loopbackChannel(
   if (address === null || typeof address === "string") {
     throw new EnclaveError("StartFailed", "cannot allocate a port on the loopback interface");
   }
-  const [program, ...words] = command;
+  const [program, ...words] = resolveCommand(command);
   const child = spawn(program, words, {
+    cwd: directory,
     stdio: ["ignore", "ignore", "inherit"],
     env: { PATH: process.env.PATH ?? "", [HOST_PORT_VARIABLE]: `${address.port}` },
     detached: true,

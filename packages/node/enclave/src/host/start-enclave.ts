@@ -1,3 +1,4 @@
+import { dirname } from "node:path";
 import { type AttestationRoot, type Measurement, simulatedMeasurement } from "@mobilecoin-ts/attestation";
 import type { AnyCalls, EnclaveCalls, EnclaveDeclaration } from "../declaration.ts";
 import { EnclaveError } from "../error.ts";
@@ -159,7 +160,7 @@ class EnclaveHost<Calls extends AnyCalls> {
       case "process":
         return processChannel(file, events);
       case "gramine":
-        return loopbackChannel(mode.command, events);
+        return loopbackChannel(mode.command, events, undefined, dirname(file));
     }
   }
 

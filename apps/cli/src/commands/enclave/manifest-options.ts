@@ -1,0 +1,90 @@
+import { basename, resolve } from "node:path";
+import { gramineManifest } from "@mobilecoin-ts/enclave";
+import { type Command, Option } from "commander";
+import { parseWholeNumber } from "../../options/shared-options.ts";
+import { programNamed, programOption } from "./programs.ts";
+
+const GIB = 2n ** 30n;
+
+/**
+ * The default enclave sizes of the programs whose maps must hold 10 million entries. Each of a map's WebAssembly
+ * memories takes up 4 GiB of the enclave's address space, however little of it is used.
+ */
+const FOG_SIZES_GIB: Readonly<Record<string, number>> = {
+  "fog-ingest": 16,
+  "fog-view": 16,
+  "fog-ledger": 16,
+};
+
+export interface ManifestOptions {
+  readonly program: string;
+  readonly bundleFolder?: string;
+  readonly node: string;
+  readonly library: readonly string[];
+  readonly workers: number;
+  readonly sizeGib?: number;
+  readonly nodeFlag: readonly string[];
+  readonly debug: boolean;
+  readonly edmm: boolean;
+  readonly allowUnmitigatedPeers: boolean;
+}
+
+/** Adds the options that determine a Gramine manifest. */
+export function addManifestOptions(command: Command): Command {
+  return command
+    .addOption(programOption())
+    .option("--node <file>", "path of the Node binary on the server", "/usr/bin/node")
+    .option(
+      "--library <file>",
+      "additional or replacement shared library for Node; may be repeated",
+      collect,
+      [],
+    )
+    .addOption(
+      new Option("--workers <number>", "number of validation threads or Fog map partitions")
+        .default(0)
+        .argParser(parseWholeNumber(0, 256)),
+    )
+    .addOption(
+      new Option(
+        "--size-gib <number>",
+        "enclave size in GiB, a power of two (default: 16 for the Fog programs, otherwise 4)",
+      ).argParser(parseWholeNumber(2, 1024)),
+    )
+    .option("--node-flag <flag>", "flag to pass to Node or V8; may be repeated", collect, [])
+    .option("--debug", "build a debug enclave, which clients reject", false)
+    .option(
+      "--allow-unmitigated-peers",
+      "share secrets with peer enclaves on CPUs that need software mitigations, which these enclaves lack",
+      false,
+    )
+    .option("--edmm", "allocate memory on demand if the kernel and CPU support it", false);
+}
+
+/** Bundles the program and returns its manifest template, which does not depend on the build directory. */
+export async function buildTemplate(options: ManifestOptions): Promise<string> {
+  const { node, workers, sizeGib, nodeFlag, debug, edmm, allowUnmitigatedPeers } = options;
+  const { program: name, bundleFolder } = options;
+  const measured = await programNamed(name);
+  const { file, sha256 } = await measured.bundle(bundleFolder);
+  const { productId, securityVersion } = await measured.identity(bundleFolder);
+  const template = gramineManifest({
+    bundleFile: basename(file),
+    bundleSha256: sha256,
+    productId,
+    securityVersion,
+    node: resolve(node),
+    libraries: options.library.map((library) => resolve(library)),
+    nodeFlags: nodeFlag,
+    size: BigInt(sizeGib ?? FOG_SIZES_GIB[name] ?? 4) * GIB,
+    workers,
+    debug,
+    dynamicMemory: edmm,
+    allowUnmitigatedPeers,
+  });
+  return `${template.trimEnd()}\n`;
+}
+
+function collect(value: string, before: readonly string[]): readonly string[] {
+  return [...before, value];
+}

@@ -1,0 +1,28 @@
+import type { AnyCalls, EnclaveProgram } from "@mobilecoin-ts/enclave";
+import { Option } from "commander";
+
+/** The parts of an enclave program that are needed to measure it. */
+type MeasuredProgram = Omit<EnclaveProgram<AnyCalls>, "start">;
+
+/**
+ * The loaders of the enclave programs, keyed by server name. Programs load on demand because each imports its entire
+ * server.
+ */
+const PROGRAMS: Readonly<Record<string, () => Promise<MeasuredProgram>>> = {
+  consensus: async () => (await import("@mobilecoin-ts/consensus/enclave")).consensusProgram,
+  "fog-ingest": async () => (await import("@mobilecoin-ts/fog-ingest")).ingestEnclaveProgram,
+  "fog-ledger": async () => (await import("@mobilecoin-ts/fog-ledger")).ledgerProgram,
+  "fog-view": async () => (await import("@mobilecoin-ts/fog-view")).viewProgram,
+};
+
+export function programOption(): Option {
+  return new Option("--program <name>", "server that the enclave belongs to")
+    .choices(Object.keys(PROGRAMS))
+    .default("consensus");
+}
+
+export function programNamed(name: string): Promise<MeasuredProgram> {
+  const load = PROGRAMS[name];
+  if (load === undefined) throw new Error(`unknown enclave ${name}`);
+  return load();
+}

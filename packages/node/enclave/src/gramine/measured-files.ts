@@ -1,0 +1,72 @@
+/**
+ * The files that an enclave loads. The manifest lists each file's host path and hash, and MRENCLAVE covers the manifest.
+ * Files are therefore listed individually, so that nothing else on the signing machine affects the measurement.
+ */
+import { posix } from "node:path";
+import { bytesToHex } from "@mobilecoin-ts/crypto";
+
+/** The path of the bundle inside the enclave. */
+export const BUNDLE_PATH = "/enclave/enclave.mjs";
+/** The path of Node.js inside the enclave, and its default path on the host. */
+export const NODE_PATH = "/usr/bin/node";
+
+/** The libraries that the official Node.js binary links to. Gramine provides a patched C library. */
+const NODE_LIBRARIES = [
+  "{{ gramine.runtimedir() }}/ld-linux-x86-64.so.2",
+  "{{ gramine.runtimedir() }}/libc.so.6",
+  "{{ gramine.runtimedir() }}/libdl.so.2",
+  "{{ gramine.runtimedir() }}/libm.so.6",
+  "{{ gramine.runtimedir() }}/libpthread.so.0",
+];
+const COMPILER_LIBRARIES = [
+  "/usr/lib/x86_64-linux-gnu/libgcc_s.so.1",
+  "/usr/lib/x86_64-linux-gnu/libstdc++.so.6",
+];
+
+export interface MeasuredFileOptions {
+  /**
+   * The path of the bundle on the server. The path is measured, so prefer the file name alone: `startEnclave` runs
+   * Gramine in the bundle's directory.
+   */
+  readonly bundleFile: string;
+  /** The SHA-256 hash of the bundle (32 bytes). The enclave does not start if the file does not match. */
+  readonly bundleSha256: Uint8Array;
+  /** The path of the Node binary on the signing machine and the server. Defaults to `/usr/bin/node`. */
+  readonly node?: string;
+  /** The paths of additional shared libraries. Each replaces the default library with the same file name, if any. */
+  readonly libraries?: readonly string[];
+  /**
+   * The directories that contain Node's shared libraries.
+   *
+   * @deprecated Use `libraries`. Every file in these directories is measured, so the result is not reproducible.
+   */
+  readonly libraryFolders?: readonly string[];
+}
+
+interface MeasuredFiles {
+  readonly libraryPath: string;
+  readonly mounts: readonly { readonly path: string; readonly uri: string }[];
+  readonly trustedFiles: readonly (string | { readonly uri: string; readonly sha256: string })[];
+}
+
+/** Returns the manifest entries that make Node.js, its libraries and the bundle available inside the enclave. */
+export function listMeasuredFiles(options: MeasuredFileOptions): MeasuredFiles {
+  const { bundleFile, bundleSha256, node = NODE_PATH, libraries = [], libraryFolders = [] } = options;
+  const directories = libraryFolders.map((directory) => directory.replace(/\/+$/, ""));
+  const files = [...NODE_LIBRARIES, ...(directories.length === 0 ? COMPILER_LIBRARIES : []), ...libraries];
+  const byName = new Map(files.map((file) => [posix.basename(file), file]));
+  const runtime = [
+    ...[...byName].map(([name, file]) => ({ path: `/lib/${name}`, uri: `file:${file}` })),
+    ...directories.map((directory) => ({ path: directory, uri: `file:${directory}/` })),
+    { path: NODE_PATH, uri: `file:${node}` },
+  ];
+  const bundle = `file:${bundleFile}`;
+  return {
+    libraryPath: ["/lib", ...directories].join(":"),
+    mounts: [
+      ...runtime.map(({ path, uri }) => ({ path, uri: uri.replace(/\/$/, "") })),
+      { path: BUNDLE_PATH, uri: bundle },
+    ],
+    trustedFiles: [...runtime.map(({ uri }) => uri), { uri: bundle, sha256: bytesToHex(bundleSha256) }],
+  };
+}
