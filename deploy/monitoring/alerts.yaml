@@ -117,13 +117,21 @@ groups:
         annotations:
           summary: "{{ $value }} ingest servers are active at the same time"
           runbook_url: "{{ with $externalLabels.manual }}{{ . }}{{ else }}docs/operators{{ end }}/alerts.md#twoingestserversareactive"
+      - alert: IngressKeyIsMissing
+        expr: (sum by (network, ingress_key) (fog_ingest_key_held) unless on (network) (fog_ingest_gauge{op="mode"} unless on (network, instance) fog_ingest_key_held)) == 0
+        for: 1m
+        labels:
+          severity: critical
+        annotations:
+          summary: No ingest server holds the published ingress key {{ $labels.ingress_key }}
+          runbook_url: "{{ with $externalLabels.manual }}{{ . }}{{ else }}docs/operators{{ end }}/alerts.md#ingresskeyismissing"
       - alert: NoIngestBackup
-        expr: sum by (network) (fog_ingest_gauge{op="mode_is_idle"}) == 0
+        expr: (sum by (network, ingress_key) (fog_ingest_key_held) unless on (network) (fog_ingest_gauge{op="mode"} unless on (network, instance) fog_ingest_key_held)) == 1 or on (network) sum by (network) (fog_ingest_gauge{op="mode_is_idle"}) == 0
         for: 10m
         labels:
           severity: warning
         annotations:
-          summary: No idle ingest server has a copy of the ingress key
+          summary: A published ingress key has no copy on a second ingest server
           runbook_url: "{{ with $externalLabels.manual }}{{ . }}{{ else }}docs/operators{{ end }}/alerts.md#noingestbackup"
       - alert: IngestInvocationsAreGrowing
         expr: max by (network) (fog_ingest_gauge{op="invocation_count"}) - min by (network) (min_over_time(fog_ingest_gauge{op="invocation_count"}[7d])) > 3

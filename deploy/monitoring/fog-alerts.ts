@@ -11,6 +11,12 @@ const inAnyStore = (query: (gauge: (op: string) => string) => string) =>
 export const NETWORK_BLOCKS = 'max by (network) (ledger_db_gauge{op="num_blocks"})';
 const ledger = (labels: string) => `ledger_db_gauge{op="num_blocks",${labels}}`;
 
+/**
+ * A query for the number of servers that hold each published ingress key. Servers of release 0.3 and of the reference
+ * do not report their key, so the result is empty while one of them is running.
+ */
+const KEY_HOLDERS = `(sum by (network, ingress_key) (fog_ingest_key_held) unless on (network) (${ingest("mode")} unless on (network, instance) fog_ingest_key_held))`;
+
 export const fogAlerts: AlertGroup = {
   name: "fog",
   title: "Fog",
@@ -37,13 +43,29 @@ export const fogAlerts: AlertGroup = {
       },
     },
     {
+      name: "IngressKeyIsMissing",
+      when: `${KEY_HOLDERS} == 0`,
+      lasting: "1m",
+      severity: "critical",
+      summary: "No ingest server holds the published ingress key {{ $labels.ingress_key }}",
+      todo: "Stop any rollout, and keep all state files. Start a server that held the key, with its previous release and on the same machine. If that is impossible, [recover from the lost key](tasks/07-lost-key.md). Until then, users see no new payments.",
+      example: {
+        'fog_ingest_key_held{instance="a",ingress_key="01"}': "0x30",
+        'fog_ingest_key_held{instance="a",ingress_key="02"}': "1x30",
+      },
+    },
+    {
       name: "NoIngestBackup",
-      when: `sum by (network) (${ingest("mode_is_idle")}) == 0`,
+      when: `${KEY_HOLDERS} == 1 or on (network) sum by (network) (${ingest("mode_is_idle")}) == 0`,
       lasting: "10m",
       severity: "warning",
-      summary: "No idle ingest server has a copy of the ingress key",
-      todo: "[Add a backup](tasks/05-add-backup.md) immediately. If the active server is lost now, the ingress key is lost with it.",
-      example: { [ingest("mode_is_idle", ',instance="a"')]: "0x30" },
+      summary: "A published ingress key has no copy on a second ingest server",
+      todo: "[Add a backup](tasks/05-add-backup.md) immediately. Until then, do not restart or update the server that holds the key, because the key would be lost with it.",
+      example: {
+        [ingest("mode_is_idle", ',instance="b"')]: "1x30",
+        'fog_ingest_key_held{instance="a",ingress_key="01"}': "1x30",
+        'fog_ingest_key_held{instance="b",ingress_key="01"}': "0x30",
+      },
     },
     {
       name: "IngestInvocationsAreGrowing",

@@ -1,7 +1,7 @@
 import { mkdirSync, readdirSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { bytesToHex } from "@mobilecoin-ts/crypto";
-import { EnclaveError, type EnclaveSite } from "@mobilecoin-ts/enclave";
+import type { EnclaveSite } from "@mobilecoin-ts/enclave";
 import type { BlockProvider } from "@mobilecoin-ts/fog-blocks";
 import { IngestError, type IngestServer, startIngestServer } from "@mobilecoin-ts/fog-ingest";
 import type { IngressKeyRecord, RecoveryDatabase } from "@mobilecoin-ts/recovery";
@@ -79,27 +79,21 @@ export class IngestCluster {
   async #startServer(number: number): Promise<IngestServer> {
     const { folder, site, port, blocks, database, logger, metrics, pollIntervalMs, onFailure } =
       this.#options;
-    const start = () =>
-      startIngestServer({
-        localNodeId: `localhost:${8090 + number}`,
-        clientListen: { host: "127.0.0.1", port: this.#servers.size === 0 ? port : 0, useTls: false },
-        peerListen: { host: "127.0.0.1", port: 0, useTls: false },
-        blocks,
-        database,
-        enclave: site,
-        stateFile: join(folder, `server-${number}`),
-        pubkeyExpiryWindow: EXPIRY_WINDOW,
-        userCapacity: USER_CAPACITY,
-        pollIntervalMs,
-        logger,
-        metrics,
-        onFatal: onFailure,
-      });
-    // If a different enclave version sealed the key, the first start fails and the server moves the key file aside.
-    // Retry once, because the server can start without that file.
-    const server = await start().catch((error: unknown) => {
-      if (error instanceof EnclaveError && error.code === "CallFailed") return start();
-      throw error;
+    const server = await startIngestServer({
+      localNodeId: `localhost:${8090 + number}`,
+      clientListen: { host: "127.0.0.1", port: this.#servers.size === 0 ? port : 0, useTls: false },
+      peerListen: { host: "127.0.0.1", port: 0, useTls: false },
+      blocks,
+      database,
+      enclave: site,
+      stateFile: join(folder, `server-${number}`),
+      discardsUnusableKey: true,
+      pubkeyExpiryWindow: EXPIRY_WINDOW,
+      userCapacity: USER_CAPACITY,
+      pollIntervalMs,
+      logger,
+      metrics,
+      onFatal: onFailure,
     });
     this.#servers.set(number, server);
     return server;

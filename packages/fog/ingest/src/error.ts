@@ -38,6 +38,10 @@ export type IngestErrorCode =
   | "UnexpectedKeyInEnclave"
   /** The key in the saved state does not match the enclave's key. */
   | "IngressKeyMismatch"
+  /** The saved ingress key still has blocks to scan, but it cannot be unsealed and no peer supplied it. */
+  | "IngressKeyUnavailable"
+  /** A peer holds another ingress key that still has blocks to scan. */
+  | "PeerHoldsOutstandingKey"
   /** A peer URI is invalid. */
   | "InvalidPeerUri"
   /** The server is missing from its own peer list. */

@@ -1,15 +1,14 @@
-import { createClient, type Transport } from "@connectrpc/connect";
+import type { Transport } from "@connectrpc/connect";
 import { NO_EVENTS } from "@mobilecoin-ts/fog";
 import { connectFog, type FogEndpoint, queryView, viewQuery } from "@mobilecoin-ts/fog/client";
 import type { NetworkEnclave } from "@mobilecoin-ts/sdk";
 import type { ServiceUri } from "@mobilecoin-ts/wire";
-import { IngestControllerMode } from "@mobilecoin-ts/wire/gen/ingest_common_pb";
-import { AccountIngestAPI } from "@mobilecoin-ts/wire/gen/ingest_pb";
 import { verifierFor } from "./enclave-trust.ts";
 import type { ServerCheck, ServerState } from "./server-check.ts";
 
 const SEARCH_KEY_LENGTH = 16;
-const CHECK_BLOCK_SOURCE = "check that its block source (--ledger-db or --mobilecoind-uri) is up to date";
+export const CHECK_BLOCK_SOURCE =
+  "check that its block source (--ledger-db or --mobilecoind-uri) is up to date";
 
 /** Opens an attested session with Fog view and looks up a random search key. */
 export async function queryFogView(
@@ -40,14 +39,6 @@ export async function queryFogLedger(
   await fogLedger.provenTxOuts([0n]);
   const advice = `if the server has just started, wait for it to load; otherwise ${CHECK_BLOCK_SOURCE}`;
   return { height: { subject: "Fog ledger", blockCount, advice } };
-}
-
-/** Reads an ingest server's status. Only an active server has a height, because an idle one scans no blocks. */
-export async function queryFogIngest(_check: ServerCheck, transport: Transport): Promise<ServerState> {
-  const { mode, nextBlockIndex } = await createClient(AccountIngestAPI, transport).getStatus({});
-  if (mode !== IngestControllerMode.Active) return { ingestMode: "idle" };
-  const advice = `${CHECK_BLOCK_SOURCE}, and that it can reach the recovery database`;
-  return { ingestMode: "active", height: { subject: "Fog ingest", blockCount: nextBlockIndex, advice } };
 }
 
 function endpointOf(

@@ -1,5 +1,6 @@
 import { REJECTED_HANDSHAKE_ADVICE } from "./check-consensus.ts";
 import { checkDiskSpace } from "./check-files.ts";
+import { reportMissingKey } from "./check-ingest.ts";
 import type { ServerCheck, ServerState } from "./server-check.ts";
 
 /** The share of the open-file limit that a healthy server stays below. */
@@ -163,7 +164,10 @@ function checkLedgerSync(
   } else if (down !== "") findings.warning(about, `ledger sync gets no response from ${down}`, RESTORE_PEERS);
 }
 
-function checkFog({ findings, about }: ServerCheck, metrics: Metrics): void {
+function checkFog(check: ServerCheck, metrics: Metrics): void {
+  const { findings, about } = check;
+  const countKeys = (held: number) => metrics.where("fog_ingest_key_held", "ingress_key", held).length;
+  if (countKeys(0) > 0 && countKeys(1) === 0) reportMissingKey(check);
   if (metrics.value("fog_recovery_db_reachable") === 0) {
     findings.problem(
       about,

@@ -138,6 +138,31 @@ test("warns if all ingest servers are idle", async () => {
   expect(await doctor(idle)).toEqual([expect.stringMatching(/^warning: none of the given ingest servers/)]);
 });
 
+test("checks which ingest servers hold each published key", async () => {
+  const { Active, Idle } = IngestControllerMode;
+  const ingest = async (mode: IngestControllerMode, key: number) => {
+    const records = [
+      { ingressPublicKey: { data: Uint8Array.of(1) }, retired: true, pubkeyExpiry: 9n, lastScannedBlock: 8n },
+      { ingressPublicKey: { data: Uint8Array.of(2) }, retired: true, pubkeyExpiry: 5n, lastScannedBlock: 5n },
+    ];
+    const service = {
+      getStatus: () => ({ mode, ingressPubkey: { data: Uint8Array.of(key) } }),
+      getIngressKeyRecords: () => ({ records }),
+    };
+    return `insecure-fog-ingest://${await serve((router) => router.service(AccountIngestAPI, service))}`;
+  };
+  const [active, backup, other] = await Promise.all([ingest(Active, 1), ingest(Idle, 1), ingest(Idle, 2)]);
+  expect(await doctor(active, backup)).toEqual([]);
+  expect(await doctor(active, other)).toEqual([
+    expect.stringMatching(/^problem: the server does not hold a published/),
+    expect.stringMatching(/^warning: only one of the given/),
+  ]);
+  expect(await doctor(other)).toContainEqual(expect.stringMatching(/^problem: none .* holds this/));
+  expect(await doctor(backup, await ingest(Active, 2))).toContainEqual(
+    expect.stringMatching(/is scanning with/),
+  );
+});
+
 describe("TLS", () => {
   async function serveTls(): Promise<{ address: string; chain: string }> {
     const { path } = resources.use(mkdtempDisposableSync(join(tmpdir(), "doctor-")));
@@ -218,6 +243,7 @@ test.each<[string[], RegExp]>([
   [["fog_recovery_db_replication_unsafe 1"], /^warning: .* replication is unsafe/],
   [["fog_recovery_db_replication_wait_seconds 30"], /^problem: .* standby for 30 s/],
   [["fog_recovery_db_connections_lost 2"], /^warning: 2 connections to the recovery database/],
+  [['fog_ingest_key_held{ingress_key="01"} 0'], /^problem: the server does not hold a published/],
   [['fog_ingest{op="blocks_lost_count"} 3'], /^warning: the recovery database lost 3 blocks/],
   [['fog_view_gauge{op="loading_has_stopped"} 1'], /^problem: the store has stopped loading/],
   [["process_open_fds 230", "process_max_fds 256"], /^problem: .* file descriptors: 230 .* 256$/],

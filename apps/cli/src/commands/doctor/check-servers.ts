@@ -2,6 +2,7 @@ import { sleep } from "@mobilecoin-ts/runtime";
 import { type ServiceKind, ServiceUri } from "@mobilecoin-ts/wire";
 import { compareRules } from "./check-consensus.ts";
 import { checkHttpServer } from "./check-http.ts";
+import { compareIngestServers } from "./check-ingest.ts";
 import { checkService } from "./check-service.ts";
 import { checkHeight, isBehind, networkBlockCount } from "./compare-heights.ts";
 import { Findings } from "./findings.ts";
@@ -51,22 +52,7 @@ export async function checkServers(
   }
   compareRules(findings, results);
   reportSkipped(findings, results, settings, blockCount);
-  const idle = results.filter(({ state }) => state.ingestMode === "idle");
-  const active = results.filter(({ state }) => state.ingestMode === "active");
-  if (active.length > 1) {
-    findings.warning(
-      active.map(({ about }) => about).join(", "),
-      "several ingest servers are active, which is intended only while you rotate the ingress key",
-      "if they share a key, all but one become idle at the next block; list every server in the others' --peers",
-    );
-  }
-  if (idle.length > 0 && active.length === 0) {
-    findings.warning(
-      idle.map(({ about }) => about).join(", "),
-      "none of the given ingest servers is active, so Fog users receive no payments unless another one is",
-      "pass the active server's URI too; if there is none, read the servers' logs, then run: mobilecoin fog-ingest-client activate",
-    );
-  }
+  compareIngestServers(findings, results);
   const standbys = results.filter(({ state }) => state.walletRole === "standby");
   if (standbys.length > 0 && !results.some(({ state }) => state.walletRole === "active")) {
     findings.problem(

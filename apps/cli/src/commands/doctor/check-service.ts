@@ -5,7 +5,8 @@ import { Health, HealthCheckResponse_ServingStatus as Status } from "@mobilecoin
 import { MobilecoindAPI } from "@mobilecoin-ts/wire/gen/mobilecoind_api_pb";
 import { checkAdminApi } from "./check-admin.ts";
 import { queryNode, queryPeer } from "./check-consensus.ts";
-import { queryFogIngest, queryFogLedger, queryFogView } from "./check-fog.ts";
+import { queryFogLedger, queryFogView } from "./check-fog.ts";
+import { queryFogIngest } from "./check-ingest.ts";
 import { checkReportServer } from "./check-report.ts";
 import { checkTls, checkUnexpectedTls, type TlsEndpoint } from "./check-tls.ts";
 import type { Findings } from "./findings.ts";

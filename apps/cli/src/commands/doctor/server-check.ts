@@ -28,8 +28,7 @@ export interface ServerState {
   readonly reportExpiries?: ReadonlyMap<string, bigint>;
   /** The settings that all consensus nodes in a network must share, as comparable strings. */
   readonly rules?: Readonly<Record<string, string>>;
-  /** Whether an ingest server scans blocks. */
-  readonly ingestMode?: "active" | "idle";
+  readonly ingest?: IngestState;
   /** Whether a wallet service holds its store or is waiting for it. */
   readonly walletRole?: "active" | "standby";
   /** Whether the server reported that it is not ready, which a healthy server may do briefly. */
@@ -46,4 +45,12 @@ export interface Height {
   readonly knownBlockCount?: bigint;
   /** The suggested fix if the server is behind. */
   readonly advice: string;
+}
+
+/** An ingest server's role and keys. Keys are in hex. */
+interface IngestState {
+  readonly isActive: boolean;
+  readonly key: string;
+  /** The keys in the server's database that still have blocks to scan. */
+  readonly publishedKeys: readonly string[];
 }

@@ -89,6 +89,12 @@ test("keeps one server in the cluster active once enabled", async () => {
   await ask("POST", "enable");
   await expect.poll(() => ask("GET", "status")).toBe("Fog Overseer is disabled.");
   expect(active()).toEqual([]);
+
+  // The remaining key was never in this cluster, so it may belong to a second one.
+  await database.reportLostIngressKey(two.server.ingressPublicKey);
+  await ask("POST", "enable");
+  await expect.poll(() => ask("GET", "status")).toBe("Fog Overseer is disabled.");
+  expect(await database.ingressKeyStatus(other)).toMatchObject({ lost: false });
   await Promise.all([one.server.close(), two.server.close()]);
 });
 

@@ -3,6 +3,7 @@ import type { RecoveryDatabase } from "@mobilecoin-ts/recovery";
 import { fixedDelays, type Logger, type OpMetrics, retry } from "@mobilecoin-ts/service";
 import { IngestControllerMode, type IngestSummary } from "@mobilecoin-ts/wire/gen/ingest_common_pb";
 import type { IngestClient } from "../client/ingest-client.ts";
+import { isOutstanding } from "../outstanding-keys.ts";
 
 /** The reason that a failover failed. The names follow the protocol (06 section 3). */
 type OverseerErrorCode =
@@ -10,6 +11,7 @@ type OverseerErrorCode =
   | "ReportLostKey"
   | "SetNewKey"
   | "ActivateNode"
+  | "UnknownOutstandingKey"
   | "MultipleInactiveOutstandingKeys";
 
 class OverseerError extends Error {
@@ -47,6 +49,8 @@ const ATTEMPTS = { delays: fixedDelays(200), maxAttempts: 4, jitter: false };
 /** Keeps one server in a cluster active (06 section 2.12). Run exactly one overseer per cluster. */
 export class Overseer {
   readonly #options: OverseerOptions;
+  /** The ingress keys, in hex, that this cluster has held. Any other key may belong to a second cluster. */
+  readonly #seenKeys = new Set<string>();
   /** Whether automatic failover is enabled. Operators disable it during manual maintenance. */
   isEnabled = false;
 
@@ -66,6 +70,7 @@ export class Overseer {
       metrics.count("unresponsive_node_count");
       return;
     }
+    for (const { summary } of nodes) this.#seenKeys.add(bytesToHex(dataOf(summary)));
     const active = nodes.filter(({ summary }) => summary.mode === IngestControllerMode.Active);
     metrics.gauge(
       "ingress_key_count",
@@ -110,7 +115,10 @@ export class Overseer {
   }
 
   async #failOver(nodes: readonly Node[]): Promise<void> {
-    const [key, ...others] = await this.#outstandingKeys();
+    const { logger, database } = this.#options;
+    const [record, ...others] = (await database.ingressKeyRecords({ includeRetired: true })).filter(
+      isOutstanding,
+    );
     if (others.length > 0) {
       this.isEnabled = false;
       throw new OverseerError(
@@ -118,28 +126,23 @@ export class Overseer {
         `${others.length + 1} ingress keys have unscanned blocks, but no server is active. The overseer is now disabled: for each key, activate the server that holds it or report it lost, then enable the overseer`,
       );
     }
-    if (key === undefined) return this.#beginAnew();
+    if (record === undefined) return this.#beginAnew();
+    const key = record.ingressPublicKey;
     const holder = nodes.find(({ summary }) => bytesToHex(dataOf(summary)) === bytesToHex(key));
     if (holder !== undefined) return this.#activate(holder.server, 1);
-    const { logger, database } = this.#options;
+    const isPublished = record.publicKeyExpiry > record.startBlock;
+    if (isPublished && !this.#seenKeys.has(bytesToHex(key))) {
+      this.isEnabled = false;
+      throw new OverseerError(
+        "UnknownOutstandingKey",
+        `the overseer has never seen the published ingress key ${bytesToHex(key)} in this cluster, so another cluster may be using it. The overseer is now disabled: restart it with that cluster's URIs, or report the key lost and enable the overseer`,
+      );
+    }
     logger.warn({ key: bytesToHex(key) }, "Could not find a node that has the inactive outstanding key");
     await attempted("ReportLostKey", "cannot report the ingress key as lost", ATTEMPTS.maxAttempts, () =>
       database.reportLostIngressKey(key),
     );
     await this.#beginAnew();
-  }
-
-  /** Returns the keys whose remaining blocks view stores are waiting for. */
-  async #outstandingKeys(): Promise<Uint8Array[]> {
-    const records = await this.#options.database.ingressKeyRecords({ includeRetired: true });
-    return records
-      .filter(
-        ({ lastScannedBlock: last, startBlock, publicKeyExpiry, retired }) =>
-          // Include keys that were never used to scan, or never even published. Otherwise wallets would wait forever for
-          // their blocks.
-          !retired || (last === undefined ? publicKeyExpiry > startBlock : last < publicKeyExpiry),
-      )
-      .map(({ ingressPublicKey }) => ingressPublicKey);
   }
 
   /** Generates new keys on the first server that accepts the request, then activates that server. */

@@ -1,9 +1,9 @@
-import { bytesToHex, equalBytes } from "@mobilecoin-ts/crypto";
+import { bytesToHex } from "@mobilecoin-ts/crypto";
 import type { Logger } from "@mobilecoin-ts/service";
 import { IngestControllerMode, type IngestSummary } from "@mobilecoin-ts/wire/gen/ingest_common_pb";
 import { IngestError } from "../error.ts";
 import type { TrustedHalf } from "./enclave-handle.ts";
-import { IngestPeer } from "./ingest-peer.ts";
+import { hasKey, IngestPeer } from "./ingest-peer.ts";
 import type { ServerState } from "./server-state.ts";
 
 export interface BackupsOptions {
@@ -27,12 +27,12 @@ export class Backups {
    * Prepares for activation by checking that all peers are idle, then sending them this server's key and peer list.
    *
    * @throws IngestError `AnotherActivePeer`, `Connection`, `FailedRemoteKeyBackup`, `FailedRemoteSetPeers`,
-   * `UnexpectedKeyInEnclave`
+   * `PeerHoldsOutstandingKey`, `UnexpectedKeyInEnclave`
    */
   async prepare(): Promise<void> {
     await this.#withOthers(async (peers) => {
       // Check every peer before modifying any of them.
-      const summaries = await Promise.all(peers.map(idleStatus));
+      const summaries = await Promise.all(peers.map((peer) => this.#checkBackup(peer)));
       await Promise.all(peers.map((peer, i) => this.#update(peer, summaries[i]!)));
     });
   }
@@ -52,7 +52,7 @@ export class Backups {
       for (const peer of peers) {
         const log = { peer: String(peer.uri) };
         try {
-          const changed = await this.#update(peer, await idleStatus(peer));
+          const changed = await this.#update(peer, await this.#checkBackup(peer));
           if (changed.length > 0) logger.warn({ ...log, changed }, "peer was not backing up as expected");
         } catch (error) {
           if (!(error instanceof IngestError)) throw error;
@@ -64,6 +64,19 @@ export class Backups {
         }
       }
     });
+  }
+
+  /** Returns a peer's status. Throws if the peer is active, or if this server's key would replace an outstanding one. */
+  async #checkBackup(peer: IngestPeer): Promise<IngestSummary> {
+    const { enclave, state } = this.#options;
+    const summary = await idleStatus(peer);
+    if (hasKey(summary, enclave.keys.ingressPublicKey)) return summary;
+    const key = bytesToHex(summary.ingressPubkey?.data ?? new Uint8Array(0));
+    if (state.outstandingKeys?.has(key) === false) return summary;
+    throw new IngestError(
+      "PeerHoldsOutstandingKey",
+      `peer ${peer.uri} holds the published ingress key ${key}, which this server's key would replace; activate that peer instead, or remove it from the peer list`,
+    );
   }
 
   async #withOthers<T>(work: (peers: readonly IngestPeer[]) => Promise<T>): Promise<T> {
@@ -107,8 +120,4 @@ async function idleStatus(peer: IngestPeer): Promise<IngestSummary> {
   const summary = await peer.status();
   if (summary.mode === IngestControllerMode.Idle) return summary;
   throw new IngestError("AnotherActivePeer", `Another peer is unexpectedly active: ${peer.uri}`);
-}
-
-function hasKey({ ingressPubkey }: IngestSummary, expected: Uint8Array): boolean {
-  return ingressPubkey !== undefined && equalBytes(ingressPubkey.data, expected);
 }

@@ -43,8 +43,8 @@ export class IngestController {
     if (state.isActive) return;
     await state.whileIdle(async () => {
       await enclave.refreshEvidence();
-      await backups.prepare();
       await syncKeyRecords(this.#options);
+      await backups.prepare();
       const { ingressPublicKey } = enclave.keys;
       const known = await database.ingressKeyStatus(ingressPublicKey);
       if (known?.lost) throw keyReportedLost();

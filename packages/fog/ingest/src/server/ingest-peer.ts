@@ -95,3 +95,8 @@ export class IngestPeer implements Disposable {
     this.#transport.close();
   }
 }
+
+/** Returns whether a server reports the expected ingress key. */
+export function hasKey({ ingressPubkey }: IngestSummary, expected: Uint8Array): boolean {
+  return ingressPubkey !== undefined && equalBytes(ingressPubkey.data, expected);
+}

@@ -24,6 +24,11 @@ export interface IngestServerOptions {
   readonly bundleFolder?: string;
   /** The file that persists the sealed ingress key and the server state. If omitted, nothing survives a restart. */
   readonly stateFile?: string;
+  /**
+   * Starts with a new key if the saved one cannot be unsealed, even if it is published. The caller must then report the
+   * old key as lost. Use this only for development networks.
+   */
+  readonly discardsUnusableKey?: boolean;
   /** The report id that appears in users' addresses. Defaults to an empty string. */
   readonly fogReportId?: string;
   /** The number of outputs after which the egress key is rotated. Defaults to 16,777,216. */

@@ -1,10 +1,11 @@
 import { bytesToHex } from "@mobilecoin-ts/crypto";
 import type { RecoveryDatabase, SavedIngressKey } from "@mobilecoin-ts/recovery";
 import type { Logger } from "@mobilecoin-ts/service";
+import { isOutstanding } from "../outstanding-keys.ts";
 import type { ServerState } from "./server-state.ts";
 
 export interface KeyRecordsOptions {
-  readonly state: Pick<ServerState, "ingressKeys" | "save">;
+  readonly state: Pick<ServerState, "ingressKeys" | "outstandingKeys" | "save">;
   readonly database: Pick<RecoveryDatabase, "ingressKeyRecords" | "restoreIngressKey">;
   readonly logger: Logger;
 }
@@ -12,7 +13,7 @@ export interface KeyRecordsOptions {
 /**
  * Keeps a copy of the database's ingress key records in the state file, and writes back whatever the database has lost
  * in a restore or failover. The records determine which blocks may contain payments to each key, and they cannot be
- * recomputed from the ledger.
+ * recomputed from the ledger. Also updates the set of outstanding keys.
  *
  * @throws RecoveryError; the signal's reason
  */
@@ -20,7 +21,8 @@ export async function syncKeyRecords(
   { state, database, logger }: KeyRecordsOptions,
   signal?: AbortSignal,
 ): Promise<void> {
-  const records = await database.ingressKeyRecords({ includeLost: true, includeRetired: true });
+  const readRecords = () => database.ingressKeyRecords({ includeLost: true, includeRetired: true });
+  const records = await readRecords();
   // A closed server must not write its state file.
   signal?.throwIfAborted();
   const byName = (keys: readonly SavedIngressKey[]) =>
@@ -46,6 +48,8 @@ export async function syncKeyRecords(
       logger.warn({ ingressKey }, "restored an ingress key record that the recovery database had lost");
     }
   }
+  const current = outdated.length === 0 ? records : await readRecords();
+  state.outstandingKeys = new Set(byName(current.filter(isOutstanding)).keys());
 }
 
 /** Returns whether a record is missing or precedes another one. A key's expiry only grows, and a lost key stays lost. */

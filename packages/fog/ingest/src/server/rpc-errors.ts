@@ -8,6 +8,7 @@ const STATUSES: Partial<Record<IngestErrorCode, Code>> = {
   ServerNotIdle: Code.FailedPrecondition,
   CannotReducePubkeyExpiry: Code.FailedPrecondition,
   AnotherActivePeer: Code.FailedPrecondition,
+  PeerHoldsOutstandingKey: Code.FailedPrecondition,
   KeyReportedLost: Code.FailedPrecondition,
   InvalidPeerUri: Code.InvalidArgument,
   MissingOurResponderId: Code.InvalidArgument,

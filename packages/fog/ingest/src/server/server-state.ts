@@ -1,5 +1,5 @@
 import type { MessageInitShape } from "@bufbuild/protobuf";
-import { equalBytes } from "@mobilecoin-ts/crypto";
+import { bytesToHex, equalBytes } from "@mobilecoin-ts/crypto";
 import type { SavedIngressKey } from "@mobilecoin-ts/recovery";
 import type { Logger } from "@mobilecoin-ts/service";
 import { IngestControllerMode, type IngestSummarySchema } from "@mobilecoin-ts/wire/gen/ingest_common_pb";
@@ -38,6 +38,8 @@ export class ServerState {
   endedInvocation: bigint | undefined;
   /** The latest known status of every ingress key in the database, including those of other servers. */
   ingressKeys: readonly SavedIngressKey[] = [];
+  /** The ingress keys, in hex, that still have blocks to scan, or undefined until the database has been read. */
+  outstandingKeys: ReadonlySet<string> | undefined;
   /**
    * The ingress key with which the server was active before a restart, until it resumes or decides not to. Meanwhile it
    * reports that it is idle, but its state file stays active, so that it also resumes after another restart.
@@ -53,6 +55,16 @@ export class ServerState {
 
   get isActive(): boolean {
     return this.#isActive;
+  }
+
+  /**
+   * Whether the server holds an outstanding key, or there is none. A rollout waits for this before it stops the next
+   * server. During a database outage, the last known keys apply.
+   */
+  get isReady(): boolean {
+    const keys = this.outstandingKeys;
+    if (keys === undefined) return false;
+    return keys.size === 0 || keys.has(bytesToHex(this.#options.enclave.keys.ingressPublicKey));
   }
 
   get peers(): PeerSet {

@@ -6,7 +6,6 @@ import { ingestEnclaveProgram } from "../enclave-host/index.ts";
 import { type IngestEnclaveCalls, TrustedHalf } from "./enclave-handle.ts";
 import type { IngestMetrics } from "./ingest-metrics.ts";
 import type { IngestServerOptions } from "./ingest-server-options.ts";
-import type { StateFile } from "./state-file.ts";
 
 export interface StartTrustedHalfOptions
   extends Pick<
@@ -16,8 +15,6 @@ export interface StartTrustedHalfOptions
   readonly userCapacity: number;
   /** The sealed key from an earlier run. */
   readonly sealedIngressKey: Uint8Array | undefined;
-  /** The file that contained the sealed key. It is renamed to `.bak` if the enclave rejects the key. */
-  readonly file: StateFile | undefined;
   readonly metrics: IngestMetrics;
   readonly logger: Logger;
   readonly onFatal: (error: unknown) => void;
@@ -25,6 +22,8 @@ export interface StartTrustedHalfOptions
 
 export interface StartedTrustedHalf extends AsyncDisposable {
   readonly enclave: TrustedHalf;
+  /** Whether the enclave could not unseal the saved key, and generated a new one instead. */
+  readonly isKeyRejected: boolean;
   /** The enclave's measurement, if it is simulated. */
   readonly measurement: Measurement | undefined;
 }
@@ -42,7 +41,7 @@ export async function startTrustedHalf(options: StartTrustedHalfOptions): Promis
       onExit: (reason) => onFatal(new Error(`the enclave exited: ${reason}`)),
     }),
   );
-  const keys = await initialise(running.calls, options);
+  const { keys, isKeyRejected } = await initialise(running.calls, options);
   let enclave: TrustedHalf | undefined;
   const reports = parts.use(
     await ReportCache.start({
@@ -61,25 +60,23 @@ export async function startTrustedHalf(options: StartTrustedHalfOptions): Promis
   const all = parts.move();
   return {
     enclave,
+    isKeyRejected,
     measurement: running.measurement,
     [Symbol.asyncDispose]: () => all.disposeAsync(),
   };
 }
 
-async function initialise(calls: IngestEnclaveCalls, options: StartTrustedHalfOptions): Promise<IngestKeys> {
-  const { localNodeId: responderId, userCapacity, sealedIngressKey, file, logger } = options;
+async function initialise(
+  calls: IngestEnclaveCalls,
+  { localNodeId: responderId, userCapacity, sealedIngressKey }: StartTrustedHalfOptions,
+): Promise<{ keys: IngestKeys; isKeyRejected: boolean }> {
   try {
-    return await calls.init({ responderId, userCapacity, sealedIngressKey });
+    return { keys: await calls.init({ responderId, userCapacity, sealedIngressKey }), isKeyRejected: false };
   } catch (error) {
     // Any other failure, such as a lack of memory, must not cost the server its key.
     const code = remoteRefusalOf(error)?.code;
-    if (code === "Unseal" || code === "Key") {
-      logger.error(
-        { err: error, file: file?.path },
-        "Enclave init failed, sealed key may have been rejected",
-      );
-      file?.putAside(logger);
-    }
-    throw error;
+    if (code !== "Unseal" && code !== "Key") throw error;
+    const keys = await calls.init({ responderId, userCapacity, sealedIngressKey: undefined });
+    return { keys, isKeyRejected: true };
   }
 }

@@ -23,10 +23,12 @@ import { IngestController } from "./ingest-controller.ts";
 import type { IngestMetrics } from "./ingest-metrics.ts";
 import { DEFAULT_USER_CAPACITY, type IngestServerOptions } from "./ingest-server-options.ts";
 import { trackInvocationCount } from "./invocation-count.ts";
+import { exportKeyMetrics } from "./key-metrics.ts";
 import { syncKeyRecords } from "./key-records.ts";
 import { addOperatorService } from "./operator-service.ts";
 import { addPeerService } from "./peer-service.ts";
 import { PeerSet } from "./peer-set.ts";
+import { recoverKey } from "./recover-key.ts";
 import { ReportPublisher } from "./report-publisher.ts";
 import { ServerState } from "./server-state.ts";
 import { startTrustedHalf } from "./start-enclave.ts";
@@ -54,8 +56,8 @@ export interface IngestServer extends AsyncDisposable {
  * are idle.
  *
  * @throws IngestError `MissingOurResponderId`; ServiceError `Listen`, `TlsFiles`; the signal's reason
- * @throws EnclaveError, with code `CallFailed` if the enclave rejects the saved ingress key. The state file is then
- * renamed to `.bak`.
+ * @throws IngestError `IngressKeyUnavailable` if the saved ingress key is published, but cannot be unsealed or copied
+ * from a peer; EnclaveError; RecoveryError
  */
 export async function startIngestServer(options: IngestServerOptions): Promise<IngestServer> {
   const { localNodeId, peers, database, blocks, logger = silentLogger } = options;
@@ -68,18 +70,20 @@ export async function startIngestServer(options: IngestServerOptions): Promise<I
   await using parts = new AsyncDisposableStack();
 
   const file = options.stateFile === undefined ? undefined : new StateFile(options.stateFile);
-  const saved = file?.readOrPutAside(logger);
-  const { enclave, measurement } = parts.use(
+  let saved = file?.readOrPutAside(logger);
+  const { enclave, measurement, isKeyRejected } = parts.use(
     await startTrustedHalf({
       ...options,
       userCapacity,
       sealedIngressKey: saved?.sealedIngressKey,
-      file,
       metrics,
       logger,
       onFatal,
     }),
   );
+  if (isKeyRejected && file !== undefined && saved !== undefined) {
+    saved = await recoverKey({ ...options, enclave, file, saved, logger });
+  }
   const state = new ServerState({
     enclave,
     // Without a peer list, the server is the only member. Its final address is known only once it is listening.
@@ -119,7 +123,7 @@ export async function startIngestServer(options: IngestServerOptions): Promise<I
   const clientServer = await listen(options.clientListen, "fogIngest", {
     ...shared,
     routes(router) {
-      healthRoutes(router);
+      healthRoutes(router, { status: () => (state.isReady ? "SERVING" : "NOT_SERVING") });
       addOperatorService(router, { controller, state, database, localNodeId });
     },
   });
@@ -155,16 +159,19 @@ export async function startIngestServer(options: IngestServerOptions): Promise<I
   parts.use(
     new PeriodicTask(
       async (signal) => {
-        // A server that is resuming already logs database failures.
-        const syncing = resuming.then(() => syncKeyRecords({ state, database, logger }, signal));
-        await abortable(syncing, signal).catch((error: unknown) => {
-          // The active server logs an outage when it has a block to store.
-          if (!(error instanceof RecoveryError && error.retryable)) throw error;
-        });
+        await abortable(syncKeyRecords({ state, database, logger }, signal), signal).catch(
+          (error: unknown) => {
+            // A server that is resuming already logs database failures.
+            if (state.keyToResume !== undefined) return;
+            // The active server logs an outage when it has a block to store.
+            if (!(error instanceof RecoveryError && error.retryable)) throw error;
+          },
+        );
       },
       { name: "ingress key records", intervalMs: KEY_RECORDS_INTERVAL_MS, logger },
     ),
   );
+  parts.use(exportKeyMetrics(registry, localNodeId, state, enclave));
   parts.use(trackInvocationCount(database, metrics, logger));
   parts.defer(async () => {
     closing.abort();

@@ -1,10 +1,10 @@
-import { existsSync, readFileSync } from "node:fs";
+import { readFileSync } from "node:fs";
 import { silentLogger } from "@mobilecoin-ts/service";
 import { expect, test } from "vitest";
 import { TestCluster } from "../testing/test-cluster.ts";
 import { StateFile } from "./state-file.ts";
 
-test("moves a state file aside only if its key is rejected, and never overwrites an earlier backup", async () => {
+test("moves a state file aside only if its unpublished key is rejected, and never overwrites an earlier backup", async () => {
   await using cluster = await TestCluster.create();
   await (await cluster.start("server"))[Symbol.asyncDispose]();
   const file = new StateFile(cluster.stateFile("server"));
@@ -17,8 +17,7 @@ test("moves a state file aside only if its key is rejected, and never overwrites
   for (const length of [8, 200]) {
     await file.write({ ...saved, sealedIngressKey: new Uint8Array(length) });
     rejected.push(readFileSync(file.path));
-    await expect(cluster.start("server")).rejects.toThrow("unseal");
-    expect(existsSync(file.path)).toBe(false);
+    await (await cluster.start("server"))[Symbol.asyncDispose]();
   }
   expect([".bak", ".bak.2"].map((suffix) => readFileSync(file.path + suffix))).toEqual(rejected);
 });

@@ -8,9 +8,11 @@ import { decodeApiMessage, f, message } from "@mobilecoin-ts/wire";
 import { type IngestStateFile, IngestStateFileSchema } from "@mobilecoin-ts/wire/gen/ingest_common_pb";
 
 /** The state that the reference implementation does not have. */
-export interface SavedKeys {
+interface SavedKeys {
   readonly ingressKeys: readonly SavedIngressKey[];
 }
+
+export type SavedState = IngestStateFile & SavedKeys;
 
 /** The fields that follow the reference's message in the file. Other readers skip them as unknown fields. */
 const savedKeysCodec = message<SavedKeys>("SavedKeys", {
@@ -40,7 +42,7 @@ export class StateFile {
    * Returns the saved state, or undefined if the file is missing or unusable. An unusable file is renamed to `.bak`,
    * because the server can start without it and fetch its key from a peer.
    */
-  readOrPutAside(logger: Logger): (IngestStateFile & SavedKeys) | undefined {
+  readOrPutAside(logger: Logger): SavedState | undefined {
     try {
       return this.#read();
     } catch (error) {
@@ -50,7 +52,7 @@ export class StateFile {
     }
   }
 
-  #read(): (IngestStateFile & SavedKeys) | undefined {
+  #read(): SavedState | undefined {
     if (!existsSync(this.path)) return undefined;
     const bytes = new Uint8Array(readFileSync(this.path));
     const state = {

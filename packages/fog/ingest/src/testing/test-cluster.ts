@@ -45,6 +45,11 @@ export class TestCluster implements AsyncDisposable {
     return join(this.#folder, `${name}.state`);
   }
 
+  /** Returns a simulated machine. Machines with different names cannot unseal each other's data. */
+  site(name: string): IngestServerOptions["enclave"] {
+    return { kind: "worker", authority: this.#authority, sealFolder: join(this.#folder, name) };
+  }
+
   /** Starts or restarts a server. `name` identifies its state file. */
   async start(name: string, options: Partial<IngestServerOptions> = {}): Promise<TestServer> {
     const { ledger } = this.chain;
@@ -54,7 +59,7 @@ export class TestCluster implements AsyncDisposable {
       peerListen: LOOPBACK,
       blocks: ledgerBlocks({ ledger, timestamps: signatureTimestamps(ledger) }),
       database: this.database,
-      enclave: { kind: "worker", authority: this.#authority, sealFolder: join(this.#folder, "seal") },
+      enclave: this.site("seal"),
       stateFile: this.stateFile(name),
       userCapacity: 1024,
       pollIntervalMs: 10,

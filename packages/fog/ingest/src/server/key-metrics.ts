@@ -1,0 +1,36 @@
+import { bytesToHex } from "@mobilecoin-ts/crypto";
+import type { MetricsRegistry } from "@mobilecoin-ts/service";
+import type { TrustedHalf } from "./enclave-handle.ts";
+import type { ServerState } from "./server-state.ts";
+
+/**
+ * Exports whether this server holds each outstanding key, until the result is disposed. Every server lists every key,
+ * so that a key that no server holds has a sum of 0 instead of no series.
+ *
+ * @param server The responder id, which distinguishes servers that share a registry.
+ */
+export function exportKeyMetrics(
+  registry: MetricsRegistry,
+  server: string,
+  state: ServerState,
+  enclave: TrustedHalf,
+): Disposable {
+  let exported: readonly string[] = [];
+  let isClosed = false;
+  registry.gauge({
+    name: "fog_ingest_key_held",
+    help: "For each ingress key that still has blocks to scan, 1 if this server holds the key and 0 otherwise.",
+    labels: ["ingress_key", "server"],
+    collect(gauge) {
+      for (const key of exported) gauge.remove({ ingress_key: key, server });
+      exported = isClosed ? [] : [...(state.outstandingKeys ?? [])];
+      const held = bytesToHex(enclave.keys.ingressPublicKey);
+      for (const key of exported) gauge.set({ ingress_key: key, server }, key === held ? 1 : 0);
+    },
+  });
+  return {
+    [Symbol.dispose]() {
+      isClosed = true;
+    },
+  };
+}
