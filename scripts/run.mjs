@@ -22,6 +22,7 @@ const entries = {
   "test:conformance": ["scripts/test.ts", "--conformance"],
   "test:mutation": ["scripts/mutation/main.ts"],
   "test:rehearsal": ["simulations/rehearsal.ts"],
+  "test:gramine": ["simulations/gramine-test.ts"],
   bench: ["bench/main.ts"],
   fuzz: ["simulations/fuzz/main.ts"],
   "kill-test": ["simulations/kill-test.ts"],

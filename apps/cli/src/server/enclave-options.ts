@@ -1,5 +1,5 @@
 import { existsSync } from "node:fs";
-import { join } from "node:path";
+import { join, resolve } from "node:path";
 import { parseSigStruct, requireRootForChain } from "@mobilecoin-ts/attestation";
 import { loadOrCreateDevelopmentAuthority } from "@mobilecoin-ts/attestation/files";
 import { readTextFile } from "@mobilecoin-ts/documents/files";
@@ -28,8 +28,7 @@ const SIMULATION_OPTIONS = {
   simulationRoot: "--simulation-root",
   enclaveCss: "--enclave-css",
 } as const;
-const GRAMINE_OPTIONS = {
-  gramineManifest: "--gramine-manifest",
+const HARDWARE_OPTIONS = {
   pccsUrl: "--pccs-url",
   pccsCa: "--pccs-ca",
 } as const;
@@ -52,10 +51,10 @@ export function addEnclaveOptions(command: Command): Command {
     .addOption(
       new Option(
         "--enclave-mode <mode>",
-        "simulate the enclave in a worker thread or a process, or run it on SGX hardware with gramine-sgx",
+        "simulate the enclave in a worker thread, in a process or under gramine-direct, or run it on SGX hardware with gramine-sgx",
       )
         .env("MC_ENCLAVE_MODE")
-        .choices(["worker", "process", "gramine"])
+        .choices(["worker", "process", "gramine-direct", "gramine"])
         .default("process"),
     )
     .addOption(
@@ -73,7 +72,7 @@ export function addEnclaveOptions(command: Command): Command {
     .addOption(
       new Option(
         "--gramine-manifest <name>",
-        "gramine: name of the signed manifest, without .manifest.sgx (see: mobilecoin enclave manifest --help)",
+        "gramine, gramine-direct: name of the manifest, without .manifest.sgx or .manifest (see: mobilecoin enclave manifest --help)",
       ).env("MC_GRAMINE_MANIFEST"),
     )
     .addOption(
@@ -98,21 +97,12 @@ export function addEnclaveOptions(command: Command): Command {
  */
 export async function enclaveSite(options: EnclaveOptions, chainId: string): Promise<EnclaveSite> {
   const { enclaveMode: kind, developmentRoot, sealFolder, gramineManifest, pccsUrl, pccsCa } = options;
-  rejectOptionsOfOtherMode(kind === "gramine" ? SIMULATION_OPTIONS : GRAMINE_OPTIONS, options);
+  rejectOptionsOfOtherMode(kind === "gramine" ? SIMULATION_OPTIONS : HARDWARE_OPTIONS, options);
   if (kind === "gramine") {
-    const name = required(gramineManifest, "--gramine-manifest", kind);
-    const file = `${name}.manifest.sgx`;
-    if (!existsSync(file)) {
-      throw new CliError(`signed manifest ${file} not found`, {
-        advice: "create it with: mobilecoin enclave manifest, gramine-manifest and gramine-sgx-sign",
-      });
-    }
-    return {
-      kind,
-      command: ["gramine-sgx", name],
-      collateral: collateralService(pccsUrl, pccsCa),
-    };
+    return { kind, ...findManifest(kind, gramineManifest), collateral: collateralService(pccsUrl, pccsCa) };
   }
+  if (kind !== "gramine-direct") rejectOptionsOfOtherMode({ gramineManifest: "--gramine-manifest" }, options);
+  const mode = kind === "gramine-direct" ? { kind, ...findManifest(kind, gramineManifest) } : { kind };
   // Reject simulated enclaves on public networks before creating any files.
   requireRootForChain({ der: new Uint8Array(0), kind: "development" }, chainId);
   const directory = process.env[SIMULATION_DIR_VARIABLE];
@@ -128,11 +118,40 @@ export async function enclaveSite(options: EnclaveOptions, chainId: string): Pro
       required(developmentRoot ?? within("attestation"), "--development-root", kind),
     );
   return {
-    kind,
+    ...mode,
     sealFolder: required(sealFolder ?? within("seal"), "--seal-folder", kind),
     authority: simulationRoot ?? (await ownRoot()),
     ...(enclaveSigStruct && { statedAs: statedEnclaveOf(parseSigStruct(enclaveSigStruct)) }),
   };
+}
+
+/** The program that runs each Gramine mode, and the manifest that it loads. */
+const LOADERS = {
+  gramine: {
+    program: "gramine-sgx",
+    title: "signed manifest",
+    suffix: ".manifest.sgx",
+    tools: "gramine-manifest and gramine-sgx-sign",
+  },
+  "gramine-direct": {
+    program: "gramine-direct",
+    title: "manifest",
+    suffix: ".manifest",
+    tools: "then gramine-manifest",
+  },
+} as const;
+
+/** Returns the manifest's file and the command that runs it. @throws CliError if the manifest is missing */
+function findManifest(kind: keyof typeof LOADERS, option: string | undefined) {
+  const { program, title, suffix, tools } = LOADERS[kind];
+  const name = required(option, "--gramine-manifest", kind);
+  const manifestFile = `${name}${suffix}`;
+  if (!existsSync(manifestFile)) {
+    throw new CliError(`${title} ${manifestFile} not found`, {
+      advice: `create it with: mobilecoin enclave manifest, ${tools}`,
+    });
+  }
+  return { command: [program, resolve(name)] as const, manifestFile };
 }
 
 function collateralService(url: string | undefined, caFile: string | undefined) {

@@ -14,7 +14,8 @@ import { translateKernel } from "./translate-kernel.ts";
 const packageRoot = fileURLToPath(new URL("..", import.meta.url));
 const counting = process.argv.includes("--counting");
 const plainForm = { name: "plainKernel", description: "The kernel without SIMD." };
-// The maximum is 1 GiB. Without a maximum, V8 reserves 4 GiB of an SGX enclave for the memory.
+// The maximum is 1 GiB. Without a maximum, V8 reserves 4 GiB of an SGX enclave for the memory. The value must
+// match packages/node/enclave/src/gramine/enclave-size.ts.
 const memory = ["--initialMemory", "8", "--maximumMemory", "16384"];
 
 function report(name: string, bytes: readonly number[] | undefined): void {

@@ -7,6 +7,7 @@ export { type Shard, shardAt } from "./server/shard.ts";
 export { ShardRouter, type ShardRouterOptions } from "./server/shard-router.ts";
 export {
   type CombinedServerOptions,
+  DEFAULT_MANIFEST_CAPACITY,
   MAX_ENCLAVES,
   MAX_PARTITIONS,
   type PartitionOptions,

@@ -117,7 +117,7 @@ ${examples(
       "after",
       examples(
         "mobilecoin enclave manifest > consensus.manifest.template",
-        "mobilecoin enclave manifest --workers 4 --size-gib 8 --node-flag=--max-old-space-size=2048",
+        "mobilecoin enclave manifest --program fog-view --capacity 4000000 --workers 4",
       ) + NEXT_STEPS,
     )
     .action(async (options: ManifestOptions) => {

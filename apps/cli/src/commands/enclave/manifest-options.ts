@@ -1,20 +1,11 @@
 import { basename, resolve } from "node:path";
 import { gramineManifest } from "@mobilecoin-ts/enclave";
 import { type Command, Option } from "commander";
+import { CliError } from "../../core/cli-error.ts";
 import { parseWholeNumber } from "../../options/shared-options.ts";
 import { programNamed, programOption } from "./programs.ts";
 
 const GIB = 2n ** 30n;
-
-/**
- * The default enclave sizes of the programs whose maps must hold 10 million entries. Each of a map's WebAssembly
- * memories takes up 4 GiB of the enclave's address space, however little of it is used.
- */
-const FOG_SIZES_GIB: Readonly<Record<string, number>> = {
-  "fog-ingest": 16,
-  "fog-view": 16,
-  "fog-ledger": 16,
-};
 
 export interface ManifestOptions {
   readonly program: string;
@@ -22,6 +13,7 @@ export interface ManifestOptions {
   readonly node: string;
   readonly library: readonly string[];
   readonly workers: number;
+  readonly capacity?: number;
   readonly sizeGib?: number;
   readonly nodeFlag: readonly string[];
   readonly debug: boolean;
@@ -41,14 +33,20 @@ export function addManifestOptions(command: Command): Command {
       [],
     )
     .addOption(
-      new Option("--workers <number>", "number of validation threads or Fog map partitions")
+      new Option("--workers <number>", "the server's --enclave-workers or --partitions")
         .default(0)
         .argParser(parseWholeNumber(0, 256)),
     )
     .addOption(
       new Option(
+        "--capacity <number>",
+        "the Fog server's --user-capacity or --omap-capacity (default: 16777216 for fog-ingest, otherwise 12582912)",
+      ).argParser(parseWholeNumber(1, 2 ** 32)),
+    )
+    .addOption(
+      new Option(
         "--size-gib <number>",
-        "enclave size in GiB, a power of two (default: 16 for the Fog programs, otherwise 4)",
+        "enclave size in GiB, a power of two (default: the smallest that fits the capacity and workers)",
       ).argParser(parseWholeNumber(2, 1024)),
     )
     .option("--node-flag <flag>", "flag to pass to Node or V8; may be repeated", collect, [])
@@ -63,9 +61,14 @@ export function addManifestOptions(command: Command): Command {
 
 /** Bundles the program and returns its manifest template, which does not depend on the build directory. */
 export async function buildTemplate(options: ManifestOptions): Promise<string> {
-  const { node, workers, sizeGib, nodeFlag, debug, edmm, allowUnmitigatedPeers } = options;
+  const { node, workers, capacity, sizeGib, nodeFlag, debug, edmm, allowUnmitigatedPeers } = options;
   const { program: name, bundleFolder } = options;
   const measured = await programNamed(name);
+  if (capacity !== undefined && measured.listMemories === undefined) {
+    throw new CliError(`--capacity does not apply to --program ${name}`, {
+      advice: "remove the option, or select a Fog program",
+    });
+  }
   const { file, sha256 } = await measured.bundle(bundleFolder);
   const { productId, securityVersion } = await measured.identity(bundleFolder);
   const template = gramineManifest({
@@ -76,7 +79,8 @@ export async function buildTemplate(options: ManifestOptions): Promise<string> {
     node: resolve(node),
     libraries: options.library.map((library) => resolve(library)),
     nodeFlags: nodeFlag,
-    size: BigInt(sizeGib ?? FOG_SIZES_GIB[name] ?? 4) * GIB,
+    ...(sizeGib === undefined ? {} : { size: BigInt(sizeGib) * GIB }),
+    memories: measured.listMemories?.({ capacity, workers }) ?? [],
     workers,
     debug,
     dynamicMemory: edmm,

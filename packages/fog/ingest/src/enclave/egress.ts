@@ -3,8 +3,8 @@ import { Point, type RandomBytes, Scalar } from "@mobilecoin-ts/curve";
 import type { KexRngPublicKey } from "@mobilecoin-ts/fog";
 import { ObliviousMap } from "@mobilecoin-ts/oblivious";
 
-const SECRET_LENGTH = 32;
-const COUNTER_LENGTH = 8;
+export const SECRET_LENGTH = 32;
+export const COUNTER_LENGTH = 8;
 
 /** An egress key and the per-user counters for the search keys derived from it (06 section 2.6). */
 export class Egress {
@@ -12,7 +12,7 @@ export class Egress {
   readonly publicKey: KexRngPublicKey;
   #counters: ObliviousMap | undefined;
 
-  /** @param previous The key to replace. Its table is released first, because an enclave has room for only one. */
+  /** @param previous The key to replace. Its table is released first, so that the new table can reuse its addresses. */
   constructor(userCapacity: number, random: RandomBytes, previous?: Egress) {
     if (previous !== undefined) previous.#counters = undefined;
     this.privateKey = Scalar.random(random);

@@ -36,6 +36,7 @@ export async function startTrustedHalf(options: StartTrustedHalfOptions): Promis
     await ingestEnclaveProgram.start({
       ...startOptionsAt(site),
       workers: options.enclaveWorkers ?? 0,
+      capacity: options.userCapacity,
       ...(bundleFolder === undefined ? {} : { bundleFolder }),
       onLog: (level, text) => logger[level]({ enclave: true }, text),
       onExit: (reason) => onFatal(new Error(`the enclave exited: ${reason}`)),

@@ -27,7 +27,7 @@ export interface KeyImageStoreOptions extends StoreSettings, LedgerServerParts {
   readonly onFatal: (error: unknown) => void;
 }
 
-const DEFAULT_CAPACITY = 2 ** 20;
+export const DEFAULT_CAPACITY: number = 2 ** 20;
 
 /** Holds the key images for a block range in an enclave, and serves router queries. */
 export class KeyImageStore implements StoreConnection, AsyncDisposable {

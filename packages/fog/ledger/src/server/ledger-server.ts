@@ -1,19 +1,26 @@
 import { type EnclaveCalls, enclaveProgram } from "@mobilecoin-ts/enclave";
 import {
+  DEFAULT_MANIFEST_CAPACITY,
   type ShardServer,
   type ShardServerKind,
   type ShardServerOptions,
   type StoreGauge,
   startShardServer,
 } from "@mobilecoin-ts/fog-shards";
+import { listMapMemories } from "@mobilecoin-ts/oblivious";
 import { OpMetrics } from "@mobilecoin-ts/service";
-import { ledgerEnclave } from "../calls/index.ts";
+import { KEY_IMAGE_LENGTH, ledgerEnclave, SPEND_LENGTH } from "../calls/index.ts";
 
 /** The enclave calls available to routers and key image stores. */
 export type LedgerEnclave = EnclaveCalls<typeof ledgerEnclave>;
 
 /** The enclave program for routers and key image stores. Clients identify it by its hash. */
-export const ledgerProgram = enclaveProgram(ledgerEnclave, new URL("../enclave/main.ts", import.meta.url));
+export const ledgerProgram = enclaveProgram(
+  ledgerEnclave,
+  new URL("../enclave/main.ts", import.meta.url),
+  ({ capacity = DEFAULT_MANIFEST_CAPACITY, workers }) =>
+    listMapMemories({ capacity, keySize: KEY_IMAGE_LENGTH, valueSize: SPEND_LENGTH }, workers),
+);
 
 /** The metrics of Fog's ledger services. Their names match the reference implementation, so its dashboards work. */
 export type LedgerMetrics = OpMetrics<{
@@ -37,7 +44,7 @@ type Kind<Service extends AsyncDisposable> = ShardServerKind<
 /** Starts a Fog ledger server. @throws any error from `startShardServer`. */
 export function startLedgerServer<Service extends AsyncDisposable>(
   options: ShardServerOptions,
-  kind: Pick<Kind<Service>, "isReady" | "routes" | "maxRequestBytes" | "partitions"> & {
+  kind: Pick<Kind<Service>, "isReady" | "routes" | "maxRequestBytes" | "partitions" | "capacity"> & {
     readonly begin: (parts: LedgerServerParts) => Promise<Service>;
   },
 ): Promise<{ readonly server: ShardServer; readonly service: Service }> {

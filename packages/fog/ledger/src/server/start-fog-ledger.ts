@@ -7,7 +7,7 @@ import {
 } from "@mobilecoin-ts/fog-shards";
 import { KEY_IMAGE_QUERY_BYTES } from "../calls/index.ts";
 import { addClientServices } from "./client-services.ts";
-import { KeyImageStore, type StoreSettings } from "./key-image-store.ts";
+import { DEFAULT_CAPACITY, KeyImageStore, type StoreSettings } from "./key-image-store.ts";
 import { startLedgerServer } from "./ledger-server.ts";
 
 /** The source of blocks: either directories that another process writes, or a provider that the caller closes. */
@@ -28,6 +28,7 @@ export async function startFogLedger(options: FogLedgerOptions): Promise<ShardSe
   await using parts = new AsyncDisposableStack();
   const provider = "provider" in options ? options.provider : parts.use(openLedgerBlocks(options));
   const { server } = await startLedgerServer(options, {
+    capacity: options.mapCapacity ?? DEFAULT_CAPACITY,
     partitions,
     async begin(made) {
       const { enclave } = made;

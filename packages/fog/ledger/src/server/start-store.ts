@@ -6,7 +6,7 @@ import {
   type ShardServer,
   type ShardServerOptions,
 } from "@mobilecoin-ts/fog-shards";
-import { KeyImageStore, type StoreSettings } from "./key-image-store.ts";
+import { DEFAULT_CAPACITY, KeyImageStore, type StoreSettings } from "./key-image-store.ts";
 import { startLedgerServer } from "./ledger-server.ts";
 import { addStoreService } from "./store-service.ts";
 
@@ -21,6 +21,7 @@ export interface KeyImageStoreServerOptions extends ShardServerOptions, StoreSet
 export async function startKeyImageStore(options: KeyImageStoreServerOptions): Promise<ShardServer> {
   const { logger: log, blocks = ALL_BLOCKS, partitions } = options;
   const { server } = await startLedgerServer(options, {
+    capacity: options.mapCapacity ?? DEFAULT_CAPACITY,
     partitions,
     begin: (parts) => KeyImageStore.start({ ...options, ...parts, blocks, log }),
     isReady: (store) => store.isReady(),

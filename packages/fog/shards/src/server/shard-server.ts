@@ -22,6 +22,9 @@ import type { ShardEnclave } from "./store-connection.ts";
 /** The maximum number of partitions in a store's map. */
 export const MAX_PARTITIONS = 64;
 
+/** The store capacity for which an SGX enclave is sized by default. It is 80% full at 10 million entries. */
+export const DEFAULT_MANIFEST_CAPACITY = 12_582_912;
+
 /** @deprecated Use `MAX_PARTITIONS`. @alias */
 export const MAX_ENCLAVES: number = MAX_PARTITIONS;
 
@@ -80,6 +83,8 @@ export interface ShardServerKind<Enclave extends StartedEnclave, Service extends
   /** The metric name prefix, such as `fog_view`. */
   readonly service: string;
   readonly program: { start(options: StartProgramOptions): Promise<Enclave> };
+  /** The capacity of the map that `begin` creates. A router has none. */
+  readonly capacity?: number;
   /** Called whenever the enclave gets new attestation evidence. */
   readonly onEvidence: () => void;
   /** @deprecated Use `partitions`, for which this is an alias. */
@@ -147,6 +152,7 @@ export async function startShardServer<Enclave extends StartedEnclave, Service e
       ...startOptionsAt(site),
       // An undivided map stays in the enclave's main thread.
       workers: partitions === 1 ? 0 : partitions,
+      capacity: kind.capacity,
       onLog: (level, text) => logger[level]({ enclave: true }, text),
       onExit: (reason) => onFatal(new Error(`the enclave exited: ${reason}`)),
     }),

@@ -7,7 +7,7 @@ import {
 import type { RecoveryDatabase } from "@mobilecoin-ts/recovery";
 import { addClientService } from "./client-service.ts";
 import { startViewServer } from "./view-server.ts";
-import { type StoreSettings, ViewStore } from "./view-store.ts";
+import { DEFAULT_CAPACITY, type StoreSettings, ViewStore } from "./view-store.ts";
 
 export interface FogViewOptions extends CombinedServerOptions, StoreSettings {
   /** The database that holds the records. The caller is responsible for closing it. */
@@ -22,6 +22,7 @@ export interface FogViewOptions extends CombinedServerOptions, StoreSettings {
 export async function startFogView(options: FogViewOptions): Promise<ShardServer> {
   const { logger: log, metrics, partitions = options.enclaves } = options;
   const { server } = await startViewServer(options, {
+    capacity: options.mapCapacity ?? DEFAULT_CAPACITY,
     partitions,
     async begin(parts) {
       const store = await ViewStore.start({ ...options, ...parts, blocks: ALL_BLOCKS, log });

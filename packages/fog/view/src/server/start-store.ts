@@ -8,7 +8,7 @@ import {
 import type { RecoveryDatabase } from "@mobilecoin-ts/recovery";
 import { addStoreService } from "./store-service.ts";
 import { startViewServer } from "./view-server.ts";
-import { type StoreSettings, ViewStore } from "./view-store.ts";
+import { DEFAULT_CAPACITY, type StoreSettings, ViewStore } from "./view-store.ts";
 
 export interface ViewStoreServerOptions extends ShardServerOptions, StoreSettings {
   /** The database that holds the records. The caller is responsible for closing it. */
@@ -21,6 +21,7 @@ export interface ViewStoreServerOptions extends ShardServerOptions, StoreSetting
 export async function startViewStore(options: ViewStoreServerOptions): Promise<ShardServer> {
   const { logger, blocks = ALL_BLOCKS, partitions } = options;
   const { server } = await startViewServer(options, {
+    capacity: options.mapCapacity ?? DEFAULT_CAPACITY,
     partitions,
     begin: ({ enclave, responderId, metrics }) =>
       ViewStore.start({ ...options, enclave: enclave, responderId, blocks, metrics, log: logger }),

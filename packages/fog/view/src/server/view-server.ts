@@ -1,11 +1,15 @@
 import { type EnclaveCalls, enclaveProgram } from "@mobilecoin-ts/enclave";
 import {
+  DEFAULT_MANIFEST_CAPACITY,
   type ShardServer,
   type ShardServerKind,
   type ShardServerOptions,
   startShardServer,
 } from "@mobilecoin-ts/fog-shards";
+import { listMapMemories } from "@mobilecoin-ts/oblivious";
 import { OpMetrics } from "@mobilecoin-ts/service";
+import { SLOT_LENGTH } from "../enclave/findings.ts";
+import { KEY_LENGTH } from "../enclave/record-store.ts";
 import { viewEnclave } from "../enclave-api/index.ts";
 import type { ViewMetrics } from "./view-metrics.ts";
 
@@ -13,7 +17,12 @@ import type { ViewMetrics } from "./view-metrics.ts";
 export type ViewEnclave = EnclaveCalls<typeof viewEnclave>;
 
 /** The enclave program for view routers and stores. */
-export const viewProgram = enclaveProgram(viewEnclave, new URL("../enclave/main.ts", import.meta.url));
+export const viewProgram = enclaveProgram(
+  viewEnclave,
+  new URL("../enclave/main.ts", import.meta.url),
+  ({ capacity = DEFAULT_MANIFEST_CAPACITY, workers }) =>
+    listMapMemories({ capacity, keySize: KEY_LENGTH, valueSize: SLOT_LENGTH }, workers),
+);
 
 /** The components that are available once a server's enclave has started. */
 export interface ViewServerParts {
@@ -30,7 +39,7 @@ type Kind<Service extends AsyncDisposable> = ShardServerKind<
 /** Starts a Fog view server. @throws any error from `startShardServer`. */
 export function startViewServer<Service extends AsyncDisposable>(
   options: ShardServerOptions,
-  kind: Pick<Kind<Service>, "isReady" | "routes" | "maxRequestBytes" | "partitions"> & {
+  kind: Pick<Kind<Service>, "isReady" | "routes" | "maxRequestBytes" | "partitions" | "capacity"> & {
     readonly begin: (parts: ViewServerParts) => Promise<Service>;
   },
 ): Promise<{ readonly server: ShardServer; readonly service: Service }> {

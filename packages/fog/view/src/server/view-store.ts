@@ -34,7 +34,7 @@ export interface ViewStoreOptions extends StoreSettings {
   readonly onFatal: (error: unknown) => void;
 }
 
-const DEFAULT_CAPACITY = 2 ** 20;
+export const DEFAULT_CAPACITY: number = 2 ** 20;
 
 /** Holds the records for a block range in an enclave, and serves router queries (06 section 2.14). */
 export class ViewStore implements StoreConnection, AsyncDisposable {

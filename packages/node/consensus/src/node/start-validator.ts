@@ -41,7 +41,7 @@ export async function startValidator(options: ValidatorOptions): Promise<Validat
     if (isStarted) options.onFatal(error);
     else starting.failure ??= { error };
   };
-  const enclaveWorkers = options.enclaveWorkers ?? (site.kind === "gramine" ? 0 : usefulValidationThreads());
+  const enclaveWorkers = options.enclaveWorkers ?? ("command" in site ? 0 : usefulValidationThreads());
   await using parts = new AsyncDisposableStack();
   const enclave = parts.use(
     await startConsensusEnclave({

@@ -57,7 +57,7 @@ describe("a Gramine manifest", () => {
         remote_attestation: "dcap",
         isvprodid: 1,
         isvsvn: 4,
-        enclave_size: "4096M",
+        enclave_size: "8192M",
         max_threads: 34,
         edmm_enable: false,
         use_exinfo: false,

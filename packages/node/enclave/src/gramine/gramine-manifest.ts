@@ -1,6 +1,7 @@
 import { stringify } from "smol-toml";
 import { EnclaveError } from "../error.ts";
 import { HOST_PORT_VARIABLE } from "../trusted/enclave-main.ts";
+import { deriveLimits, type EnclaveLoad, formatSize } from "./enclave-size.ts";
 import { UNMITIGATED_PEERS_VARIABLE } from "./gramine-platform.ts";
 import { BUNDLE_PATH, listMeasuredFiles, type MeasuredFileOptions, NODE_PATH } from "./measured-files.ts";
 
@@ -11,23 +12,16 @@ import { BUNDLE_PATH, listMeasuredFiles, type MeasuredFileOptions, NODE_PATH } f
  */
 const SMALL_WASM_MEMORIES = "--disable-wasm-trap-handler";
 
-/** The minimum enclave size. Node requests about 1.7 GB at startup. */
-const MIN_SIZE = 2n ** 31n;
-const DEFAULT_SIZE = 2n ** 32n;
-/** The thread slots for the main thread and for the threads of libuv, V8 and Gramine. */
-const BASE_THREADS = 32;
 const STACK_SIZE = "4M";
 
-export interface GramineManifestOptions extends MeasuredFileOptions {
+export interface GramineManifestOptions extends MeasuredFileOptions, EnclaveLoad {
   /** ISVPRODID and ISVSVN, as in the enclave's declaration. */
   readonly productId: number;
   readonly securityVersion: number;
   /** Flags for Node and V8. They are included in the measurement. */
   readonly nodeFlags?: readonly string[];
-  /** The enclave size in bytes, which must be a power of two and at least 2 GiB. Defaults to 4 GiB. */
+  /** The enclave size in bytes, which must be a power of two. Defaults to the smallest size that fits. */
   readonly size?: bigint;
-  /** The number of threads in the enclave's worker pool, in addition to Node's own threads. */
-  readonly workers?: number;
   /** Whether to build a debug enclave. The host can read a debug enclave's memory, so clients reject it. */
   readonly debug?: boolean;
   /**
@@ -49,13 +43,20 @@ export interface GramineManifestOptions extends MeasuredFileOptions {
  * measured. The enclave receives none of the host's command line or environment, except for the port that the host
  * listens on (05 section 5.1).
  *
- * @throws EnclaveError `Bundle` if the options are invalid.
+ * @throws EnclaveError `Bundle` if the options are invalid or the program does not fit in `size`.
  */
 export function gramineManifest(options: GramineManifestOptions): string {
-  const { productId, securityVersion, nodeFlags = [], workers = 0 } = options;
-  const { size = DEFAULT_SIZE } = options;
+  const { productId, securityVersion, nodeFlags = [] } = options;
   const { debug = false, dynamicMemory = false, encryptedFolder } = options;
-  requireOptions(options, size);
+  requireOptions(options);
+  const needed = deriveLimits(options);
+  const { size = needed.size } = options;
+  if (size < needed.size) {
+    throw new EnclaveError(
+      "Bundle",
+      `cannot generate the manifest: the program needs an enclave of ${formatSize(needed.size)}, got ${formatSize(size)}; increase the size, or reduce the capacity or the number of workers`,
+    );
+  }
 
   const files = listMeasuredFiles(options);
   return stringify({
@@ -93,7 +94,7 @@ export function gramineManifest(options: GramineManifestOptions): string {
       isvprodid: productId,
       isvsvn: securityVersion,
       enclave_size: `${size / 2n ** 20n}M`,
-      max_threads: BASE_THREADS + workers,
+      max_threads: needed.threads,
       edmm_enable: dynamicMemory,
       // V8 maps memory without reserving it, which EDMM supports only with this option.
       use_exinfo: dynamicMemory,
@@ -104,8 +105,8 @@ export function gramineManifest(options: GramineManifestOptions): string {
   });
 }
 
-function requireOptions(options: GramineManifestOptions, size: bigint): void {
-  const { bundleFile, bundleSha256, productId, securityVersion, workers = 0 } = options;
+function requireOptions(options: GramineManifestOptions): void {
+  const { bundleFile, bundleSha256, productId, securityVersion, size, workers = 0 } = options;
   const isU16 = (value: number) => Number.isInteger(value) && value >= 0 && value <= 0xffff;
   const problem =
     bundleSha256.length !== 32
@@ -114,8 +115,8 @@ function requireOptions(options: GramineManifestOptions, size: bigint): void {
         ? "the bundle path must be absolute or a file name"
         : !isU16(productId) || !isU16(securityVersion)
           ? "the product id and security version must be integers from 0 to 65535"
-          : size < MIN_SIZE || (size & (size - 1n)) !== 0n
-            ? "the enclave size must be a power of two and at least 2 GiB"
+          : size !== undefined && (size & (size - 1n)) !== 0n
+            ? "the enclave size must be a power of two"
             : !Number.isInteger(workers) || workers < 0
               ? "the number of workers must be a non-negative integer"
               : undefined;

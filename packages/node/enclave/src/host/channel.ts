@@ -13,6 +13,8 @@ import { PROCESS_LIMITS, THREAD_LIMITS } from "../young-generation.ts";
 /** The connection timeout. A multi-gigabyte enclave is slow to load on SGX. */
 const CONNECT_TIMEOUT_MS = 300_000;
 
+const STANDARD_ERROR_FD = 2;
+
 /** The transport that carries frames to a running enclave. */
 export interface EnclaveChannel {
   send(frame: Uint8Array): void;
@@ -95,7 +97,8 @@ export async function loopbackChannel(
   const [program, ...words] = resolveCommand(command);
   const child = spawn(program, words, {
     cwd: directory,
-    stdio: ["ignore", "ignore", "inherit"],
+    // Gramine writes the program's standard error, including V8's fatal errors, to its standard output.
+    stdio: ["ignore", STANDARD_ERROR_FD, "inherit"],
     env: { PATH: process.env.PATH ?? "", [HOST_PORT_VARIABLE]: `${address.port}` },
     detached: true,
   });

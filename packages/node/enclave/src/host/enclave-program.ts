@@ -1,8 +1,18 @@
 import { fileURLToPath } from "node:url";
 import { type SimulatedEnclaveIdentity, simulatedMeasurement } from "@mobilecoin-ts/attestation";
 import type { AnyCalls, EnclaveDeclaration } from "../declaration.ts";
+import { requireRoom } from "../gramine/enclave-size.ts";
 import { bundleEnclave, type EnclaveBundle } from "./bundle.ts";
 import { type RunningEnclave, type StartEnclaveOptions, startEnclave } from "./start-enclave.ts";
+
+/**
+ * Returns the sizes in bytes of a program's large allocations. The capacity of its map defaults to that of a production
+ * deployment.
+ */
+type ListMemories = (settings: {
+  readonly capacity?: number | undefined;
+  readonly workers: number;
+}) => number[];
 
 /** A package's trusted program, ready to be bundled and started. */
 export interface EnclaveProgram<Calls extends AnyCalls> {
@@ -19,6 +29,8 @@ export interface EnclaveProgram<Calls extends AnyCalls> {
    * `bundle`.
    */
   identity(directory?: string): Promise<SimulatedEnclaveIdentity>;
+  /** Lists the allocations that determine the enclave size. Undefined if the program has no map. */
+  readonly listMemories?: ListMemories | undefined;
   /**
    * Bundles and starts the program.
    *
@@ -30,6 +42,8 @@ export interface EnclaveProgram<Calls extends AnyCalls> {
 export interface StartProgramOptions extends StartEnclaveOptions {
   /** The directory in which to cache the bundle. Defaults to a temporary directory. */
   readonly bundleFolder?: string;
+  /** The capacity of the map that the caller will create, if any. A Gramine manifest must have room for it. */
+  readonly capacity?: number | undefined;
 }
 
 /**
@@ -40,6 +54,7 @@ export interface StartProgramOptions extends StartEnclaveOptions {
 export function enclaveProgram<const Calls extends AnyCalls>(
   declaration: EnclaveDeclaration<Calls>,
   main: URL,
+  listMemories?: ListMemories,
 ): EnclaveProgram<Calls> {
   const bundles = new Map<string, Promise<EnclaveBundle>>();
   const bundle = async (directory?: string): Promise<EnclaveBundle> => {
@@ -62,6 +77,14 @@ export function enclaveProgram<const Calls extends AnyCalls>(
       const { mrEnclave } = simulatedMeasurement((await bundle(directory)).sha256, productId);
       return { mrEnclave, productId, securityVersion };
     },
-    start: async (options) => startEnclave(declaration, await bundle(options.bundleFolder), options),
+    listMemories,
+    start: async (options) => {
+      const { mode, capacity, workers = 0 } = options;
+      if ("manifestFile" in mode && mode.manifestFile !== undefined) {
+        const memories = capacity === undefined ? [] : (listMemories?.({ capacity, workers }) ?? []);
+        requireRoom(mode.manifestFile, { workers, memories }, capacity);
+      }
+      return startEnclave(declaration, await bundle(options.bundleFolder), options);
+    },
   };
 }

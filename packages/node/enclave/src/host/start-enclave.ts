@@ -26,12 +26,22 @@ const MAX_CALLS = 4096;
  */
 const START_TIMEOUT_MS = 300_000;
 
+/** The way in which Gramine is started. */
+export interface GramineCommand {
+  /** The command that runs the bundle's manifest, such as `gramine-sgx NAME`. */
+  readonly command: readonly [string, ...string[]];
+  /** The manifest that the command loads. If it is set, `EnclaveProgram.start` checks that the enclave is large enough. */
+  readonly manifestFile?: string;
+}
+
 /** The way in which an enclave is run. */
 export type EnclaveMode =
   | { readonly kind: "worker" }
   | { readonly kind: "process" }
-  /** An enclave on SGX hardware. `command` runs the bundle's signed manifest, and is usually `gramine-sgx NAME`. */
-  | { readonly kind: "gramine"; readonly command: readonly [string, ...string[]] };
+  /** An enclave on SGX hardware. */
+  | ({ readonly kind: "gramine" } & GramineCommand)
+  /** A simulated enclave under Gramine, without SGX. */
+  | ({ readonly kind: "gramine-direct" } & GramineCommand);
 
 /** An enclave's identity as it appears in reports. */
 export interface StatedEnclave extends Measurement {
@@ -159,6 +169,7 @@ class EnclaveHost<Calls extends AnyCalls> {
         return workerChannel(file, events);
       case "process":
         return processChannel(file, events);
+      case "gramine-direct":
       case "gramine":
         return loopbackChannel(mode.command, events, undefined, dirname(file));
     }

@@ -1,0 +1,79 @@
+import { mkdtempDisposableSync, readFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { fileURLToPath } from "node:url";
+import { DEFAULT_MANIFEST_CAPACITY } from "@mobilecoin-ts/fog-shards";
+import pg from "pg";
+import { expect, test } from "vitest";
+import { freePorts } from "../../packages/devnet/src/ports.ts";
+import { DEFAULT_USER_CAPACITY } from "../../packages/fog/ingest/src/server/ingest-server-options.ts";
+import { installCommand, type Step, stepsOf, Terminal } from "../operators/terminal.ts";
+import { buildManifest, hasGramine, NO_GRAMINE, WORKERS } from "./installed-gramine.ts";
+
+const manual = fileURLToPath(new URL("../../docs/operators", import.meta.url));
+const databases = process.env.MOBILECOIN_TEST_POSTGRES ?? "";
+
+const STORE_FLAGS = `--omap-capacity ${DEFAULT_MANIFEST_CAPACITY} --partitions ${Math.max(1, WORKERS)}`;
+const SERVERS = [
+  { command: "consensus-node", program: "consensus", flags: `--enclave-workers ${WORKERS}` },
+  {
+    command: "fog-ingest-server",
+    program: "fog-ingest",
+    flags: `--user-capacity ${DEFAULT_USER_CAPACITY} --enclave-workers ${WORKERS}`,
+  },
+  { command: "fog-view", program: "fog-view", flags: STORE_FLAGS },
+  { command: "fog-ledger", program: "fog-ledger", flags: STORE_FLAGS },
+];
+
+/** Spends half of the Fog wallet's 1 MOB, and waits until only the change is unspent. */
+const PAY_BACK = String.raw`
+TO=$(sed 's/.*"main_address":"\([^"]*\).*/\1/' treasury.json)
+ask 4671 build_and_submit_transaction "{\"account_id\":\"$PHONE\",\"recipient_public_address\":\"$TO\",\"amount\":{\"value\":\"500000000000\",\"token_id\":\"0\"}}" | grep transaction_log
+until ask 4671 get_account_status "{\"account_id\":\"$PHONE\"}" | grep '"unspent":"499600000000"'; do sleep 0.5; done
+`;
+
+/** Replaces the manual's ports, 4600 to 4799, with free ones. In loops, a port's last digit is `$N`. */
+async function useFreePorts(steps: readonly Step[]): Promise<Step[]> {
+  const ports = await freePorts(200);
+  const replace = (port: string) => `\${PORTS[${port} - 4600]}`;
+  return [
+    { isServer: false, commands: `PORTS=(${ports.join(" ")})` },
+    ...steps.map((step) => ({ ...step, commands: step.commands.replace(/\b4[67]\d(\d|\$N)\b/g, replace) })),
+  ];
+}
+
+test("a Fog wallet receives and sends a payment on the first hour's network", { timeout: 900_000 }, async ({
+  skip,
+}) => {
+  skip(!hasGramine, NO_GRAMINE);
+  skip(databases === "", "MOBILECOIN_TEST_POSTGRES is not set");
+  await using parts = new AsyncDisposableStack();
+  const { path: directory } = parts.use(mkdtempDisposableSync(join(tmpdir(), "gramine-")));
+
+  const pages = readFileSync(join(manual, "first-hour.md"), "utf8").matchAll(/^\d\. \[.*?\]\((.*?)\)/gm);
+  let steps = [...pages].flatMap(([, page = ""]) => stepsOf(join(manual, page)));
+  for (const { command, program, flags } of SERVERS) {
+    const line = new RegExp(`mobilecoin ${command} .*\\$ENCLAVE`, "g");
+    expect(
+      steps.some(({ commands }) => commands.match(line)),
+      command,
+    ).toBe(true);
+    await buildManifest(directory, program);
+    // The last occurrence of a flag takes precedence.
+    const replacement = `$& --enclave-mode gramine-direct --gramine-manifest ${program} ${flags}`;
+    steps = steps.map((step) => ({ ...step, commands: step.commands.replace(line, replacement) }));
+  }
+
+  const database = `gramine_${process.pid}`;
+  const pool = parts.adopt(new pg.Pool({ connectionString: databases }), (pool) => pool.end());
+  await pool.query(`CREATE DATABASE ${database}`);
+  parts.defer(async () => void (await pool.query(`DROP DATABASE ${database} WITH (FORCE)`)));
+  const terminal = new Terminal(directory, {
+    ...process.env,
+    PATH: installCommand(directory),
+    DATABASE_URL: Object.assign(new URL(databases), { pathname: database }).href,
+  });
+  parts.defer(() => terminal.close());
+  for (const step of await useFreePorts([...steps, { isServer: false, commands: PAY_BACK }]))
+    await terminal.run(step);
+});
