@@ -3,10 +3,21 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { viewProgram } from "@mobilecoin-ts/fog-view";
 import { parse } from "smol-toml";
-import { expect, test } from "vitest";
+import { afterAll, expect, test } from "vitest";
 import { mobilecoinHere } from "./mobilecoin.ts";
 
-const generate = (flags: string) => mobilecoinHere(`enclave manifest --program ${flags}`.split(" "));
+const directory = mkdtempDisposableSync(join(tmpdir(), "enclave-sizes-"));
+afterAll(() => directory.remove());
+
+const generate = (flags: string) =>
+  mobilecoinHere([
+    "enclave",
+    "manifest",
+    "--bundle-folder",
+    directory.path,
+    "--program",
+    ...flags.split(" "),
+  ]);
 
 test.each([
   ["consensus", 4, 32],
@@ -41,7 +52,6 @@ test.each([
   ['enclave_size = "8G", max_threads = 4, edmm_enable = true', { workers: 2 }, /ENOENT/],
   ['enclave_size = "4G", max_threads = 32', {}, /ENOENT/],
 ])("a start checks %s against %o", async (sgx, load, message) => {
-  using directory = mkdtempDisposableSync(join(tmpdir(), "enclave-sizes-"));
   const manifestFile = join(directory.path, "view.manifest.sgx");
   writeFileSync(manifestFile, `sgx = { ${sgx} }`);
   const mode = { kind: "gramine", command: [join(directory.path, "missing")], manifestFile } as const;

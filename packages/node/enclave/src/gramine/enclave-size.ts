@@ -8,10 +8,10 @@ import { EnclaveError } from "../error.ts";
 
 const GIB = 2 ** 30;
 
-/** The allowance for Gramine, Node.js and its helper threads, and the main thread's code, heap and buffers. */
+/** The allowance for Gramine, Node.js and its helper threads, and the main thread's heap. They reserve 1.3 GiB when idle. */
 const RUNTIME_BYTES = 2 * GIB;
-/** The allowance for a worker's stack, code, heap and buffers. */
-const WORKER_BYTES = GIB / 2;
+/** The allowance for a worker's stack, code, heap and buffers. An idle worker reserves 0.6 GiB. */
+const WORKER_BYTES = GIB;
 /** The declared maximum of the curve kernel's memory. Every thread has an instance. */
 const CURVE_KERNEL_BYTES = GIB;
 /** The thread slots for the main thread and for the threads of libuv, V8 and Gramine. */
