@@ -77,6 +77,7 @@ export const SECTIONS: readonly Section[] = [
           "docs/operators/deployment.md",
           "docs/operators/systemd.md",
           "docs/operators/kubernetes.md",
+          "docs/operators/sgx.md",
           "docs/operators/postgresql.md",
           "docs/operators/tls.md",
           "docs/operators/load-balancing.md",
