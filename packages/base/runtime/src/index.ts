@@ -1,5 +1,13 @@
 export { abortable } from "./abortable.ts";
-export { type Clock, growingPause, pause, systemClock, wallClock } from "./clock.ts";
+export {
+  type Clock,
+  createSteadyClock,
+  growingPause,
+  pause,
+  type SteadyClock,
+  systemClock,
+  wallClock,
+} from "./clock.ts";
 export { CodedError, type CodedErrorOptions, type ErrorData } from "./coded-error.ts";
 export { LruMap } from "./lru-map.ts";
 export { LruSet } from "./lru-set.ts";

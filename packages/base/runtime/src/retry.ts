@@ -1,3 +1,4 @@
+import { createSteadyClock } from "./clock.ts";
 import { sleep as platformSleep, type Sleep } from "./sleep.ts";
 
 /** The delays between attempts, in milliseconds. The sequence may be infinite. */
@@ -67,7 +68,7 @@ export interface RetryOptions {
   readonly isRetryable?: (error: unknown) => boolean;
   /** The time at which the operation was requested. Defaults to now. */
   readonly since?: number;
-  /** Returns the current time in milliseconds. Defaults to `Date.now`. */
+  /** Returns the current time in milliseconds. Defaults to a monotonic clock that starts at the Unix time. */
   readonly now?: () => number;
   /** Returns a uniform value in [0, 1) for jitter. It need not be cryptographically secure. */
   readonly random?: () => number;
@@ -88,7 +89,7 @@ export async function retry<T>(
 ): Promise<T> {
   const {
     signal,
-    now = Date.now,
+    now = createSteadyClock().now,
     random = Math.random,
     sleep = platformSleep,
     tooOld = timeoutError,

@@ -1,5 +1,5 @@
 import { AccountError, addressOfPrintable, type FogInfo, type PublicAddress } from "@mobilecoin-ts/account";
-import { CodedError } from "@mobilecoin-ts/runtime";
+import { CodedError, systemClock } from "@mobilecoin-ts/runtime";
 import { parseTokenAmount, SdkError } from "@mobilecoin-ts/sdk";
 import { HttpError, u64String, validate } from "@mobilecoin-ts/service/http";
 import { z } from "zod";
@@ -46,7 +46,7 @@ export class FaucetRequests {
   readonly #paidToday = new Map<bigint, bigint>();
   #dayStart: number;
 
-  constructor(faucet: Pick<Faucet, "pay">, fog: FogInfo, now: () => number = Date.now) {
+  constructor(faucet: Pick<Faucet, "pay">, fog: FogInfo, now: () => number = systemClock.now) {
     this.#faucet = faucet;
     this.#fog = fog;
     this.#now = now;

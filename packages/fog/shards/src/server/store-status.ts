@@ -2,7 +2,7 @@ import { Code, ConnectError } from "@connectrpc/connect";
 import type { NonceMessage } from "@mobilecoin-ts/attestation";
 import { remoteRefusalOf } from "@mobilecoin-ts/enclave";
 import type { BlockRange } from "@mobilecoin-ts/fog";
-import { abortable } from "@mobilecoin-ts/runtime";
+import { abortable, systemClock } from "@mobilecoin-ts/runtime";
 import type { Logger } from "@mobilecoin-ts/service";
 import { answerOf, type ShardEnclave, type StoreAnswer } from "./store-connection.ts";
 
@@ -42,7 +42,7 @@ export interface StoreStatusOptions {
 export class StoreStatus implements Disposable {
   readonly #options: StoreStatusOptions;
   readonly #timer: NodeJS.Timeout;
-  readonly #startedAt = Date.now();
+  readonly #startedAt = systemClock.now();
   #phase: "reading" | "building" | "loaded" = "reading";
   #failure: "rejected" | "broken" | undefined;
   #entries = 0;
@@ -114,7 +114,7 @@ export class StoreStatus implements Disposable {
     if (remoteRefusalOf(error) === undefined) return false;
     if (this.#stopIfBroken(error) || this.hasStopped) return true;
     this.#stop("rejected");
-    this.#remindedAt = Date.now();
+    this.#remindedAt = systemClock.now();
     this.#options.log.fatal(
       { err: error, ...this.#progress() },
       "Failed adding entries to the enclave; loading has stopped and the store is not ready",
@@ -196,7 +196,7 @@ export class StoreStatus implements Disposable {
       entries: this.#entries,
       capacity: this.#options.capacity,
       blockCount: `${this.#blockCount}`,
-      uptimeSeconds: Math.round((Date.now() - this.#startedAt) / 1000),
+      uptimeSeconds: Math.round((systemClock.now() - this.#startedAt) / 1000),
     };
   }
 
@@ -207,12 +207,12 @@ export class StoreStatus implements Disposable {
       log.info(this.#progress(), this.#phase === "reading" ? "loading blocks" : "building the oblivious map");
       return;
     }
-    if (Date.now() - this.#remindedAt < REMINDER_INTERVAL_MS) return;
+    if (systemClock.now() - this.#remindedAt < REMINDER_INTERVAL_MS) return;
     if (this.#failure === "rejected") {
-      this.#remindedAt = Date.now();
+      this.#remindedAt = systemClock.now();
       log.fatal("the enclave cannot accept more records; restart the store with more capacity");
     } else if (this.#entries >= capacity * NEARLY_FULL && !this.#isRangeComplete) {
-      this.#remindedAt = Date.now();
+      this.#remindedAt = systemClock.now();
       log.warn(this.#progress(), "the oblivious map is nearly full; increase its capacity or add a shard");
     }
   }

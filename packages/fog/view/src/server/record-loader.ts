@@ -6,6 +6,7 @@ import {
   type RecoveryDatabase,
   RecoveryError,
 } from "@mobilecoin-ts/recovery";
+import { systemClock } from "@mobilecoin-ts/runtime";
 import type { Logger } from "@mobilecoin-ts/service";
 import type { BlockCount } from "@mobilecoin-ts/transaction";
 import type { NewRecords, StoreState } from "../enclave-api/index.ts";
@@ -70,7 +71,7 @@ export class RecordLoader {
   }
 
   get #now(): number {
-    return (this.#options.now ?? Date.now)();
+    return (this.#options.now ?? systemClock.now)();
   }
 
   /** Whether the store has caught up with the database at least once, and can still load new blocks. */

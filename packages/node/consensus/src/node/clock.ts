@@ -23,11 +23,12 @@ export const systemClock: Clock = {
   },
 };
 
-/** Converts either accepted clock type to a runtime `Clock`. */
-export function clockOf(source: Clock | runtime.Clock): runtime.Clock {
-  if (!("pause" in source)) return source;
-  return {
-    now: () => source.now(),
+/** Converts either accepted clock type to the node's clock. */
+export function clockOf(source: Clock | runtime.Clock = runtime.wallClock): runtime.SteadyClock {
+  if (!("pause" in source)) return runtime.createSteadyClock(source);
+  return runtime.createSteadyClock({
+    // The platform's clock is recognized by its function, so that function must not be wrapped.
+    now: source.now === systemClock.now ? source.now : () => source.now(),
     async sleep(milliseconds, signal) {
       signal?.throwIfAborted();
       const { ended, end } = source.pause(milliseconds);
@@ -36,5 +37,5 @@ export function clockOf(source: Clock | runtime.Clock): runtime.Clock {
       signal?.removeEventListener("abort", end);
       signal?.throwIfAborted();
     },
-  };
+  });
 }

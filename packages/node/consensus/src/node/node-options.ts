@@ -46,7 +46,7 @@ export interface ConsensusNodeOptions {
   readonly trackedSessions?: number;
   readonly logger: Logger;
   readonly metrics: MetricsRegistry;
-  /** The source of time. Its `now` must return milliseconds since the Unix epoch. */
+  /** A custom source of timestamps and intervals. Its `now` must return milliseconds since the Unix epoch. */
   readonly clock?: Clock | ReleasedClock;
   readonly behindGraceMs?: number;
   /** The directory in which to log all consensus messages (see `ScpLog`). By default, they are not logged. */

@@ -1,6 +1,6 @@
 import { createClient, type Transport } from "@connectrpc/connect";
 import { lastBlockInfoOf } from "@mobilecoin-ts/connection";
-import { reasonOf, wallClock } from "@mobilecoin-ts/runtime";
+import { reasonOf, systemClock, wallClock } from "@mobilecoin-ts/runtime";
 import { type GrpcTransport, grpcTransport, type Logger, silentLogger } from "@mobilecoin-ts/service";
 import type { ServiceUri } from "@mobilecoin-ts/wire";
 import { AdminAPI } from "@mobilecoin-ts/wire/gen/admin_pb";
@@ -21,13 +21,13 @@ const TIME_LIMIT_MS = 3_000;
 /** How long to wait for a node before using its last known state, in milliseconds. */
 const MAX_WAIT_MS = 200;
 
-type HeardNode = KnownNode & { readonly heardAt: number };
-
 interface AskedNode {
   readonly uri: ServiceUri;
   readonly transport: GrpcTransport;
   /** The node's last response. */
-  last: HeardNode | undefined;
+  last: KnownNode | undefined;
+  /** The monotonic time of the last response. */
+  respondedAt: number;
   /** Whether the last query failed. It is used to log each outage only once. */
   isSilent: boolean;
   /** The pending query. The promise resolves when the node responds or the wait times out. */
@@ -49,6 +49,7 @@ export class AskedNodes implements Disposable {
       uri,
       transport: grpcTransport(uri, { ...options, timeoutMs: TIME_LIMIT_MS }),
       last: undefined,
+      respondedAt: 0,
       isSilent: false,
       pendingResult: undefined,
     }));
@@ -57,11 +58,12 @@ export class AskedNodes implements Disposable {
   /** Returns each node's current state, or its last known state if it does not respond promptly. */
   async ask(): Promise<readonly KnownNode[]> {
     await Promise.all(this.#nodes.map((node) => this.#queryNode(node)));
-    const responses = this.#nodes.flatMap(({ last, isSilent }) =>
+    const oldestFirst = this.#nodes.toSorted((a, b) => a.respondedAt - b.respondedAt);
+    const responses = oldestFirst.flatMap(({ last, isSilent }) =>
       last === undefined ? [] : [{ ...last, isReachable: !isSilent }],
     );
     const nodes = new Map<string, KnownNode>();
-    for (const response of responses.sort((a, b) => a.heardAt - b.heardAt)) {
+    for (const response of responses) {
       nodes.set(response.responderId, merged(nodes.get(response.responderId), response));
     }
     return [...nodes.values()];
@@ -84,6 +86,7 @@ export class AskedNodes implements Disposable {
       const reported =
         uri.kind === "admin" ? await queryAdminApi(transport) : await queryClientApi(transport);
       node.last = { ...reported, heardAt: wallClock.now() };
+      node.respondedAt = systemClock.now();
       node.isSilent = false;
     } catch (error) {
       if (!node.isSilent) {

@@ -1,5 +1,5 @@
 import { AccountKey } from "@mobilecoin-ts/account";
-import { wallClock } from "@mobilecoin-ts/runtime";
+import { systemClock, wallClock } from "@mobilecoin-ts/runtime";
 import { expect, onTestFinished, test, vi } from "vitest";
 import { memoryStore } from "../store/memory-store.ts";
 import { ledgerOfStrangers } from "../testing/people.ts";
@@ -54,6 +54,7 @@ test("a restart does not send a payment that was discarded after its lease had e
   await untilWaiting();
   phone.view.stop();
   vi.spyOn(wallClock, "now").mockReturnValue(wallClock.now() + 61_000);
+  vi.spyOn(systemClock, "now").mockImplementation(() => performance.now() + 61_000);
   await other.sync();
   expect((await other.discard("order")).status).toEqual({ state: "void", reason: "interrupted" });
   await restartWithChange();

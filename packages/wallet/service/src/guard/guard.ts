@@ -1,4 +1,4 @@
-import { type Clock, wallClock } from "@mobilecoin-ts/runtime";
+import { type Clock, createSteadyClock, wallClock } from "@mobilecoin-ts/runtime";
 import { type Logger, RateLimiter, silentLogger } from "@mobilecoin-ts/service";
 import type { WalletEngine } from "../engine/engine.ts";
 import { WalletServiceError } from "../engine/error.ts";
@@ -69,7 +69,7 @@ export class Guard implements Disposable {
     this.log = log;
     this.#payouts = new PayoutGuard({ engine, log, offlineSpending, clock });
     this.#offlineSpending = offlineSpending;
-    this.#rates = new RateLimiter(clock);
+    this.#rates = new RateLimiter(createSteadyClock(clock));
     this.#unwatch = engine.watch((event) => {
       if (event.type === "transactionLog") log.usage.observe(event.log, event.log.status);
     });

@@ -1,5 +1,5 @@
 import { list, struct, u64 } from "@mobilecoin-ts/documents";
-import { type Clock, TaskQueue } from "@mobilecoin-ts/runtime";
+import { type Clock, createSteadyClock, TaskQueue } from "@mobilecoin-ts/runtime";
 import type { WalletEngine, WalletReads } from "../engine/engine.ts";
 import { WalletServiceError } from "../engine/error.ts";
 import { milliseconds } from "../records/shapes.ts";
@@ -65,11 +65,13 @@ export class OfflineSpending implements Disposable {
   #gaps: readonly TrackedGap[] = [];
   /** The block count at the start of the latest offline period. Cleared once the network's height is known. */
   #openFrom: bigint | undefined;
+  readonly #steadyClock: Clock;
   #storedAt = Number.NEGATIVE_INFINITY;
 
   private constructor(options: Options) {
     const { records, accounts } = options.engine;
     this.#options = options;
+    this.#steadyClock = createSteadyClock(options.clock);
     this.#checkpoint = new StoredValue(records, ["payout-limits", "block-count"], u64);
     this.#storedGaps = new StoredValue(records, ["payout-limits", "gaps"], list(gap));
     this.#restored = new Set(accounts);
@@ -177,7 +179,7 @@ export class OfflineSpending implements Disposable {
 
   async #advance(blockCount: bigint): Promise<void> {
     await this.#queue.run(() => this.#recordGap());
-    const now = this.#options.clock.now();
+    const now = this.#steadyClock.now();
     if (now - this.#storedAt < CHECKPOINT_INTERVAL_MS) return;
     this.#storedAt = now;
     await this.#storeCheckpoint(blockCount);

@@ -1,6 +1,6 @@
 import { ed25519PublicKey } from "@mobilecoin-ts/crypto";
 import { NetworkStateTracker, observeLedger } from "@mobilecoin-ts/ledger-sync";
-import { type Clock, wallClock } from "@mobilecoin-ts/runtime";
+import type { SteadyClock } from "@mobilecoin-ts/runtime";
 import type { NodeId } from "@mobilecoin-ts/wire";
 import { clockOf } from "../clock.ts";
 import { MintManager } from "../mint-manager.ts";
@@ -16,7 +16,7 @@ import { CurrentEvidence } from "./current-evidence.ts";
 export interface NodeParts {
   readonly options: ConsensusNodeOptions;
   readonly nodeId: NodeId;
-  readonly clock: Clock;
+  readonly clock: SteadyClock;
   readonly metrics: NodeMetrics;
   readonly txManager: TxManager;
   readonly mintManager: MintManager;
@@ -37,7 +37,7 @@ export function createNodeParts(options: ConsensusNodeOptions): NodeParts {
   return {
     options,
     nodeId,
-    clock: clockOf(options.clock ?? wallClock),
+    clock: clockOf(options.clock),
     metrics,
     txManager: new TxManager(enclave, store, metrics, options.enclaveWorkers),
     evidence: new CurrentEvidence(enclave),

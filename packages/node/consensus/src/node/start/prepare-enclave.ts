@@ -57,7 +57,7 @@ export function startEvidenceRenewal({ options, clock, metrics, evidence }: Node
     ...(signal === undefined ? {} : { signal }),
     onEvidence: () => {
       evidence.renewed();
-      metrics.gauge("enclave_attestation_evidence_timestamp", Math.floor(clock.now() / 1000));
+      metrics.gauge("enclave_attestation_evidence_timestamp", Math.floor(clock.timestamp() / 1000));
     },
   });
 }

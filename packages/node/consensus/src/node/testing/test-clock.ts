@@ -11,6 +11,10 @@ export class TestClock implements Clock {
   readonly #pauses = new Set<Pause>();
   #paused = Promise.withResolvers<void>();
 
+  timestamp(): number {
+    return this.now();
+  }
+
   now(): number {
     return this.#now;
   }

@@ -1,6 +1,6 @@
 import type { Block, BlockMetadata } from "@mobilecoin-ts/ledger";
 import type { LedgerStore } from "@mobilecoin-ts/ledger-store";
-import type { Clock } from "@mobilecoin-ts/runtime";
+import type { SteadyClock } from "@mobilecoin-ts/runtime";
 import type { ConsensusValue } from "../../messages/index.ts";
 import type { ConsensusEnclave } from "../consensus-enclave.ts";
 import { NodeError } from "../error.ts";
@@ -14,7 +14,7 @@ export interface BlockMakerOptions {
   readonly mintManager: Pick<MintManager, "configured">;
   /** Returns this node's signed metadata for a block. */
   readonly metadataOf: (block: Block) => Promise<BlockMetadata>;
-  readonly clock: Clock;
+  readonly clock: SteadyClock;
 }
 
 /**
@@ -38,7 +38,7 @@ export class BlockMaker {
     const { store, txManager, metadataOf, clock } = this.#options;
     const { block, contents, signature } = await this.#form(values);
     // The enclave has no clock, so the host adds the timestamp, which the signature does not cover.
-    const signedAt = BigInt(Math.floor(clock.now() / 1000));
+    const signedAt = BigInt(Math.floor(clock.timestamp() / 1000));
     const metadata = await metadataOf(block);
     store.appendBlock({ block, contents, signature: { ...signature, signedAt }, metadata });
     txManager.settle(contents);

@@ -2,7 +2,7 @@ import { bytesToHex, compareBytes } from "@mobilecoin-ts/crypto";
 import type { Block, BlockMetadata } from "@mobilecoin-ts/ledger";
 import type { LedgerStore } from "@mobilecoin-ts/ledger-store";
 import type { LedgerSync, NetworkStateTracker } from "@mobilecoin-ts/ledger-sync";
-import type { Clock } from "@mobilecoin-ts/runtime";
+import type { SteadyClock } from "@mobilecoin-ts/runtime";
 import { type NodeEffects, type QuorumSet, ScpNode, type Topic } from "@mobilecoin-ts/scp";
 import type { NodeId } from "@mobilecoin-ts/wire";
 import { type ConsensusMessage, type ConsensusValue, consensusValueKey } from "../../messages/index.ts";
@@ -66,7 +66,7 @@ export interface ByzantineLedgerOptions {
   readonly peers: PeerNetwork;
   /** Returns this node's signed metadata for a block. */
   readonly metadataOf: (block: Block) => Promise<BlockMetadata>;
-  readonly clock: Clock;
+  readonly clock: SteadyClock;
   readonly log: NodeLog;
   readonly metrics: NodeMetrics;
   readonly behindGraceMs?: number;
@@ -406,7 +406,7 @@ export class ByzantineLedger {
     const txCount = values.filter(({ kind }) => kind === "txHash").length;
     this.#metrics.count("tx_externalized_count", txCount);
     this.#metrics.gauge("prev_slot_number", Number(index));
-    this.#metrics.gauge("prev_slot_ended_at", this.#options.clock.now());
+    this.#metrics.gauge("prev_slot_ended_at", this.#options.clock.timestamp());
     this.#metrics.gauge("prev_slot_num_ext_vals", values.length);
     this.#metrics.gauge("prev_num_pending_values", pending);
     this.#log.info(

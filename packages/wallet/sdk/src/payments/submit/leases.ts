@@ -1,7 +1,8 @@
 /**
  * A waiting payment has no transaction to send, so only a running call to `pay` can complete it. That call's process
- * renews a lease in the record, and any process ends a payment whose lease has expired. A wrong clock can only end a
- * wait early or late, because the journal accepts no transaction for a wait that has ended.
+ * renews a lease in the record, and any process ends a payment whose lease has expired. The wall clock determines a
+ * lease's age only when a process first reads it; after that, the lease ages in monotonic time. A wrong clock can only
+ * end a wait early or late, because the journal accepts no transaction for a wait that has ended.
  */
 import { type Clock, pause, wallClock } from "@mobilecoin-ts/runtime";
 import type { Journal } from "../journal/journal.ts";
@@ -25,6 +26,12 @@ export class Leases {
   readonly #journal: Journal;
   readonly #isHeld: (id: string) => boolean;
   readonly #settle: (record: PaymentRecord) => Promise<void>;
+  readonly #clock: Clock;
+  /** The latest lease of each waiting payment, with the monotonic time at which it was first read and its age then. */
+  readonly #seen = new Map<
+    string,
+    { readonly leaseEnd: bigint; readonly at: number; readonly age: number }
+  >();
   #polling: Promise<void> | undefined;
 
   /**
@@ -33,19 +40,21 @@ export class Leases {
    */
   constructor(
     journal: Journal,
+    clock: Clock,
     isHeld: (id: string) => boolean,
     settle: (record: PaymentRecord) => Promise<void>,
   ) {
     this.#journal = journal;
+    this.#clock = clock;
     this.#isHeld = isHeld;
     this.#settle = settle;
   }
 
   /** Reviews the leases periodically whenever a payment is waiting, until `closing` aborts. */
-  watch(clock: Clock, closing: AbortSignal): void {
+  watch(closing: AbortSignal): void {
     const poll = async () => {
       do {
-        await pause(clock, POLL_INTERVAL_MS, closing);
+        await pause(this.#clock, POLL_INTERVAL_MS, closing);
         if (!closing.aborted) await this.#reviewAll(this.#waiting);
       } while (!closing.aborted && this.#waiting.length > 0);
       this.#polling = undefined;
@@ -78,6 +87,7 @@ export class Leases {
   }
 
   async #reviewAll(records: readonly PaymentRecord[]): Promise<void> {
+    for (const id of this.#seen.keys()) if (!this.#journal.open.has(id)) this.#seen.delete(id);
     // Store and network errors can be ignored, because the next review repeats the work.
     for (const { id } of records) await this.#review(id).catch(() => {});
   }
@@ -90,10 +100,24 @@ export class Leases {
     const { ticket, leaseEnd } = state;
     const next = nextLeaseEnd();
     // The age is an absolute value, so that a lease also ends after the clock has been set back.
-    const age = next > leaseEnd ? next - leaseEnd : leaseEnd - next;
+    const wallAge = Math.abs(Number(next - leaseEnd));
+    const age = this.#measureAge(id, leaseEnd, wallAge);
     if (age >= LEASE_MS) await this.settleIfInherited(record);
     if (!this.#isHeld(id)) {
       if (age >= LEASE_MS) await this.#journal.apply(id, { type: "interrupted", ticket, leaseEnd });
-    } else if (age >= RENEWAL_MS) await this.#journal.apply(id, { type: "renewed", ticket, leaseEnd: next });
+    } else if (Math.max(age, wallAge) >= RENEWAL_MS) {
+      // A clock step also causes a renewal, because a process that starts later has only the timestamp.
+      await this.#journal.apply(id, { type: "renewed", ticket, leaseEnd: next });
+    }
+  }
+
+  #measureAge(id: string, leaseEnd: bigint, wallAge: number): number {
+    const now = this.#clock.now();
+    const seen = this.#seen.get(id);
+    if (seen?.leaseEnd === leaseEnd) return seen.age + now - seen.at;
+    // A renewal happened after the previous lease was read, regardless of its timestamp.
+    const age = seen === undefined ? wallAge : Math.min(wallAge, now - seen.at);
+    this.#seen.set(id, { leaseEnd, at: now, age });
+    return age;
   }
 }

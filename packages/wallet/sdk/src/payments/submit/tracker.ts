@@ -34,13 +34,14 @@ export class Tracker {
     this.#options = options;
     this.leases = new Leases(
       options.journal,
+      options.clock,
       (id) => this.find(id)?.state.intent !== undefined,
       async (record) => {
         await options.sync.syncLedger({ signal: this.closing });
         await abortable(options.settler.settle(record, { canRebuild: true }), this.closing);
       },
     );
-    if (options.tracksInBackground) this.leases.watch(options.clock, this.closing);
+    if (options.tracksInBackground) this.leases.watch(this.closing);
     options.journal.subscribe((record) => {
       const submission = this.#submissions.get(record.id);
       submission?.update(record);

@@ -13,8 +13,9 @@ const shop = AccountKey.random();
 const invoice = { to: AccountKey.random().defaultSubaddress, amount: MOB };
 const key = { idempotencyKey: "order-2", ...QUICKLY };
 const interrupted = { state: "void", reason: "interrupted" };
-/** Polls without delay, and never reaches the time to propose a transaction again. */
-const clock: Clock = { now: () => 0, sleep: (_, signal) => systemClock.sleep(2, signal) };
+let elapsedMs = 0;
+/** Polls without delay, and advances only if a test sets `elapsedMs`. */
+const clock: Clock = { now: () => elapsedMs, sleep: (_, signal) => systemClock.sleep(2, signal) };
 
 let ledger: MemoryLedger;
 let store: Store;
@@ -26,6 +27,7 @@ const countTransactions = () =>
   new Set(ledger.proposed.map(({ prefix }) => String(prefix.outputs.map((out) => out.publicKey)))).size;
 
 beforeEach(async () => {
+  elapsedMs = 0;
   ledger = ledgerOfStrangers();
   ledger.fund(shop.defaultSubaddress, [5n * MOB]);
   ledger.fate = "forgotten";
@@ -144,11 +146,23 @@ test("the payment of a killed process is not sent, and becomes void when its lea
   await restarted.sync();
   const payment = await restarted.payment("order-2");
   expect(payment?.status).toEqual({ state: "waiting" });
-  vi.spyOn(wallClock, "now").mockReturnValue(Date.now() + 60_000);
+  elapsedMs = 60_000;
   await expect(payment?.confirmed()).rejects.toMatchObject({ retryable: true });
   expect(payment?.status).toEqual(interrupted);
   expect(countTransactions()).toBe(1);
 });
+
+test.each([-3_600_000, 3_600_000])(
+  "a clock step of %i ms does not end another process's lease",
+  async (stepMs) => {
+    await startWaiting();
+    await using other = await open(await kill());
+    await other.sync();
+    vi.spyOn(wallClock, "now").mockReturnValue(Date.now() + stepMs);
+    await other.sync();
+    expect(await readStatus(other)).toEqual({ state: "waiting" });
+  },
+);
 
 test("a running process renews its lease", async () => {
   await startWaiting();

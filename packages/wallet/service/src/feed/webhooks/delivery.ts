@@ -1,4 +1,4 @@
-import { type Clock, growingPause, pause } from "@mobilecoin-ts/runtime";
+import { type Clock, createSteadyClock, growingPause, pause, type SteadyClock } from "@mobilecoin-ts/runtime";
 import type { Logger } from "@mobilecoin-ts/service";
 import type { StoredValue } from "../../records/stored-value.ts";
 import type { FeedItem, FeedSource } from "../feed-source.ts";
@@ -32,12 +32,23 @@ export class Delivery {
   readonly #options: DeliveryOptions;
   readonly #stopping = new AbortController();
   readonly #ended: Promise<void>;
+  readonly #clock: SteadyClock;
   #progress: Progress;
+  /** The retry schedule in monotonic time. The timestamps in `progress` are for display and for the next start. */
+  #retry: { readonly at: number; readonly failingSince: number } | undefined;
 
   constructor(options: DeliveryOptions) {
     this.webhook = options.webhook;
     this.#options = options;
     this.#progress = options.progress;
+    this.#clock = createSteadyClock(options.clock);
+    const now = this.#clock.now();
+    const { failures, failingSince = now, nextAttemptAt } = options.progress;
+    if (nextAttemptAt !== undefined) {
+      // The wall clock may have been set back since the progress was stored.
+      const at = Math.min(nextAttemptAt, now + computeBackoff(failures));
+      this.#retry = { at, failingSince: Math.min(failingSince, now) };
+    }
     this.#ended = this.#run(this.#stopping.signal);
   }
 
@@ -52,11 +63,12 @@ export class Delivery {
   }
 
   async #run(signal: AbortSignal): Promise<void> {
-    const { source, clock } = this.#options;
+    const { source } = this.#options;
     while (!signal.aborted && !this.#progress.isStopped) {
-      const { cursor, nextAttemptAt } = this.#progress;
-      if (nextAttemptAt !== undefined && nextAttemptAt > clock.now()) {
-        await pause(clock, nextAttemptAt - clock.now(), signal);
+      const { cursor } = this.#progress;
+      const waitMs = this.#retry === undefined ? 0 : this.#retry.at - this.#clock.now();
+      if (waitMs > 0) {
+        await pause(this.#clock, waitMs, signal);
         continue;
       }
       try {
@@ -70,20 +82,23 @@ export class Delivery {
   }
 
   async #deliver({ id, cursor, json }: FeedItem, signal: AbortSignal): Promise<void> {
-    const { clock } = this.#options;
-    const headers = signWebhook(this.webhook.secret, id, Math.floor(clock.now() / 1000), json);
+    const headers = signWebhook(this.webhook.secret, id, Math.floor(this.#clock.timestamp() / 1000), json);
     await postTo(this.webhook, { ...headers }, json, signal);
-    await this.#store({ ...startingAfter(cursor), deliveredAt: clock.now() });
+    await this.#store({ ...startingAfter(cursor), deliveredAt: this.#clock.timestamp() });
+    this.#retry = undefined;
   }
 
   async #reportFailure(error: unknown): Promise<void> {
-    const { clock, logger } = this.#options;
-    const now = clock.now();
+    const { logger } = this.#options;
+    const now = this.#clock.now();
+    const timestamp = this.#clock.timestamp();
     const failures = this.#progress.failures + 1;
-    const failingSince = this.#progress.failingSince ?? now;
-    const isStopped = now - failingSince >= GIVE_UP_MS;
+    const backoffMs = computeBackoff(failures);
+    this.#retry = { at: now + backoffMs, failingSince: this.#retry?.failingSince ?? now };
+    const isStopped = now - this.#retry.failingSince >= GIVE_UP_MS;
+    const failingSince = this.#progress.failingSince ?? timestamp;
     const lastFailure = describe(error);
-    const nextAttemptAt = now + growingPause(failures, INITIAL_BACKOFF_MS, MAX_BACKOFF_MS);
+    const nextAttemptAt = timestamp + backoffMs;
     logger.warn(
       { webhook: this.webhook.id, failures, isStopped, reason: lastFailure },
       "webhook delivery failed",
@@ -98,6 +113,10 @@ export class Delivery {
   async #store(progress: Progress): Promise<void> {
     this.#progress = await this.#options.stored.update(() => progress);
   }
+}
+
+function computeBackoff(failures: number): number {
+  return growingPause(failures, INITIAL_BACKOFF_MS, MAX_BACKOFF_MS);
 }
 
 /** Returns the progress of a receiver that has acknowledged all events up to a cursor. */

@@ -1,5 +1,6 @@
 import { createServer, type IncomingMessage, type Server } from "node:http";
 import type { AddressInfo } from "node:net";
+import { systemClock, wallClock } from "@mobilecoin-ts/runtime";
 import { memoryStore } from "@mobilecoin-ts/sdk";
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
 import { StoredValue } from "../../records/stored-value.ts";
@@ -119,6 +120,27 @@ test("retries a failing receiver with backoff, without delaying other receivers"
   expect(new Set(receiver.messages.slice(0, 4).map(({ headers }) => headers["webhook-id"])).size).toBe(1);
   expect(clock.pauses).toEqual([5_000, 10_000, 20_000]);
   await eventually(() => expect(other.cursors).toEqual(["c0", "c1"]));
+});
+
+test.each([-10, 10])("a clock step of %i days neither delays nor stops the retries", async (days) => {
+  await webhooks.close();
+  using _monotonic = vi.spyOn(systemClock, "now").mockImplementation(() => clock.time);
+  const readWallTime = () => clock.time + (clock.pauses.length > 0 ? days * 86_400_000 : 0);
+  using _wall = vi.spyOn(wallClock, "now").mockImplementation(readWallTime);
+  const deposits = depositSource(scripted.engine);
+  webhooks = await Webhooks.open({
+    records: scripted.records,
+    sources: { deposits, approvals: deposits, accounts: deposits },
+    clock: { now: wallClock.now, sleep: clock.sleep },
+  });
+  await webhooks.add(settings());
+  receiver.answers.push({ status: 500 }, { status: 500 });
+  scripted.deposit(depositOf(0));
+  await eventually(() =>
+    expect(webhooks.all[0]!.progress).toSatisfy(({ isStopped, cursor }) => isStopped || cursor === "c0"),
+  );
+  expect(clock.pauses).toEqual([5_000, 10_000]);
+  expect(webhooks.all[0]!.progress.deliveredAt).toBe(readWallTime());
 });
 
 test("stops after days of failures, and delivers everything once resumed", async () => {
