@@ -1,5 +1,6 @@
 import type { AlertGroup } from "./alert.ts";
 import { consensusAlerts } from "./consensus-alerts.ts";
+import { expiryAlerts } from "./expiry-alerts.ts";
 import { fogAlerts } from "./fog-alerts.ts";
 import { archiveAlerts, explorerAlerts, walletAlerts } from "./other-alerts.ts";
 import { serverAlerts } from "./server-alerts.ts";
@@ -7,6 +8,7 @@ import { walletStandbyAlerts } from "./wallet-standby-alerts.ts";
 
 export const ALERTS: readonly AlertGroup[] = [
   serverAlerts,
+  expiryAlerts,
   consensusAlerts,
   fogAlerts,
   archiveAlerts,
@@ -37,23 +39,30 @@ export function alertRules(): object {
   };
 }
 
-/** Returns the input for `promtool test rules`, which checks that each alert fires on its sample series. */
+/** Returns the input for `promtool test rules`, which checks that each alert fires on its example and not on its counterexample. */
 export function alertTests(rulesFile: string): object {
   return {
     rule_files: [rulesFile],
     evaluation_interval: "1m",
-    tests: ALERTS.flatMap(({ alerts }) => alerts).map(({ name, example }) => ({
-      name,
-      interval: "1m",
-      input_series: Object.entries(example).map(([series, values]) => ({ series, values })),
-      promql_expr_test: [
-        {
-          expr: `count(max_over_time(ALERTS{alertname="${name}",alertstate="firing"}[40m])) > bool 0`,
-          eval_time: "40m",
-          exp_samples: [{ labels: "{}", value: 1 }],
-        },
-      ],
-    })),
+    tests: ALERTS.flatMap(({ alerts }) => alerts).flatMap(({ name, example, counterexample }) => [
+      buildTest(name, example, true),
+      ...(counterexample === undefined ? [] : [buildTest(name, counterexample, false)]),
+    ]),
+  };
+}
+
+function buildTest(name: string, samples: Readonly<Record<string, string>>, fires: boolean): object {
+  return {
+    name: fires ? name : `${name} does not fire`,
+    interval: "1m",
+    input_series: Object.entries(samples).map(([series, values]) => ({ series, values })),
+    promql_expr_test: [
+      {
+        expr: `count(max_over_time(ALERTS{alertname="${name}",alertstate="firing"}[40m])) > bool 0`,
+        eval_time: "40m",
+        exp_samples: fires ? [{ labels: "{}", value: 1 }] : [],
+      },
+    ],
   };
 }
 
@@ -67,7 +76,6 @@ Metrics do not cover the following conditions. Check them separately every hour:
 | Check | Action |
 |---|---|
 | Run \`mobilecoin fog-report-cli\` with one of your users' addresses | If it fails, your users cannot be paid. Check the report server, then the active ingest server. |
-| Check the expiry dates in the report certificate chain | [Renew the certificates](tasks/02-certificates.md) 30 days before they expire. |
 | Request \`GET /status\` from the overseer | If the overseer is disabled, enable it, unless the cluster is under maintenance. |
 `;
 

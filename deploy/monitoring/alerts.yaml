@@ -41,6 +41,40 @@ groups:
         annotations:
           summary: The attestation evidence of {{ $labels.instance }} has not been refreshed for {{ $value | humanizeDuration }}
           runbook_url: "{{ with $externalLabels.manual }}{{ . }}{{ else }}docs/operators{{ end }}/alerts.md#evidenceisold"
+  - name: mobilecoin-expiry
+    rules:
+      - alert: CertificateExpiresSoon
+        expr: certificate_expiry_timestamp_seconds{kind!="attestation_collateral"} - time() < 1209600
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: A certificate in {{ $labels.source }} on {{ $labels.instance }} has less than 14 days left
+          runbook_url: "{{ with $externalLabels.manual }}{{ . }}{{ else }}docs/operators{{ end }}/alerts.md#certificateexpiressoon"
+      - alert: CertificateExpiryImminent
+        expr: certificate_expiry_timestamp_seconds{kind!="attestation_collateral"} - time() < 86400
+        for: 5m
+        labels:
+          severity: critical
+        annotations:
+          summary: A certificate in {{ $labels.source }} on {{ $labels.instance }} has expired or expires within a day
+          runbook_url: "{{ with $externalLabels.manual }}{{ . }}{{ else }}docs/operators{{ end }}/alerts.md#certificateexpiryimminent"
+      - alert: CollateralExpiresSoon
+        expr: certificate_expiry_timestamp_seconds{kind="attestation_collateral"} - time() < 604800
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: The attestation collateral ({{ $labels.source }}) of {{ $labels.instance }} has less than 7 days left
+          runbook_url: "{{ with $externalLabels.manual }}{{ . }}{{ else }}docs/operators{{ end }}/alerts.md#collateralexpiressoon"
+      - alert: CollateralExpiryImminent
+        expr: certificate_expiry_timestamp_seconds{kind="attestation_collateral"} - time() < 86400
+        for: 5m
+        labels:
+          severity: critical
+        annotations:
+          summary: The attestation collateral ({{ $labels.source }}) of {{ $labels.instance }} has expired or expires within a day
+          runbook_url: "{{ with $externalLabels.manual }}{{ . }}{{ else }}docs/operators{{ end }}/alerts.md#collateralexpiryimminent"
   - name: mobilecoin-consensus
     rules:
       - alert: NoNewBlocks

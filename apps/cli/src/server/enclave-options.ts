@@ -2,8 +2,8 @@ import { existsSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { parseSigStruct, requireRootForChain } from "@mobilecoin-ts/attestation";
 import { loadOrCreateDevelopmentAuthority } from "@mobilecoin-ts/attestation/files";
-import { readTextFile } from "@mobilecoin-ts/documents/files";
 import { type EnclaveSite, statedEnclaveOf } from "@mobilecoin-ts/enclave";
+import { loadAuthorities } from "@mobilecoin-ts/service";
 import { type Command, Option } from "commander";
 import { CliError } from "../core/cli-error.ts";
 import { userPath } from "../options/user-path.ts";
@@ -155,7 +155,7 @@ function findManifest(kind: keyof typeof LOADERS, option: string | undefined) {
 }
 
 function collateralService(url: string | undefined, caFile: string | undefined) {
-  if (url !== undefined) return { url, ...(caFile === undefined ? {} : { ca: readTextFile(caFile) }) };
+  if (url !== undefined) return { url, ...(caFile === undefined ? {} : { ca: loadAuthorities(caFile) }) };
   if (caFile === undefined) return INTEL_PCS;
   throw new CliError("--pccs-ca requires --pccs-url");
 }

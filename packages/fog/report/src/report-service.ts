@@ -8,6 +8,7 @@ import { ReportAPI, ReportResponseSchema } from "@mobilecoin-ts/wire/gen/report_
 
 export interface ReportServiceOptions {
   readonly database: Pick<RecoveryDatabase, "reports">;
+  /** The property is read for every request. */
   readonly signer: ReportSigner;
   readonly checks: Pick<RequestChecks, "checkChainId">;
   readonly logger: Pick<Logger, "error">;
@@ -15,14 +16,14 @@ export interface ReportServiceOptions {
 
 /** Registers `report.ReportAPI`, which serves the signed list of all reports (07 section 2.3). */
 export function addReportService(router: ConnectRouter, options: ReportServiceOptions): void {
-  const { database, signer, checks, logger } = options;
+  const { database, checks, logger } = options;
   router.service(ReportAPI, {
     async getReports(_request, context) {
       checks.checkChainId(context);
       try {
         return fromBinary(
           ReportResponseSchema,
-          reportListCodec.encode(await signedReports(database, signer)),
+          reportListCodec.encode(await signedReports(database, options.signer)),
         );
       } catch (error) {
         logger.error({ err: error }, "Database Error: cannot read the reports");

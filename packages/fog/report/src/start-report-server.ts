@@ -14,7 +14,7 @@ import {
   startServer,
 } from "@mobilecoin-ts/service";
 import type { ServiceUri } from "@mobilecoin-ts/wire";
-import { referenceRejection } from "./reference-rejection.ts";
+import { CurrentSigner, type SigningFiles } from "./current-signer.ts";
 import { addReportService } from "./report-service.ts";
 
 const REFRESH_INTERVAL_MS = 1000;
@@ -24,7 +24,8 @@ export interface ReportServerOptions {
   readonly listen: ServiceUri;
   /** The health status is NOT_SERVING until the reports have been read, and while the database is unreachable. */
   readonly database: Pick<RecoveryDatabase, "reports"> & Partial<Pick<RecoveryDatabase, "isReachable">>;
-  readonly signer: ReportSigner;
+  /** A fixed signer, or files that are reloaded when they change. The status is NOT_SERVING if the chain has expired. */
+  readonly signer: ReportSigner | SigningFiles;
   readonly logger: Logger;
   readonly chainId?: string;
   readonly metrics?: MetricsRegistry;
@@ -34,17 +35,14 @@ export interface ReportServerOptions {
 /**
  * Starts a report server (07 section 2.3), which runs until it is closed. Logs a warning if the reference's clients
  * would reject the signer's certificate chain.
+ *
+ * @throws SigningFilesError
  */
 export async function startReportServer(options: ReportServerOptions): Promise<RunningServer> {
   const { listen, database, signer, logger, chainId, cors, metrics = new MetricsRegistry() } = options;
   const checks = requestChecks(chainId === undefined ? {} : { chainId });
-  const reason = referenceRejection(signer.chain, new Date());
-  if (reason !== undefined) {
-    logger.warn(
-      { reason },
-      "wallets built on the reference implementation will reject the certificate chain",
-    );
-  }
+  using starting = new DisposableStack();
+  const current = starting.use(new CurrentSigner(signer, logger));
   let hasReports = false;
   const server = await startServer({
     listen,
@@ -53,16 +51,26 @@ export async function startReportServer(options: ReportServerOptions): Promise<R
     interceptors: [serviceMetrics(metrics, "fog_report_service")],
     ...(cors === undefined ? {} : { cors }),
     routes: (router) => {
-      addReportService(router, { database, signer, checks, logger });
+      addReportService(router, {
+        database,
+        get signer() {
+          return current.signer;
+        },
+        checks,
+        logger,
+      });
       healthRoutes(router, {
-        status: () => (hasReports && database.isReachable !== false ? "SERVING" : "NOT_SERVING"),
+        status: () =>
+          hasReports && database.isReachable !== false && !current.checkExpired() ? "SERVING" : "NOT_SERVING",
       });
       buildInfoRoutes(router);
     },
   });
+  const parts = starting.move();
   // While a standby is behind, the database returns the reports of an earlier read, so that read must be recent.
   const refreshing = new PeriodicTask(
     async (signal) => {
+      current.checkExpired();
       try {
         await abortable(database.reports(), signal);
         hasReports = true;
@@ -74,6 +82,7 @@ export async function startReportServer(options: ReportServerOptions): Promise<R
     { name: "report refresh", intervalMs: REFRESH_INTERVAL_MS },
   );
   const close: RunningServer["close"] = async (closeOptions) => {
+    parts.dispose();
     await Promise.all([server.close(closeOptions), refreshing.close()]);
   };
   return {

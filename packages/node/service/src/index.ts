@@ -21,6 +21,8 @@ export {
 export { type BuildInfo, buildInfo, buildInfoJson, buildInfoRoutes } from "./admin/build-info.ts";
 export { type HealthOptions, healthRoutes } from "./admin/health.ts";
 export { startAdminServer } from "./admin/start-admin-server.ts";
+export { CertificateWatcher } from "./certificates/certificate-watcher.ts";
+export { findExpiry, loadAuthorities, trackExpiry } from "./certificates/expiry.ts";
 export {
   type AuthenticationFailure,
   type AuthenticationResult,

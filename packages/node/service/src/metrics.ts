@@ -9,6 +9,7 @@ import {
   Histogram as PromHistogram,
   Registry,
 } from "prom-client";
+import { listExpiries, trackExtraAuthorities } from "./certificates/expiry.ts";
 import { countOpenFiles, openFileLimit } from "./resources/open-files.ts";
 
 export type { Counter, Gauge, Histogram };
@@ -35,7 +36,7 @@ export interface MetricsOptions {
    * listeners use this name.
    */
   readonly program?: string;
-  /** Enables `mobilecoin_build_info` and prom-client's default metrics for memory, the event loop and garbage collection. */
+  /** Enables `mobilecoin_build_info`, certificate expiry dates, and prom-client's default process metrics. */
   readonly processMetrics?: boolean;
   /** The labels added to every metric, such as the node's name. */
   readonly labels?: Readonly<Record<string, string>>;
@@ -66,6 +67,17 @@ export class MetricsRegistry {
       help: "Always 1. The label has the version of mobilecoin-ts.",
       labels: ["version"],
     }).set({ version: VERSION }, 1);
+    trackExtraAuthorities();
+    this.gauge({
+      name: "certificate_expiry_timestamp_seconds",
+      help: "Unix time at which a certificate or a part of the attestation collateral expires.",
+      labels: ["kind", "source"],
+      collect(gauge) {
+        gauge.reset();
+        for (const { kind, source, expiresAt } of listExpiries())
+          gauge.set({ kind, source }, expiresAt / 1000);
+      },
+    });
     if (openFileLimit() === undefined) return;
     // Replace two of the defaults, which miss changes to the limit and go stale when no descriptor is available.
     const openFiles = () => {

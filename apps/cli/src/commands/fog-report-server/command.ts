@@ -42,8 +42,9 @@ export function addFogReportServerCommand(program: Command, { terminal }: Comman
       ),
     )
     .action(async (options: ReportServerOptions) => {
-      const chain = readTextFile(options.signingChain);
-      const signer = parseReportSigner(chain, readTextFile(options.signingKey), new Date());
+      const signer = { chainFile: options.signingChain, keyFile: options.signingKey };
+      // Reject invalid files before opening any port or database connection.
+      parseReportSigner(readTextFile(signer.chainFile), readTextFile(signer.keyFile), new Date());
       const { chainId, clientListenUri: listen, corsOrigins } = options;
       const cors = corsOrigins === undefined ? {} : { cors: corsOrigins };
       await runServer({

@@ -1,4 +1,11 @@
-import type { Collateral, DcapEvidence } from "@mobilecoin-ts/attestation";
+import {
+  type Collateral,
+  createDevelopmentRoot,
+  type DcapEvidence,
+  REPORT_BODY_LENGTH,
+  SimulatedQuotingEnclave,
+} from "@mobilecoin-ts/attestation";
+import { MetricsRegistry } from "@mobilecoin-ts/service";
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
 import { EnclaveError } from "../error.ts";
 import { ReportCache } from "./report-cache.ts";
@@ -40,7 +47,6 @@ function parts() {
         return { quote: Uint8Array.of(...report, state.quotes), collateral };
       },
     },
-    now: () => Date.now(),
     onFailure: (_: unknown, pauseMs: number) => void state.pauses.push(pauseMs),
   };
   return { state, options };
@@ -145,4 +151,33 @@ test("sends no more requests after it is closed", async () => {
   await cache.close();
   await vi.advanceTimersByTimeAsync(40 * HOUR);
   expect(state.quotes).toBe(1);
+});
+
+test("reports the collateral's expiry, and ignores clock steps unless the collateral is about to expire", async () => {
+  const { state, options } = parts();
+  const start = Date.UTC(2020, 0, 1);
+  const day = 24 * HOUR;
+  vi.setSystemTime(start);
+  const authority = await createDevelopmentRoot({ now: new Date() });
+  const quoting = new SimulatedQuotingEnclave({
+    authority,
+    now: () => new Date(start + state.kept.length * 30 * day),
+  });
+  const provider = { quote: () => quoting.quote(new Uint8Array(REPORT_BODY_LENGTH)) };
+  const metrics = new MetricsRegistry({ processMetrics: true });
+  const listExpiring = async (days: number) => {
+    const pattern = new RegExp(`(?<=collateral",source=")\\w+(?="} ${(start + days * day) / 1000})`, "g");
+    return (await metrics.text()).match(pattern)?.sort() ?? [];
+  };
+  const all = ["issuer_chains", "pck_chain", "pck_crl", "qe_identity", "root_ca_crl", "tcb_info"];
+  await using cache = await ReportCache.start({ ...options, provider });
+  expect(await listExpiring(30)).toEqual(all);
+  vi.setSystemTime(start + 2 * day);
+  await vi.advanceTimersByTimeAsync(HOUR / 4);
+  expect(state.kept).toHaveLength(1);
+  vi.setSystemTime(start + 29.5 * day);
+  cache.check();
+  await vi.waitFor(async () => expect(await listExpiring(60)).toEqual(all), 30_000);
+  await cache.close();
+  expect(await listExpiring(60)).toEqual([]);
 });

@@ -1,9 +1,15 @@
 import type { Collateral, DcapEvidence, EnclaveReportDataContents } from "@mobilecoin-ts/attestation";
-import { growingPause, sleep } from "@mobilecoin-ts/runtime";
+import { growingPause, sleep, systemClock } from "@mobilecoin-ts/runtime";
+import { trackExpiry } from "@mobilecoin-ts/service";
 import { EnclaveError } from "../error.ts";
+import { type CollateralExpiry, readCollateralExpiry } from "./collateral-expiry.ts";
 
 /** The age at which evidence is renewed (05 section 2.15). */
 const RENEW_AFTER_MS = 18 * 3_600_000;
+
+/** Collateral that expires within the margin is requested again at the shorter interval, until a newer one arrives. */
+const EXPIRY_MARGIN_MS = 24 * 3_600_000;
+const RENEW_EXPIRING_AFTER_MS = 10 * 60_000;
 
 /** The interval between checks for whether the evidence is due for renewal. */
 const CHECK_INTERVAL_MS = 1_000;
@@ -37,7 +43,7 @@ export interface ReportingEnclave {
 export interface ReportCacheOptions {
   readonly enclave: ReportingEnclave;
   readonly provider: QuotingProvider;
-  /** Returns the current time in milliseconds. */
+  /** Returns the time in milliseconds, for intervals. Defaults to the monotonic clock. */
   readonly now?: () => number;
   readonly onEvidence?: () => void;
   /** Called after a failure that will be retried in `pauseMs` milliseconds. Any existing evidence remains in use. */
@@ -51,13 +57,16 @@ export class ReportCache implements AsyncDisposable {
   readonly #options: ReportCacheOptions;
   readonly #timer: NodeJS.Timeout;
   readonly #closing = new AbortController();
+  readonly #tracking = trackExpiry("attestation_collateral", () => this.#expiry);
+  #expiry: CollateralExpiry;
   #renewedAt: number;
   #failures = 0;
   /** The earliest time at which a failed renewal may be retried. */
   #retryAt = 0;
   #renewing: Promise<void> | undefined;
 
-  private constructor(options: ReportCacheOptions) {
+  private constructor(options: ReportCacheOptions, expiry: CollateralExpiry) {
+    this.#expiry = expiry;
     this.#options = options;
     this.#renewedAt = this.#now;
     this.#timer = setInterval(() => this.check(), CHECK_INTERVAL_MS);
@@ -74,8 +83,7 @@ export class ReportCache implements AsyncDisposable {
     const { signal, onFailure } = options;
     for (let failures = 1; ; failures++) {
       try {
-        await renew(options, signal);
-        return new ReportCache(options);
+        return new ReportCache(options, await renew(options, signal));
       } catch (cause) {
         signal?.throwIfAborted();
         if (!(cause instanceof EnclaveError) || cause.retryAfterMs === undefined) {
@@ -92,20 +100,19 @@ export class ReportCache implements AsyncDisposable {
   }
 
   get #now(): number {
-    return (this.#options.now ?? Date.now)();
+    return (this.#options.now ?? systemClock.now)();
   }
 
   /** Renews the evidence if it is due. A timer calls this method every second. */
   check(): void {
     const now = this.#now;
-    const isDue = now - this.#renewedAt > RENEW_AFTER_MS && now >= this.#retryAt;
+    const isExpiring = Math.min(...Object.values(this.#expiry)) < Date.now() + EXPIRY_MARGIN_MS;
+    const maxAgeMs = isExpiring ? RENEW_EXPIRING_AFTER_MS : RENEW_AFTER_MS;
+    const isDue = now - this.#renewedAt > maxAgeMs && now >= this.#retryAt;
     if (this.#renewing !== undefined || !isDue) return;
     this.#renewing = renew(this.#options, this.#closing.signal)
       .then(
-        () => {
-          this.#failures = 0;
-          this.#renewedAt = this.#now;
-        },
+        (expiry) => this.#recordRenewal(expiry),
         (error: unknown) => {
           if (this.#closing.signal.aborted) return;
           this.#failures += 1;
@@ -131,10 +138,7 @@ export class ReportCache implements AsyncDisposable {
     const renewal = renew(this.#options, this.#closing.signal);
     this.#renewing = renewal
       .then(
-        () => {
-          this.#failures = 0;
-          this.#renewedAt = this.#now;
-        },
+        (expiry) => this.#recordRenewal(expiry),
         () => undefined,
       )
       .finally(() => {
@@ -143,8 +147,15 @@ export class ReportCache implements AsyncDisposable {
     await renewal;
   }
 
+  #recordRenewal(expiry: CollateralExpiry): void {
+    this.#expiry = expiry;
+    this.#failures = 0;
+    this.#renewedAt = this.#now;
+  }
+
   async close(): Promise<void> {
     clearInterval(this.#timer);
+    this.#tracking[Symbol.dispose]();
     this.#closing.abort();
     await this.#renewing;
   }
@@ -163,9 +174,10 @@ function retryDelay(error: unknown, failures: number): number {
 async function renew(
   { enclave, provider, onEvidence }: ReportCacheOptions,
   signal: AbortSignal | undefined,
-): Promise<void> {
+): Promise<CollateralExpiry> {
   const { report, contents } = await enclave.newReport({});
   const { quote, collateral } = await provider.quote(report, signal);
   await enclave.cacheEvidence({ quote, collateral, reportData: contents });
   onEvidence?.();
+  return readCollateralExpiry(quote, collateral);
 }

@@ -1,5 +1,5 @@
-import { readTextFile } from "@mobilecoin-ts/documents/files";
 import type { ServiceUri } from "@mobilecoin-ts/wire";
+import { loadAuthorities } from "../certificates/expiry.ts";
 import { ServiceError } from "../error.ts";
 
 export interface TlsClientOptions {
@@ -25,7 +25,7 @@ export function tlsClientOptions(uri: ServiceUri, caBundle = uri.parameter("ca-b
 
 function readCaBundle(file: string): string {
   try {
-    const text = readTextFile(file);
+    const text = loadAuthorities(file);
     if (text.includes("-----BEGIN CERTIFICATE-----")) return text;
   } catch (cause) {
     throw new ServiceError("CaBundle", `cannot read the CA bundle ${file}; check the path`, cause);

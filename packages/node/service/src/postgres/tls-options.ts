@@ -1,9 +1,11 @@
 /** Translates libpq's TLS settings to those of Node.js (PostgreSQL manual, "SSL Support"). */
+
 import { X509Certificate } from "node:crypto";
 import { existsSync, readFileSync, statSync } from "node:fs";
 import { isIP } from "node:net";
 import tls, { type ConnectionOptions } from "node:tls";
 import { isAccessibleToOthers } from "@mobilecoin-ts/runtime/permissions";
+import { trackCertificateFile } from "../certificates/expiry.ts";
 import type { TlsSettings } from "./settings.ts";
 
 const GROUP_READ = 0o040;
@@ -32,7 +34,10 @@ export function tlsOptions(settings: TlsSettings, hostName: string): ConnectionO
 
 function trustedRoots({ mode, rootCertificate }: TlsSettings): Buffer | string[] | undefined {
   if (rootCertificate === "system") return [...tls.getCACertificates(), ...tls.getCACertificates("system")];
-  if (existsSync(rootCertificate)) return readFileSync(rootCertificate);
+  if (existsSync(rootCertificate)) {
+    trackCertificateFile("ca", rootCertificate);
+    return readFileSync(rootCertificate);
+  }
   if (mode !== "verify-ca" && mode !== "verify-full") return undefined;
   throw new Error(
     `sslmode=${mode} needs the root certificate file ${rootCertificate}, which does not exist; ` +
@@ -55,6 +60,7 @@ function clientCertificate({ certificate, key, keyPassword }: TlsSettings): tls.
       `the private key ${key} is accessible to other users; use mode 0600, or 0640 if root owns it`,
     );
   }
+  trackCertificateFile("tls_client", certificate);
   return { cert: readFileSync(certificate), key: readFileSync(key), passphrase: keyPassword };
 }
 

@@ -1,5 +1,6 @@
 import { statfsSync } from "node:fs";
 import { dirname, resolve } from "node:path";
+import { listExpiries } from "../certificates/expiry.ts";
 import type { Logger } from "../logger.ts";
 import type { MetricsRegistry } from "../metrics.ts";
 import { COUNT_INTERVAL_MS, connectionGuard } from "./connection-guard.ts";
@@ -7,6 +8,8 @@ import { logThrottle } from "./log-throttle.ts";
 
 /** The available space below which a disk counts as full. Writes start to fail before it reaches zero. */
 const FULL_BYTES = 1024 * 1024;
+
+const EXPIRY_INTERVAL_MS = 60_000;
 
 export interface WatchResourcesOptions {
   /** The files and directories that hold the server's data. They do not need to exist yet. */
@@ -25,6 +28,7 @@ interface DiskSpace {
 /**
  * Logs when the process runs out of file descriptors or one of its disks is full, and publishes the disks' usage as
  * metrics. The checks run every second, and once more on disposal, to explain a failure that stopped the server.
+ * Expired certificates are logged once a minute.
  */
 export function watchResources({ paths, logger, metrics }: WatchResourcesOptions): Disposable {
   const disks = () => paths.flatMap((path) => diskSpaceOf(path) ?? []);
@@ -51,12 +55,25 @@ export function watchResources({ paths, logger, metrics }: WatchResourcesOptions
   };
   check();
   const timer = setInterval(check, COUNT_INTERVAL_MS).unref();
+  const expiryTimer = setInterval(() => logExpired(logger), EXPIRY_INTERVAL_MS).unref();
   return {
     [Symbol.dispose]() {
       clearInterval(timer);
+      clearInterval(expiryTimer);
       check();
     },
   };
+}
+
+function logExpired(logger: Logger): void {
+  for (const { kind, source, expiresAt } of listExpiries()) {
+    if (expiresAt > Date.now()) continue;
+    const expiredAt = new Date(expiresAt).toISOString();
+    logger.error(
+      { kind, source, expiredAt },
+      "a certificate or attestation collateral has expired; renew it",
+    );
+  }
 }
 
 /** Returns the usage of the file system that holds a path or will hold it, or undefined if it has no known size. */

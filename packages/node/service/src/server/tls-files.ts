@@ -1,7 +1,8 @@
-import { stat } from "node:fs/promises";
+import { X509Certificate } from "node:crypto";
 import { createSecureContext } from "node:tls";
 import { readTextFile } from "@mobilecoin-ts/documents/files";
-import { reasonOf } from "@mobilecoin-ts/runtime";
+import { CertificateWatcher } from "../certificates/certificate-watcher.ts";
+import { findExpiry, trackExpiry } from "../certificates/expiry.ts";
 import { ServiceError } from "../error.ts";
 import type { Logger } from "../logger.ts";
 
@@ -15,9 +16,6 @@ export interface TlsMaterial {
   readonly cert: string;
   readonly key: string;
 }
-
-/** The interval at which the files are polled, in milliseconds. A change is loaded once it is stable for two polls. */
-const POLL_INTERVAL_MS = 250;
 
 /** Reads both files and checks that the key matches the certificate. @throws ServiceError `TlsFiles` */
 function readTlsFiles(files: TlsFiles): TlsMaterial {
@@ -39,74 +37,43 @@ function readTlsFiles(files: TlsFiles): TlsMaterial {
   }
 }
 
-/**
- * Loads a certificate and key, and calls `onChange` whenever the files change and are valid. Until the new files are
- * valid, the previous certificate and key stay in use. The paths are resolved on every poll, because certificates are
- * often renewed by updating a symlink to the file or to a parent directory. SIGHUP triggers an immediate reload, as in
- * the reference's servers.
- */
+function isLeafCurrent({ cert }: TlsMaterial): boolean {
+  const { validFromDate, validToDate } = new X509Certificate(cert);
+  const now = new Date();
+  return validFromDate <= now && now <= validToDate;
+}
+
+/** Loads a listener's certificate and key, reloads them when they are renewed, and reports their expiry. */
 export class TlsFileWatcher {
-  readonly #files: TlsFiles;
-  readonly #onChange: (material: TlsMaterial) => void;
-  readonly #logger: Logger;
-  readonly #reload = (): void => this.#load();
-  readonly #timer: NodeJS.Timeout;
-  #material: TlsMaterial;
-  /** The file fingerprints at the last load and at the last poll. Both are empty before the first poll. */
-  #read = "";
-  #seen = "";
+  readonly #watcher: CertificateWatcher<TlsMaterial>;
+  readonly #expiry: Disposable;
 
   /** @throws ServiceError `TlsFiles` */
   constructor(files: TlsFiles, onChange: (material: TlsMaterial) => void, logger: Logger) {
-    this.#files = files;
-    this.#onChange = onChange;
-    this.#logger = logger;
-    this.#material = readTlsFiles(files);
-    this.#timer = setInterval(() => void this.#poll(), POLL_INTERVAL_MS).unref();
-    process.on("SIGHUP", this.#reload);
+    this.#watcher = new CertificateWatcher<TlsMaterial>({
+      name: "TLS certificate",
+      paths: [files.chainFile, files.keyFile],
+      load(current) {
+        const material = readTlsFiles(files);
+        if (current === undefined || isLeafCurrent(material) || !isLeafCurrent(current)) return material;
+        throw new ServiceError(
+          "TlsFiles",
+          `the certificate in ${files.chainFile} is expired or not yet valid; check its dates and the clock`,
+        );
+      },
+      onChange,
+      logger,
+    });
+    this.#expiry = trackExpiry("tls_server", () => ({ [files.chainFile]: findExpiry(this.material.cert) }));
   }
 
   /** The certificate and key currently in use. */
   get material(): TlsMaterial {
-    return this.#material;
-  }
-
-  async #poll(): Promise<void> {
-    const before = this.#seen;
-    this.#seen = (
-      await Promise.all([fingerprintOf(this.#files.chainFile), fingerprintOf(this.#files.keyFile)])
-    ).join();
-    if (this.#seen !== this.#read && this.#seen === before) this.#load();
-  }
-
-  #load(): void {
-    this.#read = this.#seen;
-    try {
-      const material = readTlsFiles(this.#files);
-      if (material.cert === this.#material.cert && material.key === this.#material.key) return;
-      this.#material = material;
-      this.#onChange(material);
-      this.#logger.info("reloaded the TLS certificate and key");
-    } catch (error) {
-      this.#logger.warn(
-        { reason: reasonOf(error) },
-        "reload failed; kept the TLS certificate that is in use",
-      );
-    }
+    return this.#watcher.material;
   }
 
   close(): void {
-    clearInterval(this.#timer);
-    process.off("SIGHUP", this.#reload);
-  }
-}
-
-/** Returns a fingerprint that changes if the path resolves to a different file or the file is modified. */
-async function fingerprintOf(path: string): Promise<string> {
-  try {
-    const { dev, ino, size, mtimeNs, ctimeNs } = await stat(path, { bigint: true });
-    return [dev, ino, size, mtimeNs, ctimeNs].join(":");
-  } catch {
-    return "none";
+    this.#watcher[Symbol.dispose]();
+    this.#expiry[Symbol.dispose]();
   }
 }

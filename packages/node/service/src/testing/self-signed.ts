@@ -6,7 +6,7 @@ export interface SelfSigned {
 }
 
 /** Returns a self-signed certificate and key for one DNS name, built directly from DER. */
-export function selfSigned(dnsName: string, serial = 1): SelfSigned {
+export function selfSigned(dnsName: string, serial = 1, expiryYear = 2049): SelfSigned {
   const { privateKey, publicKey } = generateKeyPairSync("ec", { namedCurve: "P-256" });
   const ecdsaWithSha256 = der(0x30, [Uint8Array.of(0x06, 8, 0x2a, 0x86, 0x48, 0xce, 0x3d, 4, 3, 2)]);
   const name = der(0x30, [
@@ -19,7 +19,7 @@ export function selfSigned(dnsName: string, serial = 1): SelfSigned {
     Uint8Array.of(2, 1, serial),
     ecdsaWithSha256,
     name,
-    der(0x30, [der(0x17, [ascii("200101000000Z")]), der(0x17, [ascii("490101000000Z")])]),
+    der(0x30, [der(0x17, [ascii("200101000000Z")]), der(0x17, [ascii(`${expiryYear % 100}0101000000Z`)])]),
     name,
     publicKey.export({ type: "spki", format: "der" }),
     der(0xa3, [
