@@ -1,0 +1,95 @@
+/** The wall clock can step in either direction, so servers and the SDK must not measure intervals with it. */
+import { globSync, readFileSync } from "node:fs";
+import { join } from "node:path";
+import { fileURLToPath } from "node:url";
+import { expect, test } from "vitest";
+
+const root = fileURLToPath(new URL("../..", import.meta.url));
+
+const SOURCES = ["packages/*/*/src/**/*.ts", "packages/devnet/src/**/*.ts", "apps/cli/src/**/*.ts"];
+/** Tests, and `doctor`, which checks dates once and exits. */
+const EXEMPT = /\.test\.ts$|\/testing\/|\/commands\/doctor\//;
+const WALL_CLOCK =
+  /\bDate\.now\b|\bnew Date\(\)|\bwallClock\b|\.timestamp\(\)|\btimeOrigin\b|\bTemporal\.Now\b/g;
+/** The modules whose injected `clock` is a wall clock. */
+const INJECTED = /service\/src\/(guard\/|feed\/webhooks\/webhooks)/;
+const COMMENTS_AND_IMPORTS = /^\s*(\/\*|\*|\/\/).*|^(import|export) \{[^}]*\} from.*/gm;
+
+/** The number of permitted uses in each file. */
+const PERMITTED: Readonly<Record<string, number>> = {
+  // Clock definitions and defaults.
+  "packages/base/runtime/src/clock.ts": 5,
+  "packages/node/consensus/src/node/clock.ts": 3,
+  "packages/wallet/service/src/guard/guard.ts": 1,
+  "packages/wallet/service/src/open-guarded.ts": 1,
+
+  // Timestamps that are stored, shown or sent.
+  "apps/cli/src/commands/devnet/command.ts": 1,
+  "apps/cli/src/commands/network/describe-network.ts": 1,
+  "packages/devnet/src/gateway/explorer-routes.ts": 1,
+  "packages/devnet/src/gateway/served-network.ts": 1,
+  "packages/fog/ingest/src/server/start-enclave.ts": 1,
+  "packages/fog/ledger/src/server/ledger-server.ts": 1,
+  "packages/fog/view/src/server/view-server.ts": 1,
+  "packages/node/consensus/src/node/start/prepare-enclave.ts": 1,
+  "packages/node/consensus/src/node/worker/block-maker.ts": 1,
+  "packages/node/consensus/src/node/worker/byzantine-ledger.ts": 1,
+  "packages/node/consensus/src/node/worker/scp-log.ts": 1,
+  "packages/node/explorer-api/src/network/poll-nodes.ts": 1,
+  "packages/node/ledger-sync/src/watcher/watcher.ts": 1,
+  "packages/node/service/src/log-variables.ts": 1,
+  "packages/wallet/service/src/engine/payments/account-payments.ts": 1,
+  "packages/wallet/service/src/engine/payments/failure-finality.ts": 1,
+  "packages/wallet/service/src/feed/webhooks/delivery.ts": 3,
+  "packages/wallet/service/src/feed/webhooks/webhooks.ts": 2,
+  "packages/wallet/service/src/guard/api-keys.ts": 2,
+
+  // Validity dates of certificates, collateral and tokens, and dates from other machines.
+  "apps/cli/src/commands/attest/attest-tool.ts": 1,
+  "apps/cli/src/commands/fog-report-server/command.ts": 1,
+  "apps/cli/src/server/client-token.ts": 1,
+  "apps/cli/src/server/simulation-options.ts": 2,
+  "packages/base/runtime/src/retry-after.ts": 1,
+  "packages/devnet/src/fog/faulty-reports.ts": 1,
+  "packages/devnet/src/fog/fog-access.ts": 1,
+  "packages/devnet/src/fog/report-signer-file.ts": 2,
+  "packages/devnet/src/network-access.ts": 1,
+  "packages/fog/report/src/current-signer.ts": 3,
+  "packages/node/enclave/src/gramine/collateral-service.ts": 1,
+  "packages/node/enclave/src/host/enclave-site.ts": 1,
+  "packages/node/enclave/src/host/report-cache.ts": 1,
+  "packages/node/service/src/checks/authenticator.ts": 1,
+  "packages/node/service/src/client/credentials.ts": 1,
+  "packages/node/service/src/resources/watch-resources.ts": 1,
+  "packages/node/service/src/server/tls-files.ts": 1,
+  "packages/protocol/attestation/src/files/development-authority-files.ts": 2,
+  "packages/protocol/fog/src/report-resolver.ts": 2,
+  "packages/wallet/sdk/src/network/connect/network-services.ts": 2,
+  "packages/wallet/sdk/src/network/signed-network.ts": 1,
+  "packages/wallet/sdk/src/scan/plan-scan.ts": 1,
+  "packages/wallet/service/src/feed/webhooks/signature.ts": 1,
+
+  // Daily limits and deadlines that must outlast the process.
+  "packages/wallet/sdk/src/payments/journal/journal.ts": 1,
+  "packages/wallet/sdk/src/payments/submit/leases.ts": 1,
+  "packages/wallet/service/src/engine/accounts/auto-merging.ts": 1,
+  "packages/wallet/service/src/guard/audit-log.ts": 3,
+  "packages/wallet/service/src/guard/offline-spending.ts": 3,
+  "packages/wallet/service/src/guard/payout-guard.ts": 4,
+};
+
+function countUses(path: string): number {
+  const code = readFileSync(join(root, path), "utf8").replace(COMMENTS_AND_IMPORTS, "");
+  const injected = INJECTED.test(path) ? code.match(/\bclock\.now\b/g) : null;
+  return (code.match(WALL_CLOCK)?.length ?? 0) + (injected?.length ?? 0);
+}
+
+test("the wall clock is used only for dates", () => {
+  const uses = globSync(SOURCES, { cwd: root })
+    .map((path) => path.replaceAll("\\", "/"))
+    .filter((path) => !EXEMPT.test(path))
+    .map((path) => [path, countUses(path)] as const)
+    .filter(([, count]) => count > 0);
+  const advice = "measure intervals with systemClock; if the code needs a date, update PERMITTED";
+  expect(Object.fromEntries(uses), advice).toEqual(PERMITTED);
+});
