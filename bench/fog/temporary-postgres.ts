@@ -94,8 +94,8 @@ export function temporaryPostgres(
   const formatUrl = (port: number) => `postgres://postgres@/postgres?host=${directory}&port=${port}`;
   let replicaCount = 0;
   const startReplica: TemporaryPostgres["startReplica"] = ({ slot } = {}) => {
-    const replica =
-      slot === undefined ? copyPrimary() : copyPrimary("-C", "-S", slot, "-d", `application_name=${slot}`);
+    const replica = slot === undefined ? copyPrimary() : copyPrimary("-C", "-S", slot);
+    appendFileSync(join(replica, "postgresql.auto.conf"), `cluster_name = '${slot ?? ""}'\n`);
     const port = primaryPort + ++replicaCount;
     start(replica, port, false);
     return {
