@@ -85,6 +85,7 @@ const options: TypeDocOptions & PluginOptions = {
   skipErrorChecking: true,
   readme: "none",
   excludePrivate: true,
+  excludeInternal: true,
   excludeExternals: true,
   disableSources: true,
   blockTags: [...OptionDefaults.blockTags, "@remedy", "@retryable"],

@@ -56,7 +56,7 @@ export interface PayOptions extends FeeLimit {
   readonly memos?: "history" | "none" | MemoOptions;
   /** Spends only outputs of this subaddress, and returns the change to it. */
   readonly from?: bigint;
-  /** Sends the change to this subaddress. */
+  /** Sends the change to this subaddress. Use an index below 10,000, so that a restored wallet finds it. */
   readonly changeTo?: bigint;
   /** Spends exactly the outputs that have these 32-byte public keys. */
   readonly inputs?: readonly Uint8Array[];

@@ -1,17 +1,17 @@
 import type { BlockCount, BlockIndex } from "@mobilecoin-ts/transaction";
 
 /** Describes which of the account's incoming payments a snapshot covers. */
-export type Coverage = ScannedBlocks & {
+export type Coverage = {
   /**
    * Set if Fog has lost or withheld one of the account's records, so that the balance may be too low. A recovery scan
    * that covers the payment clears it. Let the user start that scan: an automatic one shows Fog whose record it was.
    */
   readonly hasMissingRecords?: true;
-};
-
-type ScannedBlocks =
-  /** The wallet has scanned every block. */
-  | { readonly kind: "allBlocks" }
+} & (
+  | {
+      /** The wallet has scanned every block. */
+      readonly kind: "allBlocks";
+    }
   /** The wallet has scanned the blocks from `firstBlock` on. Earlier payments are not included. */
   | { readonly kind: "fromBlock"; readonly firstBlock: BlockIndex }
   /**
@@ -20,7 +20,8 @@ type ScannedBlocks =
    */
   | { readonly kind: "fogOnly" }
   /** A recovery scan has covered blocks `firstBlock` to `blockCount - 1`. Other blocks are covered by Fog only. */
-  | { readonly kind: "recovered"; readonly firstBlock: BlockIndex; readonly blockCount: BlockCount };
+  | { readonly kind: "recovered"; readonly firstBlock: BlockIndex; readonly blockCount: BlockCount }
+);
 
 /** Returns the part of a coverage that applies to the first `blockCount` blocks. */
 export function limitCoverage(coverage: Coverage, blockCount: BlockCount): Coverage {
