@@ -6,6 +6,7 @@ export {
   inputCredentials,
 } from "./builder/input-credentials.ts";
 export { type InputSelection, selectInputs } from "./builder/input-selection.ts";
+export { needsOwnHint, usesOwnFog } from "./builder/own-addresses.ts";
 export {
   type AddressSource,
   type ReservedSubaddressOptions,

@@ -3,6 +3,7 @@ import { type AccountKey, CHANGE_SUBADDRESS, type ViewAccountKey } from "@mobile
 import { TaskQueue } from "@mobilecoin-ts/runtime";
 import {
   type BlockCount,
+  type RecoveredTxOut,
   recordOfTxOut,
   SubaddressTable,
   scanTxOuts,
@@ -38,7 +39,7 @@ export interface FogAccountOptions {
   /** The subaddresses whose outputs belong to the account. Later additions take effect at the next `sync`. */
   readonly subaddresses?: SubaddressTable;
   /** Returns the index for a spend public key that is not in `subaddresses`. Fog view is not queried for that index. */
-  readonly findSubaddress?: (spendPublicKey: Uint8Array) => bigint | undefined;
+  readonly findSubaddress?: (spendPublicKey: Uint8Array, txOut: RecoveredTxOut) => bigint | undefined;
   /** State previously returned by `store`. */
   readonly stored?: Uint8Array;
   /** Resets the stored `recoveredBlockCount` to 0, because the scan starts over. Adopted outputs are kept. */
@@ -159,7 +160,7 @@ export class FogAccount {
     for (const index of [...(known?.search.subaddresses ?? []), ...this.#paid]) this.#recognise(index);
     this.#txOuts = new ReceivedTxOuts(
       account,
-      { find: (key) => this.#subaddresses.find(key) ?? options.findSubaddress?.(key) },
+      { find: (key, txOut) => this.#subaddresses.find(key) ?? options.findSubaddress?.(key, txOut) },
       onProblem,
       known?.txOuts,
       options.isMarker,

@@ -9,7 +9,6 @@ import {
   recoverOnetimePrivateKey,
   recoverSubaddressSpendKey,
   recoverTxOutFromRecord,
-  type SubaddressTable,
   TransactionError,
   type TxOutRecord,
   type UnmaskedAmount,
@@ -37,6 +36,10 @@ export interface ReceivedTxOut extends RecoveredTxOut {
 export interface UnclaimedTxOut extends Omit<ReceivedTxOut, "subaddressIndex" | "keyImage" | "spent"> {
   /** The spend public key of its subaddress, 32 bytes. */
   readonly spendPublicKey: Uint8Array;
+}
+
+interface SubaddressFinder {
+  find(spendPublicKey: Uint8Array, txOut: RecoveredTxOut): bigint | undefined;
 }
 
 export type MarkerTest = (txOut: RecoveredTxOut, subaddressIndex: bigint) => boolean;
@@ -75,7 +78,7 @@ interface OwnedEntry extends Pick<ReceivedTxOut, "subaddressIndex" | "keyImage">
 /** The outputs paid to an account and their spent status (07 section 2.14.1). */
 export class ReceivedTxOuts {
   readonly #account: AccountKey;
-  readonly #subaddresses: Pick<SubaddressTable, "find">;
+  readonly #subaddresses: SubaddressFinder;
   readonly #onProblem: (problem: FogError) => void;
   /** All entries, by public key in hex. */
   readonly #entries = new Map<string, Entry>();
@@ -88,7 +91,7 @@ export class ReceivedTxOuts {
 
   constructor(
     account: AccountKey,
-    subaddresses: Pick<SubaddressTable, "find">,
+    subaddresses: SubaddressFinder,
     onProblem: (problem: FogError) => void,
     stored: readonly RecordedTxOut[] = [],
     isMarker?: MarkerTest,
@@ -151,10 +154,11 @@ export class ReceivedTxOuts {
   }
 
   #claim(entry: Entry): void {
-    const subaddressIndex = this.#subaddresses.find(entry.opened.spendPublicKey);
+    const txOut = recoveredTxOut(entry.record, entry.opened);
+    const subaddressIndex = this.#subaddresses.find(entry.opened.spendPublicKey, txOut);
     if (subaddressIndex === undefined) return;
     this.#unclaimed.delete(entry);
-    if (this.#isMarker?.(recoveredTxOut(entry.record, entry.opened), subaddressIndex) === true) {
+    if (this.#isMarker?.(txOut, subaddressIndex) === true) {
       this.#markers.add(entry.record);
       return;
     }

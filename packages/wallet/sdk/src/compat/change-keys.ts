@@ -1,7 +1,6 @@
-import { CHANGE_SUBADDRESS } from "@mobilecoin-ts/account";
 import { bytesToHex, hexToBytes } from "@mobilecoin-ts/crypto";
 import { hasPaymentTag, isUnusedMemo } from "../sync/lock-output.ts";
-import { readMemo } from "../sync/wallet-tx-out.ts";
+import { isDestinationMemo } from "../sync/wallet-tx-out.ts";
 
 /**
  * The maximum number of keys to add for outputs with the "unused" memo type. Such an output may be change, but any
@@ -42,7 +41,7 @@ export class ChangeKeys {
     const isUnused = isUnusedMemo(memoPayload);
     const mayBeChange = isUnused
       ? this.#withUnusedMemo < MAX_WITH_UNUSED_MEMO
-      : "totalOutlay" in (readMemo(memoPayload, CHANGE_SUBADDRESS) ?? {});
+      : isDestinationMemo(memoPayload);
     if (!mayBeChange) return;
     const { size } = this.#keys;
     this.#keys.add(bytesToHex(spendPublicKey()));

@@ -164,7 +164,7 @@ test.each([
     { memos: "none" },
     { kind: "selfTransfer", amount: toMob(MOB) },
   ],
-  [toBob, { changeTo: 5000n }, { kind: "sent", isIncomplete: true }],
+  [toBob, { changeTo: 50_000n }, { kind: "sent", isIncomplete: true }],
 ] as const)(
   "an adopted transaction is described by what stayed in the account (%#)",
   async (payee, options, entry) => {

@@ -24,7 +24,7 @@ test("another process sees a payment as paid even if its change goes to an untra
   ledger.fates.push("forgotten");
   await using wallet = await walletOf(alice, ledger, store);
   await wallet.sync();
-  await wallet.pay(invoice, { ...slowly, changeTo: 5000n });
+  await wallet.pay(invoice, { ...slowly, changeTo: 50_000n });
   await using other = await walletOf(alice, ledger, store);
   const payment = await other.payment("order-42");
   expect(await payment!.confirmed(QUICKLY)).toBe(2n);

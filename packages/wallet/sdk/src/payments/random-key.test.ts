@@ -38,7 +38,7 @@ describe.each([0, 4])("at block version %i", (version) => {
   test.each<[string, Payee, PayOptions]>([
     ["the default key", toAnn, {}],
     ["a created key", { ...toAnn, paymentRequestId: 2n ** 64n - 1n }, key],
-    ["changeTo", toAnn, { changeTo: 5000n }],
+    ["changeTo", toAnn, { changeTo: 50_000n }],
     ["from", toAnn, { from: 0n }],
     ["no change and no memos", { ...toAnn, amount: 50n * MOB - FEE }, { memos: "none" }],
     ["a burn", { ...toAnn, to: burnAddress() }, { memos: { redemption: new Uint8Array(64).fill(1) } }],

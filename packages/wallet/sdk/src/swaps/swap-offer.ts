@@ -1,6 +1,4 @@
 import type { PublicAddress } from "@mobilecoin-ts/account";
-import { equalBytes } from "@mobilecoin-ts/crypto";
-import { Point } from "@mobilecoin-ts/curve";
 import {
   type Amount,
   blockVersion,
@@ -8,6 +6,7 @@ import {
   reservedSubaddresses,
   type SignedContingentInput,
   SignedContingentInputBuilder,
+  usesOwnFog,
 } from "@mobilecoin-ts/transaction";
 import { SdkError } from "../error.ts";
 import { fogKeysFor } from "../network/fog-keys.ts";
@@ -17,7 +16,7 @@ import { mergingFor, mostInputs } from "../payments/plan/coin-selection.ts";
 import { credentialsOf } from "../payments/plan/inputs.ts";
 import { minimumFeeOf } from "../payments/plan/planner.ts";
 import { ringsOf, stateForRings } from "../payments/plan/rings.ts";
-import { type AccountKeys, requireSpendKey } from "../signing/account-keys.ts";
+import { requireSpendKey } from "../signing/account-keys.ts";
 import type { WalletTxOut } from "../sync/wallet-tx-out.ts";
 
 export interface OfferTerms {
@@ -73,19 +72,6 @@ export async function signOffer(
   if (rest > 0n) builder.addRequiredChangeOutput({ value: rest, tokenId: give.tokenId }, reserved);
   builder.setTombstoneBlock(tombstoneBlock);
   return builder.build(new LocalRingSigner(account));
-}
-
-/**
- * Returns whether the account's Fog service delivers an offer's proceeds. It does for each of the account's addresses,
- * except one that names another Fog service.
- */
-export function usesOwnFog(account: AccountKeys, payTo: PublicAddress): boolean {
-  const { fogReportUrl, fogReportId } = account.defaultSubaddress;
-  if (fogReportUrl === "") return false;
-  const isSameFog = payTo.fogReportUrl === fogReportUrl && payTo.fogReportId === fogReportId;
-  if (payTo.fogReportUrl !== "" && !isSameFog) return false;
-  const ownViewKey = Point.tryDecode(payTo.spendPublicKey)?.multiply(account.viewPrivateKey);
-  return ownViewKey !== undefined && equalBytes(ownViewKey.encode(), payTo.viewPublicKey);
 }
 
 function noSingleOutput(

@@ -4,6 +4,7 @@ import {
   type SignedContingentInput,
   sciKeyImage,
   signedContingentInputCodec,
+  usesOwnFog,
 } from "@mobilecoin-ts/transaction";
 import { deriveLegacySwapId } from "../compat/swaps.ts";
 import { SdkError } from "../error.ts";
@@ -17,7 +18,7 @@ import { idOfSpending } from "../payments/terms.ts";
 import type { GiftsAndOffers } from "./earmarks.ts";
 import { readTombstone } from "./offer-log.ts";
 import { acceptanceIntent, shortByRing } from "./swap-acceptance.ts";
-import { type OfferTerms, signOffer, usesOwnFog } from "./swap-offer.ts";
+import { type OfferTerms, signOffer } from "./swap-offer.ts";
 import { offerStateOf } from "./swap-state.ts";
 import { readOffer, type SwapTerms, termsOf } from "./swap-terms.ts";
 

@@ -1,4 +1,4 @@
-import { AccountKey } from "@mobilecoin-ts/account";
+import { AccountKey, CHANGE_SUBADDRESS } from "@mobilecoin-ts/account";
 import { SEARCH_CODES, viewAnswerCodec } from "@mobilecoin-ts/fog";
 import { StrictPhone } from "@mobilecoin-ts/fog/testing";
 import { receiptCodec } from "@mobilecoin-ts/transaction";
@@ -94,12 +94,28 @@ test("verifying a receipt queries the node equally often before and after the pa
 test("a restored wallet follows redirected change as far as a ledger wallet does", async () => {
   network.fund(account.defaultSubaddress, [5n * MOB]);
   await using wallet = await open();
-  for (const changeTo of [90n, 150n])
+  for (const changeTo of [9_999n, 10_050n])
     await wallet.pay({ to: bob.defaultSubaddress, amount: 1n }, { ...QUICKLY, changeTo });
   const expected = (await wallet.sync()).balance();
+  await using full = await walletOf(account, network);
+  expect((await full.sync()).balance()).toEqual(expected);
   const store = memoryStore();
   for (let opened = 0; opened < 2; opened++) {
     await using restored = await open(store);
     expect((await restored.sync()).balance()).toEqual(expected);
   }
+});
+
+test("Fog delivers payments to the account's own change address and non-Fog addresses", async () => {
+  network.fund(account.defaultSubaddress, [5n * MOB]);
+  await using wallet = await open();
+  const payees = [account.subaddress(CHANGE_SUBADDRESS), account.viewAccountKey().subaddress(7n)];
+  await wallet.pay(
+    payees.map((to) => ({ to, amount: MOB })),
+    { ...QUICKLY, fee: MOB },
+  );
+  const services = { queryView: network.view.query, fogLedger: network.ledgerService.client };
+  const phone = await new StrictPhone(account, "android").sync(services);
+  await using restored = await open();
+  expect([phone.balance, (await restored.sync()).balance().total]).toEqual([3n * MOB, 4n * MOB]);
 });

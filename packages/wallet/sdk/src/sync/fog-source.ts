@@ -19,6 +19,7 @@ import { findingsOf, recoveryIsBehind, scanFogBlocks } from "./recovery-scan.ts"
 import { decodeStoredState, EMPTY_STATE, joinPieces, StateEncoder } from "./stored-state.ts";
 import { GAP_LIMIT, rangeOf, SubaddressBook, type Subaddresses } from "./subaddress-book.ts";
 import { WalletState } from "./wallet-state.ts";
+import { isDestinationMemo } from "./wallet-tx-out.ts";
 
 /**
  * The subaddress limit for a Fog wallet. One `lookAt` call can add at most this many. The wallet also stops adding
@@ -98,7 +99,8 @@ export class FogSource implements AccountSource {
     const untracked = new SubaddressBook(this.#view, options.gapLimit);
     this.#fog = new FogAccount({
       account,
-      findSubaddress: (spendPublicKey) => untracked.find(spendPublicKey),
+      findSubaddress: (key, { eMemo, sharedSecret }) =>
+        isDestinationMemo(decryptMemo(eMemo, sharedSecret)) ? untracked.findChange(key) : untracked.find(key),
       // The first query of a sync has no search keys, and nothing else happens until it returns.
       queryView: async (...call) => (await Promise.all([queryView(...call), this.#preconditions]))[0],
       ledger: fogLedger,

@@ -14,6 +14,9 @@ export type Subaddresses = bigint | IndexRange;
  */
 export const GAP_LIMIT = 100n;
 
+/** The number of subaddresses that `findChange` searches. Any sender can trigger that search, so it must stay short. */
+const CHANGE_SEARCH_LIMIT = 10_000n;
+
 /** The maximum size of one range. Each subaddress takes a few hundred bytes, and about 20 microseconds to derive. */
 const MAX_RANGE_SIZE = 10_000_000n;
 
@@ -44,6 +47,7 @@ export class SubaddressBook {
    */
   #underived: IndexRange[] = [];
   #derivedRanges = 0;
+  #changeCandidates: SubaddressBook | undefined;
 
   /** @param known The value of `ranges` from an earlier session. */
   constructor(account: ViewAccountKey, gapLimit = GAP_LIMIT, known: readonly IndexRange[] = []) {
@@ -115,6 +119,17 @@ export class SubaddressBook {
       index = this.#table.find(spendPublicKey);
     }
     return index;
+  }
+
+  /**
+   * Works like `find`, but also searches untracked subaddresses, because change can skip the gap limit. A gap limit of 0
+   * disables that search.
+   */
+  findChange(spendPublicKey: Uint8Array): bigint | undefined {
+    const index = this.find(spendPublicKey);
+    if (index !== undefined || this.#gapLimit === 0n) return index;
+    this.#changeCandidates ??= new SubaddressBook(this.#account, CHANGE_SEARCH_LIMIT);
+    return this.#changeCandidates.find(spendPublicKey);
   }
 
   /** Derives the keys that `find` needs for this spend public key, and yields to the event loop between batches. */

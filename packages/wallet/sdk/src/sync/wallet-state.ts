@@ -1,6 +1,6 @@
 import { AccountKey, type ViewAccountKey } from "@mobilecoin-ts/account";
 import { bytesToHex, equalBytes, hexToBytes } from "@mobilecoin-ts/crypto";
-import { type BlockCount, scanTxOuts } from "@mobilecoin-ts/transaction";
+import { type BlockCount, decryptMemo, scanTxOuts } from "@mobilecoin-ts/transaction";
 import type { SyncedTxo } from "@mobilecoin-ts/transaction/offline";
 import { findScanStart } from "../compat/account-state.ts";
 import type { ScannedBlock } from "../network/scanned-block.ts";
@@ -24,6 +24,7 @@ import { rangeOf, SubaddressBook, type Subaddresses } from "./subaddress-book.ts
 import { type SubaddressTxOut, UnverifiedOutputs } from "./unverified-outputs.ts";
 import {
   type FoundTxOut,
+  isDestinationMemo,
   openTxOut,
   ownedTxOut,
   readTxOut,
@@ -273,10 +274,19 @@ export class WalletState extends OwnedOutputs {
     ]) {
       const globalIndex = firstTxOutIndex + BigInt(position);
       const found = { txOut: block.outputs[position]!, globalIndex, blockIndex, receivedAt, ...secrets };
-      const subaddressIndex = this.#subaddresses.find(spendPublicKey);
+      const subaddressIndex =
+        this.#subaddresses.find(spendPublicKey) ?? this.#trackIfChange(found, spendPublicKey);
       if (subaddressIndex !== undefined) this.#addOutput(found, subaddressIndex);
       else this.#addUnclaimed({ ...found, spendPublicKey: spendPublicKey.slice() });
     }
+  }
+
+  /** Tracks and returns an output's subaddress, if its memo marks it as change and a search finds the index. */
+  #trackIfChange({ txOut, sharedSecret }: FoundTxOut, spendPublicKey: Uint8Array): bigint | undefined {
+    if (!isDestinationMemo(decryptMemo(txOut.eMemo, sharedSecret))) return undefined;
+    const index = this.#subaddresses.findChange(spendPublicKey);
+    if (index !== undefined) this.track([rangeOf(index)]);
+    return index;
   }
 
   /** Yields the outputs, of any token, whose spend public keys belong to tracked subaddresses. */

@@ -1,4 +1,4 @@
-import type { AccountKey } from "@mobilecoin-ts/account";
+import { type AccountKey, CHANGE_SUBADDRESS } from "@mobilecoin-ts/account";
 import {
   type BlockIndex,
   decryptMemo,
@@ -94,4 +94,9 @@ export function readMemo(payload: Uint8Array, subaddressIndex: bigint): Memo | u
     if (error instanceof TransactionError) return undefined;
     throw error;
   }
+}
+
+/** Returns whether a memo payload summarizes an outgoing payment, as that of change does. Any sender can write one. */
+export function isDestinationMemo(memoPayload: Uint8Array): boolean {
+  return "totalOutlay" in (readMemo(memoPayload, CHANGE_SUBADDRESS) ?? {});
 }

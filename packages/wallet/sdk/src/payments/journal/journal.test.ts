@@ -150,7 +150,7 @@ test("a cursor does not pass a payment that another process is about to store", 
 test("reading a payment of another process finds its change in an untracked subaddress", async () => {
   await using wallet = await walletOf(shop, ledger, store);
   await using other = await walletOf(shop, ledger, store);
-  await (await wallet.pay(invoice, { ...key, changeTo: 5000n })).confirmed(QUICKLY);
+  await (await wallet.pay(invoice, { ...key, changeTo: 50_000n })).confirmed(QUICKLY);
   await other.sync();
   await other.payment("order-1");
   expect((await other.sync()).balance().total).toBe(9n * MOB - FEE);

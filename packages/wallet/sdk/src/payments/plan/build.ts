@@ -11,6 +11,7 @@ import {
   blockVersion,
   feeMapDigest,
   MAX_OUTPUTS,
+  needsOwnHint,
   reservedSubaddresses,
   TransactionBuilder,
   type Tx,
@@ -91,7 +92,7 @@ export async function buildUnsigned(
     const txPrivateKey = lock?.legKeys[i];
     if (role === "proceeds" || role === "swapLeg")
       return builder.addChangeOutput(amount, { ...own, changeSubaddress: recipient }, { txPrivateKey });
-    if (role === "gift" || role === "merged")
+    if (role === "gift" || role === "merged" || needsOwnHint(account, recipient))
       return builder.addOwnOutput(amount, recipient, own, { txPrivateKey });
     return builder.addOutput(amount, recipient, { txPrivateKey });
   });

@@ -6,6 +6,7 @@ import {
   blockVersion,
   feeMapDigest,
   MAX_INPUTS,
+  needsOwnHint,
   reservedSubaddresses,
   revealAmount,
   TransactionBuilder,
@@ -97,11 +98,14 @@ export async function buildProposal(
   });
   for (const [i, input] of inputs.entries()) builder.addInput(credentialsOf(account, input, rings[i]!));
   for (const [i, offer] of offers.entries()) takeOffer(builder, offer, offerProofs[i]!);
-  const paid = outlays.map((outlay) => ({
-    outlay,
-    ...builder.addOutput(outlay.amount, outlay.receiver, { txPrivateKey: outlay.txPrivateKey }),
-  }));
   const change = reservedSubaddresses(account, { changeIndex: changeSubaddress });
+  const paid = outlays.map((outlay) => {
+    const { amount, receiver, txPrivateKey } = outlay;
+    const output = needsOwnHint(account, receiver)
+      ? builder.addOwnOutput(amount, receiver, change, { txPrivateKey })
+      : builder.addOutput(amount, receiver, { txPrivateKey });
+    return { outlay, ...output };
+  });
   for (const { tokenId, value } of balance(fee, outlays, offers, inputs)) {
     if (value < 0n) builder.addChangeOutput({ value: -value, tokenId }, change);
   }
