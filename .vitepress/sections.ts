@@ -78,6 +78,7 @@ export const SECTIONS: readonly Section[] = [
           "docs/operators/systemd.md",
           "docs/operators/kubernetes.md",
           "docs/operators/sgx.md",
+          "docs/operators/measurements.md",
           "docs/operators/postgresql.md",
           "docs/operators/tls.md",
           "docs/operators/load-balancing.md",

@@ -55,6 +55,8 @@ const entries = {
   setup: [],
   deployment: ["deploy/write.ts"],
   package: ["scripts/package.ts"],
+  "lock-enclaves": ["scripts/lock-enclaves.ts"],
+  "pin-images": ["scripts/pin-images.ts"],
   "set-version": ["scripts/set-version.ts"],
   // An npm lifecycle script. It runs after an install and before packing, including for installs from git.
   prepare: ["scripts/package.ts", "--prepare"],

@@ -11,9 +11,10 @@ import {
   statSync,
   writeFileSync,
 } from "node:fs";
-import { join, posix } from "node:path";
-import { bundleEnclave } from "@mobilecoin-ts/enclave";
+import { join, posix, relative } from "node:path";
+import { bundleEnclave, listBundledPackages } from "@mobilecoin-ts/enclave";
 import { transform } from "esbuild";
+import { licencesOf } from "../apps/licences.ts";
 import { pageFile, WORKER_STARTER, withWorkerInside } from "./browser.ts";
 import type { Build } from "./build.ts";
 import { VERSION_CHECK_FILE, versionCheck } from "./node-version.ts";
@@ -100,6 +101,15 @@ export async function compileWorkspace(
     // Bundle the enclave from source, so that it has the same measurement in the checkout and in the installed package.
     const { file } = await bundleEnclave(join(root, path), { folder: join(directory, "enclaves") });
     verbatim.set(builtPath(path).replace(/ts$/, "js"), readFileSync(file));
+    // The notices are in a separate file so that they are not measured.
+    const bundled = await listBundledPackages(join(root, path));
+    const notices = licencesOf(
+      root,
+      bundled
+        .flatMap((library) => library.sources)
+        .map((source) => relative(root, source).replaceAll("\\", "/")),
+    );
+    verbatim.set(builtPath(path).replace(/ts$/, "licenses.txt"), new TextEncoder().encode(notices));
   }
   verbatim.set(PAGE_FILE, await pageFile(root, target));
   return { modules, verbatim };

@@ -53,7 +53,7 @@ export function mobilecoinImage(sandbox: Sandbox, authority?: string): Image {
 
   /** The instructions that the stand-in already satisfies, or that Kubernetes ignores. */
   const satisfied = [
-    `FROM docker.io/library/node:${Number.parseInt(process.versions.node, 10)}-`,
+    `FROM docker.io/library/node:${Number.parseInt(process.versions.node, 10)}.`,
     `USER ${SERVICE_USER}:${SERVICE_USER}`,
     "STOPSIGNAL SIGTERM",
     "HEALTHCHECK ",

@@ -81,7 +81,15 @@ export function readSignerIdentity(file: string): TrustedIdentity {
   return readSigStruct(file).identity;
 }
 
-function readSigStruct(file: string): { readonly mrEnclave: Uint8Array; readonly identity: TrustedIdentity } {
+/**
+ * Reads a SIGSTRUCT and returns its measurement and signer identity.
+ *
+ * @throws CliError
+ */
+export function readSigStruct(file: string): {
+  readonly mrEnclave: Uint8Array;
+  readonly identity: TrustedIdentity;
+} {
   try {
     const { mrEnclave, mrSigner, isvProdId, isvSvn } = parseSigStruct(new Uint8Array(readFileSync(file)));
     return {

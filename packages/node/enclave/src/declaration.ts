@@ -35,7 +35,7 @@ export interface EnclaveDeclaration<Calls extends AnyCalls = AnyCalls> {
   readonly name: string;
   /** ISVPRODID (05 section 2.8). */
   readonly productId: number;
-  /** ISVSVN. */
+  /** ISVSVN. Raise it in every release that changes the enclave (docs/operators/measurements.md). */
   readonly securityVersion: number;
   readonly calls: Calls;
 }

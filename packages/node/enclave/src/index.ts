@@ -13,11 +13,13 @@ export {
   GramineQuotingProvider,
   type GramineQuotingProviderOptions,
 } from "./gramine/gramine-quoting-provider.ts";
+export { measureManifest } from "./gramine/measure-manifest.ts";
 export {
   PcsCollateralProvider,
   type PcsCollateralProviderOptions,
 } from "./gramine/pcs-collateral-provider.ts";
 export { type BundleOptions, bundleEnclave, type EnclaveBundle } from "./host/bundle.ts";
+export { listBundledPackages } from "./host/bundled-packages.ts";
 export { type EnclaveProgram, enclaveProgram, type StartProgramOptions } from "./host/enclave-program.ts";
 export { type EnclaveSite, quotingAt, startOptionsAt, statedEnclaveOf } from "./host/enclave-site.ts";
 export { isAttestationFailure, remoteRefusalOf } from "./host/remote-failure.ts";

@@ -28,7 +28,8 @@ async function run(...args: string[]): Promise<void> {
   });
   const program = new Command("mobilecoin").exitOverride().configureOutput({ writeErr: () => {} });
   addEnclaveCommands(program, { terminal: { out: sink, err: sink } });
-  await program.parseAsync(["enclave", ...args, "--bundle-folder", join(directory, "bundles")], {
+  const folder = args[0] === "verify" ? [] : ["--bundle-folder", join(directory, "bundles")];
+  await program.parseAsync(["enclave", ...args, ...folder], {
     from: "user",
   });
 }
@@ -60,6 +61,20 @@ describe("mobilecoin enclave", () => {
     out = "";
     await run("measure", "--json");
     expect(JSON.parse(out).mrEnclave).not.toBe(mrEnclave);
+  });
+
+  it("verifies a bundle without Gramine", async () => {
+    await run("verify", "--program", "fog-view");
+    expect(out).toMatch(/^fog-view: bundle [0-9a-f]{64} matches\n$/);
+  });
+
+  it("does not report a match for an invalid lock file or for options that it did not check", async () => {
+    const lock = join(directory, "lock.json");
+    await expect(run("verify", "--lock", lock)).rejects.toThrow("cannot read the lock file");
+    writeFileSync(lock, "{}");
+    await expect(run("verify", "--lock", lock)).rejects.toThrow("is not a valid lock file");
+    await expect(run("verify", "--debug")).rejects.toThrow("only the SGX measurement");
+    expect(out).toBe("");
   });
 
   it("writes the measurement as a SIGSTRUCT and does not overwrite unrelated files", async () => {

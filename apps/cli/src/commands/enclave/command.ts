@@ -8,6 +8,7 @@ import { addJsonOption, examples } from "../../options/shared-options.ts";
 import { printJson, printLine, printTable } from "../../terminal/terminal.ts";
 import { addManifestOptions, buildTemplate, type ManifestOptions } from "./manifest-options.ts";
 import { programNamed, programOption } from "./programs.ts";
+import { addVerifyCommands } from "./verify-commands.ts";
 
 /** The help text that explains how to start a server once its manifest is generated. */
 const NEXT_STEPS = `
@@ -46,8 +47,8 @@ export function addEnclaveCommands(program: Command, { terminal }: CommandContex
       `
 Reference programs trust the simulated enclave if they are built with SGX_MODE=SW
 and with CONSENSUS_ENCLAVE_CSS set to the --css file.
-On hardware, the CPU measures more than the bundle. Sign the manifest and
-read its MRENCLAVE with gramine-sgx-sigstruct-view.
+On hardware, the CPU measures more than the bundle. To compute that MRENCLAVE,
+run mobilecoin enclave lock.
 ${examples(
   "mobilecoin enclave measure",
   "mobilecoin enclave measure --program fog-view --json",
@@ -123,6 +124,8 @@ ${examples(
     .action(async (options: ManifestOptions) => {
       terminal.out.write(await buildTemplate({ bundleFolder: `${options.program}-enclave`, ...options }));
     });
+
+  addVerifyCommands(enclave, { terminal });
 }
 
 /** Returns whether a file is the SIGSTRUCT of some version of the simulated enclave. */

@@ -3,6 +3,7 @@ import { gramineManifest } from "@mobilecoin-ts/enclave";
 import { type Command, Option } from "commander";
 import { CliError } from "../../core/cli-error.ts";
 import { parseWholeNumber } from "../../options/shared-options.ts";
+import { userPath } from "../../options/user-path.ts";
 import { programNamed, programOption } from "./programs.ts";
 
 const GIB = 2n ** 30n;
@@ -77,7 +78,7 @@ export async function buildTemplate(options: ManifestOptions): Promise<string> {
     productId,
     securityVersion,
     node: resolve(node),
-    libraries: options.library.map((library) => resolve(library)),
+    libraries: options.library.map((library) => userPath(library)),
     nodeFlags: nodeFlag,
     ...(sizeGib === undefined ? {} : { size: BigInt(sizeGib) * GIB }),
     memories: measured.listMemories?.({ capacity, workers }) ?? [],

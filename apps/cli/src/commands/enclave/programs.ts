@@ -15,9 +15,11 @@ const PROGRAMS: Readonly<Record<string, () => Promise<MeasuredProgram>>> = {
   "fog-view": async () => (await import("@mobilecoin-ts/fog-view")).viewProgram,
 };
 
+export const PROGRAM_NAMES = Object.keys(PROGRAMS);
+
 export function programOption(): Option {
   return new Option("--program <name>", "server that the enclave belongs to")
-    .choices(Object.keys(PROGRAMS))
+    .choices(PROGRAM_NAMES)
     .default("consensus");
 }
 

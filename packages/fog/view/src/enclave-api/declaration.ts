@@ -39,7 +39,7 @@ const lostRecordsCodec: Codec<LostRecords> = message<LostRecords>("LostRecords",
 export const viewEnclave = defineEnclave({
   name: "fog view",
   productId: 3,
-  securityVersion: 9,
+  securityVersion: 10,
   calls: {
     ...shardCalls,
     /** Store: allocates the record map. Can be called only once. */

@@ -3,6 +3,7 @@ import { type SimulatedEnclaveIdentity, simulatedMeasurement } from "@mobilecoin
 import type { AnyCalls, EnclaveDeclaration } from "../declaration.ts";
 import { requireRoom } from "../gramine/enclave-size.ts";
 import { bundleEnclave, type EnclaveBundle } from "./bundle.ts";
+import { type BundledPackage, listBundledPackages } from "./bundled-packages.ts";
 import { type RunningEnclave, type StartEnclaveOptions, startEnclave } from "./start-enclave.ts";
 
 /**
@@ -31,6 +32,8 @@ export interface EnclaveProgram<Calls extends AnyCalls> {
   identity(directory?: string): Promise<SimulatedEnclaveIdentity>;
   /** Lists the allocations that determine the enclave size. Undefined if the program has no map. */
   readonly listMemories?: ListMemories | undefined;
+  /** Returns the packages in the bundle. The list is empty in the published package, which has no sources. */
+  packages(): Promise<BundledPackage[]>;
   /**
    * Bundles and starts the program.
    *
@@ -72,6 +75,7 @@ export function enclaveProgram<const Calls extends AnyCalls>(
   };
   return {
     bundle,
+    packages: () => listBundledPackages(fileURLToPath(main)),
     identity: async (directory) => {
       const { productId, securityVersion } = declaration;
       const { mrEnclave } = simulatedMeasurement((await bundle(directory)).sha256, productId);
