@@ -22,6 +22,7 @@ const END_TO_END = [
 /** End-to-end tests that do not fit in the 30 minutes of `.ci/run`. `npm run test:long` runs them. */
 const LONG = [
   "integration/gramine/*.test.ts",
+  "integration/upgrade/upgrade.test.ts",
   "integration/ledger-device.test.ts",
   "integration/apps/{first-minutes,ledger-device,passkey,shell,slow-network,stories}.test.ts",
   "simulations/{hostile-requests,wallet-ui/walk}.test.ts",

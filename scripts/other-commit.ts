@@ -16,6 +16,8 @@ const COPIED_CODE_DIRECTORY = "compared";
 export interface OtherCommit {
   /** The release's version, or the abbreviated hash of a commit that is not a release. */
   readonly name: string;
+  /** The root of the commit's checkout. */
+  readonly directory: string;
   /** The path of the commit's pinned Node.js, or of the running Node.js if the pinned version is not installed. */
   readonly node: string;
   /**
@@ -65,6 +67,7 @@ export function otherCommit(revision: string): OtherCommit {
   const pinned = join(directory, "node_modules/node/bin/node");
   return {
     name: findRelease(hash)?.version ?? hash.slice(0, 7),
+    directory,
     node: existsSync(pinned) ? pinned : process.execPath,
     lend: (path, into = COPIED_CODE_DIRECTORY) => {
       const target = join(directory, into, basename(path));

@@ -20,6 +20,7 @@ const entries = {
   "test:e2e": ["scripts/test.ts", "--e2e"],
   "test:long": ["scripts/test.ts", "--long"],
   "test:conformance": ["scripts/test.ts", "--conformance"],
+  "test:upgrade": ["scripts/test.ts", "integration/upgrade/", "--verbose"],
   "test:mutation": ["scripts/mutation/main.ts"],
   "test:rehearsal": ["simulations/rehearsal.ts"],
   "test:gramine": ["simulations/gramine-test.ts"],

@@ -7,17 +7,19 @@ import pg from "pg";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { writeOldLedger } from "../../packages/node/ledger-store/src/testing/old-ledger.ts";
 import { mobilecoinHere } from "../mobilecoin.ts";
-import { installCommand, stepsOf, Terminal } from "./terminal.ts";
+import { installCommand, listFirstHour, stepsOf, Terminal, UPGRADE_PAGES } from "./terminal.ts";
 
 const manual = fileURLToPath(new URL("../../docs/operators", import.meta.url));
 const databases = process.env.MOBILECOIN_TEST_POSTGRES;
 
-const firstHour = readFileSync(join(manual, "first-hour.md"), "utf8").matchAll(/^\d\. \[.*?\]\((.*?)\)/gm);
 /** The tasks after the first hour, which only `npm run operators-test` runs. */
-const laterPages = [...globSync("tasks*/*.md", { cwd: manual }).sort(), "deployment-fog.md"];
+const laterPages = [
+  ...globSync("tasks*/*.md", { cwd: manual, exclude: UPGRADE_PAGES }).sort(),
+  "deployment-fog.md",
+];
 /** The pages to run, starting with the first hour. Each continues from the state that the previous one leaves. */
 const pages: ReadonlySet<string> = new Set([
-  ...[...firstHour].map(([, page = ""]) => page),
+  ...listFirstHour(manual),
   ...(process.env.MOBILECOIN_TEST_DEPLOYMENT === undefined ? [] : laterPages),
 ]);
 const isAboutNodes = (page: string): boolean => page.startsWith("tasks-network/");

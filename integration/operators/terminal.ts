@@ -4,7 +4,28 @@ import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { expect } from "vitest";
 
-const main = fileURLToPath(new URL("../../apps/cli/src/main.ts", import.meta.url));
+/** A checkout of this repository, and the Node.js that runs it. */
+export interface Release {
+  readonly directory: string;
+  readonly node: string;
+}
+
+const CURRENT: Release = {
+  directory: fileURLToPath(new URL("../..", import.meta.url)),
+  node: process.execPath,
+};
+
+/** The tasks that start from the previous release. `npm run test:upgrade` runs them. */
+export const UPGRADE_PAGES: readonly string[] = [
+  "tasks/09-upgrade-enclave.md",
+  "tasks/10-update-microcode.md",
+];
+
+/** Returns the pages of the first hour in order, relative to the manual's directory. */
+export function listFirstHour(manual: string): string[] {
+  const links = readFileSync(join(manual, "first-hour.md"), "utf8").matchAll(/^\d\. \[.*?\]\((.*?)\)/gm);
+  return [...links].map(([, page = ""]) => page);
+}
 
 export interface Step {
   /** Whether the commands keep running, as if in a separate terminal. */
@@ -59,12 +80,13 @@ export class Terminal {
   }
 }
 
-/** Installs a `mobilecoin` wrapper script and returns a `PATH` that includes it. */
-export function installCommand(directory: string): string {
+/** Installs or replaces a `mobilecoin` wrapper script and returns a `PATH` that includes it. */
+export function installCommand(directory: string, release: Release = CURRENT): string {
+  const main = join(release.directory, "apps/cli/src/main.ts");
   const programs = join(directory, "bin");
-  mkdirSync(programs);
+  mkdirSync(programs, { recursive: true });
   const command = join(programs, "mobilecoin");
-  writeFileSync(command, `#!/bin/sh\nexec '${process.execPath}' '${main}' "$@"\n`);
+  writeFileSync(command, `#!/bin/sh\nexec '${release.node}' '${main}' "$@"\n`);
   chmodSync(command, 0o755);
   return `${programs}:${process.env.PATH}`;
 }
