@@ -1,5 +1,5 @@
 /** The content of each table. See docs/stored-data.md for the index columns. */
-import { type Codec, f, message } from "@mobilecoin-ts/wire";
+import { type Codec, f, mapped, message } from "@mobilecoin-ts/wire";
 import { RowCipher } from "../../database/row-cipher.ts";
 import { Table } from "../../database/table.ts";
 import { type DepositRecord, depositRecordCodec } from "../deposits/deposit-record.ts";
@@ -71,11 +71,31 @@ export interface Totals {
 
 export const NO_TOTALS: Totals = { tokens: [], outputSource: "", hasLogs: false, hasExternalSpend: true };
 
-const totalsCodec: Codec<Totals> = message("Totals", {
-  tokens: f.repeated(
-    1,
-    message("TokenTotals", { tokenId: f.uint64(1), spent: f.uint64(2), secreted: f.uint64(3) }),
-  ),
+/** Each sum is stored as two 64-bit words. It counts change again at every payment, so it can exceed any balance. */
+const tokenTotalsCodec: Codec<Totals["tokens"][number]> = mapped(
+  message<Record<"tokenId" | `${"spent" | "secreted"}${"Low" | "High"}`, bigint>>("TokenTotals", {
+    tokenId: f.uint64(1),
+    spentLow: f.uint64(2),
+    secretedLow: f.uint64(3),
+    spentHigh: f.uint64(4),
+    secretedHigh: f.uint64(5),
+  }),
+  ({ tokenId, spentLow, secretedLow, spentHigh, secretedHigh }) => ({
+    tokenId,
+    spent: (spentHigh << 64n) | spentLow,
+    secreted: (secretedHigh << 64n) | secretedLow,
+  }),
+  ({ tokenId, spent, secreted }) => ({
+    tokenId,
+    spentLow: BigInt.asUintN(64, spent),
+    secretedLow: BigInt.asUintN(64, secreted),
+    spentHigh: spent >> 64n,
+    secretedHigh: secreted >> 64n,
+  }),
+);
+
+export const totalsCodec: Codec<Totals> = message("Totals", {
+  tokens: f.repeated(1, tokenTotalsCodec),
   outputSource: f.string(2),
   hasLogs: f.bool(3),
   hasExternalSpend: f.bool(4),
