@@ -13,7 +13,7 @@ import type { Findings } from "./findings.ts";
 import type { ServerCheck, ServerState } from "./server-check.ts";
 
 const RENEW =
-  "create a new chain as described in docs/operators/tasks/02-certificates.md, and restart the report server";
+  "create a new chain as described in docs/operators/tasks/02-certificates.md; the report server reloads it automatically";
 const CHECK_DATABASE = "check the database from the server's machine: mobilecoin doctor $DATABASE_URL";
 
 /** Fetches a report server's reports and validates them as a sender does. */
