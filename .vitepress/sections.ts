@@ -77,6 +77,8 @@ export const SECTIONS: readonly Section[] = [
           "docs/operators/deployment.md",
           "docs/operators/systemd.md",
           "docs/operators/kubernetes.md",
+          "docs/operators/kubernetes-upgrades.md",
+          "docs/operators/helm-chart.md",
           "docs/operators/sgx.md",
           "docs/operators/measurements.md",
           "docs/operators/postgresql.md",

@@ -4,13 +4,12 @@ import { globSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { healthRoutes, startServer } from "@mobilecoin-ts/service";
-import type { PodTemplateSpec } from "kubernetes-types/core/v1.js";
 import { expect, test } from "vitest";
+import { EXAMPLES } from "../deploy/chart.ts";
 import { deploymentFiles, GENERATED } from "../deploy/files.ts";
-import { manifests } from "../deploy/kubernetes/manifests.ts";
-import { EXAMPLES } from "../deploy/kubernetes/settings.ts";
 import { ANSWERS, type SettingKind } from "../deploy/reference/equivalents.ts";
 import { SERVERS } from "../deploy/servers.ts";
+import { readExample, templateOf } from "../simulations/deployment/kubernetes/manifests.ts";
 import { mobilecoinHere } from "./mobilecoin.ts";
 
 const root = fileURLToPath(new URL("..", import.meta.url));
@@ -19,6 +18,7 @@ const SETTINGS: Readonly<Record<SettingKind, Readonly<Record<string, readonly st
   readFileSync(join(root, "deploy/reference/settings.json"), "utf8"),
 );
 
+const examples = EXAMPLES.map((example) => readExample(join(root, "deploy"), example));
 const helps = new Map<string, string>();
 
 /** Returns a command's help text with whitespace collapsed. Fails if the command does not exist. */
@@ -70,15 +70,15 @@ test("every setting in the reference's deployment files is documented once, and 
 test("units and manifests use only existing commands and variables", async () => {
   for (const { command } of SERVERS) await helpOf(command);
   const wrong = new Set<string>();
-  for (const settings of Object.values(EXAMPLES)) {
-    for (const object of [...manifests(settings).values()].flat()) {
+  for (const objects of examples) {
+    for (const object of objects) {
       const { spec } = templateOf(object) ?? {};
       for (const { name, env = [], args, image } of [
         ...(spec?.initContainers ?? []),
         ...(spec?.containers ?? []),
       ]) {
-        if (image !== settings.image || args === undefined) continue;
-        const help = await helpOf(args.filter((word) => !word.startsWith("/")).join(" "));
+        if (!image.includes("/mobilecoin-ts:") || args === undefined) continue;
+        const help = await helpOf(args.filter((word) => !/^[/-]/.test(word)).join(" "));
         for (const variable of env) {
           if (variable.name !== "POD_NAME" && !takes(help, variable.name))
             wrong.add(`${name}: ${variable.name}`);
@@ -91,8 +91,8 @@ test("units and manifests use only existing commands and variables", async () =>
 
 test("the sizing page lists the resources that the manifests request", () => {
   const page = readFileSync(join(root, "docs/operators/sizing.md"), "utf8");
-  const [simulated = [], sgx = []] = [EXAMPLES.simulated, EXAMPLES.sgx].map((settings) =>
-    [...manifests(settings).values()].flat().flatMap((object) => {
+  const [simulated = [], sgx = []] = examples.map((objects) =>
+    objects.flatMap((object) => {
       const { spec } = templateOf(object) ?? {};
       const sidecars = spec?.initContainers?.filter(({ restartPolicy }) => restartPolicy === "Always") ?? [];
       return spec?.restartPolicy === "OnFailure" ? [] : [...sidecars, ...(spec?.containers ?? [])];
@@ -104,11 +104,6 @@ test("the sizing page lists the resources that the manifests request", () => {
   });
   expect(new Set(page.match(/^\| `.*/gm))).toEqual(new Set(rows));
 });
-
-function templateOf(object: object): PodTemplateSpec | undefined {
-  const { spec } = object as { readonly spec?: { readonly template?: PodTemplateSpec } };
-  return spec?.template;
-}
 
 test("the container's health check queries the server", async () => {
   let status: "SERVING" | "NOT_SERVING" = "SERVING";

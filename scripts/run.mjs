@@ -37,6 +37,7 @@ const entries = {
   "operators-test": ["simulations/operators-test.ts"],
   "monitoring-test": ["simulations/monitoring.ts"],
   "deployment-test": ["simulations/deployment-test.ts"],
+  "helm-test": ["simulations/helm-test.ts"],
   hostile: ["simulations/hostile-requests.ts"],
   "install-test": ["simulations/install-test.ts"],
   "react-native-test": ["simulations/react-native-test.ts"],

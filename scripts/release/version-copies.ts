@@ -7,6 +7,7 @@ const NUMBER = String.raw`(?:0|[1-9]\d*)(?:\.(?:0|[1-9]\d*)){2}(?:-(?:alpha|beta
 /** The files that contain the version, and a pattern for the text that precedes it. */
 const LOCATIONS = [
   { files: ["packages/base/runtime/src/version.ts"], prefix: /const VERSION = "/ },
+  { files: ["deploy/helm/Chart.yaml"], prefix: /\n(?:version|appVersion): / },
   {
     files: ["package{,-lock}.json", "{apps/*,packages/*,packages/*/*}/package.json"],
     prefix: /"name": "@?mobilecoin-ts(?:\/[\w-]+)?",\s+"version": "|"@mobilecoin-ts\/[\w-]+": "/,
@@ -18,7 +19,7 @@ const LOCATIONS = [
       "docs/**/*.md",
       "examples/*/package.json",
       "deploy/container/Containerfile*",
-      "deploy/kubernetes/**/*.{ts,yaml}",
+      "deploy/{helm,kubernetes}/**/*.yaml",
     ],
     prefix: /\bmobilecoin-ts[-:]/,
   },

@@ -3,7 +3,7 @@ import { join } from "node:path";
 import { AccountKey, generateMnemonic } from "@mobilecoin-ts/account";
 import { readAttestationRoot } from "@mobilecoin-ts/attestation/files";
 import { StrictPhone } from "@mobilecoin-ts/fog/testing";
-import { openWallet, parseNetwork } from "@mobilecoin-ts/sdk";
+import { type Network, openWallet, parseNetwork } from "@mobilecoin-ts/sdk";
 import { connectLedger } from "@mobilecoin-ts/sdk/files";
 import { z } from "zod";
 import { connectPhone, PHONE_PROTOCOLS } from "../../packages/devnet/src/testing/connect-phone.ts";
@@ -35,8 +35,13 @@ export class Payments {
   }
 
   /** Pays a new account from the Fog account, which gets its rings and proofs from Fog ledger. */
-  fromFogAccount(): Promise<void> {
-    return this.#pay({ network: this.#network(), account: this.#fogAccount }, generateMnemonic(), MOB);
+  fromFogAccount(recipientNetwork?: Network): Promise<void> {
+    return this.#pay(
+      { network: this.#network(), account: this.#fogAccount },
+      generateMnemonic(),
+      MOB,
+      recipientNetwork,
+    );
   }
 
   /** Checks that phones find the treasury's payment through a single Fog URL, over both protocols. */
@@ -58,9 +63,14 @@ export class Payments {
     }
   }
 
-  async #pay(from: WalletOptions, to: string, amount: bigint): Promise<void> {
+  async #pay(
+    from: WalletOptions,
+    to: string,
+    amount: bigint,
+    recipientNetwork = this.#network(),
+  ): Promise<void> {
     await using sender = await openWallet(from);
-    await using recipient = await openWallet({ network: this.#network(), account: to });
+    await using recipient = await openWallet({ network: recipientNetwork, account: to });
     const idempotencyKey = crypto.randomUUID();
     await this.#sandbox.eventually(() => sender.pay({ to: recipient.address, amount }, { idempotencyKey }));
     this.#sandbox.progress("sent a payment");

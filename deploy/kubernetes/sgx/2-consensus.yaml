@@ -1,3 +1,4 @@
+# Rendered from deploy/helm by `npm run deployment`. Do not edit.
 apiVersion: policy/v1
 kind: PodDisruptionBudget
 metadata:
@@ -9,17 +10,122 @@ spec:
     matchLabels:
       app: consensus-node
 ---
+apiVersion: v1
+kind: Service
+metadata:
+  name: node1
+  namespace: mobilecoin
+  annotations:
+    haproxy.org/cookie-persistence: mobilecoin-node1
+spec:
+  selector:
+    instance: node1
+  ports:
+    - name: client
+      port: 3223
+      targetPort: client
+  sessionAffinity: ClientIP
+---
+apiVersion: v1
+kind: Service
+metadata:
+  name: node1-peer
+  namespace: mobilecoin
+spec:
+  selector:
+    instance: node1
+  ports:
+    - name: peer
+      port: 8443
+      targetPort: peer
+  clusterIP: None
+  publishNotReadyAddresses: true
+---
+apiVersion: v1
+kind: Service
+metadata:
+  name: node2
+  namespace: mobilecoin
+  annotations:
+    haproxy.org/cookie-persistence: mobilecoin-node2
+spec:
+  selector:
+    instance: node2
+  ports:
+    - name: client
+      port: 3223
+      targetPort: client
+  sessionAffinity: ClientIP
+---
+apiVersion: v1
+kind: Service
+metadata:
+  name: node2-peer
+  namespace: mobilecoin
+spec:
+  selector:
+    instance: node2
+  ports:
+    - name: peer
+      port: 8443
+      targetPort: peer
+  clusterIP: None
+  publishNotReadyAddresses: true
+---
+apiVersion: v1
+kind: Service
+metadata:
+  name: node3
+  namespace: mobilecoin
+  annotations:
+    haproxy.org/cookie-persistence: mobilecoin-node3
+spec:
+  selector:
+    instance: node3
+  ports:
+    - name: client
+      port: 3223
+      targetPort: client
+  sessionAffinity: ClientIP
+---
+apiVersion: v1
+kind: Service
+metadata:
+  name: node3-peer
+  namespace: mobilecoin
+spec:
+  selector:
+    instance: node3
+  ports:
+    - name: peer
+      port: 8443
+      targetPort: peer
+  clusterIP: None
+  publishNotReadyAddresses: true
+---
 apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   name: node1
+  namespace: mobilecoin
   labels:
     app: consensus-node
-  namespace: mobilecoin
 spec:
   replicas: 1
   serviceName: node1
   podManagementPolicy: Parallel
+  volumeClaimTemplates:
+    - apiVersion: v1
+      kind: PersistentVolumeClaim
+      metadata:
+        name: data
+      spec:
+        storageClassName: fast
+        accessModes:
+          - ReadWriteOnce
+        resources:
+          requests:
+            storage: 512Gi
   selector:
     matchLabels:
       app: consensus-node
@@ -55,7 +161,6 @@ spec:
           operator: Equal
           value: "true"
           effect: NoSchedule
-      shareProcessNamespace: true
       terminationGracePeriodSeconds: 60
       automountServiceAccountToken: false
       enableServiceLinks: false
@@ -67,24 +172,10 @@ spec:
         fsGroupChangePolicy: OnRootMismatch
         seccompProfile:
           type: RuntimeDefault
+      shareProcessNamespace: true
       initContainers:
         - name: origin
           image: registry.example.com/mobilecoin-ts:0.4.0-sgx
-          args:
-            - ledger
-            - import
-            - /ledger
-            - /origin
-          env: []
-          ports: []
-          volumeMounts:
-            - name: tmp
-              mountPath: /tmp
-            - name: data
-              mountPath: /ledger
-              subPath: ledger
-            - name: origin
-              mountPath: /origin
           resources:
             requests:
               cpu: 50m
@@ -97,9 +188,49 @@ spec:
             capabilities:
               drop:
                 - ALL
+          volumeMounts:
+            - name: tmp
+              mountPath: /tmp
+            - name: data
+              mountPath: /ledger
+              subPath: ledger
+            - name: origin
+              mountPath: /origin
+          args:
+            - ledger
+            - import
+            - /ledger
+            - /origin
       containers:
         - name: consensus-node
           image: registry.example.com/mobilecoin-ts:0.4.0-sgx
+          resources:
+            requests:
+              cpu: "2"
+              memory: 6Gi
+              sgx.intel.com/epc: 512Ki
+            limits:
+              memory: 6Gi
+              sgx.intel.com/epc: 512Ki
+          securityContext:
+            allowPrivilegeEscalation: false
+            readOnlyRootFilesystem: true
+            capabilities:
+              drop:
+                - ALL
+          volumeMounts:
+            - name: tmp
+              mountPath: /tmp
+            - name: aesmd-socket
+              mountPath: /var/run/aesmd
+            - name: config
+              mountPath: /config
+            - name: data
+              mountPath: /ledger
+              subPath: ledger
+            - name: data
+              mountPath: /sealed
+              subPath: sealed
           args:
             - consensus-node
           env:
@@ -183,52 +314,8 @@ spec:
             periodSeconds: 10
             failureThreshold: 2
             timeoutSeconds: 5
-          volumeMounts:
-            - name: tmp
-              mountPath: /tmp
-            - name: aesmd-socket
-              mountPath: /var/run/aesmd
-            - name: config
-              mountPath: /config
-            - name: data
-              mountPath: /ledger
-              subPath: ledger
-            - name: data
-              mountPath: /sealed
-              subPath: sealed
-          resources:
-            requests:
-              cpu: "2"
-              memory: 6Gi
-              sgx.intel.com/epc: 512Ki
-            limits:
-              memory: 6Gi
-              sgx.intel.com/epc: 512Ki
-          securityContext:
-            allowPrivilegeEscalation: false
-            readOnlyRootFilesystem: true
-            capabilities:
-              drop:
-                - ALL
         - name: ledger-distribution
           image: registry.example.com/mobilecoin-ts:0.4.0-sgx
-          args:
-            - ledger-distribution
-          env:
-            - name: MC_LEDGER_PATH
-              value: /ledger
-            - name: MC_DEST
-              value: s3://blocks/node1?region=us-east-1&endpoint=http://object-store:8333
-          envFrom:
-            - secretRef:
-                name: archive-writer
-          ports: []
-          volumeMounts:
-            - name: tmp
-              mountPath: /tmp
-            - name: data
-              mountPath: /ledger
-              subPath: ledger
           resources:
             requests:
               cpu: 100m
@@ -241,8 +328,39 @@ spec:
             capabilities:
               drop:
                 - ALL
+          volumeMounts:
+            - name: tmp
+              mountPath: /tmp
+            - name: data
+              mountPath: /ledger
+              subPath: ledger
+          args:
+            - ledger-distribution
+          env:
+            - name: MC_LEDGER_PATH
+              value: /ledger
+            - name: MC_DEST
+              value: s3://blocks/node1?region=us-east-1&endpoint=http://object-store:8333
+          envFrom:
+            - secretRef:
+                name: archive-writer
         - name: admin
           image: registry.example.com/mobilecoin-ts:0.4.0-sgx
+          resources:
+            requests:
+              cpu: 50m
+              memory: 512Mi
+            limits:
+              memory: 512Mi
+          securityContext:
+            allowPrivilegeEscalation: false
+            readOnlyRootFilesystem: true
+            capabilities:
+              drop:
+                - ALL
+          volumeMounts:
+            - name: tmp
+              mountPath: /tmp
           args:
             - admin-http-gateway
           env:
@@ -255,38 +373,7 @@ spec:
           ports:
             - name: admin
               containerPort: 8000
-          volumeMounts:
-            - name: tmp
-              mountPath: /tmp
-          resources:
-            requests:
-              cpu: 50m
-              memory: 512Mi
-            limits:
-              memory: 512Mi
-          securityContext:
-            allowPrivilegeEscalation: false
-            readOnlyRootFilesystem: true
-            capabilities:
-              drop:
-                - ALL
         - name: aesmd
-          command:
-            - /opt/intel/sgx-aesm-service/aesm/aesm_service
-            - --no-daemon
-          env:
-            - name: AESM_PATH
-              value: /opt/intel/sgx-aesm-service/aesm
-            - name: LD_LIBRARY_PATH
-              value: /opt/intel/sgx-aesm-service/aesm
-          volumeMounts:
-            - name: tmp
-              mountPath: /tmp
-            - name: aesmd-socket
-              mountPath: /var/run/aesmd
-            - name: pccs
-              mountPath: /etc/sgx_default_qcnl.conf
-              subPath: sgx_default_qcnl.conf
           image: registry.example.com/mobilecoin-ts:0.4.0-sgx
           resources:
             requests:
@@ -302,6 +389,22 @@ spec:
             capabilities:
               drop:
                 - ALL
+          volumeMounts:
+            - name: tmp
+              mountPath: /tmp
+            - name: aesmd-socket
+              mountPath: /var/run/aesmd
+            - name: pccs
+              mountPath: /etc/sgx_default_qcnl.conf
+              subPath: sgx_default_qcnl.conf
+          command:
+            - /opt/intel/sgx-aesm-service/aesm/aesm_service
+            - --no-daemon
+          env:
+            - name: AESM_PATH
+              value: /opt/intel/sgx-aesm-service/aesm
+            - name: LD_LIBRARY_PATH
+              value: /opt/intel/sgx-aesm-service/aesm
       volumes:
         - name: tmp
           emptyDir: {}
@@ -323,6 +426,18 @@ spec:
             items:
               - key: block.pb
                 path: 00/00/00/00/00/00/00/0000000000000000.pb
+---
+apiVersion: apps/v1
+kind: StatefulSet
+metadata:
+  name: node2
+  namespace: mobilecoin
+  labels:
+    app: consensus-node
+spec:
+  replicas: 1
+  serviceName: node2
+  podManagementPolicy: Parallel
   volumeClaimTemplates:
     - apiVersion: v1
       kind: PersistentVolumeClaim
@@ -335,103 +450,6 @@ spec:
         resources:
           requests:
             storage: 512Gi
----
-apiVersion: v1
-kind: Service
-metadata:
-  name: node1
-  annotations:
-    haproxy.org/cookie-persistence: mobilecoin-node1
-  namespace: mobilecoin
-spec:
-  selector:
-    instance: node1
-  ports:
-    - name: client
-      port: 3223
-      targetPort: client
-  sessionAffinity: ClientIP
----
-apiVersion: v1
-kind: Service
-metadata:
-  name: node1-peer
-  namespace: mobilecoin
-spec:
-  selector:
-    instance: node1
-  ports:
-    - name: peer
-      port: 8443
-      targetPort: peer
-  clusterIP: None
-  publishNotReadyAddresses: true
----
-apiVersion: networking.k8s.io/v1
-kind: Ingress
-metadata:
-  name: node1-client
-  annotations:
-    haproxy.org/server-proto: h2
-    haproxy.org/timeout-client: 239s
-    haproxy.org/timeout-server: 239s
-  namespace: mobilecoin
-spec:
-  ingressClassName: haproxy
-  tls:
-    - hosts:
-        - node1.example.com
-      secretName: node1-client-tls
-  rules:
-    - host: node1.example.com
-      http:
-        paths:
-          - path: /
-            pathType: Prefix
-            backend:
-              service:
-                name: node1
-                port:
-                  name: client
----
-apiVersion: networking.k8s.io/v1
-kind: Ingress
-metadata:
-  name: node1-peer
-  annotations:
-    haproxy.org/server-proto: h2
-    haproxy.org/timeout-client: 239s
-    haproxy.org/timeout-server: 239s
-  namespace: mobilecoin
-spec:
-  ingressClassName: haproxy
-  tls:
-    - hosts:
-        - peer1.example.com
-      secretName: node1-peer-tls
-  rules:
-    - host: peer1.example.com
-      http:
-        paths:
-          - path: /
-            pathType: Prefix
-            backend:
-              service:
-                name: node1-peer
-                port:
-                  name: peer
----
-apiVersion: apps/v1
-kind: StatefulSet
-metadata:
-  name: node2
-  labels:
-    app: consensus-node
-  namespace: mobilecoin
-spec:
-  replicas: 1
-  serviceName: node2
-  podManagementPolicy: Parallel
   selector:
     matchLabels:
       app: consensus-node
@@ -467,7 +485,6 @@ spec:
           operator: Equal
           value: "true"
           effect: NoSchedule
-      shareProcessNamespace: true
       terminationGracePeriodSeconds: 60
       automountServiceAccountToken: false
       enableServiceLinks: false
@@ -479,24 +496,10 @@ spec:
         fsGroupChangePolicy: OnRootMismatch
         seccompProfile:
           type: RuntimeDefault
+      shareProcessNamespace: true
       initContainers:
         - name: origin
           image: registry.example.com/mobilecoin-ts:0.4.0-sgx
-          args:
-            - ledger
-            - import
-            - /ledger
-            - /origin
-          env: []
-          ports: []
-          volumeMounts:
-            - name: tmp
-              mountPath: /tmp
-            - name: data
-              mountPath: /ledger
-              subPath: ledger
-            - name: origin
-              mountPath: /origin
           resources:
             requests:
               cpu: 50m
@@ -509,9 +512,49 @@ spec:
             capabilities:
               drop:
                 - ALL
+          volumeMounts:
+            - name: tmp
+              mountPath: /tmp
+            - name: data
+              mountPath: /ledger
+              subPath: ledger
+            - name: origin
+              mountPath: /origin
+          args:
+            - ledger
+            - import
+            - /ledger
+            - /origin
       containers:
         - name: consensus-node
           image: registry.example.com/mobilecoin-ts:0.4.0-sgx
+          resources:
+            requests:
+              cpu: "2"
+              memory: 6Gi
+              sgx.intel.com/epc: 512Ki
+            limits:
+              memory: 6Gi
+              sgx.intel.com/epc: 512Ki
+          securityContext:
+            allowPrivilegeEscalation: false
+            readOnlyRootFilesystem: true
+            capabilities:
+              drop:
+                - ALL
+          volumeMounts:
+            - name: tmp
+              mountPath: /tmp
+            - name: aesmd-socket
+              mountPath: /var/run/aesmd
+            - name: config
+              mountPath: /config
+            - name: data
+              mountPath: /ledger
+              subPath: ledger
+            - name: data
+              mountPath: /sealed
+              subPath: sealed
           args:
             - consensus-node
           env:
@@ -595,52 +638,8 @@ spec:
             periodSeconds: 10
             failureThreshold: 2
             timeoutSeconds: 5
-          volumeMounts:
-            - name: tmp
-              mountPath: /tmp
-            - name: aesmd-socket
-              mountPath: /var/run/aesmd
-            - name: config
-              mountPath: /config
-            - name: data
-              mountPath: /ledger
-              subPath: ledger
-            - name: data
-              mountPath: /sealed
-              subPath: sealed
-          resources:
-            requests:
-              cpu: "2"
-              memory: 6Gi
-              sgx.intel.com/epc: 512Ki
-            limits:
-              memory: 6Gi
-              sgx.intel.com/epc: 512Ki
-          securityContext:
-            allowPrivilegeEscalation: false
-            readOnlyRootFilesystem: true
-            capabilities:
-              drop:
-                - ALL
         - name: ledger-distribution
           image: registry.example.com/mobilecoin-ts:0.4.0-sgx
-          args:
-            - ledger-distribution
-          env:
-            - name: MC_LEDGER_PATH
-              value: /ledger
-            - name: MC_DEST
-              value: s3://blocks/node2?region=us-east-1&endpoint=http://object-store:8333
-          envFrom:
-            - secretRef:
-                name: archive-writer
-          ports: []
-          volumeMounts:
-            - name: tmp
-              mountPath: /tmp
-            - name: data
-              mountPath: /ledger
-              subPath: ledger
           resources:
             requests:
               cpu: 100m
@@ -653,8 +652,39 @@ spec:
             capabilities:
               drop:
                 - ALL
+          volumeMounts:
+            - name: tmp
+              mountPath: /tmp
+            - name: data
+              mountPath: /ledger
+              subPath: ledger
+          args:
+            - ledger-distribution
+          env:
+            - name: MC_LEDGER_PATH
+              value: /ledger
+            - name: MC_DEST
+              value: s3://blocks/node2?region=us-east-1&endpoint=http://object-store:8333
+          envFrom:
+            - secretRef:
+                name: archive-writer
         - name: admin
           image: registry.example.com/mobilecoin-ts:0.4.0-sgx
+          resources:
+            requests:
+              cpu: 50m
+              memory: 512Mi
+            limits:
+              memory: 512Mi
+          securityContext:
+            allowPrivilegeEscalation: false
+            readOnlyRootFilesystem: true
+            capabilities:
+              drop:
+                - ALL
+          volumeMounts:
+            - name: tmp
+              mountPath: /tmp
           args:
             - admin-http-gateway
           env:
@@ -667,38 +697,7 @@ spec:
           ports:
             - name: admin
               containerPort: 8000
-          volumeMounts:
-            - name: tmp
-              mountPath: /tmp
-          resources:
-            requests:
-              cpu: 50m
-              memory: 512Mi
-            limits:
-              memory: 512Mi
-          securityContext:
-            allowPrivilegeEscalation: false
-            readOnlyRootFilesystem: true
-            capabilities:
-              drop:
-                - ALL
         - name: aesmd
-          command:
-            - /opt/intel/sgx-aesm-service/aesm/aesm_service
-            - --no-daemon
-          env:
-            - name: AESM_PATH
-              value: /opt/intel/sgx-aesm-service/aesm
-            - name: LD_LIBRARY_PATH
-              value: /opt/intel/sgx-aesm-service/aesm
-          volumeMounts:
-            - name: tmp
-              mountPath: /tmp
-            - name: aesmd-socket
-              mountPath: /var/run/aesmd
-            - name: pccs
-              mountPath: /etc/sgx_default_qcnl.conf
-              subPath: sgx_default_qcnl.conf
           image: registry.example.com/mobilecoin-ts:0.4.0-sgx
           resources:
             requests:
@@ -714,6 +713,22 @@ spec:
             capabilities:
               drop:
                 - ALL
+          volumeMounts:
+            - name: tmp
+              mountPath: /tmp
+            - name: aesmd-socket
+              mountPath: /var/run/aesmd
+            - name: pccs
+              mountPath: /etc/sgx_default_qcnl.conf
+              subPath: sgx_default_qcnl.conf
+          command:
+            - /opt/intel/sgx-aesm-service/aesm/aesm_service
+            - --no-daemon
+          env:
+            - name: AESM_PATH
+              value: /opt/intel/sgx-aesm-service/aesm
+            - name: LD_LIBRARY_PATH
+              value: /opt/intel/sgx-aesm-service/aesm
       volumes:
         - name: tmp
           emptyDir: {}
@@ -735,6 +750,18 @@ spec:
             items:
               - key: block.pb
                 path: 00/00/00/00/00/00/00/0000000000000000.pb
+---
+apiVersion: apps/v1
+kind: StatefulSet
+metadata:
+  name: node3
+  namespace: mobilecoin
+  labels:
+    app: consensus-node
+spec:
+  replicas: 1
+  serviceName: node3
+  podManagementPolicy: Parallel
   volumeClaimTemplates:
     - apiVersion: v1
       kind: PersistentVolumeClaim
@@ -747,103 +774,6 @@ spec:
         resources:
           requests:
             storage: 512Gi
----
-apiVersion: v1
-kind: Service
-metadata:
-  name: node2
-  annotations:
-    haproxy.org/cookie-persistence: mobilecoin-node2
-  namespace: mobilecoin
-spec:
-  selector:
-    instance: node2
-  ports:
-    - name: client
-      port: 3223
-      targetPort: client
-  sessionAffinity: ClientIP
----
-apiVersion: v1
-kind: Service
-metadata:
-  name: node2-peer
-  namespace: mobilecoin
-spec:
-  selector:
-    instance: node2
-  ports:
-    - name: peer
-      port: 8443
-      targetPort: peer
-  clusterIP: None
-  publishNotReadyAddresses: true
----
-apiVersion: networking.k8s.io/v1
-kind: Ingress
-metadata:
-  name: node2-client
-  annotations:
-    haproxy.org/server-proto: h2
-    haproxy.org/timeout-client: 239s
-    haproxy.org/timeout-server: 239s
-  namespace: mobilecoin
-spec:
-  ingressClassName: haproxy
-  tls:
-    - hosts:
-        - node2.example.com
-      secretName: node2-client-tls
-  rules:
-    - host: node2.example.com
-      http:
-        paths:
-          - path: /
-            pathType: Prefix
-            backend:
-              service:
-                name: node2
-                port:
-                  name: client
----
-apiVersion: networking.k8s.io/v1
-kind: Ingress
-metadata:
-  name: node2-peer
-  annotations:
-    haproxy.org/server-proto: h2
-    haproxy.org/timeout-client: 239s
-    haproxy.org/timeout-server: 239s
-  namespace: mobilecoin
-spec:
-  ingressClassName: haproxy
-  tls:
-    - hosts:
-        - peer2.example.com
-      secretName: node2-peer-tls
-  rules:
-    - host: peer2.example.com
-      http:
-        paths:
-          - path: /
-            pathType: Prefix
-            backend:
-              service:
-                name: node2-peer
-                port:
-                  name: peer
----
-apiVersion: apps/v1
-kind: StatefulSet
-metadata:
-  name: node3
-  labels:
-    app: consensus-node
-  namespace: mobilecoin
-spec:
-  replicas: 1
-  serviceName: node3
-  podManagementPolicy: Parallel
   selector:
     matchLabels:
       app: consensus-node
@@ -879,7 +809,6 @@ spec:
           operator: Equal
           value: "true"
           effect: NoSchedule
-      shareProcessNamespace: true
       terminationGracePeriodSeconds: 60
       automountServiceAccountToken: false
       enableServiceLinks: false
@@ -891,24 +820,10 @@ spec:
         fsGroupChangePolicy: OnRootMismatch
         seccompProfile:
           type: RuntimeDefault
+      shareProcessNamespace: true
       initContainers:
         - name: origin
           image: registry.example.com/mobilecoin-ts:0.4.0-sgx
-          args:
-            - ledger
-            - import
-            - /ledger
-            - /origin
-          env: []
-          ports: []
-          volumeMounts:
-            - name: tmp
-              mountPath: /tmp
-            - name: data
-              mountPath: /ledger
-              subPath: ledger
-            - name: origin
-              mountPath: /origin
           resources:
             requests:
               cpu: 50m
@@ -921,9 +836,49 @@ spec:
             capabilities:
               drop:
                 - ALL
+          volumeMounts:
+            - name: tmp
+              mountPath: /tmp
+            - name: data
+              mountPath: /ledger
+              subPath: ledger
+            - name: origin
+              mountPath: /origin
+          args:
+            - ledger
+            - import
+            - /ledger
+            - /origin
       containers:
         - name: consensus-node
           image: registry.example.com/mobilecoin-ts:0.4.0-sgx
+          resources:
+            requests:
+              cpu: "2"
+              memory: 6Gi
+              sgx.intel.com/epc: 512Ki
+            limits:
+              memory: 6Gi
+              sgx.intel.com/epc: 512Ki
+          securityContext:
+            allowPrivilegeEscalation: false
+            readOnlyRootFilesystem: true
+            capabilities:
+              drop:
+                - ALL
+          volumeMounts:
+            - name: tmp
+              mountPath: /tmp
+            - name: aesmd-socket
+              mountPath: /var/run/aesmd
+            - name: config
+              mountPath: /config
+            - name: data
+              mountPath: /ledger
+              subPath: ledger
+            - name: data
+              mountPath: /sealed
+              subPath: sealed
           args:
             - consensus-node
           env:
@@ -1007,52 +962,8 @@ spec:
             periodSeconds: 10
             failureThreshold: 2
             timeoutSeconds: 5
-          volumeMounts:
-            - name: tmp
-              mountPath: /tmp
-            - name: aesmd-socket
-              mountPath: /var/run/aesmd
-            - name: config
-              mountPath: /config
-            - name: data
-              mountPath: /ledger
-              subPath: ledger
-            - name: data
-              mountPath: /sealed
-              subPath: sealed
-          resources:
-            requests:
-              cpu: "2"
-              memory: 6Gi
-              sgx.intel.com/epc: 512Ki
-            limits:
-              memory: 6Gi
-              sgx.intel.com/epc: 512Ki
-          securityContext:
-            allowPrivilegeEscalation: false
-            readOnlyRootFilesystem: true
-            capabilities:
-              drop:
-                - ALL
         - name: ledger-distribution
           image: registry.example.com/mobilecoin-ts:0.4.0-sgx
-          args:
-            - ledger-distribution
-          env:
-            - name: MC_LEDGER_PATH
-              value: /ledger
-            - name: MC_DEST
-              value: s3://blocks/node3?region=us-east-1&endpoint=http://object-store:8333
-          envFrom:
-            - secretRef:
-                name: archive-writer
-          ports: []
-          volumeMounts:
-            - name: tmp
-              mountPath: /tmp
-            - name: data
-              mountPath: /ledger
-              subPath: ledger
           resources:
             requests:
               cpu: 100m
@@ -1065,8 +976,39 @@ spec:
             capabilities:
               drop:
                 - ALL
+          volumeMounts:
+            - name: tmp
+              mountPath: /tmp
+            - name: data
+              mountPath: /ledger
+              subPath: ledger
+          args:
+            - ledger-distribution
+          env:
+            - name: MC_LEDGER_PATH
+              value: /ledger
+            - name: MC_DEST
+              value: s3://blocks/node3?region=us-east-1&endpoint=http://object-store:8333
+          envFrom:
+            - secretRef:
+                name: archive-writer
         - name: admin
           image: registry.example.com/mobilecoin-ts:0.4.0-sgx
+          resources:
+            requests:
+              cpu: 50m
+              memory: 512Mi
+            limits:
+              memory: 512Mi
+          securityContext:
+            allowPrivilegeEscalation: false
+            readOnlyRootFilesystem: true
+            capabilities:
+              drop:
+                - ALL
+          volumeMounts:
+            - name: tmp
+              mountPath: /tmp
           args:
             - admin-http-gateway
           env:
@@ -1079,38 +1021,7 @@ spec:
           ports:
             - name: admin
               containerPort: 8000
-          volumeMounts:
-            - name: tmp
-              mountPath: /tmp
-          resources:
-            requests:
-              cpu: 50m
-              memory: 512Mi
-            limits:
-              memory: 512Mi
-          securityContext:
-            allowPrivilegeEscalation: false
-            readOnlyRootFilesystem: true
-            capabilities:
-              drop:
-                - ALL
         - name: aesmd
-          command:
-            - /opt/intel/sgx-aesm-service/aesm/aesm_service
-            - --no-daemon
-          env:
-            - name: AESM_PATH
-              value: /opt/intel/sgx-aesm-service/aesm
-            - name: LD_LIBRARY_PATH
-              value: /opt/intel/sgx-aesm-service/aesm
-          volumeMounts:
-            - name: tmp
-              mountPath: /tmp
-            - name: aesmd-socket
-              mountPath: /var/run/aesmd
-            - name: pccs
-              mountPath: /etc/sgx_default_qcnl.conf
-              subPath: sgx_default_qcnl.conf
           image: registry.example.com/mobilecoin-ts:0.4.0-sgx
           resources:
             requests:
@@ -1126,6 +1037,22 @@ spec:
             capabilities:
               drop:
                 - ALL
+          volumeMounts:
+            - name: tmp
+              mountPath: /tmp
+            - name: aesmd-socket
+              mountPath: /var/run/aesmd
+            - name: pccs
+              mountPath: /etc/sgx_default_qcnl.conf
+              subPath: sgx_default_qcnl.conf
+          command:
+            - /opt/intel/sgx-aesm-service/aesm/aesm_service
+            - --no-daemon
+          env:
+            - name: AESM_PATH
+              value: /opt/intel/sgx-aesm-service/aesm
+            - name: LD_LIBRARY_PATH
+              value: /opt/intel/sgx-aesm-service/aesm
       volumes:
         - name: tmp
           emptyDir: {}
@@ -1147,59 +1074,124 @@ spec:
             items:
               - key: block.pb
                 path: 00/00/00/00/00/00/00/0000000000000000.pb
-  volumeClaimTemplates:
-    - apiVersion: v1
-      kind: PersistentVolumeClaim
-      metadata:
-        name: data
-      spec:
-        storageClassName: fast
-        accessModes:
-          - ReadWriteOnce
-        resources:
-          requests:
-            storage: 512Gi
 ---
-apiVersion: v1
-kind: Service
+apiVersion: networking.k8s.io/v1
+kind: Ingress
 metadata:
-  name: node3
+  name: node1-client
+  namespace: mobilecoin
   annotations:
-    haproxy.org/cookie-persistence: mobilecoin-node3
-  namespace: mobilecoin
+    haproxy.org/server-proto: h2
+    haproxy.org/timeout-client: 239s
+    haproxy.org/timeout-server: 239s
 spec:
-  selector:
-    instance: node3
-  ports:
-    - name: client
-      port: 3223
-      targetPort: client
-  sessionAffinity: ClientIP
+  ingressClassName: haproxy
+  tls:
+    - hosts:
+        - node1.example.com
+      secretName: node1-client-tls
+  rules:
+    - host: node1.example.com
+      http:
+        paths:
+          - path: /
+            pathType: Prefix
+            backend:
+              service:
+                name: node1
+                port:
+                  name: client
 ---
-apiVersion: v1
-kind: Service
+apiVersion: networking.k8s.io/v1
+kind: Ingress
 metadata:
-  name: node3-peer
+  name: node1-peer
   namespace: mobilecoin
+  annotations:
+    haproxy.org/server-proto: h2
+    haproxy.org/timeout-client: 239s
+    haproxy.org/timeout-server: 239s
 spec:
-  selector:
-    instance: node3
-  ports:
-    - name: peer
-      port: 8443
-      targetPort: peer
-  clusterIP: None
-  publishNotReadyAddresses: true
+  ingressClassName: haproxy
+  tls:
+    - hosts:
+        - peer1.example.com
+      secretName: node1-peer-tls
+  rules:
+    - host: peer1.example.com
+      http:
+        paths:
+          - path: /
+            pathType: Prefix
+            backend:
+              service:
+                name: node1-peer
+                port:
+                  name: peer
+---
+apiVersion: networking.k8s.io/v1
+kind: Ingress
+metadata:
+  name: node2-client
+  namespace: mobilecoin
+  annotations:
+    haproxy.org/server-proto: h2
+    haproxy.org/timeout-client: 239s
+    haproxy.org/timeout-server: 239s
+spec:
+  ingressClassName: haproxy
+  tls:
+    - hosts:
+        - node2.example.com
+      secretName: node2-client-tls
+  rules:
+    - host: node2.example.com
+      http:
+        paths:
+          - path: /
+            pathType: Prefix
+            backend:
+              service:
+                name: node2
+                port:
+                  name: client
+---
+apiVersion: networking.k8s.io/v1
+kind: Ingress
+metadata:
+  name: node2-peer
+  namespace: mobilecoin
+  annotations:
+    haproxy.org/server-proto: h2
+    haproxy.org/timeout-client: 239s
+    haproxy.org/timeout-server: 239s
+spec:
+  ingressClassName: haproxy
+  tls:
+    - hosts:
+        - peer2.example.com
+      secretName: node2-peer-tls
+  rules:
+    - host: peer2.example.com
+      http:
+        paths:
+          - path: /
+            pathType: Prefix
+            backend:
+              service:
+                name: node2-peer
+                port:
+                  name: peer
 ---
 apiVersion: networking.k8s.io/v1
 kind: Ingress
 metadata:
   name: node3-client
+  namespace: mobilecoin
   annotations:
     haproxy.org/server-proto: h2
     haproxy.org/timeout-client: 239s
     haproxy.org/timeout-server: 239s
-  namespace: mobilecoin
 spec:
   ingressClassName: haproxy
   tls:
@@ -1222,11 +1214,11 @@ apiVersion: networking.k8s.io/v1
 kind: Ingress
 metadata:
   name: node3-peer
+  namespace: mobilecoin
   annotations:
     haproxy.org/server-proto: h2
     haproxy.org/timeout-client: 239s
     haproxy.org/timeout-server: 239s
-  namespace: mobilecoin
 spec:
   ingressClassName: haproxy
   tls:

@@ -1,3 +1,4 @@
+# Rendered from deploy/helm by `npm run deployment`. Do not edit.
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -11,7 +12,6 @@ spec:
       labels:
         app: recovery-database-migrations
         instance: recovery-database-migrations
-      annotations: {}
     spec:
       affinity:
         podAntiAffinity:
@@ -27,7 +27,6 @@ spec:
           labelSelector:
             matchLabels:
               app: recovery-database-migrations
-      restartPolicy: OnFailure
       terminationGracePeriodSeconds: 60
       automountServiceAccountToken: false
       enableServiceLinks: false
@@ -39,20 +38,10 @@ spec:
         fsGroupChangePolicy: OnRootMismatch
         seccompProfile:
           type: RuntimeDefault
-      initContainers: []
+      restartPolicy: OnFailure
       containers:
         - name: migrations
           image: registry.example.com/mobilecoin-ts:0.4.0-sgx
-          args:
-            - fog-sql-recovery-db-migrations
-          env: []
-          envFrom:
-            - secretRef:
-                name: recovery-database
-          ports: []
-          volumeMounts:
-            - name: tmp
-              mountPath: /tmp
           resources:
             requests:
               cpu: 50m
@@ -65,6 +54,14 @@ spec:
             capabilities:
               drop:
                 - ALL
+          volumeMounts:
+            - name: tmp
+              mountPath: /tmp
+          args:
+            - fog-sql-recovery-db-migrations
+          envFrom:
+            - secretRef:
+                name: recovery-database
       volumes:
         - name: tmp
           emptyDir: {}

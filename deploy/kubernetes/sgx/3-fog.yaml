@@ -1,25 +1,1076 @@
+# Rendered from deploy/helm by `npm run deployment`. Do not edit.
 apiVersion: policy/v1
 kind: PodDisruptionBudget
 metadata:
   name: fog-ingest
   namespace: mobilecoin
 spec:
-  maxUnavailable: 1
+  minAvailable: 1
   selector:
     matchLabels:
       app: fog-ingest
+      instance: fog-ingest
+---
+apiVersion: policy/v1
+kind: PodDisruptionBudget
+metadata:
+  name: fog-report
+  namespace: mobilecoin
+spec:
+  maxUnavailable: 1
+  selector:
+    matchLabels:
+      app: fog-report
+---
+apiVersion: policy/v1
+kind: PodDisruptionBudget
+metadata:
+  name: fog-view
+  namespace: mobilecoin
+spec:
+  maxUnavailable: 1
+  selector:
+    matchLabels:
+      app: fog-view
+---
+apiVersion: policy/v1
+kind: PodDisruptionBudget
+metadata:
+  name: fog-ledger
+  namespace: mobilecoin
+spec:
+  maxUnavailable: 1
+  selector:
+    matchLabels:
+      app: fog-ledger
+---
+apiVersion: v1
+kind: Service
+metadata:
+  name: fog-ingest
+  namespace: mobilecoin
+spec:
+  selector:
+    instance: fog-ingest
+  ports:
+    - name: client
+      port: 3226
+      targetPort: client
+    - name: peer
+      port: 8090
+      targetPort: peer
+  clusterIP: None
+  publishNotReadyAddresses: true
+---
+apiVersion: v1
+kind: Service
+metadata:
+  name: fog-report
+  namespace: mobilecoin
+  annotations:
+    haproxy.org/cookie-persistence: mobilecoin-fog-report
+spec:
+  selector:
+    instance: fog-report
+  ports:
+    - name: client
+      port: 3222
+      targetPort: client
+  sessionAffinity: ClientIP
+---
+apiVersion: v1
+kind: Service
+metadata:
+  name: fog-view
+  namespace: mobilecoin
+  annotations:
+    haproxy.org/cookie-persistence: mobilecoin-fog-view
+spec:
+  selector:
+    instance: fog-view
+  ports:
+    - name: client
+      port: 3225
+      targetPort: client
+  sessionAffinity: ClientIP
+---
+apiVersion: v1
+kind: Service
+metadata:
+  name: fog-view-store-0
+  namespace: mobilecoin
+  annotations:
+    haproxy.org/cookie-persistence: mobilecoin-fog-view-store-0
+spec:
+  selector:
+    instance: fog-view-store-0
+  ports:
+    - name: client
+      port: 3225
+      targetPort: client
+  sessionAffinity: ClientIP
+---
+apiVersion: v1
+kind: Service
+metadata:
+  name: fog-view-store-1
+  namespace: mobilecoin
+  annotations:
+    haproxy.org/cookie-persistence: mobilecoin-fog-view-store-1
+spec:
+  selector:
+    instance: fog-view-store-1
+  ports:
+    - name: client
+      port: 3225
+      targetPort: client
+  sessionAffinity: ClientIP
+---
+apiVersion: v1
+kind: Service
+metadata:
+  name: fog-ledger
+  namespace: mobilecoin
+  annotations:
+    haproxy.org/cookie-persistence: mobilecoin-fog-ledger
+spec:
+  selector:
+    instance: fog-ledger
+  ports:
+    - name: client
+      port: 3228
+      targetPort: client
+  sessionAffinity: ClientIP
+---
+apiVersion: v1
+kind: Service
+metadata:
+  name: key-image-store-0
+  namespace: mobilecoin
+  annotations:
+    haproxy.org/cookie-persistence: mobilecoin-key-image-store-0
+spec:
+  selector:
+    instance: key-image-store-0
+  ports:
+    - name: client
+      port: 3228
+      targetPort: client
+  sessionAffinity: ClientIP
+---
+apiVersion: v1
+kind: Service
+metadata:
+  name: key-image-store-1
+  namespace: mobilecoin
+  annotations:
+    haproxy.org/cookie-persistence: mobilecoin-key-image-store-1
+spec:
+  selector:
+    instance: key-image-store-1
+  ports:
+    - name: client
+      port: 3228
+      targetPort: client
+  sessionAffinity: ClientIP
+---
+apiVersion: apps/v1
+kind: Deployment
+metadata:
+  name: fog-overseer
+  namespace: mobilecoin
+  labels:
+    app: fog-overseer
+spec:
+  replicas: 1
+  strategy:
+    type: Recreate
+  selector:
+    matchLabels:
+      app: fog-overseer
+      instance: fog-overseer
+  template:
+    metadata:
+      labels:
+        app: fog-overseer
+        instance: fog-overseer
+      annotations:
+        prometheus.io/scrape: "true"
+        prometheus.io/port: "4266"
+    spec:
+      affinity:
+        podAntiAffinity:
+          requiredDuringSchedulingIgnoredDuringExecution:
+            - topologyKey: kubernetes.io/hostname
+              labelSelector:
+                matchLabels:
+                  app: fog-overseer
+      topologySpreadConstraints:
+        - topologyKey: topology.kubernetes.io/zone
+          maxSkew: 1
+          whenUnsatisfiable: ScheduleAnyway
+          labelSelector:
+            matchLabels:
+              app: fog-overseer
+      terminationGracePeriodSeconds: 60
+      automountServiceAccountToken: false
+      enableServiceLinks: false
+      securityContext:
+        runAsNonRoot: true
+        runAsUser: 10001
+        runAsGroup: 10001
+        fsGroup: 10001
+        fsGroupChangePolicy: OnRootMismatch
+        seccompProfile:
+          type: RuntimeDefault
+      containers:
+        - name: fog-overseer
+          image: registry.example.com/mobilecoin-ts:0.4.0-sgx
+          resources:
+            requests:
+              cpu: 50m
+              memory: 512Mi
+            limits:
+              memory: 512Mi
+          securityContext:
+            allowPrivilegeEscalation: false
+            readOnlyRootFilesystem: true
+            capabilities:
+              drop:
+                - ALL
+          volumeMounts:
+            - name: tmp
+              mountPath: /tmp
+          args:
+            - fog-overseer
+          env:
+            - name: MC_OVERSEER_LISTEN_HOST
+              value: 0.0.0.0
+            - name: MC_INGEST_CLUSTER_URIS
+              value: insecure-fog-ingest://fog-ingest-0.fog-ingest.mobilecoin.svc:3226/,insecure-fog-ingest://fog-ingest-1.fog-ingest.mobilecoin.svc:3226/
+          envFrom:
+            - secretRef:
+                name: recovery-database
+          ports:
+            - name: admin
+              containerPort: 4266
+          startupProbe:
+            httpGet:
+              port: 4266
+              path: /status
+            periodSeconds: 10
+            failureThreshold: 30
+            timeoutSeconds: 5
+          livenessProbe:
+            httpGet:
+              port: 4266
+              path: /status
+            periodSeconds: 30
+            failureThreshold: 5
+            timeoutSeconds: 5
+          readinessProbe:
+            httpGet:
+              port: 4266
+              path: /status
+            periodSeconds: 10
+            failureThreshold: 2
+            timeoutSeconds: 5
+      volumes:
+        - name: tmp
+          emptyDir: {}
+---
+apiVersion: apps/v1
+kind: Deployment
+metadata:
+  name: fog-report
+  namespace: mobilecoin
+  labels:
+    app: fog-report
+spec:
+  replicas: 2
+  strategy:
+    type: RollingUpdate
+    rollingUpdate:
+      maxUnavailable: 1
+      maxSurge: 0
+  selector:
+    matchLabels:
+      app: fog-report
+      instance: fog-report
+  template:
+    metadata:
+      labels:
+        app: fog-report
+        instance: fog-report
+      annotations:
+        prometheus.io/scrape: "true"
+        prometheus.io/port: "8000"
+    spec:
+      affinity:
+        podAntiAffinity:
+          requiredDuringSchedulingIgnoredDuringExecution:
+            - topologyKey: kubernetes.io/hostname
+              labelSelector:
+                matchLabels:
+                  app: fog-report
+      topologySpreadConstraints:
+        - topologyKey: topology.kubernetes.io/zone
+          maxSkew: 1
+          whenUnsatisfiable: ScheduleAnyway
+          labelSelector:
+            matchLabels:
+              app: fog-report
+      terminationGracePeriodSeconds: 60
+      automountServiceAccountToken: false
+      enableServiceLinks: false
+      securityContext:
+        runAsNonRoot: true
+        runAsUser: 10001
+        runAsGroup: 10001
+        fsGroup: 10001
+        fsGroupChangePolicy: OnRootMismatch
+        seccompProfile:
+          type: RuntimeDefault
+      containers:
+        - name: fog-report-server
+          image: registry.example.com/mobilecoin-ts:0.4.0-sgx
+          resources:
+            requests:
+              cpu: 250m
+              memory: 512Mi
+            limits:
+              memory: 512Mi
+          securityContext:
+            allowPrivilegeEscalation: false
+            readOnlyRootFilesystem: true
+            capabilities:
+              drop:
+                - ALL
+          volumeMounts:
+            - name: tmp
+              mountPath: /tmp
+            - name: certificates
+              mountPath: /certs
+          args:
+            - fog-report-server
+          env:
+            - name: MC_ADMIN_LISTEN_URI
+              value: insecure-mca://127.0.0.1:8001/
+            - name: MC_CHAIN_ID
+              value: example
+            - name: MC_CLIENT_LISTEN_URI
+              value: insecure-fog://0.0.0.0:3222/
+            - name: MC_SIGNING_CHAIN
+              value: /certs/tls.crt
+            - name: MC_SIGNING_KEY
+              value: /certs/tls.key
+          envFrom:
+            - secretRef:
+                name: recovery-database
+          ports:
+            - name: client
+              containerPort: 3222
+          startupProbe:
+            grpc:
+              port: 3222
+              service: liveness
+            periodSeconds: 10
+            failureThreshold: 30
+            timeoutSeconds: 5
+          livenessProbe:
+            grpc:
+              port: 3222
+              service: liveness
+            periodSeconds: 30
+            failureThreshold: 5
+            timeoutSeconds: 5
+          readinessProbe:
+            grpc:
+              port: 3222
+            periodSeconds: 10
+            failureThreshold: 2
+            timeoutSeconds: 5
+        - name: admin
+          image: registry.example.com/mobilecoin-ts:0.4.0-sgx
+          resources:
+            requests:
+              cpu: 50m
+              memory: 512Mi
+            limits:
+              memory: 512Mi
+          securityContext:
+            allowPrivilegeEscalation: false
+            readOnlyRootFilesystem: true
+            capabilities:
+              drop:
+                - ALL
+          volumeMounts:
+            - name: tmp
+              mountPath: /tmp
+          args:
+            - admin-http-gateway
+          env:
+            - name: MC_LISTEN_HOST
+              value: 0.0.0.0
+            - name: MC_LISTEN_PORT
+              value: "8000"
+            - name: MC_ADMIN_URI
+              value: insecure-mca://127.0.0.1:8001/
+          ports:
+            - name: admin
+              containerPort: 8000
+      volumes:
+        - name: tmp
+          emptyDir: {}
+        - name: certificates
+          secret:
+            secretName: fog-report-signing-cert
+---
+apiVersion: apps/v1
+kind: Deployment
+metadata:
+  name: fog-view
+  namespace: mobilecoin
+  labels:
+    app: fog-view
+spec:
+  replicas: 2
+  strategy:
+    type: RollingUpdate
+    rollingUpdate:
+      maxUnavailable: 1
+      maxSurge: 0
+  selector:
+    matchLabels:
+      app: fog-view
+      instance: fog-view
+  template:
+    metadata:
+      labels:
+        app: fog-view
+        instance: fog-view
+      annotations:
+        prometheus.io/scrape: "true"
+        prometheus.io/port: "8000"
+        sgx.intel.com/quote-provider: aesmd
+    spec:
+      affinity:
+        podAntiAffinity:
+          requiredDuringSchedulingIgnoredDuringExecution:
+            - topologyKey: kubernetes.io/hostname
+              labelSelector:
+                matchLabels:
+                  app: fog-view
+      topologySpreadConstraints:
+        - topologyKey: topology.kubernetes.io/zone
+          maxSkew: 1
+          whenUnsatisfiable: ScheduleAnyway
+          labelSelector:
+            matchLabels:
+              app: fog-view
+      nodeSelector:
+        dcap: "true"
+      tolerations:
+        - key: dcap
+          operator: Equal
+          value: "true"
+          effect: NoSchedule
+      terminationGracePeriodSeconds: 60
+      automountServiceAccountToken: false
+      enableServiceLinks: false
+      securityContext:
+        runAsNonRoot: true
+        runAsUser: 10001
+        runAsGroup: 10001
+        fsGroup: 10001
+        fsGroupChangePolicy: OnRootMismatch
+        seccompProfile:
+          type: RuntimeDefault
+      containers:
+        - name: fog-view-router
+          image: registry.example.com/mobilecoin-ts:0.4.0-sgx
+          resources:
+            requests:
+              cpu: "1"
+              memory: 17Gi
+              sgx.intel.com/epc: 512Ki
+            limits:
+              memory: 17Gi
+              sgx.intel.com/epc: 512Ki
+          securityContext:
+            allowPrivilegeEscalation: false
+            readOnlyRootFilesystem: true
+            capabilities:
+              drop:
+                - ALL
+          volumeMounts:
+            - name: tmp
+              mountPath: /tmp
+            - name: aesmd-socket
+              mountPath: /var/run/aesmd
+          args:
+            - fog-view-router
+          env:
+            - name: MC_ADMIN_LISTEN_URI
+              value: insecure-mca://127.0.0.1:8001/
+            - name: MC_CHAIN_ID
+              value: example
+            - name: MC_CLIENT_LISTEN_URI
+              value: insecure-fog-view://0.0.0.0:3225/
+            - name: MC_CLIENT_RESPONDER_ID
+              value: fog.example.com:443
+            - name: MC_VIEW_SHARD_URIS
+              value: insecure-fog-view-store://fog-view-store-0:3225/?sharding_strategy=0-4000000,insecure-fog-view-store://fog-view-store-1:3225/?sharding_strategy=4000000-8000000
+            - name: MC_ENCLAVE_MODE
+              value: gramine
+            - name: MC_GRAMINE_MANIFEST
+              value: /enclaves/fog-view
+            - name: MC_PCCS_URL
+              valueFrom:
+                configMapKeyRef:
+                  name: pccs
+                  key: MC_PCCS_URL
+                  optional: true
+          ports:
+            - name: client
+              containerPort: 3225
+          startupProbe:
+            grpc:
+              port: 3225
+              service: liveness
+            periodSeconds: 10
+            failureThreshold: 720
+            timeoutSeconds: 5
+          livenessProbe:
+            grpc:
+              port: 3225
+              service: liveness
+            periodSeconds: 30
+            failureThreshold: 5
+            timeoutSeconds: 5
+          readinessProbe:
+            grpc:
+              port: 3225
+            periodSeconds: 10
+            failureThreshold: 2
+            timeoutSeconds: 5
+        - name: admin
+          image: registry.example.com/mobilecoin-ts:0.4.0-sgx
+          resources:
+            requests:
+              cpu: 50m
+              memory: 512Mi
+            limits:
+              memory: 512Mi
+          securityContext:
+            allowPrivilegeEscalation: false
+            readOnlyRootFilesystem: true
+            capabilities:
+              drop:
+                - ALL
+          volumeMounts:
+            - name: tmp
+              mountPath: /tmp
+          args:
+            - admin-http-gateway
+          env:
+            - name: MC_LISTEN_HOST
+              value: 0.0.0.0
+            - name: MC_LISTEN_PORT
+              value: "8000"
+            - name: MC_ADMIN_URI
+              value: insecure-mca://127.0.0.1:8001/
+          ports:
+            - name: admin
+              containerPort: 8000
+        - name: aesmd
+          image: registry.example.com/mobilecoin-ts:0.4.0-sgx
+          resources:
+            requests:
+              cpu: 50m
+              memory: 512Mi
+              sgx.intel.com/epc: 512Ki
+            limits:
+              memory: 512Mi
+              sgx.intel.com/epc: 512Ki
+          securityContext:
+            allowPrivilegeEscalation: false
+            readOnlyRootFilesystem: true
+            capabilities:
+              drop:
+                - ALL
+          volumeMounts:
+            - name: tmp
+              mountPath: /tmp
+            - name: aesmd-socket
+              mountPath: /var/run/aesmd
+            - name: pccs
+              mountPath: /etc/sgx_default_qcnl.conf
+              subPath: sgx_default_qcnl.conf
+          command:
+            - /opt/intel/sgx-aesm-service/aesm/aesm_service
+            - --no-daemon
+          env:
+            - name: AESM_PATH
+              value: /opt/intel/sgx-aesm-service/aesm
+            - name: LD_LIBRARY_PATH
+              value: /opt/intel/sgx-aesm-service/aesm
+      volumes:
+        - name: tmp
+          emptyDir: {}
+        - name: aesmd-socket
+          emptyDir: {}
+        - name: pccs
+          configMap:
+            name: pccs
+---
+apiVersion: apps/v1
+kind: Deployment
+metadata:
+  name: fog-view-store-0
+  namespace: mobilecoin
+  labels:
+    app: fog-view-store
+spec:
+  replicas: 1
+  strategy:
+    type: RollingUpdate
+    rollingUpdate:
+      maxUnavailable: 1
+      maxSurge: 0
+  selector:
+    matchLabels:
+      app: fog-view-store
+      instance: fog-view-store-0
+  template:
+    metadata:
+      labels:
+        app: fog-view-store
+        instance: fog-view-store-0
+      annotations:
+        prometheus.io/scrape: "true"
+        prometheus.io/port: "8000"
+        sgx.intel.com/quote-provider: aesmd
+    spec:
+      affinity:
+        podAntiAffinity:
+          requiredDuringSchedulingIgnoredDuringExecution:
+            - topologyKey: kubernetes.io/hostname
+              labelSelector:
+                matchLabels:
+                  app: fog-view-store
+      topologySpreadConstraints:
+        - topologyKey: topology.kubernetes.io/zone
+          maxSkew: 1
+          whenUnsatisfiable: ScheduleAnyway
+          labelSelector:
+            matchLabels:
+              app: fog-view-store
+      nodeSelector:
+        dcap: "true"
+      tolerations:
+        - key: dcap
+          operator: Equal
+          value: "true"
+          effect: NoSchedule
+      terminationGracePeriodSeconds: 60
+      automountServiceAccountToken: false
+      enableServiceLinks: false
+      securityContext:
+        runAsNonRoot: true
+        runAsUser: 10001
+        runAsGroup: 10001
+        fsGroup: 10001
+        fsGroupChangePolicy: OnRootMismatch
+        seccompProfile:
+          type: RuntimeDefault
+      containers:
+        - name: fog-view-store
+          image: registry.example.com/mobilecoin-ts:0.4.0-sgx
+          resources:
+            requests:
+              cpu: "1"
+              memory: 17Gi
+              sgx.intel.com/epc: 512Ki
+            limits:
+              memory: 17Gi
+              sgx.intel.com/epc: 512Ki
+          securityContext:
+            allowPrivilegeEscalation: false
+            readOnlyRootFilesystem: true
+            capabilities:
+              drop:
+                - ALL
+          volumeMounts:
+            - name: tmp
+              mountPath: /tmp
+            - name: aesmd-socket
+              mountPath: /var/run/aesmd
+          args:
+            - fog-view-store
+          env:
+            - name: MC_ADMIN_LISTEN_URI
+              value: insecure-mca://127.0.0.1:8001/
+            - name: MC_CHAIN_ID
+              value: example
+            - name: MC_CLIENT_LISTEN_URI
+              value: insecure-fog-view-store://0.0.0.0:3225/
+            - name: MC_CLIENT_RESPONDER_ID
+              value: fog-view-store-0:3225
+            - name: MC_SHARDING_STRATEGY
+              value: 0-4000000
+            - name: MC_OMAP_CAPACITY
+              value: "12582912"
+            - name: MC_PARTITIONS
+              value: "1"
+            - name: MC_ENCLAVE_MODE
+              value: gramine
+            - name: MC_GRAMINE_MANIFEST
+              value: /enclaves/fog-view
+            - name: MC_PCCS_URL
+              valueFrom:
+                configMapKeyRef:
+                  name: pccs
+                  key: MC_PCCS_URL
+                  optional: true
+          envFrom:
+            - secretRef:
+                name: recovery-database
+          ports:
+            - name: client
+              containerPort: 3225
+          startupProbe:
+            grpc:
+              port: 3225
+              service: liveness
+            periodSeconds: 10
+            failureThreshold: 720
+            timeoutSeconds: 5
+          livenessProbe:
+            grpc:
+              port: 3225
+              service: liveness
+            periodSeconds: 30
+            failureThreshold: 5
+            timeoutSeconds: 5
+          readinessProbe:
+            grpc:
+              port: 3225
+            periodSeconds: 10
+            failureThreshold: 2
+            timeoutSeconds: 5
+        - name: admin
+          image: registry.example.com/mobilecoin-ts:0.4.0-sgx
+          resources:
+            requests:
+              cpu: 50m
+              memory: 512Mi
+            limits:
+              memory: 512Mi
+          securityContext:
+            allowPrivilegeEscalation: false
+            readOnlyRootFilesystem: true
+            capabilities:
+              drop:
+                - ALL
+          volumeMounts:
+            - name: tmp
+              mountPath: /tmp
+          args:
+            - admin-http-gateway
+          env:
+            - name: MC_LISTEN_HOST
+              value: 0.0.0.0
+            - name: MC_LISTEN_PORT
+              value: "8000"
+            - name: MC_ADMIN_URI
+              value: insecure-mca://127.0.0.1:8001/
+          ports:
+            - name: admin
+              containerPort: 8000
+        - name: aesmd
+          image: registry.example.com/mobilecoin-ts:0.4.0-sgx
+          resources:
+            requests:
+              cpu: 50m
+              memory: 512Mi
+              sgx.intel.com/epc: 512Ki
+            limits:
+              memory: 512Mi
+              sgx.intel.com/epc: 512Ki
+          securityContext:
+            allowPrivilegeEscalation: false
+            readOnlyRootFilesystem: true
+            capabilities:
+              drop:
+                - ALL
+          volumeMounts:
+            - name: tmp
+              mountPath: /tmp
+            - name: aesmd-socket
+              mountPath: /var/run/aesmd
+            - name: pccs
+              mountPath: /etc/sgx_default_qcnl.conf
+              subPath: sgx_default_qcnl.conf
+          command:
+            - /opt/intel/sgx-aesm-service/aesm/aesm_service
+            - --no-daemon
+          env:
+            - name: AESM_PATH
+              value: /opt/intel/sgx-aesm-service/aesm
+            - name: LD_LIBRARY_PATH
+              value: /opt/intel/sgx-aesm-service/aesm
+      volumes:
+        - name: tmp
+          emptyDir: {}
+        - name: aesmd-socket
+          emptyDir: {}
+        - name: pccs
+          configMap:
+            name: pccs
+---
+apiVersion: apps/v1
+kind: Deployment
+metadata:
+  name: fog-view-store-1
+  namespace: mobilecoin
+  labels:
+    app: fog-view-store
+spec:
+  replicas: 1
+  strategy:
+    type: RollingUpdate
+    rollingUpdate:
+      maxUnavailable: 1
+      maxSurge: 0
+  selector:
+    matchLabels:
+      app: fog-view-store
+      instance: fog-view-store-1
+  template:
+    metadata:
+      labels:
+        app: fog-view-store
+        instance: fog-view-store-1
+      annotations:
+        prometheus.io/scrape: "true"
+        prometheus.io/port: "8000"
+        sgx.intel.com/quote-provider: aesmd
+    spec:
+      affinity:
+        podAntiAffinity:
+          requiredDuringSchedulingIgnoredDuringExecution:
+            - topologyKey: kubernetes.io/hostname
+              labelSelector:
+                matchLabels:
+                  app: fog-view-store
+      topologySpreadConstraints:
+        - topologyKey: topology.kubernetes.io/zone
+          maxSkew: 1
+          whenUnsatisfiable: ScheduleAnyway
+          labelSelector:
+            matchLabels:
+              app: fog-view-store
+      nodeSelector:
+        dcap: "true"
+      tolerations:
+        - key: dcap
+          operator: Equal
+          value: "true"
+          effect: NoSchedule
+      terminationGracePeriodSeconds: 60
+      automountServiceAccountToken: false
+      enableServiceLinks: false
+      securityContext:
+        runAsNonRoot: true
+        runAsUser: 10001
+        runAsGroup: 10001
+        fsGroup: 10001
+        fsGroupChangePolicy: OnRootMismatch
+        seccompProfile:
+          type: RuntimeDefault
+      containers:
+        - name: fog-view-store
+          image: registry.example.com/mobilecoin-ts:0.4.0-sgx
+          resources:
+            requests:
+              cpu: "1"
+              memory: 17Gi
+              sgx.intel.com/epc: 512Ki
+            limits:
+              memory: 17Gi
+              sgx.intel.com/epc: 512Ki
+          securityContext:
+            allowPrivilegeEscalation: false
+            readOnlyRootFilesystem: true
+            capabilities:
+              drop:
+                - ALL
+          volumeMounts:
+            - name: tmp
+              mountPath: /tmp
+            - name: aesmd-socket
+              mountPath: /var/run/aesmd
+          args:
+            - fog-view-store
+          env:
+            - name: MC_ADMIN_LISTEN_URI
+              value: insecure-mca://127.0.0.1:8001/
+            - name: MC_CHAIN_ID
+              value: example
+            - name: MC_CLIENT_LISTEN_URI
+              value: insecure-fog-view-store://0.0.0.0:3225/
+            - name: MC_CLIENT_RESPONDER_ID
+              value: fog-view-store-1:3225
+            - name: MC_SHARDING_STRATEGY
+              value: 4000000-8000000
+            - name: MC_OMAP_CAPACITY
+              value: "12582912"
+            - name: MC_PARTITIONS
+              value: "1"
+            - name: MC_ENCLAVE_MODE
+              value: gramine
+            - name: MC_GRAMINE_MANIFEST
+              value: /enclaves/fog-view
+            - name: MC_PCCS_URL
+              valueFrom:
+                configMapKeyRef:
+                  name: pccs
+                  key: MC_PCCS_URL
+                  optional: true
+          envFrom:
+            - secretRef:
+                name: recovery-database
+          ports:
+            - name: client
+              containerPort: 3225
+          startupProbe:
+            grpc:
+              port: 3225
+              service: liveness
+            periodSeconds: 10
+            failureThreshold: 720
+            timeoutSeconds: 5
+          livenessProbe:
+            grpc:
+              port: 3225
+              service: liveness
+            periodSeconds: 30
+            failureThreshold: 5
+            timeoutSeconds: 5
+          readinessProbe:
+            grpc:
+              port: 3225
+            periodSeconds: 10
+            failureThreshold: 2
+            timeoutSeconds: 5
+        - name: admin
+          image: registry.example.com/mobilecoin-ts:0.4.0-sgx
+          resources:
+            requests:
+              cpu: 50m
+              memory: 512Mi
+            limits:
+              memory: 512Mi
+          securityContext:
+            allowPrivilegeEscalation: false
+            readOnlyRootFilesystem: true
+            capabilities:
+              drop:
+                - ALL
+          volumeMounts:
+            - name: tmp
+              mountPath: /tmp
+          args:
+            - admin-http-gateway
+          env:
+            - name: MC_LISTEN_HOST
+              value: 0.0.0.0
+            - name: MC_LISTEN_PORT
+              value: "8000"
+            - name: MC_ADMIN_URI
+              value: insecure-mca://127.0.0.1:8001/
+          ports:
+            - name: admin
+              containerPort: 8000
+        - name: aesmd
+          image: registry.example.com/mobilecoin-ts:0.4.0-sgx
+          resources:
+            requests:
+              cpu: 50m
+              memory: 512Mi
+              sgx.intel.com/epc: 512Ki
+            limits:
+              memory: 512Mi
+              sgx.intel.com/epc: 512Ki
+          securityContext:
+            allowPrivilegeEscalation: false
+            readOnlyRootFilesystem: true
+            capabilities:
+              drop:
+                - ALL
+          volumeMounts:
+            - name: tmp
+              mountPath: /tmp
+            - name: aesmd-socket
+              mountPath: /var/run/aesmd
+            - name: pccs
+              mountPath: /etc/sgx_default_qcnl.conf
+              subPath: sgx_default_qcnl.conf
+          command:
+            - /opt/intel/sgx-aesm-service/aesm/aesm_service
+            - --no-daemon
+          env:
+            - name: AESM_PATH
+              value: /opt/intel/sgx-aesm-service/aesm
+            - name: LD_LIBRARY_PATH
+              value: /opt/intel/sgx-aesm-service/aesm
+      volumes:
+        - name: tmp
+          emptyDir: {}
+        - name: aesmd-socket
+          emptyDir: {}
+        - name: pccs
+          configMap:
+            name: pccs
 ---
 apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   name: fog-ingest
+  namespace: mobilecoin
   labels:
     app: fog-ingest
-  namespace: mobilecoin
 spec:
   replicas: 2
   serviceName: fog-ingest
   podManagementPolicy: Parallel
+  updateStrategy:
+    type: OnDelete
+    rollingUpdate: null
+  volumeClaimTemplates:
+    - apiVersion: v1
+      kind: PersistentVolumeClaim
+      metadata:
+        name: blocks
+      spec:
+        storageClassName: fast
+        accessModes:
+          - ReadWriteOnce
+        resources:
+          requests:
+            storage: 512Gi
+    - apiVersion: v1
+      kind: PersistentVolumeClaim
+      metadata:
+        name: state
+      spec:
+        storageClassName: fast
+        accessModes:
+          - ReadWriteOnce
+        resources:
+          requests:
+            storage: 1Gi
   selector:
     matchLabels:
       app: fog-ingest
@@ -41,6 +1092,7 @@ spec:
               labelSelector:
                 matchLabels:
                   app: fog-ingest
+                  instance: fog-ingest
       topologySpreadConstraints:
         - topologyKey: topology.kubernetes.io/zone
           maxSkew: 1
@@ -48,6 +1100,7 @@ spec:
           labelSelector:
             matchLabels:
               app: fog-ingest
+              instance: fog-ingest
       nodeSelector:
         dcap: "true"
       tolerations:
@@ -55,7 +1108,6 @@ spec:
           operator: Equal
           value: "true"
           effect: NoSchedule
-      shareProcessNamespace: true
       terminationGracePeriodSeconds: 60
       automountServiceAccountToken: false
       enableServiceLinks: false
@@ -67,23 +1119,10 @@ spec:
         fsGroupChangePolicy: OnRootMismatch
         seccompProfile:
           type: RuntimeDefault
+      shareProcessNamespace: true
       initContainers:
         - name: origin
           image: registry.example.com/mobilecoin-ts:0.4.0-sgx
-          args:
-            - ledger
-            - import
-            - /blocks/ledger
-            - /origin
-          env: []
-          ports: []
-          volumeMounts:
-            - name: tmp
-              mountPath: /tmp
-            - name: blocks
-              mountPath: /blocks
-            - name: origin
-              mountPath: /origin
           resources:
             requests:
               cpu: 50m
@@ -96,26 +1135,20 @@ spec:
             capabilities:
               drop:
                 - ALL
-        - name: ledger-sync
-          image: registry.example.com/mobilecoin-ts:0.4.0-sgx
-          args:
-            - ledger-sync
-          env:
-            - name: MC_LEDGER_DB
-              value: /blocks/ledger
-            - name: MC_PEER
-              value: mc://node1.example.com/,mc://node2.example.com/,mc://node3.example.com/
-            - name: MC_TX_SOURCE_URL
-              value: s3://blocks/node1?region=us-east-1&endpoint=http://object-store:8333,s3://blocks/node2?region=us-east-1&endpoint=http://object-store:8333,s3://blocks/node3?region=us-east-1&endpoint=http://object-store:8333
-          envFrom:
-            - secretRef:
-                name: archive-reader
-          ports: []
           volumeMounts:
             - name: tmp
               mountPath: /tmp
             - name: blocks
               mountPath: /blocks
+            - name: origin
+              mountPath: /origin
+          args:
+            - ledger
+            - import
+            - /blocks/ledger
+            - /origin
+        - name: ledger-sync
+          image: registry.example.com/mobilecoin-ts:0.4.0-sgx
           resources:
             requests:
               cpu: 250m
@@ -128,9 +1161,46 @@ spec:
             capabilities:
               drop:
                 - ALL
+          volumeMounts:
+            - name: tmp
+              mountPath: /tmp
+            - name: blocks
+              mountPath: /blocks
           restartPolicy: Always
+          args:
+            - ledger-sync
+          env:
+            - name: MC_LEDGER_DB
+              value: /blocks/ledger
+            - name: MC_PEER
+              value: mc://node1.example.com/,mc://node2.example.com/,mc://node3.example.com/
+            - name: MC_TX_SOURCE_URL
+              value: s3://blocks/node1?region=us-east-1&endpoint=http://object-store:8333,s3://blocks/node2?region=us-east-1&endpoint=http://object-store:8333,s3://blocks/node3?region=us-east-1&endpoint=http://object-store:8333
+          envFrom:
+            - secretRef:
+                name: archive-reader
         - name: watcher
           image: registry.example.com/mobilecoin-ts:0.4.0-sgx
+          resources:
+            requests:
+              cpu: 100m
+              memory: 1Gi
+            limits:
+              memory: 1Gi
+          securityContext:
+            allowPrivilegeEscalation: false
+            readOnlyRootFilesystem: true
+            capabilities:
+              drop:
+                - ALL
+          volumeMounts:
+            - name: tmp
+              mountPath: /tmp
+            - name: blocks
+              mountPath: /blocks
+            - name: watcher-config
+              mountPath: /config
+          restartPolicy: Always
           args:
             - watcher
             - serve
@@ -144,7 +1214,6 @@ spec:
           envFrom:
             - secretRef:
                 name: archive-reader
-          ports: []
           startupProbe:
             grpc:
               port: 3227
@@ -165,29 +1234,32 @@ spec:
             periodSeconds: 10
             failureThreshold: 2
             timeoutSeconds: 5
-          volumeMounts:
-            - name: tmp
-              mountPath: /tmp
-            - name: blocks
-              mountPath: /blocks
-            - name: watcher-config
-              mountPath: /config
+      containers:
+        - name: fog-ingest-server
+          image: registry.example.com/mobilecoin-ts:0.4.0-sgx
           resources:
             requests:
-              cpu: 100m
-              memory: 1Gi
+              cpu: "1"
+              memory: 17Gi
+              sgx.intel.com/epc: 512Ki
             limits:
-              memory: 1Gi
+              memory: 17Gi
+              sgx.intel.com/epc: 512Ki
           securityContext:
             allowPrivilegeEscalation: false
             readOnlyRootFilesystem: true
             capabilities:
               drop:
                 - ALL
-          restartPolicy: Always
-      containers:
-        - name: fog-ingest-server
-          image: registry.example.com/mobilecoin-ts:0.4.0-sgx
+          volumeMounts:
+            - name: tmp
+              mountPath: /tmp
+            - name: aesmd-socket
+              mountPath: /var/run/aesmd
+            - name: blocks
+              mountPath: /blocks
+            - name: state
+              mountPath: /state
           args:
             - fog-ingest-server
           env:
@@ -253,31 +1325,23 @@ spec:
             periodSeconds: 10
             failureThreshold: 2
             timeoutSeconds: 5
-          volumeMounts:
-            - name: tmp
-              mountPath: /tmp
-            - name: aesmd-socket
-              mountPath: /var/run/aesmd
-            - name: blocks
-              mountPath: /blocks
-            - name: state
-              mountPath: /state
+        - name: admin
+          image: registry.example.com/mobilecoin-ts:0.4.0-sgx
           resources:
             requests:
-              cpu: "1"
-              memory: 17Gi
-              sgx.intel.com/epc: 512Ki
+              cpu: 50m
+              memory: 512Mi
             limits:
-              memory: 17Gi
-              sgx.intel.com/epc: 512Ki
+              memory: 512Mi
           securityContext:
             allowPrivilegeEscalation: false
             readOnlyRootFilesystem: true
             capabilities:
               drop:
                 - ALL
-        - name: admin
-          image: registry.example.com/mobilecoin-ts:0.4.0-sgx
+          volumeMounts:
+            - name: tmp
+              mountPath: /tmp
           args:
             - admin-http-gateway
           env:
@@ -290,38 +1354,7 @@ spec:
           ports:
             - name: admin
               containerPort: 8000
-          volumeMounts:
-            - name: tmp
-              mountPath: /tmp
-          resources:
-            requests:
-              cpu: 50m
-              memory: 512Mi
-            limits:
-              memory: 512Mi
-          securityContext:
-            allowPrivilegeEscalation: false
-            readOnlyRootFilesystem: true
-            capabilities:
-              drop:
-                - ALL
         - name: aesmd
-          command:
-            - /opt/intel/sgx-aesm-service/aesm/aesm_service
-            - --no-daemon
-          env:
-            - name: AESM_PATH
-              value: /opt/intel/sgx-aesm-service/aesm
-            - name: LD_LIBRARY_PATH
-              value: /opt/intel/sgx-aesm-service/aesm
-          volumeMounts:
-            - name: tmp
-              mountPath: /tmp
-            - name: aesmd-socket
-              mountPath: /var/run/aesmd
-            - name: pccs
-              mountPath: /etc/sgx_default_qcnl.conf
-              subPath: sgx_default_qcnl.conf
           image: registry.example.com/mobilecoin-ts:0.4.0-sgx
           resources:
             requests:
@@ -337,6 +1370,22 @@ spec:
             capabilities:
               drop:
                 - ALL
+          volumeMounts:
+            - name: tmp
+              mountPath: /tmp
+            - name: aesmd-socket
+              mountPath: /var/run/aesmd
+            - name: pccs
+              mountPath: /etc/sgx_default_qcnl.conf
+              subPath: sgx_default_qcnl.conf
+          command:
+            - /opt/intel/sgx-aesm-service/aesm/aesm_service
+            - --no-daemon
+          env:
+            - name: AESM_PATH
+              value: /opt/intel/sgx-aesm-service/aesm
+            - name: LD_LIBRARY_PATH
+              value: /opt/intel/sgx-aesm-service/aesm
       volumes:
         - name: tmp
           emptyDir: {}
@@ -354,6 +1403,18 @@ spec:
             items:
               - key: block.pb
                 path: 00/00/00/00/00/00/00/0000000000000000.pb
+---
+apiVersion: apps/v1
+kind: StatefulSet
+metadata:
+  name: fog-ledger
+  namespace: mobilecoin
+  labels:
+    app: fog-ledger
+spec:
+  replicas: 2
+  serviceName: fog-ledger
+  podManagementPolicy: Parallel
   volumeClaimTemplates:
     - apiVersion: v1
       kind: PersistentVolumeClaim
@@ -366,899 +1427,6 @@ spec:
         resources:
           requests:
             storage: 512Gi
-    - apiVersion: v1
-      kind: PersistentVolumeClaim
-      metadata:
-        name: state
-      spec:
-        storageClassName: fast
-        accessModes:
-          - ReadWriteOnce
-        resources:
-          requests:
-            storage: 1Gi
----
-apiVersion: v1
-kind: Service
-metadata:
-  name: fog-ingest
-  namespace: mobilecoin
-spec:
-  selector:
-    instance: fog-ingest
-  ports:
-    - name: client
-      port: 3226
-      targetPort: client
-    - name: peer
-      port: 8090
-      targetPort: peer
-  clusterIP: None
-  publishNotReadyAddresses: true
----
-apiVersion: policy/v1
-kind: PodDisruptionBudget
-metadata:
-  name: fog-report
-  namespace: mobilecoin
-spec:
-  maxUnavailable: 1
-  selector:
-    matchLabels:
-      app: fog-report
----
-apiVersion: apps/v1
-kind: Deployment
-metadata:
-  name: fog-report
-  labels:
-    app: fog-report
-  namespace: mobilecoin
-spec:
-  replicas: 2
-  strategy:
-    type: RollingUpdate
-    rollingUpdate:
-      maxUnavailable: 1
-      maxSurge: 0
-  selector:
-    matchLabels:
-      app: fog-report
-      instance: fog-report
-  template:
-    metadata:
-      labels:
-        app: fog-report
-        instance: fog-report
-      annotations:
-        prometheus.io/scrape: "true"
-        prometheus.io/port: "8000"
-    spec:
-      affinity:
-        podAntiAffinity:
-          requiredDuringSchedulingIgnoredDuringExecution:
-            - topologyKey: kubernetes.io/hostname
-              labelSelector:
-                matchLabels:
-                  app: fog-report
-      topologySpreadConstraints:
-        - topologyKey: topology.kubernetes.io/zone
-          maxSkew: 1
-          whenUnsatisfiable: ScheduleAnyway
-          labelSelector:
-            matchLabels:
-              app: fog-report
-      terminationGracePeriodSeconds: 60
-      automountServiceAccountToken: false
-      enableServiceLinks: false
-      securityContext:
-        runAsNonRoot: true
-        runAsUser: 10001
-        runAsGroup: 10001
-        fsGroup: 10001
-        fsGroupChangePolicy: OnRootMismatch
-        seccompProfile:
-          type: RuntimeDefault
-      initContainers: []
-      containers:
-        - name: fog-report-server
-          image: registry.example.com/mobilecoin-ts:0.4.0-sgx
-          args:
-            - fog-report-server
-          env:
-            - name: MC_ADMIN_LISTEN_URI
-              value: insecure-mca://127.0.0.1:8001/
-            - name: MC_CHAIN_ID
-              value: example
-            - name: MC_CLIENT_LISTEN_URI
-              value: insecure-fog://0.0.0.0:3222/
-            - name: MC_SIGNING_CHAIN
-              value: /certs/tls.crt
-            - name: MC_SIGNING_KEY
-              value: /certs/tls.key
-          envFrom:
-            - secretRef:
-                name: recovery-database
-          ports:
-            - name: client
-              containerPort: 3222
-          startupProbe:
-            grpc:
-              port: 3222
-              service: liveness
-            periodSeconds: 10
-            failureThreshold: 30
-            timeoutSeconds: 5
-          livenessProbe:
-            grpc:
-              port: 3222
-              service: liveness
-            periodSeconds: 30
-            failureThreshold: 5
-            timeoutSeconds: 5
-          readinessProbe:
-            grpc:
-              port: 3222
-            periodSeconds: 10
-            failureThreshold: 2
-            timeoutSeconds: 5
-          volumeMounts:
-            - name: tmp
-              mountPath: /tmp
-            - name: certificates
-              mountPath: /certs
-          resources:
-            requests:
-              cpu: 250m
-              memory: 512Mi
-            limits:
-              memory: 512Mi
-          securityContext:
-            allowPrivilegeEscalation: false
-            readOnlyRootFilesystem: true
-            capabilities:
-              drop:
-                - ALL
-        - name: admin
-          image: registry.example.com/mobilecoin-ts:0.4.0-sgx
-          args:
-            - admin-http-gateway
-          env:
-            - name: MC_LISTEN_HOST
-              value: 0.0.0.0
-            - name: MC_LISTEN_PORT
-              value: "8000"
-            - name: MC_ADMIN_URI
-              value: insecure-mca://127.0.0.1:8001/
-          ports:
-            - name: admin
-              containerPort: 8000
-          volumeMounts:
-            - name: tmp
-              mountPath: /tmp
-          resources:
-            requests:
-              cpu: 50m
-              memory: 512Mi
-            limits:
-              memory: 512Mi
-          securityContext:
-            allowPrivilegeEscalation: false
-            readOnlyRootFilesystem: true
-            capabilities:
-              drop:
-                - ALL
-      volumes:
-        - name: tmp
-          emptyDir: {}
-        - name: certificates
-          secret:
-            secretName: fog-report-signing-cert
----
-apiVersion: v1
-kind: Service
-metadata:
-  name: fog-report
-  annotations:
-    haproxy.org/cookie-persistence: mobilecoin-fog-report
-  namespace: mobilecoin
-spec:
-  selector:
-    instance: fog-report
-  ports:
-    - name: client
-      port: 3222
-      targetPort: client
-  sessionAffinity: ClientIP
----
-apiVersion: policy/v1
-kind: PodDisruptionBudget
-metadata:
-  name: fog-view
-  namespace: mobilecoin
-spec:
-  maxUnavailable: 1
-  selector:
-    matchLabels:
-      app: fog-view
----
-apiVersion: apps/v1
-kind: Deployment
-metadata:
-  name: fog-view
-  labels:
-    app: fog-view
-  namespace: mobilecoin
-spec:
-  replicas: 2
-  strategy:
-    type: RollingUpdate
-    rollingUpdate:
-      maxUnavailable: 1
-      maxSurge: 0
-  selector:
-    matchLabels:
-      app: fog-view
-      instance: fog-view
-  template:
-    metadata:
-      labels:
-        app: fog-view
-        instance: fog-view
-      annotations:
-        prometheus.io/scrape: "true"
-        prometheus.io/port: "8000"
-        sgx.intel.com/quote-provider: aesmd
-    spec:
-      affinity:
-        podAntiAffinity:
-          requiredDuringSchedulingIgnoredDuringExecution:
-            - topologyKey: kubernetes.io/hostname
-              labelSelector:
-                matchLabels:
-                  app: fog-view
-      topologySpreadConstraints:
-        - topologyKey: topology.kubernetes.io/zone
-          maxSkew: 1
-          whenUnsatisfiable: ScheduleAnyway
-          labelSelector:
-            matchLabels:
-              app: fog-view
-      nodeSelector:
-        dcap: "true"
-      tolerations:
-        - key: dcap
-          operator: Equal
-          value: "true"
-          effect: NoSchedule
-      terminationGracePeriodSeconds: 60
-      automountServiceAccountToken: false
-      enableServiceLinks: false
-      securityContext:
-        runAsNonRoot: true
-        runAsUser: 10001
-        runAsGroup: 10001
-        fsGroup: 10001
-        fsGroupChangePolicy: OnRootMismatch
-        seccompProfile:
-          type: RuntimeDefault
-      initContainers: []
-      containers:
-        - name: fog-view-router
-          image: registry.example.com/mobilecoin-ts:0.4.0-sgx
-          args:
-            - fog-view-router
-          env:
-            - name: MC_ADMIN_LISTEN_URI
-              value: insecure-mca://127.0.0.1:8001/
-            - name: MC_CHAIN_ID
-              value: example
-            - name: MC_CLIENT_LISTEN_URI
-              value: insecure-fog-view://0.0.0.0:3225/
-            - name: MC_CLIENT_RESPONDER_ID
-              value: fog.example.com:443
-            - name: MC_VIEW_SHARD_URIS
-              value: insecure-fog-view-store://fog-view-store-0:3225/?sharding_strategy=0-4000000,insecure-fog-view-store://fog-view-store-1:3225/?sharding_strategy=4000000-8000000
-            - name: MC_ENCLAVE_MODE
-              value: gramine
-            - name: MC_GRAMINE_MANIFEST
-              value: /enclaves/fog-view
-            - name: MC_PCCS_URL
-              valueFrom:
-                configMapKeyRef:
-                  name: pccs
-                  key: MC_PCCS_URL
-                  optional: true
-          ports:
-            - name: client
-              containerPort: 3225
-          startupProbe:
-            grpc:
-              port: 3225
-              service: liveness
-            periodSeconds: 10
-            failureThreshold: 720
-            timeoutSeconds: 5
-          livenessProbe:
-            grpc:
-              port: 3225
-              service: liveness
-            periodSeconds: 30
-            failureThreshold: 5
-            timeoutSeconds: 5
-          readinessProbe:
-            grpc:
-              port: 3225
-            periodSeconds: 10
-            failureThreshold: 2
-            timeoutSeconds: 5
-          volumeMounts:
-            - name: tmp
-              mountPath: /tmp
-            - name: aesmd-socket
-              mountPath: /var/run/aesmd
-          resources:
-            requests:
-              cpu: "1"
-              memory: 17Gi
-              sgx.intel.com/epc: 512Ki
-            limits:
-              memory: 17Gi
-              sgx.intel.com/epc: 512Ki
-          securityContext:
-            allowPrivilegeEscalation: false
-            readOnlyRootFilesystem: true
-            capabilities:
-              drop:
-                - ALL
-        - name: admin
-          image: registry.example.com/mobilecoin-ts:0.4.0-sgx
-          args:
-            - admin-http-gateway
-          env:
-            - name: MC_LISTEN_HOST
-              value: 0.0.0.0
-            - name: MC_LISTEN_PORT
-              value: "8000"
-            - name: MC_ADMIN_URI
-              value: insecure-mca://127.0.0.1:8001/
-          ports:
-            - name: admin
-              containerPort: 8000
-          volumeMounts:
-            - name: tmp
-              mountPath: /tmp
-          resources:
-            requests:
-              cpu: 50m
-              memory: 512Mi
-            limits:
-              memory: 512Mi
-          securityContext:
-            allowPrivilegeEscalation: false
-            readOnlyRootFilesystem: true
-            capabilities:
-              drop:
-                - ALL
-        - name: aesmd
-          command:
-            - /opt/intel/sgx-aesm-service/aesm/aesm_service
-            - --no-daemon
-          env:
-            - name: AESM_PATH
-              value: /opt/intel/sgx-aesm-service/aesm
-            - name: LD_LIBRARY_PATH
-              value: /opt/intel/sgx-aesm-service/aesm
-          volumeMounts:
-            - name: tmp
-              mountPath: /tmp
-            - name: aesmd-socket
-              mountPath: /var/run/aesmd
-            - name: pccs
-              mountPath: /etc/sgx_default_qcnl.conf
-              subPath: sgx_default_qcnl.conf
-          image: registry.example.com/mobilecoin-ts:0.4.0-sgx
-          resources:
-            requests:
-              cpu: 50m
-              memory: 512Mi
-              sgx.intel.com/epc: 512Ki
-            limits:
-              memory: 512Mi
-              sgx.intel.com/epc: 512Ki
-          securityContext:
-            allowPrivilegeEscalation: false
-            readOnlyRootFilesystem: true
-            capabilities:
-              drop:
-                - ALL
-      volumes:
-        - name: tmp
-          emptyDir: {}
-        - name: aesmd-socket
-          emptyDir: {}
-        - name: pccs
-          configMap:
-            name: pccs
----
-apiVersion: v1
-kind: Service
-metadata:
-  name: fog-view
-  annotations:
-    haproxy.org/cookie-persistence: mobilecoin-fog-view
-  namespace: mobilecoin
-spec:
-  selector:
-    instance: fog-view
-  ports:
-    - name: client
-      port: 3225
-      targetPort: client
-  sessionAffinity: ClientIP
----
-apiVersion: apps/v1
-kind: Deployment
-metadata:
-  name: fog-view-store-0
-  labels:
-    app: fog-view-store
-  namespace: mobilecoin
-spec:
-  replicas: 1
-  strategy:
-    type: RollingUpdate
-    rollingUpdate:
-      maxUnavailable: 1
-      maxSurge: 0
-  selector:
-    matchLabels:
-      app: fog-view-store
-      instance: fog-view-store-0
-  template:
-    metadata:
-      labels:
-        app: fog-view-store
-        instance: fog-view-store-0
-      annotations:
-        prometheus.io/scrape: "true"
-        prometheus.io/port: "8000"
-        sgx.intel.com/quote-provider: aesmd
-    spec:
-      affinity:
-        podAntiAffinity:
-          requiredDuringSchedulingIgnoredDuringExecution:
-            - topologyKey: kubernetes.io/hostname
-              labelSelector:
-                matchLabels:
-                  app: fog-view-store
-      topologySpreadConstraints:
-        - topologyKey: topology.kubernetes.io/zone
-          maxSkew: 1
-          whenUnsatisfiable: ScheduleAnyway
-          labelSelector:
-            matchLabels:
-              app: fog-view-store
-      nodeSelector:
-        dcap: "true"
-      tolerations:
-        - key: dcap
-          operator: Equal
-          value: "true"
-          effect: NoSchedule
-      terminationGracePeriodSeconds: 60
-      automountServiceAccountToken: false
-      enableServiceLinks: false
-      securityContext:
-        runAsNonRoot: true
-        runAsUser: 10001
-        runAsGroup: 10001
-        fsGroup: 10001
-        fsGroupChangePolicy: OnRootMismatch
-        seccompProfile:
-          type: RuntimeDefault
-      initContainers: []
-      containers:
-        - name: fog-view-store
-          image: registry.example.com/mobilecoin-ts:0.4.0-sgx
-          args:
-            - fog-view-store
-          env:
-            - name: MC_ADMIN_LISTEN_URI
-              value: insecure-mca://127.0.0.1:8001/
-            - name: MC_CHAIN_ID
-              value: example
-            - name: MC_CLIENT_LISTEN_URI
-              value: insecure-fog-view-store://0.0.0.0:3225/
-            - name: MC_CLIENT_RESPONDER_ID
-              value: fog-view-store-0:3225
-            - name: MC_SHARDING_STRATEGY
-              value: 0-4000000
-            - name: MC_OMAP_CAPACITY
-              value: "12582912"
-            - name: MC_ENCLAVE_MODE
-              value: gramine
-            - name: MC_GRAMINE_MANIFEST
-              value: /enclaves/fog-view
-            - name: MC_PCCS_URL
-              valueFrom:
-                configMapKeyRef:
-                  name: pccs
-                  key: MC_PCCS_URL
-                  optional: true
-          envFrom:
-            - secretRef:
-                name: recovery-database
-          ports:
-            - name: client
-              containerPort: 3225
-          startupProbe:
-            grpc:
-              port: 3225
-              service: liveness
-            periodSeconds: 10
-            failureThreshold: 720
-            timeoutSeconds: 5
-          livenessProbe:
-            grpc:
-              port: 3225
-              service: liveness
-            periodSeconds: 30
-            failureThreshold: 5
-            timeoutSeconds: 5
-          readinessProbe:
-            grpc:
-              port: 3225
-            periodSeconds: 10
-            failureThreshold: 2
-            timeoutSeconds: 5
-          volumeMounts:
-            - name: tmp
-              mountPath: /tmp
-            - name: aesmd-socket
-              mountPath: /var/run/aesmd
-          resources:
-            requests:
-              cpu: "1"
-              memory: 17Gi
-              sgx.intel.com/epc: 512Ki
-            limits:
-              memory: 17Gi
-              sgx.intel.com/epc: 512Ki
-          securityContext:
-            allowPrivilegeEscalation: false
-            readOnlyRootFilesystem: true
-            capabilities:
-              drop:
-                - ALL
-        - name: admin
-          image: registry.example.com/mobilecoin-ts:0.4.0-sgx
-          args:
-            - admin-http-gateway
-          env:
-            - name: MC_LISTEN_HOST
-              value: 0.0.0.0
-            - name: MC_LISTEN_PORT
-              value: "8000"
-            - name: MC_ADMIN_URI
-              value: insecure-mca://127.0.0.1:8001/
-          ports:
-            - name: admin
-              containerPort: 8000
-          volumeMounts:
-            - name: tmp
-              mountPath: /tmp
-          resources:
-            requests:
-              cpu: 50m
-              memory: 512Mi
-            limits:
-              memory: 512Mi
-          securityContext:
-            allowPrivilegeEscalation: false
-            readOnlyRootFilesystem: true
-            capabilities:
-              drop:
-                - ALL
-        - name: aesmd
-          command:
-            - /opt/intel/sgx-aesm-service/aesm/aesm_service
-            - --no-daemon
-          env:
-            - name: AESM_PATH
-              value: /opt/intel/sgx-aesm-service/aesm
-            - name: LD_LIBRARY_PATH
-              value: /opt/intel/sgx-aesm-service/aesm
-          volumeMounts:
-            - name: tmp
-              mountPath: /tmp
-            - name: aesmd-socket
-              mountPath: /var/run/aesmd
-            - name: pccs
-              mountPath: /etc/sgx_default_qcnl.conf
-              subPath: sgx_default_qcnl.conf
-          image: registry.example.com/mobilecoin-ts:0.4.0-sgx
-          resources:
-            requests:
-              cpu: 50m
-              memory: 512Mi
-              sgx.intel.com/epc: 512Ki
-            limits:
-              memory: 512Mi
-              sgx.intel.com/epc: 512Ki
-          securityContext:
-            allowPrivilegeEscalation: false
-            readOnlyRootFilesystem: true
-            capabilities:
-              drop:
-                - ALL
-      volumes:
-        - name: tmp
-          emptyDir: {}
-        - name: aesmd-socket
-          emptyDir: {}
-        - name: pccs
-          configMap:
-            name: pccs
----
-apiVersion: v1
-kind: Service
-metadata:
-  name: fog-view-store-0
-  annotations:
-    haproxy.org/cookie-persistence: mobilecoin-fog-view-store-0
-  namespace: mobilecoin
-spec:
-  selector:
-    instance: fog-view-store-0
-  ports:
-    - name: client
-      port: 3225
-      targetPort: client
-  sessionAffinity: ClientIP
----
-apiVersion: apps/v1
-kind: Deployment
-metadata:
-  name: fog-view-store-1
-  labels:
-    app: fog-view-store
-  namespace: mobilecoin
-spec:
-  replicas: 1
-  strategy:
-    type: RollingUpdate
-    rollingUpdate:
-      maxUnavailable: 1
-      maxSurge: 0
-  selector:
-    matchLabels:
-      app: fog-view-store
-      instance: fog-view-store-1
-  template:
-    metadata:
-      labels:
-        app: fog-view-store
-        instance: fog-view-store-1
-      annotations:
-        prometheus.io/scrape: "true"
-        prometheus.io/port: "8000"
-        sgx.intel.com/quote-provider: aesmd
-    spec:
-      affinity:
-        podAntiAffinity:
-          requiredDuringSchedulingIgnoredDuringExecution:
-            - topologyKey: kubernetes.io/hostname
-              labelSelector:
-                matchLabels:
-                  app: fog-view-store
-      topologySpreadConstraints:
-        - topologyKey: topology.kubernetes.io/zone
-          maxSkew: 1
-          whenUnsatisfiable: ScheduleAnyway
-          labelSelector:
-            matchLabels:
-              app: fog-view-store
-      nodeSelector:
-        dcap: "true"
-      tolerations:
-        - key: dcap
-          operator: Equal
-          value: "true"
-          effect: NoSchedule
-      terminationGracePeriodSeconds: 60
-      automountServiceAccountToken: false
-      enableServiceLinks: false
-      securityContext:
-        runAsNonRoot: true
-        runAsUser: 10001
-        runAsGroup: 10001
-        fsGroup: 10001
-        fsGroupChangePolicy: OnRootMismatch
-        seccompProfile:
-          type: RuntimeDefault
-      initContainers: []
-      containers:
-        - name: fog-view-store
-          image: registry.example.com/mobilecoin-ts:0.4.0-sgx
-          args:
-            - fog-view-store
-          env:
-            - name: MC_ADMIN_LISTEN_URI
-              value: insecure-mca://127.0.0.1:8001/
-            - name: MC_CHAIN_ID
-              value: example
-            - name: MC_CLIENT_LISTEN_URI
-              value: insecure-fog-view-store://0.0.0.0:3225/
-            - name: MC_CLIENT_RESPONDER_ID
-              value: fog-view-store-1:3225
-            - name: MC_SHARDING_STRATEGY
-              value: 4000000-8000000
-            - name: MC_OMAP_CAPACITY
-              value: "12582912"
-            - name: MC_ENCLAVE_MODE
-              value: gramine
-            - name: MC_GRAMINE_MANIFEST
-              value: /enclaves/fog-view
-            - name: MC_PCCS_URL
-              valueFrom:
-                configMapKeyRef:
-                  name: pccs
-                  key: MC_PCCS_URL
-                  optional: true
-          envFrom:
-            - secretRef:
-                name: recovery-database
-          ports:
-            - name: client
-              containerPort: 3225
-          startupProbe:
-            grpc:
-              port: 3225
-              service: liveness
-            periodSeconds: 10
-            failureThreshold: 720
-            timeoutSeconds: 5
-          livenessProbe:
-            grpc:
-              port: 3225
-              service: liveness
-            periodSeconds: 30
-            failureThreshold: 5
-            timeoutSeconds: 5
-          readinessProbe:
-            grpc:
-              port: 3225
-            periodSeconds: 10
-            failureThreshold: 2
-            timeoutSeconds: 5
-          volumeMounts:
-            - name: tmp
-              mountPath: /tmp
-            - name: aesmd-socket
-              mountPath: /var/run/aesmd
-          resources:
-            requests:
-              cpu: "1"
-              memory: 17Gi
-              sgx.intel.com/epc: 512Ki
-            limits:
-              memory: 17Gi
-              sgx.intel.com/epc: 512Ki
-          securityContext:
-            allowPrivilegeEscalation: false
-            readOnlyRootFilesystem: true
-            capabilities:
-              drop:
-                - ALL
-        - name: admin
-          image: registry.example.com/mobilecoin-ts:0.4.0-sgx
-          args:
-            - admin-http-gateway
-          env:
-            - name: MC_LISTEN_HOST
-              value: 0.0.0.0
-            - name: MC_LISTEN_PORT
-              value: "8000"
-            - name: MC_ADMIN_URI
-              value: insecure-mca://127.0.0.1:8001/
-          ports:
-            - name: admin
-              containerPort: 8000
-          volumeMounts:
-            - name: tmp
-              mountPath: /tmp
-          resources:
-            requests:
-              cpu: 50m
-              memory: 512Mi
-            limits:
-              memory: 512Mi
-          securityContext:
-            allowPrivilegeEscalation: false
-            readOnlyRootFilesystem: true
-            capabilities:
-              drop:
-                - ALL
-        - name: aesmd
-          command:
-            - /opt/intel/sgx-aesm-service/aesm/aesm_service
-            - --no-daemon
-          env:
-            - name: AESM_PATH
-              value: /opt/intel/sgx-aesm-service/aesm
-            - name: LD_LIBRARY_PATH
-              value: /opt/intel/sgx-aesm-service/aesm
-          volumeMounts:
-            - name: tmp
-              mountPath: /tmp
-            - name: aesmd-socket
-              mountPath: /var/run/aesmd
-            - name: pccs
-              mountPath: /etc/sgx_default_qcnl.conf
-              subPath: sgx_default_qcnl.conf
-          image: registry.example.com/mobilecoin-ts:0.4.0-sgx
-          resources:
-            requests:
-              cpu: 50m
-              memory: 512Mi
-              sgx.intel.com/epc: 512Ki
-            limits:
-              memory: 512Mi
-              sgx.intel.com/epc: 512Ki
-          securityContext:
-            allowPrivilegeEscalation: false
-            readOnlyRootFilesystem: true
-            capabilities:
-              drop:
-                - ALL
-      volumes:
-        - name: tmp
-          emptyDir: {}
-        - name: aesmd-socket
-          emptyDir: {}
-        - name: pccs
-          configMap:
-            name: pccs
----
-apiVersion: v1
-kind: Service
-metadata:
-  name: fog-view-store-1
-  annotations:
-    haproxy.org/cookie-persistence: mobilecoin-fog-view-store-1
-  namespace: mobilecoin
-spec:
-  selector:
-    instance: fog-view-store-1
-  ports:
-    - name: client
-      port: 3225
-      targetPort: client
-  sessionAffinity: ClientIP
----
-apiVersion: policy/v1
-kind: PodDisruptionBudget
-metadata:
-  name: fog-ledger
-  namespace: mobilecoin
-spec:
-  maxUnavailable: 1
-  selector:
-    matchLabels:
-      app: fog-ledger
----
-apiVersion: apps/v1
-kind: StatefulSet
-metadata:
-  name: fog-ledger
-  labels:
-    app: fog-ledger
-  namespace: mobilecoin
-spec:
-  replicas: 2
-  serviceName: fog-ledger
-  podManagementPolicy: Parallel
   selector:
     matchLabels:
       app: fog-ledger
@@ -1294,7 +1462,6 @@ spec:
           operator: Equal
           value: "true"
           effect: NoSchedule
-      shareProcessNamespace: true
       terminationGracePeriodSeconds: 60
       automountServiceAccountToken: false
       enableServiceLinks: false
@@ -1306,23 +1473,10 @@ spec:
         fsGroupChangePolicy: OnRootMismatch
         seccompProfile:
           type: RuntimeDefault
+      shareProcessNamespace: true
       initContainers:
         - name: origin
           image: registry.example.com/mobilecoin-ts:0.4.0-sgx
-          args:
-            - ledger
-            - import
-            - /blocks/ledger
-            - /origin
-          env: []
-          ports: []
-          volumeMounts:
-            - name: tmp
-              mountPath: /tmp
-            - name: blocks
-              mountPath: /blocks
-            - name: origin
-              mountPath: /origin
           resources:
             requests:
               cpu: 50m
@@ -1335,26 +1489,20 @@ spec:
             capabilities:
               drop:
                 - ALL
-        - name: ledger-sync
-          image: registry.example.com/mobilecoin-ts:0.4.0-sgx
-          args:
-            - ledger-sync
-          env:
-            - name: MC_LEDGER_DB
-              value: /blocks/ledger
-            - name: MC_PEER
-              value: mc://node1.example.com/,mc://node2.example.com/,mc://node3.example.com/
-            - name: MC_TX_SOURCE_URL
-              value: s3://blocks/node1?region=us-east-1&endpoint=http://object-store:8333,s3://blocks/node2?region=us-east-1&endpoint=http://object-store:8333,s3://blocks/node3?region=us-east-1&endpoint=http://object-store:8333
-          envFrom:
-            - secretRef:
-                name: archive-reader
-          ports: []
           volumeMounts:
             - name: tmp
               mountPath: /tmp
             - name: blocks
               mountPath: /blocks
+            - name: origin
+              mountPath: /origin
+          args:
+            - ledger
+            - import
+            - /blocks/ledger
+            - /origin
+        - name: ledger-sync
+          image: registry.example.com/mobilecoin-ts:0.4.0-sgx
           resources:
             requests:
               cpu: 250m
@@ -1367,9 +1515,46 @@ spec:
             capabilities:
               drop:
                 - ALL
+          volumeMounts:
+            - name: tmp
+              mountPath: /tmp
+            - name: blocks
+              mountPath: /blocks
           restartPolicy: Always
+          args:
+            - ledger-sync
+          env:
+            - name: MC_LEDGER_DB
+              value: /blocks/ledger
+            - name: MC_PEER
+              value: mc://node1.example.com/,mc://node2.example.com/,mc://node3.example.com/
+            - name: MC_TX_SOURCE_URL
+              value: s3://blocks/node1?region=us-east-1&endpoint=http://object-store:8333,s3://blocks/node2?region=us-east-1&endpoint=http://object-store:8333,s3://blocks/node3?region=us-east-1&endpoint=http://object-store:8333
+          envFrom:
+            - secretRef:
+                name: archive-reader
         - name: watcher
           image: registry.example.com/mobilecoin-ts:0.4.0-sgx
+          resources:
+            requests:
+              cpu: 100m
+              memory: 1Gi
+            limits:
+              memory: 1Gi
+          securityContext:
+            allowPrivilegeEscalation: false
+            readOnlyRootFilesystem: true
+            capabilities:
+              drop:
+                - ALL
+          volumeMounts:
+            - name: tmp
+              mountPath: /tmp
+            - name: blocks
+              mountPath: /blocks
+            - name: watcher-config
+              mountPath: /config
+          restartPolicy: Always
           args:
             - watcher
             - serve
@@ -1383,7 +1568,6 @@ spec:
           envFrom:
             - secretRef:
                 name: archive-reader
-          ports: []
           startupProbe:
             grpc:
               port: 3227
@@ -1404,29 +1588,30 @@ spec:
             periodSeconds: 10
             failureThreshold: 2
             timeoutSeconds: 5
-          volumeMounts:
-            - name: tmp
-              mountPath: /tmp
-            - name: blocks
-              mountPath: /blocks
-            - name: watcher-config
-              mountPath: /config
+      containers:
+        - name: fog-ledger-router
+          image: registry.example.com/mobilecoin-ts:0.4.0-sgx
           resources:
             requests:
-              cpu: 100m
-              memory: 1Gi
+              cpu: "1"
+              memory: 9Gi
+              sgx.intel.com/epc: 512Ki
             limits:
-              memory: 1Gi
+              memory: 9Gi
+              sgx.intel.com/epc: 512Ki
           securityContext:
             allowPrivilegeEscalation: false
             readOnlyRootFilesystem: true
             capabilities:
               drop:
                 - ALL
-          restartPolicy: Always
-      containers:
-        - name: fog-ledger-router
-          image: registry.example.com/mobilecoin-ts:0.4.0-sgx
+          volumeMounts:
+            - name: tmp
+              mountPath: /tmp
+            - name: aesmd-socket
+              mountPath: /var/run/aesmd
+            - name: blocks
+              mountPath: /blocks
           args:
             - fog-ledger-router
           env:
@@ -1477,29 +1662,23 @@ spec:
             periodSeconds: 10
             failureThreshold: 2
             timeoutSeconds: 5
-          volumeMounts:
-            - name: tmp
-              mountPath: /tmp
-            - name: aesmd-socket
-              mountPath: /var/run/aesmd
-            - name: blocks
-              mountPath: /blocks
+        - name: admin
+          image: registry.example.com/mobilecoin-ts:0.4.0-sgx
           resources:
             requests:
-              cpu: "1"
-              memory: 17Gi
-              sgx.intel.com/epc: 512Ki
+              cpu: 50m
+              memory: 512Mi
             limits:
-              memory: 17Gi
-              sgx.intel.com/epc: 512Ki
+              memory: 512Mi
           securityContext:
             allowPrivilegeEscalation: false
             readOnlyRootFilesystem: true
             capabilities:
               drop:
                 - ALL
-        - name: admin
-          image: registry.example.com/mobilecoin-ts:0.4.0-sgx
+          volumeMounts:
+            - name: tmp
+              mountPath: /tmp
           args:
             - admin-http-gateway
           env:
@@ -1512,38 +1691,7 @@ spec:
           ports:
             - name: admin
               containerPort: 8000
-          volumeMounts:
-            - name: tmp
-              mountPath: /tmp
-          resources:
-            requests:
-              cpu: 50m
-              memory: 512Mi
-            limits:
-              memory: 512Mi
-          securityContext:
-            allowPrivilegeEscalation: false
-            readOnlyRootFilesystem: true
-            capabilities:
-              drop:
-                - ALL
         - name: aesmd
-          command:
-            - /opt/intel/sgx-aesm-service/aesm/aesm_service
-            - --no-daemon
-          env:
-            - name: AESM_PATH
-              value: /opt/intel/sgx-aesm-service/aesm
-            - name: LD_LIBRARY_PATH
-              value: /opt/intel/sgx-aesm-service/aesm
-          volumeMounts:
-            - name: tmp
-              mountPath: /tmp
-            - name: aesmd-socket
-              mountPath: /var/run/aesmd
-            - name: pccs
-              mountPath: /etc/sgx_default_qcnl.conf
-              subPath: sgx_default_qcnl.conf
           image: registry.example.com/mobilecoin-ts:0.4.0-sgx
           resources:
             requests:
@@ -1559,6 +1707,22 @@ spec:
             capabilities:
               drop:
                 - ALL
+          volumeMounts:
+            - name: tmp
+              mountPath: /tmp
+            - name: aesmd-socket
+              mountPath: /var/run/aesmd
+            - name: pccs
+              mountPath: /etc/sgx_default_qcnl.conf
+              subPath: sgx_default_qcnl.conf
+          command:
+            - /opt/intel/sgx-aesm-service/aesm/aesm_service
+            - --no-daemon
+          env:
+            - name: AESM_PATH
+              value: /opt/intel/sgx-aesm-service/aesm
+            - name: LD_LIBRARY_PATH
+              value: /opt/intel/sgx-aesm-service/aesm
       volumes:
         - name: tmp
           emptyDir: {}
@@ -1576,6 +1740,18 @@ spec:
             items:
               - key: block.pb
                 path: 00/00/00/00/00/00/00/0000000000000000.pb
+---
+apiVersion: apps/v1
+kind: StatefulSet
+metadata:
+  name: key-image-store-0
+  namespace: mobilecoin
+  labels:
+    app: key-image-store
+spec:
+  replicas: 1
+  serviceName: key-image-store-0
+  podManagementPolicy: Parallel
   volumeClaimTemplates:
     - apiVersion: v1
       kind: PersistentVolumeClaim
@@ -1588,34 +1764,6 @@ spec:
         resources:
           requests:
             storage: 512Gi
----
-apiVersion: v1
-kind: Service
-metadata:
-  name: fog-ledger
-  annotations:
-    haproxy.org/cookie-persistence: mobilecoin-fog-ledger
-  namespace: mobilecoin
-spec:
-  selector:
-    instance: fog-ledger
-  ports:
-    - name: client
-      port: 3228
-      targetPort: client
-  sessionAffinity: ClientIP
----
-apiVersion: apps/v1
-kind: StatefulSet
-metadata:
-  name: key-image-store-0
-  labels:
-    app: key-image-store
-  namespace: mobilecoin
-spec:
-  replicas: 1
-  serviceName: key-image-store-0
-  podManagementPolicy: Parallel
   selector:
     matchLabels:
       app: key-image-store
@@ -1651,7 +1799,6 @@ spec:
           operator: Equal
           value: "true"
           effect: NoSchedule
-      shareProcessNamespace: true
       terminationGracePeriodSeconds: 60
       automountServiceAccountToken: false
       enableServiceLinks: false
@@ -1663,23 +1810,10 @@ spec:
         fsGroupChangePolicy: OnRootMismatch
         seccompProfile:
           type: RuntimeDefault
+      shareProcessNamespace: true
       initContainers:
         - name: origin
           image: registry.example.com/mobilecoin-ts:0.4.0-sgx
-          args:
-            - ledger
-            - import
-            - /blocks/ledger
-            - /origin
-          env: []
-          ports: []
-          volumeMounts:
-            - name: tmp
-              mountPath: /tmp
-            - name: blocks
-              mountPath: /blocks
-            - name: origin
-              mountPath: /origin
           resources:
             requests:
               cpu: 50m
@@ -1692,26 +1826,20 @@ spec:
             capabilities:
               drop:
                 - ALL
-        - name: ledger-sync
-          image: registry.example.com/mobilecoin-ts:0.4.0-sgx
-          args:
-            - ledger-sync
-          env:
-            - name: MC_LEDGER_DB
-              value: /blocks/ledger
-            - name: MC_PEER
-              value: mc://node1.example.com/,mc://node2.example.com/,mc://node3.example.com/
-            - name: MC_TX_SOURCE_URL
-              value: s3://blocks/node1?region=us-east-1&endpoint=http://object-store:8333,s3://blocks/node2?region=us-east-1&endpoint=http://object-store:8333,s3://blocks/node3?region=us-east-1&endpoint=http://object-store:8333
-          envFrom:
-            - secretRef:
-                name: archive-reader
-          ports: []
           volumeMounts:
             - name: tmp
               mountPath: /tmp
             - name: blocks
               mountPath: /blocks
+            - name: origin
+              mountPath: /origin
+          args:
+            - ledger
+            - import
+            - /blocks/ledger
+            - /origin
+        - name: ledger-sync
+          image: registry.example.com/mobilecoin-ts:0.4.0-sgx
           resources:
             requests:
               cpu: 250m
@@ -1724,9 +1852,46 @@ spec:
             capabilities:
               drop:
                 - ALL
+          volumeMounts:
+            - name: tmp
+              mountPath: /tmp
+            - name: blocks
+              mountPath: /blocks
           restartPolicy: Always
+          args:
+            - ledger-sync
+          env:
+            - name: MC_LEDGER_DB
+              value: /blocks/ledger
+            - name: MC_PEER
+              value: mc://node1.example.com/,mc://node2.example.com/,mc://node3.example.com/
+            - name: MC_TX_SOURCE_URL
+              value: s3://blocks/node1?region=us-east-1&endpoint=http://object-store:8333,s3://blocks/node2?region=us-east-1&endpoint=http://object-store:8333,s3://blocks/node3?region=us-east-1&endpoint=http://object-store:8333
+          envFrom:
+            - secretRef:
+                name: archive-reader
         - name: watcher
           image: registry.example.com/mobilecoin-ts:0.4.0-sgx
+          resources:
+            requests:
+              cpu: 100m
+              memory: 1Gi
+            limits:
+              memory: 1Gi
+          securityContext:
+            allowPrivilegeEscalation: false
+            readOnlyRootFilesystem: true
+            capabilities:
+              drop:
+                - ALL
+          volumeMounts:
+            - name: tmp
+              mountPath: /tmp
+            - name: blocks
+              mountPath: /blocks
+            - name: watcher-config
+              mountPath: /config
+          restartPolicy: Always
           args:
             - watcher
             - serve
@@ -1740,7 +1905,6 @@ spec:
           envFrom:
             - secretRef:
                 name: archive-reader
-          ports: []
           startupProbe:
             grpc:
               port: 3227
@@ -1761,29 +1925,30 @@ spec:
             periodSeconds: 10
             failureThreshold: 2
             timeoutSeconds: 5
-          volumeMounts:
-            - name: tmp
-              mountPath: /tmp
-            - name: blocks
-              mountPath: /blocks
-            - name: watcher-config
-              mountPath: /config
+      containers:
+        - name: key-image-store
+          image: registry.example.com/mobilecoin-ts:0.4.0-sgx
           resources:
             requests:
-              cpu: 100m
-              memory: 1Gi
+              cpu: "1"
+              memory: 9Gi
+              sgx.intel.com/epc: 512Ki
             limits:
-              memory: 1Gi
+              memory: 9Gi
+              sgx.intel.com/epc: 512Ki
           securityContext:
             allowPrivilegeEscalation: false
             readOnlyRootFilesystem: true
             capabilities:
               drop:
                 - ALL
-          restartPolicy: Always
-      containers:
-        - name: key-image-store
-          image: registry.example.com/mobilecoin-ts:0.4.0-sgx
+          volumeMounts:
+            - name: tmp
+              mountPath: /tmp
+            - name: aesmd-socket
+              mountPath: /var/run/aesmd
+            - name: blocks
+              mountPath: /blocks
           args:
             - key-image-store
           env:
@@ -1803,6 +1968,8 @@ spec:
               value: 0-4000000
             - name: MC_OMAP_CAPACITY
               value: "12582912"
+            - name: MC_PARTITIONS
+              value: "1"
             - name: MC_ENCLAVE_MODE
               value: gramine
             - name: MC_GRAMINE_MANIFEST
@@ -1836,29 +2003,23 @@ spec:
             periodSeconds: 10
             failureThreshold: 2
             timeoutSeconds: 5
-          volumeMounts:
-            - name: tmp
-              mountPath: /tmp
-            - name: aesmd-socket
-              mountPath: /var/run/aesmd
-            - name: blocks
-              mountPath: /blocks
+        - name: admin
+          image: registry.example.com/mobilecoin-ts:0.4.0-sgx
           resources:
             requests:
-              cpu: "1"
-              memory: 17Gi
-              sgx.intel.com/epc: 512Ki
+              cpu: 50m
+              memory: 512Mi
             limits:
-              memory: 17Gi
-              sgx.intel.com/epc: 512Ki
+              memory: 512Mi
           securityContext:
             allowPrivilegeEscalation: false
             readOnlyRootFilesystem: true
             capabilities:
               drop:
                 - ALL
-        - name: admin
-          image: registry.example.com/mobilecoin-ts:0.4.0-sgx
+          volumeMounts:
+            - name: tmp
+              mountPath: /tmp
           args:
             - admin-http-gateway
           env:
@@ -1871,38 +2032,7 @@ spec:
           ports:
             - name: admin
               containerPort: 8000
-          volumeMounts:
-            - name: tmp
-              mountPath: /tmp
-          resources:
-            requests:
-              cpu: 50m
-              memory: 512Mi
-            limits:
-              memory: 512Mi
-          securityContext:
-            allowPrivilegeEscalation: false
-            readOnlyRootFilesystem: true
-            capabilities:
-              drop:
-                - ALL
         - name: aesmd
-          command:
-            - /opt/intel/sgx-aesm-service/aesm/aesm_service
-            - --no-daemon
-          env:
-            - name: AESM_PATH
-              value: /opt/intel/sgx-aesm-service/aesm
-            - name: LD_LIBRARY_PATH
-              value: /opt/intel/sgx-aesm-service/aesm
-          volumeMounts:
-            - name: tmp
-              mountPath: /tmp
-            - name: aesmd-socket
-              mountPath: /var/run/aesmd
-            - name: pccs
-              mountPath: /etc/sgx_default_qcnl.conf
-              subPath: sgx_default_qcnl.conf
           image: registry.example.com/mobilecoin-ts:0.4.0-sgx
           resources:
             requests:
@@ -1918,6 +2048,22 @@ spec:
             capabilities:
               drop:
                 - ALL
+          volumeMounts:
+            - name: tmp
+              mountPath: /tmp
+            - name: aesmd-socket
+              mountPath: /var/run/aesmd
+            - name: pccs
+              mountPath: /etc/sgx_default_qcnl.conf
+              subPath: sgx_default_qcnl.conf
+          command:
+            - /opt/intel/sgx-aesm-service/aesm/aesm_service
+            - --no-daemon
+          env:
+            - name: AESM_PATH
+              value: /opt/intel/sgx-aesm-service/aesm
+            - name: LD_LIBRARY_PATH
+              value: /opt/intel/sgx-aesm-service/aesm
       volumes:
         - name: tmp
           emptyDir: {}
@@ -1935,6 +2081,18 @@ spec:
             items:
               - key: block.pb
                 path: 00/00/00/00/00/00/00/0000000000000000.pb
+---
+apiVersion: apps/v1
+kind: StatefulSet
+metadata:
+  name: key-image-store-1
+  namespace: mobilecoin
+  labels:
+    app: key-image-store
+spec:
+  replicas: 1
+  serviceName: key-image-store-1
+  podManagementPolicy: Parallel
   volumeClaimTemplates:
     - apiVersion: v1
       kind: PersistentVolumeClaim
@@ -1947,34 +2105,6 @@ spec:
         resources:
           requests:
             storage: 512Gi
----
-apiVersion: v1
-kind: Service
-metadata:
-  name: key-image-store-0
-  annotations:
-    haproxy.org/cookie-persistence: mobilecoin-key-image-store-0
-  namespace: mobilecoin
-spec:
-  selector:
-    instance: key-image-store-0
-  ports:
-    - name: client
-      port: 3228
-      targetPort: client
-  sessionAffinity: ClientIP
----
-apiVersion: apps/v1
-kind: StatefulSet
-metadata:
-  name: key-image-store-1
-  labels:
-    app: key-image-store
-  namespace: mobilecoin
-spec:
-  replicas: 1
-  serviceName: key-image-store-1
-  podManagementPolicy: Parallel
   selector:
     matchLabels:
       app: key-image-store
@@ -2010,7 +2140,6 @@ spec:
           operator: Equal
           value: "true"
           effect: NoSchedule
-      shareProcessNamespace: true
       terminationGracePeriodSeconds: 60
       automountServiceAccountToken: false
       enableServiceLinks: false
@@ -2022,23 +2151,10 @@ spec:
         fsGroupChangePolicy: OnRootMismatch
         seccompProfile:
           type: RuntimeDefault
+      shareProcessNamespace: true
       initContainers:
         - name: origin
           image: registry.example.com/mobilecoin-ts:0.4.0-sgx
-          args:
-            - ledger
-            - import
-            - /blocks/ledger
-            - /origin
-          env: []
-          ports: []
-          volumeMounts:
-            - name: tmp
-              mountPath: /tmp
-            - name: blocks
-              mountPath: /blocks
-            - name: origin
-              mountPath: /origin
           resources:
             requests:
               cpu: 50m
@@ -2051,26 +2167,20 @@ spec:
             capabilities:
               drop:
                 - ALL
-        - name: ledger-sync
-          image: registry.example.com/mobilecoin-ts:0.4.0-sgx
-          args:
-            - ledger-sync
-          env:
-            - name: MC_LEDGER_DB
-              value: /blocks/ledger
-            - name: MC_PEER
-              value: mc://node1.example.com/,mc://node2.example.com/,mc://node3.example.com/
-            - name: MC_TX_SOURCE_URL
-              value: s3://blocks/node1?region=us-east-1&endpoint=http://object-store:8333,s3://blocks/node2?region=us-east-1&endpoint=http://object-store:8333,s3://blocks/node3?region=us-east-1&endpoint=http://object-store:8333
-          envFrom:
-            - secretRef:
-                name: archive-reader
-          ports: []
           volumeMounts:
             - name: tmp
               mountPath: /tmp
             - name: blocks
               mountPath: /blocks
+            - name: origin
+              mountPath: /origin
+          args:
+            - ledger
+            - import
+            - /blocks/ledger
+            - /origin
+        - name: ledger-sync
+          image: registry.example.com/mobilecoin-ts:0.4.0-sgx
           resources:
             requests:
               cpu: 250m
@@ -2083,9 +2193,46 @@ spec:
             capabilities:
               drop:
                 - ALL
+          volumeMounts:
+            - name: tmp
+              mountPath: /tmp
+            - name: blocks
+              mountPath: /blocks
           restartPolicy: Always
+          args:
+            - ledger-sync
+          env:
+            - name: MC_LEDGER_DB
+              value: /blocks/ledger
+            - name: MC_PEER
+              value: mc://node1.example.com/,mc://node2.example.com/,mc://node3.example.com/
+            - name: MC_TX_SOURCE_URL
+              value: s3://blocks/node1?region=us-east-1&endpoint=http://object-store:8333,s3://blocks/node2?region=us-east-1&endpoint=http://object-store:8333,s3://blocks/node3?region=us-east-1&endpoint=http://object-store:8333
+          envFrom:
+            - secretRef:
+                name: archive-reader
         - name: watcher
           image: registry.example.com/mobilecoin-ts:0.4.0-sgx
+          resources:
+            requests:
+              cpu: 100m
+              memory: 1Gi
+            limits:
+              memory: 1Gi
+          securityContext:
+            allowPrivilegeEscalation: false
+            readOnlyRootFilesystem: true
+            capabilities:
+              drop:
+                - ALL
+          volumeMounts:
+            - name: tmp
+              mountPath: /tmp
+            - name: blocks
+              mountPath: /blocks
+            - name: watcher-config
+              mountPath: /config
+          restartPolicy: Always
           args:
             - watcher
             - serve
@@ -2099,7 +2246,6 @@ spec:
           envFrom:
             - secretRef:
                 name: archive-reader
-          ports: []
           startupProbe:
             grpc:
               port: 3227
@@ -2120,29 +2266,30 @@ spec:
             periodSeconds: 10
             failureThreshold: 2
             timeoutSeconds: 5
-          volumeMounts:
-            - name: tmp
-              mountPath: /tmp
-            - name: blocks
-              mountPath: /blocks
-            - name: watcher-config
-              mountPath: /config
+      containers:
+        - name: key-image-store
+          image: registry.example.com/mobilecoin-ts:0.4.0-sgx
           resources:
             requests:
-              cpu: 100m
-              memory: 1Gi
+              cpu: "1"
+              memory: 9Gi
+              sgx.intel.com/epc: 512Ki
             limits:
-              memory: 1Gi
+              memory: 9Gi
+              sgx.intel.com/epc: 512Ki
           securityContext:
             allowPrivilegeEscalation: false
             readOnlyRootFilesystem: true
             capabilities:
               drop:
                 - ALL
-          restartPolicy: Always
-      containers:
-        - name: key-image-store
-          image: registry.example.com/mobilecoin-ts:0.4.0-sgx
+          volumeMounts:
+            - name: tmp
+              mountPath: /tmp
+            - name: aesmd-socket
+              mountPath: /var/run/aesmd
+            - name: blocks
+              mountPath: /blocks
           args:
             - key-image-store
           env:
@@ -2162,6 +2309,8 @@ spec:
               value: 4000000-8000000
             - name: MC_OMAP_CAPACITY
               value: "12582912"
+            - name: MC_PARTITIONS
+              value: "1"
             - name: MC_ENCLAVE_MODE
               value: gramine
             - name: MC_GRAMINE_MANIFEST
@@ -2195,29 +2344,23 @@ spec:
             periodSeconds: 10
             failureThreshold: 2
             timeoutSeconds: 5
-          volumeMounts:
-            - name: tmp
-              mountPath: /tmp
-            - name: aesmd-socket
-              mountPath: /var/run/aesmd
-            - name: blocks
-              mountPath: /blocks
+        - name: admin
+          image: registry.example.com/mobilecoin-ts:0.4.0-sgx
           resources:
             requests:
-              cpu: "1"
-              memory: 17Gi
-              sgx.intel.com/epc: 512Ki
+              cpu: 50m
+              memory: 512Mi
             limits:
-              memory: 17Gi
-              sgx.intel.com/epc: 512Ki
+              memory: 512Mi
           securityContext:
             allowPrivilegeEscalation: false
             readOnlyRootFilesystem: true
             capabilities:
               drop:
                 - ALL
-        - name: admin
-          image: registry.example.com/mobilecoin-ts:0.4.0-sgx
+          volumeMounts:
+            - name: tmp
+              mountPath: /tmp
           args:
             - admin-http-gateway
           env:
@@ -2230,38 +2373,7 @@ spec:
           ports:
             - name: admin
               containerPort: 8000
-          volumeMounts:
-            - name: tmp
-              mountPath: /tmp
-          resources:
-            requests:
-              cpu: 50m
-              memory: 512Mi
-            limits:
-              memory: 512Mi
-          securityContext:
-            allowPrivilegeEscalation: false
-            readOnlyRootFilesystem: true
-            capabilities:
-              drop:
-                - ALL
         - name: aesmd
-          command:
-            - /opt/intel/sgx-aesm-service/aesm/aesm_service
-            - --no-daemon
-          env:
-            - name: AESM_PATH
-              value: /opt/intel/sgx-aesm-service/aesm
-            - name: LD_LIBRARY_PATH
-              value: /opt/intel/sgx-aesm-service/aesm
-          volumeMounts:
-            - name: tmp
-              mountPath: /tmp
-            - name: aesmd-socket
-              mountPath: /var/run/aesmd
-            - name: pccs
-              mountPath: /etc/sgx_default_qcnl.conf
-              subPath: sgx_default_qcnl.conf
           image: registry.example.com/mobilecoin-ts:0.4.0-sgx
           resources:
             requests:
@@ -2277,6 +2389,22 @@ spec:
             capabilities:
               drop:
                 - ALL
+          volumeMounts:
+            - name: tmp
+              mountPath: /tmp
+            - name: aesmd-socket
+              mountPath: /var/run/aesmd
+            - name: pccs
+              mountPath: /etc/sgx_default_qcnl.conf
+              subPath: sgx_default_qcnl.conf
+          command:
+            - /opt/intel/sgx-aesm-service/aesm/aesm_service
+            - --no-daemon
+          env:
+            - name: AESM_PATH
+              value: /opt/intel/sgx-aesm-service/aesm
+            - name: LD_LIBRARY_PATH
+              value: /opt/intel/sgx-aesm-service/aesm
       volumes:
         - name: tmp
           emptyDir: {}
@@ -2294,44 +2422,16 @@ spec:
             items:
               - key: block.pb
                 path: 00/00/00/00/00/00/00/0000000000000000.pb
-  volumeClaimTemplates:
-    - apiVersion: v1
-      kind: PersistentVolumeClaim
-      metadata:
-        name: blocks
-      spec:
-        storageClassName: fast
-        accessModes:
-          - ReadWriteOnce
-        resources:
-          requests:
-            storage: 512Gi
----
-apiVersion: v1
-kind: Service
-metadata:
-  name: key-image-store-1
-  annotations:
-    haproxy.org/cookie-persistence: mobilecoin-key-image-store-1
-  namespace: mobilecoin
-spec:
-  selector:
-    instance: key-image-store-1
-  ports:
-    - name: client
-      port: 3228
-      targetPort: client
-  sessionAffinity: ClientIP
 ---
 apiVersion: networking.k8s.io/v1
 kind: Ingress
 metadata:
   name: fog
+  namespace: mobilecoin
   annotations:
     haproxy.org/server-proto: h2
     haproxy.org/timeout-client: 239s
     haproxy.org/timeout-server: 239s
-  namespace: mobilecoin
 spec:
   ingressClassName: haproxy
   tls:
@@ -2342,27 +2442,6 @@ spec:
     - host: fog.example.com
       http:
         paths:
-          - path: /report.ReportAPI
-            pathType: Prefix
-            backend:
-              service:
-                name: fog-report
-                port:
-                  name: client
-          - path: /fog_view.FogViewAPI
-            pathType: Prefix
-            backend:
-              service:
-                name: fog-view
-                port:
-                  name: client
-          - path: /fog_view.FogViewRouterAPI
-            pathType: Prefix
-            backend:
-              service:
-                name: fog-view
-                port:
-                  name: client
           - path: /fog_ledger.FogBlockAPI
             pathType: Prefix
             backend:
@@ -2398,21 +2477,14 @@ spec:
                 name: fog-ledger
                 port:
                   name: client
-          - path: /gw/report.ReportAPI
-            pathType: Prefix
-            backend:
-              service:
-                name: fog-report
-                port:
-                  name: client
-          - path: /gw/fog_view.FogViewAPI
+          - path: /fog_view.FogViewAPI
             pathType: Prefix
             backend:
               service:
                 name: fog-view
                 port:
                   name: client
-          - path: /gw/fog_view.FogViewRouterAPI
+          - path: /fog_view.FogViewRouterAPI
             pathType: Prefix
             backend:
               service:
@@ -2452,5 +2524,33 @@ spec:
             backend:
               service:
                 name: fog-ledger
+                port:
+                  name: client
+          - path: /gw/fog_view.FogViewAPI
+            pathType: Prefix
+            backend:
+              service:
+                name: fog-view
+                port:
+                  name: client
+          - path: /gw/fog_view.FogViewRouterAPI
+            pathType: Prefix
+            backend:
+              service:
+                name: fog-view
+                port:
+                  name: client
+          - path: /gw/report.ReportAPI
+            pathType: Prefix
+            backend:
+              service:
+                name: fog-report
+                port:
+                  name: client
+          - path: /report.ReportAPI
+            pathType: Prefix
+            backend:
+              service:
+                name: fog-report
                 port:
                   name: client

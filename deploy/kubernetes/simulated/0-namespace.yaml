@@ -1,15 +1,20 @@
+# Rendered from deploy/helm by `npm run deployment`. Do not edit.
 apiVersion: v1
 kind: Namespace
 metadata:
   name: mobilecoin
   labels:
     pod-security.kubernetes.io/enforce: restricted
+  annotations:
+    helm.sh/resource-policy: keep
 ---
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:
   name: deny-by-default
   namespace: mobilecoin
+  annotations:
+    helm.sh/resource-policy: keep
 spec:
   policyTypes:
     - Ingress
@@ -156,28 +161,6 @@ spec:
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:
-  name: fog-ingest
-  namespace: mobilecoin
-spec:
-  policyTypes:
-    - Ingress
-  podSelector:
-    matchLabels:
-      app: fog-ingest
-  ingress:
-    - from:
-        - podSelector:
-            matchExpressions:
-              - key: app
-                operator: In
-                values:
-                  - fog-ingest
-      ports:
-        - port: peer
----
-apiVersion: networking.k8s.io/v1
-kind: NetworkPolicy
-metadata:
   name: recovery-database
   namespace: mobilecoin
 spec:
@@ -196,6 +179,7 @@ spec:
                   - fog-ingest
                   - fog-report
                   - fog-view-store
+                  - fog-overseer
                   - recovery-database-migrations
                   - recovery-database-backup
       ports:
@@ -223,5 +207,75 @@ spec:
                   - fog-ingest
                   - fog-ledger
                   - key-image-store
+                  - wallet-service
+                  - explorer
       ports:
         - port: s3
+---
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  name: gateway
+  namespace: mobilecoin
+spec:
+  policyTypes:
+    - Ingress
+  podSelector:
+    matchLabels:
+      app: gateway
+  ingress:
+    - from:
+        - namespaceSelector:
+            matchLabels:
+              kubernetes.io/metadata.name: haproxy-controller
+      ports:
+        - port: http
+---
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  name: explorer
+  namespace: mobilecoin
+spec:
+  policyTypes:
+    - Ingress
+  podSelector:
+    matchLabels:
+      app: explorer
+  ingress:
+    - from:
+        - namespaceSelector:
+            matchLabels:
+              kubernetes.io/metadata.name: haproxy-controller
+      ports:
+        - port: http
+---
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  name: fog-ingest
+  namespace: mobilecoin
+spec:
+  policyTypes:
+    - Ingress
+  podSelector:
+    matchLabels:
+      app: fog-ingest
+      instance: fog-ingest
+  ingress:
+    - from:
+        - podSelector:
+            matchLabels:
+              app: fog-ingest
+              instance: fog-ingest
+      ports:
+        - port: peer
+    - from:
+        - podSelector:
+            matchExpressions:
+              - key: app
+                operator: In
+                values:
+                  - fog-overseer
+      ports:
+        - port: client

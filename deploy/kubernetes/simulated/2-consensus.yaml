@@ -1,3 +1,4 @@
+# Rendered from deploy/helm by `npm run deployment`. Do not edit.
 apiVersion: policy/v1
 kind: PodDisruptionBudget
 metadata:
@@ -9,17 +10,122 @@ spec:
     matchLabels:
       app: consensus-node
 ---
+apiVersion: v1
+kind: Service
+metadata:
+  name: node1
+  namespace: mobilecoin
+  annotations:
+    haproxy.org/cookie-persistence: mobilecoin-node1
+spec:
+  selector:
+    instance: node1
+  ports:
+    - name: client
+      port: 3223
+      targetPort: client
+  sessionAffinity: ClientIP
+---
+apiVersion: v1
+kind: Service
+metadata:
+  name: node1-peer
+  namespace: mobilecoin
+spec:
+  selector:
+    instance: node1
+  ports:
+    - name: peer
+      port: 8443
+      targetPort: peer
+  clusterIP: None
+  publishNotReadyAddresses: true
+---
+apiVersion: v1
+kind: Service
+metadata:
+  name: node2
+  namespace: mobilecoin
+  annotations:
+    haproxy.org/cookie-persistence: mobilecoin-node2
+spec:
+  selector:
+    instance: node2
+  ports:
+    - name: client
+      port: 3223
+      targetPort: client
+  sessionAffinity: ClientIP
+---
+apiVersion: v1
+kind: Service
+metadata:
+  name: node2-peer
+  namespace: mobilecoin
+spec:
+  selector:
+    instance: node2
+  ports:
+    - name: peer
+      port: 8443
+      targetPort: peer
+  clusterIP: None
+  publishNotReadyAddresses: true
+---
+apiVersion: v1
+kind: Service
+metadata:
+  name: node3
+  namespace: mobilecoin
+  annotations:
+    haproxy.org/cookie-persistence: mobilecoin-node3
+spec:
+  selector:
+    instance: node3
+  ports:
+    - name: client
+      port: 3223
+      targetPort: client
+  sessionAffinity: ClientIP
+---
+apiVersion: v1
+kind: Service
+metadata:
+  name: node3-peer
+  namespace: mobilecoin
+spec:
+  selector:
+    instance: node3
+  ports:
+    - name: peer
+      port: 8443
+      targetPort: peer
+  clusterIP: None
+  publishNotReadyAddresses: true
+---
 apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   name: node1
+  namespace: mobilecoin
   labels:
     app: consensus-node
-  namespace: mobilecoin
 spec:
   replicas: 1
   serviceName: node1
   podManagementPolicy: Parallel
+  volumeClaimTemplates:
+    - apiVersion: v1
+      kind: PersistentVolumeClaim
+      metadata:
+        name: data
+      spec:
+        storageClassName: standard
+        accessModes:
+          - ReadWriteOnce
+        resources:
+          requests:
+            storage: 512Gi
   selector:
     matchLabels:
       app: consensus-node
@@ -47,7 +153,6 @@ spec:
           labelSelector:
             matchLabels:
               app: consensus-node
-      shareProcessNamespace: true
       terminationGracePeriodSeconds: 60
       automountServiceAccountToken: false
       enableServiceLinks: false
@@ -59,13 +164,22 @@ spec:
         fsGroupChangePolicy: OnRootMismatch
         seccompProfile:
           type: RuntimeDefault
+      shareProcessNamespace: true
       initContainers:
         - name: authority
           image: registry.example.com/mobilecoin-ts:0.4.0
-          command:
-            - sh
-            - -c
-            - install -m 600 /development-root/* /attestation/
+          resources:
+            requests:
+              cpu: 50m
+              memory: 512Mi
+            limits:
+              memory: 512Mi
+          securityContext:
+            allowPrivilegeEscalation: false
+            readOnlyRootFilesystem: true
+            capabilities:
+              drop:
+                - ALL
           volumeMounts:
             - name: tmp
               mountPath: /tmp
@@ -74,6 +188,12 @@ spec:
               readOnly: true
             - name: attestation
               mountPath: /attestation
+          command:
+            - sh
+            - -c
+            - install -m 600 /development-root/* /attestation/
+        - name: origin
+          image: registry.example.com/mobilecoin-ts:0.4.0
           resources:
             requests:
               cpu: 50m
@@ -86,15 +206,6 @@ spec:
             capabilities:
               drop:
                 - ALL
-        - name: origin
-          image: registry.example.com/mobilecoin-ts:0.4.0
-          args:
-            - ledger
-            - import
-            - /ledger
-            - /origin
-          env: []
-          ports: []
           volumeMounts:
             - name: tmp
               mountPath: /tmp
@@ -103,21 +214,39 @@ spec:
               subPath: ledger
             - name: origin
               mountPath: /origin
+          args:
+            - ledger
+            - import
+            - /ledger
+            - /origin
+      containers:
+        - name: consensus-node
+          image: registry.example.com/mobilecoin-ts:0.4.0
           resources:
             requests:
-              cpu: 50m
-              memory: 512Mi
+              cpu: "2"
+              memory: 6Gi
             limits:
-              memory: 512Mi
+              memory: 6Gi
           securityContext:
             allowPrivilegeEscalation: false
             readOnlyRootFilesystem: true
             capabilities:
               drop:
                 - ALL
-      containers:
-        - name: consensus-node
-          image: registry.example.com/mobilecoin-ts:0.4.0
+          volumeMounts:
+            - name: tmp
+              mountPath: /tmp
+            - name: attestation
+              mountPath: /attestation
+            - name: config
+              mountPath: /config
+            - name: data
+              mountPath: /ledger
+              subPath: ledger
+            - name: data
+              mountPath: /sealed
+              subPath: sealed
           args:
             - consensus-node
           env:
@@ -197,50 +326,8 @@ spec:
             periodSeconds: 10
             failureThreshold: 2
             timeoutSeconds: 5
-          volumeMounts:
-            - name: tmp
-              mountPath: /tmp
-            - name: attestation
-              mountPath: /attestation
-            - name: config
-              mountPath: /config
-            - name: data
-              mountPath: /ledger
-              subPath: ledger
-            - name: data
-              mountPath: /sealed
-              subPath: sealed
-          resources:
-            requests:
-              cpu: "2"
-              memory: 6Gi
-            limits:
-              memory: 6Gi
-          securityContext:
-            allowPrivilegeEscalation: false
-            readOnlyRootFilesystem: true
-            capabilities:
-              drop:
-                - ALL
         - name: ledger-distribution
           image: registry.example.com/mobilecoin-ts:0.4.0
-          args:
-            - ledger-distribution
-          env:
-            - name: MC_LEDGER_PATH
-              value: /ledger
-            - name: MC_DEST
-              value: s3://blocks/node1?region=us-east-1&endpoint=http://object-store:8333
-          envFrom:
-            - secretRef:
-                name: archive-writer
-          ports: []
-          volumeMounts:
-            - name: tmp
-              mountPath: /tmp
-            - name: data
-              mountPath: /ledger
-              subPath: ledger
           resources:
             requests:
               cpu: 100m
@@ -253,23 +340,24 @@ spec:
             capabilities:
               drop:
                 - ALL
-        - name: admin
-          image: registry.example.com/mobilecoin-ts:0.4.0
-          args:
-            - admin-http-gateway
-          env:
-            - name: MC_LISTEN_HOST
-              value: 0.0.0.0
-            - name: MC_LISTEN_PORT
-              value: "8000"
-            - name: MC_ADMIN_URI
-              value: insecure-mca://127.0.0.1:8001/
-          ports:
-            - name: admin
-              containerPort: 8000
           volumeMounts:
             - name: tmp
               mountPath: /tmp
+            - name: data
+              mountPath: /ledger
+              subPath: ledger
+          args:
+            - ledger-distribution
+          env:
+            - name: MC_LEDGER_PATH
+              value: /ledger
+            - name: MC_DEST
+              value: s3://blocks/node1?region=us-east-1&endpoint=http://object-store:8333
+          envFrom:
+            - secretRef:
+                name: archive-writer
+        - name: admin
+          image: registry.example.com/mobilecoin-ts:0.4.0
           resources:
             requests:
               cpu: 50m
@@ -282,6 +370,21 @@ spec:
             capabilities:
               drop:
                 - ALL
+          volumeMounts:
+            - name: tmp
+              mountPath: /tmp
+          args:
+            - admin-http-gateway
+          env:
+            - name: MC_LISTEN_HOST
+              value: 0.0.0.0
+            - name: MC_LISTEN_PORT
+              value: "8000"
+            - name: MC_ADMIN_URI
+              value: insecure-mca://127.0.0.1:8001/
+          ports:
+            - name: admin
+              containerPort: 8000
       volumes:
         - name: tmp
           emptyDir: {}
@@ -303,6 +406,18 @@ spec:
             items:
               - key: block.pb
                 path: 00/00/00/00/00/00/00/0000000000000000.pb
+---
+apiVersion: apps/v1
+kind: StatefulSet
+metadata:
+  name: node2
+  namespace: mobilecoin
+  labels:
+    app: consensus-node
+spec:
+  replicas: 1
+  serviceName: node2
+  podManagementPolicy: Parallel
   volumeClaimTemplates:
     - apiVersion: v1
       kind: PersistentVolumeClaim
@@ -315,103 +430,6 @@ spec:
         resources:
           requests:
             storage: 512Gi
----
-apiVersion: v1
-kind: Service
-metadata:
-  name: node1
-  annotations:
-    haproxy.org/cookie-persistence: mobilecoin-node1
-  namespace: mobilecoin
-spec:
-  selector:
-    instance: node1
-  ports:
-    - name: client
-      port: 3223
-      targetPort: client
-  sessionAffinity: ClientIP
----
-apiVersion: v1
-kind: Service
-metadata:
-  name: node1-peer
-  namespace: mobilecoin
-spec:
-  selector:
-    instance: node1
-  ports:
-    - name: peer
-      port: 8443
-      targetPort: peer
-  clusterIP: None
-  publishNotReadyAddresses: true
----
-apiVersion: networking.k8s.io/v1
-kind: Ingress
-metadata:
-  name: node1-client
-  annotations:
-    haproxy.org/server-proto: h2
-    haproxy.org/timeout-client: 239s
-    haproxy.org/timeout-server: 239s
-  namespace: mobilecoin
-spec:
-  ingressClassName: haproxy
-  tls:
-    - hosts:
-        - node1.example.com
-      secretName: node1-client-tls
-  rules:
-    - host: node1.example.com
-      http:
-        paths:
-          - path: /
-            pathType: Prefix
-            backend:
-              service:
-                name: node1
-                port:
-                  name: client
----
-apiVersion: networking.k8s.io/v1
-kind: Ingress
-metadata:
-  name: node1-peer
-  annotations:
-    haproxy.org/server-proto: h2
-    haproxy.org/timeout-client: 239s
-    haproxy.org/timeout-server: 239s
-  namespace: mobilecoin
-spec:
-  ingressClassName: haproxy
-  tls:
-    - hosts:
-        - peer1.example.com
-      secretName: node1-peer-tls
-  rules:
-    - host: peer1.example.com
-      http:
-        paths:
-          - path: /
-            pathType: Prefix
-            backend:
-              service:
-                name: node1-peer
-                port:
-                  name: peer
----
-apiVersion: apps/v1
-kind: StatefulSet
-metadata:
-  name: node2
-  labels:
-    app: consensus-node
-  namespace: mobilecoin
-spec:
-  replicas: 1
-  serviceName: node2
-  podManagementPolicy: Parallel
   selector:
     matchLabels:
       app: consensus-node
@@ -439,7 +457,6 @@ spec:
           labelSelector:
             matchLabels:
               app: consensus-node
-      shareProcessNamespace: true
       terminationGracePeriodSeconds: 60
       automountServiceAccountToken: false
       enableServiceLinks: false
@@ -451,13 +468,22 @@ spec:
         fsGroupChangePolicy: OnRootMismatch
         seccompProfile:
           type: RuntimeDefault
+      shareProcessNamespace: true
       initContainers:
         - name: authority
           image: registry.example.com/mobilecoin-ts:0.4.0
-          command:
-            - sh
-            - -c
-            - install -m 600 /development-root/* /attestation/
+          resources:
+            requests:
+              cpu: 50m
+              memory: 512Mi
+            limits:
+              memory: 512Mi
+          securityContext:
+            allowPrivilegeEscalation: false
+            readOnlyRootFilesystem: true
+            capabilities:
+              drop:
+                - ALL
           volumeMounts:
             - name: tmp
               mountPath: /tmp
@@ -466,6 +492,12 @@ spec:
               readOnly: true
             - name: attestation
               mountPath: /attestation
+          command:
+            - sh
+            - -c
+            - install -m 600 /development-root/* /attestation/
+        - name: origin
+          image: registry.example.com/mobilecoin-ts:0.4.0
           resources:
             requests:
               cpu: 50m
@@ -478,15 +510,6 @@ spec:
             capabilities:
               drop:
                 - ALL
-        - name: origin
-          image: registry.example.com/mobilecoin-ts:0.4.0
-          args:
-            - ledger
-            - import
-            - /ledger
-            - /origin
-          env: []
-          ports: []
           volumeMounts:
             - name: tmp
               mountPath: /tmp
@@ -495,21 +518,39 @@ spec:
               subPath: ledger
             - name: origin
               mountPath: /origin
+          args:
+            - ledger
+            - import
+            - /ledger
+            - /origin
+      containers:
+        - name: consensus-node
+          image: registry.example.com/mobilecoin-ts:0.4.0
           resources:
             requests:
-              cpu: 50m
-              memory: 512Mi
+              cpu: "2"
+              memory: 6Gi
             limits:
-              memory: 512Mi
+              memory: 6Gi
           securityContext:
             allowPrivilegeEscalation: false
             readOnlyRootFilesystem: true
             capabilities:
               drop:
                 - ALL
-      containers:
-        - name: consensus-node
-          image: registry.example.com/mobilecoin-ts:0.4.0
+          volumeMounts:
+            - name: tmp
+              mountPath: /tmp
+            - name: attestation
+              mountPath: /attestation
+            - name: config
+              mountPath: /config
+            - name: data
+              mountPath: /ledger
+              subPath: ledger
+            - name: data
+              mountPath: /sealed
+              subPath: sealed
           args:
             - consensus-node
           env:
@@ -589,50 +630,8 @@ spec:
             periodSeconds: 10
             failureThreshold: 2
             timeoutSeconds: 5
-          volumeMounts:
-            - name: tmp
-              mountPath: /tmp
-            - name: attestation
-              mountPath: /attestation
-            - name: config
-              mountPath: /config
-            - name: data
-              mountPath: /ledger
-              subPath: ledger
-            - name: data
-              mountPath: /sealed
-              subPath: sealed
-          resources:
-            requests:
-              cpu: "2"
-              memory: 6Gi
-            limits:
-              memory: 6Gi
-          securityContext:
-            allowPrivilegeEscalation: false
-            readOnlyRootFilesystem: true
-            capabilities:
-              drop:
-                - ALL
         - name: ledger-distribution
           image: registry.example.com/mobilecoin-ts:0.4.0
-          args:
-            - ledger-distribution
-          env:
-            - name: MC_LEDGER_PATH
-              value: /ledger
-            - name: MC_DEST
-              value: s3://blocks/node2?region=us-east-1&endpoint=http://object-store:8333
-          envFrom:
-            - secretRef:
-                name: archive-writer
-          ports: []
-          volumeMounts:
-            - name: tmp
-              mountPath: /tmp
-            - name: data
-              mountPath: /ledger
-              subPath: ledger
           resources:
             requests:
               cpu: 100m
@@ -645,23 +644,24 @@ spec:
             capabilities:
               drop:
                 - ALL
-        - name: admin
-          image: registry.example.com/mobilecoin-ts:0.4.0
-          args:
-            - admin-http-gateway
-          env:
-            - name: MC_LISTEN_HOST
-              value: 0.0.0.0
-            - name: MC_LISTEN_PORT
-              value: "8000"
-            - name: MC_ADMIN_URI
-              value: insecure-mca://127.0.0.1:8001/
-          ports:
-            - name: admin
-              containerPort: 8000
           volumeMounts:
             - name: tmp
               mountPath: /tmp
+            - name: data
+              mountPath: /ledger
+              subPath: ledger
+          args:
+            - ledger-distribution
+          env:
+            - name: MC_LEDGER_PATH
+              value: /ledger
+            - name: MC_DEST
+              value: s3://blocks/node2?region=us-east-1&endpoint=http://object-store:8333
+          envFrom:
+            - secretRef:
+                name: archive-writer
+        - name: admin
+          image: registry.example.com/mobilecoin-ts:0.4.0
           resources:
             requests:
               cpu: 50m
@@ -674,6 +674,21 @@ spec:
             capabilities:
               drop:
                 - ALL
+          volumeMounts:
+            - name: tmp
+              mountPath: /tmp
+          args:
+            - admin-http-gateway
+          env:
+            - name: MC_LISTEN_HOST
+              value: 0.0.0.0
+            - name: MC_LISTEN_PORT
+              value: "8000"
+            - name: MC_ADMIN_URI
+              value: insecure-mca://127.0.0.1:8001/
+          ports:
+            - name: admin
+              containerPort: 8000
       volumes:
         - name: tmp
           emptyDir: {}
@@ -695,6 +710,18 @@ spec:
             items:
               - key: block.pb
                 path: 00/00/00/00/00/00/00/0000000000000000.pb
+---
+apiVersion: apps/v1
+kind: StatefulSet
+metadata:
+  name: node3
+  namespace: mobilecoin
+  labels:
+    app: consensus-node
+spec:
+  replicas: 1
+  serviceName: node3
+  podManagementPolicy: Parallel
   volumeClaimTemplates:
     - apiVersion: v1
       kind: PersistentVolumeClaim
@@ -707,103 +734,6 @@ spec:
         resources:
           requests:
             storage: 512Gi
----
-apiVersion: v1
-kind: Service
-metadata:
-  name: node2
-  annotations:
-    haproxy.org/cookie-persistence: mobilecoin-node2
-  namespace: mobilecoin
-spec:
-  selector:
-    instance: node2
-  ports:
-    - name: client
-      port: 3223
-      targetPort: client
-  sessionAffinity: ClientIP
----
-apiVersion: v1
-kind: Service
-metadata:
-  name: node2-peer
-  namespace: mobilecoin
-spec:
-  selector:
-    instance: node2
-  ports:
-    - name: peer
-      port: 8443
-      targetPort: peer
-  clusterIP: None
-  publishNotReadyAddresses: true
----
-apiVersion: networking.k8s.io/v1
-kind: Ingress
-metadata:
-  name: node2-client
-  annotations:
-    haproxy.org/server-proto: h2
-    haproxy.org/timeout-client: 239s
-    haproxy.org/timeout-server: 239s
-  namespace: mobilecoin
-spec:
-  ingressClassName: haproxy
-  tls:
-    - hosts:
-        - node2.example.com
-      secretName: node2-client-tls
-  rules:
-    - host: node2.example.com
-      http:
-        paths:
-          - path: /
-            pathType: Prefix
-            backend:
-              service:
-                name: node2
-                port:
-                  name: client
----
-apiVersion: networking.k8s.io/v1
-kind: Ingress
-metadata:
-  name: node2-peer
-  annotations:
-    haproxy.org/server-proto: h2
-    haproxy.org/timeout-client: 239s
-    haproxy.org/timeout-server: 239s
-  namespace: mobilecoin
-spec:
-  ingressClassName: haproxy
-  tls:
-    - hosts:
-        - peer2.example.com
-      secretName: node2-peer-tls
-  rules:
-    - host: peer2.example.com
-      http:
-        paths:
-          - path: /
-            pathType: Prefix
-            backend:
-              service:
-                name: node2-peer
-                port:
-                  name: peer
----
-apiVersion: apps/v1
-kind: StatefulSet
-metadata:
-  name: node3
-  labels:
-    app: consensus-node
-  namespace: mobilecoin
-spec:
-  replicas: 1
-  serviceName: node3
-  podManagementPolicy: Parallel
   selector:
     matchLabels:
       app: consensus-node
@@ -831,7 +761,6 @@ spec:
           labelSelector:
             matchLabels:
               app: consensus-node
-      shareProcessNamespace: true
       terminationGracePeriodSeconds: 60
       automountServiceAccountToken: false
       enableServiceLinks: false
@@ -843,13 +772,22 @@ spec:
         fsGroupChangePolicy: OnRootMismatch
         seccompProfile:
           type: RuntimeDefault
+      shareProcessNamespace: true
       initContainers:
         - name: authority
           image: registry.example.com/mobilecoin-ts:0.4.0
-          command:
-            - sh
-            - -c
-            - install -m 600 /development-root/* /attestation/
+          resources:
+            requests:
+              cpu: 50m
+              memory: 512Mi
+            limits:
+              memory: 512Mi
+          securityContext:
+            allowPrivilegeEscalation: false
+            readOnlyRootFilesystem: true
+            capabilities:
+              drop:
+                - ALL
           volumeMounts:
             - name: tmp
               mountPath: /tmp
@@ -858,6 +796,12 @@ spec:
               readOnly: true
             - name: attestation
               mountPath: /attestation
+          command:
+            - sh
+            - -c
+            - install -m 600 /development-root/* /attestation/
+        - name: origin
+          image: registry.example.com/mobilecoin-ts:0.4.0
           resources:
             requests:
               cpu: 50m
@@ -870,15 +814,6 @@ spec:
             capabilities:
               drop:
                 - ALL
-        - name: origin
-          image: registry.example.com/mobilecoin-ts:0.4.0
-          args:
-            - ledger
-            - import
-            - /ledger
-            - /origin
-          env: []
-          ports: []
           volumeMounts:
             - name: tmp
               mountPath: /tmp
@@ -887,21 +822,39 @@ spec:
               subPath: ledger
             - name: origin
               mountPath: /origin
+          args:
+            - ledger
+            - import
+            - /ledger
+            - /origin
+      containers:
+        - name: consensus-node
+          image: registry.example.com/mobilecoin-ts:0.4.0
           resources:
             requests:
-              cpu: 50m
-              memory: 512Mi
+              cpu: "2"
+              memory: 6Gi
             limits:
-              memory: 512Mi
+              memory: 6Gi
           securityContext:
             allowPrivilegeEscalation: false
             readOnlyRootFilesystem: true
             capabilities:
               drop:
                 - ALL
-      containers:
-        - name: consensus-node
-          image: registry.example.com/mobilecoin-ts:0.4.0
+          volumeMounts:
+            - name: tmp
+              mountPath: /tmp
+            - name: attestation
+              mountPath: /attestation
+            - name: config
+              mountPath: /config
+            - name: data
+              mountPath: /ledger
+              subPath: ledger
+            - name: data
+              mountPath: /sealed
+              subPath: sealed
           args:
             - consensus-node
           env:
@@ -981,50 +934,8 @@ spec:
             periodSeconds: 10
             failureThreshold: 2
             timeoutSeconds: 5
-          volumeMounts:
-            - name: tmp
-              mountPath: /tmp
-            - name: attestation
-              mountPath: /attestation
-            - name: config
-              mountPath: /config
-            - name: data
-              mountPath: /ledger
-              subPath: ledger
-            - name: data
-              mountPath: /sealed
-              subPath: sealed
-          resources:
-            requests:
-              cpu: "2"
-              memory: 6Gi
-            limits:
-              memory: 6Gi
-          securityContext:
-            allowPrivilegeEscalation: false
-            readOnlyRootFilesystem: true
-            capabilities:
-              drop:
-                - ALL
         - name: ledger-distribution
           image: registry.example.com/mobilecoin-ts:0.4.0
-          args:
-            - ledger-distribution
-          env:
-            - name: MC_LEDGER_PATH
-              value: /ledger
-            - name: MC_DEST
-              value: s3://blocks/node3?region=us-east-1&endpoint=http://object-store:8333
-          envFrom:
-            - secretRef:
-                name: archive-writer
-          ports: []
-          volumeMounts:
-            - name: tmp
-              mountPath: /tmp
-            - name: data
-              mountPath: /ledger
-              subPath: ledger
           resources:
             requests:
               cpu: 100m
@@ -1037,23 +948,24 @@ spec:
             capabilities:
               drop:
                 - ALL
-        - name: admin
-          image: registry.example.com/mobilecoin-ts:0.4.0
-          args:
-            - admin-http-gateway
-          env:
-            - name: MC_LISTEN_HOST
-              value: 0.0.0.0
-            - name: MC_LISTEN_PORT
-              value: "8000"
-            - name: MC_ADMIN_URI
-              value: insecure-mca://127.0.0.1:8001/
-          ports:
-            - name: admin
-              containerPort: 8000
           volumeMounts:
             - name: tmp
               mountPath: /tmp
+            - name: data
+              mountPath: /ledger
+              subPath: ledger
+          args:
+            - ledger-distribution
+          env:
+            - name: MC_LEDGER_PATH
+              value: /ledger
+            - name: MC_DEST
+              value: s3://blocks/node3?region=us-east-1&endpoint=http://object-store:8333
+          envFrom:
+            - secretRef:
+                name: archive-writer
+        - name: admin
+          image: registry.example.com/mobilecoin-ts:0.4.0
           resources:
             requests:
               cpu: 50m
@@ -1066,6 +978,21 @@ spec:
             capabilities:
               drop:
                 - ALL
+          volumeMounts:
+            - name: tmp
+              mountPath: /tmp
+          args:
+            - admin-http-gateway
+          env:
+            - name: MC_LISTEN_HOST
+              value: 0.0.0.0
+            - name: MC_LISTEN_PORT
+              value: "8000"
+            - name: MC_ADMIN_URI
+              value: insecure-mca://127.0.0.1:8001/
+          ports:
+            - name: admin
+              containerPort: 8000
       volumes:
         - name: tmp
           emptyDir: {}
@@ -1087,59 +1014,124 @@ spec:
             items:
               - key: block.pb
                 path: 00/00/00/00/00/00/00/0000000000000000.pb
-  volumeClaimTemplates:
-    - apiVersion: v1
-      kind: PersistentVolumeClaim
-      metadata:
-        name: data
-      spec:
-        storageClassName: standard
-        accessModes:
-          - ReadWriteOnce
-        resources:
-          requests:
-            storage: 512Gi
 ---
-apiVersion: v1
-kind: Service
+apiVersion: networking.k8s.io/v1
+kind: Ingress
 metadata:
-  name: node3
+  name: node1-client
+  namespace: mobilecoin
   annotations:
-    haproxy.org/cookie-persistence: mobilecoin-node3
-  namespace: mobilecoin
+    haproxy.org/server-proto: h2
+    haproxy.org/timeout-client: 239s
+    haproxy.org/timeout-server: 239s
 spec:
-  selector:
-    instance: node3
-  ports:
-    - name: client
-      port: 3223
-      targetPort: client
-  sessionAffinity: ClientIP
+  ingressClassName: haproxy
+  tls:
+    - hosts:
+        - node1.example.com
+      secretName: node1-client-tls
+  rules:
+    - host: node1.example.com
+      http:
+        paths:
+          - path: /
+            pathType: Prefix
+            backend:
+              service:
+                name: node1
+                port:
+                  name: client
 ---
-apiVersion: v1
-kind: Service
+apiVersion: networking.k8s.io/v1
+kind: Ingress
 metadata:
-  name: node3-peer
+  name: node1-peer
   namespace: mobilecoin
+  annotations:
+    haproxy.org/server-proto: h2
+    haproxy.org/timeout-client: 239s
+    haproxy.org/timeout-server: 239s
 spec:
-  selector:
-    instance: node3
-  ports:
-    - name: peer
-      port: 8443
-      targetPort: peer
-  clusterIP: None
-  publishNotReadyAddresses: true
+  ingressClassName: haproxy
+  tls:
+    - hosts:
+        - peer1.example.com
+      secretName: node1-peer-tls
+  rules:
+    - host: peer1.example.com
+      http:
+        paths:
+          - path: /
+            pathType: Prefix
+            backend:
+              service:
+                name: node1-peer
+                port:
+                  name: peer
+---
+apiVersion: networking.k8s.io/v1
+kind: Ingress
+metadata:
+  name: node2-client
+  namespace: mobilecoin
+  annotations:
+    haproxy.org/server-proto: h2
+    haproxy.org/timeout-client: 239s
+    haproxy.org/timeout-server: 239s
+spec:
+  ingressClassName: haproxy
+  tls:
+    - hosts:
+        - node2.example.com
+      secretName: node2-client-tls
+  rules:
+    - host: node2.example.com
+      http:
+        paths:
+          - path: /
+            pathType: Prefix
+            backend:
+              service:
+                name: node2
+                port:
+                  name: client
+---
+apiVersion: networking.k8s.io/v1
+kind: Ingress
+metadata:
+  name: node2-peer
+  namespace: mobilecoin
+  annotations:
+    haproxy.org/server-proto: h2
+    haproxy.org/timeout-client: 239s
+    haproxy.org/timeout-server: 239s
+spec:
+  ingressClassName: haproxy
+  tls:
+    - hosts:
+        - peer2.example.com
+      secretName: node2-peer-tls
+  rules:
+    - host: peer2.example.com
+      http:
+        paths:
+          - path: /
+            pathType: Prefix
+            backend:
+              service:
+                name: node2-peer
+                port:
+                  name: peer
 ---
 apiVersion: networking.k8s.io/v1
 kind: Ingress
 metadata:
   name: node3-client
+  namespace: mobilecoin
   annotations:
     haproxy.org/server-proto: h2
     haproxy.org/timeout-client: 239s
     haproxy.org/timeout-server: 239s
-  namespace: mobilecoin
 spec:
   ingressClassName: haproxy
   tls:
@@ -1162,11 +1154,11 @@ apiVersion: networking.k8s.io/v1
 kind: Ingress
 metadata:
   name: node3-peer
+  namespace: mobilecoin
   annotations:
     haproxy.org/server-proto: h2
     haproxy.org/timeout-client: 239s
     haproxy.org/timeout-server: 239s
-  namespace: mobilecoin
 spec:
   ingressClassName: haproxy
   tls:

@@ -1,25 +1,1019 @@
+# Rendered from deploy/helm by `npm run deployment`. Do not edit.
 apiVersion: policy/v1
 kind: PodDisruptionBudget
 metadata:
   name: fog-ingest
   namespace: mobilecoin
 spec:
-  maxUnavailable: 1
+  minAvailable: 1
   selector:
     matchLabels:
       app: fog-ingest
+      instance: fog-ingest
+---
+apiVersion: policy/v1
+kind: PodDisruptionBudget
+metadata:
+  name: fog-report
+  namespace: mobilecoin
+spec:
+  maxUnavailable: 1
+  selector:
+    matchLabels:
+      app: fog-report
+---
+apiVersion: policy/v1
+kind: PodDisruptionBudget
+metadata:
+  name: fog-view
+  namespace: mobilecoin
+spec:
+  maxUnavailable: 1
+  selector:
+    matchLabels:
+      app: fog-view
+---
+apiVersion: policy/v1
+kind: PodDisruptionBudget
+metadata:
+  name: fog-ledger
+  namespace: mobilecoin
+spec:
+  maxUnavailable: 1
+  selector:
+    matchLabels:
+      app: fog-ledger
+---
+apiVersion: v1
+kind: Service
+metadata:
+  name: fog-ingest
+  namespace: mobilecoin
+spec:
+  selector:
+    instance: fog-ingest
+  ports:
+    - name: client
+      port: 3226
+      targetPort: client
+    - name: peer
+      port: 8090
+      targetPort: peer
+  clusterIP: None
+  publishNotReadyAddresses: true
+---
+apiVersion: v1
+kind: Service
+metadata:
+  name: fog-report
+  namespace: mobilecoin
+  annotations:
+    haproxy.org/cookie-persistence: mobilecoin-fog-report
+spec:
+  selector:
+    instance: fog-report
+  ports:
+    - name: client
+      port: 3222
+      targetPort: client
+  sessionAffinity: ClientIP
+---
+apiVersion: v1
+kind: Service
+metadata:
+  name: fog-view
+  namespace: mobilecoin
+  annotations:
+    haproxy.org/cookie-persistence: mobilecoin-fog-view
+spec:
+  selector:
+    instance: fog-view
+  ports:
+    - name: client
+      port: 3225
+      targetPort: client
+  sessionAffinity: ClientIP
+---
+apiVersion: v1
+kind: Service
+metadata:
+  name: fog-view-store-0
+  namespace: mobilecoin
+  annotations:
+    haproxy.org/cookie-persistence: mobilecoin-fog-view-store-0
+spec:
+  selector:
+    instance: fog-view-store-0
+  ports:
+    - name: client
+      port: 3225
+      targetPort: client
+  sessionAffinity: ClientIP
+---
+apiVersion: v1
+kind: Service
+metadata:
+  name: fog-view-store-1
+  namespace: mobilecoin
+  annotations:
+    haproxy.org/cookie-persistence: mobilecoin-fog-view-store-1
+spec:
+  selector:
+    instance: fog-view-store-1
+  ports:
+    - name: client
+      port: 3225
+      targetPort: client
+  sessionAffinity: ClientIP
+---
+apiVersion: v1
+kind: Service
+metadata:
+  name: fog-ledger
+  namespace: mobilecoin
+  annotations:
+    haproxy.org/cookie-persistence: mobilecoin-fog-ledger
+spec:
+  selector:
+    instance: fog-ledger
+  ports:
+    - name: client
+      port: 3228
+      targetPort: client
+  sessionAffinity: ClientIP
+---
+apiVersion: v1
+kind: Service
+metadata:
+  name: key-image-store-0
+  namespace: mobilecoin
+  annotations:
+    haproxy.org/cookie-persistence: mobilecoin-key-image-store-0
+spec:
+  selector:
+    instance: key-image-store-0
+  ports:
+    - name: client
+      port: 3228
+      targetPort: client
+  sessionAffinity: ClientIP
+---
+apiVersion: v1
+kind: Service
+metadata:
+  name: key-image-store-1
+  namespace: mobilecoin
+  annotations:
+    haproxy.org/cookie-persistence: mobilecoin-key-image-store-1
+spec:
+  selector:
+    instance: key-image-store-1
+  ports:
+    - name: client
+      port: 3228
+      targetPort: client
+  sessionAffinity: ClientIP
+---
+apiVersion: apps/v1
+kind: Deployment
+metadata:
+  name: fog-overseer
+  namespace: mobilecoin
+  labels:
+    app: fog-overseer
+spec:
+  replicas: 1
+  strategy:
+    type: Recreate
+  selector:
+    matchLabels:
+      app: fog-overseer
+      instance: fog-overseer
+  template:
+    metadata:
+      labels:
+        app: fog-overseer
+        instance: fog-overseer
+      annotations:
+        prometheus.io/scrape: "true"
+        prometheus.io/port: "4266"
+    spec:
+      affinity:
+        podAntiAffinity:
+          requiredDuringSchedulingIgnoredDuringExecution:
+            - topologyKey: kubernetes.io/hostname
+              labelSelector:
+                matchLabels:
+                  app: fog-overseer
+      topologySpreadConstraints:
+        - topologyKey: topology.kubernetes.io/zone
+          maxSkew: 1
+          whenUnsatisfiable: ScheduleAnyway
+          labelSelector:
+            matchLabels:
+              app: fog-overseer
+      terminationGracePeriodSeconds: 60
+      automountServiceAccountToken: false
+      enableServiceLinks: false
+      securityContext:
+        runAsNonRoot: true
+        runAsUser: 10001
+        runAsGroup: 10001
+        fsGroup: 10001
+        fsGroupChangePolicy: OnRootMismatch
+        seccompProfile:
+          type: RuntimeDefault
+      containers:
+        - name: fog-overseer
+          image: registry.example.com/mobilecoin-ts:0.4.0
+          resources:
+            requests:
+              cpu: 50m
+              memory: 512Mi
+            limits:
+              memory: 512Mi
+          securityContext:
+            allowPrivilegeEscalation: false
+            readOnlyRootFilesystem: true
+            capabilities:
+              drop:
+                - ALL
+          volumeMounts:
+            - name: tmp
+              mountPath: /tmp
+          args:
+            - fog-overseer
+          env:
+            - name: MC_OVERSEER_LISTEN_HOST
+              value: 0.0.0.0
+            - name: MC_INGEST_CLUSTER_URIS
+              value: insecure-fog-ingest://fog-ingest-0.fog-ingest.mobilecoin.svc:3226/,insecure-fog-ingest://fog-ingest-1.fog-ingest.mobilecoin.svc:3226/
+          envFrom:
+            - secretRef:
+                name: recovery-database
+          ports:
+            - name: admin
+              containerPort: 4266
+          startupProbe:
+            httpGet:
+              port: 4266
+              path: /status
+            periodSeconds: 10
+            failureThreshold: 30
+            timeoutSeconds: 5
+          livenessProbe:
+            httpGet:
+              port: 4266
+              path: /status
+            periodSeconds: 30
+            failureThreshold: 5
+            timeoutSeconds: 5
+          readinessProbe:
+            httpGet:
+              port: 4266
+              path: /status
+            periodSeconds: 10
+            failureThreshold: 2
+            timeoutSeconds: 5
+      volumes:
+        - name: tmp
+          emptyDir: {}
+---
+apiVersion: apps/v1
+kind: Deployment
+metadata:
+  name: fog-report
+  namespace: mobilecoin
+  labels:
+    app: fog-report
+spec:
+  replicas: 2
+  strategy:
+    type: RollingUpdate
+    rollingUpdate:
+      maxUnavailable: 1
+      maxSurge: 0
+  selector:
+    matchLabels:
+      app: fog-report
+      instance: fog-report
+  template:
+    metadata:
+      labels:
+        app: fog-report
+        instance: fog-report
+      annotations:
+        prometheus.io/scrape: "true"
+        prometheus.io/port: "8000"
+    spec:
+      affinity:
+        podAntiAffinity:
+          requiredDuringSchedulingIgnoredDuringExecution:
+            - topologyKey: kubernetes.io/hostname
+              labelSelector:
+                matchLabels:
+                  app: fog-report
+      topologySpreadConstraints:
+        - topologyKey: topology.kubernetes.io/zone
+          maxSkew: 1
+          whenUnsatisfiable: ScheduleAnyway
+          labelSelector:
+            matchLabels:
+              app: fog-report
+      terminationGracePeriodSeconds: 60
+      automountServiceAccountToken: false
+      enableServiceLinks: false
+      securityContext:
+        runAsNonRoot: true
+        runAsUser: 10001
+        runAsGroup: 10001
+        fsGroup: 10001
+        fsGroupChangePolicy: OnRootMismatch
+        seccompProfile:
+          type: RuntimeDefault
+      containers:
+        - name: fog-report-server
+          image: registry.example.com/mobilecoin-ts:0.4.0
+          resources:
+            requests:
+              cpu: 250m
+              memory: 512Mi
+            limits:
+              memory: 512Mi
+          securityContext:
+            allowPrivilegeEscalation: false
+            readOnlyRootFilesystem: true
+            capabilities:
+              drop:
+                - ALL
+          volumeMounts:
+            - name: tmp
+              mountPath: /tmp
+            - name: certificates
+              mountPath: /certs
+          args:
+            - fog-report-server
+          env:
+            - name: MC_ADMIN_LISTEN_URI
+              value: insecure-mca://127.0.0.1:8001/
+            - name: MC_CHAIN_ID
+              value: practice
+            - name: MC_CLIENT_LISTEN_URI
+              value: insecure-fog://0.0.0.0:3222/
+            - name: MC_SIGNING_CHAIN
+              value: /certs/tls.crt
+            - name: MC_SIGNING_KEY
+              value: /certs/tls.key
+          envFrom:
+            - secretRef:
+                name: recovery-database
+          ports:
+            - name: client
+              containerPort: 3222
+          startupProbe:
+            grpc:
+              port: 3222
+              service: liveness
+            periodSeconds: 10
+            failureThreshold: 30
+            timeoutSeconds: 5
+          livenessProbe:
+            grpc:
+              port: 3222
+              service: liveness
+            periodSeconds: 30
+            failureThreshold: 5
+            timeoutSeconds: 5
+          readinessProbe:
+            grpc:
+              port: 3222
+            periodSeconds: 10
+            failureThreshold: 2
+            timeoutSeconds: 5
+        - name: admin
+          image: registry.example.com/mobilecoin-ts:0.4.0
+          resources:
+            requests:
+              cpu: 50m
+              memory: 512Mi
+            limits:
+              memory: 512Mi
+          securityContext:
+            allowPrivilegeEscalation: false
+            readOnlyRootFilesystem: true
+            capabilities:
+              drop:
+                - ALL
+          volumeMounts:
+            - name: tmp
+              mountPath: /tmp
+          args:
+            - admin-http-gateway
+          env:
+            - name: MC_LISTEN_HOST
+              value: 0.0.0.0
+            - name: MC_LISTEN_PORT
+              value: "8000"
+            - name: MC_ADMIN_URI
+              value: insecure-mca://127.0.0.1:8001/
+          ports:
+            - name: admin
+              containerPort: 8000
+      volumes:
+        - name: tmp
+          emptyDir: {}
+        - name: certificates
+          secret:
+            secretName: fog-report-signing-cert
+---
+apiVersion: apps/v1
+kind: Deployment
+metadata:
+  name: fog-view
+  namespace: mobilecoin
+  labels:
+    app: fog-view
+spec:
+  replicas: 2
+  strategy:
+    type: RollingUpdate
+    rollingUpdate:
+      maxUnavailable: 1
+      maxSurge: 0
+  selector:
+    matchLabels:
+      app: fog-view
+      instance: fog-view
+  template:
+    metadata:
+      labels:
+        app: fog-view
+        instance: fog-view
+      annotations:
+        prometheus.io/scrape: "true"
+        prometheus.io/port: "8000"
+    spec:
+      affinity:
+        podAntiAffinity:
+          requiredDuringSchedulingIgnoredDuringExecution:
+            - topologyKey: kubernetes.io/hostname
+              labelSelector:
+                matchLabels:
+                  app: fog-view
+      topologySpreadConstraints:
+        - topologyKey: topology.kubernetes.io/zone
+          maxSkew: 1
+          whenUnsatisfiable: ScheduleAnyway
+          labelSelector:
+            matchLabels:
+              app: fog-view
+      terminationGracePeriodSeconds: 60
+      automountServiceAccountToken: false
+      enableServiceLinks: false
+      securityContext:
+        runAsNonRoot: true
+        runAsUser: 10001
+        runAsGroup: 10001
+        fsGroup: 10001
+        fsGroupChangePolicy: OnRootMismatch
+        seccompProfile:
+          type: RuntimeDefault
+      initContainers:
+        - name: authority
+          image: registry.example.com/mobilecoin-ts:0.4.0
+          resources:
+            requests:
+              cpu: 50m
+              memory: 512Mi
+            limits:
+              memory: 512Mi
+          securityContext:
+            allowPrivilegeEscalation: false
+            readOnlyRootFilesystem: true
+            capabilities:
+              drop:
+                - ALL
+          volumeMounts:
+            - name: tmp
+              mountPath: /tmp
+            - name: development-root
+              mountPath: /development-root
+              readOnly: true
+            - name: attestation
+              mountPath: /attestation
+          command:
+            - sh
+            - -c
+            - install -m 600 /development-root/* /attestation/
+      containers:
+        - name: fog-view-router
+          image: registry.example.com/mobilecoin-ts:0.4.0
+          resources:
+            requests:
+              cpu: "1"
+              memory: 2Gi
+            limits:
+              memory: 2Gi
+          securityContext:
+            allowPrivilegeEscalation: false
+            readOnlyRootFilesystem: true
+            capabilities:
+              drop:
+                - ALL
+          volumeMounts:
+            - name: tmp
+              mountPath: /tmp
+            - name: attestation
+              mountPath: /attestation
+          args:
+            - fog-view-router
+          env:
+            - name: MC_ADMIN_LISTEN_URI
+              value: insecure-mca://127.0.0.1:8001/
+            - name: MC_CHAIN_ID
+              value: practice
+            - name: MC_CLIENT_LISTEN_URI
+              value: insecure-fog-view://0.0.0.0:3225/
+            - name: MC_CLIENT_RESPONDER_ID
+              value: fog.example.com:443
+            - name: MC_VIEW_SHARD_URIS
+              value: insecure-fog-view-store://fog-view-store-0:3225/?sharding_strategy=0-4000000,insecure-fog-view-store://fog-view-store-1:3225/?sharding_strategy=4000000-8000000
+            - name: MC_ENCLAVE_MODE
+              value: process
+            - name: MC_DEVELOPMENT_ROOT
+              value: /attestation
+            - name: MC_SEAL_FOLDER
+              value: /tmp/seal
+          ports:
+            - name: client
+              containerPort: 3225
+          startupProbe:
+            grpc:
+              port: 3225
+              service: liveness
+            periodSeconds: 10
+            failureThreshold: 720
+            timeoutSeconds: 5
+          livenessProbe:
+            grpc:
+              port: 3225
+              service: liveness
+            periodSeconds: 30
+            failureThreshold: 5
+            timeoutSeconds: 5
+          readinessProbe:
+            grpc:
+              port: 3225
+            periodSeconds: 10
+            failureThreshold: 2
+            timeoutSeconds: 5
+        - name: admin
+          image: registry.example.com/mobilecoin-ts:0.4.0
+          resources:
+            requests:
+              cpu: 50m
+              memory: 512Mi
+            limits:
+              memory: 512Mi
+          securityContext:
+            allowPrivilegeEscalation: false
+            readOnlyRootFilesystem: true
+            capabilities:
+              drop:
+                - ALL
+          volumeMounts:
+            - name: tmp
+              mountPath: /tmp
+          args:
+            - admin-http-gateway
+          env:
+            - name: MC_LISTEN_HOST
+              value: 0.0.0.0
+            - name: MC_LISTEN_PORT
+              value: "8000"
+            - name: MC_ADMIN_URI
+              value: insecure-mca://127.0.0.1:8001/
+          ports:
+            - name: admin
+              containerPort: 8000
+      volumes:
+        - name: tmp
+          emptyDir: {}
+        - name: attestation
+          emptyDir: {}
+        - name: development-root
+          secret:
+            secretName: development-root
+---
+apiVersion: apps/v1
+kind: Deployment
+metadata:
+  name: fog-view-store-0
+  namespace: mobilecoin
+  labels:
+    app: fog-view-store
+spec:
+  replicas: 1
+  strategy:
+    type: RollingUpdate
+    rollingUpdate:
+      maxUnavailable: 1
+      maxSurge: 0
+  selector:
+    matchLabels:
+      app: fog-view-store
+      instance: fog-view-store-0
+  template:
+    metadata:
+      labels:
+        app: fog-view-store
+        instance: fog-view-store-0
+      annotations:
+        prometheus.io/scrape: "true"
+        prometheus.io/port: "8000"
+    spec:
+      affinity:
+        podAntiAffinity:
+          requiredDuringSchedulingIgnoredDuringExecution:
+            - topologyKey: kubernetes.io/hostname
+              labelSelector:
+                matchLabels:
+                  app: fog-view-store
+      topologySpreadConstraints:
+        - topologyKey: topology.kubernetes.io/zone
+          maxSkew: 1
+          whenUnsatisfiable: ScheduleAnyway
+          labelSelector:
+            matchLabels:
+              app: fog-view-store
+      terminationGracePeriodSeconds: 60
+      automountServiceAccountToken: false
+      enableServiceLinks: false
+      securityContext:
+        runAsNonRoot: true
+        runAsUser: 10001
+        runAsGroup: 10001
+        fsGroup: 10001
+        fsGroupChangePolicy: OnRootMismatch
+        seccompProfile:
+          type: RuntimeDefault
+      initContainers:
+        - name: authority
+          image: registry.example.com/mobilecoin-ts:0.4.0
+          resources:
+            requests:
+              cpu: 50m
+              memory: 512Mi
+            limits:
+              memory: 512Mi
+          securityContext:
+            allowPrivilegeEscalation: false
+            readOnlyRootFilesystem: true
+            capabilities:
+              drop:
+                - ALL
+          volumeMounts:
+            - name: tmp
+              mountPath: /tmp
+            - name: development-root
+              mountPath: /development-root
+              readOnly: true
+            - name: attestation
+              mountPath: /attestation
+          command:
+            - sh
+            - -c
+            - install -m 600 /development-root/* /attestation/
+      containers:
+        - name: fog-view-store
+          image: registry.example.com/mobilecoin-ts:0.4.0
+          resources:
+            requests:
+              cpu: "1"
+              memory: 10Gi
+            limits:
+              memory: 10Gi
+          securityContext:
+            allowPrivilegeEscalation: false
+            readOnlyRootFilesystem: true
+            capabilities:
+              drop:
+                - ALL
+          volumeMounts:
+            - name: tmp
+              mountPath: /tmp
+            - name: attestation
+              mountPath: /attestation
+          args:
+            - fog-view-store
+          env:
+            - name: MC_ADMIN_LISTEN_URI
+              value: insecure-mca://127.0.0.1:8001/
+            - name: MC_CHAIN_ID
+              value: practice
+            - name: MC_CLIENT_LISTEN_URI
+              value: insecure-fog-view-store://0.0.0.0:3225/
+            - name: MC_CLIENT_RESPONDER_ID
+              value: fog-view-store-0:3225
+            - name: MC_SHARDING_STRATEGY
+              value: 0-4000000
+            - name: MC_OMAP_CAPACITY
+              value: "12582912"
+            - name: MC_PARTITIONS
+              value: "1"
+            - name: MC_ENCLAVE_MODE
+              value: process
+            - name: MC_DEVELOPMENT_ROOT
+              value: /attestation
+            - name: MC_SEAL_FOLDER
+              value: /tmp/seal
+          envFrom:
+            - secretRef:
+                name: recovery-database
+          ports:
+            - name: client
+              containerPort: 3225
+          startupProbe:
+            grpc:
+              port: 3225
+              service: liveness
+            periodSeconds: 10
+            failureThreshold: 720
+            timeoutSeconds: 5
+          livenessProbe:
+            grpc:
+              port: 3225
+              service: liveness
+            periodSeconds: 30
+            failureThreshold: 5
+            timeoutSeconds: 5
+          readinessProbe:
+            grpc:
+              port: 3225
+            periodSeconds: 10
+            failureThreshold: 2
+            timeoutSeconds: 5
+        - name: admin
+          image: registry.example.com/mobilecoin-ts:0.4.0
+          resources:
+            requests:
+              cpu: 50m
+              memory: 512Mi
+            limits:
+              memory: 512Mi
+          securityContext:
+            allowPrivilegeEscalation: false
+            readOnlyRootFilesystem: true
+            capabilities:
+              drop:
+                - ALL
+          volumeMounts:
+            - name: tmp
+              mountPath: /tmp
+          args:
+            - admin-http-gateway
+          env:
+            - name: MC_LISTEN_HOST
+              value: 0.0.0.0
+            - name: MC_LISTEN_PORT
+              value: "8000"
+            - name: MC_ADMIN_URI
+              value: insecure-mca://127.0.0.1:8001/
+          ports:
+            - name: admin
+              containerPort: 8000
+      volumes:
+        - name: tmp
+          emptyDir: {}
+        - name: attestation
+          emptyDir: {}
+        - name: development-root
+          secret:
+            secretName: development-root
+---
+apiVersion: apps/v1
+kind: Deployment
+metadata:
+  name: fog-view-store-1
+  namespace: mobilecoin
+  labels:
+    app: fog-view-store
+spec:
+  replicas: 1
+  strategy:
+    type: RollingUpdate
+    rollingUpdate:
+      maxUnavailable: 1
+      maxSurge: 0
+  selector:
+    matchLabels:
+      app: fog-view-store
+      instance: fog-view-store-1
+  template:
+    metadata:
+      labels:
+        app: fog-view-store
+        instance: fog-view-store-1
+      annotations:
+        prometheus.io/scrape: "true"
+        prometheus.io/port: "8000"
+    spec:
+      affinity:
+        podAntiAffinity:
+          requiredDuringSchedulingIgnoredDuringExecution:
+            - topologyKey: kubernetes.io/hostname
+              labelSelector:
+                matchLabels:
+                  app: fog-view-store
+      topologySpreadConstraints:
+        - topologyKey: topology.kubernetes.io/zone
+          maxSkew: 1
+          whenUnsatisfiable: ScheduleAnyway
+          labelSelector:
+            matchLabels:
+              app: fog-view-store
+      terminationGracePeriodSeconds: 60
+      automountServiceAccountToken: false
+      enableServiceLinks: false
+      securityContext:
+        runAsNonRoot: true
+        runAsUser: 10001
+        runAsGroup: 10001
+        fsGroup: 10001
+        fsGroupChangePolicy: OnRootMismatch
+        seccompProfile:
+          type: RuntimeDefault
+      initContainers:
+        - name: authority
+          image: registry.example.com/mobilecoin-ts:0.4.0
+          resources:
+            requests:
+              cpu: 50m
+              memory: 512Mi
+            limits:
+              memory: 512Mi
+          securityContext:
+            allowPrivilegeEscalation: false
+            readOnlyRootFilesystem: true
+            capabilities:
+              drop:
+                - ALL
+          volumeMounts:
+            - name: tmp
+              mountPath: /tmp
+            - name: development-root
+              mountPath: /development-root
+              readOnly: true
+            - name: attestation
+              mountPath: /attestation
+          command:
+            - sh
+            - -c
+            - install -m 600 /development-root/* /attestation/
+      containers:
+        - name: fog-view-store
+          image: registry.example.com/mobilecoin-ts:0.4.0
+          resources:
+            requests:
+              cpu: "1"
+              memory: 10Gi
+            limits:
+              memory: 10Gi
+          securityContext:
+            allowPrivilegeEscalation: false
+            readOnlyRootFilesystem: true
+            capabilities:
+              drop:
+                - ALL
+          volumeMounts:
+            - name: tmp
+              mountPath: /tmp
+            - name: attestation
+              mountPath: /attestation
+          args:
+            - fog-view-store
+          env:
+            - name: MC_ADMIN_LISTEN_URI
+              value: insecure-mca://127.0.0.1:8001/
+            - name: MC_CHAIN_ID
+              value: practice
+            - name: MC_CLIENT_LISTEN_URI
+              value: insecure-fog-view-store://0.0.0.0:3225/
+            - name: MC_CLIENT_RESPONDER_ID
+              value: fog-view-store-1:3225
+            - name: MC_SHARDING_STRATEGY
+              value: 4000000-8000000
+            - name: MC_OMAP_CAPACITY
+              value: "12582912"
+            - name: MC_PARTITIONS
+              value: "1"
+            - name: MC_ENCLAVE_MODE
+              value: process
+            - name: MC_DEVELOPMENT_ROOT
+              value: /attestation
+            - name: MC_SEAL_FOLDER
+              value: /tmp/seal
+          envFrom:
+            - secretRef:
+                name: recovery-database
+          ports:
+            - name: client
+              containerPort: 3225
+          startupProbe:
+            grpc:
+              port: 3225
+              service: liveness
+            periodSeconds: 10
+            failureThreshold: 720
+            timeoutSeconds: 5
+          livenessProbe:
+            grpc:
+              port: 3225
+              service: liveness
+            periodSeconds: 30
+            failureThreshold: 5
+            timeoutSeconds: 5
+          readinessProbe:
+            grpc:
+              port: 3225
+            periodSeconds: 10
+            failureThreshold: 2
+            timeoutSeconds: 5
+        - name: admin
+          image: registry.example.com/mobilecoin-ts:0.4.0
+          resources:
+            requests:
+              cpu: 50m
+              memory: 512Mi
+            limits:
+              memory: 512Mi
+          securityContext:
+            allowPrivilegeEscalation: false
+            readOnlyRootFilesystem: true
+            capabilities:
+              drop:
+                - ALL
+          volumeMounts:
+            - name: tmp
+              mountPath: /tmp
+          args:
+            - admin-http-gateway
+          env:
+            - name: MC_LISTEN_HOST
+              value: 0.0.0.0
+            - name: MC_LISTEN_PORT
+              value: "8000"
+            - name: MC_ADMIN_URI
+              value: insecure-mca://127.0.0.1:8001/
+          ports:
+            - name: admin
+              containerPort: 8000
+      volumes:
+        - name: tmp
+          emptyDir: {}
+        - name: attestation
+          emptyDir: {}
+        - name: development-root
+          secret:
+            secretName: development-root
 ---
 apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   name: fog-ingest
+  namespace: mobilecoin
   labels:
     app: fog-ingest
-  namespace: mobilecoin
 spec:
   replicas: 2
   serviceName: fog-ingest
   podManagementPolicy: Parallel
+  updateStrategy:
+    type: OnDelete
+    rollingUpdate: null
+  volumeClaimTemplates:
+    - apiVersion: v1
+      kind: PersistentVolumeClaim
+      metadata:
+        name: blocks
+      spec:
+        storageClassName: standard
+        accessModes:
+          - ReadWriteOnce
+        resources:
+          requests:
+            storage: 512Gi
+    - apiVersion: v1
+      kind: PersistentVolumeClaim
+      metadata:
+        name: state
+      spec:
+        storageClassName: standard
+        accessModes:
+          - ReadWriteOnce
+        resources:
+          requests:
+            storage: 1Gi
   selector:
     matchLabels:
       app: fog-ingest
@@ -40,6 +1034,7 @@ spec:
               labelSelector:
                 matchLabels:
                   app: fog-ingest
+                  instance: fog-ingest
       topologySpreadConstraints:
         - topologyKey: topology.kubernetes.io/zone
           maxSkew: 1
@@ -47,7 +1042,7 @@ spec:
           labelSelector:
             matchLabels:
               app: fog-ingest
-      shareProcessNamespace: true
+              instance: fog-ingest
       terminationGracePeriodSeconds: 60
       automountServiceAccountToken: false
       enableServiceLinks: false
@@ -59,13 +1054,22 @@ spec:
         fsGroupChangePolicy: OnRootMismatch
         seccompProfile:
           type: RuntimeDefault
+      shareProcessNamespace: true
       initContainers:
         - name: authority
           image: registry.example.com/mobilecoin-ts:0.4.0
-          command:
-            - sh
-            - -c
-            - install -m 600 /development-root/* /attestation/
+          resources:
+            requests:
+              cpu: 50m
+              memory: 512Mi
+            limits:
+              memory: 512Mi
+          securityContext:
+            allowPrivilegeEscalation: false
+            readOnlyRootFilesystem: true
+            capabilities:
+              drop:
+                - ALL
           volumeMounts:
             - name: tmp
               mountPath: /tmp
@@ -74,6 +1078,12 @@ spec:
               readOnly: true
             - name: attestation
               mountPath: /attestation
+          command:
+            - sh
+            - -c
+            - install -m 600 /development-root/* /attestation/
+        - name: origin
+          image: registry.example.com/mobilecoin-ts:0.4.0
           resources:
             requests:
               cpu: 50m
@@ -86,15 +1096,6 @@ spec:
             capabilities:
               drop:
                 - ALL
-        - name: origin
-          image: registry.example.com/mobilecoin-ts:0.4.0
-          args:
-            - ledger
-            - import
-            - /blocks/ledger
-            - /origin
-          env: []
-          ports: []
           volumeMounts:
             - name: tmp
               mountPath: /tmp
@@ -102,38 +1103,13 @@ spec:
               mountPath: /blocks
             - name: origin
               mountPath: /origin
-          resources:
-            requests:
-              cpu: 50m
-              memory: 512Mi
-            limits:
-              memory: 512Mi
-          securityContext:
-            allowPrivilegeEscalation: false
-            readOnlyRootFilesystem: true
-            capabilities:
-              drop:
-                - ALL
+          args:
+            - ledger
+            - import
+            - /blocks/ledger
+            - /origin
         - name: ledger-sync
           image: registry.example.com/mobilecoin-ts:0.4.0
-          args:
-            - ledger-sync
-          env:
-            - name: MC_LEDGER_DB
-              value: /blocks/ledger
-            - name: MC_PEER
-              value: mc://node1.example.com/,mc://node2.example.com/,mc://node3.example.com/
-            - name: MC_TX_SOURCE_URL
-              value: s3://blocks/node1?region=us-east-1&endpoint=http://object-store:8333,s3://blocks/node2?region=us-east-1&endpoint=http://object-store:8333,s3://blocks/node3?region=us-east-1&endpoint=http://object-store:8333
-          envFrom:
-            - secretRef:
-                name: archive-reader
-          ports: []
-          volumeMounts:
-            - name: tmp
-              mountPath: /tmp
-            - name: blocks
-              mountPath: /blocks
           resources:
             requests:
               cpu: 250m
@@ -146,9 +1122,46 @@ spec:
             capabilities:
               drop:
                 - ALL
+          volumeMounts:
+            - name: tmp
+              mountPath: /tmp
+            - name: blocks
+              mountPath: /blocks
           restartPolicy: Always
+          args:
+            - ledger-sync
+          env:
+            - name: MC_LEDGER_DB
+              value: /blocks/ledger
+            - name: MC_PEER
+              value: mc://node1.example.com/,mc://node2.example.com/,mc://node3.example.com/
+            - name: MC_TX_SOURCE_URL
+              value: s3://blocks/node1?region=us-east-1&endpoint=http://object-store:8333,s3://blocks/node2?region=us-east-1&endpoint=http://object-store:8333,s3://blocks/node3?region=us-east-1&endpoint=http://object-store:8333
+          envFrom:
+            - secretRef:
+                name: archive-reader
         - name: watcher
           image: registry.example.com/mobilecoin-ts:0.4.0
+          resources:
+            requests:
+              cpu: 100m
+              memory: 1Gi
+            limits:
+              memory: 1Gi
+          securityContext:
+            allowPrivilegeEscalation: false
+            readOnlyRootFilesystem: true
+            capabilities:
+              drop:
+                - ALL
+          volumeMounts:
+            - name: tmp
+              mountPath: /tmp
+            - name: blocks
+              mountPath: /blocks
+            - name: watcher-config
+              mountPath: /config
+          restartPolicy: Always
           args:
             - watcher
             - serve
@@ -162,7 +1175,6 @@ spec:
           envFrom:
             - secretRef:
                 name: archive-reader
-          ports: []
           startupProbe:
             grpc:
               port: 3227
@@ -183,29 +1195,30 @@ spec:
             periodSeconds: 10
             failureThreshold: 2
             timeoutSeconds: 5
-          volumeMounts:
-            - name: tmp
-              mountPath: /tmp
-            - name: blocks
-              mountPath: /blocks
-            - name: watcher-config
-              mountPath: /config
+      containers:
+        - name: fog-ingest-server
+          image: registry.example.com/mobilecoin-ts:0.4.0
           resources:
             requests:
-              cpu: 100m
-              memory: 1Gi
+              cpu: "1"
+              memory: 7Gi
             limits:
-              memory: 1Gi
+              memory: 7Gi
           securityContext:
             allowPrivilegeEscalation: false
             readOnlyRootFilesystem: true
             capabilities:
               drop:
                 - ALL
-          restartPolicy: Always
-      containers:
-        - name: fog-ingest-server
-          image: registry.example.com/mobilecoin-ts:0.4.0
+          volumeMounts:
+            - name: tmp
+              mountPath: /tmp
+            - name: attestation
+              mountPath: /attestation
+            - name: blocks
+              mountPath: /blocks
+            - name: state
+              mountPath: /state
           args:
             - fog-ingest-server
           env:
@@ -267,44 +1280,8 @@ spec:
             periodSeconds: 10
             failureThreshold: 2
             timeoutSeconds: 5
-          volumeMounts:
-            - name: tmp
-              mountPath: /tmp
-            - name: attestation
-              mountPath: /attestation
-            - name: blocks
-              mountPath: /blocks
-            - name: state
-              mountPath: /state
-          resources:
-            requests:
-              cpu: "1"
-              memory: 7Gi
-            limits:
-              memory: 7Gi
-          securityContext:
-            allowPrivilegeEscalation: false
-            readOnlyRootFilesystem: true
-            capabilities:
-              drop:
-                - ALL
         - name: admin
           image: registry.example.com/mobilecoin-ts:0.4.0
-          args:
-            - admin-http-gateway
-          env:
-            - name: MC_LISTEN_HOST
-              value: 0.0.0.0
-            - name: MC_LISTEN_PORT
-              value: "8000"
-            - name: MC_ADMIN_URI
-              value: insecure-mca://127.0.0.1:8001/
-          ports:
-            - name: admin
-              containerPort: 8000
-          volumeMounts:
-            - name: tmp
-              mountPath: /tmp
           resources:
             requests:
               cpu: 50m
@@ -317,6 +1294,21 @@ spec:
             capabilities:
               drop:
                 - ALL
+          volumeMounts:
+            - name: tmp
+              mountPath: /tmp
+          args:
+            - admin-http-gateway
+          env:
+            - name: MC_LISTEN_HOST
+              value: 0.0.0.0
+            - name: MC_LISTEN_PORT
+              value: "8000"
+            - name: MC_ADMIN_URI
+              value: insecure-mca://127.0.0.1:8001/
+          ports:
+            - name: admin
+              containerPort: 8000
       volumes:
         - name: tmp
           emptyDir: {}
@@ -334,6 +1326,18 @@ spec:
             items:
               - key: block.pb
                 path: 00/00/00/00/00/00/00/0000000000000000.pb
+---
+apiVersion: apps/v1
+kind: StatefulSet
+metadata:
+  name: fog-ledger
+  namespace: mobilecoin
+  labels:
+    app: fog-ledger
+spec:
+  replicas: 2
+  serviceName: fog-ledger
+  podManagementPolicy: Parallel
   volumeClaimTemplates:
     - apiVersion: v1
       kind: PersistentVolumeClaim
@@ -346,839 +1350,6 @@ spec:
         resources:
           requests:
             storage: 512Gi
-    - apiVersion: v1
-      kind: PersistentVolumeClaim
-      metadata:
-        name: state
-      spec:
-        storageClassName: standard
-        accessModes:
-          - ReadWriteOnce
-        resources:
-          requests:
-            storage: 1Gi
----
-apiVersion: v1
-kind: Service
-metadata:
-  name: fog-ingest
-  namespace: mobilecoin
-spec:
-  selector:
-    instance: fog-ingest
-  ports:
-    - name: client
-      port: 3226
-      targetPort: client
-    - name: peer
-      port: 8090
-      targetPort: peer
-  clusterIP: None
-  publishNotReadyAddresses: true
----
-apiVersion: policy/v1
-kind: PodDisruptionBudget
-metadata:
-  name: fog-report
-  namespace: mobilecoin
-spec:
-  maxUnavailable: 1
-  selector:
-    matchLabels:
-      app: fog-report
----
-apiVersion: apps/v1
-kind: Deployment
-metadata:
-  name: fog-report
-  labels:
-    app: fog-report
-  namespace: mobilecoin
-spec:
-  replicas: 2
-  strategy:
-    type: RollingUpdate
-    rollingUpdate:
-      maxUnavailable: 1
-      maxSurge: 0
-  selector:
-    matchLabels:
-      app: fog-report
-      instance: fog-report
-  template:
-    metadata:
-      labels:
-        app: fog-report
-        instance: fog-report
-      annotations:
-        prometheus.io/scrape: "true"
-        prometheus.io/port: "8000"
-    spec:
-      affinity:
-        podAntiAffinity:
-          requiredDuringSchedulingIgnoredDuringExecution:
-            - topologyKey: kubernetes.io/hostname
-              labelSelector:
-                matchLabels:
-                  app: fog-report
-      topologySpreadConstraints:
-        - topologyKey: topology.kubernetes.io/zone
-          maxSkew: 1
-          whenUnsatisfiable: ScheduleAnyway
-          labelSelector:
-            matchLabels:
-              app: fog-report
-      terminationGracePeriodSeconds: 60
-      automountServiceAccountToken: false
-      enableServiceLinks: false
-      securityContext:
-        runAsNonRoot: true
-        runAsUser: 10001
-        runAsGroup: 10001
-        fsGroup: 10001
-        fsGroupChangePolicy: OnRootMismatch
-        seccompProfile:
-          type: RuntimeDefault
-      initContainers: []
-      containers:
-        - name: fog-report-server
-          image: registry.example.com/mobilecoin-ts:0.4.0
-          args:
-            - fog-report-server
-          env:
-            - name: MC_ADMIN_LISTEN_URI
-              value: insecure-mca://127.0.0.1:8001/
-            - name: MC_CHAIN_ID
-              value: practice
-            - name: MC_CLIENT_LISTEN_URI
-              value: insecure-fog://0.0.0.0:3222/
-            - name: MC_SIGNING_CHAIN
-              value: /certs/tls.crt
-            - name: MC_SIGNING_KEY
-              value: /certs/tls.key
-          envFrom:
-            - secretRef:
-                name: recovery-database
-          ports:
-            - name: client
-              containerPort: 3222
-          startupProbe:
-            grpc:
-              port: 3222
-              service: liveness
-            periodSeconds: 10
-            failureThreshold: 30
-            timeoutSeconds: 5
-          livenessProbe:
-            grpc:
-              port: 3222
-              service: liveness
-            periodSeconds: 30
-            failureThreshold: 5
-            timeoutSeconds: 5
-          readinessProbe:
-            grpc:
-              port: 3222
-            periodSeconds: 10
-            failureThreshold: 2
-            timeoutSeconds: 5
-          volumeMounts:
-            - name: tmp
-              mountPath: /tmp
-            - name: certificates
-              mountPath: /certs
-          resources:
-            requests:
-              cpu: 250m
-              memory: 512Mi
-            limits:
-              memory: 512Mi
-          securityContext:
-            allowPrivilegeEscalation: false
-            readOnlyRootFilesystem: true
-            capabilities:
-              drop:
-                - ALL
-        - name: admin
-          image: registry.example.com/mobilecoin-ts:0.4.0
-          args:
-            - admin-http-gateway
-          env:
-            - name: MC_LISTEN_HOST
-              value: 0.0.0.0
-            - name: MC_LISTEN_PORT
-              value: "8000"
-            - name: MC_ADMIN_URI
-              value: insecure-mca://127.0.0.1:8001/
-          ports:
-            - name: admin
-              containerPort: 8000
-          volumeMounts:
-            - name: tmp
-              mountPath: /tmp
-          resources:
-            requests:
-              cpu: 50m
-              memory: 512Mi
-            limits:
-              memory: 512Mi
-          securityContext:
-            allowPrivilegeEscalation: false
-            readOnlyRootFilesystem: true
-            capabilities:
-              drop:
-                - ALL
-      volumes:
-        - name: tmp
-          emptyDir: {}
-        - name: certificates
-          secret:
-            secretName: fog-report-signing-cert
----
-apiVersion: v1
-kind: Service
-metadata:
-  name: fog-report
-  annotations:
-    haproxy.org/cookie-persistence: mobilecoin-fog-report
-  namespace: mobilecoin
-spec:
-  selector:
-    instance: fog-report
-  ports:
-    - name: client
-      port: 3222
-      targetPort: client
-  sessionAffinity: ClientIP
----
-apiVersion: policy/v1
-kind: PodDisruptionBudget
-metadata:
-  name: fog-view
-  namespace: mobilecoin
-spec:
-  maxUnavailable: 1
-  selector:
-    matchLabels:
-      app: fog-view
----
-apiVersion: apps/v1
-kind: Deployment
-metadata:
-  name: fog-view
-  labels:
-    app: fog-view
-  namespace: mobilecoin
-spec:
-  replicas: 2
-  strategy:
-    type: RollingUpdate
-    rollingUpdate:
-      maxUnavailable: 1
-      maxSurge: 0
-  selector:
-    matchLabels:
-      app: fog-view
-      instance: fog-view
-  template:
-    metadata:
-      labels:
-        app: fog-view
-        instance: fog-view
-      annotations:
-        prometheus.io/scrape: "true"
-        prometheus.io/port: "8000"
-    spec:
-      affinity:
-        podAntiAffinity:
-          requiredDuringSchedulingIgnoredDuringExecution:
-            - topologyKey: kubernetes.io/hostname
-              labelSelector:
-                matchLabels:
-                  app: fog-view
-      topologySpreadConstraints:
-        - topologyKey: topology.kubernetes.io/zone
-          maxSkew: 1
-          whenUnsatisfiable: ScheduleAnyway
-          labelSelector:
-            matchLabels:
-              app: fog-view
-      terminationGracePeriodSeconds: 60
-      automountServiceAccountToken: false
-      enableServiceLinks: false
-      securityContext:
-        runAsNonRoot: true
-        runAsUser: 10001
-        runAsGroup: 10001
-        fsGroup: 10001
-        fsGroupChangePolicy: OnRootMismatch
-        seccompProfile:
-          type: RuntimeDefault
-      initContainers:
-        - name: authority
-          image: registry.example.com/mobilecoin-ts:0.4.0
-          command:
-            - sh
-            - -c
-            - install -m 600 /development-root/* /attestation/
-          volumeMounts:
-            - name: tmp
-              mountPath: /tmp
-            - name: development-root
-              mountPath: /development-root
-              readOnly: true
-            - name: attestation
-              mountPath: /attestation
-          resources:
-            requests:
-              cpu: 50m
-              memory: 512Mi
-            limits:
-              memory: 512Mi
-          securityContext:
-            allowPrivilegeEscalation: false
-            readOnlyRootFilesystem: true
-            capabilities:
-              drop:
-                - ALL
-      containers:
-        - name: fog-view-router
-          image: registry.example.com/mobilecoin-ts:0.4.0
-          args:
-            - fog-view-router
-          env:
-            - name: MC_ADMIN_LISTEN_URI
-              value: insecure-mca://127.0.0.1:8001/
-            - name: MC_CHAIN_ID
-              value: practice
-            - name: MC_CLIENT_LISTEN_URI
-              value: insecure-fog-view://0.0.0.0:3225/
-            - name: MC_CLIENT_RESPONDER_ID
-              value: fog.example.com:443
-            - name: MC_VIEW_SHARD_URIS
-              value: insecure-fog-view-store://fog-view-store-0:3225/?sharding_strategy=0-4000000,insecure-fog-view-store://fog-view-store-1:3225/?sharding_strategy=4000000-8000000
-            - name: MC_ENCLAVE_MODE
-              value: process
-            - name: MC_DEVELOPMENT_ROOT
-              value: /attestation
-            - name: MC_SEAL_FOLDER
-              value: /tmp/seal
-          ports:
-            - name: client
-              containerPort: 3225
-          startupProbe:
-            grpc:
-              port: 3225
-              service: liveness
-            periodSeconds: 10
-            failureThreshold: 720
-            timeoutSeconds: 5
-          livenessProbe:
-            grpc:
-              port: 3225
-              service: liveness
-            periodSeconds: 30
-            failureThreshold: 5
-            timeoutSeconds: 5
-          readinessProbe:
-            grpc:
-              port: 3225
-            periodSeconds: 10
-            failureThreshold: 2
-            timeoutSeconds: 5
-          volumeMounts:
-            - name: tmp
-              mountPath: /tmp
-            - name: attestation
-              mountPath: /attestation
-          resources:
-            requests:
-              cpu: "1"
-              memory: 2Gi
-            limits:
-              memory: 2Gi
-          securityContext:
-            allowPrivilegeEscalation: false
-            readOnlyRootFilesystem: true
-            capabilities:
-              drop:
-                - ALL
-        - name: admin
-          image: registry.example.com/mobilecoin-ts:0.4.0
-          args:
-            - admin-http-gateway
-          env:
-            - name: MC_LISTEN_HOST
-              value: 0.0.0.0
-            - name: MC_LISTEN_PORT
-              value: "8000"
-            - name: MC_ADMIN_URI
-              value: insecure-mca://127.0.0.1:8001/
-          ports:
-            - name: admin
-              containerPort: 8000
-          volumeMounts:
-            - name: tmp
-              mountPath: /tmp
-          resources:
-            requests:
-              cpu: 50m
-              memory: 512Mi
-            limits:
-              memory: 512Mi
-          securityContext:
-            allowPrivilegeEscalation: false
-            readOnlyRootFilesystem: true
-            capabilities:
-              drop:
-                - ALL
-      volumes:
-        - name: tmp
-          emptyDir: {}
-        - name: attestation
-          emptyDir: {}
-        - name: development-root
-          secret:
-            secretName: development-root
----
-apiVersion: v1
-kind: Service
-metadata:
-  name: fog-view
-  annotations:
-    haproxy.org/cookie-persistence: mobilecoin-fog-view
-  namespace: mobilecoin
-spec:
-  selector:
-    instance: fog-view
-  ports:
-    - name: client
-      port: 3225
-      targetPort: client
-  sessionAffinity: ClientIP
----
-apiVersion: apps/v1
-kind: Deployment
-metadata:
-  name: fog-view-store-0
-  labels:
-    app: fog-view-store
-  namespace: mobilecoin
-spec:
-  replicas: 1
-  strategy:
-    type: RollingUpdate
-    rollingUpdate:
-      maxUnavailable: 1
-      maxSurge: 0
-  selector:
-    matchLabels:
-      app: fog-view-store
-      instance: fog-view-store-0
-  template:
-    metadata:
-      labels:
-        app: fog-view-store
-        instance: fog-view-store-0
-      annotations:
-        prometheus.io/scrape: "true"
-        prometheus.io/port: "8000"
-    spec:
-      affinity:
-        podAntiAffinity:
-          requiredDuringSchedulingIgnoredDuringExecution:
-            - topologyKey: kubernetes.io/hostname
-              labelSelector:
-                matchLabels:
-                  app: fog-view-store
-      topologySpreadConstraints:
-        - topologyKey: topology.kubernetes.io/zone
-          maxSkew: 1
-          whenUnsatisfiable: ScheduleAnyway
-          labelSelector:
-            matchLabels:
-              app: fog-view-store
-      terminationGracePeriodSeconds: 60
-      automountServiceAccountToken: false
-      enableServiceLinks: false
-      securityContext:
-        runAsNonRoot: true
-        runAsUser: 10001
-        runAsGroup: 10001
-        fsGroup: 10001
-        fsGroupChangePolicy: OnRootMismatch
-        seccompProfile:
-          type: RuntimeDefault
-      initContainers:
-        - name: authority
-          image: registry.example.com/mobilecoin-ts:0.4.0
-          command:
-            - sh
-            - -c
-            - install -m 600 /development-root/* /attestation/
-          volumeMounts:
-            - name: tmp
-              mountPath: /tmp
-            - name: development-root
-              mountPath: /development-root
-              readOnly: true
-            - name: attestation
-              mountPath: /attestation
-          resources:
-            requests:
-              cpu: 50m
-              memory: 512Mi
-            limits:
-              memory: 512Mi
-          securityContext:
-            allowPrivilegeEscalation: false
-            readOnlyRootFilesystem: true
-            capabilities:
-              drop:
-                - ALL
-      containers:
-        - name: fog-view-store
-          image: registry.example.com/mobilecoin-ts:0.4.0
-          args:
-            - fog-view-store
-          env:
-            - name: MC_ADMIN_LISTEN_URI
-              value: insecure-mca://127.0.0.1:8001/
-            - name: MC_CHAIN_ID
-              value: practice
-            - name: MC_CLIENT_LISTEN_URI
-              value: insecure-fog-view-store://0.0.0.0:3225/
-            - name: MC_CLIENT_RESPONDER_ID
-              value: fog-view-store-0:3225
-            - name: MC_SHARDING_STRATEGY
-              value: 0-4000000
-            - name: MC_OMAP_CAPACITY
-              value: "12582912"
-            - name: MC_ENCLAVE_MODE
-              value: process
-            - name: MC_DEVELOPMENT_ROOT
-              value: /attestation
-            - name: MC_SEAL_FOLDER
-              value: /tmp/seal
-          envFrom:
-            - secretRef:
-                name: recovery-database
-          ports:
-            - name: client
-              containerPort: 3225
-          startupProbe:
-            grpc:
-              port: 3225
-              service: liveness
-            periodSeconds: 10
-            failureThreshold: 720
-            timeoutSeconds: 5
-          livenessProbe:
-            grpc:
-              port: 3225
-              service: liveness
-            periodSeconds: 30
-            failureThreshold: 5
-            timeoutSeconds: 5
-          readinessProbe:
-            grpc:
-              port: 3225
-            periodSeconds: 10
-            failureThreshold: 2
-            timeoutSeconds: 5
-          volumeMounts:
-            - name: tmp
-              mountPath: /tmp
-            - name: attestation
-              mountPath: /attestation
-          resources:
-            requests:
-              cpu: "1"
-              memory: 10Gi
-            limits:
-              memory: 10Gi
-          securityContext:
-            allowPrivilegeEscalation: false
-            readOnlyRootFilesystem: true
-            capabilities:
-              drop:
-                - ALL
-        - name: admin
-          image: registry.example.com/mobilecoin-ts:0.4.0
-          args:
-            - admin-http-gateway
-          env:
-            - name: MC_LISTEN_HOST
-              value: 0.0.0.0
-            - name: MC_LISTEN_PORT
-              value: "8000"
-            - name: MC_ADMIN_URI
-              value: insecure-mca://127.0.0.1:8001/
-          ports:
-            - name: admin
-              containerPort: 8000
-          volumeMounts:
-            - name: tmp
-              mountPath: /tmp
-          resources:
-            requests:
-              cpu: 50m
-              memory: 512Mi
-            limits:
-              memory: 512Mi
-          securityContext:
-            allowPrivilegeEscalation: false
-            readOnlyRootFilesystem: true
-            capabilities:
-              drop:
-                - ALL
-      volumes:
-        - name: tmp
-          emptyDir: {}
-        - name: attestation
-          emptyDir: {}
-        - name: development-root
-          secret:
-            secretName: development-root
----
-apiVersion: v1
-kind: Service
-metadata:
-  name: fog-view-store-0
-  annotations:
-    haproxy.org/cookie-persistence: mobilecoin-fog-view-store-0
-  namespace: mobilecoin
-spec:
-  selector:
-    instance: fog-view-store-0
-  ports:
-    - name: client
-      port: 3225
-      targetPort: client
-  sessionAffinity: ClientIP
----
-apiVersion: apps/v1
-kind: Deployment
-metadata:
-  name: fog-view-store-1
-  labels:
-    app: fog-view-store
-  namespace: mobilecoin
-spec:
-  replicas: 1
-  strategy:
-    type: RollingUpdate
-    rollingUpdate:
-      maxUnavailable: 1
-      maxSurge: 0
-  selector:
-    matchLabels:
-      app: fog-view-store
-      instance: fog-view-store-1
-  template:
-    metadata:
-      labels:
-        app: fog-view-store
-        instance: fog-view-store-1
-      annotations:
-        prometheus.io/scrape: "true"
-        prometheus.io/port: "8000"
-    spec:
-      affinity:
-        podAntiAffinity:
-          requiredDuringSchedulingIgnoredDuringExecution:
-            - topologyKey: kubernetes.io/hostname
-              labelSelector:
-                matchLabels:
-                  app: fog-view-store
-      topologySpreadConstraints:
-        - topologyKey: topology.kubernetes.io/zone
-          maxSkew: 1
-          whenUnsatisfiable: ScheduleAnyway
-          labelSelector:
-            matchLabels:
-              app: fog-view-store
-      terminationGracePeriodSeconds: 60
-      automountServiceAccountToken: false
-      enableServiceLinks: false
-      securityContext:
-        runAsNonRoot: true
-        runAsUser: 10001
-        runAsGroup: 10001
-        fsGroup: 10001
-        fsGroupChangePolicy: OnRootMismatch
-        seccompProfile:
-          type: RuntimeDefault
-      initContainers:
-        - name: authority
-          image: registry.example.com/mobilecoin-ts:0.4.0
-          command:
-            - sh
-            - -c
-            - install -m 600 /development-root/* /attestation/
-          volumeMounts:
-            - name: tmp
-              mountPath: /tmp
-            - name: development-root
-              mountPath: /development-root
-              readOnly: true
-            - name: attestation
-              mountPath: /attestation
-          resources:
-            requests:
-              cpu: 50m
-              memory: 512Mi
-            limits:
-              memory: 512Mi
-          securityContext:
-            allowPrivilegeEscalation: false
-            readOnlyRootFilesystem: true
-            capabilities:
-              drop:
-                - ALL
-      containers:
-        - name: fog-view-store
-          image: registry.example.com/mobilecoin-ts:0.4.0
-          args:
-            - fog-view-store
-          env:
-            - name: MC_ADMIN_LISTEN_URI
-              value: insecure-mca://127.0.0.1:8001/
-            - name: MC_CHAIN_ID
-              value: practice
-            - name: MC_CLIENT_LISTEN_URI
-              value: insecure-fog-view-store://0.0.0.0:3225/
-            - name: MC_CLIENT_RESPONDER_ID
-              value: fog-view-store-1:3225
-            - name: MC_SHARDING_STRATEGY
-              value: 4000000-8000000
-            - name: MC_OMAP_CAPACITY
-              value: "12582912"
-            - name: MC_ENCLAVE_MODE
-              value: process
-            - name: MC_DEVELOPMENT_ROOT
-              value: /attestation
-            - name: MC_SEAL_FOLDER
-              value: /tmp/seal
-          envFrom:
-            - secretRef:
-                name: recovery-database
-          ports:
-            - name: client
-              containerPort: 3225
-          startupProbe:
-            grpc:
-              port: 3225
-              service: liveness
-            periodSeconds: 10
-            failureThreshold: 720
-            timeoutSeconds: 5
-          livenessProbe:
-            grpc:
-              port: 3225
-              service: liveness
-            periodSeconds: 30
-            failureThreshold: 5
-            timeoutSeconds: 5
-          readinessProbe:
-            grpc:
-              port: 3225
-            periodSeconds: 10
-            failureThreshold: 2
-            timeoutSeconds: 5
-          volumeMounts:
-            - name: tmp
-              mountPath: /tmp
-            - name: attestation
-              mountPath: /attestation
-          resources:
-            requests:
-              cpu: "1"
-              memory: 10Gi
-            limits:
-              memory: 10Gi
-          securityContext:
-            allowPrivilegeEscalation: false
-            readOnlyRootFilesystem: true
-            capabilities:
-              drop:
-                - ALL
-        - name: admin
-          image: registry.example.com/mobilecoin-ts:0.4.0
-          args:
-            - admin-http-gateway
-          env:
-            - name: MC_LISTEN_HOST
-              value: 0.0.0.0
-            - name: MC_LISTEN_PORT
-              value: "8000"
-            - name: MC_ADMIN_URI
-              value: insecure-mca://127.0.0.1:8001/
-          ports:
-            - name: admin
-              containerPort: 8000
-          volumeMounts:
-            - name: tmp
-              mountPath: /tmp
-          resources:
-            requests:
-              cpu: 50m
-              memory: 512Mi
-            limits:
-              memory: 512Mi
-          securityContext:
-            allowPrivilegeEscalation: false
-            readOnlyRootFilesystem: true
-            capabilities:
-              drop:
-                - ALL
-      volumes:
-        - name: tmp
-          emptyDir: {}
-        - name: attestation
-          emptyDir: {}
-        - name: development-root
-          secret:
-            secretName: development-root
----
-apiVersion: v1
-kind: Service
-metadata:
-  name: fog-view-store-1
-  annotations:
-    haproxy.org/cookie-persistence: mobilecoin-fog-view-store-1
-  namespace: mobilecoin
-spec:
-  selector:
-    instance: fog-view-store-1
-  ports:
-    - name: client
-      port: 3225
-      targetPort: client
-  sessionAffinity: ClientIP
----
-apiVersion: policy/v1
-kind: PodDisruptionBudget
-metadata:
-  name: fog-ledger
-  namespace: mobilecoin
-spec:
-  maxUnavailable: 1
-  selector:
-    matchLabels:
-      app: fog-ledger
----
-apiVersion: apps/v1
-kind: StatefulSet
-metadata:
-  name: fog-ledger
-  labels:
-    app: fog-ledger
-  namespace: mobilecoin
-spec:
-  replicas: 2
-  serviceName: fog-ledger
-  podManagementPolicy: Parallel
   selector:
     matchLabels:
       app: fog-ledger
@@ -1206,7 +1377,6 @@ spec:
           labelSelector:
             matchLabels:
               app: fog-ledger
-      shareProcessNamespace: true
       terminationGracePeriodSeconds: 60
       automountServiceAccountToken: false
       enableServiceLinks: false
@@ -1218,13 +1388,22 @@ spec:
         fsGroupChangePolicy: OnRootMismatch
         seccompProfile:
           type: RuntimeDefault
+      shareProcessNamespace: true
       initContainers:
         - name: authority
           image: registry.example.com/mobilecoin-ts:0.4.0
-          command:
-            - sh
-            - -c
-            - install -m 600 /development-root/* /attestation/
+          resources:
+            requests:
+              cpu: 50m
+              memory: 512Mi
+            limits:
+              memory: 512Mi
+          securityContext:
+            allowPrivilegeEscalation: false
+            readOnlyRootFilesystem: true
+            capabilities:
+              drop:
+                - ALL
           volumeMounts:
             - name: tmp
               mountPath: /tmp
@@ -1233,6 +1412,12 @@ spec:
               readOnly: true
             - name: attestation
               mountPath: /attestation
+          command:
+            - sh
+            - -c
+            - install -m 600 /development-root/* /attestation/
+        - name: origin
+          image: registry.example.com/mobilecoin-ts:0.4.0
           resources:
             requests:
               cpu: 50m
@@ -1245,15 +1430,6 @@ spec:
             capabilities:
               drop:
                 - ALL
-        - name: origin
-          image: registry.example.com/mobilecoin-ts:0.4.0
-          args:
-            - ledger
-            - import
-            - /blocks/ledger
-            - /origin
-          env: []
-          ports: []
           volumeMounts:
             - name: tmp
               mountPath: /tmp
@@ -1261,38 +1437,13 @@ spec:
               mountPath: /blocks
             - name: origin
               mountPath: /origin
-          resources:
-            requests:
-              cpu: 50m
-              memory: 512Mi
-            limits:
-              memory: 512Mi
-          securityContext:
-            allowPrivilegeEscalation: false
-            readOnlyRootFilesystem: true
-            capabilities:
-              drop:
-                - ALL
+          args:
+            - ledger
+            - import
+            - /blocks/ledger
+            - /origin
         - name: ledger-sync
           image: registry.example.com/mobilecoin-ts:0.4.0
-          args:
-            - ledger-sync
-          env:
-            - name: MC_LEDGER_DB
-              value: /blocks/ledger
-            - name: MC_PEER
-              value: mc://node1.example.com/,mc://node2.example.com/,mc://node3.example.com/
-            - name: MC_TX_SOURCE_URL
-              value: s3://blocks/node1?region=us-east-1&endpoint=http://object-store:8333,s3://blocks/node2?region=us-east-1&endpoint=http://object-store:8333,s3://blocks/node3?region=us-east-1&endpoint=http://object-store:8333
-          envFrom:
-            - secretRef:
-                name: archive-reader
-          ports: []
-          volumeMounts:
-            - name: tmp
-              mountPath: /tmp
-            - name: blocks
-              mountPath: /blocks
           resources:
             requests:
               cpu: 250m
@@ -1305,9 +1456,46 @@ spec:
             capabilities:
               drop:
                 - ALL
+          volumeMounts:
+            - name: tmp
+              mountPath: /tmp
+            - name: blocks
+              mountPath: /blocks
           restartPolicy: Always
+          args:
+            - ledger-sync
+          env:
+            - name: MC_LEDGER_DB
+              value: /blocks/ledger
+            - name: MC_PEER
+              value: mc://node1.example.com/,mc://node2.example.com/,mc://node3.example.com/
+            - name: MC_TX_SOURCE_URL
+              value: s3://blocks/node1?region=us-east-1&endpoint=http://object-store:8333,s3://blocks/node2?region=us-east-1&endpoint=http://object-store:8333,s3://blocks/node3?region=us-east-1&endpoint=http://object-store:8333
+          envFrom:
+            - secretRef:
+                name: archive-reader
         - name: watcher
           image: registry.example.com/mobilecoin-ts:0.4.0
+          resources:
+            requests:
+              cpu: 100m
+              memory: 1Gi
+            limits:
+              memory: 1Gi
+          securityContext:
+            allowPrivilegeEscalation: false
+            readOnlyRootFilesystem: true
+            capabilities:
+              drop:
+                - ALL
+          volumeMounts:
+            - name: tmp
+              mountPath: /tmp
+            - name: blocks
+              mountPath: /blocks
+            - name: watcher-config
+              mountPath: /config
+          restartPolicy: Always
           args:
             - watcher
             - serve
@@ -1321,7 +1509,6 @@ spec:
           envFrom:
             - secretRef:
                 name: archive-reader
-          ports: []
           startupProbe:
             grpc:
               port: 3227
@@ -1342,29 +1529,28 @@ spec:
             periodSeconds: 10
             failureThreshold: 2
             timeoutSeconds: 5
-          volumeMounts:
-            - name: tmp
-              mountPath: /tmp
-            - name: blocks
-              mountPath: /blocks
-            - name: watcher-config
-              mountPath: /config
+      containers:
+        - name: fog-ledger-router
+          image: registry.example.com/mobilecoin-ts:0.4.0
           resources:
             requests:
-              cpu: 100m
-              memory: 1Gi
+              cpu: "1"
+              memory: 2Gi
             limits:
-              memory: 1Gi
+              memory: 2Gi
           securityContext:
             allowPrivilegeEscalation: false
             readOnlyRootFilesystem: true
             capabilities:
               drop:
                 - ALL
-          restartPolicy: Always
-      containers:
-        - name: fog-ledger-router
-          image: registry.example.com/mobilecoin-ts:0.4.0
+          volumeMounts:
+            - name: tmp
+              mountPath: /tmp
+            - name: attestation
+              mountPath: /attestation
+            - name: blocks
+              mountPath: /blocks
           args:
             - fog-ledger-router
           env:
@@ -1411,42 +1597,8 @@ spec:
             periodSeconds: 10
             failureThreshold: 2
             timeoutSeconds: 5
-          volumeMounts:
-            - name: tmp
-              mountPath: /tmp
-            - name: attestation
-              mountPath: /attestation
-            - name: blocks
-              mountPath: /blocks
-          resources:
-            requests:
-              cpu: "1"
-              memory: 2Gi
-            limits:
-              memory: 2Gi
-          securityContext:
-            allowPrivilegeEscalation: false
-            readOnlyRootFilesystem: true
-            capabilities:
-              drop:
-                - ALL
         - name: admin
           image: registry.example.com/mobilecoin-ts:0.4.0
-          args:
-            - admin-http-gateway
-          env:
-            - name: MC_LISTEN_HOST
-              value: 0.0.0.0
-            - name: MC_LISTEN_PORT
-              value: "8000"
-            - name: MC_ADMIN_URI
-              value: insecure-mca://127.0.0.1:8001/
-          ports:
-            - name: admin
-              containerPort: 8000
-          volumeMounts:
-            - name: tmp
-              mountPath: /tmp
           resources:
             requests:
               cpu: 50m
@@ -1459,6 +1611,21 @@ spec:
             capabilities:
               drop:
                 - ALL
+          volumeMounts:
+            - name: tmp
+              mountPath: /tmp
+          args:
+            - admin-http-gateway
+          env:
+            - name: MC_LISTEN_HOST
+              value: 0.0.0.0
+            - name: MC_LISTEN_PORT
+              value: "8000"
+            - name: MC_ADMIN_URI
+              value: insecure-mca://127.0.0.1:8001/
+          ports:
+            - name: admin
+              containerPort: 8000
       volumes:
         - name: tmp
           emptyDir: {}
@@ -1476,6 +1643,18 @@ spec:
             items:
               - key: block.pb
                 path: 00/00/00/00/00/00/00/0000000000000000.pb
+---
+apiVersion: apps/v1
+kind: StatefulSet
+metadata:
+  name: key-image-store-0
+  namespace: mobilecoin
+  labels:
+    app: key-image-store
+spec:
+  replicas: 1
+  serviceName: key-image-store-0
+  podManagementPolicy: Parallel
   volumeClaimTemplates:
     - apiVersion: v1
       kind: PersistentVolumeClaim
@@ -1488,34 +1667,6 @@ spec:
         resources:
           requests:
             storage: 512Gi
----
-apiVersion: v1
-kind: Service
-metadata:
-  name: fog-ledger
-  annotations:
-    haproxy.org/cookie-persistence: mobilecoin-fog-ledger
-  namespace: mobilecoin
-spec:
-  selector:
-    instance: fog-ledger
-  ports:
-    - name: client
-      port: 3228
-      targetPort: client
-  sessionAffinity: ClientIP
----
-apiVersion: apps/v1
-kind: StatefulSet
-metadata:
-  name: key-image-store-0
-  labels:
-    app: key-image-store
-  namespace: mobilecoin
-spec:
-  replicas: 1
-  serviceName: key-image-store-0
-  podManagementPolicy: Parallel
   selector:
     matchLabels:
       app: key-image-store
@@ -1543,7 +1694,6 @@ spec:
           labelSelector:
             matchLabels:
               app: key-image-store
-      shareProcessNamespace: true
       terminationGracePeriodSeconds: 60
       automountServiceAccountToken: false
       enableServiceLinks: false
@@ -1555,13 +1705,22 @@ spec:
         fsGroupChangePolicy: OnRootMismatch
         seccompProfile:
           type: RuntimeDefault
+      shareProcessNamespace: true
       initContainers:
         - name: authority
           image: registry.example.com/mobilecoin-ts:0.4.0
-          command:
-            - sh
-            - -c
-            - install -m 600 /development-root/* /attestation/
+          resources:
+            requests:
+              cpu: 50m
+              memory: 512Mi
+            limits:
+              memory: 512Mi
+          securityContext:
+            allowPrivilegeEscalation: false
+            readOnlyRootFilesystem: true
+            capabilities:
+              drop:
+                - ALL
           volumeMounts:
             - name: tmp
               mountPath: /tmp
@@ -1570,6 +1729,12 @@ spec:
               readOnly: true
             - name: attestation
               mountPath: /attestation
+          command:
+            - sh
+            - -c
+            - install -m 600 /development-root/* /attestation/
+        - name: origin
+          image: registry.example.com/mobilecoin-ts:0.4.0
           resources:
             requests:
               cpu: 50m
@@ -1582,15 +1747,6 @@ spec:
             capabilities:
               drop:
                 - ALL
-        - name: origin
-          image: registry.example.com/mobilecoin-ts:0.4.0
-          args:
-            - ledger
-            - import
-            - /blocks/ledger
-            - /origin
-          env: []
-          ports: []
           volumeMounts:
             - name: tmp
               mountPath: /tmp
@@ -1598,38 +1754,13 @@ spec:
               mountPath: /blocks
             - name: origin
               mountPath: /origin
-          resources:
-            requests:
-              cpu: 50m
-              memory: 512Mi
-            limits:
-              memory: 512Mi
-          securityContext:
-            allowPrivilegeEscalation: false
-            readOnlyRootFilesystem: true
-            capabilities:
-              drop:
-                - ALL
+          args:
+            - ledger
+            - import
+            - /blocks/ledger
+            - /origin
         - name: ledger-sync
           image: registry.example.com/mobilecoin-ts:0.4.0
-          args:
-            - ledger-sync
-          env:
-            - name: MC_LEDGER_DB
-              value: /blocks/ledger
-            - name: MC_PEER
-              value: mc://node1.example.com/,mc://node2.example.com/,mc://node3.example.com/
-            - name: MC_TX_SOURCE_URL
-              value: s3://blocks/node1?region=us-east-1&endpoint=http://object-store:8333,s3://blocks/node2?region=us-east-1&endpoint=http://object-store:8333,s3://blocks/node3?region=us-east-1&endpoint=http://object-store:8333
-          envFrom:
-            - secretRef:
-                name: archive-reader
-          ports: []
-          volumeMounts:
-            - name: tmp
-              mountPath: /tmp
-            - name: blocks
-              mountPath: /blocks
           resources:
             requests:
               cpu: 250m
@@ -1642,9 +1773,46 @@ spec:
             capabilities:
               drop:
                 - ALL
+          volumeMounts:
+            - name: tmp
+              mountPath: /tmp
+            - name: blocks
+              mountPath: /blocks
           restartPolicy: Always
+          args:
+            - ledger-sync
+          env:
+            - name: MC_LEDGER_DB
+              value: /blocks/ledger
+            - name: MC_PEER
+              value: mc://node1.example.com/,mc://node2.example.com/,mc://node3.example.com/
+            - name: MC_TX_SOURCE_URL
+              value: s3://blocks/node1?region=us-east-1&endpoint=http://object-store:8333,s3://blocks/node2?region=us-east-1&endpoint=http://object-store:8333,s3://blocks/node3?region=us-east-1&endpoint=http://object-store:8333
+          envFrom:
+            - secretRef:
+                name: archive-reader
         - name: watcher
           image: registry.example.com/mobilecoin-ts:0.4.0
+          resources:
+            requests:
+              cpu: 100m
+              memory: 1Gi
+            limits:
+              memory: 1Gi
+          securityContext:
+            allowPrivilegeEscalation: false
+            readOnlyRootFilesystem: true
+            capabilities:
+              drop:
+                - ALL
+          volumeMounts:
+            - name: tmp
+              mountPath: /tmp
+            - name: blocks
+              mountPath: /blocks
+            - name: watcher-config
+              mountPath: /config
+          restartPolicy: Always
           args:
             - watcher
             - serve
@@ -1658,7 +1826,6 @@ spec:
           envFrom:
             - secretRef:
                 name: archive-reader
-          ports: []
           startupProbe:
             grpc:
               port: 3227
@@ -1679,29 +1846,28 @@ spec:
             periodSeconds: 10
             failureThreshold: 2
             timeoutSeconds: 5
-          volumeMounts:
-            - name: tmp
-              mountPath: /tmp
-            - name: blocks
-              mountPath: /blocks
-            - name: watcher-config
-              mountPath: /config
+      containers:
+        - name: key-image-store
+          image: registry.example.com/mobilecoin-ts:0.4.0
           resources:
             requests:
-              cpu: 100m
-              memory: 1Gi
+              cpu: "1"
+              memory: 4Gi
             limits:
-              memory: 1Gi
+              memory: 4Gi
           securityContext:
             allowPrivilegeEscalation: false
             readOnlyRootFilesystem: true
             capabilities:
               drop:
                 - ALL
-          restartPolicy: Always
-      containers:
-        - name: key-image-store
-          image: registry.example.com/mobilecoin-ts:0.4.0
+          volumeMounts:
+            - name: tmp
+              mountPath: /tmp
+            - name: attestation
+              mountPath: /attestation
+            - name: blocks
+              mountPath: /blocks
           args:
             - key-image-store
           env:
@@ -1721,6 +1887,8 @@ spec:
               value: 0-4000000
             - name: MC_OMAP_CAPACITY
               value: "12582912"
+            - name: MC_PARTITIONS
+              value: "1"
             - name: MC_ENCLAVE_MODE
               value: process
             - name: MC_DEVELOPMENT_ROOT
@@ -1750,42 +1918,8 @@ spec:
             periodSeconds: 10
             failureThreshold: 2
             timeoutSeconds: 5
-          volumeMounts:
-            - name: tmp
-              mountPath: /tmp
-            - name: attestation
-              mountPath: /attestation
-            - name: blocks
-              mountPath: /blocks
-          resources:
-            requests:
-              cpu: "1"
-              memory: 4Gi
-            limits:
-              memory: 4Gi
-          securityContext:
-            allowPrivilegeEscalation: false
-            readOnlyRootFilesystem: true
-            capabilities:
-              drop:
-                - ALL
         - name: admin
           image: registry.example.com/mobilecoin-ts:0.4.0
-          args:
-            - admin-http-gateway
-          env:
-            - name: MC_LISTEN_HOST
-              value: 0.0.0.0
-            - name: MC_LISTEN_PORT
-              value: "8000"
-            - name: MC_ADMIN_URI
-              value: insecure-mca://127.0.0.1:8001/
-          ports:
-            - name: admin
-              containerPort: 8000
-          volumeMounts:
-            - name: tmp
-              mountPath: /tmp
           resources:
             requests:
               cpu: 50m
@@ -1798,6 +1932,21 @@ spec:
             capabilities:
               drop:
                 - ALL
+          volumeMounts:
+            - name: tmp
+              mountPath: /tmp
+          args:
+            - admin-http-gateway
+          env:
+            - name: MC_LISTEN_HOST
+              value: 0.0.0.0
+            - name: MC_LISTEN_PORT
+              value: "8000"
+            - name: MC_ADMIN_URI
+              value: insecure-mca://127.0.0.1:8001/
+          ports:
+            - name: admin
+              containerPort: 8000
       volumes:
         - name: tmp
           emptyDir: {}
@@ -1815,6 +1964,18 @@ spec:
             items:
               - key: block.pb
                 path: 00/00/00/00/00/00/00/0000000000000000.pb
+---
+apiVersion: apps/v1
+kind: StatefulSet
+metadata:
+  name: key-image-store-1
+  namespace: mobilecoin
+  labels:
+    app: key-image-store
+spec:
+  replicas: 1
+  serviceName: key-image-store-1
+  podManagementPolicy: Parallel
   volumeClaimTemplates:
     - apiVersion: v1
       kind: PersistentVolumeClaim
@@ -1827,34 +1988,6 @@ spec:
         resources:
           requests:
             storage: 512Gi
----
-apiVersion: v1
-kind: Service
-metadata:
-  name: key-image-store-0
-  annotations:
-    haproxy.org/cookie-persistence: mobilecoin-key-image-store-0
-  namespace: mobilecoin
-spec:
-  selector:
-    instance: key-image-store-0
-  ports:
-    - name: client
-      port: 3228
-      targetPort: client
-  sessionAffinity: ClientIP
----
-apiVersion: apps/v1
-kind: StatefulSet
-metadata:
-  name: key-image-store-1
-  labels:
-    app: key-image-store
-  namespace: mobilecoin
-spec:
-  replicas: 1
-  serviceName: key-image-store-1
-  podManagementPolicy: Parallel
   selector:
     matchLabels:
       app: key-image-store
@@ -1882,7 +2015,6 @@ spec:
           labelSelector:
             matchLabels:
               app: key-image-store
-      shareProcessNamespace: true
       terminationGracePeriodSeconds: 60
       automountServiceAccountToken: false
       enableServiceLinks: false
@@ -1894,13 +2026,22 @@ spec:
         fsGroupChangePolicy: OnRootMismatch
         seccompProfile:
           type: RuntimeDefault
+      shareProcessNamespace: true
       initContainers:
         - name: authority
           image: registry.example.com/mobilecoin-ts:0.4.0
-          command:
-            - sh
-            - -c
-            - install -m 600 /development-root/* /attestation/
+          resources:
+            requests:
+              cpu: 50m
+              memory: 512Mi
+            limits:
+              memory: 512Mi
+          securityContext:
+            allowPrivilegeEscalation: false
+            readOnlyRootFilesystem: true
+            capabilities:
+              drop:
+                - ALL
           volumeMounts:
             - name: tmp
               mountPath: /tmp
@@ -1909,6 +2050,12 @@ spec:
               readOnly: true
             - name: attestation
               mountPath: /attestation
+          command:
+            - sh
+            - -c
+            - install -m 600 /development-root/* /attestation/
+        - name: origin
+          image: registry.example.com/mobilecoin-ts:0.4.0
           resources:
             requests:
               cpu: 50m
@@ -1921,15 +2068,6 @@ spec:
             capabilities:
               drop:
                 - ALL
-        - name: origin
-          image: registry.example.com/mobilecoin-ts:0.4.0
-          args:
-            - ledger
-            - import
-            - /blocks/ledger
-            - /origin
-          env: []
-          ports: []
           volumeMounts:
             - name: tmp
               mountPath: /tmp
@@ -1937,38 +2075,13 @@ spec:
               mountPath: /blocks
             - name: origin
               mountPath: /origin
-          resources:
-            requests:
-              cpu: 50m
-              memory: 512Mi
-            limits:
-              memory: 512Mi
-          securityContext:
-            allowPrivilegeEscalation: false
-            readOnlyRootFilesystem: true
-            capabilities:
-              drop:
-                - ALL
+          args:
+            - ledger
+            - import
+            - /blocks/ledger
+            - /origin
         - name: ledger-sync
           image: registry.example.com/mobilecoin-ts:0.4.0
-          args:
-            - ledger-sync
-          env:
-            - name: MC_LEDGER_DB
-              value: /blocks/ledger
-            - name: MC_PEER
-              value: mc://node1.example.com/,mc://node2.example.com/,mc://node3.example.com/
-            - name: MC_TX_SOURCE_URL
-              value: s3://blocks/node1?region=us-east-1&endpoint=http://object-store:8333,s3://blocks/node2?region=us-east-1&endpoint=http://object-store:8333,s3://blocks/node3?region=us-east-1&endpoint=http://object-store:8333
-          envFrom:
-            - secretRef:
-                name: archive-reader
-          ports: []
-          volumeMounts:
-            - name: tmp
-              mountPath: /tmp
-            - name: blocks
-              mountPath: /blocks
           resources:
             requests:
               cpu: 250m
@@ -1981,9 +2094,46 @@ spec:
             capabilities:
               drop:
                 - ALL
+          volumeMounts:
+            - name: tmp
+              mountPath: /tmp
+            - name: blocks
+              mountPath: /blocks
           restartPolicy: Always
+          args:
+            - ledger-sync
+          env:
+            - name: MC_LEDGER_DB
+              value: /blocks/ledger
+            - name: MC_PEER
+              value: mc://node1.example.com/,mc://node2.example.com/,mc://node3.example.com/
+            - name: MC_TX_SOURCE_URL
+              value: s3://blocks/node1?region=us-east-1&endpoint=http://object-store:8333,s3://blocks/node2?region=us-east-1&endpoint=http://object-store:8333,s3://blocks/node3?region=us-east-1&endpoint=http://object-store:8333
+          envFrom:
+            - secretRef:
+                name: archive-reader
         - name: watcher
           image: registry.example.com/mobilecoin-ts:0.4.0
+          resources:
+            requests:
+              cpu: 100m
+              memory: 1Gi
+            limits:
+              memory: 1Gi
+          securityContext:
+            allowPrivilegeEscalation: false
+            readOnlyRootFilesystem: true
+            capabilities:
+              drop:
+                - ALL
+          volumeMounts:
+            - name: tmp
+              mountPath: /tmp
+            - name: blocks
+              mountPath: /blocks
+            - name: watcher-config
+              mountPath: /config
+          restartPolicy: Always
           args:
             - watcher
             - serve
@@ -1997,7 +2147,6 @@ spec:
           envFrom:
             - secretRef:
                 name: archive-reader
-          ports: []
           startupProbe:
             grpc:
               port: 3227
@@ -2018,29 +2167,28 @@ spec:
             periodSeconds: 10
             failureThreshold: 2
             timeoutSeconds: 5
-          volumeMounts:
-            - name: tmp
-              mountPath: /tmp
-            - name: blocks
-              mountPath: /blocks
-            - name: watcher-config
-              mountPath: /config
+      containers:
+        - name: key-image-store
+          image: registry.example.com/mobilecoin-ts:0.4.0
           resources:
             requests:
-              cpu: 100m
-              memory: 1Gi
+              cpu: "1"
+              memory: 4Gi
             limits:
-              memory: 1Gi
+              memory: 4Gi
           securityContext:
             allowPrivilegeEscalation: false
             readOnlyRootFilesystem: true
             capabilities:
               drop:
                 - ALL
-          restartPolicy: Always
-      containers:
-        - name: key-image-store
-          image: registry.example.com/mobilecoin-ts:0.4.0
+          volumeMounts:
+            - name: tmp
+              mountPath: /tmp
+            - name: attestation
+              mountPath: /attestation
+            - name: blocks
+              mountPath: /blocks
           args:
             - key-image-store
           env:
@@ -2060,6 +2208,8 @@ spec:
               value: 4000000-8000000
             - name: MC_OMAP_CAPACITY
               value: "12582912"
+            - name: MC_PARTITIONS
+              value: "1"
             - name: MC_ENCLAVE_MODE
               value: process
             - name: MC_DEVELOPMENT_ROOT
@@ -2089,42 +2239,8 @@ spec:
             periodSeconds: 10
             failureThreshold: 2
             timeoutSeconds: 5
-          volumeMounts:
-            - name: tmp
-              mountPath: /tmp
-            - name: attestation
-              mountPath: /attestation
-            - name: blocks
-              mountPath: /blocks
-          resources:
-            requests:
-              cpu: "1"
-              memory: 4Gi
-            limits:
-              memory: 4Gi
-          securityContext:
-            allowPrivilegeEscalation: false
-            readOnlyRootFilesystem: true
-            capabilities:
-              drop:
-                - ALL
         - name: admin
           image: registry.example.com/mobilecoin-ts:0.4.0
-          args:
-            - admin-http-gateway
-          env:
-            - name: MC_LISTEN_HOST
-              value: 0.0.0.0
-            - name: MC_LISTEN_PORT
-              value: "8000"
-            - name: MC_ADMIN_URI
-              value: insecure-mca://127.0.0.1:8001/
-          ports:
-            - name: admin
-              containerPort: 8000
-          volumeMounts:
-            - name: tmp
-              mountPath: /tmp
           resources:
             requests:
               cpu: 50m
@@ -2137,6 +2253,21 @@ spec:
             capabilities:
               drop:
                 - ALL
+          volumeMounts:
+            - name: tmp
+              mountPath: /tmp
+          args:
+            - admin-http-gateway
+          env:
+            - name: MC_LISTEN_HOST
+              value: 0.0.0.0
+            - name: MC_LISTEN_PORT
+              value: "8000"
+            - name: MC_ADMIN_URI
+              value: insecure-mca://127.0.0.1:8001/
+          ports:
+            - name: admin
+              containerPort: 8000
       volumes:
         - name: tmp
           emptyDir: {}
@@ -2154,44 +2285,16 @@ spec:
             items:
               - key: block.pb
                 path: 00/00/00/00/00/00/00/0000000000000000.pb
-  volumeClaimTemplates:
-    - apiVersion: v1
-      kind: PersistentVolumeClaim
-      metadata:
-        name: blocks
-      spec:
-        storageClassName: standard
-        accessModes:
-          - ReadWriteOnce
-        resources:
-          requests:
-            storage: 512Gi
----
-apiVersion: v1
-kind: Service
-metadata:
-  name: key-image-store-1
-  annotations:
-    haproxy.org/cookie-persistence: mobilecoin-key-image-store-1
-  namespace: mobilecoin
-spec:
-  selector:
-    instance: key-image-store-1
-  ports:
-    - name: client
-      port: 3228
-      targetPort: client
-  sessionAffinity: ClientIP
 ---
 apiVersion: networking.k8s.io/v1
 kind: Ingress
 metadata:
   name: fog
+  namespace: mobilecoin
   annotations:
     haproxy.org/server-proto: h2
     haproxy.org/timeout-client: 239s
     haproxy.org/timeout-server: 239s
-  namespace: mobilecoin
 spec:
   ingressClassName: haproxy
   tls:
@@ -2202,27 +2305,6 @@ spec:
     - host: fog.example.com
       http:
         paths:
-          - path: /report.ReportAPI
-            pathType: Prefix
-            backend:
-              service:
-                name: fog-report
-                port:
-                  name: client
-          - path: /fog_view.FogViewAPI
-            pathType: Prefix
-            backend:
-              service:
-                name: fog-view
-                port:
-                  name: client
-          - path: /fog_view.FogViewRouterAPI
-            pathType: Prefix
-            backend:
-              service:
-                name: fog-view
-                port:
-                  name: client
           - path: /fog_ledger.FogBlockAPI
             pathType: Prefix
             backend:
@@ -2258,21 +2340,14 @@ spec:
                 name: fog-ledger
                 port:
                   name: client
-          - path: /gw/report.ReportAPI
-            pathType: Prefix
-            backend:
-              service:
-                name: fog-report
-                port:
-                  name: client
-          - path: /gw/fog_view.FogViewAPI
+          - path: /fog_view.FogViewAPI
             pathType: Prefix
             backend:
               service:
                 name: fog-view
                 port:
                   name: client
-          - path: /gw/fog_view.FogViewRouterAPI
+          - path: /fog_view.FogViewRouterAPI
             pathType: Prefix
             backend:
               service:
@@ -2312,5 +2387,33 @@ spec:
             backend:
               service:
                 name: fog-ledger
+                port:
+                  name: client
+          - path: /gw/fog_view.FogViewAPI
+            pathType: Prefix
+            backend:
+              service:
+                name: fog-view
+                port:
+                  name: client
+          - path: /gw/fog_view.FogViewRouterAPI
+            pathType: Prefix
+            backend:
+              service:
+                name: fog-view
+                port:
+                  name: client
+          - path: /gw/report.ReportAPI
+            pathType: Prefix
+            backend:
+              service:
+                name: fog-report
+                port:
+                  name: client
+          - path: /report.ReportAPI
+            pathType: Prefix
+            backend:
+              service:
+                name: fog-report
                 port:
                   name: client

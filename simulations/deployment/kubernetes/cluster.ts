@@ -12,7 +12,7 @@ export class Cluster {
   readonly kubelet: Kubelet;
   readonly #sandbox: Sandbox;
   readonly #objects: Manifest[] = [];
-  /** The pods of each workload, keyed by `kind/name` in lowercase. */
+  /** The pods of each workload, and each single pod, keyed by `kind/name` in lowercase. */
   readonly #workloads = new Map<string, Pod[]>();
   readonly #services: Services;
   readonly #ingress: IngressController;
@@ -68,6 +68,16 @@ export class Cluster {
     }
   }
 
+  /** Waits as `kubectl rollout status` does, which rejects a StatefulSet that has no rolling updates. */
+  async waitForRollout(target: string): Promise<void> {
+    for (const { metadata, spec } of ofKind(this.#objects, "StatefulSet")) {
+      const isSelected = ["statefulset", `statefulset/${metadata.name}`].includes(target);
+      if (isSelected && spec.updateStrategy !== undefined)
+        throw new Error(`${metadata.name} has no rollout status`);
+    }
+    await this.waitFor(target);
+  }
+
   /** @throws Error if the pod does not exist. */
   pod(name: string): Pod {
     const pod = this.pods.find((candidate) => candidate.name === name);
@@ -86,6 +96,7 @@ export class Cluster {
       const own = `${name}-${index}`;
       const pod = new Pod(this.kubelet, own, template(own), await this.#sandbox.network.addHost());
       pods.push(pod);
+      this.#workloads.set(`pod/${own}`, [pod]);
       this.pods.push(pod);
       pod.start().catch((error: unknown) => this.#sandbox.fail(error));
     }

@@ -1,10 +1,16 @@
-import type { IncomingMessage, ServerResponse } from "node:http";
+import { request as httpRequest, type IncomingMessage, type ServerResponse } from "node:http";
 import {
   type ClientHttp2Stream,
   constants,
   type IncomingHttpHeaders,
   type ServerHttp2Stream,
 } from "node:http2";
+import type { Endpoint } from "./services.ts";
+
+/** The pod that was chosen for a request, and the cookies that lead the client to it again. */
+export interface Target extends Endpoint {
+  readonly cookies: string[];
+}
 
 /** A request to a pod, and the cookies that lead the client to the same pod again. */
 export interface Backend {
@@ -67,4 +73,28 @@ export function forwardHttp1(incoming: IncomingMessage, response: ServerResponse
   request.on("close", () => {
     if (!response.headersSent) response.writeHead(503).end();
   });
+}
+
+/** Relays an HTTP/1.1 request to a pod over HTTP/1.1. */
+export function forwardPlain(
+  incoming: IncomingMessage,
+  response: ServerResponse,
+  target: Target | undefined,
+): void {
+  if (target === undefined) {
+    response.writeHead(503).end();
+    return;
+  }
+  const { host, port } = target;
+  const headers = { ...incoming.headers, "x-forwarded-for": incoming.socket.remoteAddress };
+  const request = httpRequest(
+    { host, port, method: incoming.method, path: incoming.url, headers },
+    (received) => {
+      const cookies = [...(received.headers["set-cookie"] ?? []), ...target.cookies];
+      received.pipe(
+        response.writeHead(received.statusCode ?? 502, { ...received.headers, "set-cookie": cookies }),
+      );
+    },
+  );
+  incoming.pipe(request).on("error", () => response.destroy());
 }

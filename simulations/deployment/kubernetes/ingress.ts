@@ -7,7 +7,14 @@ import {
 } from "node:http2";
 import { createServer as createTlsServer } from "node:tls";
 import type { Sandbox } from "../sandbox/sandbox.ts";
-import { type Backend, forwardHttp1, forwardHttp2, type Route } from "./forward.ts";
+import {
+  type Backend,
+  forwardHttp1,
+  forwardHttp2,
+  forwardPlain,
+  type Route,
+  type Target,
+} from "./forward.ts";
 import type { ManifestOf } from "./manifests.ts";
 import type { Endpoint, Services } from "./services.ts";
 import type { Storage } from "./storage.ts";
@@ -35,12 +42,17 @@ export class IngressController {
     const { tls, rules } = ingress.spec;
     const secret = this.#storage.entries("secret", tls[0].secretName);
     const route: Route = (headers) => this.#route(ingress, headers);
-    const http1 = createHttp1Server((request, response) => forwardHttp1(request, response, route));
+    const speaksHttp2 = ingress.metadata.annotations["haproxy.org/server-proto"] === "h2";
+    const http1 = createHttp1Server((request, response) => {
+      if (speaksHttp2) forwardHttp1(request, response, route);
+      else
+        forwardPlain(request, response, this.#choose(ingress, { ...request.headers, ":path": request.url }));
+    });
     const http2 = createHttp2Server().on("stream", (stream, headers) => forwardHttp2(stream, headers, route));
     const options = {
       cert: secret.get("tls.crt"),
       key: secret.get("tls.key"),
-      ALPNProtocols: ["h2", "http/1.1"],
+      ALPNProtocols: speaksHttp2 ? ["h2", "http/1.1"] : ["http/1.1"],
       noDelay: true,
     };
     createTlsServer(options, (socket) =>
@@ -48,7 +60,7 @@ export class IngressController {
     ).listen(443, this.#sandbox.network.addLocalAddress([rules[0].host]));
   }
 
-  #route({ metadata, spec }: ManifestOf<"Ingress">, headers: IncomingHttpHeaders): Backend | undefined {
+  #choose({ metadata, spec }: ManifestOf<"Ingress">, headers: IncomingHttpHeaders): Target | undefined {
     const requested = `${headers[":path"]}/`;
     const route = spec.rules[0].http.paths.find(({ path }) =>
       requested.startsWith(path.replace(/\/?$/, "/")),
@@ -65,11 +77,17 @@ export class IngressController {
       endpoints.find(([pod]) => cookies.includes(`${cookie}=${pod}`)) ??
       endpoints[this.#requests++ % endpoints.length];
     if (chosen === undefined) return undefined;
+    return { ...chosen[1], cookies: cookie === undefined ? [] : [`${cookie}=${chosen[0]}; path=/`] };
+  }
+
+  #route(ingress: ManifestOf<"Ingress">, headers: IncomingHttpHeaders): Backend | undefined {
+    const target = this.#choose(ingress, headers);
+    if (target === undefined) return undefined;
     // A request that fails also closes, which the forwarder reports to the client.
-    const request = this.#session(chosen[1])
+    const request = this.#session(target)
       .request({ ...headers, ":scheme": "http" })
       .on("error", () => undefined);
-    return { request, cookies: cookie === undefined ? [] : [`${cookie}=${chosen[0]}; path=/`] };
+    return { request, cookies: target.cookies };
   }
 
   #session({ host, port }: Endpoint): ClientHttp2Session {

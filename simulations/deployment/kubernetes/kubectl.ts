@@ -34,7 +34,10 @@ export async function kubectl(cluster: Cluster, directory: string, args: readonl
       ...(values["from-literal"] ?? []).map(literalEntry),
     ]);
 
-  if (is("exec")) return cluster.pod(positionals[1] ?? "").exec(positionals.slice(2));
+  if (is("exec"))
+    return cluster
+      .pod((positionals[1] ?? "").replace(/^deployment\/(.*)/, "$1-0"))
+      .exec(positionals.slice(2));
   if (is("apply") && values.filename !== undefined) {
     await cluster.apply(readManifests(join(sandbox.deploy, relative("deploy", values.filename))));
   } else if (is("create secret generic")) storage.create("secret", name, entries());
@@ -43,9 +46,14 @@ export async function kubectl(cluster: Cluster, directory: string, args: readonl
   else if (is("create configmap")) storage.create("configmap", name, entries());
   else if (is("create job") && values.from?.startsWith("cronjob/"))
     await cluster.runCronJob(basename(values.from), name);
-  else if (is("rollout status") || (is("wait") && values.for === "condition=Complete"))
-    await cluster.waitFor(name);
-  else if (!is("config set-context")) throw new Error("the test does not implement this command");
+  else if (is("rollout status")) await cluster.waitForRollout(name);
+  else if (
+    is("wait") &&
+    values.for === (name.startsWith("pod/") ? "condition=Ready" : "condition=Complete")
+  ) {
+    for (const target of positionals.slice(1)) await cluster.waitFor(target);
+  } else if (!["config set-context", "create namespace", "label namespace"].some(is))
+    throw new Error("the test does not implement this command");
   return "";
 }
 

@@ -1,10 +1,15 @@
 /** The Kubernetes objects that the test understands. Every object is strict, so any other field is an error. */
-import { readFileSync } from "node:fs";
+import { globSync, readFileSync } from "node:fs";
+import { join } from "node:path";
 import { parseAllDocuments } from "yaml";
 import { z } from "zod";
 import { labels, named, notApplied, type PodTemplate, podTemplate, selector } from "./pod-schema.ts";
 
-const metadata = named.extend({ namespace: z.string().optional(), labels: labels.default({}) });
+const metadata = named.extend({
+  namespace: z.string().optional(),
+  labels: labels.default({}),
+  annotations: z.strictObject({ "helm.sh/resource-policy": z.literal("keep") }).optional(),
+});
 
 function object<Kind extends string, Spec extends z.ZodRawShape>(apiVersion: string, kind: Kind, spec: Spec) {
   return z.strictObject({
@@ -35,7 +40,8 @@ const ingressRule = z.strictObject({
 });
 
 const ingressAnnotations = z.strictObject({
-  "haproxy.org/server-proto": z.literal("h2"),
+  "haproxy.org/server-proto": z.literal("h2").optional(),
+  "haproxy.org/backend-config-snippet": notApplied,
   "haproxy.org/timeout-client": notApplied,
   "haproxy.org/timeout-server": notApplied,
 });
@@ -58,6 +64,7 @@ const manifest = z.discriminatedUnion("kind", [
     replicas: z.number(),
     serviceName: z.string(),
     podManagementPolicy: z.literal("Parallel"),
+    updateStrategy: z.strictObject({ type: z.literal("OnDelete"), rollingUpdate: z.null() }).optional(),
     selector,
     template: podTemplate,
     volumeClaimTemplates: z.array(claim),
@@ -95,7 +102,11 @@ const manifest = z.discriminatedUnion("kind", [
     podSelector: selector,
     ingress: z.array(policyRule).default([]),
   }),
-  object("policy/v1", "PodDisruptionBudget", { selector, maxUnavailable: notApplied }),
+  object("policy/v1", "PodDisruptionBudget", {
+    selector,
+    maxUnavailable: notApplied,
+    minAvailable: notApplied,
+  }),
 ]);
 
 export type Manifest = z.infer<typeof manifest>;
@@ -112,6 +123,11 @@ export function readManifests(file: string): Manifest[] {
     if (error === undefined) return data;
     throw new Error(`cannot run object ${index + 1} of ${file}:\n${z.prettifyError(error)}`);
   });
+}
+
+/** Returns all objects of one of the chart's rendered examples, from the `deploy` directory. */
+export function readExample(deploy: string, example: string): Manifest[] {
+  return globSync(join(deploy, "kubernetes", example, "*.yaml")).flatMap(readManifests);
 }
 
 export function ofKind<Kind extends Manifest["kind"]>(

@@ -1,6 +1,9 @@
 import { type Manifest, ofKind } from "./manifests.ts";
 import { type Labels, matches } from "./pod-schema.ts";
 
+/** The namespace in which the test's ingress controller runs. */
+export const INGRESS_NAMESPACE = "haproxy-controller";
+
 /** The origin of a connection: a pod in the deployment's namespace, or any pod in another namespace. */
 export type Client = { readonly labels: Labels } | { readonly namespace: string };
 

@@ -17,6 +17,7 @@ export const selector = z.strictObject({
 
 const probe = z.strictObject({
   grpc: z.strictObject({ port: z.number(), service: z.string().default("") }).optional(),
+  httpGet: z.strictObject({ port: z.number(), path: z.string() }).optional(),
   tcpSocket: z.strictObject({ port: z.number() }).optional(),
   exec: z.strictObject({ command: words }).optional(),
   periodSeconds: z.number(),

@@ -13,7 +13,7 @@ export function passes(probe: Probe, address: string, container: Container): Pro
 }
 
 async function run(
-  { grpc, tcpSocket, exec }: Probe,
+  { grpc, httpGet, tcpSocket, exec }: Probe,
   address: string,
   container: Container,
 ): Promise<boolean> {
@@ -21,6 +21,11 @@ async function run(
     using transport = grpcTransport(new ServiceUri("admin", `insecure-mca://${address}:${grpc.port}/`));
     const { status } = await createClient(Health, transport).check({ service: grpc.service });
     return status === HealthCheckResponse_ServingStatus.SERVING;
+  }
+  if (httpGet !== undefined) {
+    const response = await fetch(`http://${address}:${httpGet.port}${httpGet.path}`);
+    await response.body?.cancel();
+    return response.ok;
   }
   if (tcpSocket !== undefined) {
     const socket = connect(tcpSocket.port, address);

@@ -3,7 +3,6 @@ import { execFileSync } from "node:child_process";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { setDefaultCACertificates } from "node:tls";
-import { EXAMPLES } from "../../../deploy/kubernetes/settings.ts";
 import type { Image } from "../images/image.ts";
 import { mobilecoinImage, precompile, SERVICE_USER } from "../images/mobilecoin-image.ts";
 import { postgresImage, seaweedImage } from "../images/stand-ins.ts";
@@ -11,7 +10,9 @@ import { Payments } from "../payment.ts";
 import { Operator } from "../sandbox/operator.ts";
 import type { Checks, Sandbox } from "../sandbox/sandbox.ts";
 import { Cluster } from "./cluster.ts";
+import { checkExplorer, checkOverseer, checkWalletService, readGatewayNetwork } from "./http-checks.ts";
 import { kubectl } from "./kubectl.ts";
+import { INGRESS_NAMESPACE } from "./network-policy.ts";
 import { Storage } from "./storage.ts";
 
 /** The capacities of Fog stores and ingest. Only these values differ from the manifests, which need over 20 GB. */
@@ -33,7 +34,7 @@ export function* kubernetesScenario(sandbox: Sandbox): Checks {
   };
   const overrides = new Map(CAPACITIES.map((name) => [name, "4096"]));
   const kubelet = { sandbox, storage: new Storage(sandbox), image, overrides };
-  const cluster = new Cluster(kubelet, EXAMPLES.simulated.ingressNamespace);
+  const cluster = new Cluster(kubelet, INGRESS_NAMESPACE);
 
   yield [
     "the Containerfile builds an image",
@@ -79,6 +80,10 @@ export function* kubernetesScenario(sandbox: Sandbox): Checks {
       );
     },
   ];
+  yield ["phones find the payment through one Fog URL", () => payments.checkPhones("fog://fog.example.com")];
+  yield ["the explorer serves its page and the new block", () => checkExplorer(sandbox)];
+  yield ["the wallet service has the new block, and requires its API key", () => checkWalletService(cluster)];
+  yield ["the overseer is enabled and reaches both ingest servers", () => checkOverseer(cluster)];
   yield [
     "liveness probes pass without a quorum or a database",
     async () => {
@@ -92,11 +97,11 @@ export function* kubernetesScenario(sandbox: Sandbox): Checks {
     },
   ];
   yield [
-    "the Fog account pays another one once the quorum and the database are back",
+    "the Fog account pays a user of the gateway once the quorum and the database are back",
     async () => {
       await node3.start();
       await cluster.waitFor("statefulset/node3");
-      await payments.fromFogAccount();
+      await payments.fromFogAccount(await readGatewayNetwork());
     },
   ];
 }

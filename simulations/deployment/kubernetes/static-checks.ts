@@ -1,12 +1,12 @@
 import { globSync } from "node:fs";
 import { join } from "node:path";
 import { gramineManifest } from "@mobilecoin-ts/enclave";
-import { EXAMPLES } from "../../../deploy/kubernetes/settings.ts";
+import { EXAMPLES } from "../../../deploy/chart.ts";
 import { readStages } from "../images/containerfile.ts";
 import type { Checks } from "../sandbox/sandbox.ts";
-import { type Manifest, ofKind, readManifests, templateOf } from "./manifests.ts";
-import { type Client, isAllowed } from "./network-policy.ts";
-import { containersOf, type PodTemplate } from "./pod-schema.ts";
+import { type Manifest, ofKind, readExample, templateOf } from "./manifests.ts";
+import { type Client, INGRESS_NAMESPACE, isAllowed } from "./network-policy.ts";
+import { containersOf, type PodTemplate, type Probe } from "./pod-schema.ts";
 
 /** Yields a description of each way in which a pod breaks a rule. */
 type PodRule = (pod: PodTemplate, objects: readonly Manifest[]) => Iterable<string>;
@@ -26,18 +26,31 @@ function* privatePorts(pod: PodTemplate, objects: readonly Manifest[]): Iterable
   const { labels } = pod.metadata;
   const strangers: Client[] = [{ namespace: "other" }, { labels: { app: "other" } }];
   const neighbors = objects.flatMap((other) => templateOf(other)?.metadata ?? []);
-  const ingress = Object.values(EXAMPLES).map(({ ingressNamespace }) => ({ namespace: ingressNamespace }));
   for (const { name } of containersOf(pod).flatMap(({ ports }) => ports)) {
-    const isForOperators = name === "admin" || (labels.app === "fog-ingest" && name === "client");
-    const clients = isForOperators ? [...strangers, ...neighbors, ...ingress] : strangers;
+    const controlsIngest = labels.app === "fog-ingest" && name === "client";
+    const isPrivate = name === "admin" || controlsIngest || labels.app === "wallet-service";
+    const servers = neighbors.filter((other) => !controlsIngest || other.labels.app !== "fog-overseer");
+    const clients = isPrivate ? [...strangers, ...servers, { namespace: INGRESS_NAMESPACE }] : strangers;
     if (clients.some((client) => isAllowed(objects, client, labels, name))) yield `port ${name} is exposed`;
   }
+}
+
+/** The route of each HTTP server that succeeds whenever the process responds. */
+const LIVENESS_PATHS: Readonly<Record<string, string>> = {
+  "fog-overseer": "/status",
+  gateway: "/health",
+  "wallet-service": "/live",
+};
+
+function passesWhileRunning(container: string, { grpc, httpGet, tcpSocket }: Probe): boolean {
+  if (httpGet !== undefined) return httpGet.path === LIVENESS_PATHS[container];
+  return tcpSocket !== undefined || grpc?.service === "liveness";
 }
 
 function* liveness(pod: PodTemplate): Iterable<string> {
   for (const { name, startupProbe, livenessProbe } of containersOf(pod)) {
     const probes = [startupProbe, livenessProbe].filter((probe) => probe !== undefined);
-    if (probes.some(({ grpc }) => grpc?.service !== "liveness"))
+    if (!probes.every((probe) => passesWhileRunning(name, probe)))
       yield `${name} restarts while it is not ready`;
   }
 }
@@ -77,9 +90,9 @@ const POD_RULES: Readonly<Record<string, PodRule>> = {
 /** Returns the checks that need no running pods. They cover every example, including the one for SGX hardware. */
 export function* staticChecks(deploy: string): Checks {
   const examples = () =>
-    Object.keys(EXAMPLES).map((example) => ({
+    EXAMPLES.map((example) => ({
       example,
-      objects: globSync(join(deploy, "kubernetes", example, "*.yaml")).flatMap(readManifests),
+      objects: readExample(deploy, example),
     }));
   for (const [title, rule] of Object.entries(POD_RULES)) {
     const problems = () =>

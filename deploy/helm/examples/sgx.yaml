@@ -1,0 +1,14 @@
+# A network on SGX hardware with every workload. deploy/kubernetes/sgx is rendered from these values.
+chainId: example
+image: registry.example.com/mobilecoin-ts:0.4.0-sgx
+enclaves: sgx
+storageClass: fast
+fog:
+  overseer:
+    enabled: true
+walletService:
+  enabled: true
+gateway:
+  enabled: true
+explorer:
+  enabled: true

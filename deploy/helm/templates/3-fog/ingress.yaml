@@ -1,0 +1,14 @@
+{{- /* The Android and iOS SDKs send view and ledger calls to one URL, over gRPC or over HTTP under /gw. */ -}}
+{{- if .Values.fog.enabled }}
+{{- $routes := dict }}
+{{- range $prefix := list "" "/gw" }}
+  {{- $_ := set $routes (print $prefix "/report.ReportAPI") "fog-report" }}
+  {{- range list "FogViewAPI" "FogViewRouterAPI" }}
+    {{- $_ := set $routes (print $prefix "/fog_view." .) "fog-view" }}
+  {{- end }}
+  {{- range list "FogBlockAPI" "FogKeyImageAPI" "FogMerkleProofAPI" "FogUntrustedTxOutApi" "LedgerAPI" }}
+    {{- $_ := set $routes (print $prefix "/fog_ledger." .) "fog-ledger" }}
+  {{- end }}
+{{- end }}
+{{ include "mobilecoin.ingress" (dict "root" $ "name" "fog" "host" .Values.fog.host "routes" $routes "port" "client") }}
+{{- end }}

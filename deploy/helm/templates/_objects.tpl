@@ -1,0 +1,137 @@
+{{/* The objects that several workloads need. Each template takes a dictionary with `root`, `name` and the keys that it lists. */}}
+
+{{- define "mobilecoin.metadata" -}}
+metadata:
+  name: {{ quote .name }}
+  namespace: {{ quote .root.Release.Namespace }}
+{{- end }}
+
+{{/*
+Starts a workload, and ends inside its pod's `spec`. Takes a pod description (see _pod.tpl) with these optional keys:
+
+  replicas  the number of pods (default: 1)
+  disks     the size of each persistent volume, by name. A workload with disks is a StatefulSet, and any other is a Deployment.
+  strategy  the update strategy's type, if it is not RollingUpdate
+*/}}
+{{- define "mobilecoin.workload" -}}
+apiVersion: apps/v1
+kind: {{ if .disks }}StatefulSet{{ else }}Deployment{{ end }}
+{{ include "mobilecoin.metadata" . }}
+  labels: { app: {{ .app }} }
+spec:
+  replicas: {{ .replicas | default 1 }}
+  {{- if .disks }}
+  serviceName: {{ quote .name }}
+  podManagementPolicy: Parallel
+  {{- with .strategy }}
+  {{- /* The null removes the default settings from a StatefulSet that was created with rolling updates. */}}
+  updateStrategy: { type: {{ . }}, rollingUpdate: null }
+  {{- end }}
+  volumeClaimTemplates:
+    {{- range $name, $size := .disks }}
+    - apiVersion: v1
+      kind: PersistentVolumeClaim
+      metadata: { name: {{ $name }} }
+      spec:
+        storageClassName: {{ quote $.root.Values.storageClass }}
+        accessModes: [ReadWriteOnce]
+        resources: { requests: { storage: {{ $size }} } }
+    {{- end }}
+  {{- else if .strategy }}
+  strategy: { type: {{ .strategy }} }
+  {{- else }}
+  {{- /* A surge pod would need an extra machine, because no two of these pods share one. */}}
+  strategy: { type: RollingUpdate, rollingUpdate: { maxUnavailable: 1, maxSurge: 0 } }
+  {{- end }}
+  selector:
+    matchLabels: { app: {{ .app }}, instance: {{ quote .name }} }
+  template:
+    {{- include "mobilecoin.pod" . | nindent 4 }}
+{{- end }}
+
+{{/*
+A Service. Takes `ports`, and optionally the workload's name as `instance`. With `isForPeers`, it also routes to pods that are
+not ready, because a server may need its peers in order to become ready. Otherwise, it keeps each client on one pod.
+*/}}
+{{- define "mobilecoin.service" -}}
+apiVersion: v1
+kind: Service
+{{ include "mobilecoin.metadata" . }}
+  {{- if and .ports.client (not .isForPeers) }}
+  {{- /* Recent HAProxy controllers ignore this annotation on an Ingress. Services that share a host need distinct cookies. */}}
+  annotations: { haproxy.org/cookie-persistence: mobilecoin-{{ .name }} }
+  {{- end }}
+spec:
+  selector: { instance: {{ .instance | default .name | quote }} }
+  ports:
+    {{- range $name, $port := .ports }}
+    - { name: {{ $name }}, port: {{ $port }}, targetPort: {{ $name }} }
+    {{- end }}
+  {{- if .isForPeers }}
+  clusterIP: None
+  publishNotReadyAddresses: true
+  {{- else }}
+  sessionAffinity: ClientIP
+  {{- end }}
+{{- end }}
+
+{{/* Allows only one pod of the app `name` to be evicted at a time. */}}
+{{- define "mobilecoin.disruptionBudget" -}}
+apiVersion: policy/v1
+kind: PodDisruptionBudget
+{{ include "mobilecoin.metadata" . }}
+spec:
+  maxUnavailable: 1
+  selector: { matchLabels: { app: {{ .name }} } }
+{{- end }}
+
+{{/*
+An Ingress that terminates TLS. Takes `host`, `routes` (the Service for each path), the Services' `port` name, and optionally a
+list of HAProxy `rules`. A port named http speaks HTTP/1.1, and the others speak HTTP/2.
+*/}}
+{{- define "mobilecoin.ingress" -}}
+{{- $annotations := dict "haproxy.org/timeout-client" "239s" "haproxy.org/timeout-server" "239s" -}}
+{{- if ne .port "http" }}{{ $_ := set $annotations "haproxy.org/server-proto" "h2" }}{{ end -}}
+{{- $annotations = mergeOverwrite $annotations .root.Values.ingress.annotations -}}
+{{- with .rules -}}
+  {{- $key := "haproxy.org/backend-config-snippet" -}}
+  {{- $_ := set $annotations $key (append . (get $annotations $key) | compact | join "\n") -}}
+{{- end -}}
+apiVersion: networking.k8s.io/v1
+kind: Ingress
+{{ include "mobilecoin.metadata" . }}
+  annotations:
+    {{- toYaml $annotations | nindent 4 }}
+spec:
+  ingressClassName: {{ quote .root.Values.ingress.className }}
+  tls:
+    - { hosts: [{{ quote .host }}], secretName: {{ .name }}-tls }
+  rules:
+    - host: {{ quote .host }}
+      http:
+        paths:
+          {{- range $path, $service := .routes }}
+          - { path: {{ $path }}, pathType: Prefix, backend: { service: { name: {{ quote $service }}, port: { name: {{ $.port }} } } } }
+          {{- end }}
+{{- end }}
+
+{{/* Starts a NetworkPolicy for the pods with `labels` (default: the app `name`), and ends inside its `ingress` rules. */}}
+{{- define "mobilecoin.policy" -}}
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+{{ include "mobilecoin.metadata" . }}
+spec:
+  policyTypes: [Ingress]
+  podSelector: { matchLabels: {{ .labels | default (dict "app" .name) | toJson }} }
+  ingress:
+{{- end }}
+
+{{/* Selects a NetworkPolicy's clients by a list of apps. */}}
+{{- define "mobilecoin.fromApps" -}}
+podSelector: { matchExpressions: [{ key: app, operator: In, values: {{ toJson . }} }] }
+{{- end }}
+
+{{/* Selects a NetworkPolicy's clients by the name of their namespace. */}}
+{{- define "mobilecoin.fromNamespace" -}}
+namespaceSelector: { matchLabels: { kubernetes.io/metadata.name: {{ quote . }} } }
+{{- end }}

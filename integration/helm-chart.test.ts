@@ -1,0 +1,132 @@
+import { spawnSync } from "node:child_process";
+import { globSync, readFileSync } from "node:fs";
+import { join } from "node:path";
+import { beforeEach, expect, test } from "vitest";
+import { z } from "zod";
+import { hasHelm, RENDERED, renderChart, renderedFiles } from "../deploy/chart.ts";
+import { podTemplate } from "../simulations/deployment/kubernetes/pod-schema.ts";
+
+const root = join(import.meta.dirname, "..");
+const isHelmMissing = !hasHelm();
+beforeEach(({ skip }) => skip(isHelmMissing, "Helm is not installed"));
+
+const manifest = z.object({
+  kind: z.string(),
+  metadata: z.object({ name: z.string() }),
+  spec: z.looseObject({}),
+});
+
+/** Renders the `simulated` example with `values`, and returns lookups by `Kind/name`. */
+function render(values: object) {
+  const objects = z.array(manifest).parse([...renderChart("simulated", values).values()].flat());
+  const specs = new Map(objects.map(({ kind, metadata, spec }) => [`${kind}/${metadata.name}`, spec]));
+  const pod = (workload: string) => podTemplate.parse(specs.get(workload)?.template).spec;
+  const server = (workload: string) => {
+    const { image, env, resources } = pod(workload).containers[0]!;
+    return {
+      image,
+      ...resources?.requests,
+      ...Object.fromEntries(env.map(({ name, value }) => [name, value])),
+    };
+  };
+  return { specs, pod, server };
+}
+
+test("deploy/kubernetes is the chart's output (regenerate it with: npm run deployment)", () => {
+  const files = renderedFiles();
+  expect(new Set(globSync(RENDERED, { cwd: root }))).toEqual(new Set(files.keys()));
+  const outdated = [...files].filter(([path, text]) => readFileSync(join(root, path), "utf8") !== text);
+  expect(outdated.map(([path]) => path)).toEqual([]);
+});
+
+test("Fog's host, capacity, partitions and ingest clusters reach its servers", () => {
+  const { specs, server } = render({
+    image: "new",
+    fog: {
+      host: "fog.example.org",
+      view: { capacity: 50_000_000, partitions: 4 },
+      ingest: {
+        clusters: [
+          { name: "fog-ingest", image: "old" },
+          { name: "fog-ingest-b", replicas: 1 },
+        ],
+      },
+      overseer: { cluster: "fog-ingest-b" },
+    },
+  });
+  expect(server("Deployment/fog-view-store-1")).toMatchObject({
+    MC_OMAP_CAPACITY: "50000000",
+    MC_PARTITIONS: "4",
+    cpu: "4",
+    memory: "33Gi",
+  });
+  for (const router of ["Deployment/fog-view", "StatefulSet/fog-ledger"]) {
+    expect(server(router)).toMatchObject({ MC_CLIENT_RESPONDER_ID: "fog.example.org:443" });
+  }
+  const host = "fog-ingest-b-0.fog-ingest-b.mobilecoin.svc";
+  expect(server("StatefulSet/fog-ingest").image).toBe("old");
+  expect(server("StatefulSet/fog-ingest-b")).toMatchObject({
+    image: "new",
+    MC_PEERS: `insecure-igp://${host}:8090/`,
+  });
+  expect(server("Deployment/fog-overseer")).toMatchObject({
+    MC_INGEST_CLUSTER_URIS: `insecure-fog-ingest://${host}:3226/`,
+  });
+  expect(specs.get("NetworkPolicy/fog-ingest")?.ingress).toMatchObject([{ ports: [{ port: "peer" }] }]);
+});
+
+test("a wallet service runs alone, admits only its clients, and does not start with an empty secret", () => {
+  const off = { enabled: false };
+  const archive = "https://example.org/blocks/";
+  const { specs, pod, server } = render({
+    consensus: { nodes: [] },
+    ledger: { externalNodes: [{ uri: "mc://example.org/", archive }], originArchive: archive },
+    walletService: { clients: [{ namespace: "shop", podLabels: { app: "checkout" } }] },
+    fog: off,
+    postgres: off,
+    objectStore: off,
+    gateway: off,
+    explorer: off,
+  });
+  expect([...specs.keys()].filter((name) => !name.endsWith("/wallet-service"))).toEqual([
+    "NetworkPolicy/deny-by-default",
+    "NetworkPolicy/metrics",
+  ]);
+  expect(server("StatefulSet/wallet-service")).toMatchObject({
+    MC_PEER: "mc://example.org/",
+    MC_TX_SOURCE_URL: archive,
+  });
+  const client = {
+    namespaceSelector: { matchLabels: { "kubernetes.io/metadata.name": "shop" } },
+    podSelector: { matchLabels: { app: "checkout" } },
+  };
+  expect(specs.get("NetworkPolicy/wallet-service")?.ingress).toEqual([
+    { from: [client], ports: [{ port: "api" }] },
+  ]);
+
+  const [guard, origin] = pod("StatefulSet/wallet-service").initContainers;
+  expect(origin?.args).toContain(archive);
+  const [program = "", ...args] = guard?.command ?? [];
+  const starts = (MC_API_KEY: string, MC_PASSWORD: string) =>
+    spawnSync(program, args, { env: { MC_API_KEY, MC_PASSWORD } }).status === 0;
+  expect([starts("key", "secret"), starts("", "secret"), starts("key", "")]).toEqual([true, false, false]);
+});
+
+test("the schema rejects unknown keys at every level", () => {
+  const schema = readFileSync(join(root, "deploy/helm/values.schema.json"), "utf8");
+  expect(schema.split('"additionalProperties": false')).toHaveLength(schema.split('"properties":').length);
+  expect(() => render({ fog: { view: { partitons: 2 } } })).toThrow("partitons");
+});
+
+test.each([
+  [{ fog: { host: "https://fog.example.org" } }, "does not match pattern"],
+  [{ fog: { shards: ["0-10", "11-20"] } }, "starts at 10, got 11-20"],
+  [{ fog: { view: { capacity: 50_000_000 } } }, "raise fog.view.partitions"],
+  [{ enclaves: "sgx", fog: { view: { capacity: 30_000_000 } } }, "sign a larger enclave"],
+  [{ fog: { overseer: { cluster: "fog-ingest-b" } } }, "must name one of fog.ingest.clusters"],
+  [{ gateway: { host: "explorer.example.com" } }, "explorer.example.com is used twice"],
+  [{ chainId: "main" }, "rejects simulated enclaves"],
+  [{ monitoringNamespace: "mobilecoin" }, "dedicated namespace"],
+])("%j is rejected", (values, message) => {
+  expect(() => render(values)).toThrow(message);
+});

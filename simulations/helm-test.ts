@@ -1,0 +1,53 @@
+/** `npm run helm-test`: installs, upgrades and uninstalls the Helm chart on a temporary control plane. */
+import { spawnSync } from "node:child_process";
+import { parseArgs } from "node:util";
+import { EXAMPLES } from "../deploy/chart.ts";
+import { onStopSignal } from "../packages/node/service/src/run/stop-signals.ts";
+import { ROOT } from "./deployment/paths.ts";
+import { check, type Outcome, resultLine } from "./deployment/results.ts";
+import { ControlPlane, LOGS, PROGRAMS } from "./helm/control-plane.ts";
+import { Installation } from "./helm/installation.ts";
+import { adopt, apply, install, OLD_RELEASE } from "./helm/scenarios.ts";
+
+const USAGE = `usage: npm run -s helm-test [-- --only TEXT]
+
+Tests the Helm chart against a temporary Kubernetes control plane on loopback. Logs go to ${LOGS}.
+Requires ${PROGRAMS.join(", ")}.
+  --only TEXT  run the scenarios whose name contains this text, such as install, adopt, apply or adopt-sgx
+`;
+
+const { values } = parseArgs({
+  options: { only: { type: "string", default: "" }, help: { type: "boolean", short: "h", default: false } },
+});
+const scenarios = [install, adopt, apply]
+  .flatMap((checks) => EXAMPLES.map((example) => ({ name: `${checks.name}-${example}`, example, checks })))
+  .filter(({ name }) => name.includes(values.only));
+if (values.help || scenarios.length === 0) {
+  process.stdout.write(USAGE);
+  process.exit(values.help ? 0 : 2);
+}
+
+const interrupted = new AbortController();
+using _ = onStopSignal(() => interrupted.abort());
+const counts: Record<Outcome, number> = { passed: 0, failed: 0, skipped: 0 };
+const print = (line: string) => process.stdout.write(`${line}\n`);
+
+const missing = PROGRAMS.filter((program) => spawnSync(program, ["--help"]).error !== undefined);
+if (spawnSync("git", ["cat-file", "-e", OLD_RELEASE], { cwd: ROOT }).status !== 0)
+  missing.push(`commit ${OLD_RELEASE}`);
+if (missing.length > 0) {
+  counts.skipped = scenarios.length;
+  print(resultLine("skipped", `cannot find ${missing.join(", ")}`));
+} else {
+  await using plane = new ControlPlane(interrupted.signal);
+  await plane.start();
+  for (const { name, example, checks } of scenarios) {
+    for (const [title, run] of checks(new Installation(plane, example, name))) {
+      const hasPassed = await check(`${name}: ${title}`, run, print);
+      counts[hasPassed ? "passed" : "failed"]++;
+      if (!hasPassed) break;
+    }
+  }
+}
+print(`${counts.passed} passed, ${counts.failed} failed, ${counts.skipped} skipped`);
+process.exitCode = counts.failed === 0 ? 0 : 1;

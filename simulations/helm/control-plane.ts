@@ -1,0 +1,126 @@
+/**
+ * A temporary Kubernetes control plane on loopback. Its programs get a dedicated home directory and kubeconfig, and inherit
+ * only `PATH`, so they cannot reach a cluster that the developer has configured.
+ */
+import { execFile, spawn } from "node:child_process";
+import { generateKeyPairSync, randomUUID } from "node:crypto";
+import { closeSync, mkdirSync, mkdtempSync, openSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { promisify } from "node:util";
+import { fixedDelays, retry } from "@mobilecoin-ts/service";
+import { freePorts } from "../../packages/devnet/src/ports.ts";
+import { ROOT } from "../deployment/paths.ts";
+
+export const PROGRAMS = ["helm", "kubectl", "etcd", "kube-apiserver", "kube-controller-manager"];
+export const LOGS = join(ROOT, ".state/helm-test");
+/** The controllers that create and delete pods and volume claims. */
+const CONTROLLERS = [
+  "statefulset",
+  "deployment",
+  "replicaset",
+  "job",
+  "serviceaccount",
+  "garbage-collector",
+  "persistentvolumeclaim-protection",
+];
+
+export class ControlPlane implements AsyncDisposable {
+  readonly #directory = mkdtempSync(join(tmpdir(), "helm-test-"));
+  readonly #kubeconfig = join(this.#directory, "kubeconfig");
+  readonly #options = { cwd: this.#directory, env: { PATH: process.env.PATH, HOME: this.#directory } };
+  readonly #servers = new AsyncDisposableStack();
+  readonly #signal: AbortSignal;
+
+  constructor(signal: AbortSignal) {
+    this.#signal = signal;
+  }
+
+  async start(): Promise<void> {
+    const [clientPort, peerPort, apiPort] = await freePorts(3);
+    const [client, peer] = [`http://127.0.0.1:${clientPort}`, `http://127.0.0.1:${peerPort}`];
+    this.#writeCredentials(`https://127.0.0.1:${apiPort}`);
+    this.#serve("etcd", {
+      "data-dir": "etcd",
+      "listen-client-urls": client,
+      "advertise-client-urls": client,
+      "listen-peer-urls": peer,
+      "initial-advertise-peer-urls": peer,
+      "initial-cluster": `default=${peer}`,
+    });
+    this.#serve("kube-apiserver", {
+      "etcd-servers": client,
+      "bind-address": "127.0.0.1",
+      "advertise-address": "127.0.0.1",
+      // The reconciler rejects a loopback address.
+      "endpoint-reconciler-type": "none",
+      "secure-port": `${apiPort}`,
+      "cert-dir": ".",
+      "anonymous-auth": "false",
+      "authorization-mode": "RBAC",
+      "token-auth-file": "tokens.csv",
+      "service-account-issuer": `https://127.0.0.1:${apiPort}`,
+      "service-account-key-file": "accounts.key",
+      "service-account-signing-key-file": "accounts.key",
+      "service-cluster-ip-range": "10.96.0.0/16",
+    });
+    await this.eventually(() => this.run("kubectl", ["get", "--raw", "/readyz"]));
+    this.#serve("kube-controller-manager", {
+      kubeconfig: this.#kubeconfig,
+      "secure-port": "0",
+      "leader-elect": "false",
+      controllers: CONTROLLERS.map((name) => `${name}-controller`).join(),
+    });
+  }
+
+  /** Runs a client against this control plane and returns its output. Throws with its error output if it fails. */
+  async run(client: "helm" | "kubectl", args: readonly string[], input?: string): Promise<string> {
+    const options = { ...this.#options, signal: this.#signal, timeout: 300_000, maxBuffer: 2 ** 26 };
+    const running = promisify(execFile)(client, ["--kubeconfig", this.#kubeconfig, ...args], options);
+    // A client that exits without reading its input reports its own error.
+    running.child.stdin?.on("error", () => undefined).end(input);
+    return (await running).stdout;
+  }
+
+  /** Retries a function until the control plane has caught up. */
+  eventually<T>(attempt: () => Promise<T>): Promise<T> {
+    const policy = { delays: fixedDelays(2_000), maxAttempts: 60, jitter: false };
+    return retry(attempt, policy, { signal: this.#signal });
+  }
+
+  async [Symbol.asyncDispose](): Promise<void> {
+    await this.#servers.disposeAsync();
+    rmSync(this.#directory, { recursive: true });
+  }
+
+  #writeCredentials(server: string): void {
+    const write = (name: string, text: string | Buffer) =>
+      writeFileSync(join(this.#directory, name), text, { mode: 0o600 });
+    const token = randomUUID();
+    const { privateKey } = generateKeyPairSync("ec", { namedCurve: "P-256" });
+    write("accounts.key", privateKey.export({ type: "sec1", format: "pem" }));
+    write("tokens.csv", `${token},test,test,system:masters\n`);
+    const config = {
+      apiVersion: "v1",
+      kind: "Config",
+      clusters: [{ name: "test", cluster: { server, "certificate-authority": "apiserver.crt" } }],
+      users: [{ name: "test", user: { token } }],
+      contexts: [{ name: "test", context: { cluster: "test", user: "test" } }],
+      "current-context": "test",
+    };
+    write("kubeconfig", JSON.stringify(config));
+  }
+
+  #serve(program: string, flags: Readonly<Record<string, string>>): void {
+    mkdirSync(LOGS, { recursive: true });
+    const log = openSync(join(LOGS, `${program}.log`), "w");
+    const args = Object.entries(flags).map(([name, value]) => `--${name}=${value}`);
+    const server = spawn(program, args, { ...this.#options, stdio: ["ignore", log, log] });
+    closeSync(log);
+    const closed = new Promise((resolve) => server.once("close", resolve));
+    this.#servers.defer(async () => {
+      server.kill("SIGKILL");
+      await closed;
+    });
+  }
+}

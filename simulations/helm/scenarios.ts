@@ -1,0 +1,128 @@
+/** The procedures of docs/operators/kubernetes.md and docs/operators/kubernetes-upgrades.md. */
+import { equal, match, rejects } from "node:assert/strict";
+import { execFileSync } from "node:child_process";
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import { ROOT } from "../deployment/paths.ts";
+import type { Checks } from "../deployment/sandbox/sandbox.ts";
+import type { Installation } from "./installation.ts";
+
+/** Release 0.3, the last one without a chart. */
+export const OLD_RELEASE = "8f8a040";
+const OLD_FILES = ["0-namespace", "1-storage", "2-consensus", "2-migrations", "3-fog"];
+const NEXT_IMAGE = "registry.example.com/mobilecoin-ts:next";
+const IMAGE = ".spec.template.spec.containers[0].image";
+const DURABLE = "persistentvolumeclaims,statefulsets,deployments,services,ingresses";
+const INGEST_PODS = "pods --selector instance=fog-ingest";
+
+export function* install(site: Installation): Checks {
+  yield [
+    "helm install creates pods that the restricted profile admits",
+    async () => {
+      await site.kubectl(`create namespace ${site.namespace}`);
+      await site.kubectl(`label namespace ${site.namespace} pod-security.kubernetes.io/enforce=restricted`);
+      await site.helm("install");
+      await site.waitForPods();
+    },
+  ];
+  yield* upgradeAndUninstall(site);
+  yield [
+    "a second installation reuses the volumes",
+    () =>
+      site.preserving("persistentvolumeclaims", () => site.helm("install").then(() => site.waitForPods())),
+  ];
+}
+
+export function* adopt(site: Installation): Checks {
+  yield ["release 0.3 is installed with kubectl", () => applyOldRelease(site)];
+  yield [
+    "helm install adopts it, and keeps its workloads, volumes and ingest pods",
+    async () => {
+      const command = "install --take-ownership --server-side=false";
+      await rejects(site.helm(command), /would lose its ingress key/);
+      const image = await site.get("statefulset/fog-ingest", IMAGE);
+      const values = {
+        fog: { ingest: { clusters: [{ name: "fog-ingest", image, userCapacity: 262_144 }] } },
+      };
+      await site.kubectl("delete --ignore-not-found job/recovery-database-migrations pdb/fog-ingest");
+      await site.preserving(DURABLE, () =>
+        site.preserving(INGEST_PODS, () => site.helm(command, values).then(() => site.waitForPods())),
+      );
+      equal(await site.get("statefulset/node1", IMAGE), await site.get("deployment/gateway", IMAGE));
+    },
+  ];
+  yield* upgradeAndUninstall(site);
+}
+
+export function* apply(site: Installation): Checks {
+  yield ["release 0.3 is installed with kubectl", () => applyOldRelease(site)];
+  yield [
+    "kubectl applies the rendered files over it",
+    async () => {
+      const files = [...OLD_FILES, "4-apps"].map((file) =>
+        readFileSync(join(ROOT, findFile(site, file)), "utf8"),
+      );
+      await site.kubectl("delete --ignore-not-found job/recovery-database-migrations");
+      await site.preserving(DURABLE, () => site.apply(files.join("---\n")));
+      equal(await site.get("statefulset/fog-ingest", ".spec.updateStrategy.type"), "OnDelete");
+    },
+  ];
+}
+
+function findFile({ example }: Installation, name: string): string {
+  return `deploy/kubernetes/${example}/${name}.yaml`;
+}
+
+async function applyOldRelease(site: Installation): Promise<void> {
+  const files = OLD_FILES.map((file) =>
+    execFileSync("git", ["show", `${OLD_RELEASE}:${findFile(site, file)}`], { cwd: ROOT, encoding: "utf8" }),
+  );
+  await site.apply(files.join("---\n"));
+  await site.waitForPods();
+}
+
+function* upgradeAndUninstall(site: Installation): Checks {
+  const next = { name: "fog-ingest-b" };
+  const upgrade = (clusters: readonly object[]) =>
+    site.helm("upgrade", {
+      image: NEXT_IMAGE,
+      fog: { ingest: { clusters }, overseer: { cluster: next.name }, view: { partitions: 2 } },
+      walletService: { clients: [{ namespace: "shop", podLabels: { app: "checkout" } }], metrics: true },
+      gateway: { host: "pay.example.org" },
+    });
+  yield [
+    "helm upgrade rejects an implicit change of ingest's image",
+    () => rejects(site.helm("upgrade", { image: NEXT_IMAGE }), /would lose its ingress key/),
+  ];
+  yield [
+    "helm upgrade changes the image and a host, and adds an ingest cluster next to the old one",
+    async () => {
+      const old = { name: "fog-ingest", image: await site.get("statefulset/fog-ingest", IMAGE) };
+      await site.preserving(DURABLE, () => upgrade([old, next]));
+      await site.waitForPods();
+      for (const object of [
+        "statefulset/node1",
+        "statefulset/fog-ingest-b",
+        "job/recovery-database-migrations-2",
+      ]) {
+        equal(await site.get(object, IMAGE), NEXT_IMAGE);
+      }
+      equal(await site.get("statefulset/fog-ingest", IMAGE), old.image);
+      equal(await site.get("statefulset/fog-ingest", ".spec.updateStrategy.type"), "OnDelete");
+      equal(await site.get("ingress/gateway", ".spec.rules[*].host"), "pay.example.org");
+    },
+  ];
+  yield [
+    "removing the old cluster and uninstalling keep every volume",
+    () =>
+      site.preserving("persistentvolumeclaims,namespaces", async () => {
+        match(
+          (await site.identify("persistentvolumeclaims")).join(),
+          /backups.*data-node1-0.*state-fog-ingest-0.*wallet-wallet-service-0/,
+        );
+        await upgrade([next]);
+        await rejects(site.get("statefulset/fog-ingest", IMAGE), /NotFound/);
+        await site.uninstall();
+      }),
+  ];
+}
