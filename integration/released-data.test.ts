@@ -1,12 +1,14 @@
-import { mkdtempSync, readFileSync, rmSync } from "node:fs";
+import { existsSync, mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { type AccountKey, accountKeyOfKeyFile, parseKeyFile } from "@mobilecoin-ts/account";
+import { parseSigStruct } from "@mobilecoin-ts/attestation";
 import { Devnet } from "@mobilecoin-ts/devnet";
 import { LedgerStore, verifyLedger } from "@mobilecoin-ts/ledger-store";
 import { WatcherDb } from "@mobilecoin-ts/ledger-sync";
 import { formatTokenAmount, parseTokenAmount, Wallet } from "@mobilecoin-ts/sdk";
 import { afterAll, beforeAll, expect, test } from "vitest";
+import { readIdentities } from "../apps/cli/src/files/trust-files.ts";
 import { describeReleases, extractArchive } from "./released.ts";
 
 describeReleases("network and ledger reader data", (released) => {
@@ -23,7 +25,20 @@ describeReleases("network and ledger reader data", (released) => {
     const dataDir = join(directory, "data");
     const account = (name: string): AccountKey =>
       accountKeyOfKeyFile(parseKeyFile(readFileSync(join(dataDir, "accounts", `${name}.json`), "utf8")));
+    const css = join(dataDir, "consensus-enclave.css");
+    const trustFile = join(dataDir, "trusted-identities.json");
+    // Release 0.1 did not write a SIGSTRUCT.
+    const before = existsSync(css) ? parseSigStruct(new Uint8Array(readFileSync(css))) : undefined;
+    expect(readIdentities(trustFile, "consensus")).toMatchObject([{ kind: "mrEnclave" }]);
     await using devnet = await Devnet.start(dataDir);
+    const { mrEnclave, mrSigner, isvProdId, isvSvn } = parseSigStruct(new Uint8Array(readFileSync(css)));
+    expect(readIdentities(trustFile, "consensus")).toContainEqual(expect.objectContaining({ mrEnclave }));
+    if (before !== undefined) {
+      // A client that trusts the released enclave's signer must accept this enclave.
+      expect(before).toMatchObject({ mrSigner, isvProdId });
+      expect(isvSvn).toBeGreaterThanOrEqual(before.isvSvn);
+    }
+
     const wallets = [account("alice"), account("bob")].map(
       (key) => new Wallet({ account: key, ledger: devnet.ledger }),
     );
