@@ -1,6 +1,9 @@
+import { once } from "node:events";
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import type { AddressInfo } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { connect, createServer } from "node:tls";
 import { ServiceUri } from "@mobilecoin-ts/wire";
 import { afterAll, afterEach, expect, test, vi } from "vitest";
 import { tlsClientOptions } from "../client/tls-client-options.ts";
@@ -52,6 +55,20 @@ test("reports a loaded CA even after its file is replaced", async () => {
   vi.stubEnv("NODE_EXTRA_CA_CERTS", issue("extra.pem", 2044));
   trackExtraAuthorities();
   expect(await readYear("ca", issue("extra.pem", 2048))).toBe(2044);
+});
+
+test("reports only the CAs in a bundle that verify connections", async () => {
+  const issued = [2021, 2045, 2048].map((year) => selfSigned(`${year}.test`, 1, year));
+  const path = join(directory, "bundle.pem");
+  writeFileSync(path, issued.map(({ cert }) => cert).join(""));
+  const options = tlsClientOptions(new ServiceUri("consensusClient", "mc://2045.test/"), path);
+  expect(await readYear("ca", path)).toBe(2048);
+
+  await using server = createServer(issued[1]!, (socket) => socket.end()).listen(0, "127.0.0.1");
+  await once(server, "listening");
+  const { port } = server.address() as AddressInfo;
+  await once(connect({ ...options, host: "127.0.0.1", port, servername: "2045.test" }).resume(), "close");
+  expect(await readYear("ca", path)).toBe(2045);
 });
 
 test("follows a file that every connection reads again", async () => {

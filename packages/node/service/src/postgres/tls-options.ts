@@ -5,7 +5,7 @@ import { existsSync, readFileSync, statSync } from "node:fs";
 import { isIP } from "node:net";
 import tls, { type ConnectionOptions } from "node:tls";
 import { isAccessibleToOthers } from "@mobilecoin-ts/runtime/permissions";
-import { trackCertificateFile } from "../certificates/expiry.ts";
+import { recordVerifiedChain, trackCertificateFile } from "../certificates/expiry.ts";
 import type { TlsSettings } from "./settings.ts";
 
 const GROUP_READ = 0o040;
@@ -25,10 +25,12 @@ export function tlsOptions(settings: TlsSettings, hostName: string): ConnectionO
     // In every mode, libpq verifies the chain if it has a root certificate.
     rejectUnauthorized: ca !== undefined,
     ...(settings.sendsServerName && isIP(hostName) === 0 ? { servername: hostName } : {}),
-    checkServerIdentity: (_, { raw }) =>
-      settings.mode !== "verify-full" || isIssuedTo(new X509Certificate(raw), hostName)
+    checkServerIdentity: (_, certificate) => {
+      recordVerifiedChain(certificate);
+      return settings.mode !== "verify-full" || isIssuedTo(new X509Certificate(certificate.raw), hostName)
         ? undefined
-        : new Error(`the server's certificate does not match the host name ${hostName}`),
+        : new Error(`the server's certificate does not match the host name ${hostName}`);
+    },
   };
 }
 
