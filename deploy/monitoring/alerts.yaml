@@ -271,6 +271,14 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} is repeatedly retrying queries to its stores"
           runbook_url: "{{ with $externalLabels.manual }}{{ . }}{{ else }}docs/operators{{ end }}/alerts.md#fogstoredoesnotanswer"
+      - alert: OverseerIsDisabled
+        expr: fog_overseer_enabled == 0
+        for: 15m
+        labels:
+          severity: warning
+        annotations:
+          summary: The overseer {{ $labels.instance }} is disabled, so ingest does not fail over automatically
+          runbook_url: "{{ with $externalLabels.manual }}{{ . }}{{ else }}docs/operators{{ end }}/alerts.md#overseerisdisabled"
       - alert: OverseerIsBlind
         expr: increase(fog_overseer{op="unresponsive_node_count"}[5m]) > 10
         for: 2m

@@ -204,6 +204,16 @@ export const fogAlerts: AlertGroup = {
       example: { 'fog_view_router_bulk_query_retry{instance="r"}': "0+60x30" },
     },
     {
+      name: "OverseerIsDisabled",
+      when: "fog_overseer_enabled == 0",
+      lasting: "15m",
+      severity: "warning",
+      summary: "The overseer {{ $labels.instance }} is disabled, so ingest does not fail over automatically",
+      todo: "This is expected during key rotation. Otherwise, the overseer has restarted, or it has disabled itself and logged the reason. Resolve that problem, and [enable it](tasks/04-fail-over.md#automate-failover-with-the-overseer).",
+      example: { 'fog_overseer_enabled{instance="o"}': "0x40" },
+      counterexample: { 'fog_overseer_enabled{instance="o"}': "0x5 1x35" },
+    },
+    {
       name: "OverseerIsBlind",
       when: 'increase(fog_overseer{op="unresponsive_node_count"}[5m]) > 10',
       lasting: "2m",

@@ -42,6 +42,8 @@ export type IngestErrorCode =
   | "IngressKeyUnavailable"
   /** A peer holds another ingress key that still has blocks to scan. */
   | "PeerHoldsOutstandingKey"
+  /** The request would replace the only known copy of an ingress key that still has blocks to scan. */
+  | "LastKeyHolder"
   /** A peer URI is invalid. */
   | "InvalidPeerUri"
   /** The server is missing from its own peer list. */

@@ -41,6 +41,7 @@ test("keeps one server in the cluster active once enabled", async () => {
   const active = () => [one, two].filter(({ server }) => server.isActive);
 
   expect(await ask("GET", "status")).toBe("Fog Overseer is disabled.");
+  expect(await ask("GET", "metrics")).toMatch(/^fog_overseer_enabled 0$/m);
   expect(await ask("POST", "disable")).toBe("Fog Overseer was already disabled");
   expect(await ask("POST", "enable")).toBe("Fog Overseer was successfully enabled");
   expect(await ask("POST", "enable")).toBe("Fog Overseer was already enabled");
@@ -49,6 +50,7 @@ test("keeps one server in the cluster active once enabled", async () => {
   const key = bytesToHex(one.server.ingressPublicKey);
   await expect.poll(() => ask("GET", "metrics")).toContain('fog_overseer_gauge{op="active_node_count"} 1');
   const metrics = await ask("GET", "metrics");
+  expect(metrics).toMatch(/^fog_overseer_enabled 1$/m);
   expect(metrics).toContain('fog_overseer_gauge{op="idle_node_count"} 1');
   for (const op of ["ingress_key_count", "egress_key_count"])
     expect(metrics).toMatch(new RegExp(`^fog_overseer_gauge\\{op="${op}"\\} [12]$`, "m"));

@@ -51,6 +51,11 @@ export async function startOverseer(options: OverseerServerOptions): Promise<Htt
     metrics: new OpMetrics(metrics, "fog_overseer", "the Fog overseer"),
     logger,
   });
+  metrics.gauge({
+    name: "fog_overseer_enabled",
+    help: "1 if automatic failover is enabled, and 0 otherwise.",
+    collect: (gauge) => gauge.set(overseer.isEnabled ? 1 : 0),
+  });
   const watched = clients(0);
   parts.use(
     new PeriodicTask(async () => (overseer.isEnabled ? await overseer.look() : undefined), {

@@ -1,5 +1,6 @@
 import { bytesToHex } from "@mobilecoin-ts/crypto";
 import type { Logger } from "@mobilecoin-ts/service";
+import type { ServiceUri } from "@mobilecoin-ts/wire";
 import { IngestControllerMode, type IngestSummary } from "@mobilecoin-ts/wire/gen/ingest_common_pb";
 import { IngestError } from "../error.ts";
 import type { TrustedHalf } from "./enclave-handle.ts";
@@ -64,6 +65,27 @@ export class Backups {
         }
       }
     });
+  }
+
+  /**
+   * Checks that this server's key can be replaced, because it is not outstanding or one of `peers` also holds it.
+   *
+   * @throws IngestError `LastKeyHolder`
+   */
+  async requireReplaceableKey(peers: readonly ServiceUri[]): Promise<void> {
+    const { enclave, state } = this.#options;
+    const key = enclave.keys.ingressPublicKey;
+    if (state.outstandingKeys?.has(bytesToHex(key)) === false) return;
+    for (const uri of peers) {
+      using peer = new IngestPeer(uri, enclave.calls);
+      // An unreachable peer does not count as a backup.
+      const summary = await peer.status().catch(() => undefined);
+      if (summary !== undefined && hasKey(summary, key)) return;
+    }
+    throw new IngestError(
+      "LastKeyHolder",
+      `the ingress key ${bytesToHex(key)} still has blocks to scan, and no reachable peer holds a copy; add a backup, or abandon the key with report-lost-ingress-key, before you replace it`,
+    );
   }
 
   /** Returns a peer's status. Throws if the peer is active, or if this server's key would replace an outstanding one. */

@@ -194,10 +194,13 @@ export class IngestController {
     await state.save();
   }
 
-  /** Generates new ingress and egress keys. @throws IngestError `ServerNotIdle` */
+  /** Generates new ingress and egress keys. @throws IngestError `ServerNotIdle`, `LastKeyHolder`; RecoveryError */
   async newKeys(): Promise<void> {
-    const { state, enclave } = this.#options;
+    const { state, enclave, backups } = this.#options;
     await state.whileIdle(async () => {
+      // The key may have been finished or reported lost a moment ago.
+      await syncKeyRecords(this.#options);
+      await backups.requireReplaceableKey(state.peers.others);
       await this.#endInvocation();
       await enclave.renewKeys();
     });
@@ -205,10 +208,16 @@ export class IngestController {
     enclave.refreshEvidenceSoon();
   }
 
-  /** Fetches and installs the ingress key of the peer at `uri`. @throws IngestError `ServerNotIdle`, `Connection` */
+  /**
+   * Fetches and installs the ingress key of the peer at `uri`.
+   *
+   * @throws IngestError `ServerNotIdle`, `LastKeyHolder`, `Connection`; RecoveryError
+   */
   async syncKeysFromRemote(uri: ServiceUri): Promise<void> {
-    const { state, enclave } = this.#options;
+    const { state, enclave, backups } = this.#options;
     await state.whileIdle(async () => {
+      await syncKeyRecords(this.#options);
+      await backups.requireReplaceableKey([uri, ...state.peers.others]);
       await enclave.refreshEvidence();
       using peer = new IngestPeer(uri, enclave.calls);
       await peer.takeIngressKey((message) => enclave.installIngressKey(message));

@@ -1,4 +1,4 @@
-import { readFileSync } from "node:fs";
+import { mkdirSync, readFileSync, rmdirSync } from "node:fs";
 import { createClient } from "@connectrpc/connect";
 import { bytesToHex } from "@mobilecoin-ts/crypto";
 import { grpcTransport, MetricsRegistry } from "@mobilecoin-ts/service";
@@ -34,7 +34,16 @@ test("a server is ready only with the published key, recovers it from a peer, an
   expect(await metrics.text()).toContain(`${held} 1`);
 
   await makePeers(one, two);
+  // A backup's key can be replaced while a peer holds it.
+  await two.client.newKeys();
+  await two.client.syncKeysFromRemote(one.server.peerUri.href);
   await one[Symbol.asyncDispose]();
+
+  // Interrupt the first recovery just before it writes the new state.
+  const obstacle = `${cluster.stateFile("one")}.next`;
+  mkdirSync(obstacle);
+  await expect(cluster.start("one", { enclave: cluster.site("new microcode") })).rejects.toThrow(".next");
+  rmdirSync(obstacle);
   {
     await using updated = await cluster.start("one", { enclave: cluster.site("new microcode") });
     expect(updated.server.ingressPublicKey).toEqual(key);
@@ -44,7 +53,13 @@ test("a server is ready only with the published key, recovers it from a peer, an
   await using empty = await cluster.start("empty");
   await makePeers(empty, two);
   await expect(empty.client.activate()).rejects.toThrow("holds the published ingress key");
+  await expect(two.client.newKeys()).rejects.toThrow("no reachable peer holds a copy");
+  await expect(two.client.syncKeysFromRemote(empty.server.peerUri.href)).rejects.toThrow("no reachable peer");
   expect(two.server.ingressPublicKey).toEqual(key);
+
+  await cluster.database.reportLostIngressKey(key);
+  await two.client.newKeys();
+  expect(two.server.ingressPublicKey).not.toEqual(key);
 });
 
 test("a single server keeps a state file that it cannot unseal until the key is no longer needed", async () => {

@@ -41,7 +41,7 @@ export async function recoverKey(options: RecoverKeyOptions): Promise<SavedState
   const peer = await fetchKey(key, options);
   const recovered = { ...saved, sealedIngressKey: enclave.keys.sealedIngressKey };
   const { summary, sealedIngressKey, ingressKeys } = recovered;
-  file.putAside(logger);
+  await file.backUp();
   await file.write({ summary, sealedIngressKey }, ingressKeys);
   logger.warn({ peer: String(peer) }, "cannot unseal the saved ingress key; copied it from a peer");
   await enclave.refreshEvidence();

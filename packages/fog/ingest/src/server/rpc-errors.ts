@@ -9,6 +9,7 @@ const STATUSES: Partial<Record<IngestErrorCode, Code>> = {
   CannotReducePubkeyExpiry: Code.FailedPrecondition,
   AnotherActivePeer: Code.FailedPrecondition,
   PeerHoldsOutstandingKey: Code.FailedPrecondition,
+  LastKeyHolder: Code.FailedPrecondition,
   KeyReportedLost: Code.FailedPrecondition,
   InvalidPeerUri: Code.InvalidArgument,
   MissingOurResponderId: Code.InvalidArgument,

@@ -63,15 +63,22 @@ export class StateFile {
     throw new Error(`${this.path} is not a valid ingest state file`);
   }
 
-  /**
-   * Renames the file to `.bak`, so that it does not block the next start. An earlier backup may hold the only copy of a
-   * key, so later ones are numbered.
-   */
-  putAside(logger: Logger): void {
+  /** Returns an unused `.bak` path. An earlier backup may hold the only copy of a key, so later ones are numbered. */
+  #findBackupPath(): string {
     let backup = `${this.path}.bak`;
     for (let number = 2; existsSync(backup); number++) backup = `${this.path}.bak.${number}`;
+    return backup;
+  }
+
+  /** Copies the file to `.bak`. The file stays in place, so a crash before the next write loses nothing. */
+  async backUp(): Promise<void> {
+    await replaceFile(this.#findBackupPath(), readFileSync(this.path));
+  }
+
+  /** Renames the file to `.bak`, so that it does not block the next start. */
+  putAside(logger: Logger): void {
     try {
-      renameSync(this.path, backup);
+      renameSync(this.path, this.#findBackupPath());
     } catch (error) {
       logger.error({ err: error, file: this.path }, "Could not move the state file to .bak");
     }
