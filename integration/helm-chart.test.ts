@@ -75,6 +75,13 @@ test("Fog's host, capacity, partitions and ingest clusters reach its servers", (
   expect(specs.get("NetworkPolicy/fog-ingest")?.ingress).toMatchObject([{ ports: [{ port: "peer" }] }]);
 });
 
+test("a node's sealed key can be moved while the node cannot start", () => {
+  const { containers } = render({}).pod("StatefulSet/node1");
+  expect(containers.find(({ name }) => name === "ledger-distribution")?.volumeMounts).toContainEqual(
+    expect.objectContaining({ mountPath: "/sealed", subPath: "sealed" }),
+  );
+});
+
 test("a wallet service runs alone, admits only its clients, and does not start with an empty secret", () => {
   const off = { enabled: false };
   const archive = "https://example.org/blocks/";

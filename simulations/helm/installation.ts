@@ -35,9 +35,14 @@ export class Installation {
     return this.plane.run("helm", args, JSON.stringify(overrides));
   }
 
-  /** Uninstalls the release, and waits until the garbage collector has deleted its pods. */
-  async uninstall(): Promise<void> {
+  rollBack(revision: number): Promise<string> {
+    return this.plane.run("helm", ["rollback", "mobilecoin", `${revision}`, "--namespace", this.namespace]);
+  }
+
+  /** Uninstalls the release, deletes the ingest objects that it keeps, and waits until all pods are gone. */
+  async uninstall(ingestObjects: string): Promise<void> {
     await this.plane.run("helm", ["uninstall", "mobilecoin", "--namespace", this.namespace]);
+    await this.kubectl(`delete ${ingestObjects}`);
     await this.plane.eventually(async () => deepEqual(await this.identify("pods"), []));
   }
 

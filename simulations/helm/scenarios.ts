@@ -13,6 +13,7 @@ const OLD_FILES = ["0-namespace", "1-storage", "2-consensus", "2-migrations", "3
 const NEXT_IMAGE = "registry.example.com/mobilecoin-ts:next";
 const IMAGE = ".spec.template.spec.containers[0].image";
 const DURABLE = "persistentvolumeclaims,statefulsets,deployments,services,ingresses";
+const INGEST_KINDS = "statefulset,service,pdb,networkpolicy";
 const INGEST_PODS = "pods --selector instance=fog-ingest";
 
 export function* install(site: Installation): Checks {
@@ -113,6 +114,14 @@ function* upgradeAndUninstall(site: Installation): Checks {
     },
   ];
   yield [
+    "neither a rollback nor a shorter list deletes an ingest cluster",
+    () =>
+      site.preserving(`${INGEST_KINDS} fog-ingest ${next.name}`, async () => {
+        await site.rollBack(1);
+        await upgrade([next]);
+      }),
+  ];
+  yield [
     "removing the old cluster and uninstalling keep every volume",
     () =>
       site.preserving("persistentvolumeclaims,namespaces", async () => {
@@ -120,9 +129,8 @@ function* upgradeAndUninstall(site: Installation): Checks {
           (await site.identify("persistentvolumeclaims")).join(),
           /backups.*data-node1-0.*state-fog-ingest-0.*wallet-wallet-service-0/,
         );
-        await upgrade([next]);
-        await rejects(site.get("statefulset/fog-ingest", IMAGE), /NotFound/);
-        await site.uninstall();
+        await site.kubectl(`delete ${INGEST_KINDS} fog-ingest`);
+        await site.uninstall(`${INGEST_KINDS} ${next.name}`);
       }),
   ];
 }

@@ -1,9 +1,13 @@
 {{/* The objects that several workloads need. Each template takes a dictionary with `root`, `name` and the keys that it lists. */}}
 
+{{/* With `keep`, Helm never deletes the object. Workloads, policies and Services for peers accept this key too. */}}
 {{- define "mobilecoin.metadata" -}}
 metadata:
   name: {{ quote .name }}
   namespace: {{ quote .root.Release.Namespace }}
+  {{- if .keep }}
+  annotations: { helm.sh/resource-policy: keep }
+  {{- end }}
 {{- end }}
 
 {{/*

@@ -334,6 +334,9 @@ spec:
             - name: data
               mountPath: /ledger
               subPath: ledger
+            - name: data
+              mountPath: /sealed
+              subPath: sealed
           args:
             - ledger-distribution
           env:
@@ -658,6 +661,9 @@ spec:
             - name: data
               mountPath: /ledger
               subPath: ledger
+            - name: data
+              mountPath: /sealed
+              subPath: sealed
           args:
             - ledger-distribution
           env:
@@ -982,6 +988,9 @@ spec:
             - name: data
               mountPath: /ledger
               subPath: ledger
+            - name: data
+              mountPath: /sealed
+              subPath: sealed
           args:
             - ledger-distribution
           env:

@@ -255,6 +255,8 @@ kind: NetworkPolicy
 metadata:
   name: fog-ingest
   namespace: mobilecoin
+  annotations:
+    helm.sh/resource-policy: keep
 spec:
   policyTypes:
     - Ingress

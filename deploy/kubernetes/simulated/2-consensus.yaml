@@ -346,6 +346,9 @@ spec:
             - name: data
               mountPath: /ledger
               subPath: ledger
+            - name: data
+              mountPath: /sealed
+              subPath: sealed
           args:
             - ledger-distribution
           env:
@@ -650,6 +653,9 @@ spec:
             - name: data
               mountPath: /ledger
               subPath: ledger
+            - name: data
+              mountPath: /sealed
+              subPath: sealed
           args:
             - ledger-distribution
           env:
@@ -954,6 +960,9 @@ spec:
             - name: data
               mountPath: /ledger
               subPath: ledger
+            - name: data
+              mountPath: /sealed
+              subPath: sealed
           args:
             - ledger-distribution
           env:

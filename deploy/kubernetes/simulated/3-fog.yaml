@@ -4,6 +4,8 @@ kind: PodDisruptionBudget
 metadata:
   name: fog-ingest
   namespace: mobilecoin
+  annotations:
+    helm.sh/resource-policy: keep
 spec:
   minAvailable: 1
   selector:
@@ -49,6 +51,8 @@ kind: Service
 metadata:
   name: fog-ingest
   namespace: mobilecoin
+  annotations:
+    helm.sh/resource-policy: keep
 spec:
   selector:
     instance: fog-ingest
@@ -982,6 +986,8 @@ kind: StatefulSet
 metadata:
   name: fog-ingest
   namespace: mobilecoin
+  annotations:
+    helm.sh/resource-policy: keep
   labels:
     app: fog-ingest
 spec:

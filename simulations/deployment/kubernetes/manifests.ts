@@ -5,10 +5,11 @@ import { parseAllDocuments } from "yaml";
 import { z } from "zod";
 import { labels, named, notApplied, type PodTemplate, podTemplate, selector } from "./pod-schema.ts";
 
+const helmAnnotations = z.strictObject({ "helm.sh/resource-policy": z.literal("keep") });
 const metadata = named.extend({
   namespace: z.string().optional(),
   labels: labels.default({}),
-  annotations: z.strictObject({ "helm.sh/resource-policy": z.literal("keep") }).optional(),
+  annotations: helmAnnotations.optional(),
 });
 
 function object<Kind extends string, Spec extends z.ZodRawShape>(apiVersion: string, kind: Kind, spec: Spec) {
@@ -46,7 +47,7 @@ const ingressAnnotations = z.strictObject({
   "haproxy.org/timeout-server": notApplied,
 });
 
-const serviceAnnotations = z.strictObject({ "haproxy.org/cookie-persistence": z.string() });
+const serviceAnnotations = helmAnnotations.extend({ "haproxy.org/cookie-persistence": z.string() }).partial();
 
 const policyRule = z.strictObject({
   from: z

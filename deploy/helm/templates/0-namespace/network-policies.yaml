@@ -6,9 +6,8 @@ internal ports are unauthenticated. The policies do not affect probes or `kubect
 {{- $monitoring := include "mobilecoin.fromNamespace" .Values.monitoringNamespace }}
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
-{{ include "mobilecoin.metadata" (dict "root" $ "name" "deny-by-default") }}
+{{ include "mobilecoin.metadata" (dict "root" $ "name" "deny-by-default" "keep" true) }}
   {{- /* Pods keep running for a while after `helm uninstall`, and their ports must stay closed. */}}
-  annotations: { helm.sh/resource-policy: keep }
 spec:
   policyTypes: [Ingress]
   podSelector: {}
@@ -55,7 +54,7 @@ spec:
 {{- range $fog.ingest.clusters }}
 {{- $labels := dict "app" "fog-ingest" "instance" .name }}
 ---
-{{ include "mobilecoin.policy" (dict "root" $ "name" .name "labels" $labels) }}
+{{ include "mobilecoin.policy" (dict "root" $ "name" .name "labels" $labels "keep" true) }}
     - from:
         - podSelector: { matchLabels: {{ toJson $labels }} }
       ports: [{ port: peer }]

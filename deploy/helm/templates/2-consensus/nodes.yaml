@@ -45,6 +45,8 @@
           {{- include "mobilecoin.grpcProbes" (dict "port" 3223 "startMinutes" 120) | nindent 10 }}
         {{- include "mobilecoin.container" (dict "pod" $pod "name" "ledger-distribution") | nindent 8 }}
             - {{ $ledger }}
+            {{- /* A node that cannot unseal its key exits, so operators move the key aside from this container. */}}
+            - { name: data, mountPath: /sealed, subPath: sealed }
           args: [ledger-distribution]
           env:
             - { name: MC_LEDGER_PATH, value: /ledger }

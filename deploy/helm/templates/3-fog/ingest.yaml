@@ -1,6 +1,7 @@
 {{- /*
 The ingress key exists only in a cluster's enclaves and in files that they sealed, and a different enclave can read neither.
 Pods are therefore never replaced automatically, and a running cluster's image changes only if the values name it explicitly.
+Helm cannot tell whether a key is still in service, so no upgrade, rollback or uninstallation deletes a cluster.
 */ -}}
 {{- if .Values.fog.enabled }}
 {{- $ingest := .Values.fog.ingest }}
@@ -12,7 +13,7 @@ Pods are therefore never replaced automatically, and a running cluster's image c
 {{- end }}
 {{- $labels := dict "app" "fog-ingest" "instance" .name }}
 {{- $pod := dict "root" $ "app" "fog-ingest" "name" .name "image" .image "metricsPort" 8000 "spreadBy" $labels
-  "replicas" (.replicas | default $ingest.replicas | int) "strategy" "OnDelete"
+  "replicas" (.replicas | default $ingest.replicas | int) "strategy" "OnDelete" "keep" true
   "enclave" "fog-ingest" "sealFolder" "/state" "disks" (dict "blocks" $.Values.ledger.disk "state" "1Gi") }}
 {{- $capacity := .userCapacity | default $ingest.userCapacity | int64 }}
 {{- $domain := printf "%s.%s.svc" .name $.Release.Namespace }}
@@ -52,7 +53,7 @@ Pods are therefore never replaced automatically, and a running cluster's image c
       {{- include "mobilecoin.volumes" $pod | nindent 6 }}
         {{- include "mobilecoin.ledgerVolumes" $pod | nindent 8 }}
 ---
-{{ include "mobilecoin.service" (dict "root" $ "name" .name "ports" (dict "client" 3226 "peer" 8090) "isForPeers" true) }}
+{{ include "mobilecoin.service" (dict "root" $ "name" .name "ports" (dict "client" 3226 "peer" 8090) "isForPeers" true "keep" true) }}
 ---
 # A ready pod holds the ingress key, so this blocks the eviction of the last pod that holds it.
 apiVersion: policy/v1
