@@ -1,6 +1,7 @@
 import { mkdtempDisposableSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { bytesToHex } from "@mobilecoin-ts/crypto";
 import { viewProgram } from "@mobilecoin-ts/fog-view";
 import { parse } from "smol-toml";
 import { afterAll, expect, test } from "vitest";
@@ -21,11 +22,14 @@ const generate = (flags: string) =>
 
 test.each([
   ["consensus", 4, 32],
+  ["consensus --workers 1", 8, 33],
   ["consensus --workers 4", 16, 36],
   ["consensus --size-gib 8", 8, 32],
   ["fog-ingest", 16, 32],
   ["fog-view", 16, 32],
   ["fog-view --capacity 1000000", 8, 32],
+  ["fog-view --size-gib 8", 8, 32],
+  ["fog-view --workers 1", 16, 32],
   ["fog-view --workers 4", 32, 36],
   ["fog-ledger", 8, 32],
 ])("the manifest for %s has %i GiB and %i threads", async (flags, gib, threads) => {
@@ -36,7 +40,7 @@ test.each([
 test.each([
   ["consensus --workers 4 --size-gib 4", "needs an enclave of 16 GiB, got 4 GiB"],
   ["consensus --capacity 5", "--capacity does not apply"],
-  ["fog-view --size-gib 8", "needs an enclave of 16 GiB, got 8 GiB"],
+  ["fog-view --size-gib 8 --capacity 12582912", "needs an enclave of 16 GiB, got 8 GiB"],
   ["fog-view --workers 65", "expected 2 to 64 partitions"],
   ["fog-ingest --capacity 100000000", "not enough memory for a map"],
 ])("the manifest for %s is rejected", async (flags, message) => {
@@ -53,7 +57,18 @@ test.each([
   ['enclave_size = "4G", max_threads = 32', {}, /ENOENT/],
 ])("a start checks %s against %o", async (sgx, load, message) => {
   const manifestFile = join(directory.path, "view.manifest.sgx");
-  writeFileSync(manifestFile, `sgx = { ${sgx} }`);
+  const sha256 = bytesToHex((await viewProgram.bundle()).sha256);
+  writeFileSync(manifestFile, `sgx = { ${sgx}, trusted_files = ["file:node", { sha256 = "${sha256}" }] }`);
   const mode = { kind: "gramine", command: [join(directory.path, "missing")], manifestFile } as const;
   await expect(viewProgram.start({ mode, ...load })).rejects.toThrow(message);
+});
+
+test.each([
+  ["fog-ledger", /is for another program or release/],
+  ["fog-view", /ENOENT/],
+])("a view server checks the bundle in the manifest for %s", async (program, message) => {
+  const manifestFile = join(directory.path, `${program}.manifest.sgx`);
+  writeFileSync(manifestFile, (await generate(program)).out);
+  const mode = { kind: "gramine", command: [join(directory.path, "missing")], manifestFile } as const;
+  await expect(viewProgram.start({ mode })).rejects.toThrow(message);
 });

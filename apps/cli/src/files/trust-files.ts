@@ -4,9 +4,11 @@ import {
   type AttestationRoot,
   formatTrustedIdentities,
   INTEL_SGX_ROOT,
+  isSigStructSigned,
   MITIGATED_HARDENING_ADVISORIES,
   parseSigStruct,
   parseTrustedIdentities,
+  type SigStruct,
   type TrustedIdentity,
 } from "@mobilecoin-ts/attestation";
 import { readAttestationRoot } from "@mobilecoin-ts/attestation/files";
@@ -61,11 +63,14 @@ export function trustedFile(enclaves: readonly string[], { release, signer }: Tr
         exitCode: 2,
       });
     }
-    const { mrEnclave, identity } = readSigStruct(userPath(file));
+    const signed = readVerifiedSigStruct(userPath(file));
+    const identity = toSignerIdentity(signed);
     const { configAdvisories, hardeningAdvisories } = identity;
     return [
       name,
-      signer ? identity : { kind: "mrEnclave", mrEnclave, configAdvisories, hardeningAdvisories },
+      signer
+        ? identity
+        : { kind: "mrEnclave", mrEnclave: signed.mrEnclave, configAdvisories, hardeningAdvisories },
     ];
   });
   return formatTrustedIdentities({ releases: new Map([[release, new Map(identities)]]) });
@@ -78,36 +83,37 @@ export function trustedFile(enclaves: readonly string[], { release, signer }: Tr
  * @throws CliError
  */
 export function readSignerIdentity(file: string): TrustedIdentity {
-  return readSigStruct(file).identity;
+  return toSignerIdentity(readSigStruct(file));
 }
 
-/**
- * Reads a SIGSTRUCT and returns its measurement and signer identity.
- *
- * @throws CliError
- */
-export function readSigStruct(file: string): {
-  readonly mrEnclave: Uint8Array;
-  readonly identity: TrustedIdentity;
-} {
+function toSignerIdentity({ mrSigner, isvProdId, isvSvn }: SigStruct): TrustedIdentity {
+  return {
+    kind: "mrSigner",
+    mrSigner,
+    productId: isvProdId,
+    minimumSvn: isvSvn,
+    configAdvisories: [],
+    hardeningAdvisories: MITIGATED_HARDENING_ADVISORIES,
+  };
+}
+
+/** Reads a SIGSTRUCT and verifies its signature, as the CPU does before it runs the enclave. @throws CliError */
+export function readVerifiedSigStruct(file: string): SigStruct {
+  const signed = readSigStruct(file);
+  if (isSigStructSigned(signed)) return signed;
+  throw new CliError(`${file} has an invalid signature`, {
+    advice: "the file was damaged or edited after signing; get a new copy from the enclave's signer",
+  });
+}
+
+function readSigStruct(file: string): SigStruct {
   try {
-    const { mrEnclave, mrSigner, isvProdId, isvSvn } = parseSigStruct(new Uint8Array(readFileSync(file)));
-    return {
-      mrEnclave,
-      identity: {
-        kind: "mrSigner",
-        mrSigner,
-        productId: isvProdId,
-        minimumSvn: isvSvn,
-        configAdvisories: [],
-        hardeningAdvisories: MITIGATED_HARDENING_ADVISORIES,
-      },
-    };
+    return parseSigStruct(new Uint8Array(readFileSync(file)));
   } catch (cause) {
     if (!(cause instanceof AttestationError || (cause instanceof Error && "code" in cause))) throw cause;
     throw new CliError(`cannot read an enclave identity from ${file}`, {
       cause,
-      advice: "pass the enclave's SIGSTRUCT, a .css file of 1808 bytes",
+      advice: "pass the enclave's SIGSTRUCT, a .css or .sig file of 1808 bytes",
     });
   }
 }

@@ -28,7 +28,8 @@ async function run(...args: string[]): Promise<void> {
   });
   const program = new Command("mobilecoin").exitOverride().configureOutput({ writeErr: () => {} });
   addEnclaveCommands(program, { terminal: { out: sink, err: sink } });
-  const folder = args[0] === "verify" ? [] : ["--bundle-folder", join(directory, "bundles")];
+  const folder =
+    args[0] === "verify" || args[0] === "trust" ? [] : ["--bundle-folder", join(directory, "bundles")];
   await program.parseAsync(["enclave", ...args, ...folder], {
     from: "user",
   });
@@ -91,15 +92,25 @@ describe("mobilecoin enclave", () => {
     expect(readFileSync(css)).toEqual(otherSigStruct);
   });
 
+  it("neither trusts nor verifies a SIGSTRUCT that was edited after signing", async () => {
+    const css = join(directory, "edited.css");
+    await run("measure", "--css", css);
+    await run("trust", "--signer", `consensus=${css}`);
+    const securityVersionOffset = 1026;
+    writeFileSync(css, readFileSync(css).fill(0, securityVersionOffset, securityVersionOffset + 2));
+    await expect(run("trust", "--signer", `consensus=${css}`)).rejects.toThrow("invalid signature");
+    await expect(run("verify", "--sigstruct", css)).rejects.toThrow("invalid signature");
+  });
+
   it("prints a manifest that pins the bundle by its hash", async () => {
     await run("measure", "--json");
     const { bundleSha256 } = JSON.parse(out);
     out = "";
-    await run("manifest", "--workers", "3", "--size-gib", "8", "--node-flag=--max-old-space-size=2048");
+    await run("manifest", "--workers", "3", "--size-gib", "16", "--node-flag=--max-old-space-size=2048");
     expect(out).toContain(`sha256 = "${bundleSha256}"`);
     expect(out).toContain(`"file:${bundleSha256}.mjs"`);
     expect(out).not.toContain(directory);
-    expect(out).toContain('enclave_size = "8192M"');
+    expect(out).toContain('enclave_size = "16384M"');
     expect(out).toContain("max_threads = 35");
     expect(out).toContain("--max-old-space-size=2048");
   });

@@ -1,5 +1,6 @@
+import { parseSigStruct, simulatedSigStruct } from "@mobilecoin-ts/attestation";
 import { expect, test } from "vitest";
-import { compareBundles, compareSgxLocks } from "./differences.ts";
+import { compareBundles, compareSgxLocks, compareSigStruct } from "./differences.ts";
 
 const bundle = { securityVersion: 1, sha256: "aa", packages: { curve: "01", wire: "02" } };
 
@@ -37,5 +38,19 @@ test("names added and removed files and changed settings", () => {
     { input: "/b", expected: null, actual: "01" },
     { input: "sgx.debug", expected: "false", actual: "true" },
     { input: "MRENCLAVE", expected: "aa", actual: "bb" },
+  ]);
+});
+
+test("names signed values that contradict the manifest although MRENCLAVE matches", () => {
+  const signed = parseSigStruct(
+    simulatedSigStruct({ mrEnclave: new Uint8Array(32), productId: 3, securityVersion: 10 }),
+  );
+  const settings = { "sgx.isvprodid": "3", "sgx.isvsvn": "10", "sgx.debug": "false" };
+  const lock = { format: 1, program: "fog-view", mrEnclave: "00".repeat(32), files: {}, settings } as const;
+  expect(compareSigStruct(signed, lock)).toEqual([]);
+  expect(compareSigStruct({ ...signed, isvProdId: 4, isvSvn: 99, attributesFlags: 0x6n }, lock)).toEqual([
+    { input: "signed product ID", expected: "4", actual: "3" },
+    { input: "signed security version", expected: "99", actual: "10" },
+    { input: "signed debug flag", expected: "true", actual: "false" },
   ]);
 });

@@ -1,4 +1,9 @@
+import type { SigStruct } from "@mobilecoin-ts/attestation";
+import { bytesToHex } from "@mobilecoin-ts/crypto";
 import type { SgxLock, SourceLock } from "./lock-files.ts";
+
+/** The DEBUG bit of an enclave's attributes. */
+const DEBUG_FLAG = 0x2n;
 
 /** An input whose rebuilt value is not the locked one. A value is null if that side lacks the input. */
 export interface Difference {
@@ -7,11 +12,11 @@ export interface Difference {
   readonly actual: string | null;
 }
 
-type Inputs = Readonly<Record<string, string>>;
+type Inputs = Readonly<Record<string, string | undefined>>;
 type Bundle = SourceLock["bundles"][string];
 
 /** Returns the inputs that were changed, added or removed. */
-export function compareInputs(expected: Inputs, actual: Inputs): Difference[] {
+function compareInputs(expected: Inputs, actual: Inputs): Difference[] {
   return Object.keys({ ...expected, ...actual })
     .filter((input) => expected[input] !== actual[input])
     .map((input) => ({ input, expected: expected[input] ?? null, actual: actual[input] ?? null }));
@@ -35,4 +40,25 @@ export function compareSgxLocks(expected: SgxLock, actual: SgxLock): Difference[
     ...compareInputs(expected.settings, actual.settings),
     ...compareInputs({ MRENCLAVE: expected.mrEnclave }, { MRENCLAVE: actual.mrEnclave }),
   ];
+}
+
+/**
+ * Compares a SIGSTRUCT with a build. The signer chooses the product ID, security version and debug flag independently
+ * of MRENCLAVE, so they can contradict the manifest.
+ */
+export function compareSigStruct(signed: SigStruct, { mrEnclave, settings }: SgxLock): Difference[] {
+  return compareInputs(
+    {
+      "signed product ID": `${signed.isvProdId}`,
+      "signed security version": `${signed.isvSvn}`,
+      "signed debug flag": `${(signed.attributesFlags & DEBUG_FLAG) !== 0n}`,
+      "signed MRENCLAVE": bytesToHex(signed.mrEnclave),
+    },
+    {
+      "signed product ID": settings["sgx.isvprodid"],
+      "signed security version": settings["sgx.isvsvn"],
+      "signed debug flag": settings["sgx.debug"],
+      "signed MRENCLAVE": mrEnclave,
+    },
+  );
 }

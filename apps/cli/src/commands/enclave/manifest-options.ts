@@ -4,9 +4,15 @@ import { type Command, Option } from "commander";
 import { CliError } from "../../core/cli-error.ts";
 import { parseWholeNumber } from "../../options/shared-options.ts";
 import { userPath } from "../../options/user-path.ts";
-import { programNamed, programOption } from "./programs.ts";
+import { countWorkers, programNamed, programOption } from "./programs.ts";
 
 const GIB = 2n ** 30n;
+
+/**
+ * The capacity that an explicit size must hold if there is no `--capacity`. It is the default of `--omap-capacity`. The
+ * server checks its actual capacity when it starts.
+ */
+const CAPACITY_FOR_EXPLICIT_SIZE = 1_048_576;
 
 export interface ManifestOptions {
   readonly program: string;
@@ -41,7 +47,7 @@ export function addManifestOptions(command: Command): Command {
     .addOption(
       new Option(
         "--capacity <number>",
-        "the Fog server's --user-capacity or --omap-capacity (default: 16777216 for fog-ingest, otherwise 12582912)",
+        "the Fog server's --user-capacity or --omap-capacity (default: 16777216 for fog-ingest, otherwise 12582912; 1048576 with --size-gib)",
       ).argParser(parseWholeNumber(1, 2 ** 32)),
     )
     .addOption(
@@ -62,14 +68,16 @@ export function addManifestOptions(command: Command): Command {
 
 /** Bundles the program and returns its manifest template, which does not depend on the build directory. */
 export async function buildTemplate(options: ManifestOptions): Promise<string> {
-  const { node, workers, capacity, sizeGib, nodeFlag, debug, edmm, allowUnmitigatedPeers } = options;
+  const { node, sizeGib, nodeFlag, debug, edmm, allowUnmitigatedPeers } = options;
   const { program: name, bundleFolder } = options;
   const measured = await programNamed(name);
-  if (capacity !== undefined && measured.listMemories === undefined) {
+  if (options.capacity !== undefined && measured.listMemories === undefined) {
     throw new CliError(`--capacity does not apply to --program ${name}`, {
       advice: "remove the option, or select a Fog program",
     });
   }
+  const workers = countWorkers(name, options.workers);
+  const capacity = options.capacity ?? (sizeGib === undefined ? undefined : CAPACITY_FOR_EXPLICIT_SIZE);
   const { file, sha256 } = await measured.bundle(bundleFolder);
   const { productId, securityVersion } = await measured.identity(bundleFolder);
   const template = gramineManifest({

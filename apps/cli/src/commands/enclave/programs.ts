@@ -28,3 +28,9 @@ export function programNamed(name: string): Promise<MeasuredProgram> {
   if (load === undefined) throw new Error(`unknown enclave ${name}`);
   return load();
 }
+
+/** Returns the number of worker threads for `--workers`. A store with one partition keeps its map in the main thread. */
+export function countWorkers(name: string, requested: number): number {
+  const isStore = name === "fog-view" || name === "fog-ledger";
+  return isStore && requested === 1 ? 0 : requested;
+}

@@ -1,15 +1,14 @@
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
-import { bytesToHex } from "@mobilecoin-ts/crypto";
 import { measureManifest } from "@mobilecoin-ts/enclave";
 import type { Command } from "commander";
 import { CliError } from "../../core/cli-error.ts";
 import type { CommandContext } from "../../core/command-context.ts";
-import { readSigStruct } from "../../files/trust-files.ts";
+import { readVerifiedSigStruct } from "../../files/trust-files.ts";
 import { addJsonOption, examples } from "../../options/shared-options.ts";
 import { printJson, printLine } from "../../terminal/terminal.ts";
-import { compareBundles, compareInputs, compareSgxLocks, type Difference } from "./differences.ts";
+import { compareBundles, compareSgxLocks, compareSigStruct, type Difference } from "./differences.ts";
 import { describeBundle, readSgxLock, readSourceLock, type SgxLock } from "./lock-files.ts";
 import { addManifestOptions, buildTemplate, type ManifestOptions } from "./manifest-options.ts";
 import { PROGRAM_NAMES } from "./programs.ts";
@@ -80,7 +79,7 @@ async function buildSgxLock(options: ManifestOptions): Promise<SgxLock> {
 /** Rebuilds the selected enclaves. `given` lists the options that the user specified. */
 async function verifyEnclaves(options: VerifyOptions, given: readonly string[]): Promise<Verification[]> {
   const lock = options.lock === undefined ? undefined : readSgxLock(options.lock);
-  const signed = options.sigstruct === undefined ? undefined : readSigStruct(options.sigstruct);
+  const signed = options.sigstruct === undefined ? undefined : readVerifiedSigStruct(options.sigstruct);
   const isSgx = lock !== undefined || signed !== undefined;
   if (!isSgx && given.some((name) => name !== "program" && name !== "json")) {
     throw new CliError("manifest options affect only the SGX measurement", {
@@ -102,14 +101,7 @@ async function verifyEnclaves(options: VerifyOptions, given: readonly string[]):
     const rebuilt = await buildSgxLock({ ...options, program, bundleFolder });
     const differences = [...bundle.differences];
     if (lock !== undefined) differences.push(...compareSgxLocks(lock, rebuilt));
-    if (signed !== undefined) {
-      differences.push(
-        ...compareInputs(
-          { "signed MRENCLAVE": bytesToHex(signed.mrEnclave) },
-          { "signed MRENCLAVE": rebuilt.mrEnclave },
-        ),
-      );
-    }
+    if (signed !== undefined) differences.push(...compareSigStruct(signed, rebuilt));
     // Both lock files list the bundle.
     const unique = new Map(differences.map((difference) => [difference.input, difference]));
     return [{ ...bundle, mrEnclave: rebuilt.mrEnclave, differences: [...unique.values()] }];

@@ -1,7 +1,7 @@
 import { fileURLToPath } from "node:url";
 import { type SimulatedEnclaveIdentity, simulatedMeasurement } from "@mobilecoin-ts/attestation";
 import type { AnyCalls, EnclaveDeclaration } from "../declaration.ts";
-import { requireRoom } from "../gramine/enclave-size.ts";
+import { checkManifest } from "../gramine/check-manifest.ts";
 import { bundleEnclave, type EnclaveBundle } from "./bundle.ts";
 import { type BundledPackage, listBundledPackages } from "./bundled-packages.ts";
 import { type RunningEnclave, type StartEnclaveOptions, startEnclave } from "./start-enclave.ts";
@@ -84,11 +84,12 @@ export function enclaveProgram<const Calls extends AnyCalls>(
     listMemories,
     start: async (options) => {
       const { mode, capacity, workers = 0 } = options;
+      const built = await bundle(options.bundleFolder);
       if ("manifestFile" in mode && mode.manifestFile !== undefined) {
         const memories = capacity === undefined ? [] : (listMemories?.({ capacity, workers }) ?? []);
-        requireRoom(mode.manifestFile, { workers, memories }, capacity);
+        checkManifest(mode.manifestFile, { bundleSha256: built.sha256, workers, memories, capacity });
       }
-      return startEnclave(declaration, await bundle(options.bundleFolder), options);
+      return startEnclave(declaration, built, options);
     },
   };
 }

@@ -30,7 +30,7 @@ const START_TIMEOUT_MS = 300_000;
 export interface GramineCommand {
   /** The command that runs the bundle's manifest, such as `gramine-sgx NAME`. */
   readonly command: readonly [string, ...string[]];
-  /** The manifest that the command loads. If it is set, `EnclaveProgram.start` checks that the enclave is large enough. */
+  /** The manifest that the command loads. If it is set, `EnclaveProgram.start` checks its bundle and size. */
   readonly manifestFile?: string;
 }
 
