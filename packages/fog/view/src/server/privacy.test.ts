@@ -48,6 +48,14 @@ async function startStore(responderId: string, firstRecord: number): Promise<Sha
   const { calls } = await startEnclave(responderId);
   await calls.makeRoom({ capacity: 100 });
   await calls.addRecords({ records: RECORDS.slice(firstRecord, firstRecord + 3) });
+  const blockCount = BigInt(firstRecord + 3);
+  await calls.publish({
+    blockCount,
+    blockTimestamp: 1n,
+    knownBlockCount: blockCount,
+    knownTxOutCount: blockCount,
+    events: [],
+  });
   return {
     name: responderId,
     blocks: { startBlock: BigInt(firstRecord), endBlock: BigInt(firstRecord + 3) },
