@@ -8,7 +8,11 @@ const config: KnipConfig = {
   // Optional peer dependencies are imported on demand, by the features that need them.
   rules: { optionalPeerDependencies: "off" },
   ignoreBinaries: [
+    "gramine-direct",
+    "gramine-manifest",
     "haproxy",
+    "helm",
+    "jq",
     "mdb_dump",
     "mkfifo",
     "mount",
@@ -19,6 +23,7 @@ const config: KnipConfig = {
     "prlimit",
     "prometheus",
     "promtool",
+    "skopeo",
     "taskset",
     "unshare",
   ],
