@@ -8,6 +8,7 @@ import { TxOutResultCode } from "@mobilecoin-ts/wire/gen/fog_ledger_pb";
 import { TimestampResultCode } from "@mobilecoin-ts/wire/gen/watcher_pb";
 import type { WalletEngine } from "../../engine/engine.ts";
 import { outputsNeeded } from "../../engine/ledger/choose-outputs.ts";
+import { ALL_OUTPUTS } from "../../engine/ledger/ledger-lookups.ts";
 import type { BlockOutputs, LedgerBlock, LedgerReads } from "../../engine/ledger-reads.ts";
 import { blockToApi, provenTxOutToApi, txOutToApi } from "../api-messages.ts";
 import type { Daemon } from "../daemon.ts";
@@ -23,7 +24,13 @@ export function ledgerCalls(daemon: Daemon) {
 
   return {
     async getLedgerInfo() {
-      const block = await readLatest(await engine());
+      const from = await engine();
+      // Never request the newest synced block from Fog. If Fog ledger lags, that block can be an incoming payment's.
+      if (from.ledger.isOverFog) {
+        const { blockCount, txOutCount } = await from.network.networkState({ minTxOutCount: ALL_OUTPUTS });
+        return { blockCount, txoCount: txOutCount };
+      }
+      const block = await readLatest(from);
       return { blockCount: block.index + 1n, txoCount: block.firstTxOutIndex + BigInt(block.outputs.length) };
     },
 
@@ -34,14 +41,11 @@ export function ledgerCalls(daemon: Daemon) {
 
     getBlock: async ({ block }) => blockResponse(await (await engine()).ledger.block(block)),
 
-    async getLatestBlock() {
-      const from = await engine();
-      return blockResponse(await from.ledger.block(findLatestIndex(from)));
-    },
+    getLatestBlock: async () => blockResponse(await readLatest(await engine())),
 
     async getBlocksData({ blocks }) {
       const from = await engine();
-      const latest = await from.ledger.block(findLatestIndex(from));
+      const latest = await readLatest(from);
       const results = [];
       for (const blockIndex of blocks) {
         if (blockIndex > latest.index) results.push({ blockIndex, found: false });
@@ -80,7 +84,7 @@ export function ledgerCalls(daemon: Daemon) {
           ...timestampOf(block),
         });
       }
-      const { header } = await readLatest(from);
+      const header = ledger.isOverFog ? undefined : (await readLatest(from)).header;
       return { results, latestBlock: header && blockToApi(header) };
     },
 
@@ -110,13 +114,9 @@ export function ledgerCalls(daemon: Daemon) {
   } satisfies Calls;
 }
 
-function findLatestIndex({ heights }: WalletEngine): bigint {
+function readLatest({ heights, ledger }: WalletEngine): Promise<LedgerBlock> {
   if (heights.local === 0n) throw failed("NotFound", "the ledger has no blocks yet");
-  return heights.local - 1n;
-}
-
-function readLatest(engine: WalletEngine): Promise<BlockOutputs> {
-  return engine.ledger.blockOutputs(findLatestIndex(engine));
+  return ledger.block(heights.local - 1n);
 }
 
 function headerOf({ header }: LedgerBlock) {
