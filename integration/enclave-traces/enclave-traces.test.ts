@@ -63,3 +63,18 @@ test("view runs identically for queries that span several kernel calls (T4)", ()
 test("ledger runs identically for queries that span several kernel calls (T3, T4)", () => {
   expectIdentical("ledger batch", { unspent: allWithCode(2), spent: allWithCode(1) });
 });
+
+test("stores run identically whether or not concurrent queries share keys (T3, T4)", () => {
+  expectIdentical("concurrent", {
+    "distinct keys": "22 22 22 22 22 22",
+    "the same query": "12 12 12 12 12 12",
+    "overlapping queries": "11 12 21 11 12 21",
+  });
+});
+
+test("loads, writes and deletions run identically for every assignment of keys to partitions", () => {
+  const executions = all.filter(({ enclave }) => enclave === "updates");
+  expect(executions.map(({ outcome }) => outcome)).toEqual(["21", "21", "21"]);
+  // Heap use is not compared, because on these paths it drifts between runs even with the same secrets.
+  expect(differences(executions.map((execution) => ({ ...execution, heapUse: 0 })))).toEqual([]);
+});

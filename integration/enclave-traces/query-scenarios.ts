@@ -207,3 +207,51 @@ export const ledgerBatchScenarios: Scenarios = {
   unspent: check(1n, ...fillBatch(...MISSES)),
   spent: check(1n, ...fillBatch(2, 1, 1)),
 };
+
+/** Returns a scenario in which several clients' queries are pending at the same time, in each kind of store. */
+function queryConcurrently(...queries: number[][]): Scenario {
+  return async (trace) => {
+    const views = [await viewStore({ 1: 237, 2: 161 }), await viewStore({ 1: 237, 2: 161 }, createThreads())];
+    const ledgers = [await ledgerStore(0n, 1n, 1), await ledgerStore(0n, 1n, 1, createThreads())];
+    const searches = queries.map((bytes) => viewQueryCodec.encode({ searchKeys: bytes.map(searchKey) }));
+    const checks = queries.map((bytes) => bytes.map(keyImage));
+    const [parts] = await trace(() =>
+      Promise.all([
+        Promise.all(views.flatMap((view) => searches.map((one) => view.answer(view.readQuery(NO_AAD, one))))),
+        Promise.all(ledgers.flatMap((ledger) => checks.map((one) => ledger.answer(one)))),
+      ]),
+    );
+    return parts.map(({ findings }) => findings.codes.join("")).join(" ");
+  };
+}
+
+export const concurrentScenarios: Scenarios = {
+  "distinct keys": queryConcurrently([8, 9], [10, 11], [12, 13]),
+  "the same query": queryConcurrently([1, 9], [1, 9], [1, 9]),
+  "overlapping queries": queryConcurrently([1, 2], [2, 9], [9, 1]),
+};
+
+/** Loads, overwrites and removes public records. The only secrets are the random numbers, which choose the partitions. */
+const updatePartitions: Scenario = async (trace) => {
+  const service = new ViewService(createThreads());
+  await service.makeRoom(CAPACITY);
+  const records = [1, 2, 3, 4, 5, 6, 1].map((byte) => ({
+    searchKey: searchKey(byte),
+    payload: scrambled([byte], 237),
+  }));
+  const removed = [1, 2, 3, 9].map(searchKey);
+  await trace(async () => {
+    await service.add(records);
+    await service.finishLoading();
+    await service.add(records.slice(3));
+    await service.remove(removed);
+  });
+  const request = viewQueryCodec.encode({ searchKeys: [1, 4].map(searchKey) });
+  return (await service.answer(service.readQuery(NO_AAD, request))).findings.codes.join("");
+};
+
+export const updateScenarios: Scenarios = {
+  "first hash key": updatePartitions,
+  "second hash key": updatePartitions,
+  "third hash key": updatePartitions,
+};

@@ -116,17 +116,17 @@ recordFunctions();
 installProbes();
 // Import the enclaves only now, so that their code is instrumented.
 const { ingestBatchScenarios, ingestScenarios } = await import("./ingest-scenarios.ts");
-const { ledgerBatchScenarios, ledgerScenarios, viewBatchScenarios, viewScenarios } = await import(
-  "./query-scenarios.ts"
-);
+const queries = await import("./query-scenarios.ts");
 recordMethods();
 const all = {
   ingest: ingestScenarios,
-  view: viewScenarios,
-  ledger: ledgerScenarios,
+  view: queries.viewScenarios,
+  ledger: queries.ledgerScenarios,
   "ingest batch": ingestBatchScenarios,
-  "view batch": viewBatchScenarios,
-  "ledger batch": ledgerBatchScenarios,
+  "view batch": queries.viewBatchScenarios,
+  "ledger batch": queries.ledgerBatchScenarios,
+  concurrent: queries.concurrentScenarios,
+  updates: queries.updateScenarios,
 };
 for (const [enclave, scenarios] of Object.entries(all)) {
   for (const execution of await recordAll(enclave, scenarios)) process.send?.(execution);
