@@ -23,6 +23,7 @@ export { type HealthOptions, healthRoutes } from "./admin/health.ts";
 export { startAdminServer } from "./admin/start-admin-server.ts";
 export { CertificateWatcher } from "./certificates/certificate-watcher.ts";
 export { findExpiry, loadAuthorities, trackExpiry } from "./certificates/expiry.ts";
+export { checkKeyPair } from "./certificates/key-pair.ts";
 export {
   type AuthenticationFailure,
   type AuthenticationResult,

@@ -1,10 +1,10 @@
 import { X509Certificate } from "node:crypto";
 import { accessSync, constants, existsSync, readFileSync, type Stats, statfsSync, statSync } from "node:fs";
 import { dirname } from "node:path";
-import { createSecureContext } from "node:tls";
 import { readTextFile } from "@mobilecoin-ts/documents/files";
 import { reasonOf } from "@mobilecoin-ts/runtime";
 import { isAccessibleToOthers } from "@mobilecoin-ts/runtime/permissions";
+import { checkKeyPair } from "@mobilecoin-ts/service";
 import type { Findings } from "./findings.ts";
 
 export const RENEW_TLS =
@@ -89,7 +89,7 @@ export function checkTlsFiles(findings: Findings, about: string, chain: string, 
   for (const path of [chain, key]) checkFile(findings, about, path, false);
   if (!existsSync(chain) || !existsSync(key)) return;
   try {
-    createSecureContext({ cert: readTextFile(chain), key: readTextFile(key) });
+    checkKeyPair({ cert: readTextFile(chain), key: readTextFile(key) });
   } catch (error) {
     findings.problem(
       about,

@@ -1,3 +1,4 @@
+import { generateKeyPairSync } from "node:crypto";
 import { chmodSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -50,6 +51,14 @@ test.each(["666", "620", "604"])("Linux rejects secret files with mode %s", asyn
   const { readPassword, loadKey } = writeSecrets(simulate("linux"), Number.parseInt(mode, 8));
   await expect(readPassword()).rejects.toThrow("accessible to other users");
   expect(loadKey).toThrow("accessible to other users");
+});
+
+test("a client key with another algorithm than its certificate is rejected", () => {
+  const home = simulate("linux");
+  const { loadKey } = writeSecrets(home, 0o600);
+  const { privateKey } = generateKeyPairSync("ed25519");
+  writeFileSync(join(home, "key"), privateKey.export({ type: "pkcs8", format: "pem" }));
+  expect(loadKey).toThrow("expected a private key of type ec, got ed25519");
 });
 
 test("Windows defaults to the files in APPDATA, but keeps using an existing ~/.postgresql", () => {

@@ -6,6 +6,7 @@ import { isIP } from "node:net";
 import tls, { type ConnectionOptions } from "node:tls";
 import { isAccessibleToOthers } from "@mobilecoin-ts/runtime/permissions";
 import { recordVerifiedChain, trackCertificateFile } from "../certificates/expiry.ts";
+import { checkKeyPair } from "../certificates/key-pair.ts";
 import type { TlsSettings } from "./settings.ts";
 
 const GROUP_READ = 0o040;
@@ -63,7 +64,9 @@ function clientCertificate({ certificate, key, keyPassword }: TlsSettings): tls.
     );
   }
   trackCertificateFile("tls_client", certificate);
-  return { cert: readFileSync(certificate), key: readFileSync(key), passphrase: keyPassword };
+  const pair = { cert: readFileSync(certificate), key: readFileSync(key), passphrase: keyPassword };
+  checkKeyPair(pair);
+  return pair;
 }
 
 /** Matches a host as libpq does. Unlike Node.js, it also accepts an IP address as a DNS name or common name. */

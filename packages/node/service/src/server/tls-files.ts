@@ -1,8 +1,8 @@
 import { X509Certificate } from "node:crypto";
-import { createSecureContext } from "node:tls";
 import { readTextFile } from "@mobilecoin-ts/documents/files";
 import { CertificateWatcher } from "../certificates/certificate-watcher.ts";
 import { findExpiry, trackExpiry } from "../certificates/expiry.ts";
+import { checkKeyPair } from "../certificates/key-pair.ts";
 import { ServiceError } from "../error.ts";
 import type { Logger } from "../logger.ts";
 
@@ -24,7 +24,7 @@ function readTlsFiles(files: TlsFiles): TlsMaterial {
       cert: readTextFile(files.chainFile),
       key: readTextFile(files.keyFile),
     };
-    createSecureContext(material);
+    checkKeyPair(material);
     return material;
   } catch (cause) {
     throw new ServiceError(

@@ -1,3 +1,4 @@
+import { generateKeyPairSync } from "node:crypto";
 import { mkdirSync, mkdtempSync, renameSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
@@ -90,6 +91,20 @@ describe("TLS", () => {
     expect(await serialOf(server)).toBe("01");
     write(2);
     expect(await nextSerialOf(server)).toBe("02");
+  });
+
+  test("keeps the old certificate if the renewed key has another algorithm than the certificate", async () => {
+    const { write, ...tls } = files("node.example");
+    const reloaded = Promise.withResolvers<string>();
+    const logger = createLogger({
+      name: "test",
+      destination: { write: (line) => line.includes("TLS certificate") && reloaded.resolve(line) },
+    });
+    const server = await serve({ listen: { host: "127.0.0.1", port: 0, tls }, logger });
+    const { privateKey } = generateKeyPairSync("ed25519");
+    writeFileSync(tls.keyFile, privateKey.export({ type: "pkcs8", format: "pem" }));
+    expect(await reloaded.promise).toContain("kept the TLS certificate");
+    expect(await serialOf(server)).toBe("01");
   });
 
   // As in Kubernetes, each file is a symlink through a directory symlink, and only the directory symlink is switched.
