@@ -12,6 +12,7 @@ declare module "vitest" {
 const END_TO_END = [
   "integration/{attest,browser,cli,consensus-node,consensus-results,fog-balance,fog-failover,fog-wallet,installed-package}.test.ts",
   "integration/{ledger-readers,ledger-sync-kill,minting,readme-examples,released-data,released-migration,released-wallets}.test.ts",
+  "integration/wallet-service-fog-privacy.test.ts",
   "integration/{apps,failures,operators,postgres,rehearsal}/*.test.ts",
   "apps/cli/src/commands/demo/*.test.ts",
   "packages/devnet/src/{devnet*,fog/*,kit/*}.test.ts",

@@ -23,6 +23,8 @@ export interface Txo {
   readonly subaddressIndex: bigint | undefined;
   /** The output's 32-byte key image, if it is known. */
   readonly keyImage: Uint8Array | undefined;
+  /** The output's position in the ledger. Defined only for outputs that an account has received. */
+  readonly globalIndex?: bigint;
   readonly receivedBlockIndex: BlockIndex | undefined;
   readonly spentBlockIndex: BlockIndex | undefined;
   /** When the output was received, in Unix seconds, if the ledger has a timestamp for the block. */

@@ -26,6 +26,7 @@ export function receivedTxo(
     accountId,
     subaddressIndex: txo.subaddressIndex,
     keyImage: txo.keyImage,
+    globalIndex: txo.globalIndex,
     receivedBlockIndex: txo.blockIndex,
     spentBlockIndex: txo.spentIn,
     receivedAt: txo.receivedAt,

@@ -87,7 +87,6 @@ export async function buildProposal(
 ): Promise<TxProposal> {
   const { account, outlays, offers = [], feeTokenId, terms, changeSubaddress, memoBuilder } = order;
   const fee = { value: terms.fee, tokenId: feeTokenId };
-  const { rings, offerProofs } = await ringsOf(engine, inputs, offers);
   // Include the account's own address, because the change output also needs a Fog hint.
   const addresses = [account.defaultSubaddress, ...outlays.map(({ receiver }) => receiver)];
   const builder = new TransactionBuilder({
@@ -96,6 +95,7 @@ export async function buildProposal(
     memoBuilder,
     fogResolver: await fogResolverFor(engine, terms, addresses),
   });
+  const { rings, offerProofs } = await ringsOf(engine, inputs, offers);
   for (const [i, input] of inputs.entries()) builder.addInput(credentialsOf(account, input, rings[i]!));
   for (const [i, offer] of offers.entries()) takeOffer(builder, offer, offerProofs[i]!);
   const change = reservedSubaddresses(account, { changeIndex: changeSubaddress });

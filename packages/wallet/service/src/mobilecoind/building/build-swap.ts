@@ -27,11 +27,12 @@ export async function buildSwap(engine: WalletEngine, order: SwapOrder): Promise
   const { account, input, asked, changeSubaddress, minPartialFill, tombstoneBlock, terms } = order;
   const reserved = reservedSubaddresses(account, { changeIndex: changeSubaddress });
   const { changeSubaddress: receiver } = reserved;
+  const fogResolver = await fogResolverFor(engine, terms, [reserved.primaryAddress]);
   const { rings } = await ringsOf(engine, [input], []);
   const builder = new SignedContingentInputBuilder({
     blockVersion: blockVersion(terms.network.blockVersion),
     credentials: credentialsOf(account, input, rings[0]!),
-    fogResolver: await fogResolverFor(engine, terms, [reserved.primaryAddress]),
+    fogResolver,
   });
   if (minPartialFill === undefined) builder.addRequiredOutput(asked, receiver, reserved);
   else {

@@ -1,0 +1,154 @@
+import { AccountKey, publicAddressToApi } from "@mobilecoin-ts/account";
+import { PHONE_SDKS, StrictPhone } from "@mobilecoin-ts/fog/testing";
+import { memoryStore, openWallet } from "@mobilecoin-ts/sdk";
+import { fakeFogHint, RING_SIZE } from "@mobilecoin-ts/transaction";
+import { Mobilecoind, openEngine, type WalletEngine } from "@mobilecoin-ts/wallet-service";
+import { expect, test, vi } from "vitest";
+import { MemoryFogNetwork } from "../packages/wallet/sdk/src/testing/memory-fog-network.ts";
+import { createMark } from "../packages/wallet/service/src/backup/restore-mark.ts";
+import { METHODS_V1 } from "../packages/wallet/service/src/json-rpc/v1/methods-v1.ts";
+import { accountKeyToApi } from "../packages/wallet/service/src/mobilecoind/api-messages.ts";
+import { ApiClient } from "../packages/wallet/service/src/testing/api-client.ts";
+
+const PATIENTLY = { timeout: 10_000, interval: 10 };
+const MOB = 10n ** 12n;
+const stranger = AccountKey.random().defaultSubaddress;
+
+async function setUp() {
+  const network = await MemoryFogNetwork.create();
+  const hintFor = network.hintFor.bind(network);
+  network.hintFor = (address) => (address.fogReportUrl === "" ? fakeFogHint() : hintFor(address));
+  network.fund(stranger, Array<bigint>(30).fill(1n));
+  const accountKey = AccountKey.random(undefined, network.reports.fogAt("insecure-fog://localhost"));
+  const store = memoryStore();
+  const open = () =>
+    openEngine({
+      store,
+      passphrase: "correct horse",
+      scryptCostLog2: 4,
+      pollInterval: 10,
+      network: network.fog,
+    });
+  const synced = async (engine: WalletEngine) => {
+    const { blockCount } = await network.networkState();
+    await expect
+      .poll(() => engine.heights.local === blockCount && engine.syncStatus.isSynced, PATIENTLY)
+      .toBe(true);
+  };
+  const connect = async (engine: WalletEngine) => {
+    const { client } = new Mobilecoind({ engine, chainId: "local" });
+    const { monitorId } = await client.addMonitor({
+      accountKey: accountKeyToApi(accountKey),
+      numSubaddresses: 4n,
+    });
+    await synced(engine);
+    const { outputList: inputList } = await client.getUnspentTxOutList({ monitorId });
+    const outlayList = [{ value: MOB, receiver: publicAddressToApi(stranger) }];
+    return { client, order: { senderMonitorId: monitorId, inputList, outlayList } };
+  };
+  /** Returns the balances on Android, on iOS and in a restored wallet. Throws if a record would break a phone. */
+  const readBalances = async () => {
+    const services = { queryView: network.view.query, fogLedger: network.ledgerService.client };
+    const phones = await Promise.all(
+      PHONE_SDKS.map((sdk) => new StrictPhone(accountKey, sdk).sync(services)),
+    );
+    await using wallet = await openWallet({ account: accountKey, network: network.fog, subaddresses: [2n] });
+    return [...phones.map(({ balance }) => balance), (await wallet.sync()).balance().total];
+  };
+  return { network, accountKey, store, open, synced, connect, readBalances };
+}
+
+/** Sets up a restored store, and five old blocks. Block 1 pays the account, and key image responses stop before it. */
+async function setUpLaggingRestore() {
+  const { network, accountKey, store, open, synced } = await setUp();
+  await (await open()).close();
+  const { name, bytes } = createMark({ transactionLifetime: 3n });
+  await store.update(name, () => bytes);
+  network.readTime = () => 1n;
+  const { client } = network.ledgerService;
+  const checkKeyImages = client.checkKeyImages.bind(client);
+  const lag = vi.spyOn(client, "checkKeyImages").mockImplementation(async (...call) => ({
+    ...(await checkKeyImages(...call)),
+    blockCount: 1n,
+  }));
+  const blocks = vi.spyOn(client, "blocks");
+  const addBlocks = () => {
+    network.fund(accountKey.defaultSubaddress, [MOB]);
+    for (let i = 0; i < 4; i++) network.fund(stranger, [1n]);
+  };
+  const listRequested = () =>
+    blocks.mock.calls.flatMap(([ranges]) => ranges.map(({ startBlock }) => startBlock));
+  return { network, accountKey, open, synced, lag, addBlocks, listRequested };
+}
+
+test("a restored service reads timestamps beyond a payment that Fog ledger claims to lack", async () => {
+  const { accountKey, open, addBlocks, listRequested } = await setUpLaggingRestore();
+  await using engine = await open();
+  await engine.importAccount({ accountKey });
+  await expect.poll(() => engine.syncStatus.isSynced, PATIENTLY).toBe(true);
+  addBlocks();
+  await expect.poll(listRequested, PATIENTLY).toEqual([1n, 2n, 3n, 4n, 5n]);
+  // The horizon is block count 9, and the account has synced two blocks.
+  await expect.poll(() => engine.syncStatus.restoreBlocksRemaining, PATIENTLY).toBe(7n);
+});
+
+test("a restored service does not start reading timestamps at a payment if the node also lags", async () => {
+  const { network, accountKey, open, synced, lag, addBlocks, listRequested } = await setUpLaggingRestore();
+  const staleState = await network.networkState();
+  const node = vi.spyOn(network, "networkState").mockResolvedValue(staleState);
+  addBlocks();
+  await using engine = await open();
+  await engine.importAccount({ accountKey });
+  await expect.poll(() => engine.syncStatus.isSynced, PATIENTLY).toBe(true);
+  node.mockRestore();
+  network.fund(stranger, [1n]);
+  lag.mockRestore();
+  await synced(engine);
+  expect(await engine.mayBeReplaced([], 1n)).toBe(true);
+  expect(listRequested()).toEqual([6n]);
+});
+
+test("mobilecoind requests an input only as a member of its ring", async () => {
+  const { network, accountKey, open, connect } = await setUp();
+  network.fund(accountKey.defaultSubaddress, [5n * MOB]);
+  await using engine = await open();
+  const { client, order } = await connect(engine);
+  const ledger = network.ledgerService.client;
+  const [keys, blocks] = [vi.spyOn(ledger, "findTxOuts"), vi.spyOn(ledger, "blocks")];
+  const proofs = vi.spyOn(ledger, "provenTxOuts");
+  vi.spyOn(network.fog, "fogResolver").mockRejectedValueOnce(new Error("the report server is down"));
+  await expect(client.generateTx(order)).rejects.toThrow();
+  expect(proofs).not.toHaveBeenCalled();
+  await client.generateTx(order);
+  expect({
+    lookups: keys.mock.calls.length + blocks.mock.calls.length,
+    proofs: proofs.mock.calls.map(([indices]) => indices.length),
+  }).toEqual({ lookups: 0, proofs: [RING_SIZE] });
+});
+
+test.each(["generateTx", "sendPayment"])("%s with change_subaddress does not break phones", async (call) => {
+  const { network, accountKey, open, connect, readBalances } = await setUp();
+  network.fund(accountKey.defaultSubaddress, [5n * MOB]);
+  await using engine = await open();
+  const { client, order } = await connect(engine);
+  const request = { ...order, fee: MOB, changeSubaddress: 2n };
+  if (call === "generateTx")
+    await client.submitTx({ txProposal: (await client.generateTx(request)).txProposal });
+  else await client.sendPayment({ ...request, overrideChangeSubaddress: true });
+  expect(await readBalances()).toEqual([0n, 0n, 3n * MOB]);
+});
+
+test("funding and claiming a gift code does not break phones", async () => {
+  const { network, accountKey, open, synced, readBalances } = await setUp();
+  network.fund(accountKey.defaultSubaddress, [5n * MOB]);
+  await using engine = await open();
+  const { id: account_id } = await engine.importAccount({ accountKey });
+  await synced(engine);
+  const api = new ApiClient(engine, METHODS_V1);
+  const order = { account_id, value_pmob: `${2n * MOB}`, fee: `${MOB}` };
+  const { gift_code_b58, tx_proposal } = await api.call("build_gift_code", order);
+  await api.call("submit_gift_code", { from_account_id: account_id, gift_code_b58, tx_proposal });
+  await synced(engine);
+  await api.call("claim_gift_code", { account_id, gift_code_b58 });
+  expect(await readBalances()).toEqual([2n * MOB, 2n * MOB, 4n * MOB - 400_000_000n]);
+});
