@@ -7,7 +7,7 @@ image: registry.example.com/mobilecoin-ts:0.4.0
 imagePullSecrets: []
 # Either sgx or simulated. Simulated enclaves protect nothing, and public networks reject them.
 enclaves: simulated
-# Kubernetes does not allow the storage class or a StatefulSet's `disk` size to change after installation.
+# The storage class cannot change after installation. To change a `disk` size, see docs/operators/kubernetes-upgrades.md.
 storageClass: standard
 # Adds the Namespace to the output of `helm template`. For `helm install`, the namespace must already exist.
 renderNamespace: false
@@ -79,6 +79,7 @@ fog:
     replicas: 2
     # The number of outputs after which ingest starts a new invocation (--user-capacity).
     userCapacity: 16777216
+    # The number of blocks for which a report is valid. Existing servers keep their stored value.
     pubkeyExpiryWindow: 100
     # The servers of a cluster share one ingress key. An enclave upgrade needs a second cluster, such as fog-ingest-b.
     # A cluster may have its own `image`, `replicas` and `userCapacity`.

@@ -1,5 +1,5 @@
 /** The procedures of docs/operators/kubernetes.md and docs/operators/kubernetes-upgrades.md. */
-import { equal, match, rejects } from "node:assert/strict";
+import { equal, match, notEqual, rejects } from "node:assert/strict";
 import { execFileSync } from "node:child_process";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
@@ -90,10 +90,25 @@ function* upgradeAndUninstall(site: Installation): Checks {
       fog: { ingest: { clusters }, overseer: { cluster: next.name }, view: { partitions: 2 } },
       walletService: { clients: [{ namespace: "shop", podLabels: { app: "checkout" } }], metrics: true },
       gateway: { host: "pay.example.org" },
+      // This is the installed size in another unit.
+      consensus: { disk: "524288Mi" },
     });
   yield [
     "helm upgrade rejects an implicit change of ingest's image",
     () => rejects(site.helm("upgrade", { image: NEXT_IMAGE }), /would lose its ingress key/),
+  ];
+  yield [
+    "helm upgrade rejects other disks and another kind of enclave before it changes anything",
+    async () => {
+      const enclaves = site.example === "sgx" ? "simulated" : "sgx";
+      const image = await site.get("statefulset/fog-ingest", IMAGE);
+      const pinned = { image: NEXT_IMAGE, fog: { ingest: { clusters: [{ name: "fog-ingest", image }] } } };
+      const upgradeWith = (values: object) => site.helm("upgrade", { ...pinned, ...values });
+      await rejects(upgradeWith({ consensus: { disk: "1Ti" } }), /has size 512Gi/);
+      await rejects(upgradeWith({ storageClass: "other" }), /restore the values/);
+      await rejects(upgradeWith({ enclaves }), /list a new cluster instead/);
+      notEqual(await site.get("deployment/gateway", IMAGE), NEXT_IMAGE);
+    },
   ];
   yield [
     "helm upgrade changes the image and a host, and adds an ingest cluster next to the old one",

@@ -25,6 +25,7 @@ kind: {{ if .disks }}StatefulSet{{ else }}Deployment{{ end }}
 spec:
   replicas: {{ .replicas | default 1 }}
   {{- if .disks }}
+  {{- include "mobilecoin.requireSameDisks" . }}
   serviceName: {{ quote .name }}
   podManagementPolicy: Parallel
   {{- with .strategy }}

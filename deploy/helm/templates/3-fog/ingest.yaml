@@ -6,15 +6,11 @@ Helm cannot tell whether a key is still in service, so no upgrade, rollback or u
 {{- if .Values.fog.enabled }}
 {{- $ingest := .Values.fog.ingest }}
 {{- range $cluster := $ingest.clusters }}
-{{- range lookup "apps/v1" "StatefulSet" $.Release.Namespace .name | dig "spec" "template" "spec" "containers" list }}
-  {{- if and (eq .name "fog-ingest-server") (not $cluster.image) (ne .image $.Values.image) }}
-    {{- fail (printf "%s runs %s, and would lose its ingress key if %s has a different enclave: set the cluster's image in fog.ingest.clusters, as docs/operators/kubernetes-upgrades.md describes" $cluster.name .image $.Values.image) }}
-  {{- end }}
-{{- end }}
 {{- $labels := dict "app" "fog-ingest" "instance" .name }}
 {{- $pod := dict "root" $ "app" "fog-ingest" "name" .name "image" .image "metricsPort" 8000 "spreadBy" $labels
   "replicas" (.replicas | default $ingest.replicas | int) "strategy" "OnDelete" "keep" true
   "enclave" "fog-ingest" "sealFolder" "/state" "disks" (dict "blocks" $.Values.ledger.disk "state" "1Gi") }}
+{{- include "mobilecoin.requireSameEnclave" $pod }}
 {{- $capacity := .userCapacity | default $ingest.userCapacity | int64 }}
 {{- $domain := printf "%s.%s.svc" .name $.Release.Namespace }}
 {{- $peers := list }}
