@@ -69,7 +69,7 @@ export function parseSeconds(text: string): number {
 export function parseWholeNumber(min: number, max: number): (text: string) => number {
   return (text) => {
     const value = Number(text);
-    if (!/^\d{1,9}$/.test(text) || value < min || value > max) {
+    if (!/^\d+$/.test(text) || value < min || value > max) {
       throw new InvalidArgumentError(`Expected a whole number from ${min} to ${max}.`);
     }
     return value;
