@@ -102,6 +102,15 @@ describe("mobilecoin enclave", () => {
     await expect(run("verify", "--sigstruct", css)).rejects.toThrow("invalid signature");
   });
 
+  it("names a Node.js binary other than the pinned one when it verifies a SIGSTRUCT", async () => {
+    const [css, node] = [join(directory, "other-node.css"), join(directory, "node")];
+    await run("measure", "--css", css);
+    writeFileSync(node, "another binary");
+    // A simulated SIGSTRUCT never matches, whether or not Gramine is installed.
+    await expect(run("verify", "--sigstruct", css, "--node", node)).rejects.toThrow();
+    expect(out).toContain(`Warning: ${node} is not the official Node.js`);
+  });
+
   it("prints a manifest that pins the bundle by its hash", async () => {
     await run("measure", "--json");
     const { bundleSha256 } = JSON.parse(out);

@@ -1,13 +1,14 @@
-import { mkdtempSync, rmSync } from "node:fs";
+import { createHash } from "node:crypto";
+import { mkdtempSync, readFileSync, rmSync, statSync } from "node:fs";
 import { tmpdir } from "node:os";
-import { join, resolve } from "node:path";
+import { join } from "node:path";
 import { measureManifest } from "@mobilecoin-ts/enclave";
 import type { Command } from "commander";
 import { CliError } from "../../core/cli-error.ts";
 import type { CommandContext } from "../../core/command-context.ts";
 import { readVerifiedSigStruct } from "../../files/trust-files.ts";
 import { addJsonOption, examples } from "../../options/shared-options.ts";
-import { printJson, printLine } from "../../terminal/terminal.ts";
+import { printJson, printLine, type Terminal } from "../../terminal/terminal.ts";
 import { compareBundles, compareSgxLocks, compareSigStruct, type Difference } from "./differences.ts";
 import { describeBundle, readSgxLock, readSourceLock, type SgxLock } from "./lock-files.ts";
 import { addManifestOptions, buildTemplate, type ManifestOptions } from "./manifest-options.ts";
@@ -34,13 +35,7 @@ export function addVerifyCommands(enclave: Command, { terminal }: CommandContext
     )
     .addHelpText("after", examples("mobilecoin enclave lock --program fog-view > fog-view.lock.json"))
     .action(async (options: ManifestOptions) => {
-      const lock = await buildSgxLock(options);
-      const { node } = readSourceLock();
-      if (lock.files[resolve(options.node)] !== node.sha256) {
-        terminal.err.write(
-          `Warning: ${options.node} is not the official Node.js ${node.version} that this release pins.\n`,
-        );
-      }
+      const lock = await buildSgxLock(options, terminal);
       terminal.out.write(`${JSON.stringify(lock, undefined, 2)}\n`);
     });
 
@@ -59,7 +54,7 @@ ${examples("mobilecoin enclave verify", "mobilecoin enclave verify --lock fog-vi
     )
     .action(async (options: VerifyOptions) => {
       const given = Object.keys(options).filter((name) => verify.getOptionValueSource(name) !== "default");
-      const enclaves = await verifyEnclaves(options, given);
+      const enclaves = await verifyEnclaves(options, given, terminal);
       const matches = enclaves.every(({ differences }) => differences.length === 0);
       if (options.json === true) printJson(terminal, { matches, enclaves });
       else for (const line of enclaves.flatMap(describeVerification)) printLine(terminal, line);
@@ -72,12 +67,28 @@ ${examples("mobilecoin enclave verify", "mobilecoin enclave verify --lock fog-vi
     });
 }
 
-async function buildSgxLock(options: ManifestOptions): Promise<SgxLock> {
+/** Warns if a file is not the Node.js binary in the committed lock file. Gramine reports a missing file. */
+function warnAboutUnpinnedNode(file: string, terminal: Terminal): void {
+  if (statSync(file, { throwIfNoEntry: false })?.isFile() !== true) return;
+  const { version, sha256: expected } = readSourceLock().node;
+  const actual = createHash("sha256").update(readFileSync(file)).digest("hex");
+  if (actual === expected) return;
+  terminal.err.write(
+    `Warning: ${file} is not the official Node.js ${version} that this release pins: expected ${expected}, got ${actual}.\n`,
+  );
+}
+
+async function buildSgxLock(options: ManifestOptions, terminal: Terminal): Promise<SgxLock> {
+  warnAboutUnpinnedNode(options.node, terminal);
   return { format: 1, program: options.program, ...(await measureManifest(await buildTemplate(options))) };
 }
 
 /** Rebuilds the selected enclaves. `given` lists the options that the user specified. */
-async function verifyEnclaves(options: VerifyOptions, given: readonly string[]): Promise<Verification[]> {
+async function verifyEnclaves(
+  options: VerifyOptions,
+  given: readonly string[],
+  terminal: Terminal,
+): Promise<Verification[]> {
   const lock = options.lock === undefined ? undefined : readSgxLock(options.lock);
   const signed = options.sigstruct === undefined ? undefined : readVerifiedSigStruct(options.sigstruct);
   const isSgx = lock !== undefined || signed !== undefined;
@@ -98,7 +109,7 @@ async function verifyEnclaves(options: VerifyOptions, given: readonly string[]):
       );
     }
     const bundle = await verifyBundle(program, bundleFolder);
-    const rebuilt = await buildSgxLock({ ...options, program, bundleFolder });
+    const rebuilt = await buildSgxLock({ ...options, program, bundleFolder }, terminal);
     const differences = [...bundle.differences];
     if (lock !== undefined) differences.push(...compareSgxLocks(lock, rebuilt));
     if (signed !== undefined) differences.push(...compareSigStruct(signed, rebuilt));

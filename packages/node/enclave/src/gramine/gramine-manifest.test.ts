@@ -121,3 +121,10 @@ describe("a Gramine manifest", () => {
     );
   });
 });
+
+test("the order of additional libraries does not affect the manifest", () => {
+  const libraries = ["/a/libz.so.1", "/b/libgcc_s.so.1", "/c/librt.so.1"];
+  expect(gramineManifest({ ...options, libraries: libraries.toReversed() })).toBe(
+    gramineManifest({ ...options, libraries }),
+  );
+});

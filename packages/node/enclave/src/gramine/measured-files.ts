@@ -53,8 +53,11 @@ interface MeasuredFiles {
 export function listMeasuredFiles(options: MeasuredFileOptions): MeasuredFiles {
   const { bundleFile, bundleSha256, node = NODE_PATH, libraries = [], libraryFolders = [] } = options;
   const directories = libraryFolders.map((directory) => directory.replace(/\/+$/, ""));
-  const files = [...NODE_LIBRARIES, ...(directories.length === 0 ? COMPILER_LIBRARIES : []), ...libraries];
-  const byName = new Map(files.map((file) => [posix.basename(file), file]));
+  const defaults = [...NODE_LIBRARIES, ...(directories.length === 0 ? COMPILER_LIBRARIES : [])];
+  const withName = (file: string) => [posix.basename(file), file] as const;
+  // The order of the entries is measured, but lock files do not record it, so it must not depend on the caller's order.
+  const additional = [...new Map(libraries.map(withName))].sort(([a], [b]) => (a < b ? -1 : 1));
+  const byName = new Map([...defaults.map(withName), ...additional]);
   const runtime = [
     ...[...byName].map(([name, file]) => ({ path: `/lib/${name}`, uri: `file:${file}` })),
     ...directories.map((directory) => ({ path: directory, uri: `file:${directory}/` })),
