@@ -1,146 +1,177 @@
-/** `npm run bench:network`: measures the throughput, latency and per-payment node cost of local networks. */
-import { parseArgs } from "node:util";
-import { type ComparedMemory, compareMemory, type MemoryRun } from "./network/compare-memory.ts";
-import { type ComparedNetworks, compareNetworks } from "./network/compare-networks.ts";
-import { type ComparedSize, compareSizes } from "./network/compare-sizes.ts";
-import { type NetworkFigures, networkBench } from "./network/network-bench.ts";
+/** `npm run bench:network`: measures networks of real node processes, and compares them with another node program. */
+import { accessSync, constants } from "node:fs";
+import { fileURLToPath } from "node:url";
+import { Command, Option } from "commander";
+import { exitOnSignals } from "./network/cleanup.ts";
+import { countCoins, DEFAULT_LEDGER_OUTPUTS, loadFixture } from "./network/fixture.ts";
+import { countPayments, measureNetwork, planWorkload, type RunResult } from "./network/measure-network.ts";
+import {
+  externalProgram,
+  installCommitProgram,
+  type NodeProgram,
+  OUR_PROGRAM,
+  UNTUNED_PROGRAM,
+} from "./network/node-programs.ts";
+import { parseInteger, parsePaymentCount } from "./network/options.ts";
+import { NodeProfiler } from "./network/profiled-nodes.ts";
+import { buildReport, describeSize, formatReport, type NetworkReport, summarize } from "./network/report.ts";
 
-const USAGE = `usage: npm run -s bench:network -- [--nodes 1,3,5] [--against COMMIT] [--lone] [--memory] [--runs N] [--json]
+const PROFILES = fileURLToPath(new URL("../.state/network-profiles", import.meta.url));
 
-Starts networks on this machine with one process per node, and submits payments one at a time and then under load. Prints the
-throughput, the latency from proposal to ledger, the CPU time per payment and node, and a breakdown of that time. CPU time is also
-shown relative to decoding and validating one payment, measured on all cores in the same run. Clients and nodes share the cores.
-  --nodes LIST      the network sizes (default: 1,3,5)
-  --against COMMIT  submit the same payments to networks built from that commit or release, such as 0.3, and from this checkout, and print the ratios
-  --lone            measure only single payments; without --against, print each size's ratio to the previous size
-  --memory          compare consensus-node processes with and without their memory settings (Linux only)
-  --runs N          with --against or --lone, print the medians of N alternating runs (default: 1)
-  --json            print all results as one JSON value
-`;
+interface Options {
+  readonly nodes?: readonly number[];
+  readonly payments: number;
+  readonly outputs: number;
+  readonly rtt: number;
+  readonly runs: number;
+  readonly nodeProgram?: string;
+  readonly against?: string;
+  readonly memory?: true;
+  readonly mixed?: true;
+  readonly lone?: true;
+  readonly profile?: true;
+  readonly json?: true;
+}
 
-const { values } = parseArgs({
-  options: {
-    nodes: { type: "string", default: "1,3,5" },
-    against: { type: "string" },
-    lone: { type: "boolean", default: false },
-    memory: { type: "boolean", default: false },
-    runs: { type: "string", default: "1" },
-    json: { type: "boolean", default: false },
-    help: { type: "boolean", short: "h", default: false },
-  },
-});
-if (values.help) {
-  process.stdout.write(USAGE);
-  process.exit(0);
-}
-const sizes = values.nodes.split(",").map(Number);
-if (sizes.some((size) => !Number.isInteger(size) || size < 1 || size > 25)) {
-  process.stderr.write(
-    `--nodes must be a comma-separated list of integers from 1 to 25, got "${values.nodes}"\n`,
-  );
-  process.exit(2);
-}
-const runs = Number(values.runs);
-if (!Number.isInteger(runs) || runs < 1) {
-  process.stderr.write(`--runs must be a positive integer, got "${values.runs}"\n`);
-  process.exit(2);
-}
+const command: Command = new Command("npm run -s bench:network --")
+  .description(
+    "Starts networks of consensus-node processes on this machine, and measures their throughput, CPU time, latency and memory. Clients and nodes share the cores. Requires Linux. See bench/README.md.",
+  )
+  .option("--nodes <list>", "network sizes (default: 1,3,5, or 3 with --mixed)", (list) =>
+    list.split(",").map(parseInteger(1, 25)),
+  )
+  .option(
+    "--payments <n>",
+    "payments in the measured load, and in the warm-up before it",
+    parsePaymentCount,
+    1300,
+  )
+  .option(
+    "--outputs <n>",
+    "ledger size, which determines the length of membership proofs",
+    parseInteger(100, 1e9),
+    DEFAULT_LEDGER_OUTPUTS,
+  )
+  .option("--rtt <ms>", "round-trip time between nodes", parseInteger(0, 2000), 0)
+  .option("--runs <n>", "report the medians of this many alternating runs", parseInteger(1, 1000), 1)
+  .addOption(
+    new Option("--node-program <path>", "compare with another node program, such as a Rust build").conflicts([
+      "against",
+      "memory",
+    ]),
+  )
+  .addOption(
+    new Option("--against <commit>", "compare with a commit or a release, such as 0.3").conflicts("memory"),
+  )
+  .option("--memory", "compare with nodes that run without their memory settings")
+  .addOption(
+    new Option(
+      "--mixed",
+      "run both programs in one network, and check that their blocks are equal",
+    ).conflicts("lone"),
+  )
+  .option("--lone", "skip the measured load, and measure only single payments")
+  .addOption(
+    new Option("--profile", "profile the load, and print a breakdown of the CPU time").conflicts([
+      "nodeProgram",
+      "against",
+      "memory",
+      "lone",
+    ]),
+  )
+  .option("--json", "print all results as one JSON value")
+  .exitOverride(({ exitCode }) => process.exit(exitCode === 0 ? 0 : 2))
+  .parse();
+const options = command.opts<Options>();
+const { nodes: sizes = options.mixed ? [3] : [1, 3, 5] } = options;
+const count = countPayments(options.payments, options.lone === true);
 
 const log = (line: string): void => void process.stderr.write(`${line}\n`);
-const { against: revision } = values;
-const print = (text: string): void => void (values.json || process.stdout.write(`${text}\n`));
-const results: (NetworkFigures | ComparedNetworks | ComparedSize | ComparedMemory)[] = [];
-if (revision !== undefined) {
-  const compared = await compareNetworks({ sizes, revision, loneOnly: values.lone, runs, log });
-  results.push(...compared);
-  for (const [i, measurements] of compared.entries())
-    print(describeComparison(measurements, compared[i - 1]));
-} else if (values.memory) {
-  for (const nodes of sizes) {
-    const compared = await compareMemory(nodes, log);
-    results.push(compared);
-    print(describeMemory(compared));
+const print = (text: string): void => void (options.json || process.stdout.write(`${text}\n`));
+
+function chooseBaseline({ nodeProgram, against, memory }: Options): NodeProgram | undefined {
+  if (against !== undefined) return installCommitProgram(against);
+  if (memory) return UNTUNED_PROGRAM;
+  if (nodeProgram === undefined) return undefined;
+  try {
+    accessSync(nodeProgram, constants.X_OK);
+  } catch {
+    command.error(`error: --node-program must be an executable file, got "${nodeProgram}"`);
   }
-} else if (values.lone) {
-  const compared = await compareSizes({ sizes, runs, log });
-  results.push(...compared);
-  for (const [i, measurements] of compared.entries()) print(describeSize(measurements, compared[i - 1]));
-} else {
-  for (const nodes of sizes) {
-    const measurements = await networkBench({ nodes, log });
-    results.push(measurements);
-    print(describe(measurements));
+  return externalProgram(nodeProgram);
+}
+
+if (process.platform !== "linux") command.error("error: this benchmark requires Linux");
+if (options.outputs < countCoins(count)) {
+  command.error(
+    `error: ${count} payments need ${countCoins(count)} outputs, got ${options.outputs}; raise --outputs or lower --payments`,
+  );
+}
+if (options.mixed && sizes.includes(1))
+  command.error("error: --mixed needs at least two nodes; raise --nodes");
+const baseline = chooseBaseline(options);
+if (options.mixed && baseline === undefined)
+  command.error("error: --mixed needs --node-program or --against");
+
+exitOnSignals();
+const fixture = await loadFixture(options.outputs, count, log);
+const shared = {
+  ledger: fixture.ledger,
+  workload: planWorkload(fixture, options.payments),
+  rttMs: options.rtt,
+  log,
+};
+using profiler = options.profile ? new NodeProfiler() : undefined;
+
+/** Returns the networks to measure for one size: ours and the baseline's, or one network that has both programs. */
+function planNetworks(nodes: number) {
+  const plan = (name: string, programs: readonly NodeProgram[], quorum: { threshold?: number } = {}) => {
+    const runs: RunResult[] = [];
+    return { name, runs, measure: () => measureNetwork({ ...shared, ...quorum, programs, profiler }) };
+  };
+  const alternate = (...programs: readonly NodeProgram[]) =>
+    Array.from({ length: nodes }, (_, i) => programs[i % programs.length]!);
+  const ours = plan(OUR_PROGRAM.name, alternate(profiler?.program ?? OUR_PROGRAM));
+  if (baseline === undefined) return [ours];
+  // In a mixed network, every node must agree, so that the slower program takes part in every slot.
+  if (options.mixed)
+    return [plan("mixed network", alternate(OUR_PROGRAM, baseline), { threshold: nodes - 1 })];
+  return [ours, plan(baseline.name, alternate(baseline))];
+}
+
+const planned = sizes.map((nodes) => ({ nodes, networks: planNetworks(nodes) }));
+const order = planned.flatMap(({ nodes, networks }) => networks.map((network) => ({ nodes, network })));
+const breakdowns = new Map<number, Record<string, number>>();
+for (let run = 1; run <= options.runs; run++) {
+  // Reverse the order in every other run, because a shared machine's speed drifts.
+  for (const { nodes, network } of run % 2 === 1 ? order : order.toReversed()) {
+    log(`run ${run} of ${options.runs}, ${describeSize(nodes)}: ${network.name}`);
+    network.runs.push(await network.measure());
+    if (profiler === undefined) continue;
+    breakdowns.set(nodes, profiler.breakDown());
+    profiler.save(`${PROFILES}/${nodes}`);
   }
 }
-if (values.json) process.stdout.write(`${JSON.stringify({ networks: results }, undefined, 2)}\n`);
 
-function title(nodes: number): string {
-  return `${nodes} ${nodes === 1 ? "node" : "nodes"}`;
+const reports: NetworkReport[] = planned.map(({ nodes, networks }) => {
+  const [ours, theirs] = networks.map(({ name, runs }) => summarize(name, runs));
+  return buildReport(nodes, ours!, theirs);
+});
+const paymentBytes = fixture.payments[0]!.length;
+print(
+  `Ledger of ${options.outputs.toLocaleString("en")} outputs, payments of ${(paymentBytes / 1000).toFixed(0)} KB, round trips of ${options.rtt} ms`,
+);
+for (const [i, report] of reports.entries()) {
+  print(`\n${formatReport(report, reports[i - 1])}`);
+  if (options.mixed) print("  All nodes built equal blocks.");
+  if (profiler === undefined) continue;
+  print(`  CPU time by thread and category (profiles are in ${PROFILES}/${report.nodes})`);
+  for (const [part, share] of Object.entries(breakdowns.get(report.nodes) ?? {}))
+    print(`  ${(100 * share).toFixed(1).padStart(6)}%  ${part}`);
 }
-
-function ms(value: number): string {
-  return `${value.toFixed(0)} ms`;
-}
-
-function megabytes(bytes: number | undefined): string {
-  return bytes === undefined ? "unknown" : `${(bytes / 1e6).toFixed(0)} MB`;
-}
-
-function describe({ nodes, load, lone, memory, cpu }: NetworkFigures): string {
-  return [
-    title(nodes),
-    `  load      ${load.perSecond.toFixed(1)} payments/s (${load.payments} in ${load.blocks} blocks), median ${ms(load.medianMs)}, 99th percentile ${ms(load.p99Ms)}`,
-    `  single    accepted after ${ms(lone.acceptedMs)}, in one ledger after ${ms(lone.confirmedMs)} (slowest of ${lone.payments}: ${ms(lone.slowestMs)}), in all ledgers after ${ms(lone.everywhereMs)}`,
-    `  memory    ${megabytes(memory)} of private memory in the largest node after the load`,
-    `  CPU time  ${cpu.perPaymentAndNodeMs.toFixed(1)} ms per payment and node, ${cpu.ratio.toFixed(2)} times bare validation (${cpu.bareValidationMs.toFixed(1)} ms)`,
-    `            ${Object.entries(cpu.parts)
-      .map(([part, share]) => `${part} ${(100 * share).toFixed(0)}%`)
-      .join(", ")}`,
-  ].join("\n");
-}
-
-function describeMemory({ nodes, tuned, untuned }: ComparedMemory): string {
-  const line = ({ memory, cpuMsPerPaymentAndNode, perSecond }: MemoryRun): string =>
-    `${megabytes(memory)}, ${cpuMsPerPaymentAndNode.toFixed(1)} ms of CPU time per payment and node, ${perSecond.toFixed(1)} payments/s`;
-  return [
-    title(nodes),
-    `  without the settings  ${line(untuned)}`,
-    `  with the settings     ${line(tuned)}`,
-  ].join("\n");
-}
-
-/** Formats a comparison between commits. `before` holds the results for the previous network size. */
-function describeComparison(
-  { nodes, ours, theirs, ratios }: ComparedNetworks,
-  before?: ComparedNetworks,
-): string {
-  const times = (ratio?: number): string => (ratio === undefined ? "unknown" : `${ratio.toFixed(2)} times`);
-  const line = (name: string, our: string, their: string, ratio: number | undefined): string =>
-    `  ${name}  ${our}, other commit ${their}: ${times(ratio)}`;
-  const perSecond = (value = 0): string => `${value.toFixed(1)} payments/s`;
-  const growth =
-    before === undefined
-      ? ""
-      : `; ${times(ours.loneMs / before.ours.loneMs)} this commit's latency with ${title(before.nodes)}`;
-  return [
-    title(nodes),
-    line("single", ms(ours.loneMs), ms(theirs.loneMs), ratios.lone) + growth,
-    ...(ours.perSecond === undefined
-      ? []
-      : [line("load  ", perSecond(ours.perSecond), perSecond(theirs.perSecond), ratios.perSecond)]),
-    line("memory", megabytes(ours.memory), megabytes(theirs.memory), ratios.memory),
-  ].join("\n");
-}
-
-/** Formats the results for one network size. `before` holds the results for the previous size. */
-function describeSize({ nodes, loneMs, growth }: ComparedSize, before?: ComparedSize): string {
-  const lines = [
-    title(nodes),
-    `  single  ${ms(loneMs.median)} (runs: ${loneMs.runs.map(Math.round).join(" ")})`,
-  ];
-  if (growth !== undefined && before !== undefined) {
-    const runs = growth.runs.map((ratio) => ratio.toFixed(2)).join(" ");
-    lines.push(`  growth  ${growth.median.toFixed(2)} times that of ${title(before.nodes)} (runs: ${runs})`);
-  }
-  return lines.join("\n");
+if (options.json) {
+  const networks = reports.map((report) => ({ ...report, parts: breakdowns.get(report.nodes) }));
+  process.stdout.write(
+    `${JSON.stringify({ outputs: options.outputs, paymentBytes, rttMs: options.rtt, networks }, undefined, 2)}\n`,
+  );
 }

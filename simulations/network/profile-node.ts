@@ -1,10 +1,12 @@
 /**
- * A module that is preloaded into node processes with `--import`, for use by `profiled-nodes.ts`. The first SIGUSR2
- * signal starts profiling all threads. The next signal writes the profiles to the directory specified by
+ * A module that is preloaded into a node's process and its enclave's process, for use by `profiled-nodes.ts`. The first
+ * SIGUSR2 signal starts profiling all threads. The next signal writes the profiles to the directory specified by
  * `NODE_PROFILES`.
  */
+import childProcess, { type SpawnOptions } from "node:child_process";
 import { renameSync, writeFileSync } from "node:fs";
 import { Session } from "node:inspector/promises";
+import { syncBuiltinESMExports } from "node:module";
 import { join } from "node:path";
 import { isMainThread } from "node:worker_threads";
 
@@ -60,6 +62,17 @@ async function startProfiling(): Promise<() => Promise<unknown[]>> {
   };
 }
 
+/** Preloads this module into child processes too. The enclave's process does not inherit `NODE_OPTIONS`. */
+function preloadInChildren(directory: string): void {
+  const { spawn } = childProcess;
+  const env = { NODE_PROFILES: directory, NODE_OPTIONS: `--import ${import.meta.url}` };
+  Object.assign(childProcess, {
+    spawn: (command: string, args: readonly string[], options: SpawnOptions = {}) =>
+      spawn(command, args, { ...options, env: { ...options.env, ...env } }),
+  });
+  syncBuiltinESMExports();
+}
+
 const directory = process.env.NODE_PROFILES;
 if (isMainThread && directory !== undefined) {
   let running: Promise<() => Promise<unknown[]>> | undefined;
@@ -79,5 +92,6 @@ if (isMainThread && directory !== undefined) {
       write("profiles", JSON.stringify(await end()));
     }
   });
+  preloadInChildren(directory);
   write("pid", "");
 }

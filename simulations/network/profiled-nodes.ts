@@ -1,9 +1,14 @@
-import { existsSync, readFileSync, rmSync } from "node:fs";
+import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { nodeProcesses } from "./node-processes.ts";
+import { setTimeout as sleep } from "node:timers/promises";
+import { temporaryDirectory } from "./cleanup.ts";
+import { type NodeProgram, OUR_PROGRAM } from "./node-programs.ts";
+import { listProcessTree, sum } from "./process-tree.ts";
+import type { RunningNode } from "./start-network.ts";
 
 /** A thread's V8 CPU profile, as returned by the inspector. */
-export interface Profile {
+interface Profile {
   readonly nodes: readonly {
     readonly id: number;
     readonly callFrame: { readonly functionName: string; readonly url: string };
@@ -26,7 +31,7 @@ const PARTS: Parts = [
   ["hashing of transactions", /^(txHash|feeOutputs) /],
   ["decoding of transactions", /^(receiveTx|receiveTxList) /],
   ["forming of blocks", /^formBlock /],
-  ["ledger", /\/(ledger\/src\/store|lmdb)\//],
+  ["ledger", /\/(ledger-store|lmdb)\//],
   ["consensus", /\/(scp\/src|consensus\/src\/(messages|document|node\/worker))/],
   ["enclave calls", /^(handleCall|postMessage) |\/enclave\/src\/host\//],
   ["RPC", /\/(@connectrpc|@bufbuild)\/|\/service\/src\/|node:(internal\/)?(http2|net|stream|streams)/],
@@ -38,48 +43,100 @@ const NOT_COUNTED = /^\(idle\)|node:inspector/;
 /** The time allowed for nodes to start profiling or to write their profiles, in milliseconds. */
 const TIMEOUT_MS = 120_000;
 
-/**
- * Profiles all nodes while `work` runs.
- *
- * @param directory The directory that was passed to `nodeEnvironment`.
- * @returns Each category's fraction of the non-idle time, largest first.
- */
-export async function profileNodes(
-  directory: string,
-  work: () => Promise<unknown>,
-): Promise<ReadonlyMap<string, number>> {
-  const spent = new Map<string, number>();
-  for (const profile of (await nodeProfiles(directory, work)).flat()) addTimes(profile, PARTS, spent);
-  const total = [...spent.values()].reduce((sum, time) => sum + time, 0);
-  return new Map([...spent].sort(([, a], [, b]) => b - a).map(([part, time]) => [part, time / total]));
+/** A node's threads: its main thread, the enclave's main thread and the enclave's workers. */
+export const THREAD_KINDS = ["main", "enclave", "workers"] as const;
+export type ThreadKind = (typeof THREAD_KINDS)[number];
+
+export interface ThreadProfile {
+  readonly kind: ThreadKind;
+  readonly profile: Profile;
 }
 
-/** Profiles all nodes while `work` runs, and returns each node's thread profiles with the main thread first. */
-export async function nodeProfiles(
-  directory: string,
-  work: () => Promise<unknown>,
-): Promise<readonly (readonly Profile[])[]> {
-  const pids = nodeProcesses(directory);
-  const signal = async (kind: string): Promise<string[]> => {
-    for (const pid of pids) process.kill(pid, "SIGUSR2");
-    const files = pids.map((pid) => join(directory, `${pid}.${kind}`));
+/** Profiles every JavaScript thread of the nodes that run its `program`. */
+export class NodeProfiler implements Disposable {
+  readonly #directory = temporaryDirectory(join(tmpdir(), "network-profiles-"));
+  /** This checkout's node, with the profiling module preloaded. */
+  readonly program: NodeProgram = {
+    ...OUR_PROGRAM,
+    env: {
+      NODE_PROFILES: this.#directory.path,
+      NODE_OPTIONS: `${process.env.NODE_OPTIONS ?? ""} --import ${new URL("./profile-node.ts", import.meta.url)}`,
+    },
+  };
+  /** The profiles that the last call of `stop` collected. */
+  threads: readonly ThreadProfile[] = [];
+  #processes: readonly { readonly pid: number; readonly isEnclave: boolean }[] = [];
+
+  async start(nodes: readonly RunningNode[]): Promise<void> {
+    this.#processes = nodes.flatMap((node) =>
+      // A node may have other children, such as the bundler's service, which are not Node.js processes.
+      listProcessTree(node.pid)
+        .filter((pid) => existsSync(this.#path(pid, "pid")))
+        .map((pid) => ({ pid, isEnclave: pid !== node.pid })),
+    );
+    await this.#signal("running");
+  }
+
+  async stop(): Promise<void> {
+    const outputs = await this.#signal("profiles");
+    this.threads = this.#processes.flatMap(({ isEnclave }, i) => {
+      const profiles: Profile[] = JSON.parse(outputs[i]!);
+      const first: ThreadKind = isEnclave ? "enclave" : "main";
+      return profiles.map((profile, thread) => ({ kind: thread === 0 ? first : "workers", profile }));
+    });
+  }
+
+  /** Replaces `directory` with one .cpuprofile file per thread. */
+  save(directory: string): void {
+    rmSync(directory, { recursive: true, force: true });
+    mkdirSync(directory, { recursive: true });
+    for (const [i, { kind, profile }] of this.threads.entries()) {
+      writeFileSync(join(directory, `${i}-${kind}.cpuprofile`), JSON.stringify(profile));
+    }
+  }
+
+  /** Returns each category's fraction of the non-idle time, by thread and largest first. */
+  breakDown(): Record<string, number> {
+    const spent = THREAD_KINDS.flatMap((kind) =>
+      [...this.timesOn(kind, PARTS)].map(([part, time]) => [`${kind}: ${part}`, time] as const),
+    );
+    const total = sum(spent.map(([, time]) => time));
+    return Object.fromEntries(
+      spent.toSorted(([, a], [, b]) => b - a).map(([part, time]) => [part, time / total]),
+    );
+  }
+
+  /** Returns the non-idle time of one kind of thread, in microseconds per category. */
+  timesOn(kind: ThreadKind, parts: Parts): Map<string, number> {
+    const spent = new Map<string, number>();
+    for (const thread of this.threads) if (thread.kind === kind) addTimes(thread.profile, parts, spent);
+    return spent;
+  }
+
+  [Symbol.dispose](): void {
+    this.#directory[Symbol.dispose]();
+  }
+
+  #path(pid: number, extension: string): string {
+    return join(this.#directory.path, `${pid}.${extension}`);
+  }
+
+  /** Signals every process, and returns the contents of the files that they write in response. */
+  async #signal(extension: string): Promise<string[]> {
+    const files = this.#processes.map(({ pid }) => this.#path(pid, extension));
+    for (const file of files) rmSync(file, { force: true });
+    for (const { pid } of this.#processes) process.kill(pid, "SIGUSR2");
     const deadline = performance.now() + TIMEOUT_MS;
     while (!files.every((file) => existsSync(file))) {
       if (performance.now() > deadline) throw new Error("a node did not respond to the profiling signal");
-      await new Promise((resolve) => setTimeout(resolve, 20));
+      await sleep(20);
     }
-    return files;
-  };
-  const started = await signal("running");
-  await work();
-  const written = await signal("profiles");
-  const profiles = written.map((file): Profile[] => JSON.parse(readFileSync(file, "utf8")));
-  for (const file of [...started, ...written]) rmSync(file);
-  return profiles;
+    return files.map((file) => readFileSync(file, "utf8"));
+  }
 }
 
 /** Adds a thread's non-idle time to `spent`, in microseconds per category. */
-export function addTimes(
+function addTimes(
   { nodes, samples, timeDeltas }: Profile,
   partsOfFunctions: Parts,
   spent: Map<string, number>,
