@@ -10,12 +10,13 @@ export function blake2bOfParts(digestLength: 32 | 64, parts: readonly Uint8Array
 /** Implements `blake2bRoot` from blake2b-kernel.ts without WebAssembly. */
 export function blake2bRoot(
   tag: Uint8Array,
-  leaf: Uint8Array,
-  siblings: readonly Uint8Array[],
+  path: Uint8Array,
+  stride: number,
   areLeft: readonly boolean[],
 ): Uint8Array {
-  return siblings.reduce(
-    (node, sibling, i) => blake2bOfParts(32, areLeft[i] ? [tag, sibling, node] : [tag, node, sibling]),
-    leaf,
+  const hashAt = (i: number): Uint8Array => path.slice(i * stride, i * stride + 32);
+  return areLeft.reduce(
+    (node, isLeft, i) => blake2bOfParts(32, isLeft ? [tag, hashAt(i + 1), node] : [tag, node, hashAt(i + 1)]),
+    hashAt(0),
   );
 }

@@ -44,7 +44,9 @@ describe.each([
         );
         const siblings = path.map(({ sibling }) => sibling);
         const areLeft = path.map(({ isLeft }) => isLeft);
-        expect(blake2bRoot(tag, leaf, siblings, areLeft)).toEqual(expected);
+        expect(
+          blake2bRoot(tag, Uint8Array.from([leaf, ...siblings].flatMap((hash) => [...hash, 0])), 33, areLeft),
+        ).toEqual(expected);
       }),
     );
   });

@@ -53,6 +53,7 @@ const { memory, run } = wasm.assemble({
   body: compression(),
   data: { address: VECTOR_ADDRESS, bytes: constants() },
 });
+const words = new DataView(memory.buffer);
 const chaining = memory.subarray(0, BLOCK_ADDRESS);
 const block = memory.subarray(BLOCK_ADDRESS, BLOCK_ADDRESS + BLOCK_LENGTH);
 const vector = memory.slice(VECTOR_ADDRESS, VECTOR_ADDRESS + 64);
@@ -97,38 +98,37 @@ export function blake2bOfParts(digestLength: 32 | 64, parts: readonly Uint8Array
   return digest;
 }
 
-/**
- * Computes a Merkle root from a leaf and its path. Each node is the BLAKE2b-256 hash of `tag`, the left child and the
- * right child.
- *
- * @param tag At most 64 bytes.
- * @param leaf A 32-byte hash.
- * @param siblings The 32-byte sibling hashes, from the leaf upward. `areLeft[i]` is true if sibling i is the left
- * child.
- */
+/** Implements `blake2b256PathRoot`. */
 export function blake2bRoot(
   tag: Uint8Array,
-  leaf: Uint8Array,
-  siblings: readonly Uint8Array[],
+  path: Uint8Array,
+  stride: number,
   areLeft: readonly boolean[],
 ): Uint8Array {
-  if (siblings.length === 0) return leaf;
+  if (areLeft.length === 0) return path.slice(0, HALF_LENGTH);
+  const source = new DataView(path.buffer, path.byteOffset, path.length);
   const left = BLOCK_ADDRESS + tag.length;
   const right = left + HALF_LENGTH;
   const length = tag.length + 2 * HALF_LENGTH;
   block.fill(0);
   block.set(tag);
-  memory.set(leaf, areLeft[0] ? right : left);
-  for (let i = 0; i < siblings.length; i++) {
-    memory.set(siblings[i]!, areLeft[i] ? left : right);
+  copyHash(source, 0, areLeft[0] ? right : left);
+  for (let i = 0; i < areLeft.length; i++) {
+    copyHash(source, (i + 1) * stride, areLeft[i] ? left : right);
     // Write the output directly to where the next level reads it.
-    const next = i + 1 === siblings.length ? 0 : areLeft[i + 1] ? right : left;
+    const next = i + 1 === areLeft.length ? 0 : areLeft[i + 1] ? right : left;
     run(INITIAL_STATE_ADDRESS, length, -1, next, HALF_LENGTH);
   }
   const root = chaining.slice(0, HALF_LENGTH);
   chaining.fill(0);
   block.fill(0);
   return root;
+}
+
+/** Copies a hash into kernel memory. Unlike `set`, this needs no view of each hash. */
+function copyHash(source: DataView, offset: number, address: number): void {
+  for (let i = 0; i < HALF_LENGTH; i += 4)
+    words.setInt32(address + i, source.getInt32(offset + i, true), true);
 }
 
 function compression(): number[] {

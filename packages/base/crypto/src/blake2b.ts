@@ -1,4 +1,5 @@
 import { blake2bOfParts, blake2bRoot } from "./blake2b-kernel.ts";
+import { concat } from "./bytes.ts";
 import { encodeLabel } from "./label.ts";
 
 /**
@@ -29,5 +30,16 @@ export function blake2b256Root(
   siblings: readonly Uint8Array[],
   areLeft: readonly boolean[],
 ): Uint8Array {
-  return blake2bRoot(encodeLabel(tag), leaf, siblings, areLeft);
+  const sides = siblings.map((_, i) => areLeft[i] === true);
+  return blake2b256PathRoot(tag, concat(leaf, ...siblings), 32, sides);
+}
+
+/** Computes the same root as `blake2b256Root`, from an array that has the leaf and each sibling `stride` bytes apart. */
+export function blake2b256PathRoot(
+  tag: string,
+  path: Uint8Array,
+  stride: number,
+  areLeft: readonly boolean[],
+): Uint8Array {
+  return blake2bRoot(encodeLabel(tag), path, stride, areLeft);
 }

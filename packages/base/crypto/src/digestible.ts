@@ -7,6 +7,7 @@ import {
   from,
   list,
   option,
+  packedList,
   property,
   transparent,
   variants,
@@ -93,6 +94,12 @@ export const d = {
 
   /** A list of any type except u8. For a list of u8, use `bytes`. Omitted from a struct if empty. */
   list,
+
+  /**
+   * Hashes like `list(element)`, but reads the elements from consecutive records in one array. A record holds an
+   * element's primitives in hashing order, with integers in little-endian order. All primitives must have fixed lengths.
+   */
+  packedList,
 
   /** An optional value. A present value is hashed without a wrapper. */
   option,

@@ -1,6 +1,6 @@
 export { aes256Ctr64 } from "./aes-ctr64.ts";
 export { type AesGcm, aesGcm } from "./aes-gcm.ts";
-export { blake2b256, blake2b256Root, blake2b512 } from "./blake2b.ts";
+export { blake2b256, blake2b256PathRoot, blake2b256Root, blake2b512 } from "./blake2b.ts";
 export {
   bytesToHex,
   compareBytes,

@@ -1,7 +1,7 @@
 import { concat, lowBytes, utf8 } from "./bytes.ts";
 import { CryptoError } from "./error.ts";
 import { encodeLabel } from "./label.ts";
-import { joined, none, type Part, type Write, within } from "./schema-parts.ts";
+import { joined, none, type Part, recordWriter, type Write, within } from "./schema-parts.ts";
 import type { Digestible, FieldRule, Mode, Prepare, VariantCase } from "./schema-types.ts";
 import { prepareMessage } from "./strobe.ts";
 import { strobeOf, Transcript } from "./transcript.ts";
@@ -58,20 +58,38 @@ export function from<Outer, Inner>(
 
 export function list<T>(element: Digestible<T>): Digestible<readonly T[]> {
   return schema((context, mode) => {
-    const empty = mode === "full" ? none(context) : new Uint8Array(0);
-    const head = concat(prepareMessage(context, SEQ), prepareMessage(LEN, new Uint8Array(8)));
+    const writeHead = listHeadWriter(context, mode);
     const write = writerOf(element, new Uint8Array(0), "full");
     return [
       (strobe, values) => {
-        if (values.length === 0) {
-          strobe.appendPrepared(empty, [], []);
-          return;
-        }
-        strobe.appendPrepared(head, [head.length - 8], [BigInt(values.length)]);
+        writeHead(strobe, values.length);
         for (const value of values) write(strobe, value);
       },
     ];
   });
+}
+
+export function packedList<T>(element: Digestible<T>): Digestible<Uint8Array> {
+  return schema((context, mode) => {
+    const writeHead = listHeadWriter(context, mode);
+    const { recordLength, write } = recordWriter(partsOf(element, new Uint8Array(0), "full"));
+    return [
+      (strobe, records) => {
+        writeHead(strobe, records.length / recordLength);
+        write(strobe, records);
+      },
+    ];
+  });
+}
+
+/** Returns a function that writes the messages that precede a list of the specified length. */
+function listHeadWriter(context: Uint8Array, mode: Mode): Write<number> {
+  const empty = mode === "full" ? none(context) : new Uint8Array(0);
+  const head = concat(prepareMessage(context, SEQ), prepareMessage(LEN, new Uint8Array(8)));
+  return (strobe, length) => {
+    if (length === 0) strobe.appendPrepared(empty, [], []);
+    else strobe.appendPrepared(head, [head.length - 8], [BigInt(length)]);
+  };
 }
 
 /** A part of an aggregate. */

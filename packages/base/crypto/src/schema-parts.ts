@@ -73,7 +73,15 @@ export function joined<T>(parts: readonly Part<T>[]): Write<T> {
   };
 }
 
-function templateWriter<T>(piece: readonly (Uint8Array | Slot)[]): Write<T> {
+/** The constant messages of consecutive parts, with the offset and length of each slot's content. */
+interface Template {
+  readonly messages: Uint8Array;
+  readonly slots: readonly Slot[];
+  readonly offsets: readonly number[];
+  readonly lengths: readonly number[];
+}
+
+function buildTemplate(piece: readonly (Uint8Array | Slot)[]): Template {
   const messages = concat(...piece.map((part) => (part instanceof Uint8Array ? part : part.filled!)));
   const slots: Slot[] = [];
   const offsets: number[] = [];
@@ -89,6 +97,37 @@ function templateWriter<T>(piece: readonly (Uint8Array | Slot)[]): Write<T> {
     lengths.push(part.filled!.length - part.head.length);
     length += part.filled!.length;
   }
+  return { messages, slots, offsets, lengths };
+}
+
+/**
+ * Returns the length of a record, which is the concatenated contents of the parts' slots, and a function that writes
+ * the parts once for each record in an array. Throws a TypeError unless all slots have a fixed number of 4-byte words.
+ */
+export function recordWriter<T>(parts: readonly Part<T>[]): {
+  readonly recordLength: number;
+  readonly write: Write<Uint8Array>;
+} {
+  const piece = parts
+    .filter((part) => typeof part !== "function")
+    .filter((part) => part instanceof Uint8Array || part.filled !== undefined);
+  const { messages, offsets, lengths } = buildTemplate(piece);
+  if (piece.length < parts.length || lengths.some((length) => length % 4 !== 0)) {
+    throw new TypeError(
+      "the fields of a packed record must have fixed lengths that are multiples of 4 bytes",
+    );
+  }
+  const words = offsets.flatMap((offset, i) =>
+    Array.from({ length: lengths[i]! / 4 }, (_, j) => offset + 4 * j),
+  );
+  return {
+    recordLength: 4 * words.length,
+    write: (strobe, records) => strobe.appendRecords(messages, words, records),
+  };
+}
+
+function templateWriter<T>(piece: readonly (Uint8Array | Slot)[]): Write<T> {
+  const { messages, slots, offsets, lengths } = buildTemplate(piece);
   return (strobe, value) => {
     // Read all values before writing any of them, because reading a value may compute another hash.
     const contents = new Array<Content>(slots.length);

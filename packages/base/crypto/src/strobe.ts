@@ -228,6 +228,22 @@ export class Strobe128 {
     }
   }
 
+  /**
+   * Appends the same prepared messages once per record.
+   *
+   * @param offsets The offset in `messages` for each 4-byte word of a record.
+   */
+  appendRecords(messages: Uint8Array, offsets: readonly number[], records: Uint8Array): void {
+    const words = new DataView(records.buffer, records.byteOffset, records.length);
+    for (let read = 0; read < records.length; ) {
+      const start = this.#take(messages.length);
+      memory.set(messages, start);
+      for (let i = 0; i < offsets.length; i++, read += 4) {
+        view.setInt32(start + offsets[i]!, words.getInt32(read, true), true);
+      }
+    }
+  }
+
   /** Appends prepared messages, filling in the content and length of the last one. */
   appendBytes(messages: Uint8Array, content: Uint8Array): void {
     const isLong = messages.length + content.length > MAX_PIECE;

@@ -38,7 +38,7 @@ interface BlockOutputs<Transaction> {
   readonly transactions: readonly Transaction[];
 }
 
-export interface FeeOutputsOptions extends BlockOutputs<Tx> {
+export interface FeeOutputsOptions<Transaction = Tx> extends BlockOutputs<Transaction> {
   readonly recipient: RecipientKeys;
   readonly amounts: readonly FeeAmount[];
 }
@@ -49,9 +49,17 @@ export interface FeeOutputsOptions extends BlockOutputs<Tx> {
  * @throws ConsensusError `BlockVersion` if the block version does not support an amount's token.
  */
 export function feeOutputs(options: FeeOutputsOptions): TxOut[] {
+  return deriveFeeOutputs(options, txListDigestible);
+}
+
+/** Implements `feeOutputs` for transactions in any form that `schema` hashes like a list of `Tx`. */
+export function deriveFeeOutputs<Transaction>(
+  options: FeeOutputsOptions<Transaction>,
+  schema: Digestible<readonly Transaction[]>,
+): TxOut[] {
   const { amounts, recipient, blockVersion } = options;
   if (amounts.length === 0) return [];
-  const privateKeyOf = outputKeys("mc_fees_output_private_key", options, txListDigestible);
+  const privateKeyOf = outputKeys("mc_fees_output_private_key", options, schema);
   return amounts.map(({ amount, counter }) =>
     derivedOutput(blockVersion, privateKeyOf(amount, counter), recipient, amount, undefined),
   );

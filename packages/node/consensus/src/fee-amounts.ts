@@ -1,4 +1,4 @@
-import type { Amount, FeeMap, Tx } from "@mobilecoin-ts/transaction";
+import type { Amount, FeeMap, TxPrefix } from "@mobilecoin-ts/transaction";
 
 const U64_MAX = (1n << 64n) - 1n;
 
@@ -27,7 +27,10 @@ export function zeroSort<T>(entries: readonly T[], isZero: (entry: T) => boolean
  * Returns the amounts of a block's fee outputs. Fees are summed per fee token, covering at most as many tokens as there
  * are transactions. Each sum is split into outputs of at most 2^64 - 1, and a zero sum still produces an output.
  */
-export function feeAmounts(transactions: readonly Tx[], fees: FeeMap): FeeAmount[] {
+export function feeAmounts(
+  transactions: readonly { readonly prefix: Pick<TxPrefix, "fee" | "feeTokenId"> }[],
+  fees: FeeMap,
+): FeeAmount[] {
   const tokenIds = [...fees.keys()].sort((a, b) => (a < b ? -1 : 1));
   const sums = tokenIds.map((tokenId) => ({
     tokenId,

@@ -6,25 +6,26 @@ import {
   type FeeMap,
   type GovernorsMap,
   impliedMerkleRoot,
-  keyImagesOf,
   type MintConfig,
   type MintConfigTx,
   type MintTx,
   mintConfigCodec,
   TransactionError,
   type Tx,
+  type TxOut,
   type TxOutMembershipElement,
   type TxOutMembershipProof,
   type ValidatedMintConfigTx,
-  type ValidationCandidate,
+  type ValidationContext,
   validateAgain,
   validateMintConfigTx,
   validateMintTx,
   validateTransactions,
 } from "@mobilecoin-ts/transaction";
-import { feeOutputs, mintOutputs, type RecipientKeys } from "./enclave-outputs.ts";
+import { type FeeOutputsOptions, feeOutputs, mintOutputs, type RecipientKeys } from "./enclave-outputs.ts";
 import { ConsensusError } from "./error.ts";
 import { feeAmounts } from "./fee-amounts.ts";
+import { listEffects, type TxEffects } from "./tx-effects.ts";
 
 /** The rules that all nodes of a network must share in order to form the same blocks. */
 export interface BlockchainRules {
@@ -84,6 +85,34 @@ export function formBlock(
   rootElement: TxOutMembershipElement,
   rules: BlockchainRules,
 ): { readonly block: Block; readonly contents: BlockContents } {
+  const transactions = inputs.transactions.map((proven) => ({ ...proven, ...listEffects(proven.tx) }));
+  const draft = draftBlock(parent, { ...inputs, transactions }, rootElement, rules, validateDecoded);
+  return draft.finish(feeOutputs({ ...draft.fees, transactions: transactions.map(({ tx }) => tx) }));
+}
+
+/** A transaction's effects and the ledger proofs to validate it against. */
+interface BlockEntry extends TxEffects, Pick<ProvenTx, "rootProofs"> {}
+
+/** Validates entries in order, and throws the TransactionError of the first invalid one. */
+type ValidateEntries<Entry> = (
+  candidates: readonly (Entry & { readonly context: ValidationContext })[],
+) => void;
+
+/** A block whose transactions are valid, but whose fee outputs have not been derived yet. */
+interface BlockDraft {
+  /** The options for `feeOutputs`, apart from the transactions. */
+  readonly fees: Omit<FeeOutputsOptions, "transactions">;
+  finish(feeOutputs: readonly TxOut[]): ReturnType<typeof formBlock>;
+}
+
+/** Implements `formBlock` in two steps, so that the caller can derive the fee outputs in another thread. */
+export function draftBlock<Entry extends BlockEntry>(
+  parent: Block,
+  inputs: Omit<FormBlockInputs, "transactions"> & { readonly transactions: readonly Entry[] },
+  rootElement: TxOutMembershipElement,
+  rules: BlockchainRules,
+  validate: ValidateEntries<Entry>,
+): BlockDraft {
   const { blockVersion } = rules;
   if (parent.version > blockVersion) {
     throw new ConsensusError(
@@ -91,29 +120,38 @@ export function formBlock(
       `a block of version ${blockVersion} cannot follow a block of version ${parent.version}`,
     );
   }
+  const { transactions } = inputs;
   const blockIndex = parent.index + 1n;
-  validateAll(inputs.transactions, blockIndex, rootElement, rules);
-  const transactions = inputs.transactions.map(({ tx }) => tx);
-  requireDistinct(transactions);
-  const paidOutputs = [
-    ...transactions.flatMap(({ prefix }) => prefix.outputs),
-    ...feeOutputs({
-      blockVersion,
-      parentBlockId: parent.id,
-      transactions,
-      recipient: rules.feeRecipient,
-      amounts: transactions.length === 0 ? [] : feeAmounts(transactions, rules.fees),
-    }),
-  ];
-  const mintTxs = validatedMints(inputs.mintTxs, blockIndex, rules);
-  const minted = mintOutputs({ blockVersion, parentBlockId: parent.id, transactions: mintTxs });
-  const contents: BlockContents = {
-    keyImages: transactions.flatMap(({ signature }) => keyImagesOf(signature)).sort(compareBytes),
-    outputs: [...paidOutputs, ...minted].sort((a, b) => compareBytes(a.publicKey, b.publicKey)),
-    validatedMintConfigTxs: validatedMintConfigs(inputs.mintConfigTxs, blockIndex, rules),
-    mintTxs,
+  if (transactions.length > 0) {
+    validateAll(transactions, blockIndex, rules, validate);
+    requireOneRoot(
+      transactions.flatMap(({ rootProofs }) => rootProofs),
+      rootElement,
+    );
+  }
+  const keyImages = transactions.flatMap((transaction) => transaction.keyImages);
+  const outputs = transactions.flatMap(({ prefix }) => prefix.outputs);
+  // A duplicate transaction is caught by its duplicate key images.
+  requireDistinct("a key image", keyImages);
+  requireDistinct(
+    "an output public key",
+    outputs.map(({ publicKey }) => publicKey),
+  );
+  const amounts = transactions.length === 0 ? [] : feeAmounts(transactions, rules.fees);
+  return {
+    fees: { blockVersion, parentBlockId: parent.id, recipient: rules.feeRecipient, amounts },
+    finish(fees) {
+      const mintTxs = validatedMints(inputs.mintTxs, blockIndex, rules);
+      const minted = mintOutputs({ blockVersion, parentBlockId: parent.id, transactions: mintTxs });
+      const contents: BlockContents = {
+        keyImages: keyImages.sort(compareBytes),
+        outputs: [...outputs, ...fees, ...minted].sort((a, b) => compareBytes(a.publicKey, b.publicKey)),
+        validatedMintConfigTxs: validatedMintConfigs(inputs.mintConfigTxs, blockIndex, rules),
+        mintTxs,
+      };
+      return { block: makeChildBlock(parent, blockVersion, contents, rootElement), contents };
+    },
   };
-  return { block: makeChildBlock(parent, blockVersion, contents, rootElement), contents };
 }
 
 /** Returns the error for a transaction that uses a token with no minimum fee on this network. */
@@ -125,54 +163,38 @@ export function tokenNotYetConfigured(): TransactionError<"validation"> {
   );
 }
 
-function validateAll(
-  transactions: readonly ProvenTx[],
+function validateAll<Entry extends BlockEntry>(
+  entries: readonly Entry[],
   blockIndex: BlockIndex,
-  rootElement: TxOutMembershipElement,
   { blockVersion, fees }: BlockchainRules,
+  validate: ValidateEntries<Entry>,
 ): void {
-  if (transactions.length === 0) return;
-  const candidates: (ValidationCandidate & Pick<ProvenTx, "provenRoots">)[] = [];
-  for (const { tx, rootProofs, provenRoots } of transactions) {
-    const minimumFee = fees.get(tx.prefix.feeTokenId);
+  const candidates: (Entry & { readonly context: ValidationContext })[] = [];
+  for (const entry of entries) {
+    const minimumFee = fees.get(entry.prefix.feeTokenId);
     if (minimumFee === undefined) break;
-    candidates.push({ tx, provenRoots, context: { blockIndex, blockVersion, rootProofs, minimumFee } });
+    candidates.push({
+      ...entry,
+      context: { blockIndex, blockVersion, rootProofs: entry.rootProofs, minimumFee },
+    });
   }
-  const isComplete = candidates.length === transactions.length;
-  const rejection = firstRejection(candidates) ?? (isComplete ? undefined : tokenNotYetConfigured());
-  if (rejection !== undefined) {
-    throw new ConsensusError("MalformedTx", `invalid transaction: ${rejection.message}`, rejection);
+  try {
+    validate(candidates);
+    if (candidates.length < entries.length) throw tokenNotYetConfigured();
+  } catch (cause) {
+    if (!(cause instanceof TransactionError)) throw cause;
+    throw new ConsensusError("MalformedTx", `invalid transaction: ${cause.message}`, cause);
   }
-  requireOneRoot(
-    transactions.flatMap(({ rootProofs }) => rootProofs),
-    rootElement,
-  );
 }
 
-/** Returns the error for the first invalid candidate, or undefined if all are valid. */
-function firstRejection(
-  candidates: readonly (ValidationCandidate & Pick<ProvenTx, "provenRoots">)[],
-): TransactionError | undefined {
+function validateDecoded(candidates: readonly (ProvenTx & { readonly context: ValidationContext })[]): void {
   const unproven = candidates.filter(({ provenRoots }) => provenRoots === undefined);
-  const ofUnproven = new Map(validateTransactions(unproven).map((result, i) => [unproven[i], result]));
+  const rejections = new Map(validateTransactions(unproven).map((result, i) => [unproven[i], result]));
   for (const candidate of candidates) {
     const { tx, context, provenRoots } = candidate;
-    const rejection =
-      provenRoots === undefined
-        ? ofUnproven.get(candidate)
-        : rejectionOf(() => validateAgain(tx, context, provenRoots));
-    if (rejection !== undefined) return rejection;
-  }
-  return undefined;
-}
-
-function rejectionOf(validate: () => void): TransactionError | undefined {
-  try {
-    validate();
-    return undefined;
-  } catch (error) {
-    if (error instanceof TransactionError) return error;
-    throw error;
+    if (provenRoots !== undefined) validateAgain(tx, context, provenRoots);
+    const rejection = rejections.get(candidate);
+    if (rejection !== undefined) throw rejection;
   }
 }
 
@@ -229,21 +251,10 @@ function requireOneRoot(
   }
 }
 
-function requireDistinct(transactions: readonly Tx[]): void {
-  const distinct = (what: string, values: readonly Uint8Array[]): void => {
-    if (new Set(values.map(bytesToHex)).size !== values.length) {
-      throw new ConsensusError("FormBlock", `${what} appears twice in the block's transactions`);
-    }
-  };
-  // A duplicate transaction is caught by its duplicate key images.
-  distinct(
-    "a key image",
-    transactions.flatMap(({ signature }) => keyImagesOf(signature)),
-  );
-  distinct(
-    "an output public key",
-    transactions.flatMap(({ prefix }) => prefix.outputs.map(({ publicKey }) => publicKey)),
-  );
+function requireDistinct(what: string, values: readonly Uint8Array[]): void {
+  if (new Set(values.map(bytesToHex)).size !== values.length) {
+    throw new ConsensusError("FormBlock", `${what} appears twice in the block's transactions`);
+  }
 }
 
 function validatedMints(

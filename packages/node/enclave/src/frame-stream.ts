@@ -11,16 +11,16 @@ const MAX_HELD_BYTES = 16 * 1024;
 /** Sends and receives frames over a byte stream. Each frame is prefixed with its length (4 bytes, little-endian). */
 export class FrameStream {
   readonly #stream: Duplex;
-  #chunks: Uint8Array[] = [];
-  #buffered = 0;
+  readonly #header = new Uint8Array(LENGTH_BYTES);
+  /** The array being filled, which is the header or a frame. */
+  #target = this.#header;
+  #filled = 0;
 
   constructor(stream: Duplex, onFrame: (frame: Uint8Array) => void, onEnd: (error?: Error) => void) {
     this.#stream = stream;
     stream.on("data", (chunk: Uint8Array) => {
-      this.#chunks.push(chunk);
-      this.#buffered += chunk.length;
       try {
-        for (let frame = this.#next(); frame !== undefined; frame = this.#next()) onFrame(frame);
+        this.#receive(chunk, onFrame);
       } catch (error) {
         stream.destroy();
         onEnd(error instanceof Error ? error : undefined);
@@ -55,37 +55,25 @@ export class FrameStream {
     this.#stream.end();
   }
 
-  #next(): Uint8Array | undefined {
-    if (this.#buffered < LENGTH_BYTES) return undefined;
-    const header = this.#peek(LENGTH_BYTES);
-    const length = new DataView(header.buffer, header.byteOffset).getUint32(0, true);
-    if (length > MAX_FRAME) throw new EnclaveError("Protocol", `frame is too large: ${length} bytes`);
-    if (this.#buffered < LENGTH_BYTES + length) return undefined;
-    // Copy the frame. Slices of a Node.js buffer share its memory, so a retained frame would keep the whole chunk
-    // alive.
-    const frame = new Uint8Array(this.#peek(LENGTH_BYTES + length).subarray(LENGTH_BYTES));
-    this.#drop(LENGTH_BYTES + length);
-    return frame;
-  }
-
-  /** Returns the first `length` buffered bytes as one contiguous array. */
-  #peek(length: number): Uint8Array {
-    const [first] = this.#chunks;
-    if (first !== undefined && first.length >= length) return first.subarray(0, length);
-    const joined = new Uint8Array(this.#buffered);
-    let at = 0;
-    for (const chunk of this.#chunks) {
-      joined.set(chunk, at);
-      at += chunk.length;
+  /** Copies each byte once, into a frame with a dedicated buffer, so that a retained frame keeps no chunk alive. */
+  #receive(chunk: Uint8Array, onFrame: (frame: Uint8Array) => void): void {
+    let read = 0;
+    for (;;) {
+      const target = this.#target;
+      const taken = Math.min(target.length - this.#filled, chunk.length - read);
+      target.set(chunk.subarray(read, read + taken), this.#filled);
+      read += taken;
+      this.#filled += taken;
+      if (this.#filled < target.length) return;
+      this.#filled = 0;
+      this.#target = target === this.#header ? this.#allocateFrame() : this.#header;
+      if (target !== this.#header) onFrame(target);
     }
-    this.#chunks = [joined];
-    return joined.subarray(0, length);
   }
 
-  #drop(length: number): void {
-    const [first, ...rest] = this.#chunks;
-    if (first === undefined) return;
-    this.#chunks = first.length === length ? rest : [first.subarray(length), ...rest];
-    this.#buffered -= length;
+  #allocateFrame(): Uint8Array<ArrayBuffer> {
+    const length = new DataView(this.#header.buffer).getUint32(0, true);
+    if (length > MAX_FRAME) throw new EnclaveError("Protocol", `frame is too large: ${length} bytes`);
+    return new Uint8Array(length);
   }
 }

@@ -67,6 +67,7 @@ export {
   type TxOutMembershipElement,
   type TxOutMembershipProof,
 } from "./tx/membership-proof.ts";
+export { countElements } from "./tx/packed-proof.ts";
 export { type ReducedTxOut, reduceTxOut } from "./tx/reduced-tx-out.ts";
 export {
   makeSigningData,
@@ -80,6 +81,7 @@ export { keyImagesOf, type RingCtStatement, verifyRingCt, verifyRingCtBatch } fr
 export { extendedMessageDigest, ringSigningMessage, type SignedParts } from "./tx/signing-digest.ts";
 export { type TombstoneBreach, tombstoneBreach } from "./tx/tombstone.ts";
 export {
+  decodePackedTx,
   type SignatureRctBulletproofs,
   type Tx,
   type TxIn,
@@ -114,6 +116,7 @@ export {
   type ValidationCandidate,
   type ValidationContext,
   validateAgain,
+  validateProven,
   validateTransaction,
   validateTransactions,
 } from "./tx/validate.ts";

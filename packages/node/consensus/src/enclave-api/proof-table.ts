@@ -46,7 +46,7 @@ const tableCodec = message<TxTable>("TxTable", {
   proofs: f.repeated(1, membershipProofCodec),
   txs: f.repeated(
     2,
-    message<ProofReferences>("ProofReferences", { encryptedTx: f.bytes(1), proofs: f.packedUint32(2) }),
+    message<ProofReferences>("ProofReferences", { encryptedTx: f.bytesView(1), proofs: f.packedUint32(2) }),
   ),
 });
 

@@ -65,7 +65,7 @@ export interface TxsForPeer {
 }
 
 export const txsForPeerCodec: Codec<TxsForPeer> = message<TxsForPeer>("TxsForPeer", {
-  encryptedTxs: f.repeatedBytes(1),
+  encryptedTxs: f.repeatedBytesViews(1),
   aad: f.bytes(2),
   channelId: f.bytes(3),
 });

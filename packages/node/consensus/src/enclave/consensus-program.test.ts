@@ -18,7 +18,7 @@ import { signGovernors, TEST_MINTING_TRUST_ROOT_SEED } from "../config/blockchai
 import type { FormBlockRequest, TxToCheck, WellFormedOutcome, WellFormedTx } from "../enclave-api/index.ts";
 import { formBlock } from "../form-block.ts";
 import { TestLedger } from "../testing/test-ledger.ts";
-import { blankProgram, TEST_INIT, type TestClient, TestProgram } from "../testing/test-program.ts";
+import { blankProgram, TEST_INIT, type TestClient, TestProgram, testPool } from "../testing/test-program.ts";
 import type { ConsensusProgram } from "./consensus-program.ts";
 import { EnclaveRefusal, refusalOf } from "./refusal-of.ts";
 import { DEFAULT_FEE_RECIPIENT } from "./trusted-config.ts";
@@ -28,23 +28,13 @@ const payments = [0, 1, 2].map((i) => ledger.payment(i, DEFAULT_MINIMUM_FEE * Bi
 const [payment, second] = [payments[0]!, payments[1]!];
 
 /** Returns the error code and result that the host sees. */
-function describeError(attempt: () => unknown): unknown {
+async function describeError(attempt: () => unknown): Promise<unknown> {
   try {
-    return attempt();
+    return await attempt();
   } catch (error) {
     const { code, result } =
       error instanceof EnclaveRefusal ? { ...error, result: error.data.result } : refusalOf(error);
     return result === undefined || result === code ? code : [code, result];
-  }
-}
-
-async function reportedLater(attempt: () => Promise<unknown>): Promise<unknown> {
-  try {
-    return await attempt();
-  } catch (error) {
-    return describeError(() => {
-      throw error;
-    });
   }
 }
 
@@ -58,20 +48,23 @@ let node: TestProgram;
 let program: ConsensusProgram;
 let client: TestClient;
 beforeAll(async () => {
-  node = await TestProgram.start();
+  // This node's tasks cross the worker boundary. The other nodes in this file run theirs in one thread.
+  node = await TestProgram.start({}, { pool: testPool(1) });
   program = node.program;
   client = node.client();
 });
 
-const propose = (tx: Tx, to = client): TxToCheck["locallyEncryptedTx"] =>
-  program.clientTxPropose(to.encrypt(tx)).locallyEncryptedTx;
+const propose = async (tx: Tx, to = client): Promise<TxToCheck["locallyEncryptedTx"]> =>
+  (await program.clientTxPropose(to.encrypt(tx))).locallyEncryptedTx;
 
 async function wellFormed(of: TestProgram, from = payments): Promise<WellFormedTx[]> {
   const sender = of.client();
-  const txs = from.map(({ tx, rootProofs }) => ({
-    locallyEncryptedTx: of.program.clientTxPropose(sender.encrypt(tx)).locallyEncryptedTx,
-    proofs: rootProofs,
-  }));
+  const txs = await Promise.all(
+    from.map(async ({ tx, rootProofs }) => ({
+      locallyEncryptedTx: (await of.program.clientTxPropose(sender.encrypt(tx))).locallyEncryptedTx,
+      proofs: rootProofs,
+    })),
+  );
   const outcomes = await of.program.txsAreWellFormed({ blockIndex: 0n, txs });
   return outcomes.map((outcome) => {
     if (outcome.kind !== "wellFormed") throw new Error(outcome.refusal.message);
@@ -120,28 +113,28 @@ describe("an uninitialized enclave", () => {
     ["formBlock", (of) => of.formBlock(blockOf([]))],
   ])("refuses %s", async (_, call) => {
     const blank = await blankProgram();
-    expect(describeError(() => call(blank.program))).toBe("NotInitialized");
+    expect(await describeError(() => call(blank.program))).toBe("NotInitialized");
   });
 
   test("rejects well-formedness checks", async () => {
     const blank = await blankProgram();
     const request = { blockIndex: 0n, locallyEncryptedTx: new Uint8Array(0), proofs: [] };
-    expect(await reportedLater(() => blank.program.txIsWellFormed(request))).toBe("NotInitialized");
+    expect(await describeError(() => blank.program.txIsWellFormed(request))).toBe("NotInitialized");
   });
 
   test("has no evidence initially", async () => {
     const blank = await blankProgram();
     blank.program.init(TEST_INIT);
-    expect(describeError(() => blank.program.sessions.evidence())).toBe("Attest");
-    expect(describeError(() => blank.program.sessions.clientAccept(new Uint8Array(32).fill(9)))).toBe(
+    expect(await describeError(() => blank.program.sessions.evidence())).toBe("Attest");
+    expect(await describeError(() => blank.program.sessions.clientAccept(new Uint8Array(32).fill(9)))).toBe(
       "Attest",
     );
   });
 });
 
 describe("the configuration", () => {
-  test("can be set only once", () => {
-    expect(describeError(() => program.init(TEST_INIT))).toBe("AlreadyInitialized");
+  test("can be set only once", async () => {
+    expect(await describeError(() => program.init(TEST_INIT))).toBe("AlreadyInitialized");
   });
 
   test("can be queried", () => {
@@ -158,10 +151,12 @@ describe("the configuration", () => {
   test("leaves the enclave unchanged if it is invalid", async () => {
     const { program: blank } = await blankProgram();
     const fees = new Map([[0n, 1n]]);
-    expect(describeError(() => blank.init({ ...TEST_INIT, config: { ...TEST_INIT.config, fees } }))).toBe(
-      "FeeMap",
+    expect(
+      await describeError(() => blank.init({ ...TEST_INIT, config: { ...TEST_INIT.config, fees } })),
+    ).toBe("FeeMap");
+    expect(await describeError(() => blank.init({ ...TEST_INIT, clientResponderId: "nowhere" }))).toBe(
+      "Attest",
     );
-    expect(describeError(() => blank.init({ ...TEST_INIT, clientResponderId: "nowhere" }))).toBe("Attest");
     expect(blank.init(TEST_INIT).blockSigningKey).toHaveLength(32);
   });
 });
@@ -188,17 +183,17 @@ describe("the block signing key", () => {
       [sealed.slice(0, -1), 1],
     ] as const) {
       const blank = await blankProgram({}, measurement);
-      expect(describeError(() => blank.program.init({ ...TEST_INIT, sealedBlockSigningKey: bytes }))).toBe(
-        "IntelSealing",
-      );
+      expect(
+        await describeError(() => blank.program.init({ ...TEST_INIT, sealedBlockSigningKey: bytes })),
+      ).toBe("IntelSealing");
     }
   });
 });
 
 describe("a proposed transaction", () => {
-  test("is described to the host", () => {
+  test("is described to the host", async () => {
     const { tx } = payment;
-    const context = program.clientTxPropose(client.encrypt(tx));
+    const context = await program.clientTxPropose(client.encrypt(tx));
     expect(context).toEqual({
       locallyEncryptedTx: context.locallyEncryptedTx,
       txHash: txHash(tx),
@@ -210,43 +205,45 @@ describe("a proposed transaction", () => {
     });
   });
 
-  test("must carry the network's fee map digest or none", () => {
+  test("must carry the network's fee map digest or none", async () => {
     const of = (digest: Uint8Array): unknown =>
-      describeError(() => propose({ ...payment.tx, feeMapDigest: digest }) instanceof Uint8Array);
-    expect(of(feeMapDigest(DEFAULT_FEE_MAP))).toBe(true);
-    expect(of(feeMapDigest(new Map([[0n, 1280n]])))).toBe("FeeMapDigestMismatch");
-    expect(of(new Uint8Array(1))).toBe("FeeMapDigestMismatch");
+      describeError(
+        async () => (await propose({ ...payment.tx, feeMapDigest: digest })) instanceof Uint8Array,
+      );
+    expect(await of(feeMapDigest(DEFAULT_FEE_MAP))).toBe(true);
+    expect(await of(feeMapDigest(new Map([[0n, 1280n]])))).toBe("FeeMapDigestMismatch");
+    expect(await of(new Uint8Array(1))).toBe("FeeMapDigestMismatch");
   });
 
-  test("is rejected if it does not decode", () => {
-    expect(describeError(() => program.clientTxPropose(client.encryptBytes(Uint8Array.of(1, 2, 3))))).toBe(
-      "Serialization",
-    );
-    expect(describeError(() => propose(payment.tx) instanceof Uint8Array)).toBe(true);
+  test("is rejected if it does not decode", async () => {
+    expect(
+      await describeError(() => program.clientTxPropose(client.encryptBytes(Uint8Array.of(1, 2, 3)))),
+    ).toBe("Serialization");
+    expect(await propose(payment.tx)).toBeInstanceOf(Uint8Array);
   });
 
-  test("is rejected if replayed, altered or sent in another session, without ending the session", () => {
+  test("is rejected if replayed, altered or sent in another session, without ending the session", async () => {
     const message = client.encrypt(payment.tx);
     const stranger = { ...message, channelId: new Uint8Array(64) };
     const altered = { ...message, aad: Uint8Array.of(1) };
-    expect(describeError(() => program.clientTxPropose(stranger))).toBe("Attest");
-    expect(describeError(() => program.clientTxPropose(altered))).toBe("Attest");
-    expect(program.clientTxPropose(message).txHash).toEqual(txHash(payment.tx));
-    expect(describeError(() => program.clientTxPropose(message))).toBe("Attest");
+    expect(await describeError(() => program.clientTxPropose(stranger))).toBe("Attest");
+    expect(await describeError(() => program.clientTxPropose(altered))).toBe("Attest");
+    expect((await program.clientTxPropose(message)).txHash).toEqual(txHash(payment.tx));
+    expect(await describeError(() => program.clientTxPropose(message))).toBe("Attest");
   });
 
-  test("keeps the session synchronized if it is discarded", () => {
+  test("keeps the session synchronized if it is discarded", async () => {
     program.sessions.clientDiscard(client.encrypt(payment.tx));
     expect(
-      describeError(() =>
+      await describeError(() =>
         program.sessions.clientDiscard({ ...client.encrypt(second.tx), channelId: new Uint8Array(64) }),
       ),
     ).toBe("Attest");
     const fresh = node.client();
     program.sessions.clientDiscard(fresh.encrypt(payment.tx));
-    expect(program.clientTxPropose(fresh.encrypt(second.tx)).txHash).toEqual(txHash(second.tx));
+    expect((await program.clientTxPropose(fresh.encrypt(second.tx))).txHash).toEqual(txHash(second.tx));
     program.sessions.clientClose({ channelId: fresh.channelId });
-    expect(describeError(() => program.clientTxPropose(fresh.encrypt(second.tx)))).toBe("Attest");
+    expect(await describeError(() => program.clientTxPropose(fresh.encrypt(second.tx)))).toBe("Attest");
   });
 });
 
@@ -255,10 +252,10 @@ describe("well-formedness", () => {
   beforeAll(() => {
     sender = node.client();
   });
-  const check = (tx: Tx, changed: Partial<TxToCheck & { blockIndex: bigint }> = {}) =>
+  const check = async (tx: Tx, changed: Partial<TxToCheck & { blockIndex: bigint }> = {}) =>
     program.txIsWellFormed({
       blockIndex: 0n,
-      locallyEncryptedTx: propose(tx, sender),
+      locallyEncryptedTx: await propose(tx, sender),
       proofs: payment.rootProofs,
       ...changed,
     });
@@ -342,17 +339,17 @@ describe("well-formedness", () => {
       128n,
     ],
   ])("with %s", async (_, attempt, outcome) => {
-    expect(await reportedLater(attempt)).toEqual(outcome);
+    expect(await describeError(attempt)).toEqual(outcome);
   });
 
   test("is checked independently for each transaction in a batch", async () => {
-    const good = propose(payment.tx, sender);
+    const good = await propose(payment.tx, sender);
     const txs: TxToCheck[] = [
       { locallyEncryptedTx: good, proofs: [] },
       { locallyEncryptedTx: good, proofs: payment.rootProofs },
-      { locallyEncryptedTx: propose(tampered({ fee: 1n }), sender), proofs: payment.rootProofs },
+      { locallyEncryptedTx: await propose(tampered({ fee: 1n }), sender), proofs: payment.rootProofs },
       { locallyEncryptedTx: new Uint8Array(50), proofs: payment.rootProofs },
-      { locallyEncryptedTx: propose(second.tx, sender), proofs: second.rootProofs },
+      { locallyEncryptedTx: await propose(second.tx, sender), proofs: second.rootProofs },
       { locallyEncryptedTx: good, proofs: payment.rootProofs },
     ];
     const outcomes = await program.txsAreWellFormed({ blockIndex: 0n, txs });
@@ -370,7 +367,7 @@ describe("well-formedness", () => {
 
 describe("forming a block", () => {
   test("returns the signed block for its transactions", async () => {
-    const { block, contents, signature } = program.formBlock(blockOf(await wellFormed(node)));
+    const { block, contents, signature } = await program.formBlock(blockOf(await wellFormed(node)));
     const rules = { ...TEST_INIT.config, feeRecipient: DEFAULT_FEE_RECIPIENT };
     const inputs = { transactions: payments, mintConfigTxs: [], mintTxs: [] };
     expect({ block, contents }).toEqual(formBlock(ledger.parent, inputs, ledger.rootElement, rules));
@@ -381,11 +378,11 @@ describe("forming a block", () => {
   test("returns the same block when repeated, and in another enclave", async () => {
     const other = await TestProgram.start();
     const request = blockOf(await wellFormed(node));
-    const { block, contents } = program.formBlock(request);
-    const elsewhere = other.program.formBlock(blockOf(await wellFormed(other)));
+    const { block, contents } = await program.formBlock(request);
+    const elsewhere = await other.program.formBlock(blockOf(await wellFormed(other)));
     expect(elsewhere.block).toEqual(block);
     expect(elsewhere.contents).toEqual(contents);
-    expect(program.formBlock(request).block).toEqual(block);
+    expect((await program.formBlock(request)).block).toEqual(block);
   });
 
   test("accepts only transactions that this enclave found well-formed", async () => {
@@ -395,16 +392,18 @@ describe("forming a block", () => {
       transactions: [{ wellFormedEncryptedTx, proofs: payment.rootProofs }],
     });
     const sender = node.client();
-    expect(describeError(() => program.formBlock(withTx(propose(payment.tx, sender))))).toBe("CacheCipher");
-    expect(describeError(() => program.formBlock(withTx(txCodec.encode(payment.tx))))).toBe("CacheCipher");
-    const other = await TestProgram.start();
-    const [elsewhere] = await wellFormed(other, [payment]);
-    expect(describeError(() => program.formBlock(withTx(elsewhere!.wellFormedEncryptedTx)))).toBe(
+    expect(
+      await describeError(async () => program.formBlock(withTx(await propose(payment.tx, sender)))),
+    ).toBe("CacheCipher");
+    expect(await describeError(() => program.formBlock(withTx(txCodec.encode(payment.tx))))).toBe(
       "CacheCipher",
     );
-    expect(describeError(() => program.formBlock(withTx(first!.wellFormedEncryptedTx)) !== undefined)).toBe(
-      true,
+    const other = await TestProgram.start();
+    const [elsewhere] = await wellFormed(other, [payment]);
+    expect(await describeError(() => program.formBlock(withTx(elsewhere!.wellFormedEncryptedTx)))).toBe(
+      "CacheCipher",
     );
+    expect((await program.formBlock(withTx(first!.wellFormedEncryptedTx))).block.index).toBe(1n);
   });
 
   test.each<[string, (request: FormBlockRequest) => FormBlockRequest, unknown]>([
@@ -463,7 +462,7 @@ describe("forming a block", () => {
     ],
   ])("is rejected with %s", async (_, tamper, outcome) => {
     const request = tamper(blockOf(await wellFormed(node)));
-    expect(describeError(() => program.formBlock(request))).toEqual(outcome);
+    expect(await describeError(() => program.formBlock(request))).toEqual(outcome);
   });
 
   test("mints under the configured governors", async () => {
@@ -506,16 +505,26 @@ describe("forming a block", () => {
       mintConfigTxs: [mintConfigTx],
       mintTxs: [{ mintTx, mintConfigTx, mintConfig }],
     };
-    const { contents } = minting.program.formBlock(request);
+    const { contents } = await minting.program.formBlock(request);
     expect([contents.outputs.length, contents.validatedMintConfigTxs.length]).toEqual([1, 1]);
-    expect(describeError(() => program.formBlock(request))).toBe("MalformedMintingTx");
+    expect(await describeError(() => program.formBlock(request))).toBe("MalformedMintingTx");
     const unsigned = { ...mintTx, signature: [new Uint8Array(64)] };
     expect(
-      describeError(() =>
+      await describeError(() =>
         minting.program.formBlock({ ...request, mintTxs: [{ mintTx: unsigned, mintConfigTx, mintConfig }] }),
       ),
     ).toBe("MalformedMintingTx");
   });
+});
+
+test.each([
+  ["an idle worker", true, ["intake", "validate", "fees"]],
+  ["the main thread if all workers are busy", false, ["validate"]],
+])("intake and the fee hash run on %s", async (_, hasIdleWorker, jobs) => {
+  const pool = testPool(2, hasIdleWorker);
+  const other = await TestProgram.start({}, { pool });
+  await other.program.formBlock(blockOf(await wellFormed(other, [payment])));
+  expect(pool.jobs).toEqual(jobs);
 });
 
 describe("peers", () => {
@@ -527,7 +536,7 @@ describe("peers", () => {
     const own = await wellFormed(node);
     const encryptedTxs = own.map(({ wellFormedEncryptedTx }) => wellFormedEncryptedTx);
     const message = program.txsForPeer({ encryptedTxs, aad, channelId });
-    const { aad: received, contexts } = peer.program.peerTxPropose(message);
+    const { aad: received, contexts } = await peer.program.peerTxPropose(message);
     expect(received).toEqual(aad);
     expect(contexts.map((context) => context.txHash)).toEqual(payments.map(({ tx }) => txHash(tx)));
     const outcomes = await peer.program.txsAreWellFormed({
@@ -541,8 +550,8 @@ describe("peers", () => {
       if (outcome.kind !== "wellFormed") throw new Error(outcome.refusal.message);
       return outcome;
     });
-    const formed = program.formBlock(blockOf(own));
-    const same = peer.program.formBlock(blockOf(theirs));
+    const formed = await program.formBlock(blockOf(own));
+    const same = await peer.program.formBlock(blockOf(theirs));
     expect(same.block).toEqual(formed.block);
     expect(same.contents).toEqual(formed.contents);
     expect(same.signature.signer).not.toEqual(formed.signature.signer);
@@ -552,13 +561,13 @@ describe("peers", () => {
       aad: new Uint8Array(0),
       channelId,
     });
-    expect(program.peerTxPropose(back).contexts[0]?.txHash).toEqual(txHash(payment.tx));
+    expect((await program.peerTxPropose(back)).contexts[0]?.txHash).toEqual(txHash(payment.tx));
     const none = program.txsForPeer({ encryptedTxs: [], aad, channelId });
-    expect(peer.program.peerTxPropose(none).contexts).toEqual([]);
-    expect(describeError(() => peer.program.peerTxPropose(none))).toBe("Attest");
+    expect((await peer.program.peerTxPropose(none)).contexts).toEqual([]);
+    expect(await describeError(() => peer.program.peerTxPropose(none))).toBe("Attest");
     peer.program.sessions.peerClose({ channelId });
     expect(
-      describeError(() =>
+      await describeError(() =>
         peer.program.peerTxPropose(program.txsForPeer({ encryptedTxs: [], aad, channelId })),
       ),
     ).toBe("Attest");
@@ -570,18 +579,18 @@ describe("peers", () => {
     const tx = { ...payment.tx, feeMapDigest: feeMapDigest(DEFAULT_FEE_MAP) };
     const [own] = await wellFormed(node, [{ ...payment, tx }]);
     const message = program.txsForPeer({ encryptedTxs: [own!.wellFormedEncryptedTx], aad, channelId });
-    expect(peer.program.peerTxPropose(message).contexts[0]?.txHash).toEqual(txHash(tx));
+    expect((await peer.program.peerTxPropose(message)).contexts[0]?.txHash).toEqual(txHash(tx));
   });
 
   test("are sent only well-formed transactions, and only in existing sessions", async () => {
     const peer = await TestProgram.start();
     const channelId = node.connect("node.test:8443", peer);
-    const proposed = propose(payment.tx, node.client());
-    expect(describeError(() => program.txsForPeer({ encryptedTxs: [proposed], aad, channelId }))).toBe(
+    const proposed = await propose(payment.tx, node.client());
+    expect(await describeError(() => program.txsForPeer({ encryptedTxs: [proposed], aad, channelId }))).toBe(
       "CacheCipher",
     );
     expect(
-      describeError(() => program.txsForPeer({ encryptedTxs: [], aad, channelId: new Uint8Array(64) })),
+      await describeError(() => program.txsForPeer({ encryptedTxs: [], aad, channelId: new Uint8Array(64) })),
     ).toBe("Attest");
   });
 
@@ -602,15 +611,15 @@ describe("peers", () => {
     ["another program", [{}, {}, 2]],
   ])("do not connect with %s", async (_, start) => {
     const stranger = await TestProgram.start(...start);
-    expect(describeError(() => node.connect("node.test:8443", stranger))).toBe("Attest");
-    expect(describeError(() => stranger.connect("node.test:8443", node))).toBe("Attest");
+    expect(await describeError(() => node.connect("node.test:8443", stranger))).toBe("Attest");
+    expect(await describeError(() => stranger.connect("node.test:8443", node))).toBe("Attest");
   });
 
   test("do not connect under the wrong responder id or without starting a handshake", async () => {
     const peer = await TestProgram.start();
-    expect(describeError(() => node.connect("peer.test:1", peer))).toBe("Attest");
+    expect(await describeError(() => node.connect("peer.test:1", peer))).toBe("Attest");
     expect(
-      describeError(() =>
+      await describeError(() =>
         program.sessions.peerConnect({ responderId: "never:1", response: new Uint8Array(100) }),
       ),
     ).toBe("Attest");

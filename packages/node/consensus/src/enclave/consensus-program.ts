@@ -8,9 +8,10 @@ import {
   type SealedKey,
   type Sealing,
   sealedKey,
+  type TaskPool,
 } from "@mobilecoin-ts/enclave/trusted";
 import { signBlock } from "@mobilecoin-ts/ledger";
-import { type BlockIndex, type BlockVersion, memberRoots, type Tx, txHash } from "@mobilecoin-ts/transaction";
+import { feePriority, validateProven } from "@mobilecoin-ts/transaction";
 import type {
   EnclaveIdentity,
   EnclaveInit,
@@ -30,13 +31,15 @@ import type {
 } from "../enclave-api/index.ts";
 import type { RecipientKeys } from "../enclave-outputs.ts";
 import { ConsensusError } from "../error.ts";
-import { commonRoot, formBlock, tokenNotYetConfigured } from "../form-block.ts";
+import { commonRoot, draftBlock, tokenNotYetConfigured } from "../form-block.ts";
+import { feeTask } from "./fee-task.ts";
+import { intakeTask, type ProposedFields } from "./intake.ts";
 import { EnclaveRefusal, refusalOf } from "./refusal-of.ts";
+import { runWhereIdle } from "./task.ts";
 import { type TrustedConfig, trustConfig } from "./trusted-config.ts";
-import { termsOf, txContextOf } from "./tx-context-of.ts";
-import { encodeTxList, type ReceivedTx, receiveTx, receiveTxList } from "./tx-decoding.ts";
+import { splitTxList, txListCodec } from "./tx-decoding.ts";
 import { type ProposedTx, type ProvenTxBytes, proposedTxCodec, provenTxCodec, TxPark } from "./tx-park.ts";
-import { type Check, type Validate, validateHere } from "./validation.ts";
+import { validateIn } from "./validation.ts";
 
 /** The number of client sessions that a node stores, as in the reference (05 section 2.7). */
 const MAX_CLIENT_SESSIONS = 10_000;
@@ -44,7 +47,8 @@ const MAX_CLIENT_SESSIONS = 10_000;
 export interface ConsensusProgramOptions {
   readonly platform: QuotingPlatform;
   readonly sealing: Sealing;
-  readonly validate?: Validate;
+  /** The workers, which must serve `WORKER_TASKS`. Without them, everything runs in the calling thread. */
+  readonly pool?: TaskPool;
   readonly random?: RandomBytes;
 }
 
@@ -63,7 +67,6 @@ interface Started {
 export class ConsensusProgram {
   readonly #options: ConsensusProgramOptions;
   readonly #random: RandomBytes;
-  readonly #validate: Validate;
   /** The proposed transactions, which have not been validated yet. */
   readonly #proposed: TxPark<ProposedTx>;
   /**
@@ -86,7 +89,6 @@ export class ConsensusProgram {
   constructor(options: ConsensusProgramOptions) {
     this.#options = options;
     this.#random = options.random ?? systemRandom;
-    this.#validate = options.validate ?? validateHere;
     this.#proposed = new TxPark(proposedTxCodec, this.#random);
     this.#wellFormed = new TxPark(provenTxCodec, this.#random);
   }
@@ -170,11 +172,11 @@ export class ConsensusProgram {
    *
    * @throws ConsensusError `Serialization`, `FeeMapDigestMismatch`; AttestationError
    */
-  clientTxPropose(message: AttestedMessage): TxContext {
+  async clientTxPropose(message: AttestedMessage): Promise<TxContext> {
     const { endpoint, config } = this.#required;
-    const received = receiveTx(endpoint.clientDecrypt(message));
-    requireFeeMap(received.tx, config);
-    return this.#propose(received);
+    const [proposed] = await this.#takeIn([endpoint.clientDecrypt(message)]);
+    requireFeeMap(proposed!.fields, config);
+    return this.#propose(proposed!);
   }
 
   /**
@@ -182,9 +184,9 @@ export class ConsensusProgram {
    *
    * @throws ConsensusError `Serialization`; AttestationError
    */
-  peerTxPropose(message: AttestedMessage): ProposedByPeer {
-    const txs = this.#required.endpoint.peerDecrypt(message);
-    return { aad: message.aad, contexts: receiveTxList(txs, (tx) => this.#propose(tx)) };
+  async peerTxPropose(message: AttestedMessage): Promise<ProposedByPeer> {
+    const proposed = await this.#takeIn(splitTxList(this.#required.endpoint.peerDecrypt(message)));
+    return { aad: message.aad, contexts: proposed.map((tx) => this.#propose(tx)) };
   }
 
   /**
@@ -194,13 +196,18 @@ export class ConsensusProgram {
    */
   txsForPeer({ encryptedTxs, aad, channelId }: TxsForPeer): AttestedMessage {
     const txs = encryptedTxs.map((blob) => this.#wellFormed.open(blob).bytes);
-    return this.#required.endpoint.peerEncrypt(channelId, aad, encodeTxList(txs));
+    return this.#required.endpoint.peerEncrypt(channelId, aad, txListCodec.encode(txs));
   }
 
-  #propose({ tx, bytes }: ReceivedTx): TxContext {
-    const context = txContextOf(tx, txHash(tx));
-    const terms = termsOf(tx, context, this.#required.config.fees);
-    return { ...context, locallyEncryptedTx: this.#proposed.park({ bytes, terms }) };
+  async #takeIn(txs: readonly Uint8Array[]): Promise<ProposedTx[]> {
+    const intakes = await runWhereIdle(this.#options.pool, intakeTask, txs);
+    return intakes.map(({ fields, replacement }, i) => ({ bytes: replacement ?? txs[i]!, fields }));
+  }
+
+  #propose(proposed: ProposedTx): TxContext {
+    const { txHash, highestIndices, keyImages, outputPublicKeys } = proposed.fields;
+    const locallyEncryptedTx = this.#proposed.park(proposed);
+    return { txHash, highestIndices, keyImages, outputPublicKeys, locallyEncryptedTx };
   }
 
   /**
@@ -218,38 +225,37 @@ export class ConsensusProgram {
    * Checks whether proposed transactions are well-formed, and returns a separate result for each (04 section 2.14.3).
    */
   async txsAreWellFormed({ blockIndex, txs }: WellFormedBatch): Promise<WellFormedOutcome[]> {
-    const { blockVersion } = this.#required.config.rules;
-    const candidates = txs.map((tx) =>
-      candidateOrRejection(() => this.#candidate(tx, blockIndex, blockVersion)),
-    );
-    const checks = candidates.filter((candidate) => "check" in candidate);
-    const rejections = await this.#validate(checks.map(({ check }) => check));
-    const rejectionByCandidate = new Map(checks.map((candidate, i) => [candidate, rejections[i]]));
+    const version = this.#required.config.rules.blockVersion;
+    const candidates = txs.map((tx) => candidateOrRejection(() => this.#candidate(tx)));
+    const opened = candidates.filter((candidate) => "bytes" in candidate);
+    const verdicts = await validateIn(this.#options.pool, {
+      blockIndex,
+      version,
+      minimumFees: opened.map(({ minimumFee }) => minimumFee),
+      txs: opened.map(({ bytes, proofs }) => ({ encryptedTx: bytes, proofs })),
+    });
+    const verdictByCandidate = new Map(opened.map((candidate, i) => [candidate, verdicts[i]]));
     return candidates.map((candidate): WellFormedOutcome => {
-      if (!("check" in candidate)) return { kind: "refused", refusal: candidate };
-      const rejection = rejectionByCandidate.get(candidate);
-      if (rejection !== undefined) return { kind: "refused", refusal: rejection };
-      const { check, context } = candidate;
-      const provenRoots = memberRoots(check.context.rootProofs);
-      const wellFormedEncryptedTx = this.#wellFormed.park({ bytes: check.bytes, provenRoots });
-      return { kind: "wellFormed", wellFormedEncryptedTx, context };
+      if (!("bytes" in candidate)) return { kind: "refused", refusal: candidate };
+      const { summary, refusal } = verdictByCandidate.get(candidate) ?? {};
+      if (summary === undefined) return { kind: "refused", refusal: refusal ?? refusalOf(undefined) };
+      const wellFormedEncryptedTx = this.#wellFormed.park({ bytes: candidate.bytes, summary });
+      return { kind: "wellFormed", wellFormedEncryptedTx, context: candidate.context };
     });
   }
 
   /** Performs steps 1 and 2 of 04 section 2.14.3. */
-  #candidate(
-    { locallyEncryptedTx, proofs }: TxToCheck,
-    blockIndex: BlockIndex,
-    blockVersion: BlockVersion,
-  ): Candidate {
+  #candidate({ locallyEncryptedTx, proofs }: TxToCheck): Candidate {
     commonRoot(proofs);
-    const { bytes, terms } = this.#proposed.open(locallyEncryptedTx);
-    if (terms === undefined) throw tokenNotYetConfigured();
-    const { minimumFee, context } = terms;
-    return {
-      check: { bytes, context: { blockIndex, blockVersion, rootProofs: proofs, minimumFee } },
-      context,
-    };
+    const { fees } = this.#required.config;
+    const { bytes, fields } = this.#proposed.open(locallyEncryptedTx);
+    const minimumFee = fees.get(fields.feeTokenId);
+    if (minimumFee === undefined) throw tokenNotYetConfigured();
+    if (fields.outputTokenIds.some((tokenId) => !fees.has(tokenId))) throw tokenNotYetConfigured();
+    const { txHash, highestIndices, keyImages, outputPublicKeys, tombstoneBlock } = fields;
+    const priority = feePriority(fields.fee, minimumFee);
+    const context = { txHash, highestIndices, keyImages, outputPublicKeys, priority, tombstoneBlock };
+    return { bytes, proofs, minimumFee, context };
   }
 
   /**
@@ -257,21 +263,32 @@ export class ConsensusProgram {
    *
    * @throws ConsensusError `CacheCipher`, and any error from `formBlock`
    */
-  formBlock({ parent, transactions, mintConfigTxs, mintTxs, rootElement }: FormBlockRequest): FormedBlock {
+  async formBlock({
+    parent,
+    transactions,
+    mintConfigTxs,
+    mintTxs,
+    rootElement,
+  }: FormBlockRequest): Promise<FormedBlock> {
     const { config, blockSigningSeed } = this.#required;
     const proven = transactions.map(({ wellFormedEncryptedTx, proofs }) => {
-      const { bytes, provenRoots } = this.#wellFormed.open(wellFormedEncryptedTx);
-      return { tx: receiveTx(bytes).tx, provenRoots, rootProofs: proofs };
+      const { bytes, summary } = this.#wellFormed.open(wellFormedEncryptedTx);
+      return { ...summary, bytes, rootProofs: proofs };
     });
     const inputs = { transactions: proven, mintConfigTxs, mintTxs };
-    const { block, contents } = formBlock(parent, inputs, rootElement, config.rules);
+    const draft = draftBlock(parent, inputs, rootElement, config.rules, (candidates) => {
+      for (const { prefix, context, provenRoots } of candidates) validateProven(prefix, context, provenRoots);
+    });
+    const job = { ...draft.fees, transactions: proven.map(({ bytes }) => bytes) };
+    const { block, contents } = draft.finish(await runWhereIdle(this.#options.pool, feeTask, job));
     return { block, contents, signature: signBlock(block, blockSigningSeed, 0n) };
   }
 }
 
 /** A transaction to validate, with the context to reveal to the host if it is valid. */
-interface Candidate {
-  readonly check: Check;
+interface Candidate extends Pick<TxToCheck, "proofs"> {
+  readonly bytes: Uint8Array;
+  readonly minimumFee: bigint;
   readonly context: WellFormedTxContext;
 }
 
@@ -283,7 +300,7 @@ function candidateOrRejection(attempt: () => Candidate): Candidate | Refusal {
   }
 }
 
-function requireFeeMap({ feeMapDigest }: Tx, config: TrustedConfig): void {
+function requireFeeMap({ feeMapDigest }: ProposedFields, config: TrustedConfig): void {
   if (feeMapDigest.length === 0 || equalBytes(feeMapDigest, config.feeMapDigest)) return;
   throw new ConsensusError(
     "FeeMapDigestMismatch",

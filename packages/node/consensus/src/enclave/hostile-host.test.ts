@@ -36,7 +36,7 @@ test("any input from the host gets a response or a named error", async () => {
   const { calls } = consensusEnclave;
   const client = node.client();
   const channelId = node.connect("node.test:8443", peer);
-  const context = node.program.clientTxPropose(client.encrypt(tx));
+  const context = await node.program.clientTxPropose(client.encrypt(tx));
   const check = { locallyEncryptedTx: context.locallyEncryptedTx, proofs: rootProofs };
   const { wellFormedEncryptedTx } = await node.program.txIsWellFormed({ blockIndex: 0n, ...check });
   const aad = Uint8Array.of(1);
@@ -106,7 +106,7 @@ test("any input from the host gets a response or a named error", async () => {
     }
   }
   // The enclave still works normally for legitimate callers.
-  expect(node.program.formBlock(block).contents.outputs).toHaveLength(2);
+  expect((await node.program.formBlock(block)).contents.outputs).toHaveLength(2);
 });
 
 function outcomesOf(response: unknown): readonly WellFormedOutcome[] {

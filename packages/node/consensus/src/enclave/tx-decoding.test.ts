@@ -2,7 +2,7 @@ import { concat } from "@mobilecoin-ts/crypto";
 import { txCodec } from "@mobilecoin-ts/transaction";
 import { describe, expect, test } from "vitest";
 import { TestLedger } from "../testing/test-ledger.ts";
-import { encodeTxList, MAX_TX_BYTES, receiveTx, receiveTxList } from "./tx-decoding.ts";
+import { decodeTx, MAX_TX_BYTES, shrinkEncoding, splitTxList, txListCodec } from "./tx-decoding.ts";
 
 const { tx } = new TestLedger(1).payment(0);
 const bytes = txCodec.encode(tx);
@@ -21,15 +21,16 @@ const outputsWithout = (count: number): Uint8Array => {
   );
 };
 
+const shrink = (encoding: Uint8Array) => shrinkEncoding(decodeTx(encoding), encoding);
+
 describe("a received transaction", () => {
   test("keeps its bytes", () => {
-    const received = receiveTx(bytes);
-    expect(received).toEqual({ tx, bytes });
-    expect(received.bytes).toBe(bytes);
+    expect(txCodec.encode(decodeTx(bytes))).toEqual(bytes);
+    expect(shrink(bytes)).toBeUndefined();
   });
 
   test("is stripped of large unknown fields", () => {
-    expect(receiveTx(concat(bytes, unknownField(16_000)))).toEqual({ tx, bytes });
+    expect(shrink(concat(bytes, unknownField(16_000)))).toEqual(bytes);
   });
 
   test.each<[string, Uint8Array]>([
@@ -39,11 +40,11 @@ describe("a received transaction", () => {
     ["an excessively long list", outputsWithout(20_000)],
     ["excessively long nested lists", concat(...Array.from({ length: 8 }, () => outputsWithout(9000)))],
   ])("is rejected for %s", (_, bad) => {
-    expect(() => receiveTx(bad)).toThrow(expect.objectContaining({ code: "Serialization" }));
+    expect(() => decodeTx(bad)).toThrow(expect.objectContaining({ code: "Serialization" }));
   });
 
   test("decodes with too many outputs, which validation rejects later", () => {
-    expect(receiveTx(outputsWithout(9000)).tx.prefix.outputs).toHaveLength(9000);
+    expect(decodeTx(outputsWithout(9000)).prefix.outputs).toHaveLength(9000);
   });
 
   test("is re-encoded if it has input rules", () => {
@@ -56,26 +57,23 @@ describe("a received transaction", () => {
       minPartialFillValue: 0n,
     };
     const withRules = { ...tx, prefix: { ...tx.prefix, inputs: [{ ...input!, inputRules }] } };
-    expect(receiveTx(txCodec.encode(withRules))).toEqual({ tx: withRules, bytes: txCodec.encode(withRules) });
+    expect(shrink(txCodec.encode(withRules))).toEqual(txCodec.encode(withRules));
   });
 });
 
 describe("a list of transactions", () => {
-  const received = (list: Uint8Array) => receiveTxList(list, (each) => each);
+  const received = (list: Uint8Array) => splitTxList(list).map((each) => txCodec.encode(decodeTx(each)));
 
   test("preserves their order", () => {
-    expect(received(encodeTxList([bytes, bytes]))).toEqual([
-      { tx, bytes },
-      { tx, bytes },
-    ]);
-    expect(received(encodeTxList([]))).toEqual([]);
+    expect(received(txListCodec.encode([bytes, bytes]))).toEqual([bytes, bytes]);
+    expect(received(txListCodec.encode([]))).toEqual([]);
   });
 
   test("is rejected if it contains anything else", () => {
-    for (const bad of [encodeTxList([Uint8Array.of(1)]), Uint8Array.of(0x0a, 5)]) {
+    for (const bad of [txListCodec.encode([Uint8Array.of(1)]), Uint8Array.of(0x0a, 5)]) {
       expect(() => received(bad)).toThrow(expect.objectContaining({ code: "Serialization" }));
     }
-    const tooMany = encodeTxList(Array.from({ length: 5001 }, () => new Uint8Array(0)));
+    const tooMany = txListCodec.encode(Array.from({ length: 5001 }, () => new Uint8Array(0)));
     expect(() => received(tooMany)).toThrow(expect.objectContaining({ code: "Serialization" }));
   });
 });

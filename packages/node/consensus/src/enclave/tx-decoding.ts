@@ -1,4 +1,4 @@
-import { type Tx, txCodec } from "@mobilecoin-ts/transaction";
+import { countElements, decodePackedTx, type Tx, txCodec } from "@mobilecoin-ts/transaction";
 import { type Codec, f, mapped, message, WireError } from "@mobilecoin-ts/wire";
 import { ConsensusError } from "../error.ts";
 
@@ -25,22 +25,19 @@ const MAX_TXS_PER_MESSAGE = 5_000;
 /** Upper bounds on the encoded size of each part of a transaction, in bytes. */
 const BOUND = { tx: 1024, txOut: 400, proof: 40, element: 80, ring: 200, scalar: 40 } as const;
 
-/** A decoded transaction and the encoding to store. */
-export interface ReceivedTx {
-  readonly tx: Tx;
-  readonly bytes: Uint8Array;
+const LIMITS = { maxBytes: MAX_TX_BYTES, maxElements: MAX_ELEMENTS, maxMessages: MAX_MESSAGES };
+
+/** Decodes an untrusted transaction. @throws ConsensusError `Serialization` */
+export function decodeTx(bytes: Uint8Array): Tx {
+  return decoded(() => decodePackedTx(bytes, LIMITS));
 }
 
 /**
- * Decodes an untrusted transaction. The original bytes are normally retained. If they are longer than the decoded
- * content requires, the transaction is re-encoded so that the extra data is not stored or relayed.
- *
- * @throws ConsensusError `Serialization`
+ * Returns a new encoding if `bytes` is longer than the decoded content requires, so that the extra data is not stored or
+ * relayed. Returns undefined if the original bytes can be retained.
  */
-export function receiveTx(bytes: Uint8Array): ReceivedTx {
-  const limits = { maxBytes: MAX_TX_BYTES, maxElements: MAX_ELEMENTS, maxMessages: MAX_MESSAGES };
-  const tx = decoded(() => txCodec.decode(bytes, limits));
-  return { tx, bytes: bytes.length <= sizeBound(tx) ? bytes : txCodec.encode(tx) };
+export function shrinkEncoding(tx: Tx, bytes: Uint8Array): Uint8Array | undefined {
+  return bytes.length <= sizeBound(tx) ? undefined : txCodec.encode(tx);
 }
 
 function sizeBound({ prefix, signature }: Tx): number {
@@ -49,7 +46,7 @@ function sizeBound({ prefix, signature }: Tx): number {
   let bound = BOUND.tx + signature.rangeProofBytes.length + prefix.outputs.length * BOUND.txOut;
   for (const { ring, proofs } of prefix.inputs) {
     bound += ring.length * BOUND.txOut;
-    for (const { elements } of proofs) bound += BOUND.proof + elements.length * BOUND.element;
+    for (const proof of proofs) bound += BOUND.proof + countElements(proof) * BOUND.element;
   }
   for (const { responses } of signature.ringSignatures) bound += BOUND.ring + responses.length * BOUND.scalar;
   for (const proof of signature.rangeProofs) bound += proof.length + BOUND.proof;
@@ -59,25 +56,15 @@ function sizeBound({ prefix, signature }: Tx): number {
 }
 
 /** The codec for the list of already encoded transactions that peers exchange. */
-const txListCodec: Codec<readonly Uint8Array[]> = mapped(
-  message<{ readonly txs: readonly Uint8Array[] }>("TxList", { txs: f.repeatedBytes(1) }),
+export const txListCodec: Codec<readonly Uint8Array[]> = mapped(
+  message<{ readonly txs: readonly Uint8Array[] }>("TxList", { txs: f.repeatedBytesViews(1) }),
   ({ txs }) => txs,
   (txs) => ({ txs }),
 );
 
-export function encodeTxList(txs: readonly Uint8Array[]): Uint8Array {
-  return txListCodec.encode(txs);
-}
-
-/**
- * Decodes a list of transactions and returns the result of `take` for each. Only one decoded transaction is in memory
- * at a time.
- *
- * @throws ConsensusError `Serialization`
- */
-export function receiveTxList<T>(bytes: Uint8Array, take: (tx: ReceivedTx) => T): T[] {
-  const txs = decoded(() => txListCodec.decode(bytes, { maxElements: MAX_TXS_PER_MESSAGE }));
-  return txs.map((tx) => take(receiveTx(tx)));
+/** Splits a peer's list into views of its transactions. @throws ConsensusError `Serialization` */
+export function splitTxList(bytes: Uint8Array): readonly Uint8Array[] {
+  return decoded(() => txListCodec.decode(bytes, { maxElements: MAX_TXS_PER_MESSAGE }));
 }
 
 function decoded<T>(decode: () => T): T {

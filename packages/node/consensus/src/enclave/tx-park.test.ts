@@ -2,12 +2,13 @@ import { Hc128Rng } from "@mobilecoin-ts/crypto";
 import { memberRoots, txCodec } from "@mobilecoin-ts/transaction";
 import { describe, expect, test } from "vitest";
 import { TestLedger } from "../testing/test-ledger.ts";
+import { listEffects } from "../tx-effects.ts";
 import { type ProvenTxBytes, provenTxCodec, TxPark } from "./tx-park.ts";
 
 const ledger = new TestLedger(2);
 const provenOf = (i: number): ProvenTxBytes => {
   const { tx, rootProofs } = ledger.payment(i);
-  return { bytes: txCodec.encode(tx), provenRoots: memberRoots(rootProofs) };
+  return { bytes: txCodec.encode(tx), summary: { ...listEffects(tx), provenRoots: memberRoots(rootProofs) } };
 };
 const [first, second] = [provenOf(0), provenOf(1)];
 
@@ -27,10 +28,11 @@ const code = (attempt: () => unknown): unknown => {
 describe("a parked transaction", () => {
   test("can be opened repeatedly and is unchanged", () => {
     const parking = park();
-    const blobs = [parking.park(first), parking.park(second), parking.park({ ...first, provenRoots: [] })];
+    const rootless = { ...first, summary: { ...first.summary, provenRoots: [] } };
+    const blobs = [parking.park(first), parking.park(second), parking.park(rootless)];
     expect(parking.open(blobs[0]!)).toEqual(first);
     expect(parking.open(blobs[1]!)).toEqual(second);
-    expect(parking.open(blobs[2]!)).toEqual({ ...first, provenRoots: [] });
+    expect(parking.open(blobs[2]!)).toEqual(rootless);
     expect(parking.open(blobs[0]!)).toEqual(first);
   });
 

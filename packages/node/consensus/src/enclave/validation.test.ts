@@ -1,43 +1,33 @@
-import type { TaskPool } from "@mobilecoin-ts/enclave/trusted";
-import { blockVersion, DEFAULT_MINIMUM_FEE, txCodec } from "@mobilecoin-ts/transaction";
+import { DEFAULT_MINIMUM_FEE, memberRoots, txCodec } from "@mobilecoin-ts/transaction";
 import { expect, test } from "vitest";
 import { TestLedger } from "../testing/test-ledger.ts";
-import { type Check, VALIDATION_TASK, validateHere, validateIn, validationTask } from "./validation.ts";
+import { testPool } from "../testing/test-program.ts";
+import { listEffects } from "../tx-effects.ts";
+import { type ValidationJob, validateIn } from "./validation.ts";
 
 const COUNT = 20;
 const ledger = new TestLedger(COUNT);
-const checks = Array.from({ length: COUNT }, (_, i): Check => {
-  const { tx, rootProofs } = ledger.payment(i);
-  const context = {
-    blockIndex: 0n,
-    blockVersion: blockVersion(4),
-    rootProofs,
-    minimumFee: DEFAULT_MINIMUM_FEE,
-  };
-  const tampered = i === 7 ? { ...tx, prefix: { ...tx.prefix, fee: tx.prefix.fee + 1n } } : tx;
-  return {
-    bytes: txCodec.encode(tampered),
-    context: i === 13 ? { ...context, minimumFee: 1n << 60n } : context,
-  };
-});
+const payments = Array.from({ length: COUNT }, (_, i) => ledger.payment(i));
 
-function testPool(size: number): TaskPool & { readonly jobs: number[] } {
-  const jobs: number[] = [];
-  return {
-    size,
-    jobs,
-    async run(task, input) {
-      expect(task).toBe(VALIDATION_TASK);
-      jobs.push(input.length);
-      return validationTask(input);
-    },
-  };
+function buildJob(count: number): ValidationJob {
+  const txs = payments.slice(0, count).map(({ tx, rootProofs }, i) => {
+    const tampered = i === 7 ? { ...tx, prefix: { ...tx.prefix, fee: tx.prefix.fee + 1n } } : tx;
+    return { encryptedTx: txCodec.encode(tampered), proofs: rootProofs };
+  });
+  const minimumFees = txs.map((_, i) => (i === 13 ? 1n << 60n : DEFAULT_MINIMUM_FEE));
+  return { blockIndex: 0n, version: 4, minimumFees, txs };
 }
 
 test("validation gives the same results in-process and in a worker pool", async () => {
-  const here = await validateHere(checks);
-  expect(here.map((rejection) => rejection?.result)).toEqual(
-    checks.map((_, i) => ({ 7: "InvalidTransactionSignature", 13: "TxFeeError" })[i]),
+  const job = buildJob(COUNT);
+  const here = await validateIn(undefined, job);
+  expect(here.map(({ refusal }) => refusal?.result)).toEqual(
+    payments.map((_, i) => ({ 7: "InvalidTransactionSignature", 13: "TxFeeError" })[i]),
+  );
+  expect(here.map(({ summary }) => summary)).toEqual(
+    payments.map(({ tx, rootProofs }, i) =>
+      i === 7 || i === 13 ? undefined : { ...listEffects(tx), provenRoots: memberRoots(rootProofs) },
+    ),
   );
   for (const [size, jobs] of [
     [0, 0],
@@ -46,14 +36,14 @@ test("validation gives the same results in-process and in a worker pool", async 
     [5, 2],
   ] as const) {
     const pool = testPool(size);
-    expect(await validateIn(pool)(checks)).toEqual(here);
+    expect(await validateIn(pool, job)).toEqual(here);
     expect(pool.jobs).toHaveLength(jobs);
   }
 });
 
 test("small and empty batches go to a single worker", async () => {
   const pool = testPool(3);
-  expect(await validateIn(pool)(checks.slice(0, 3))).toEqual([undefined, undefined, undefined]);
-  expect(await validateIn(pool)([])).toEqual([]);
+  expect(await validateIn(pool, buildJob(3))).toHaveLength(3);
+  expect(await validateIn(pool, buildJob(0))).toEqual([]);
   expect(pool.jobs).toHaveLength(2);
 });

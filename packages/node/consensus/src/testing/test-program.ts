@@ -10,9 +10,10 @@ import {
   simulatedPlatform,
 } from "@mobilecoin-ts/attestation";
 import { concat, equalBytes } from "@mobilecoin-ts/crypto";
-import type { Sealing } from "@mobilecoin-ts/enclave/trusted";
+import type { Sealing, TaskPool } from "@mobilecoin-ts/enclave/trusted";
 import { blockVersion, DEFAULT_FEE_MAP, type Tx, txCodec } from "@mobilecoin-ts/transaction";
 import { ConsensusProgram, type ConsensusProgramOptions } from "../enclave/consensus-program.ts";
+import { WORKER_TASKS } from "../enclave/tasks.ts";
 import type { EnclaveInit } from "../enclave-api/index.ts";
 
 const NOW = new Date("2026-11-21T08:00:00Z");
@@ -33,6 +34,20 @@ function testSealing({ mrEnclave }: QuotingPlatform): Sealing {
     unseal(sealed) {
       if (!equalBytes(sealed.slice(0, 32), mrEnclave)) throw new Error("sealed by a different enclave");
       return sealed.slice(32);
+    },
+  };
+}
+
+/** Returns a pool that serves encoded tasks in this thread, and records their names. */
+export function testPool(size: number, hasIdleWorker = true): TaskPool & { readonly jobs: string[] } {
+  const jobs: string[] = [];
+  return {
+    size,
+    hasIdleWorker,
+    jobs,
+    async run(task, input) {
+      jobs.push(task);
+      return WORKER_TASKS[task]!(input);
     },
   };
 }

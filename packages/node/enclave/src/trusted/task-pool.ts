@@ -65,6 +65,10 @@ export class WorkerPool implements TaskPool {
     for (let slot = 0; slot < size; slot++) this.#start(slot);
   }
 
+  get hasIdleWorker(): boolean {
+    return this.#workers.some((worker) => (worker?.waiting.size ?? 0) === 0);
+  }
+
   run(task: string, input: Uint8Array, slot: number = this.#leastBusy()): Promise<Uint8Array> {
     // Replace a worker only when there is a task for it. Otherwise, workers that exit immediately would be restarted
     // forever.

@@ -1,8 +1,13 @@
 import { type Codec, type DecodeOptions, f, message, WireError } from "@mobilecoin-ts/wire";
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { declaredElementCodec, membershipElementCodec } from "./membership-codec.ts";
-import type { TxOutMembershipElement } from "./membership-proof.ts";
+import {
+  declaredElementCodec,
+  membershipElementCodec,
+  membershipProofCodec,
+  packedProofCodec,
+} from "./membership-codec.ts";
+import type { TxOutMembershipElement, TxOutMembershipProof } from "./membership-proof.ts";
 
 interface Elements {
   readonly list: readonly TxOutMembershipElement[];
@@ -29,7 +34,7 @@ const elements = fc.record({ list: fc.array(element, { maxLength: 3 }), single: 
 const form = fc.constantFrom("store" as const, "wire" as const);
 
 /** Returns the decoded value, or the reason why decoding failed. */
-function outcome(codec: Codec<Elements>, bytes: Uint8Array, options: DecodeOptions): Elements | string {
+function outcome<T>(codec: Codec<T>, bytes: Uint8Array, options: DecodeOptions): T | string {
   try {
     return codec.decode(bytes, options);
   } catch (error) {
@@ -77,4 +82,44 @@ test("both codecs read a hash with a trailing field identically", () => {
   const range = [0x0a, 4, 0x08, 1, 0x10, 2];
   const longerHash = [0x12, 36, 0x0a, 32, ...new Uint8Array(32).fill(7), 0x10, 1];
   expectSameOutcome(Uint8Array.of(0x0a, 44, ...range, ...longerHash), {});
+});
+
+test("packed proofs decode like plain ones, including altered encodings and limits", () => {
+  const declare = (codec: Codec<TxOutMembershipProof>) =>
+    message<{ readonly proofs: readonly TxOutMembershipProof[] }>("Proofs", { proofs: f.repeated(1, codec) });
+  const [plain, packed] = [declare(membershipProofCodec), declare(packedProofCodec)];
+  const proof = fc.record({
+    index,
+    highestIndex: index,
+    elements: fc.array(element, { maxLength: 70, size: "max" }),
+  });
+  const limits = fc.record(
+    { maxDepth: fc.nat(4), maxMessages: fc.nat(200), maxElements: fc.nat(40) },
+    { requiredKeys: [] },
+  );
+  const change = fc.option(fc.tuple(fc.nat(), fc.nat(255)), { freq: 2 });
+  fc.assert(
+    fc.property(fc.array(proof, { maxLength: 3 }), change, limits, (proofs, altered, options) => {
+      // A hash of the wrong length would hide most elements of a long list.
+      const usable = proofs.map((each) => ({
+        ...each,
+        elements: each.elements.filter(({ hash }) => hash.length === 32),
+      }));
+      const bytes = plain.encode({ proofs: usable });
+      if (altered !== null && bytes.length > 0) bytes[altered[0] % bytes.length] = altered[1];
+      const found = outcome(packed, bytes, options);
+      const unpacked =
+        typeof found === "string"
+          ? found
+          : {
+              proofs: found.proofs.map(({ index, highestIndex, elements }) => ({
+                index,
+                highestIndex,
+                elements,
+              })),
+            };
+      expect(unpacked).toEqual(outcome(plain, bytes, options));
+    }),
+    { numRuns: 300 },
+  );
 });

@@ -1,6 +1,7 @@
-import { blake2b256, blake2b256Root, compareBytes, type Digestible, d } from "@mobilecoin-ts/crypto";
+import { blake2b256, blake2b256PathRoot, compareBytes, type Digestible, d } from "@mobilecoin-ts/crypto";
 import { TransactionError, type TransactionErrorCodes } from "../error.ts";
 import { type TxOut, txOutMerkleLeaf } from "../tx-out/tx-out.ts";
+import { type PackedProof, packProof, RECORD, viewRecords } from "./packed-proof.ts";
 
 /** An inclusive range of TxOut indices. */
 export interface MembershipRange {
@@ -47,13 +48,13 @@ export const membershipElementDigestible: Digestible<TxOutMembershipElement> =
     ["hash", d.bytesOf(MEMBERSHIP_HASH_LENGTH)],
   ]);
 
-export const membershipProofDigestible: Digestible<TxOutMembershipProof> = d.struct<TxOutMembershipProof>(
-  "TxOutMembershipProof",
-  [
+export const membershipProofDigestible: Digestible<TxOutMembershipProof> = d.from(
+  packProof,
+  d.struct<PackedProof>("TxOutMembershipProof", [
     ["index", d.u64],
     ["highest_index", d.u64],
-    ["elements", d.list(membershipElementDigestible)],
-  ],
+    ["elements", d.packedList(membershipElementDigestible), { key: "records" }],
+  ]),
 );
 
 function membershipError(
@@ -78,45 +79,50 @@ function next(index: bigint): bigint {
  * reported `position` is a zero-based index into all elements.
  */
 export function impliedMerkleRoot(proof: TxOutMembershipProof): TxOutMembershipElement {
-  requireOrderedRanges(proof);
-  const { elements } = proof;
-  const leaf = elements[0];
-  if (leaf === undefined || !isLeafAt(leaf.range, proof.index)) throw missingLeaf(proof.index);
-  let { from, to } = leaf.range;
-  const hashes: Uint8Array[] = [];
+  const packed = packProof(proof);
+  requireOrderedRanges(packed);
+  requireLeaf(packed);
+  const { records } = packed;
+  const view = viewRecords(records);
+  let from = packed.index;
+  let to = packed.index;
   const areLeft: boolean[] = [];
-  for (let position = 1; position < elements.length; position++) {
-    const { range, hash } = elements[position]!;
-    const isRight = next(to) === range.from;
-    const isLeft = next(range.to) === from;
+  for (let at = RECORD.length; at < records.length; at += RECORD.length) {
+    const start = view.getBigUint64(at + RECORD.from, true);
+    const end = view.getBigUint64(at + RECORD.to, true);
+    const isRight = next(to) === start;
+    const isLeft = next(end) === from;
     if (isLeft === isRight) {
-      throw membershipError(
-        "UnexpectedMembershipElement",
-        `element ${position} is not adjacent to the preceding elements`,
-        {
-          position,
-        },
-      );
+      const position = at / RECORD.length;
+      const text = `element ${position} is not adjacent to the preceding elements`;
+      throw membershipError("UnexpectedMembershipElement", text, { position });
     }
-    if (isLeft) from = range.from;
-    else to = range.to;
-    hashes.push(hash);
+    if (isLeft) from = start;
+    else to = end;
     areLeft.push(isLeft);
   }
-  return { range: { from, to }, hash: blake2b256Root(NODE_TAG, leaf.hash, hashes, areLeft) };
+  const hash = blake2b256PathRoot(NODE_TAG, records.subarray(RECORD.hash), RECORD.length, areLeft);
+  return { range: { from, to }, hash };
 }
 
 /** Throws a TransactionError with the code `RangeError` if an element's range ends before it starts. */
 export function requireOrderedRanges(proof: TxOutMembershipProof): void {
-  const position = proof.elements.findIndex(({ range }) => range.from > range.to);
-  if (position >= 0)
+  const view = viewRecords(packProof(proof).records);
+  for (let at = 0; at < view.byteLength; at += RECORD.length) {
+    if (view.getBigUint64(at + RECORD.from, true) <= view.getBigUint64(at + RECORD.to, true)) continue;
+    const position = at / RECORD.length;
     throw membershipError("RangeError", `the range of element ${position} ends before it starts`, {
       position,
     });
+  }
 }
 
-function isLeafAt(range: MembershipRange, index: bigint): boolean {
-  return range.from === index && range.to === index;
+/** Throws `MissingLeafHash` unless the first element covers exactly the proof's index. */
+function requireLeaf({ index, records }: PackedProof): void {
+  if (records.length === 0) throw missingLeaf(index);
+  const view = viewRecords(records);
+  if (view.getBigUint64(RECORD.from, true) !== index) throw missingLeaf(index);
+  if (view.getBigUint64(RECORD.to, true) !== index) throw missingLeaf(index);
 }
 
 function missingLeaf(index: bigint): TransactionError<"membership"> {
@@ -140,14 +146,14 @@ export function isMembershipProofValid(
   if (proof.index > proof.highestIndex) {
     throw membershipError("HighestIndexMismatch", "the proof's index exceeds its highest index");
   }
-  const [leaf] = proof.elements;
-  if (leaf === undefined || !isLeafAt(leaf.range, proof.index)) throw missingLeaf(proof.index);
-  if (compareBytes(leaf.hash, txOutMerkleLeaf(txOut)) !== 0) {
+  const packed = packProof(proof);
+  requireLeaf(packed);
+  if (compareBytes(packed.records.subarray(RECORD.hash, RECORD.length), txOutMerkleLeaf(txOut)) !== 0) {
     throw membershipError("IncorrectLeafHash", "the leaf hash does not match the TxOut", {
       index: proof.index,
     });
   }
-  const root = impliedMerkleRoot(proof);
+  const root = impliedMerkleRoot(packed);
   if (root.range.from !== 0n) throw membershipError("RootNotCoveringZero", "the root does not cover index 0");
   if (proof.highestIndex > root.range.to) {
     throw membershipError("HighestIndexMismatch", "the root does not cover the highest index");

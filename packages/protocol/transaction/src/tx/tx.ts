@@ -1,11 +1,11 @@
 import { type Digestible, d, digest32 } from "@mobilecoin-ts/crypto";
-import { type Codec, f, message } from "@mobilecoin-ts/wire";
+import { type Codec, type DecodeLimits, f, message } from "@mobilecoin-ts/wire";
 import { type RingMLSAG, ringMLSAGDigestible } from "../proofs/ring-mlsag.ts";
 import { ringMLSAGCodec } from "../proofs/ring-mlsag-codec.ts";
 import { compressedRistrettoCodec } from "../tx-out/key-codecs.ts";
 import { type TxOut, txOutCodec, txOutDigestible } from "../tx-out/tx-out.ts";
 import { type InputRules, inputRulesCodec, inputRulesDigestible } from "./input-rules.ts";
-import { membershipProofCodec } from "./membership-codec.ts";
+import { membershipProofCodec, packedProofCodec } from "./membership-codec.ts";
 import { membershipProofDigestible, type TxOutMembershipProof } from "./membership-proof.ts";
 
 /** A transaction input. It spends one of the outputs in its ring without revealing which (02 section 2.9). */
@@ -88,19 +88,27 @@ export const txDigestible: Digestible<Tx> = d.struct<Tx>("Tx", [
   ["fee_map_digest", d.bytes],
 ]);
 
-export const txInCodec: Codec<TxIn> = message<TxIn>("TxIn", {
-  ring: f.repeated(1, txOutCodec),
-  proofs: f.repeated(2, membershipProofCodec),
-  inputRules: f.message(3, inputRulesCodec, { optional: true }),
-});
+function declareTxIn(proofCodec: Codec<TxOutMembershipProof>): Codec<TxIn> {
+  return message<TxIn>("TxIn", {
+    ring: f.repeated(1, txOutCodec),
+    proofs: f.repeated(2, proofCodec),
+    inputRules: f.message(3, inputRulesCodec, { optional: true }),
+  });
+}
 
-export const txPrefixCodec: Codec<TxPrefix> = message<TxPrefix>("TxPrefix", {
-  inputs: f.repeated(1, txInCodec),
-  outputs: f.repeated(2, txOutCodec),
-  fee: f.uint64(3),
-  tombstoneBlock: f.uint64(4),
-  feeTokenId: f.fixed64(5),
-});
+function declarePrefix(inputCodec: Codec<TxIn>): Codec<TxPrefix> {
+  return message<TxPrefix>("TxPrefix", {
+    inputs: f.repeated(1, inputCodec),
+    outputs: f.repeated(2, txOutCodec),
+    fee: f.uint64(3),
+    tombstoneBlock: f.uint64(4),
+    feeTokenId: f.fixed64(5),
+  });
+}
+
+export const txInCodec: Codec<TxIn> = declareTxIn(membershipProofCodec);
+
+export const txPrefixCodec: Codec<TxPrefix> = declarePrefix(txInCodec);
 
 const signatureCodec: Codec<SignatureRctBulletproofs> = message<SignatureRctBulletproofs>(
   "SignatureRctBulletproofs",
@@ -114,12 +122,28 @@ const signatureCodec: Codec<SignatureRctBulletproofs> = message<SignatureRctBull
   },
 );
 
+function declareTx(prefixCodec: Codec<TxPrefix>): Codec<Tx> {
+  return message<Tx>("Tx", {
+    prefix: f.message(1, prefixCodec),
+    signature: f.message(2, signatureCodec),
+    feeMapDigest: f.bytes(3),
+  });
+}
+
 /** The codec for the ledger encoding of a transaction, which wallets and enclaves exchange. */
-export const txCodec: Codec<Tx> = message<Tx>("Tx", {
-  prefix: f.message(1, txPrefixCodec),
-  signature: f.message(2, signatureCodec),
-  feeMapDigest: f.bytes(3),
-});
+export const txCodec: Codec<Tx> = declareTx(txPrefixCodec);
+
+const packedTxCodec = declareTx(declarePrefix(declareTxIn(packedProofCodec)));
+
+/**
+ * Decodes the same encodings as `txCodec`, but stores each membership proof in a single array, which makes decoding,
+ * hashing and validation cheaper. A proof's `elements` is a getter, so do not copy the proof with a spread.
+ *
+ * @throws WireError
+ */
+export function decodePackedTx(bytes: Uint8Array, limits?: Partial<DecodeLimits>): Tx {
+  return packedTxCodec.decode(bytes, limits);
+}
 
 /** Returns the 32-byte hash that identifies a transaction. */
 export function txHash(tx: Tx): Uint8Array {

@@ -6,7 +6,13 @@ import type { TxOutMembershipProof } from "./membership-proof.ts";
 import { rejectionsOf } from "./testing/rejections-of.ts";
 import { TestPayment } from "./testing/test-payment.ts";
 import type { Tx } from "./tx.ts";
-import { memberRoots, type ValidationContext, validateAgain, validateTransaction } from "./validate.ts";
+import {
+  memberRoots,
+  type ValidationContext,
+  validateAgain,
+  validateProven,
+  validateTransaction,
+} from "./validate.ts";
 
 let payment: TestPayment;
 let tx: Tx;
@@ -83,6 +89,7 @@ describe("revalidating a valid transaction with", () => {
     expect(rejectionsOf(() => validateTransaction(tx, changed, payment.world.random))).toEqual(expected);
     expect(rejectionsOf(() => validateAgain(tx, changed))).toEqual(expected);
     expect(rejectionsOf(() => validateAgain(tx, changed, provenRoots))).toEqual(expected);
+    expect(rejectionsOf(() => validateProven(tx.prefix, changed, provenRoots))).toEqual(expected);
   });
 
   test("any combination of changes gives the same result as full validation", () => {
@@ -97,6 +104,7 @@ describe("revalidating a valid transaction with", () => {
         const expected = rejectionsOf(() => validateTransaction(tx, changed, payment.world.random));
         expect(rejectionsOf(() => validateAgain(tx, changed))).toEqual(expected);
         expect(rejectionsOf(() => validateAgain(tx, changed, provenRoots))).toEqual(expected);
+        expect(rejectionsOf(() => validateProven(tx.prefix, changed, provenRoots))).toEqual(expected);
       }),
       { numRuns: 60 },
     );

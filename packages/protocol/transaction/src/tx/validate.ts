@@ -148,13 +148,32 @@ function validateMembership(
   const members = inputs.flatMap(({ ring, proofs }) =>
     ring.map((txOut, i) => ({ txOut, proof: proofs[i]! })),
   );
+  validateRoots(members.length, rootProofs, (i, root) => {
+    const { txOut, proof } = members[i]!;
+    if (isProvenRoot(provenRoots[i], root)) return true;
+    return rejectedAs("validation", "MembershipProofValidationError", () =>
+      isMembershipProofValid(txOut, proof, root),
+    );
+  });
+}
+
+function isProvenRoot(provenRoot: Uint8Array | undefined, root: Uint8Array): boolean {
+  return provenRoot !== undefined && compareBytes(provenRoot, root) === 0;
+}
+
+/** Checks rules 7a to 7d. `leadsTo` returns whether a ring member's own proof leads to a root hash. */
+function validateRoots(
+  memberCount: number,
+  rootProofs: readonly TxOutMembershipProof[],
+  leadsTo: (member: number, root: Uint8Array) => boolean,
+): void {
   // 7a: the ledger provides a root proof for every ring member.
-  if (rootProofs.length !== members.length) {
+  if (rootProofs.length !== memberCount) {
     throw validationError(
       "InvalidLedgerContext",
-      `expected ${members.length} root proofs from the ledger (one per ring member), got ${rootProofs.length}`,
+      `expected ${memberCount} root proofs from the ledger (one per ring member), got ${rootProofs.length}`,
       {
-        data: { expected: members.length, found: rootProofs.length },
+        data: { expected: memberCount, found: rootProofs.length },
       },
     );
   }
@@ -163,17 +182,11 @@ function validateMembership(
     rejectedAs("validation", "MembershipProofValidationError", () => requireOrderedRanges(rootProof));
   }
   const rootOf = rootDerivation();
-  for (const [i, { txOut, proof }] of members.entries()) {
+  for (const [member, rootProof] of rootProofs.entries()) {
     // 7c: each root proof implies a root.
-    const hash = rootOf(rootProofs[i]!);
+    const root = rootOf(rootProof);
     // 7d: the member's own proof leads to that root.
-    const provenRoot = provenRoots[i];
-    if (provenRoot !== undefined && compareBytes(provenRoot, hash) === 0) continue;
-    if (
-      !rejectedAs("validation", "MembershipProofValidationError", () =>
-        isMembershipProofValid(txOut, proof, hash),
-      )
-    ) {
+    if (!leadsTo(member, root)) {
       throw validationError(
         "InvalidTxOutMembershipProof",
         "a membership proof does not lead to the ledger's root",
@@ -253,7 +266,7 @@ function validateAfterSignature({ prefix }: Tx, context: ValidationContext): voi
 }
 
 /** Checks rule 9: the fee is at least the minimum for its token. */
-function validateFee({ fee }: TxPrefix, minimumFee: bigint): void {
+function validateFee({ fee }: Pick<TxPrefix, "fee">, minimumFee: bigint): void {
   if (fee < minimumFee) throw validationError("TxFeeError", "the fee is below the minimum for its token");
 }
 
@@ -304,6 +317,23 @@ export function validateAgain(
   provenRoots?: readonly Uint8Array[],
 ): void {
   validateMembership(prefix.inputs, rootProofs, provenRoots);
+  validateFee(prefix, minimumFee);
+  validateTombstone(prefix.tombstoneBlock, blockIndex);
+}
+
+/**
+ * Returns the same verdict as `validateAgain`, without needing the transaction's rings. A membership proof leads to
+ * exactly one root, so a valid transaction's proofs hold if and only if the ledger's roots are the proven ones.
+ *
+ * @param provenRoots The `memberRoots` from the transaction's successful validation.
+ * @throws TransactionError in area `validation` for the first rule that fails.
+ */
+export function validateProven(
+  prefix: Pick<TxPrefix, "fee" | "tombstoneBlock">,
+  { blockIndex, minimumFee, rootProofs }: ValidationContext,
+  provenRoots: readonly Uint8Array[],
+): void {
+  validateRoots(provenRoots.length, rootProofs, (i, root) => isProvenRoot(provenRoots[i], root));
   validateFee(prefix, minimumFee);
   validateTombstone(prefix.tombstoneBlock, blockIndex);
 }

@@ -30,6 +30,8 @@ export const f = {
   message: messageField,
   repeated: repeatedMessages,
   repeatedBytes: repeatedDelimited(bytesKind),
+  /** Like `repeatedBytes`, but decodes to views of the input. */
+  repeatedBytesViews: repeatedDelimited(bytesViewKind),
   repeatedStrings: repeatedDelimited(stringKind),
   packedUint32: packed(uint32Kind),
   packedUint64: packed(uint64Kind),
