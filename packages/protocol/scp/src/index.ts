@@ -1,6 +1,12 @@
 export { type Ballot, compareBallots, MAX_COUNTER } from "./ballot.ts";
 export { ScpError, type ScpErrorCode } from "./error.ts";
-export { type CounterRange, isValidMessage, type Message, mentionedValues } from "./message.ts";
+export {
+  type CounterRange,
+  isValidMessage,
+  type Message,
+  mentionedLists,
+  mentionedValues,
+} from "./message.ts";
 export { type BallotRange, ballotsIn, type Narrow, rangeIn, valuesIn, when } from "./narrowing.ts";
 export {
   type ExternalizedValues,

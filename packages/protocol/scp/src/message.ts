@@ -1,7 +1,7 @@
 import type { NodeId } from "@mobilecoin-ts/wire";
 import { type Ballot, MAX_COUNTER } from "./ballot.ts";
 import { isValidQuorumSet, type QuorumSet } from "./quorum-set.ts";
-import { isValidTopic, type Topic } from "./topic.ts";
+import { isValidTopic, type PreparePayload, type Topic } from "./topic.ts";
 import { type Compare, compareSequences, union, type ValueSet } from "./value-set.ts";
 
 /** A node's statement about a slot, together with the node's full quorum set (04 section 2.3). */
@@ -110,26 +110,27 @@ export function ballotCounter<V>({ topic }: Message<V>): number {
   return topic.kind === "externalize" ? MAX_COUNTER : topic.b.counter;
 }
 
-/** Returns every value that a message refers to, possibly with duplicates. */
-export function mentionedValues<V>({ topic }: Message<V>): readonly V[] {
+/** Returns every list of values in a message. The lists can overlap. */
+export function mentionedLists<V>({ topic }: Message<V>): readonly (readonly V[])[] {
   switch (topic.kind) {
     case "nominate":
-      return [...topic.x, ...topic.y];
+      return [topic.x, topic.y];
     case "nominatePrepare":
-      return [...topic.x, ...topic.y, ...preparedValues(topic)];
+      return [topic.x, topic.y, ...preparedLists(topic)];
     case "prepare":
-      return preparedValues(topic);
+      return preparedLists(topic);
     case "commit":
-      return topic.b.values;
+      return [topic.b.values];
     case "externalize":
-      return topic.c.values;
+      return [topic.c.values];
   }
 }
 
-function preparedValues<V>(topic: {
-  readonly b: Ballot<V>;
-  readonly p: Ballot<V> | undefined;
-  readonly pp: Ballot<V> | undefined;
-}): readonly V[] {
-  return [...topic.b.values, ...(topic.p?.values ?? []), ...(topic.pp?.values ?? [])];
+/** Returns every value that a message refers to, possibly with duplicates. */
+export function mentionedValues<V>(message: Message<V>): readonly V[] {
+  return mentionedLists(message).flat();
+}
+
+function preparedLists<V>({ b, p, pp }: PreparePayload<V>): readonly (readonly V[])[] {
+  return [b.values, p?.values ?? [], pp?.values ?? []];
 }

@@ -1,6 +1,13 @@
 import { type Ballot, ballotSet, compatible } from "./ballot.ts";
 import type { CounterRange, Message } from "./message.ts";
-import { type Compare, compareSequences, hasValue, intersection, type ValueSet } from "./value-set.ts";
+import {
+  type Compare,
+  compareSequences,
+  groupByMembership,
+  hasValue,
+  intersection,
+  type ValueSet,
+} from "./value-set.ts";
 
 /**
  * A stateful predicate. Each message that satisfies it narrows its state (04 section 2.2).
@@ -37,7 +44,11 @@ export function valuesIn<V>(
       const left = intersection(state, stated(message), compare);
       return left.length === 0 ? undefined : left;
     },
-    parts: (state) => state,
+    // One value represents all the values that the same messages state.
+    parts: (state, messages) =>
+      groupByMembership(state, messages.map(stated), compare)
+        .map((group) => group[0] as V)
+        .sort(compare),
     accepts: (message, value) => hasValue(stated(message), value, compare),
   };
 }

@@ -22,6 +22,42 @@ const externalize = (slotIndex: bigint, hn = 1): Message<number> => ({
 const config: ScpNodeConfig<number> = { local: one, quorumSet: relyingOn(2), rules };
 
 describe("ScpNode", () => {
+  test("validates each value once, and compares it a few times per message", () => {
+    const count = 1000;
+    const peers = [2, 3, 4, 5, 6, 7, 8, 9, 10];
+    const quorumSetOf = (n: number): QuorumSet => ({
+      threshold: 6,
+      members: [1, ...peers]
+        .filter((other) => other !== n)
+        .map((other) => ({ kind: "node", node: idOf(other) })),
+    });
+    const calls = { compare: 0, isValid: 0 };
+    const counting: ValueRules<number> = {
+      compare: (a, b) => {
+        calls.compare++;
+        return a - b;
+      },
+      isValid: () => ++calls.isValid > 0,
+      combine: (values) => [...values],
+    };
+    const node = ScpNode.start({ local: one, quorumSet: quorumSetOf(1), rules: counting }, 1n);
+    const all = () => Array.from({ length: count }, (_, i) => i);
+    const ballot = () => ({ counter: 1, values: all() });
+    const steps: (() => Message<number>["topic"])[] = [
+      () => ({ kind: "nominate", x: all(), y: [] }),
+      () => ({ kind: "nominate", x: [], y: all() }),
+      () => ({ kind: "prepare", b: ballot(), p: ballot(), pp: undefined, cn: 1, hn: 1 }),
+      () => ({ kind: "commit", b: ballot(), pn: 1, cn: 1, hn: 1 }),
+    ];
+    for (const topic of steps) {
+      for (const n of peers)
+        node.handle([{ sender: idOf(n), slotIndex: 1n, quorumSet: quorumSetOf(n), topic: topic() }]);
+    }
+    expect(node.externalizedValues(1n)).toEqual(all());
+    expect(calls.isValid).toBe(count);
+    expect(calls.compare / count / (steps.length * peers.length)).toBeLessThan(5);
+  });
+
   test("a node with an empty quorum set externalizes its proposal and advances to the next slot", () => {
     const node = ScpNode.start({ ...config, quorumSet: alone }, 5n);
     expect(node.propose([3, 1, 2, 3]).externalized).toEqual([{ slotIndex: 5n, values: [1, 2, 3] }]);

@@ -1,10 +1,11 @@
 import { acceptsNominated, votesOrAcceptsNominated } from "../message.ts";
 import { valuesIn, when } from "../narrowing.ts";
 import { nodeKey } from "../quorum-set.ts";
-import { difference, hasValue, union, type ValueSet, valueSet } from "../value-set.ts";
+import { difference, groupByMembership, hasValue, union, type ValueSet } from "../value-set.ts";
 import type { SlotConfig } from "./config.ts";
 import type { HeardMessages } from "./heard-messages.ts";
 import { nextLeader } from "./leader-election.ts";
+import { SharedLists } from "./shared-lists.ts";
 import type { NominationState } from "./state.ts";
 import { BASE_INTERVAL_MS, type SlotTimers } from "./timers.ts";
 
@@ -14,6 +15,7 @@ export class Nomination<V> {
   readonly #localKey: string;
   readonly #heard: HeardMessages<V>;
   readonly #timers: SlotTimers;
+  readonly #lists: SharedLists<V>;
   #w: ValueSet<V>;
   #x: ValueSet<V>;
   #y: ValueSet<V>;
@@ -26,7 +28,9 @@ export class Nomination<V> {
     heard: HeardMessages<V>,
     timers: SlotTimers,
     { w, x, y, z, leaders, round }: NominationState<V>,
+    lists: SharedLists<V> = new SharedLists(config.rules.compare),
   ) {
+    this.#lists = lists;
     this.#config = config;
     this.#localKey = nodeKey(config.local);
     this.#heard = heard;
@@ -65,7 +69,8 @@ export class Nomination<V> {
    * yet.
    */
   combined(): readonly V[] | undefined {
-    return this.isConfirmed ? this.#config.rules.combine(this.#z) : undefined;
+    const values = this.isConfirmed ? this.#config.rules.combine(this.#z) : undefined;
+    return values && this.#lists.share(values);
   }
 
   /** Adds valid values, which the local node votes for if it is a leader. */
@@ -93,12 +98,12 @@ export class Nomination<V> {
   /** Step 2: votes for the values that the leaders vote for or accept. */
   #vote(): void {
     const { compare } = this.#config.rules;
-    const votes = this.#leaders.includes(this.#localKey) ? [...this.#w] : [];
+    let votes = this.#leaders.includes(this.#localKey) ? this.#w : [];
     for (const leader of this.#leaders) {
       const message = leader === this.#localKey ? undefined : this.#heard.from(leader);
-      if (message !== undefined) votes.push(...votesOrAcceptsNominated(message, compare));
+      if (message !== undefined) votes = union(votes, votesOrAcceptsNominated(message, compare), compare);
     }
-    this.#x = union(this.#x, difference(valueSet(votes, compare), this.#y, compare), compare);
+    this.#x = union(this.#x, difference(votes, this.#y, compare), compare);
   }
 
   /** Step 3: moves newly accepted values from the voted set to the accepted set. */
@@ -113,10 +118,14 @@ export class Nomination<V> {
   accepted(): ValueSet<V> {
     const { compare } = this.#config.rules;
     const others = this.#heard.all.filter(({ sender }) => nodeKey(sender) !== this.#localKey);
-    const blocked = valueSet(others.flatMap(acceptsNominated<V>), compare).filter((value) => {
-      const accepts = when<V>((message) => hasValue(acceptsNominated(message), value, compare));
-      return this.#heard.blocking(accepts, true) !== undefined;
+    const stated = [...new Set(others.map(acceptsNominated<V>))];
+    const candidates = stated.reduce((all, set) => union(all, set, compare), []);
+    // The values that the same nodes accept share one search.
+    const unsupported = groupByMembership(candidates, stated, compare).filter((group) => {
+      const accepts = when<V>((message) => hasValue(acceptsNominated(message), group[0] as V, compare));
+      return this.#heard.blocking(accepts, true) === undefined;
     });
+    const blocked = difference(candidates, unsupported.flat().sort(compare), compare);
     const votes = valuesIn<V>((message) => votesOrAcceptsNominated(message, compare), compare);
     return union(blocked, this.#heard.quorum(votes, this.#x)?.state ?? [], compare);
   }

@@ -1,13 +1,14 @@
 import type { Ballot } from "../ballot.ts";
 import { ScpError } from "../error.ts";
-import { isValidMessage, type Message, mentionedValues } from "../message.ts";
+import { isValidMessage, type Message, mentionedLists } from "../message.ts";
 import { isValidQuorumSet, nodeKey } from "../quorum-set.ts";
 import { compareTopics, type Topic, topicsEqual } from "../topic.ts";
-import { hasValue, union, type ValueSet, valueSet } from "../value-set.ts";
+import { difference, union, type ValueSet, valueSet } from "../value-set.ts";
 import { BallotProtocol } from "./ballot-protocol.ts";
 import type { SlotConfig } from "./config.ts";
 import { HeardMessages } from "./heard-messages.ts";
 import { Nomination } from "./nomination.ts";
+import { SharedLists } from "./shared-lists.ts";
 import { initialSlotState, type Phase, type SlotState } from "./state.ts";
 import { statementOf } from "./statement.ts";
 import { SlotTimers, type TimerChange, type TimerName } from "./timers.ts";
@@ -32,6 +33,9 @@ export class Slot<V> {
   #lastSent: Topic<V> | undefined;
   /** The values that have already passed validation. */
   #valid: ValueSet<V> = [];
+  /** The lists that consist of such values. */
+  readonly #validLists = new WeakSet<readonly V[]>();
+  readonly #lists: SharedLists<V>;
 
   /**
    * @param state The state saved by an earlier run of the slot. Defaults to `initialSlotState`.
@@ -45,7 +49,8 @@ export class Slot<V> {
     this.#config = config;
     this.#heard = new HeardMessages(config, state.messages);
     this.#timers = new SlotTimers(state.armed);
-    this.#nomination = new Nomination(config, this.#heard, this.#timers, state);
+    this.#lists = new SharedLists(config.rules.compare);
+    this.#nomination = new Nomination(config, this.#heard, this.#timers, state, this.#lists);
     this.#ballots = new BallotProtocol(config, this.#heard, this.#timers, this.#nomination, state);
     this.#lastSent = state.lastSent;
   }
@@ -95,7 +100,11 @@ export class Slot<V> {
   /** Proposes values for nomination and returns the effects (04 section 2.4.3). */
   propose(values: Iterable<V>): SlotEffects<V> {
     if (this.phase !== "nominatePrepare" || this.#nomination.isConfirmed) return this.#effects();
-    const valid = valueSet(values, this.#config.rules.compare).filter((value) => this.#isValid(value));
+    const { rules } = this.#config;
+    const proposed = valueSet(values, rules.compare);
+    const invalid = difference(proposed, this.#valid, rules.compare).filter((value) => !rules.isValid(value));
+    const valid = difference(proposed, invalid, rules.compare);
+    this.#valid = union(this.#valid, valid, rules.compare);
     if (valid.length === 0) return { message: undefined, timers: [] };
     this.#nomination.propose(valid);
     this.#nominationStep();
@@ -142,11 +151,12 @@ export class Slot<V> {
     const { local, rules } = this.#config;
     const newestFirst = messages
       .filter((message) => message.slotIndex === this.slotIndex && nodeKey(message.sender) !== nodeKey(local))
+      .map((message) => this.#lists.shareMessage(message))
       .sort((a, b) => compareTopics(b.topic, a.topic, rules.compare));
     let isAnyNew = false;
     for (const message of newestFirst) {
       if (!this.#heard.isNewer(message) || !isValidMessage(message, rules.compare)) continue;
-      if (this.phase !== "externalize" && !mentionedValues(message).every((value) => this.#isValid(value))) {
+      if (this.phase !== "externalize" && !mentionedLists(message).every((list) => this.#isValid(list))) {
         continue;
       }
       this.#heard.hear(message);
@@ -189,11 +199,15 @@ export class Slot<V> {
     return { sender: local, slotIndex: this.slotIndex, quorumSet, topic };
   }
 
-  #isValid(value: V): boolean {
-    const { compare } = this.#config.rules;
-    if (hasValue(this.#valid, value, compare)) return true;
-    if (!this.#config.rules.isValid(value)) return false;
-    this.#valid = union(this.#valid, [value], compare);
-    return true;
+  /** Returns whether all values in a list are valid. A value that has passed is not checked again. */
+  #isValid(list: readonly V[]): boolean {
+    if (list.length === 0 || this.#validLists.has(list)) return true;
+    const { rules } = this.#config;
+    const unchecked = difference(valueSet(list, rules.compare), this.#valid, rules.compare);
+    const firstInvalid = unchecked.findIndex((value) => !rules.isValid(value));
+    const passed = firstInvalid === -1 ? unchecked : unchecked.slice(0, firstInvalid);
+    this.#valid = union(this.#valid, passed, rules.compare);
+    if (firstInvalid === -1) this.#validLists.add(list);
+    return firstInvalid === -1;
   }
 }
