@@ -118,12 +118,12 @@ groups:
           summary: "{{ $labels.instance }} does not recognize the signing key of {{ $value }} of its peers"
           runbook_url: "{{ with $externalLabels.manual }}{{ . }}{{ else }}docs/operators{{ end }}/alerts.md#peershaveunknownkeys"
       - alert: NodeIsNearlyFull
-        expr: consensus_scp_gauge{op="cur_num_pending_values"} > 400
+        expr: consensus_scp_gauge{op="cur_num_pending_values"} > 2400
         for: 2m
         labels:
           severity: warning
         annotations:
-          summary: "{{ $labels.instance }} has {{ $value }} pending transactions, close to its limit of 500"
+          summary: "{{ $labels.instance }} has {{ $value }} pending transactions, close to its limit of 3000"
           runbook_url: "{{ with $externalLabels.manual }}{{ . }}{{ else }}docs/operators{{ end }}/alerts.md#nodeisnearlyfull"
       - alert: PaymentsTakeLong
         expr: histogram_quantile(0.9, sum by (network, instance, le) (rate(pending_value_processing_time_bucket[10m]))) > 20

@@ -59,12 +59,12 @@ export const consensusAlerts: AlertGroup = {
     },
     {
       name: "NodeIsNearlyFull",
-      when: `${gauge("cur_num_pending_values")} > 400`,
+      when: `${gauge("cur_num_pending_values")} > 2400`,
       lasting: "2m",
       severity: "warning",
-      summary: "{{ $labels.instance }} has {{ $value }} pending transactions, close to its limit of 500",
-      todo: "Each block holds up to 100 transactions. If blocks are being produced but the backlog does not shrink, clients are submitting transactions faster than the network can process them. If no blocks are being produced, see `NoNewBlocks`.",
-      example: { [gauge("cur_num_pending_values", ',instance="a"')]: "450x30" },
+      summary: "{{ $labels.instance }} has {{ $value }} pending transactions, close to its limit of 3000",
+      todo: "A node proposes up to 1000 transactions per block. If blocks are being produced but the backlog does not shrink, clients are submitting transactions faster than the network can process them. If no blocks are being produced, see `NoNewBlocks`.",
+      example: { [gauge("cur_num_pending_values", ',instance="a"')]: "2700x30" },
     },
     {
       name: "PaymentsTakeLong",

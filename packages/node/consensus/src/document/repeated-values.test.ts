@@ -4,6 +4,8 @@ import { expect, it } from "vitest";
 import { decodeCbor, encodeCbor, MAX_CBOR_LENGTH } from "./cbor.ts";
 import { RepeatedValues } from "./repeated-values.ts";
 
+const SAME = { names: ["same"], depths: [1, 2], maxBytes: 64 * 1024 };
+
 const documentOf = (same: Document, other: Document) =>
   encodeCbor(
     new Map([
@@ -21,7 +23,7 @@ function outcomeOf(bytes: Uint8Array, repeated?: RepeatedValues): unknown {
 }
 
 it("returns the same object when a tracked value recurs", () => {
-  const repeated = new RepeatedValues(1, ["same"]);
+  const repeated = new RepeatedValues([SAME]);
   const [first, second] = [1, 2].map(
     () => outcomeOf(documentOf([1, 2], [3]), repeated) as Map<string, Document>,
   );
@@ -30,7 +32,7 @@ it("returns the same object when a tracked value recurs", () => {
 });
 
 it("never changes the result or the error, regardless of earlier documents", () => {
-  const repeated = new RepeatedValues(1, ["same"]);
+  const repeated = new RepeatedValues([SAME]);
   const value = fc.array(fc.constantFrom<Document>(0, 24, "a", [], [0]), { maxLength: 3 });
   fc.assert(
     fc.property(value, value, fc.nat(40), fc.nat(255), fc.nat(40), (same, other, place, byte, length) => {
@@ -44,7 +46,7 @@ it("never changes the result or the error, regardless of earlier documents", () 
 });
 
 it("evicts the oldest values when the size limit is exceeded", () => {
-  const repeated = new RepeatedValues(1, ["same"]);
+  const repeated = new RepeatedValues([SAME]);
   const read = (first: number) =>
     (outcomeOf(documentOf([first, new Uint8Array(30_000)], 0), repeated) as Map<string, Document>).get(
       "same",
@@ -55,7 +57,7 @@ it("evicts the oldest values when the size limit is exceeded", () => {
 });
 
 it("encodes a cached value exactly like an uncached one", () => {
-  const repeated = new RepeatedValues(1, ["same"]);
+  const repeated = new RepeatedValues([SAME]);
   const values = [1, "ä", new Uint8Array(3000)].map((inner) => new Map([["inner", inner]]));
   for (const same of [...values, ...values]) {
     const document = new Map<string, Document>([
@@ -64,4 +66,12 @@ it("encodes a cached value exactly like an uncached one", () => {
     ]);
     expect(encodeCbor(document, repeated)).toEqual(documentOf(same, 7));
   }
+});
+
+it("applies the nesting limit to a value that recurs at a greater depth", () => {
+  const repeated = new RepeatedValues([SAME]);
+  let deep: Document = [];
+  for (let depth = 1; depth < 126; depth++) deep = [deep];
+  expect(outcomeOf(documentOf(deep, 0), repeated)).toBeInstanceOf(Map);
+  expect(outcomeOf(encodeCbor([new Map([["same", deep]])]), repeated)).toMatch(/nested/);
 });

@@ -1,16 +1,28 @@
 import type { Document } from "@mobilecoin-ts/documents";
 
-/**
- * The limits on the number and total size of cached values per key. They leave room for the ids and quorum sets of two
- * dozen nodes, or for two full ballots.
- */
+/** The maximum number of cached values per group. */
 const MAX_VALUES = 64;
-const MAX_BYTES = 64 * 1024;
+
+/** A group of map values that share one cache. */
+export interface RepeatedGroup {
+  /** The map keys of the values. */
+  readonly names: readonly string[];
+  /** The possible numbers of containers that enclose the values. */
+  readonly depths: readonly number[];
+  /** The maximum total size of the cached encodings. */
+  readonly maxBytes: number;
+}
 
 /** A decoded value and its encoding. */
 interface ReadValue {
   readonly encoding: Uint8Array;
   readonly value: Document;
+  /** The depth at which it was decoded. At a greater depth, it could exceed the nesting limit. */
+  readonly depth: number;
+}
+
+interface GroupCache extends RepeatedGroup {
+  readonly known: ReadValue[];
 }
 
 /**
@@ -18,45 +30,42 @@ interface ReadValue {
  * afterwards, and each object is encoded once.
  */
 export class RepeatedValues {
-  readonly #depth: number;
-  readonly #byName: ReadonlyMap<string, ReadValue[]>;
+  readonly #byName = new Map<string, GroupCache>();
   readonly #written = new WeakMap<object, Uint8Array>();
 
-  /**
-   * @param depth The number of containers that enclose the recurring values.
-   * @param names The map keys of the recurring values.
-   */
-  constructor(depth: number, names: readonly string[]) {
-    this.#depth = depth;
-    this.#byName = new Map(names.map((name) => [name, []]));
+  constructor(groups: readonly RepeatedGroup[]) {
+    for (const group of groups) {
+      const cache = { ...group, known: [] };
+      for (const name of group.names) this.#byName.set(name, cache);
+    }
   }
 
-  /**
-   * Returns the cached value whose encoding appears at `start`. CBOR values are self-delimiting, so at most one can
-   * match.
-   */
+  /** Returns the cached value whose encoding appears at `start`. CBOR values are self-delimiting. */
   find(name: string, depth: number, bytes: Uint8Array, start: number): ReadValue | undefined {
-    return this.#known(name, depth)?.findLast(({ encoding }) => matchesAt(encoding, bytes, start));
+    return this.#findCache(name, depth)?.known.findLast(
+      (known) => depth <= known.depth && matchesAt(known.encoding, bytes, start),
+    );
   }
 
   /** Caches a value that was decoded from the bytes between `start` and `end`, if its key and depth are tracked. */
   add(name: string, depth: number, value: Document, bytes: Uint8Array, start: number, end: number): void {
-    const known = this.#known(name, depth);
-    if (known === undefined || end - start > MAX_BYTES) return;
-    known.push({ encoding: bytes.slice(start, end), value });
+    const cache = this.#findCache(name, depth);
+    if (cache === undefined || end - start > cache.maxBytes) return;
+    const { known, maxBytes } = cache;
+    known.push({ encoding: bytes.slice(start, end), value, depth });
     let length = 0;
     for (const { encoding } of known) length += encoding.length;
-    while (known.length > MAX_VALUES || length > MAX_BYTES) length -= known.shift()!.encoding.length;
+    while (known.length > MAX_VALUES || length > maxBytes) length -= known.shift()!.encoding.length;
   }
 
   /**
    * Returns the encoding of a map value, calling `encode` only the first time. The value must not be mutated
    * afterwards.
    *
-   * @returns undefined if the value is not a map or its key is not tracked.
+   * @returns undefined if the value is not a container or its key is not tracked.
    */
   encodingOf(name: string, value: Document, encode: (value: Document) => Uint8Array): Uint8Array | undefined {
-    if (!(value instanceof Map) || !this.#byName.has(name)) return undefined;
+    if (!(value instanceof Map || Array.isArray(value)) || !this.#byName.has(name)) return undefined;
     let encoding = this.#written.get(value);
     if (encoding === undefined) {
       encoding = encode(value);
@@ -65,13 +74,22 @@ export class RepeatedValues {
     return encoding;
   }
 
-  #known(name: string, depth: number): ReadValue[] | undefined {
-    return depth === this.#depth ? this.#byName.get(name) : undefined;
+  #findCache(name: string, depth: number): GroupCache | undefined {
+    const cache = this.#byName.get(name);
+    return cache?.depths.includes(depth) === true ? cache : undefined;
   }
 }
 
 function matchesAt(part: Uint8Array, bytes: Uint8Array, start: number): boolean {
-  if (start + part.length > bytes.length) return false;
-  for (let i = 0; i < part.length; i++) if (part[i] !== bytes[start + i]) return false;
+  const last = part.length - 1;
+  if (part[0] !== bytes[start] || part[last] !== bytes[start + last]) return false;
+  // Lists of values are tens of kilobytes long, so compare four bytes at a time.
+  const expected = new DataView(part.buffer, part.byteOffset, part.length);
+  const actual = new DataView(bytes.buffer, bytes.byteOffset + start, part.length);
+  const { length } = part;
+  let at = 0;
+  for (; at + 4 <= length; at += 4)
+    if (expected.getInt32(at, true) !== actual.getInt32(at, true)) return false;
+  for (; at < length; at++) if (part[at] !== bytes[start + at]) return false;
   return true;
 }

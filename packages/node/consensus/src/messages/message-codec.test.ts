@@ -318,3 +318,21 @@ function indexOf(bytes: Uint8Array, part: Uint8Array): number {
   }
   throw new Error("byte sequence not found");
 }
+
+it("decodes a list of values once, although it recurs in different statements", () => {
+  const values = Array.from({ length: 1000 }, (_, i): ConsensusValue => {
+    return { kind: "txHash", hash: new Uint8Array(32).fill(i, 0, 16).fill(i >> 8, 16) };
+  });
+  const b = { counter: 1, values };
+  const [prepare, commit] = [
+    { kind: "prepare" as const, b, p: b, pp: undefined, cn: 0, hn: 0 },
+    { kind: "commit" as const, b, pn: 1, cn: 1, hn: 1 },
+  ].map((topic) => {
+    const encoded = encodeConsensusMessage({ ...signed, message: { ...message, topic } });
+    return decodeConsensusMessage(encoded).message.topic;
+  });
+  if (prepare?.kind !== "prepare" || commit?.kind !== "commit") throw new Error("the topics changed");
+  expect(prepare.b.values).toEqual(values);
+  expect(prepare.p?.values).toBe(prepare.b.values);
+  expect(commit.b.values).toBe(prepare.b.values);
+});

@@ -96,15 +96,17 @@ const valueShape: Shape<ConsensusValue> = externallyTagged<ConsensusValue>([
   },
 ]);
 
-const valuesShape: Shape<readonly ConsensusValue[]> = list(valueShape);
+const valuesShape: Shape<readonly ConsensusValue[]> = memoized(list(valueShape));
 
 /**
  * The schema of a value set. It may arrive unsorted and with duplicates, and the signature covers the normalized set.
  */
-const valueSetShape: Shape<ValueSet<ConsensusValue>> = mapped(
-  valuesShape,
-  (values) => valueSet(values, compareConsensusValues),
-  (values) => values,
+const valueSetShape: Shape<ValueSet<ConsensusValue>> = memoized(
+  mapped(
+    valuesShape,
+    (values) => valueSet(values, compareConsensusValues),
+    (values) => values,
+  ),
 );
 
 const ballotShape: Shape<Ballot<ConsensusValue>> = struct<Ballot<ConsensusValue>>({
@@ -178,10 +180,14 @@ const topicShape: Shape<ValueTopic> = externallyTagged<ValueTopic>([
 ]);
 
 /**
- * The fields that recur across messages: each node repeats its id and quorum set, and nodes that agree send the same
- * topic.
+ * The fields that recur across messages. Each node repeats its id and quorum set, and the limits leave room for those of
+ * two dozen nodes. The messages of a slot repeat a few lists of values, and the limit leaves room for 5,000 values.
  */
-const REPEATED = new RepeatedValues(2, ["sender_id", "quorum_set", "topic"]);
+const REPEATED = new RepeatedValues([
+  { names: ["sender_id"], depths: [2], maxBytes: 64 * 1024 },
+  { names: ["quorum_set"], depths: [2], maxBytes: 64 * 1024 },
+  { names: ["X", "Y"], depths: [4, 5, 6], maxBytes: 384 * 1024 },
+]);
 
 /** Wraps a schema so that both reading and writing are memoized by object identity. */
 function memoized<T extends object>(shape: Shape<T>): Shape<T> {
@@ -189,7 +195,7 @@ function memoized<T extends object>(shape: Shape<T>): Shape<T> {
   const documents = new WeakMap<T, Document>();
   return {
     read(document) {
-      if (!(document instanceof Map)) return shape.read(document);
+      if (!(document instanceof Map || Array.isArray(document))) return shape.read(document);
       const value = values.get(document) ?? shape.read(document);
       values.set(document, value);
       return value;
@@ -209,9 +215,7 @@ const consensusMessageShape: Shape<ConsensusMessage> = struct<ConsensusMessage>(
       sender: ["sender_id", memoized(nodeIdShape)],
       slotIndex: ["slot_index", u64],
       quorumSet: ["quorum_set", memoized(quorumSetShape)],
-      // Do not memoize writes. A topic is encoded only once, and memoizing would keep its document, which is several
-      // times larger, in memory for as long as the topic.
-      topic: ["topic", { read: memoized(topicShape).read, write: topicShape.write }],
+      topic: ["topic", topicShape],
     }),
   ],
   previousBlockId: ["prev_block_id", byteArray(32)],

@@ -3,11 +3,13 @@ import { concat } from "@mobilecoin-ts/crypto";
 import { afterEach, beforeEach, describe, expect, test } from "vitest";
 import type { TxContext } from "../../enclave-api/index.ts";
 import { decodeTxProposeAad, encodeConsensusMessage } from "../../messages/index.ts";
+import { endOfTurn } from "../end-of-turn.ts";
 import { TestClock } from "../testing/test-clock.ts";
 import { nomination, testNode } from "../testing/test-nodes.ts";
 import { TestPeer } from "../testing/test-peer.ts";
 import { txContext } from "../testing/tx-context.ts";
 import { until } from "../testing/until.ts";
+import { countLanes } from "./peer-session.ts";
 
 const [one, two, three, four] = [1, 2, 3, 4].map((byte) => Uint8Array.of(byte)) as [
   Uint8Array<ArrayBuffer>,
@@ -82,6 +84,17 @@ describe("consensus messages", () => {
     expect(remote.api.sendConsensusMsg).toHaveBeenCalledTimes(4);
     expect(remote.sessions).toBe(4);
     expect(remote.ended).toEqual([1, 2, 3]);
+  });
+
+  test("do not wait for the response to a large one, unless a megabyte is in flight", async () => {
+    const held = Promise.withResolvers<void>();
+    remote.api.sendConsensusMsg.mockImplementation(() => held.promise.then(() => ({})));
+    for (let slot = 0; slot < 6; slot++) remote.peer.send(`a ${slot}`, new Uint8Array(300_000));
+    await until(() => expect(remote.api.sendConsensusMsg).toHaveBeenCalledTimes(4));
+    await endOfTurn();
+    expect(remote.api.sendConsensusMsg).toHaveBeenCalledTimes(4);
+    held.resolve();
+    await until(() => expect(remote.api.sendConsensusMsg).toHaveBeenCalledTimes(6));
   });
 
   test("are dropped after waiting 30 seconds", async () => {
@@ -274,6 +287,50 @@ describe("transactions", () => {
     await until(() => expect(sentTogether()).toEqual([[1, 2, 3], [4, 5, 6], [7]]));
   });
 
+  test("are sent concurrently under load, with one batch per session", async () => {
+    sendLongOnes(30);
+    const held = Promise.withResolvers<void>();
+    remote.api.peerTxPropose.mockImplementationOnce(() => ({}));
+    remote.api.peerTxPropose.mockImplementation(() => held.promise.then(() => ({})));
+    await until(() => expect(sentTogether()).toHaveLength(5));
+    await endOfTurn();
+    const sessions = remote.api.peerTxPropose.mock.calls.map(([{ channelId }]) => channelId[0]);
+    expect(sessions).toEqual([1, 1, 2, 3, 4]);
+    held.resolve();
+    await until(() => expect(sentTogether().flat()).toHaveLength(30));
+    expect(new Set(sentTogether().flat()).size).toBe(30);
+  });
+
+  test("do not wait a whole round trip for the previous batch if more keep arriving", async () => {
+    const held = Promise.withResolvers<void>();
+    remote.api.peerTxPropose.mockImplementationOnce(() => ({}));
+    remote.api.peerTxPropose.mockImplementation(() => held.promise.then(() => ({})));
+    for (const number of [1, 2]) {
+      remote.peer.sendTx(hashOf(number), testNode("a"));
+      await until(() => expect(sentTogether()).toHaveLength(number));
+    }
+    remote.peer.sendTx(hashOf(3), testNode("a"));
+    clock.advance(40);
+    remote.peer.sendTx(hashOf(4), testNode("a"));
+    await until(() => expect(sentTogether()).toHaveLength(3));
+    held.resolve();
+  });
+
+  test("are sent one batch at a time to a slow peer", async () => {
+    sendLongOnes(30);
+    remote.api.peerTxPropose.mockImplementation(async () => {
+      await endOfTurn();
+      clock.advance(1001);
+      return {};
+    });
+    await until(() => expect(sentTogether().flat()).toHaveLength(30));
+    expect(remote.sessions).toBe(1);
+  });
+
+  test("use fewer sessions in a large network, because an enclave holds only 64", () => {
+    expect([1, 9, 20, 100].map(countLanes)).toEqual([4, 4, 3, 1]);
+  });
+
   test("get a timeout based on their size, as do concurrent calls", async () => {
     const timeouts: (number | undefined)[] = [];
     remote.api.sendConsensusMsg.mockImplementation((_, context) => {
@@ -347,11 +404,12 @@ describe("transactions", () => {
     expect(remote.api.getTxs.mock.calls.map(([{ txHashes }]) => txHashes.length)).toEqual([5, 3, 1]);
   });
 
-  test("are fetched in request order, 100 at a time", async () => {
+  test("are fetched 100 at a time, on separate sessions", async () => {
     const hashes = Array.from({ length: 101 }, (_, i) => hashOf(i));
     const contexts = await fetchTxs(hashes);
     expect(contexts.map(({ txHash }) => txHash)).toEqual(hashes);
     expect(remote.api.getTxs.mock.calls.map(([{ txHashes }]) => txHashes.length)).toEqual([100, 1]);
+    expect(remote.api.getTxs.mock.calls.map(([{ channelId }]) => channelId[0])).toEqual([1, 2]);
   });
 
   test("that the peer does not have are reported and not requested again", async () => {

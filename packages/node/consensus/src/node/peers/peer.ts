@@ -35,6 +35,16 @@ const MAX_RESENT = 64;
 /** The approximate maximum size of a peer's latest message. */
 const LATEST_MESSAGE_BYTES = 64 * 1024;
 
+/**
+ * The size above which a message does not fit on the stream. The calls for such messages run concurrently, because
+ * waiting for each response would add a round trip to every step of a full slot. Receivers ignore a message that a
+ * newer one has overtaken.
+ */
+const LARGE_MESSAGE_BYTES = 64 * 1024;
+
+/** The total size of the large messages in flight at which further messages wait in the queue. */
+const MAX_LARGE_BYTES = 1024 * 1024;
+
 const HEIGHT_TIMEOUT_MS = 5_000;
 
 export interface PeerOptions {
@@ -44,6 +54,8 @@ export interface PeerOptions {
   readonly makeStream: (onMissedIssuer: (issuer: string) => void) => Pick<MessageStream, "send">;
   readonly localNode: NodeId;
   readonly chainId: string;
+  /** The maximum number of sessions (see `countLanes`). */
+  readonly lanes: number;
   readonly enclave: Pick<ConsensusEnclave, "peerInit" | "peerConnect" | "peerClose" | "peerTxPropose">;
   readonly txManager: Pick<TxManager, "has" | "lengthOf" | "encryptForPeer">;
   readonly clock: Clock;
@@ -84,6 +96,9 @@ export class Peer {
   readonly #txSender: TxSender;
   readonly #txFetcher: TxFetcher;
   #sendingMessages: Promise<void> | undefined;
+  /** The calls in flight for large messages, and their total size. */
+  readonly #largeCalls = new Set<Promise<void>>();
+  #largeBytes = 0;
 
   constructor(options: PeerOptions) {
     this.uri = options.uri;
@@ -163,20 +178,34 @@ export class Peer {
     await Promise.resolve();
     for (let next = this.#messages.shift(); next !== undefined; next = this.#messages.shift()) {
       if (this.#sendByStream(next)) continue;
-      const { payload, queuedAt, issuer } = next;
-      const { clock, jitter } = this.#options;
-      const signal = this.#stopping.signal;
-      const failure = await attemptToSend({ clock, jitter, signal, queuedAt }, () =>
-        this.#send(payload, issuer),
-      );
-      if (failure !== undefined)
-        this.#log.warn(
-          { err: failure.error },
-          "failed to send a consensus message; the peer will have to request it",
-        );
+      if (next.payload.length <= LARGE_MESSAGE_BYTES) await this.#sendByCall(next);
+      else this.#startLargeCall(next);
+      while (this.#largeBytes >= MAX_LARGE_BYTES) await Promise.race(this.#largeCalls);
     }
     // Clear this synchronously after the last queue check, so that the next message starts a new send loop.
     this.#sendingMessages = undefined;
+  }
+
+  #startLargeCall(message: QueuedMessage): void {
+    this.#largeBytes += message.payload.length;
+    const call = this.#sendByCall(message).finally(() => {
+      this.#largeBytes -= message.payload.length;
+      this.#largeCalls.delete(call);
+    });
+    this.#largeCalls.add(call);
+  }
+
+  async #sendByCall({ payload, queuedAt, issuer }: QueuedMessage): Promise<void> {
+    const { clock, jitter } = this.#options;
+    const signal = this.#stopping.signal;
+    const failure = await attemptToSend({ clock, jitter, signal, queuedAt }, () =>
+      this.#send(payload, issuer),
+    );
+    if (failure === undefined) return;
+    this.#log.warn(
+      { err: failure.error },
+      "failed to send a consensus message; the peer will have to request it",
+    );
   }
 
   /**
@@ -244,6 +273,11 @@ export class Peer {
   async close(): Promise<void> {
     this.#stopping.abort();
     this.#messages.length = 0;
-    await Promise.allSettled([this.#sendingMessages, this.#txSender.ended(), this.#txFetcher.ended()]);
+    await Promise.allSettled([
+      this.#sendingMessages,
+      ...this.#largeCalls,
+      this.#txSender.ended(),
+      this.#txFetcher.ended(),
+    ]);
   }
 }

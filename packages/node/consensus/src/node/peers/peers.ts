@@ -15,7 +15,7 @@ import { PeerPoller, type PeerPollerOptions } from "./peer-poller.ts";
 /** The number of messages, and the number of transactions, that are remembered so that none is relayed twice. */
 const REMEMBERED = 10_000;
 
-/** The number of (issuer, slot) pairs whose last message is remembered. Each entry uses 25 KB for a full block. */
+/** The number of issuers per slot whose last message is remembered. */
 const REMEMBERED_ISSUERS = 200;
 
 export interface PeersOptions extends PeerPollerOptions {
@@ -31,8 +31,8 @@ export class Peers implements PeerNetwork {
   readonly #peers: ReadonlyMap<string, Peer>;
   readonly #seenMessages = new LruSet(REMEMBERED);
   readonly #seenTxs = new LruSet(REMEMBERED);
-  /** The last topic relayed for each issuer and slot. */
-  readonly #relayed = new LruMap<ConsensusMessage["message"]["topic"]>(REMEMBERED_ISSUERS);
+  /** The last topic relayed for each issuer in the latest two slots. Older slots would retain their lists of values. */
+  readonly #relayed = new Map<bigint, LruMap<ConsensusMessage["message"]["topic"]>>();
   readonly #poller: PeerPoller;
 
   constructor(options: PeersOptions) {
@@ -96,9 +96,12 @@ export class Peers implements PeerNetwork {
     const about = `${issuer} ${slotIndex}`;
     if (!isOwn) {
       // A message that was delayed by missing transactions must not replace a later one in the peers' queues.
-      const last = this.#relayed.get(about);
+      for (const slot of this.#relayed.keys()) if (slot < slotIndex - 1n) this.#relayed.delete(slot);
+      const relayed = this.#relayed.get(slotIndex) ?? new LruMap(REMEMBERED_ISSUERS);
+      this.#relayed.set(slotIndex, relayed);
+      const last = relayed.get(issuer);
       if (last !== undefined && compareTopics(topic, last, compareConsensusValues) <= 0) return;
-      this.#relayed.set(about, topic);
+      relayed.set(issuer, topic);
     }
     let encoded: Uint8Array | undefined;
     const payload = (): Uint8Array => {

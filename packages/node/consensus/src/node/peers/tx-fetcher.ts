@@ -1,4 +1,4 @@
-import type { Client } from "@connectrpc/connect";
+import type { CallOptions, Client } from "@connectrpc/connect";
 import { compareBytes } from "@mobilecoin-ts/crypto";
 import { type Clock, pause, TaskQueue } from "@mobilecoin-ts/runtime";
 import type { ConsensusPeerAPI } from "@mobilecoin-ts/wire/gen/consensus_peer_pb";
@@ -41,7 +41,7 @@ export class TxFetcher {
   }
 
   /**
-   * Fetches transactions and passes them to `onTxs` as they arrive, in request order.
+   * Fetches transactions and passes them to `onTxs` as they arrive. A long list is fetched on several lanes.
    *
    * @throws NodeError `NotInCache` or `Peer` if some could not be fetched. The others may already have been delivered.
    */
@@ -55,36 +55,49 @@ export class TxFetcher {
   }
 
   async #fetch(txHashes: readonly Uint8Array[], signal: AbortSignal, onTxs: OnTxs): Promise<void> {
-    const { clock } = this.#options;
+    const { clock, session } = this.#options;
     const groups: (readonly Uint8Array[])[] = [];
     for (let at = 0; at < txHashes.length; at += MAX_TXS_PER_BATCH)
       groups.push(txHashes.slice(at, at + MAX_TXS_PER_BATCH));
     let lastResponseAt = clock.now();
     let rejection: unknown;
-    for (let group = groups.shift(); group !== undefined; group = groups.shift()) {
-      const response = await this.#request(group, lastResponseAt + STALL_TIMEOUT_MS, signal);
-      if ("contexts" in response) {
-        lastResponseAt = clock.now();
-        onTxs(response.contexts);
-        const rest = group.slice(response.contexts.length);
-        if (rest.length > 0) groups.unshift(rest);
-      } else if (group.length > 1) {
-        // Split the group so that one invalid or oversized transaction does not block the others.
-        groups.unshift(group.slice(0, group.length >> 1), group.slice(group.length >> 1));
-      } else {
-        rejection = response.refusal;
+    const fetchOn = async (lane: number): Promise<void> => {
+      for (let group = groups.shift(); group !== undefined; group = groups.shift()) {
+        const response = await this.#request(group, lane, lastResponseAt + STALL_TIMEOUT_MS, signal);
+        if ("contexts" in response) {
+          lastResponseAt = clock.now();
+          onTxs(response.contexts);
+          const rest = group.slice(response.contexts.length);
+          if (rest.length > 0) groups.unshift(rest);
+        } else if (group.length > 1) {
+          // Split the group so that one invalid or oversized transaction does not block the others.
+          groups.unshift(group.slice(0, group.length >> 1), group.slice(group.length >> 1));
+        } else {
+          rejection = response.refusal;
+        }
       }
-    }
+    };
+    // Wait for all lanes even if one fails, so that the next fetch does not share a session with this one.
+    const lanes = Array.from({ length: Math.min(session.laneCount, groups.length) }, (_, lane) =>
+      fetchOn(lane),
+    );
+    for (const outcome of await Promise.allSettled(lanes))
+      if (outcome.status === "rejected") throw outcome.reason;
     if (rejection !== undefined)
       throw new NodeError("Peer", "the peer did not return all requested transactions", { cause: rejection });
   }
 
-  async #request(txHashes: readonly Uint8Array[], until: number, signal: AbortSignal): Promise<Reply> {
+  async #request(
+    txHashes: readonly Uint8Array[],
+    lane: number,
+    until: number,
+    signal: AbortSignal,
+  ): Promise<Reply> {
     const { clock, jitter, session } = this.#options;
     for (let tried = 0; ; tried++) {
       if (signal.aborted) throw new NodeError("Peer", "the transactions are no longer needed");
       try {
-        return { contexts: await this.#getTxs(txHashes) };
+        return { contexts: await this.#getTxs(txHashes, lane) };
       } catch (error) {
         if (error instanceof NodeError && error.code === "NotInCache") throw error;
         const delay = DELAYS_MS[tried];
@@ -102,9 +115,9 @@ export class TxFetcher {
    * Requests the transactions and returns at least the first one. The result may omit transactions at the end of the
    * list.
    */
-  async #getTxs(txHashes: readonly Uint8Array[]): Promise<readonly TxContext[]> {
+  async #getTxs(txHashes: readonly Uint8Array[], lane: number): Promise<readonly TxContext[]> {
     const { session, api, enclave } = this.#options;
-    return session.call(MAX_TXS_BYTES, async (channelId, options) => {
+    const getTxs = async (channelId: Uint8Array, options: CallOptions): Promise<readonly TxContext[]> => {
       const request = { channelId, txHashes: [...txHashes] };
       const headers = { [MAX_TXS_BYTES_HEADER]: `${MAX_TXS_BYTES}` };
       const { payload } = await api.getTxs(request, { ...options, headers });
@@ -122,6 +135,7 @@ export class TxFetcher {
       if (contexts.length === 0 || !matchesRequest)
         throw new NodeError("Peer", "the peer returned different transactions from those requested");
       return contexts;
-    });
+    };
+    return session.call(MAX_TXS_BYTES, getTxs, lane);
   }
 }

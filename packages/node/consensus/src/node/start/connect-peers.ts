@@ -1,6 +1,7 @@
 import { grpcTransport } from "@mobilecoin-ts/service";
 import { consensusStream } from "../peers/consensus-stream.ts";
 import { Peer } from "../peers/peer.ts";
+import { countLanes } from "../peers/peer-session.ts";
 import type { NodeParts } from "./node-parts.ts";
 
 /** Creates a `Peer` for each broadcast peer. Connections open on first use and close when `started` is disposed. */
@@ -15,6 +16,7 @@ export function connectPeers(parts: NodeParts, started: AsyncDisposableStack): r
       makeStream: (onMissedIssuer) => consensusStream(transport, nodeId.responderId, onMissedIssuer),
       localNode: nodeId,
       chainId: options.chainId,
+      lanes: countLanes(options.network.broadcastPeers.length),
       enclave: options.enclave,
       txManager,
       clock,

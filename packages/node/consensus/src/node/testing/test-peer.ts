@@ -8,6 +8,7 @@ import { ConsensusPeerAPI } from "@mobilecoin-ts/wire/gen/consensus_peer_pb";
 import { vi } from "vitest";
 import { NodeMetrics } from "../node-metrics.ts";
 import { Peer, type PeerOptions } from "../peers/peer.ts";
+import { countLanes } from "../peers/peer-session.ts";
 import type { TestClock } from "./test-clock.ts";
 import { testNode } from "./test-nodes.ts";
 import { txContext } from "./tx-context.ts";
@@ -56,6 +57,7 @@ export class TestPeer {
       makeStream: () => ({ send: () => false }),
       localNode: testNode("a"),
       chainId: "local",
+      lanes: countLanes(1),
       enclave: {
         peerInit: async () => NO_BYTES,
         peerConnect: async () => ({ channelId: Uint8Array.of(++this.sessions) }),

@@ -85,6 +85,19 @@ describe("an externalized value", () => {
     expect(node.worker.highestIssuedMessage?.message.topic.kind).toBe("externalize");
   });
 
+  test("is formed into a block during balloting, and appended only afterwards", async () => {
+    const ballot = { counter: 1, values: [value] };
+    node.receive(statement(b, 1n, { kind: "nominate", x: [], y: [value] }, idOf(0)));
+    node.receive(
+      statement(b, 1n, { kind: "prepare", b: ballot, p: ballot, pp: undefined, cn: 0, hn: 0 }, idOf(0)),
+    );
+    await until(() => expect(node.formBlock).toHaveResolved());
+    expect(node.ledger.store.blockCount()).toBe(1n);
+    node.receive(decided);
+    await until(() => expect(node.onBlock).toHaveBeenCalled());
+    expect(node.formBlock).toHaveBeenCalledTimes(1);
+  });
+
   test("stops the node if its block cannot be formed", async () => {
     const failure = new Error("the enclave fails");
     node.formBlock.mockRejectedValue(failure);

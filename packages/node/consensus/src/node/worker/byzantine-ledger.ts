@@ -3,10 +3,16 @@ import type { Block, BlockMetadata } from "@mobilecoin-ts/ledger";
 import type { LedgerStore } from "@mobilecoin-ts/ledger-store";
 import type { LedgerSync, NetworkStateTracker } from "@mobilecoin-ts/ledger-sync";
 import type { SteadyClock } from "@mobilecoin-ts/runtime";
-import { type NodeEffects, type QuorumSet, ScpNode, type Topic } from "@mobilecoin-ts/scp";
+import { compareSequences, type NodeEffects, type QuorumSet, ScpNode, type Topic } from "@mobilecoin-ts/scp";
 import type { NodeId } from "@mobilecoin-ts/wire";
-import { type ConsensusMessage, type ConsensusValue, consensusValueKey } from "../../messages/index.ts";
+import {
+  type ConsensusMessage,
+  type ConsensusValue,
+  compareConsensusValues,
+  consensusValueKey,
+} from "../../messages/index.ts";
 import type { ConsensusEnclave } from "../consensus-enclave.ts";
+import { endOfTurn } from "../end-of-turn.ts";
 import { NodeError } from "../error.ts";
 import type { MintManager } from "../mint-manager.ts";
 import type { NodeLog } from "../node-log.ts";
@@ -18,6 +24,7 @@ import { nodeValueRules } from "../value-rules.ts";
 import { BlockIds } from "./block-ids.ts";
 import { BlockMaker } from "./block-maker.ts";
 import { CatchingUp } from "./catching-up.ts";
+import { Gathering } from "./gathering.ts";
 import { Inbox } from "./inbox.ts";
 import { IssuedMessages } from "./issued-messages.ts";
 import { MentionedTxs } from "./mentioned-txs.ts";
@@ -28,21 +35,6 @@ import type { SignerCheck } from "./signer-check.ts";
 import { SlotTimers } from "./slot-timers.ts";
 import { MessageQuotas, type ReceivedMessage } from "./waiting-messages.ts";
 import { WorkLoop } from "./work-loop.ts";
-
-/** The maximum number of pending values that a node proposes per slot. */
-const MAX_PROPOSED_VALUES = 100;
-
-/**
- * The maximum encoded size of the proposed values. A ballot message must stay under the 4 MiB limit of gRPC servers,
- * even though it can repeat these values three times and also includes other nodes' values.
- */
-const MAX_PROPOSED_BYTES = 256 * 1024;
-
-/**
- * The maximum time that a node with an empty quorum set delays a proposal to wait for transactions being validated, in
- * milliseconds.
- */
-const MAX_GATHERING_MS = 100;
 
 /** The number of messages passed to SCP per batch. */
 const SCP_BATCH_SIZE = 5;
@@ -120,8 +112,7 @@ export class ByzantineLedger {
   readonly #loop: WorkLoop;
   #newValues: { readonly value: ConsensusValue; readonly receivedAt: number | undefined }[] = [];
   #needNominate = false;
-  /** The deadline for gathering more values before proposing, or undefined if no wait has started. */
-  #gathersUntil: number | undefined;
+  readonly #gathering = new Gathering();
   #lastExternalizedSlot: bigint | undefined;
   #publishedPending = 0;
 
@@ -256,7 +247,9 @@ export class ByzantineLedger {
     // A node that is behind does not nominate or process slot timers.
     const { nextAttemptAt } = this.#catchingUp;
     if (nextAttemptAt !== undefined) return [nextAttemptAt];
-    return this.#needNominate ? [this.#gathersUntil ?? 0, ...this.#timers.deadlines] : this.#timers.deadlines;
+    return this.#needNominate
+      ? [this.#gathering.nextCheckAt ?? 0, ...this.#timers.deadlines]
+      : this.#timers.deadlines;
   }
 
   /** Runs one iteration, following the steps in 04 section 2.11. */
@@ -267,6 +260,7 @@ export class ByzantineLedger {
     if (this.#needNominate && !this.#isGathering()) await this.#nominate();
     await this.#process(received);
     await this.#processTimers();
+    if (this.#findLikelyValues() !== undefined) void this.#formEarly();
     this.#publish();
   }
 
@@ -275,7 +269,9 @@ export class ByzantineLedger {
     const values = this.#newValues;
     this.#newValues = [];
     for (const { value, receivedAt } of values) {
-      if (this.#pending.add(value, receivedAt)) this.#needNominate = true;
+      if (!this.#pending.add(value, receivedAt)) continue;
+      this.#needNominate = true;
+      this.#gathering.recordValue(this.#options.clock.now());
     }
   }
 
@@ -307,24 +303,22 @@ export class ByzantineLedger {
   }
 
   /**
-   * Returns whether to delay proposing because more transactions are being validated, since fuller blocks cost less per
-   * transaction. A single payment is never delayed. Nodes with a nonempty quorum set do not wait, because their blocks
-   * fill up while consensus runs.
+   * Returns whether to delay proposing in order to form a fuller block. Nodes with a nonempty quorum set do not wait,
+   * because their blocks fill up while consensus runs.
    */
   #isGathering(): boolean {
     const { txManager, clock, quorumSet } = this.#options;
     if (quorumSet.members.length > 0) return false;
-    if (txManager.checking === 0 || this.#pending.size >= MAX_PROPOSED_VALUES) return false;
-    const now = clock.now();
-    this.#gathersUntil ??= now + MAX_GATHERING_MS;
-    return now < this.#gathersUntil;
+    return this.#gathering.shouldWait(this.#pending.size, txManager.checking, clock.now());
   }
 
   /** Step 3: proposes the oldest pending values to SCP. */
   async #nominate(): Promise<void> {
+    const { txManager } = this.#options;
     this.#needNominate = false;
-    this.#gathersUntil = undefined;
-    const values = this.#pending.first(MAX_PROPOSED_VALUES, MAX_PROPOSED_BYTES);
+    // SCP ignores proposals once it has confirmed a nomination. The next slot proposes these values.
+    if (this.#scp.currentState.z.length > 0) return;
+    const values = this.#pending.proposal((hash) => (txManager.has(hash) ? txManager.lengthOf(hash) : 0));
     this.#options.scpLog?.write(this.#scp.currentSlotIndex, {
       kind: "proposed",
       values: values.map(consensusValueKey),
@@ -370,6 +364,29 @@ export class ByzantineLedger {
     await this.#applyEffects(this.#scp.timeout(fired));
   }
 
+  /**
+   * Returns the values of the current ballot if they are accepted as prepared. Before that, the ballot often changes,
+   * because nodes confirm different nominations.
+   */
+  #findLikelyValues(): readonly ConsensusValue[] | undefined {
+    const { slotIndex, b, p } = this.#scp.currentState;
+    if (p === undefined || slotIndex !== this.#store.blockCount()) return undefined;
+    return compareSequences(b.values, p.values, compareConsensusValues) === 0 ? b.values : undefined;
+  }
+
+  /** Starts forming the likely block while the remaining votes are exchanged. */
+  async #formEarly(): Promise<void> {
+    await this.#flushStatements();
+    const values = this.#stopping.signal.aborted ? undefined : this.#findLikelyValues();
+    if (values !== undefined) this.#blockMaker.formEarly(values);
+  }
+
+  /** Lets the issued statements reach the sockets, so that peers do not wait for this node's work on a block. */
+  async #flushStatements(): Promise<void> {
+    await this.#issued.sent();
+    await endOfTurn();
+  }
+
   async #applyEffects({ messages, timers, externalized }: NodeEffects<ConsensusValue>): Promise<void> {
     this.#timers.change(timers, this.#options.clock.now());
     for (const message of messages) this.#issued.issue(message);
@@ -390,6 +407,7 @@ export class ByzantineLedger {
     for (const receivedAt of this.#pending.remove(values)) {
       this.#metrics.observePendingTime((clock.now() - receivedAt) / 1000);
     }
+    if (this.#options.quorumSet.members.length > 0) await this.#flushStatements();
     const block = await this.#blockMaker.append(values);
     txManager.removeExpired(count + 1n - MAX_EXTERNALIZED_SLOTS);
     this.#startSlot();

@@ -4,7 +4,7 @@ import type { ConsensusMessage, ConsensusValue } from "../../messages/index.ts";
 import { endOfTurn } from "../end-of-turn.ts";
 import { NodeError } from "../error.ts";
 import type { PeerNetwork } from "../peers/peer-network.ts";
-import { nomination, testNode } from "../testing/test-nodes.ts";
+import { nomination, statement, testNode } from "../testing/test-nodes.ts";
 import { sampleChain } from "../testing/test-store.ts";
 import { TestWorker } from "../testing/test-worker.ts";
 import { txContext } from "../testing/tx-context.ts";
@@ -83,6 +83,33 @@ describe("transactions that a message mentions", () => {
       ["c.test:8443", [txContext(2).txHash]],
     ]);
     expect(node.txManager.has(txContext(2).txHash)).toBe(true);
+  });
+
+  test("are requested once, however many ballots and peers mention them", async () => {
+    const ballot = { counter: 1, values: [txValue(1), txValue(2)] };
+    const topic = {
+      kind: "prepare" as const,
+      b: ballot,
+      p: { ...ballot, values: [...ballot.values] },
+      pp: undefined,
+      cn: 0,
+      hn: 0,
+    };
+    const messages = ["b", "c"].map((name) => statement(testNode(name), 1n, topic, chain[0]!.block.id));
+    node.fetchTxs.mockImplementation(async (...args) => {
+      await node.clock.sleep(500);
+      await giving(txContext(1), txContext(2))(...args);
+    });
+    node.receive(messages[0]!, "b");
+    node.receive(messages[1]!, "c");
+    for (const one of messages) await inTime(taken(one));
+    expect(node.fetchTxs.mock.calls.map(([, hashes]) => hashes.length)).toEqual([2]);
+  });
+
+  test("are requested for another message if the first peer does not respond", async () => {
+    node.receive(message, "b");
+    node.receive(vote(txValue(2)), "c");
+    await inTime(until(() => expect(queriedPeers()).toBe("bc")));
   });
 
   test("are used even if the peer returned only some of them", async () => {

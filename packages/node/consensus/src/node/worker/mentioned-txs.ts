@@ -1,8 +1,8 @@
 import { bytesToHex } from "@mobilecoin-ts/crypto";
 import { type Clock, LruSet, pause } from "@mobilecoin-ts/runtime";
-import { mentionedValues } from "@mobilecoin-ts/scp";
+import { mentionedLists } from "@mobilecoin-ts/scp";
 import type { TxContext } from "../../enclave-api/index.ts";
-import type { ConsensusMessage } from "../../messages/index.ts";
+import type { ConsensusMessage, ConsensusValue } from "../../messages/index.ts";
 import { NodeError } from "../error.ts";
 import type { NodeLog } from "../node-log.ts";
 import type { PeerNetwork } from "../peers/peer-network.ts";
@@ -23,6 +23,12 @@ const BROADCAST_MS = 100;
  * broadcasts are delayed.
  */
 const MAX_BROADCAST_MS = 1000;
+
+/**
+ * The maximum time to wait for transactions that are being fetched for another message, in milliseconds. All peers
+ * mention the same transactions, and would otherwise each be asked for them.
+ */
+const MAX_OTHER_FETCH_MS = 2000;
 
 export interface MentionedTxsOptions {
   readonly txManager: Pick<TxManager, "has" | "missing" | "inserted" | "checked" | "insert">;
@@ -62,6 +68,10 @@ export class MentionedTxs {
   readonly #unresolvable = new WeakSet<ConsensusMessage>();
   /** The transactions that a peer did not have during this slot, keyed by peer and hash (`from hash`). */
   #unavailable = new LruSet(MAX_UNAVAILABLE);
+  /** The lists of values whose transactions were all cached during this slot. Messages share their lists. */
+  #complete = new WeakSet<readonly ConsensusValue[]>();
+  /** The hashes (hex) of each fetch in progress. */
+  readonly #requested = new Set<ReadonlySet<string>>();
 
   constructor(options: MentionedTxsOptions) {
     this.#options = options;
@@ -70,11 +80,8 @@ export class MentionedTxs {
   /** Fetches any transactions that a message is missing. Once they arrive, `take` returns the message. */
   resolve(received: ReceivedMessage): void {
     const { message, from } = received;
-    const { txManager, shares, signal } = this.#options;
-    const hashes = mentionedValues(message.message).flatMap((value) =>
-      value.kind === "txHash" ? [value.hash] : [],
-    );
-    const missing = txManager.missing(hashes);
+    const { shares, signal } = this.#options;
+    const missing = this.#findMissing(message);
     if (missing.length === 0) {
       this.#resolved.push(received);
       return;
@@ -133,6 +140,20 @@ export class MentionedTxs {
   /** Starts a new slot, allowing peers to be queried again for transactions that they did not have. */
   beginSlot(): void {
     this.#unavailable = new LruSet(MAX_UNAVAILABLE);
+    this.#complete = new WeakSet();
+  }
+
+  /** Returns the hashes of a message's transactions that are not cached, without duplicates. */
+  #findMissing({ message }: ConsensusMessage): readonly Uint8Array[] {
+    const missing = new Map<string, Uint8Array>();
+    for (const list of new Set(mentionedLists(message))) {
+      if (this.#complete.has(list)) continue;
+      const hashes = list.filter((value) => value.kind === "txHash").map(({ hash }) => hash);
+      const absent = this.#options.txManager.missing(hashes);
+      if (absent.length === 0) this.#complete.add(list);
+      for (const hash of absent) missing.set(bytesToHex(hash), hash);
+    }
+    return [...missing.values()];
   }
 
   /** Stops waiting for a message's transactions. Returns false if the wait had already ended. */
@@ -174,10 +195,33 @@ export class MentionedTxs {
     }
   }
 
+  #isRequested(hash: Uint8Array): boolean {
+    const key = bytesToHex(hash);
+    return [...this.#requested].some((keys) => keys.has(key));
+  }
+
   async #fetch(missing: readonly Uint8Array[], from: string, signal: AbortSignal): Promise<void> {
-    const { txManager, peers, log } = this.#options;
-    const wanted = await this.#stillMissing(missing, signal);
+    const { txManager, clock } = this.#options;
+    let wanted = await this.#stillMissing(missing, signal);
+    const latest = clock.now() + MAX_OTHER_FETCH_MS;
+    while (!signal.aborted && clock.now() < latest && wanted.some((hash) => this.#isRequested(hash))) {
+      await pause(clock, BROADCAST_MS, signal);
+      await txManager.checked(wanted);
+      wanted = txManager.missing(wanted);
+    }
     if (wanted.length === 0) return;
+    const keys = new Set(wanted.map(bytesToHex));
+    this.#requested.add(keys);
+    try {
+      await this.#request(wanted, from, signal);
+    } finally {
+      this.#requested.delete(keys);
+    }
+  }
+
+  /** Requests transactions from a peer and validates them. */
+  async #request(wanted: readonly Uint8Array[], from: string, signal: AbortSignal): Promise<void> {
+    const { txManager, peers, log } = this.#options;
     const inserting: Promise<void>[] = [];
     const insert = (context: TxContext): Promise<void> =>
       // The message is still processed, and SCP will treat this value as invalid.

@@ -1,6 +1,25 @@
 import { type ConsensusValue, consensusValueKey } from "../../messages/index.ts";
 import { countThatFits } from "../peers/tx-messages.ts";
 
+/**
+ * The maximum number of values that a node proposes per slot. The reference proposes 100, but accepts any number from
+ * its peers, and puts up to 5,000 transactions in a block.
+ */
+const MAX_PROPOSED_VALUES = 1_000;
+
+/**
+ * The maximum encoded size of the proposed values. A message must stay under the 4 MiB limit of gRPC servers, although
+ * it can hold all leaders' values once as nominations and three times in ballots. A transaction takes at most 74 bytes
+ * and a ballot has at most 5,000, so there is room for 40 disjoint proposals. Mint transactions are included in full.
+ */
+const MAX_PROPOSED_BYTES = 256 * 1024;
+
+/**
+ * The maximum total size of the proposed transactions. The enclave forms a block from at most 256 MiB, which leaves
+ * room for six disjoint proposals.
+ */
+const MAX_PROPOSED_TX_BYTES = 40 * 1024 * 1024;
+
 interface PendingValue {
   readonly value: ConsensusValue;
   /** The submission time in milliseconds. It is set only for values from this node's own clients. */
@@ -37,14 +56,18 @@ export class PendingValues {
   }
 
   /**
-   * Returns as many of the oldest values as fit, and at least one.
+   * Returns as many of the oldest values as fit in a proposal, and at least one.
    *
-   * @param maxBytes The approximate limit on their total encoded size. Mint transactions are included in messages in
-   * full.
+   * @param lengthOfTx Returns the size of a pending transaction, in bytes.
    */
-  first(limit: number, maxBytes: number): ConsensusValue[] {
-    const oldest = [...this.#values.values()].slice(0, limit).map(({ value }) => value);
-    return oldest.slice(0, countThatFits(oldest.map(encodedLength), maxBytes));
+  proposal(lengthOfTx: (txHash: Uint8Array) => number): ConsensusValue[] {
+    const oldest = [...this.#values.values()].slice(0, MAX_PROPOSED_VALUES).map(({ value }) => value);
+    const txLengths = oldest.map((value) => (value.kind === "txHash" ? lengthOfTx(value.hash) : 0));
+    const count = Math.min(
+      countThatFits(oldest.map(encodedLength), MAX_PROPOSED_BYTES),
+      countThatFits(txLengths, MAX_PROPOSED_TX_BYTES),
+    );
+    return oldest.slice(0, count);
   }
 
   /** Removes values, and returns the submission times of those that were submitted locally. */

@@ -12,8 +12,8 @@ export interface ReceivedMessage {
 /** The maximum number of queued messages per issuer. */
 const MAX_MESSAGES = 4_000;
 /**
- * The maximum total size of the queued messages per issuer. An honest message is a few kilobytes, but a Byzantine node
- * can send 4 MiB.
+ * The maximum total size of the queued messages per issuer. An honest message is about 300 KB under full load, but a
+ * Byzantine node can send 4 MiB.
  */
 const MAX_BYTES = 32 * 1024 * 1024;
 

@@ -64,7 +64,7 @@ describe("a proposed transaction", () => {
   });
 
   test.each([
-    ["full", { pendingValues: 500, acceptsTransactions: false }, "Temporarily over capacity"],
+    ["full", { pendingValues: 3_000, acceptsTransactions: false }, "Temporarily over capacity"],
     ["behind", { pendingValues: 0, acceptsTransactions: false }, "Temporarily not serving requests"],
   ])(
     "is decrypted and discarded to keep the session synchronized if the node is %s",
@@ -79,7 +79,7 @@ describe("a proposed transaction", () => {
 
   test("is rejected for an unknown session even if the node is not serving", async () => {
     const { client, enclave } = testClientService({
-      worker: { pendingValues: 500, acceptsTransactions: false },
+      worker: { pendingValues: 3_000, acceptsTransactions: false },
     });
     const remote = { code: "Attest", message: "", data: {} };
     enclave.clientDiscard.mockRejectedValue(new EnclaveError("CallFailed", "", { remote }));

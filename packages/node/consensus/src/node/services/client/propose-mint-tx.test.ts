@@ -46,7 +46,7 @@ describe("a proposed mint", () => {
 
   test("is not submitted if the node is not serving, the chain id is wrong or the caller is unauthenticated", async () => {
     const authenticator = { authenticate: () => ({ ok: false, failure: "Unauthenticated" }) as const };
-    const busy = testClientService({ worker: { pendingValues: 500, acceptsTransactions: true } });
+    const busy = testClientService({ worker: { pendingValues: 3_000, acceptsTransactions: true } });
     const closed = testClientService(requestChecks({ chainId: "local", authenticator }));
     await expect(busy.client.proposeMintTx(request)).rejects.toEqual(
       refused(Code.Unavailable, "Temporarily over capacity"),

@@ -1,8 +1,11 @@
 import { Code, ConnectError, type HandlerContext } from "@connectrpc/connect";
 import type { ClientServiceOptions } from "./options.ts";
 
-/** The number of pending values at which the node starts rejecting client requests. */
-const MAX_PENDING_VALUES = 500;
+/**
+ * The number of pending values at which the node starts rejecting client requests. It leaves room for a full proposal,
+ * the values that arrive during its slot, and a burst of the same size.
+ */
+const MAX_PENDING_VALUES = 3_000;
 
 /** Returns the error to send if the node cannot currently serve clients, or undefined if it can. */
 export function unavailableError({ worker }: Pick<ClientServiceOptions, "worker">): ConnectError | undefined {

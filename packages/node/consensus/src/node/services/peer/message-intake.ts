@@ -14,10 +14,10 @@ const MAX_VERIFIED = 2_000;
 
 /**
  * The number of recent messages that are cached in decoded form, and the maximum size of a cached message. A decoded
- * message occupies four times its encoded size. Messages in an honest network stay within the size limit.
+ * message occupies four times its encoded size. The size limit fits a full proposal that is repeated four times.
  */
 const MAX_DECODED = 64;
-const MAX_DECODED_LENGTH = 64 * 1024;
+const MAX_DECODED_LENGTH = 320 * 1024;
 
 interface TakenMessage {
   readonly issuer: NodeId;

@@ -4,6 +4,7 @@ import { describe, expect, test } from "vitest";
 import { encodeConsensusMessage } from "../../../messages/index.ts";
 import { nomination, testNode } from "../../testing/test-nodes.ts";
 import { testPeerService } from "../../testing/test-peer-service.ts";
+import { txContext } from "../../testing/tx-context.ts";
 import { streamedConsensusMsg } from "./send-consensus-msg.ts";
 
 const b = testNode("b");
@@ -24,6 +25,17 @@ describe("a consensus message", () => {
     expect(worker.receiveAgain.mock.calls).toEqual([[received, c.responderId, payload.length]]);
     expect(worker.receiveAgain.mock.calls[0]![0]).toBe(received);
     expect(heardFrom.mock.calls).toEqual([[b.responderId], [c.responderId]]);
+  });
+
+  test("with thousands of values is also marked as a duplicate when it is repeated", async () => {
+    const { client, worker } = testPeerService();
+    const values = Array.from({ length: 4000 }, (_, i) => ({
+      kind: "txHash" as const,
+      hash: txContext(i).txHash,
+    }));
+    const large = encodeConsensusMessage(nomination(b, 3n, values));
+    for (const { responderId } of [b, c]) await client.sendConsensusMsg(from(responderId, large));
+    expect(worker.receiveAgain).toHaveBeenCalledTimes(1);
   });
 
   test.each([

@@ -1,0 +1,57 @@
+import { afterEach, beforeEach, expect, test } from "vitest";
+import type { ConsensusValue } from "../../messages/index.ts";
+import { endOfTurn } from "../end-of-turn.ts";
+import { mintConfigTx } from "../testing/test-mints.ts";
+import { sampleChain } from "../testing/test-store.ts";
+import { TestWorker } from "../testing/test-worker.ts";
+import { BlockMaker } from "./block-maker.ts";
+
+const chain = sampleChain(2);
+const txs = [1, 2, 3].map((number) => mintConfigTx(number));
+const ballot = (at: number): ConsensusValue[] => [{ kind: "mintConfigTx", tx: txs[at]! }];
+
+let node: TestWorker;
+let maker: BlockMaker;
+beforeEach(() => {
+  node = new TestWorker(chain.slice(0, 1));
+  maker = new BlockMaker({
+    store: node.ledger.store,
+    enclave: { formBlock: node.formBlock },
+    txManager: node.txManager,
+    mintManager: { configured: () => undefined },
+    metadataOf: async () => chain[0]!.metadata!,
+    clock: node.clock,
+  });
+});
+afterEach(() => node[Symbol.asyncDispose]());
+
+test("forms the block again if other values are externalized, without waiting for the early one", async () => {
+  node.formBlock.mockReturnValueOnce(new Promise(() => {}));
+  maker.formEarly(ballot(0));
+  await maker.append(ballot(1));
+  expect(node.ledger.store.blockContents(1n).validatedMintConfigTxs[0]?.mintConfigTx).toEqual(txs[1]);
+});
+
+test("forms the block again if the parent has changed", async () => {
+  maker.formEarly(ballot(0));
+  node.ledger.store.appendBlock(chain[1]!);
+  expect((await maker.append(ballot(0))).parentId).toEqual(chain[1]!.block.id);
+});
+
+test("forms the block again if the early attempt failed", async () => {
+  node.formBlock.mockRejectedValueOnce(new Error("the enclave is busy"));
+  maker.formEarly(ballot(0));
+  expect((await maker.append(ballot(0))).index).toBe(1n);
+});
+
+test("forms one early block at a time, and at most two per slot", async () => {
+  maker.formEarly(ballot(0));
+  maker.formEarly(ballot(1));
+  expect(node.formBlock).toHaveBeenCalledTimes(1);
+  for (const at of [0, 1, 2]) {
+    await endOfTurn();
+    maker.formEarly(ballot(at));
+  }
+  expect(node.formBlock.mock.calls.map(([{ mintConfigTxs }]) => mintConfigTxs[0])).toEqual(txs.slice(0, 2));
+  expect(node.ledger.store.blockCount()).toBe(1n);
+});
