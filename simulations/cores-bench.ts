@@ -1,169 +1,142 @@
-/**
- * `npm run bench:cores`: measures how much a second core speeds up a node, and simulates more cores to find the node's
- * bottleneck.
- */
-import { execFileSync } from "node:child_process";
+/** `npm run bench:cores`: measures the threads of real nodes, and simulates networks with more cores and distant validators. */
 import { availableParallelism } from "node:os";
-import { parseArgs } from "node:util";
-import { usefulValidationThreads } from "@mobilecoin-ts/consensus/node";
-import { measureCosts } from "./cores/measured-costs.ts";
-import { type NodeCosts, PLACES, type SimulatedLoad, STAGES, simulateNode } from "./cores/simulated-node.ts";
-import { type MeasuredNetwork, withNetwork } from "./network/network-run.ts";
-import { nodeProcesses } from "./network/node-processes.ts";
-import { load, type Round } from "./network/payments.ts";
-import { prepareLedger } from "./network/prepare-ledger.ts";
-import type { Payment } from "./network/prepared-ledger.ts";
+import { Command } from "commander";
+import { SeededRandom } from "../packages/protocol/scp/src/simulator/random.ts";
+import { calibrate, countCalibrationPayments } from "./cores/measured-costs.ts";
+import { findLimits } from "./cores/node-limits.ts";
+import { type ConsensusModel, type Mesh, modelConsensus } from "./cores/scp-network.ts";
+import { type SimulatedLoad, simulateNode } from "./cores/simulated-node.ts";
+import { exitOnSignals } from "./network/cleanup.ts";
+import { DEFAULT_LEDGER_OUTPUTS, loadFixture } from "./network/fixture.ts";
+import { CONNECTIONS } from "./network/load-generator.ts";
+import { parseInteger, parsePaymentCount } from "./network/options.ts";
+import { sum } from "./network/process-tree.ts";
 
-const USAGE = `usage: npm run -s bench:cores -- [--seed N]
-
-Loads a node on one core and on two, and measures each thread's CPU time per payment in networks of 1, 3 and 5 nodes. Then uses
-those times to simulate nodes with 1 to 64 cores. Requires Linux, taskset and two cores, and takes about two minutes.
-`;
-
-/** The number of payments used for JIT warm-up. */
-const WARM_UP = 120;
-/** The number of payments per round. */
-const ROUND = 80;
-/** The number of cores in each round. */
-const ROUNDS = [2, 1, 1, 2];
-/** The number of payments used to measure the cost of each stage. */
-const STAGES_MEASURED = 160;
-/** The number of client connections. It is high enough to produce the large blocks of a saturated network. */
-const CONNECTIONS = 32;
-
-const SIZES = [1, 3, 5];
-const SIMULATED_CORES = [1, 2, 4, 8, 16, 32, 64];
+const VALIDATORS = 10;
+const RTT_MS = { min: 50, max: 150 };
+const SIMULATED_CORES = [2, 4, 8, 16, 32];
+/** The number of cores at which the effect of each stage is examined. */
+const EXAMINED_CORES = 16;
+/** The number of client connections to a simulated network, which is enough to saturate it. */
+const SIMULATED_CONNECTIONS = 500;
+/** The number of payments per simulation. It is large enough for the queues to fill before the measurement starts. */
+const SIMULATED_PAYMENTS = 15_000;
 /** The utilization at which a resource counts as the bottleneck. */
 const ALWAYS_BUSY = 0.9;
 
-const PROCESSORS = availableParallelism();
-
-const { values } = parseArgs({
-  options: { seed: { type: "string", default: "1" }, help: { type: "boolean", short: "h", default: false } },
-});
-if (values.help) {
-  process.stdout.write(USAGE);
-  process.exit(0);
-}
-const seed = Number(values.seed);
-if (!/^\d+$/.test(values.seed) || process.platform !== "linux" || PROCESSORS < 2) {
-  process.stderr.write(
-    `--seed must be a non-negative integer, and this benchmark requires Linux and at least two cores\n`,
-  );
-  process.exit(2);
-}
+const command = new Command("npm run -s bench:cores --")
+  .description(
+    `Measures the CPU time of each thread of real nodes, and uses it to simulate one node and ${VALIDATORS} distant validators with more cores. Requires Linux and two cores, and takes about two minutes. See bench/README.md.`,
+  )
+  .option(
+    "--seed <n>",
+    "seed for the simulated delays and task times",
+    parseInteger(0, Number.MAX_SAFE_INTEGER),
+    1,
+  )
+  .option("--payments <n>", "payments in each timed round of the calibration", parsePaymentCount, 1000)
+  .exitOverride(({ exitCode }) => process.exit(exitCode === 0 ? 0 : 2))
+  .parse();
+const { seed, payments } = command.opts<{ readonly seed: number; readonly payments: number }>();
+const localCores = availableParallelism();
+if (process.platform !== "linux" || localCores < 2)
+  command.error("error: this benchmark requires Linux and at least two cores");
 
 const log = (line: string): void => void process.stderr.write(`${line}\n`);
 const print = (line = ""): void => void process.stdout.write(`${line}\n`);
+const row = (cells: readonly (string | number)[]): string =>
+  cells.map((cell) => (typeof cell === "number" ? cell.toFixed(0) : cell).padStart(11)).join("");
 
-/** Pins the node processes and the current process, which runs the clients, to the first `cores` CPU cores. */
-function useCores({ processes }: MeasuredNetwork, cores: number): void {
-  for (const pid of [process.pid, ...nodeProcesses(processes)]) {
-    execFileSync("taskset", ["--all-tasks", "--cpu-list", "--pid", `0-${cores - 1}`, `${pid}`]);
-  }
+function createMesh(size: number): Mesh {
+  const random = new SeededRandom(seed);
+  const rtts = Array.from(
+    { length: size * size },
+    () => RTT_MS.min + random.unit() * (RTT_MS.max - RTT_MS.min),
+  );
+  return { size, rttMs: (a, b) => rtts[Math.min(a, b) * size + Math.max(a, b)]! };
 }
 
-interface Growth {
-  readonly cores: number;
-  readonly perSecond: number;
-  readonly clientMs: number;
+/** Names the resource that is always busy. If there is none, the limit is that slots run one after another. */
+function describeBottleneck({ busy }: SimulatedLoad): string {
+  const describe = ([name, share]: readonly [string, number]): string =>
+    `${name}, ${(100 * share).toFixed(0)}%`;
+  const saturated = [...busy].find(([, share]) => share >= ALWAYS_BUSY);
+  const busiest = [...busy].reduce((a, b) => (b[1] > a[1] ? b : a));
+  return saturated === undefined ? `sequential slots (next: ${describe(busiest)})` : describe(saturated);
 }
 
-async function measureGrowth(network: MeasuredNetwork, payments: readonly Payment[]): Promise<Growth[]> {
-  const rounds: (Round & { readonly cores: number })[] = [];
-  for (const [i, cores] of ROUNDS.entries()) {
-    useCores(network, cores);
-    const some = payments.slice(i * ROUND, (i + 1) * ROUND);
-    rounds.push({ cores, ...(await load(network.devnet, some, CONNECTIONS)) });
-  }
-  useCores(network, PROCESSORS);
-  return [1, 2].map((cores) => {
-    const of = rounds.filter((round) => round.cores === cores);
-    const sum = (key: "seconds" | "clientMs") => of.reduce((total, round) => total + round[key], 0);
-    const count = of.length * ROUND;
-    return { cores, perSecond: count / sum("seconds"), clientMs: sum("clientMs") / count };
-  });
-}
+exitOnSignals();
+const fixture = await loadFixture(DEFAULT_LEDGER_OUTPUTS, countCalibrationPayments(payments), log);
+const paymentBytes = fixture.payments[0]!.length;
+const { costs, single } = await calibrate(fixture, payments, log);
+const localLimits = await findLimits(localCores, 0, paymentBytes);
+log("measuring SCP");
+const alone = await modelConsensus(createMesh(1), localLimits.proposal);
+const distant = await modelConsensus(createMesh(VALIDATORS), localLimits.proposal);
 
-/** Simulates a node on a dedicated machine with remote clients. */
-function simulateOn(cores: number, size: number, costs: NodeCosts): Promise<SimulatedLoad> {
-  return simulateNode({
-    costs,
-    cores,
-    workers: usefulValidationThreads(1, cores),
-    hasPeers: size > 1,
-    seed,
-    payments: 2000,
-    connections: 400,
+print(`Measured CPU time per payment of ${(paymentBytes / 1000).toFixed(0)} KB, in ms`);
+for (const [stage, cost] of Object.entries(costs)) {
+  const text =
+    typeof cost === "number"
+      ? cost.toFixed(2)
+      : `${cost.main.toFixed(2)} on the main thread, ${cost.enclave.toFixed(2)} on the enclave's`;
+  print(`  ${stage.padEnd(12)}${text}`);
+}
+const slotMs = sum(distant.slots.flatMap(({ waitsMs }) => waitsMs)) / distant.slots.length;
+print(
+  `\nSCP with ${VALIDATORS} validators, ${RTT_MS.min} to ${RTT_MS.max} ms apart, and proposals of up to ${localLimits.proposal} payments`,
+);
+print(
+  `  ${slotMs.toFixed(0)} ms per slot, plus CPU time of ${distant.cpuMs.perSlot.toFixed(1)} ms per slot and ${distant.cpuMs.perValue.toFixed(3)} ms per payment`,
+);
+
+const check = await simulateNode({
+  costs,
+  seed,
+  limits: localLimits,
+  consensus: alone,
+  cores: localCores,
+  payments: SIMULATED_PAYMENTS / 4,
+  connections: CONNECTIONS,
+  clientMs: single.clientCpuMs,
+});
+print(`\nOne node that shares ${localCores} cores with its clients`);
+print(`  measured ${single.perSecond.toFixed(0)} payments/s, simulated ${check.perSecond.toFixed(0)}`);
+
+/** Simulates validators with dedicated machines and remote clients. */
+async function simulate(consensus: ConsensusModel, cores: number, stageCosts = costs) {
+  const peers = consensus.peerRttsMs.length;
+  const limits = await findLimits(cores, peers, paymentBytes);
+  const load = {
+    connections: Math.ceil(SIMULATED_CONNECTIONS / (peers + 1)),
+    payments: SIMULATED_PAYMENTS,
     clientMs: 0,
-  });
+  };
+  return { limits, ...(await simulateNode({ ...load, costs: stageCosts, limits, consensus, cores, seed })) };
 }
 
-function boundOf({ busy }: SimulatedLoad): string {
-  const [name, share] = [...busy].find(([, part]) => part >= ALWAYS_BUSY) ?? ["nothing", 0];
-  return share === 0 ? name : `${name} (${(100 * share).toFixed(0)}%)`;
-}
-
-/**
- * Finds the stage whose removal would raise throughput the most, and returns a description of the throughput without
- * that stage.
- */
-async function describeBestSpeedup(cores: number, size: number, costs: NodeCosts): Promise<string> {
-  let best = { perSecond: 0, what: "" };
-  for (const stage of STAGES) {
-    for (const place of PLACES) {
-      const reducedCosts = { ...costs, [place]: { ...costs[place], [stage]: 0 } };
-      const { perSecond } = await simulateOn(cores, size, reducedCosts);
-      if (perSecond > best.perSecond) best = { perSecond, what: `"${stage}" on "${place}"` };
-    }
-  }
-  return `${best.perSecond.toFixed(0)} if ${best.what} took no time`;
-}
-
-const costs = new Map<number, NodeCosts>();
-let growth: readonly Growth[] = [];
-const ledger = await prepareLedger(WARM_UP + ROUNDS.length * ROUND + STAGES_MEASURED, log);
-const payments = ledger.payments();
-for (const size of SIZES) {
-  log(`measuring ${size === 1 ? "a node" : `${size} nodes`}`);
-  await withNetwork(size, ledger, async (network) => {
-    await load(network.devnet, payments.slice(0, WARM_UP));
-    if (size === 1) growth = await measureGrowth(network, payments.slice(WARM_UP, -STAGES_MEASURED));
-    costs.set(size, await measureCosts(network, payments.slice(-STAGES_MEASURED), CONNECTIONS));
-  });
-}
-
-print("Payments per second on one node, with clients on the same cores");
-for (const { cores, perSecond, clientMs } of growth) {
-  const simulated = await simulateNode({
-    costs: costs.get(1)!,
-    cores,
-    workers: usefulValidationThreads(1, PROCESSORS),
-    hasPeers: false,
-    seed,
-    payments: ROUND,
-    connections: CONNECTIONS,
-    clientMs,
-  });
-  const text = `measured ${perSecond.toFixed(1)}, simulated ${simulated.perSecond.toFixed(1)}`;
-  print(`  cores: ${cores}; ${text}; the client uses ${clientMs.toFixed(1)} ms per payment`);
-}
-
-print("\nCPU time per payment for each of a node's threads, in ms");
-for (const [size, of] of costs) {
-  print(`  ${`nodes: ${size}`.padEnd(12)}${PLACES.map((place) => place.padStart(9)).join("")}`);
-  for (const stage of STAGES) {
-    print(`  ${stage.padEnd(12)}${PLACES.map((place) => of[place][stage].toFixed(2).padStart(9)).join("")}`);
-  }
-  print(`  ${"V8's helpers".padEnd(12)}${of.helpers.toFixed(2).padStart(9)}`);
-}
-
-print(`\nSimulated (seed ${seed}): cores per node, payments per second and bottleneck`);
-for (const [size, of] of costs) {
-  print(`  nodes: ${size}`);
+for (const [title, consensus] of [
+  ["one node", alone],
+  [`${VALIDATORS} validators, ${RTT_MS.min} to ${RTT_MS.max} ms apart`, distant],
+] as const) {
+  print(`\nSimulation, not a measurement (seed ${seed}): ${title}`);
+  print(
+    `${row(["cores", "workers", "payments/s", "per block", "wait ms", "SCP ms", "form ms", "append ms"])}  bottleneck`,
+  );
   for (const cores of SIMULATED_CORES) {
-    const simulated = await simulateOn(cores, size, of);
-    print(`  ${`${cores}`.padStart(5)} ${simulated.perSecond.toFixed(0).padStart(6)}  ${boundOf(simulated)}`);
+    const load = await simulate(consensus, cores);
+    const { payments: size, waitMs, consensusMs, formMs, appendMs } = load.meanSlot;
+    print(
+      `${row([cores, load.limits.workers, load.perSecond, size, waitMs, consensusMs, formMs, appendMs])}  ${describeBottleneck(load)}`,
+    );
   }
-  print(`         ${await describeBestSpeedup(SIMULATED_CORES.at(-1)!, size, of)}`);
+}
+
+print(
+  `\nSimulated payments per second of ${VALIDATORS} validators with ${EXAMINED_CORES} cores, if one stage took no time`,
+);
+for (const [stage, cost] of Object.entries(costs)) {
+  const free = typeof cost === "number" ? 0 : { main: 0, enclave: 0 };
+  const { perSecond } = await simulate(distant, EXAMINED_CORES, { ...costs, [stage]: free });
+  print(`  ${stage.padEnd(12)}${perSecond.toFixed(0)}`);
 }

@@ -10,7 +10,8 @@ interface Task {
 
 interface Event {
   readonly at: number;
-  readonly happen: () => void;
+  /** Returns whether the event resumed a simulated program. */
+  readonly happen: () => boolean;
 }
 
 /** A simulated thread. Like a JavaScript thread, it runs one task at a time. */
@@ -44,14 +45,15 @@ export class SimulatedThread {
     return Math.min(SLICE_MS, this.#tasks[0]?.leftMs ?? 0);
   }
 
-  /** Credits `ms` of CPU time to the current task. */
-  advance(ms: number): void {
+  /** Credits `ms` of CPU time to the current task, and returns whether the task has finished. */
+  advance(ms: number): boolean {
     const task = this.#tasks[0]!;
     this.busyMs += ms;
     task.leftMs -= ms;
-    if (task.leftMs > 0) return;
+    if (task.leftMs > 0) return false;
     this.#tasks.shift();
     task.resolve();
+    return true;
   }
 }
 
@@ -82,19 +84,25 @@ export class Machine {
   }
 
   sleep(ms: number): Promise<void> {
-    return new Promise((resolve) => this.#schedule(ms, resolve));
+    return new Promise((resolve) =>
+      this.#schedule(ms, () => {
+        resolve();
+        return true;
+      }),
+    );
   }
 
-  /** Advances simulated time until no work remains. */
-  async run(): Promise<void> {
-    while (true) {
+  /** Advances simulated time until no work remains or `isDone` returns true. */
+  async run(isDone: () => boolean = () => false): Promise<void> {
+    let hasResumed = true;
+    while (!isDone()) {
       // Let every async function run until it blocks.
-      await setImmediate();
+      if (hasResumed) await setImmediate();
       this.#assignCores();
       const next = this.#events.shift();
       if (next === undefined) return;
       this.#now = next.at;
-      next.happen();
+      hasResumed = next.happen();
     }
   }
 
@@ -106,13 +114,14 @@ export class Machine {
       const ms = thread.nextSliceMs;
       this.#schedule(ms, () => {
         this.#idleCores++;
-        thread.advance(ms);
+        const hasFinished = thread.advance(ms);
         if (thread.waiting > 0) this.#ready.push(thread);
+        return hasFinished;
       });
     }
   }
 
-  #schedule(delayMs: number, happen: () => void): void {
+  #schedule(delayMs: number, happen: Event["happen"]): void {
     const at = this.#now + delayMs;
     const index = this.#events.findLastIndex((event) => event.at <= at) + 1;
     this.#events.splice(index, 0, { at, happen });

@@ -1,94 +1,133 @@
-import { readdirSync, readFileSync } from "node:fs";
-import type { MeasuredNetwork } from "../network/network-run.ts";
-import { nodeProcesses } from "../network/node-processes.ts";
-import { load } from "../network/payments.ts";
-import type { Payment } from "../network/prepared-ledger.ts";
-import { addTimes, nodeProfiles, type Parts, type Profile } from "../network/profiled-nodes.ts";
-import type { NodeCosts, Place, Stage, StageCosts } from "./simulated-node.ts";
+import type { Fixture } from "../network/fixture.ts";
+import { LoadGenerator, type LoadResult } from "../network/load-generator.ts";
+import { readThreadTimes, sum, type ThreadTime } from "../network/process-tree.ts";
+import { NodeProfiler, type Parts, type ThreadKind } from "../network/profiled-nodes.ts";
+import { type RunningNode, startNetwork } from "../network/start-network.ts";
+import type { NodeCosts, ThreadCosts } from "./simulated-node.ts";
 
-/** Patterns that map node and enclave functions to processing stages. A function's callees count toward its stage. */
-const FUNCTIONS: Parts = [
-  ["validate", /^(validateTransactions|validateHere|validationTask|#checkWellFormed) /],
+/** The network that measures the cost of exchanging payments with peers. */
+const MESH = { size: 3, rttMs: 100 };
+
+/**
+ * The share of a single node's handling time that belongs to block formation. Profiles cannot attribute it, because it is
+ * spent in the channel to the enclave. A payment crosses that channel five times, and the last time is for its block.
+ */
+const BLOCK_CROSSING_SHARE = 1 / 5;
+
+/** Patterns that map functions to stages. The time in any other function is handling: RPC, encryption and enclave calls. */
+const STAGES = [
+  ["spread", /^\(garbage collector\)/],
+  ["intake", /^takeIn /],
+  ["validation", /^validateTransactions /],
+  ["fees", /^deriveFeeOutputs /],
   ["form", /^(formBlock|#form) /],
-  ["write", /^appendBlock |\/archive-/],
-  ["consensus", /\/(scp\/src|consensus\/src\/(messages|node\/(peers|worker)))\//],
-  ["receive", /^(clientTxPropose|peerTxPropose|txsForPeer|txsAreWellFormed) /],
-  [
-    "receive",
-    /\/(@connectrpc|service\/src|consensus\/src\/node\/services)\/|node:(internal\/)?(http2|net|stream)/,
-  ],
-];
+  ["append", /^(appendBlock|settle|dropInvalid|#complete) /],
+  // The simulation takes the cost of SCP from `scp-network.ts`, whose values are valid without ledger lookups.
+  ["scp", /\/(scp\/src|consensus\/src\/(messages|document))\//],
+  ["checks", /^isValid .*\/value-rules\.ts/],
+] as const satisfies Parts;
+type Stage = (typeof STAGES)[number][0] | "other";
 
-/** The CPU time of a node's threads, in milliseconds. */
-type ThreadTimes = Readonly<Record<Place | "helpers", number>>;
+interface Measured {
+  readonly load: LoadResult;
+  /** Returns the CPU time per payment and node that one kind of thread spent in a stage, in milliseconds. */
+  readonly costOf: (kind: ThreadKind, stage: Stage) => number;
+  readonly helpersMs: number;
+}
 
-/** Returns the thread CPU times that Linux reports, summed over all nodes. */
-function threadTimes(pids: readonly number[]): ThreadTimes {
+export interface Calibration {
+  readonly costs: NodeCosts;
+  /** The load on the single node, with which the simulation can be compared. */
+  readonly single: LoadResult;
+}
+
+/** Returns the number of payments that a calibration needs: a warm-up, a timed round and a shorter profiled round. */
+export function countCalibrationPayments(timed: number): number {
+  return 2 * timed + Math.ceil(timed / 2);
+}
+
+/** Measures the threads of real nodes under load, first alone and then with peers. */
+export async function calibrate(
+  fixture: Fixture,
+  timed: number,
+  log: (line: string) => void,
+): Promise<Calibration> {
+  log("measuring one node");
+  const single = await measureThreads(fixture, timed, { size: 1, rttMs: 0 });
+  log(`measuring ${MESH.size} nodes`);
+  const mesh = await measureThreads(fixture, timed, MESH);
+  const { costOf } = single;
+  const onBoth = (cost: (kind: keyof ThreadCosts) => number): ThreadCosts => ({
+    main: cost("main"),
+    enclave: cost("enclave"),
+  });
+  const taskCost = (stage: Stage): number => {
+    const ms = costOf("enclave", stage) + costOf("workers", stage);
+    if (ms === 0)
+      throw new Error(
+        `no profile sample is in the stage "${stage}"; raise --payments, or update its function name in STAGES`,
+      );
+    return ms;
+  };
+  const crossing = onBoth((kind) => BLOCK_CROSSING_SHARE * costOf(kind, "other"));
+  const client = onBoth((kind) => costOf(kind, "other") - crossing[kind]);
+  // A node of the mesh receives one in `size` payments from a client. It sends or receives the rest once each, on average.
+  const peer = onBoth(
+    (kind) =>
+      Math.max(0, (mesh.costOf(kind, "other") - crossing[kind]) * MESH.size - client[kind]) / (MESH.size - 1),
+  );
+  const costs: NodeCosts = {
+    client,
+    peer,
+    intake: taskCost("intake"),
+    // The workers' remaining time is mostly for decoding the transactions that they validate.
+    validation: taskCost("validation") + costOf("workers", "other"),
+    checks: mesh.costOf("main", "checks"),
+    form: onBoth((kind) => costOf(kind, "form") + crossing[kind]),
+    fees: taskCost("fees"),
+    append: costOf("main", "append"),
+    helpers: single.helpersMs,
+  };
+  return { costs, single: single.load };
+}
+
+function classify(node: RunningNode, { pid, id, name }: ThreadTime): ThreadKind | "helpers" {
+  if (id === pid) return pid === node.pid ? "main" : "enclave";
+  return name === "WorkerThread" ? "workers" : "helpers";
+}
+
+function readTimes(nodes: readonly RunningNode[]): Record<ThreadKind | "helpers", number> {
   const times = { main: 0, enclave: 0, workers: 0, helpers: 0 };
-  for (const pid of pids) {
-    const threads = readdirSync(`/proc/${pid}/task`).map((id) => {
-      const read = (file: string): string => readFileSync(`/proc/${pid}/task/${id}/${file}`, "utf8");
-      return { id: Number(id), name: read("comm").trim(), ms: Number(read("schedstat").split(" ")[0]) / 1e6 };
-    });
-    // The first worker thread is always the enclave thread, because the enclave thread starts all the other workers.
-    const enclave = threads.find(({ name }) => name === "WorkerThread")?.id;
-    for (const { id, name, ms } of threads) {
-      if (id === pid) times.main += ms;
-      else if (id === enclave) times.enclave += ms;
-      else if (name === "WorkerThread") times.workers += ms;
-      else if (!name.startsWith("v8:Prof")) times.helpers += ms;
-    }
-  }
+  for (const node of nodes)
+    for (const thread of readThreadTimes(node.pid)) times[classify(node, thread)] += thread.cpuMs;
   return times;
 }
 
-/**
- * Returns the kind of thread that a profile came from. The enclave thread and its workers run the same file, so the
- * enclave thread is identified as the one that handles calls.
- */
-function threadKindOf({ nodes }: Profile, position: number): Place {
-  if (position === 0) return "main";
-  return nodes.some(({ callFrame }) => callFrame.functionName === "handleCall") ? "enclave" : "workers";
-}
-
-/** Measures each node thread's CPU time per payment under load. */
-export async function measureCosts(
-  { devnet, processes }: MeasuredNetwork,
-  payments: readonly Payment[],
-  connections: number,
-): Promise<NodeCosts> {
-  // Profiling adds overhead, so the payments are split in two. The first half measures each thread's total time, and
-  // the second half measures how that time is divided among the stages.
-  const half = payments.length / 2;
-  const pids = nodeProcesses(processes);
-  const before = threadTimes(pids);
-  await load(devnet, payments.slice(0, half), connections);
-  const after = threadTimes(pids);
-  const perPayment = (of: keyof ThreadTimes): number => (after[of] - before[of]) / half / pids.length;
-  const nodes = await nodeProfiles(processes, () => load(devnet, payments.slice(half), connections));
-  const costsAt = (place: Place): StageCosts => {
-    const spent = new Map<string, number>();
-    const threads = nodes.flatMap((node) => node.filter((thread, i) => threadKindOf(thread, i) === place));
-    for (const thread of threads) addTimes(thread, FUNCTIONS, spent);
-    // Time outside any stage, such as garbage collection, is spread across all stages.
-    spent.delete("other");
-    const total = Math.max(
-      1,
-      [...spent.values()].reduce((sum, time) => sum + time, 0),
-    );
-    const costOf = (stage: Stage): number => (perPayment(place) * (spent.get(stage) ?? 0)) / total;
-    return {
-      receive: costOf("receive"),
-      validate: costOf("validate"),
-      consensus: costOf("consensus"),
-      form: costOf("form"),
-      write: costOf("write"),
-    };
+/** Profiling adds overhead, so one round measures each thread's total time, and another divides it among the stages. */
+async function measureThreads(
+  { ledger, payments }: Fixture,
+  timed: number,
+  { size, rttMs }: typeof MESH,
+): Promise<Measured> {
+  using profiler = new NodeProfiler();
+  using network = await startNetwork({
+    ledger,
+    rttMs,
+    programs: Array.from({ length: size }, () => profiler.program),
+  });
+  using generator = new LoadGenerator(network.nodes);
+  await generator.payUnderLoad(payments.slice(0, timed));
+  const before = readTimes(network.nodes);
+  const load = await generator.payUnderLoad(payments.slice(timed, 2 * timed));
+  const after = readTimes(network.nodes);
+  await profiler.start(network.nodes);
+  await generator.payUnderLoad(payments.slice(2 * timed));
+  await profiler.stop();
+  const totalOf = (kind: ThreadKind | "helpers"): number => (after[kind] - before[kind]) / timed / size;
+  const costOf = (kind: ThreadKind, stage: Stage): number => {
+    const spent = profiler.timesOn(kind, STAGES);
+    spent.delete("spread");
+    return (totalOf(kind) * (spent.get(stage) ?? 0)) / Math.max(1, sum([...spent.values()]));
   };
-  return {
-    main: costsAt("main"),
-    enclave: costsAt("enclave"),
-    workers: costsAt("workers"),
-    helpers: perPayment("helpers"),
-  };
+  return { load, costOf, helpersMs: totalOf("helpers") };
 }

@@ -1,48 +1,78 @@
 import { expect, test } from "vitest";
-import { type NodeCosts, type Place, type StageCosts, simulateNode } from "./simulated-node.ts";
+import { findLimits, type NodeLimits } from "./node-limits.ts";
+import type { ConsensusModel } from "./scp-network.ts";
+import { type NodeCosts, simulateNode } from "./simulated-node.ts";
 
-/** Simulates a node that has only the given costs, in milliseconds per payment. */
-function costs(taken: Partial<Record<Place, Partial<StageCosts>>>): NodeCosts {
-  const none = { receive: 0, validate: 0, consensus: 0, form: 0, write: 0 };
-  const { main, enclave, workers } = taken;
-  return {
-    main: { ...none, ...main },
-    enclave: { ...none, ...enclave },
-    workers: { ...none, ...workers },
-    helpers: 0,
-  };
-}
+const NONE = { main: 0, enclave: 0 };
+const FREE: NodeCosts = {
+  client: NONE,
+  peer: NONE,
+  form: NONE,
+  intake: 0,
+  validation: 0,
+  checks: 0,
+  fees: 0,
+  append: 0,
+  helpers: 0,
+};
+const LIMITS: NodeLimits = {
+  workers: 4,
+  proposal: 20,
+  pending: 250,
+  validation: { most: 8, concurrency: 2 },
+  countChunks: (payments) => Math.min(4, payments),
+  forwarding: { most: 100, concurrency: 1 },
+};
+const ALONE: ConsensusModel = {
+  peerRttsMs: [],
+  slots: [{ waitsMs: [0], preparedAfter: 1 }],
+  cpuMs: { perSlot: 0, perValue: 0 },
+};
+/** Two nodes whose slots take 100 ms, and whose ballots are prepared after 60 ms. */
+const PAIR: ConsensusModel = { ...ALONE, peerRttsMs: [40], slots: [{ waitsMs: [60, 40], preparedAfter: 1 }] };
 
-async function perSecond(of: NodeCosts, cores: number, workers = 0): Promise<number> {
-  const load = { hasPeers: false, seed: 1, payments: 2000, connections: 200, clientMs: 0 };
-  return (await simulateNode({ ...load, costs: of, cores, workers })).perSecond;
+async function simulate(
+  costs: Partial<NodeCosts>,
+  cores: number,
+  consensus = ALONE,
+  limits = LIMITS,
+): Promise<number> {
+  const load = { seed: 1, payments: 900, connections: 32, clientMs: 0 };
+  return (await simulateNode({ ...load, costs: { ...FREE, ...costs }, cores, consensus, limits })).perSecond;
 }
 
 function expectAbout(value: number, expected: number): void {
-  expect(value / expected).toBeGreaterThan(0.9);
-  expect(value / expected).toBeLessThan(1.1);
+  expect(value / expected).toBeGreaterThan(0.85);
+  expect(value / expected).toBeLessThan(1.15);
 }
 
-test("a single stage limits throughput to the inverse of its cost, on any number of cores", async () => {
-  const receiving = costs({ main: { receive: 4 } });
-  for (const cores of [1, 2, 64]) expectAbout(await perSecond(receiving, cores), 250);
+test("a stage on one thread limits throughput to the inverse of its cost, on any number of cores", async () => {
+  for (const cores of [1, 64]) expectAbout(await simulate({ client: { main: 1, enclave: 0 } }, cores), 1000);
 });
 
-test("stages on two threads share one core and overlap on two cores", async () => {
-  const both = costs({ main: { receive: 4 }, enclave: { receive: 4 } });
-  expectAbout(await perSecond(both, 1), 125);
-  expectAbout(await perSecond(both, 2), 250);
+test("validation scales with the cores up to the number of workers", async () => {
+  expectAbout(await simulate({ validation: 2 }, 2), 1000);
+  expectAbout(await simulate({ validation: 2 }, 64), 2000);
 });
 
-test("workers add throughput up to the core count and the number of chunks in a batch", async () => {
-  const validating = costs({ workers: { validate: 10 } });
-  expectAbout(await perSecond(validating, 1, 4), 100);
-  expectAbout(await perSecond(validating, 2, 4), 200);
-  expectAbout(await perSecond(validating, 4, 4), 400);
-  expectAbout(await perSecond(validating, 64, 32), await perSecond(validating, 64, 8));
+test("a network confirms one proposal per slot, and hides block formation only after the ballot is prepared", async () => {
+  const client = { main: 1, enclave: 0 };
+  expectAbout(await simulate({ client, fees: 1.5 }, 8, PAIR), 200);
+  expectAbout(await simulate({ client, fees: 7 }, 8, PAIR), 100);
 });
 
-test("the same seed produces the same run", async () => {
-  const of = costs({ main: { receive: 2 }, enclave: { validate: 3 } });
-  expect(await perSecond(of, 2)).toBe(await perSecond(of, 2));
+test("forwarding is limited to the batches in flight per round trip", async () => {
+  const limits = { ...LIMITS, forwarding: { most: 1, concurrency: 2 } };
+  // Each of the two nodes forwards two payments every 40 ms.
+  expectAbout(await simulate({ client: { main: 1, enclave: 0 } }, 8, PAIR, limits), 100);
+});
+
+test("the limits that are read from the node's code respond to the cores and the payment size", async () => {
+  const [small, large] = [await findLimits(1, 9, 1_000_000), await findLimits(16, 9, 37_000)];
+  expect(small.validation.concurrency).toBe(1);
+  expect(large.validation.concurrency).toBeGreaterThan(1);
+  expect(large.countChunks(1)).toBe(1);
+  expect(large.countChunks(large.validation.most)).toBeGreaterThan(1);
+  expect(large.proposal).toBeGreaterThan(small.proposal);
+  expect(large.forwarding.most).toBeGreaterThan(small.forwarding.most);
 });

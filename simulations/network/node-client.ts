@@ -70,7 +70,7 @@ export class NodeClient implements Disposable {
           this.#api.clientTxPropose(message, options),
         );
         if (result === ProposeTxResult.Ok) return retries;
-        throw new Error(`a node rejected a payment with ${ProposeTxResult[result] ?? result}`);
+        throw new Error(`a node rejected a payment with result code ${result}`);
       } catch (error) {
         const isUnavailable = error instanceof ConnectError && error.code === Code.Unavailable;
         if (!isUnavailable || retries === MAX_RETRIES) throw error;
