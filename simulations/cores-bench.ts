@@ -56,13 +56,20 @@ function createMesh(size: number): Mesh {
   return { size, rttMs: (a, b) => rtts[Math.min(a, b) * size + Math.max(a, b)]! };
 }
 
-/** Names the resource that is always busy. If there is none, the limit is that slots run one after another. */
-function describeBottleneck({ busy }: SimulatedLoad): string {
-  const describe = ([name, share]: readonly [string, number]): string =>
-    `${name}, ${(100 * share).toFixed(0)}%`;
-  const saturated = [...busy].find(([, share]) => share >= ALWAYS_BUSY);
-  const busiest = [...busy].reduce((a, b) => (b[1] > a[1] ? b : a));
-  return saturated === undefined ? `sequential slots (next: ${describe(busiest)})` : describe(saturated);
+/**
+ * Names the cores or threads that are always busy. If there are none, the bottleneck is a batch limit if slots mostly wait
+ * for payments, and otherwise the fact that slots run one after another.
+ */
+function describeBottleneck({ busy, saturated, meanSlot }: SimulatedLoad): string {
+  const findHighest = (shares: ReadonlyMap<string, number>) =>
+    [...shares].reduce((a, b) => (b[1] > a[1] ? b : a));
+  const [name, share] = [...busy].find(([, part]) => part >= ALWAYS_BUSY) ?? findHighest(busy);
+  const busiest = `${name}, ${(100 * share).toFixed(0)}% busy`;
+  if (share >= ALWAYS_BUSY) return busiest;
+  const { waitMs, consensusMs, formMs, appendMs } = meanSlot;
+  const [limit, held] = findHighest(saturated);
+  const isStarved = held >= ALWAYS_BUSY && waitMs > consensusMs + formMs + appendMs;
+  return `${isStarved ? limit : "sequential slots"} (${busiest})`;
 }
 
 exitOnSignals();

@@ -63,8 +63,10 @@ export interface SlotCycle {
 export interface SimulatedLoad {
   readonly perSecond: number;
   readonly meanSlot: SlotCycle;
-  /** The utilization of the cores and threads, and the share of time in which a batch limit holds payments back. */
+  /** The utilization of the cores and threads, from 0 to 1. */
   readonly busy: ReadonlyMap<string, number>;
+  /** The share of time in which each batch limit holds payments back. */
+  readonly saturated: ReadonlyMap<string, number>;
 }
 
 /** A payment from a client. It is `everywhere` once every peer has validated it. */
@@ -98,7 +100,7 @@ class SimulatedNode {
   readonly #forwarding: readonly Batches<(validated: Promise<void>) => void>[];
   readonly #gathering = new Gathering();
   readonly #pending: Payment[] = [];
-  readonly #saturatedMs = { validation: 0, forwarding: 0 };
+  #saturatedMs = { validation: 0, forwarding: 0 };
   #validating = 0;
   #isDone = false;
 
@@ -141,6 +143,7 @@ class SimulatedNode {
       return cycles;
     };
     await runSlots(payments / 3, 1);
+    this.#saturatedMs = { validation: 0, forwarding: 0 };
     const before = { at: this.#machine.now, busyMs: this.#readBusyMs() };
     const cycles = await runSlots((2 * payments) / 3, MIN_BLOCKS);
     this.#isDone = true;
@@ -155,6 +158,10 @@ class SimulatedNode {
         formMs: mean("formMs"),
         appendMs: mean("appendMs"),
       },
+      saturated: new Map([
+        ["validation batches", this.#saturatedMs.validation / elapsedMs],
+        ["forwarding batches", this.#saturatedMs.forwarding / elapsedMs],
+      ]),
       busy: new Map(
         [...this.#readBusyMs()].map(([name, ms]) => [name, (ms - before.busyMs.get(name)!) / elapsedMs]),
       ),
@@ -168,8 +175,6 @@ class SimulatedNode {
       ["the main thread", this.#main.busyMs],
       ["the enclave's main thread", this.#enclave.busyMs],
       ["the workers", total(this.#workers) / Math.max(1, this.#workers.length)],
-      ["the limit on validation batches", this.#saturatedMs.validation],
-      ["the limit on forwarding", this.#saturatedMs.forwarding],
     ]);
   }
 
