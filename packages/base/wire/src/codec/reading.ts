@@ -46,6 +46,13 @@ export class LedgerReader extends BinaryReader {
     return bytes;
   }
 
+  /** Consumes a few bytes, up to `end`, and writes them to `target` without allocating a view. */
+  copyInto(end: number, target: Uint8Array, offset: number): void {
+    const { buf, pos } = this;
+    for (let i = pos; i < end; i++) target[offset + i - pos] = buf[i] ?? 0;
+    this.pos = end;
+  }
+
   /** Consumes the bytes up to `end` and returns a copy of them. */
   copy(end: number): Uint8Array {
     const bytes = this.buf.slice(this.pos, end);

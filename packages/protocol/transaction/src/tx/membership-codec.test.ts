@@ -88,11 +88,13 @@ test("packed proofs decode like plain ones, including altered encodings and limi
   const declare = (codec: Codec<TxOutMembershipProof>) =>
     message<{ readonly proofs: readonly TxOutMembershipProof[] }>("Proofs", { proofs: f.repeated(1, codec) });
   const [plain, packed] = [declare(membershipProofCodec), declare(packedProofCodec)];
-  const proof = fc.record({
-    index,
-    highestIndex: index,
-    elements: fc.array(element, { maxLength: 70, size: "max" }),
+  const small = fc.bigInt(0n, 2n ** 28n - 1n);
+  const common = fc.record({
+    range: fc.record({ from: small, to: small }),
+    hash: fc.uint8Array({ minLength: 32, maxLength: 32 }),
   });
+  const list = fc.oneof(fc.array(common, { maxLength: 70, size: "max" }), fc.array(element, { maxLength: 3 }));
+  const proof = fc.record({ index, highestIndex: index, elements: list });
   const limits = fc.record(
     { maxDepth: fc.nat(4), maxMessages: fc.nat(200), maxElements: fc.nat(40) },
     { requiredKeys: [] },
@@ -100,12 +102,7 @@ test("packed proofs decode like plain ones, including altered encodings and limi
   const change = fc.option(fc.tuple(fc.nat(), fc.nat(255)), { freq: 2 });
   fc.assert(
     fc.property(fc.array(proof, { maxLength: 3 }), change, limits, (proofs, altered, options) => {
-      // A hash of the wrong length would hide most elements of a long list.
-      const usable = proofs.map((each) => ({
-        ...each,
-        elements: each.elements.filter(({ hash }) => hash.length === 32),
-      }));
-      const bytes = plain.encode({ proofs: usable });
+      const bytes = plain.encode({ proofs });
       if (altered !== null && bytes.length > 0) bytes[altered[0] % bytes.length] = altered[1];
       const found = outcome(packed, bytes, options);
       const unpacked =

@@ -1,4 +1,3 @@
-import { concat } from "@mobilecoin-ts/crypto";
 import { type Codec, type DecodeState, f, fixedBytes, message } from "@mobilecoin-ts/wire";
 import {
   MEMBERSHIP_HASH_LENGTH,
@@ -6,7 +5,7 @@ import {
   type TxOutMembershipElement,
   type TxOutMembershipProof,
 } from "./membership-proof.ts";
-import { PackedProof, RECORD, readRecord, viewRecords, writeRecord } from "./packed-proof.ts";
+import { PackedProof, packProof, RECORD, readRecord, viewRecords } from "./packed-proof.ts";
 
 type Reader = Parameters<Codec<TxOutMembershipElement>["merge"]>[0];
 
@@ -30,21 +29,24 @@ const FROM = 0x08;
 const TO = 0x10;
 const HASH = 0x12;
 const HASH_BYTES = 0x0a;
+const INDEX = 0x08;
+const HIGHEST_INDEX = 0x10;
+const ELEMENT = 0x1a;
 
 /** The number of messages nested in an element: its range and its hash. */
 const INNER_MESSAGES = 2;
 
 /** The records into which elements are read. Decoding is synchronous, so one buffer serves all proofs. */
-let scratch: Uint8Array = new Uint8Array(32 * RECORD.length);
-let scratchView = viewRecords(scratch);
+const scratch = new Uint8Array(64 * RECORD.length);
+const scratchView = viewRecords(scratch);
 
 /**
  * The codec for a membership proof element: a range of TxOut indices and its 32-byte hash (02 section 2.8). Missing
  * fields decode to zero. `decode` throws `WireError`, with the code `Length` if the hash has the wrong length.
  *
  * Proof elements account for three quarters of the messages in a transaction. When nested in another message, they use
- * a fast path that bypasses the schema for the common layout: both ends of the range followed by the hash, each
- * appearing once.
+ * a fast path that bypasses the schema for the common layout: the range followed by the hash, each appearing
+ * once.
  */
 export const membershipElementCodec: Codec<TxOutMembershipElement> = {
   ...declaredElementCodec,
@@ -59,41 +61,41 @@ export const membershipElementCodec: Codec<TxOutMembershipElement> = {
     writer.uint32(RANGE).fork().uint32(FROM).uint64(range.from).uint32(TO).uint64(range.to).join();
     writer.uint32(HASH).fork().uint32(HASH_BYTES).bytes(hash).join();
   },
-  merge: (reader, end, current, state) =>
-    readCommonElement(reader, end, state, 0)
-      ? readRecord(scratch, scratchView, 0)
-      : declaredElementCodec.merge(reader, end, current, state),
+  merge(reader, end, current, state) {
+    const { pos } = reader;
+    if (readCommonElement(reader, end, 0) && countNested(state, 1, INNER_MESSAGES)) {
+      return readRecord(scratch, scratchView, 0);
+    }
+    reader.pos = pos;
+    return declaredElementCodec.merge(reader, end, current, state);
+  },
 };
 
+/** Counts messages that are nested up to `depth` levels deeper. Returns false instead if that would exceed a limit. */
+function countNested(state: DecodeState, depth: number, messages: number): boolean {
+  if (state.depth + depth > state.limits.maxDepth) return false;
+  if (state.messages + messages > state.limits.maxMessages) return false;
+  state.messages += messages;
+  return true;
+}
+
 /**
- * Reads an element in the common layout into `scratch` at the offset `at`. Returns false without advancing if the bytes up to
- * `end` use another layout, an index is 2^28 or more, or a limit would be exceeded.
+ * Reads an element in the common layout into `scratch` at the offset `at`. Returns false if the bytes up to `end` use
+ * another layout or an index is 2^28 or more.
  */
-function readCommonElement(reader: Reader, end: number, state: DecodeState, at: number): boolean {
-  const { maxDepth, maxMessages } = state.limits;
-  if (state.depth >= maxDepth || state.messages + INNER_MESSAGES > maxMessages) return false;
-  const start = reader.pos;
+function readCommonElement(reader: Reader, end: number, at: number): boolean {
   const rangeLength = numberAfter(reader, RANGE);
   const rangeStart = reader.pos;
-  const from = numberAfter(reader, FROM);
+  const from = reader.byteAt(rangeStart) === FROM ? numberAfter(reader, FROM) : 0;
   const to = numberAfter(reader, TO);
-  const isCommon =
-    from !== undefined &&
-    to !== undefined &&
-    rangeLength === reader.pos - rangeStart &&
-    numberAfter(reader, HASH) === end - reader.pos &&
-    numberAfter(reader, HASH_BYTES) === MEMBERSHIP_HASH_LENGTH &&
-    end - reader.pos === MEMBERSHIP_HASH_LENGTH;
-  if (!isCommon) {
-    reader.pos = start;
-    return false;
-  }
-  scratchView.setBigUint64(at + RECORD.from, BigInt(from), true);
-  scratchView.setBigUint64(at + RECORD.to, BigInt(to), true);
-  for (let i = 0; i < MEMBERSHIP_HASH_LENGTH; i++)
-    scratch[at + RECORD.hash + i] = reader.byteAt(reader.pos + i);
-  reader.pos = end;
-  state.messages += INNER_MESSAGES;
+  if (from === undefined || to === undefined || rangeLength !== reader.pos - rangeStart) return false;
+  if (numberAfter(reader, HASH) !== end - reader.pos) return false;
+  if (numberAfter(reader, HASH_BYTES) !== MEMBERSHIP_HASH_LENGTH) return false;
+  if (end - reader.pos !== MEMBERSHIP_HASH_LENGTH) return false;
+  // Nothing writes to the upper halves of the indices in `scratch`, so they stay zero.
+  scratchView.setUint32(at + RECORD.from, from, true);
+  scratchView.setUint32(at + RECORD.to, to, true);
+  reader.copyInto(end, scratch, at + RECORD.hash);
   return true;
 }
 
@@ -102,42 +104,18 @@ function numberAfter(reader: Reader, first: number): number | undefined {
   return reader.byteAt(reader.pos++) === first ? reader.shortVarint() : undefined;
 }
 
-function declareProof(elementCodec: Codec<TxOutMembershipElement>): Codec<TxOutMembershipProof> {
-  return message<TxOutMembershipProof>("TxOutMembershipProof", {
-    index: f.uint64(1),
-    highestIndex: f.uint64(2),
-    elements: f.repeated(3, elementCodec),
-  });
-}
-
 /**
  * The codec for a membership proof (02 section 2.8). `decode` throws `WireError`. It does not check that the elements
  * are consistent.
  */
-export const membershipProofCodec: Codec<TxOutMembershipProof> = declareProof(membershipElementCodec);
-
-/** The length of the records in `scratch` that belong to the proof being packed. */
-let packedLength = 0;
-
-const PLACEHOLDER = declaredElementCodec.defaultValue();
-
-/** Decodes a proof's elements into `scratch`. The list in the result has only placeholders. */
-const packingCodec = declareProof({
-  ...declaredElementCodec,
-  defaultValue: () => PLACEHOLDER,
-  merge(reader, end, _current, state) {
-    if (packedLength === scratch.length) {
-      scratch = concat(scratch, scratch);
-      scratchView = viewRecords(scratch);
-    }
-    if (!readCommonElement(reader, end, state, packedLength)) {
-      const element = declaredElementCodec.merge(reader, end, declaredElementCodec.defaultValue(), state);
-      writeRecord(scratch, scratchView, packedLength, element);
-    }
-    packedLength += RECORD.length;
-    return PLACEHOLDER;
+export const membershipProofCodec: Codec<TxOutMembershipProof> = message<TxOutMembershipProof>(
+  "TxOutMembershipProof",
+  {
+    index: f.uint64(1),
+    highestIndex: f.uint64(2),
+    elements: f.repeated(3, membershipElementCodec),
   },
-});
+);
 
 /**
  * A codec that accepts the same encodings as `membershipProofCodec`, but returns packed proofs. Use it only for repeated
@@ -146,8 +124,26 @@ const packingCodec = declareProof({
 export const packedProofCodec: Codec<TxOutMembershipProof> = {
   ...membershipProofCodec,
   merge(reader, end, current, state) {
-    packedLength = 0;
-    const { index, highestIndex } = packingCodec.merge(reader, end, current, state);
-    return new PackedProof(index, highestIndex, scratch.slice(0, packedLength));
+    const { pos } = reader;
+    const proof = readCommonProof(reader, end, state);
+    if (proof !== undefined) return proof;
+    reader.pos = pos;
+    return packProof(membershipProofCodec.merge(reader, end, current, state));
   },
 };
+
+/** Reads a proof whose fields are in order and whose elements are all in the common layout, or returns undefined. */
+function readCommonProof(reader: Reader, end: number, state: DecodeState): PackedProof | undefined {
+  const index = numberAfter(reader, INDEX);
+  const highestIndex = numberAfter(reader, HIGHEST_INDEX);
+  if (index === undefined || highestIndex === undefined) return undefined;
+  let length = 0;
+  for (; reader.pos < end && length < scratch.length; length += RECORD.length) {
+    const size = numberAfter(reader, ELEMENT);
+    if (size === undefined || !readCommonElement(reader, reader.pos + size, length)) return undefined;
+  }
+  const count = length / RECORD.length;
+  if (reader.pos !== end || count > state.limits.maxElements) return undefined;
+  if (!countNested(state, 2, count * (1 + INNER_MESSAGES))) return undefined;
+  return new PackedProof(BigInt(index), BigInt(highestIndex), scratch.slice(0, length));
+}

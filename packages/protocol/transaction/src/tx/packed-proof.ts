@@ -38,7 +38,16 @@ export function packProof(proof: TxOutMembershipProof): PackedProof {
   if (proof instanceof PackedProof) return proof;
   const records = new Uint8Array(proof.elements.length * RECORD.length);
   const view = viewRecords(records);
-  for (const [i, element] of proof.elements.entries()) writeRecord(records, view, i * RECORD.length, element);
+  for (const [position, { range, hash }] of proof.elements.entries()) {
+    if (hash.length !== RECORD.length - RECORD.hash) {
+      const text = `expected a 32-byte hash in element ${position}, got ${hash.length} bytes`;
+      throw new TransactionError("membership", "UnexpectedMembershipElement", text, { data: { position } });
+    }
+    const at = position * RECORD.length;
+    view.setBigUint64(at + RECORD.from, range.from, true);
+    view.setBigUint64(at + RECORD.to, range.to, true);
+    records.set(hash, at + RECORD.hash);
+  }
   return new PackedProof(proof.index, proof.highestIndex, records);
 }
 
@@ -57,22 +66,4 @@ export function readRecord(records: Uint8Array, view: DataView, at: number): TxO
     range: { from: view.getBigUint64(at + RECORD.from, true), to: view.getBigUint64(at + RECORD.to, true) },
     hash: records.slice(at + RECORD.hash, at + RECORD.length),
   };
-}
-
-/** Stores an element at an offset. `view` must be a view of `records`. Throws like `packProof`. */
-export function writeRecord(
-  records: Uint8Array,
-  view: DataView,
-  at: number,
-  { range, hash }: TxOutMembershipElement,
-): void {
-  if (hash.length !== RECORD.length - RECORD.hash) {
-    const text = `expected a 32-byte hash in each element, got ${hash.length} bytes`;
-    throw new TransactionError("membership", "UnexpectedMembershipElement", text, {
-      data: { position: at / RECORD.length },
-    });
-  }
-  view.setBigUint64(at + RECORD.from, range.from, true);
-  view.setBigUint64(at + RECORD.to, range.to, true);
-  records.set(hash, at + RECORD.hash);
 }
