@@ -4,6 +4,7 @@ import { setImmediate } from "node:timers/promises";
 const SLICE_MS = 1;
 
 interface Task {
+  readonly ms: number;
   leftMs: number;
   readonly resolve: () => void;
 }
@@ -32,10 +33,15 @@ export class SimulatedThread {
     return this.#tasks.length;
   }
 
+  /** The CPU time that the unfinished tasks need in total, including the part that has run. */
+  get pendingMs(): number {
+    return this.#tasks.reduce((total, { ms }) => total + ms, 0);
+  }
+
   /** Queues a task that needs `ms` of CPU time, and resolves when it finishes. */
   work(ms: number): Promise<void> {
     return new Promise((resolve) => {
-      this.#tasks.push({ leftMs: ms, resolve });
+      this.#tasks.push({ ms, leftMs: ms, resolve });
       if (this.#tasks.length === 1) this.#onWork(this);
     });
   }

@@ -19,7 +19,7 @@ export interface NodeCosts {
   readonly client: ThreadCosts;
   /** Sending a payment to one peer, plus handling it there. */
   readonly peer: ThreadCosts;
-  /** Decoding and hashing, on an idle worker or else on the enclave's main thread. */
+  /** Decoding and hashing, on a worker if there are several. */
   readonly intake: number;
   /** Validation, on the workers. */
   readonly validation: number;
@@ -27,7 +27,7 @@ export interface NodeCosts {
   readonly checks: number;
   /** Block formation, apart from the fee outputs. */
   readonly form: ThreadCosts;
-  /** The fee outputs' hash, which is one task per block, on an idle worker or else on the enclave's main thread. */
+  /** The fee outputs' hash, which is one task per block, on a worker if there are several. */
   readonly fees: number;
   /** Appending to the ledger, on the main thread. */
   readonly append: number;
@@ -196,11 +196,15 @@ class SimulatedNode {
     await this.#work(this.#enclave, enclave, count);
   }
 
-  /** Runs a task on an idle worker, or else on the enclave's main thread, which must also take the worker's reply. */
-  async #runWhereIdle(msEach: number, count: number): Promise<void> {
-    const worker = this.#workers.find(({ waiting }) => waiting === 0);
-    await this.#work(worker ?? this.#enclave, msEach, count);
-    if (worker !== undefined) await this.#enclave.work(0);
+  /** Runs a task on the least busy worker, whose reply the enclave's main thread must take, or else on that thread. */
+  async #runBesideValidation(msEach: number, count: number): Promise<void> {
+    if (this.#workers.length < 2) return this.#work(this.#enclave, msEach, count);
+    await this.#work(this.#findLeastBusy(), msEach, count);
+    await this.#enclave.work(0);
+  }
+
+  #findLeastBusy(): SimulatedThread {
+    return this.#workers.toSorted((a, b) => a.pendingMs - b.pendingMs)[0] ?? this.#enclave;
   }
 
   async #submitPayments(): Promise<void> {
@@ -212,7 +216,7 @@ class SimulatedNode {
       }
       await this.#work(this.#clients, clientMs);
       await this.#workOnBoth(costs.client, 1);
-      await this.#runWhereIdle(costs.intake, 1);
+      await this.#runBesideValidation(costs.intake, 1);
       await this.#validate();
       const copies = this.#forwarding.map((queue) => new Promise<void>((resolve) => void queue.add(resolve)));
       const payment = { everywhere: Promise.all(copies) };
@@ -238,9 +242,10 @@ class SimulatedNode {
     // The CPU time of the call is part of the handling costs, but the call and its result wait for both threads.
     await this.#workOnBoth({ main: 0, enclave: 0 }, count);
     const chunks = limits.countChunks(count);
-    const findLeastBusy = () => this.#workers.toSorted((a, b) => a.waiting - b.waiting)[0] ?? this.#enclave;
     await Promise.all(
-      Array.from({ length: chunks }, () => this.#work(findLeastBusy(), costs.validation, count / chunks)),
+      Array.from({ length: chunks }, () =>
+        this.#work(this.#findLeastBusy(), costs.validation, count / chunks),
+      ),
     );
     await this.#enclave.work(0);
     await this.#main.work(0);
@@ -253,7 +258,7 @@ class SimulatedNode {
     await this.#workOnBoth(half, batch.length);
     await this.#machine.sleep(rttMs / 2);
     await this.#workOnBoth(half, batch.length);
-    await this.#runWhereIdle(intake, batch.length);
+    await this.#runBesideValidation(intake, batch.length);
     for (const report of batch) report(this.#validate());
     await this.#machine.sleep(rttMs / 2);
   }
@@ -297,6 +302,6 @@ class SimulatedNode {
 
   async #formBlock(payments: number): Promise<void> {
     await this.#workOnBoth(this.#options.costs.form, payments);
-    await this.#runWhereIdle(this.#options.costs.fees, payments);
+    await this.#runBesideValidation(this.#options.costs.fees, payments);
   }
 }

@@ -1,5 +1,5 @@
 import { gcm } from "@noble/ciphers/aes.js";
-import { concat } from "./bytes.ts";
+import { concat, releaseBytes } from "./bytes.ts";
 
 /**
  * AES-256-GCM with a 12-byte nonce and a 16-byte tag appended to the ciphertext. Keys are cached by array identity, so
@@ -38,7 +38,10 @@ export function nativeAesGcm(): AesGcm | undefined {
     encrypt(key, nonce, aad, plaintext) {
       const cipher = native.createCipheriv("aes-256-gcm", keyOf(key), nonce);
       cipher.setAAD(aad);
-      return concat(cipher.update(plaintext), cipher.final(), cipher.getAuthTag());
+      const ciphertext = cipher.update(plaintext);
+      const sealed = concat(ciphertext, cipher.final(), cipher.getAuthTag());
+      releaseBytes(ciphertext);
+      return sealed;
     },
     decrypt(key, nonce, aad, ciphertext) {
       const end = ciphertext.length - TAG_LENGTH;

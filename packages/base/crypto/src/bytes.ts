@@ -88,6 +88,17 @@ export function compareBytes(a: Uint8Array, b: Uint8Array): number {
   return a.length - b.length;
 }
 
+/** The size below which freeing an array costs more than leaving it to the garbage collector. */
+const WORTH_RELEASING = 8192;
+
+/**
+ * Frees the buffer of a large array immediately, which empties all its views. The caller must own the whole buffer.
+ * Otherwise, tens of megabytes per thread accumulate, and cause a full garbage collection.
+ */
+export function releaseBytes({ buffer, length }: Uint8Array): void {
+  if (length >= WORTH_RELEASING && buffer instanceof ArrayBuffer) buffer.transfer?.(0);
+}
+
 /** Encodes an integer as four little-endian bytes. Throws `IntegerOutOfRange`. */
 export function u32le(value: number): Uint8Array {
   requireUnsigned(value, 0xffff_ffff);

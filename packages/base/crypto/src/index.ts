@@ -10,6 +10,7 @@ export {
   hexToBytes,
   readU64be,
   readU64le,
+  releaseBytes,
   u32le,
   u64be,
   u64le,

@@ -1,6 +1,6 @@
 import { type RandomBytes, systemRandom } from "@mobilecoin-ts/curve";
 import { aesGcm } from "./aes-gcm.ts";
-import { concat, equalBytes, readU64le, u64le } from "./bytes.ts";
+import { concat, equalBytes, readU64le, releaseBytes, u64le } from "./bytes.ts";
 import { CryptoError } from "./error.ts";
 
 const NONCE_LENGTH = 12;
@@ -37,7 +37,9 @@ export class MessageCipher {
     const keyNumber = this.#keys.length - 1;
     const nonce = this.#nonce.take();
     const ciphertext = aesGcm.encrypt(this.#keys[keyNumber]!, nonce, NO_AAD, plaintext);
-    return concat(ciphertext, u64le(BigInt(keyNumber)), nonce);
+    const message = concat(ciphertext, u64le(BigInt(keyNumber)), nonce);
+    releaseBytes(ciphertext);
+    return message;
   }
 
   /** Decrypts a message. Throws `TooShort`, `UnknownKey` or `MacFailure`. */

@@ -11,19 +11,25 @@ export interface EnclaveCall<Input, Output> {
   readonly maxInput: number;
   /** The maximum size of an encoded output, in bytes. */
   readonly maxOutput: number;
+  /**
+   * Whether both sides free the encoded input and output as soon as the call ends. If true, the output codec must
+   * decode to copies, and the handler must not retain views of its input.
+   */
+  readonly isTransient?: boolean;
 }
 
 /** Declares a call. Both size limits default to 1 MiB. */
 export function call<Input, Output>(
   input: Codec<Input>,
   output: Codec<Output>,
-  limits: { readonly maxInput?: number; readonly maxOutput?: number } = {},
+  options: Partial<Omit<EnclaveCall<Input, Output>, "input" | "output">> = {},
 ): EnclaveCall<Input, Output> {
   return {
     input,
     output,
-    maxInput: limits.maxInput ?? DEFAULT_LIMIT,
-    maxOutput: limits.maxOutput ?? DEFAULT_LIMIT,
+    maxInput: options.maxInput ?? DEFAULT_LIMIT,
+    maxOutput: options.maxOutput ?? DEFAULT_LIMIT,
+    isTransient: options.isTransient ?? false,
   };
 }
 

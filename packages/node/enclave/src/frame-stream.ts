@@ -1,4 +1,6 @@
+import { Socket } from "node:net";
 import type { Duplex } from "node:stream";
+import { releaseBytes } from "@mobilecoin-ts/crypto";
 import { EnclaveError } from "./error.ts";
 
 /** The maximum frame size on a stream: the largest call of any enclave, plus headroom. */
@@ -11,6 +13,8 @@ const MAX_HELD_BYTES = 16 * 1024;
 /** Sends and receives frames over a byte stream. Each frame is prefixed with its length (4 bytes, little-endian). */
 export class FrameStream {
   readonly #stream: Duplex;
+  /** Frees bytes that the stream has finished with. Only a socket is known not to share them with another object. */
+  readonly #release: (bytes: Uint8Array) => void;
   readonly #header = new Uint8Array(LENGTH_BYTES);
   /** The array being filled, which is the header or a frame. */
   #target = this.#header;
@@ -18,9 +22,11 @@ export class FrameStream {
 
   constructor(stream: Duplex, onFrame: (frame: Uint8Array) => void, onEnd: (error?: Error) => void) {
     this.#stream = stream;
+    this.#release = stream instanceof Socket ? releaseBytes : () => undefined;
     stream.on("data", (chunk: Uint8Array) => {
       try {
         this.#receive(chunk, onFrame);
+        this.#release(chunk);
       } catch (error) {
         stream.destroy();
         onEnd(error instanceof Error ? error : undefined);
@@ -31,7 +37,7 @@ export class FrameStream {
   }
 
   /**
-   * Sends a frame. The first one in a turn of the event loop is written immediately. Small frames that follow it share
+   * Sends a frame, which the caller must not use afterwards. The first one in a turn of the event loop is written immediately. Small frames that follow it share
    * one write at the end of the turn, because waking the other process costs more than a short call.
    */
   send(frame: Uint8Array): void {
@@ -44,7 +50,7 @@ export class FrameStream {
       setImmediate(() => stream.uncork());
     }
     stream.write(length);
-    stream.write(frame);
+    stream.write(frame, () => this.#release(frame));
     if (isFirst || stream.writableLength > MAX_HELD_BYTES) {
       stream.uncork();
       stream.cork();

@@ -1,7 +1,7 @@
 // Both ends of the protocol between a partitioned map and the threads that own its partitions. A request is an operation
 // byte and its arguments. A reply is a status byte and the results.
 
-import { concat } from "@mobilecoin-ts/crypto";
+import { concat, releaseBytes } from "@mobilecoin-ts/crypto";
 import { ObliviousError } from "../error.ts";
 import { type LookUpAnswers, ObliviousMap } from "../oblivious-map.ts";
 import { ALIAS_SIZE, type Entries } from "./batch-router.ts";
@@ -51,11 +51,11 @@ export function createPartitionTasks(): { readonly partition: (request: Uint8Arr
   let reply: Uint8Array = new Uint8Array(0);
   return {
     partition(request) {
-      release(reply);
+      releaseBytes(reply);
       try {
         const results = serve(request[0], request.subarray(1));
         reply = concat(Uint8Array.of(STATUSES.indexOf("Ok")), ...results);
-        for (const bytes of [request, ...results]) release(bytes);
+        for (const bytes of [request, ...results]) releaseBytes(bytes);
       } catch (error) {
         if (!(error instanceof ObliviousError)) throw error;
         reply = concat(Uint8Array.of(STATUSES.indexOf(error.code)), new TextEncoder().encode(error.message));
@@ -63,11 +63,6 @@ export function createPartitionTasks(): { readonly partition: (request: Uint8Arr
       return reply;
     },
   };
-}
-
-/** Frees a buffer immediately. Otherwise, tens of megabytes per thread would accumulate between collections. */
-export function release({ buffer }: Uint8Array): void {
-  if (buffer instanceof ArrayBuffer && !buffer.detached) buffer.transfer(0);
 }
 
 /** An `ObliviousMap` in another thread. */
@@ -119,7 +114,7 @@ export class Partition {
     } catch (cause) {
       throw new ObliviousError("Damaged", `partition ${this.#index}: its thread failed`, cause);
     }
-    release(input);
+    releaseBytes(input);
     const [status, body] = [STATUSES[reply[0]!]!, reply.subarray(1)];
     if (status === "Ok") return body;
     throw new ObliviousError(status, `partition ${this.#index}: ${new TextDecoder().decode(body)}`);

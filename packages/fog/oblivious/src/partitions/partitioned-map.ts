@@ -3,13 +3,13 @@
 // the batch overflows. Therefore every operation sends equally many entries to each partition, and the map fills up by a
 // public count before any partition does.
 
-import { concat, equalBytes } from "@mobilecoin-ts/crypto";
+import { concat, equalBytes, releaseBytes } from "@mobilecoin-ts/crypto";
 import { systemRandom } from "@mobilecoin-ts/curve";
 import { ObliviousError } from "../error.ts";
 import { LOOK_UP_CODES, type LookUpAnswers, type ObliviousMapOptions } from "../oblivious-map.ts";
 import { BatchRouter, type Entries, type Purpose } from "./batch-router.ts";
 import { LoadBuffer } from "./load-buffer.ts";
-import { Partition, type PartitionThreads, release } from "./partition.ts";
+import { Partition, type PartitionThreads } from "./partition.ts";
 import { computeShareSize } from "./share-size.ts";
 
 /** The limits of src/kernel/routing.ts. A batch of the maximum size has 4% to 7% of padding. */
@@ -173,7 +173,7 @@ export class PartitionedMap {
     this.#buffer = undefined;
     const lastChunk = buffer.takeChunk();
     await this.#write("stage", lastChunk);
-    release(lastChunk.values);
+    releaseBytes(lastChunk.values);
     await Promise.all(this.#partitions.map((partition) => partition.finishLoading()));
     while (buffer.repeats.length > 0) {
       const repeats = buffer.repeats.splice(0, REPEATS_PER_BATCH);
@@ -197,7 +197,7 @@ export class PartitionedMap {
         shares.map((share, i) => this.#partitions[i]!.lookUp(share.keys, missing)),
       );
       parts.push(this.#router.merge(results, count, shareSize));
-      for (const { values } of results) release(values);
+      for (const { values } of results) releaseBytes(values);
     }
     if (parts.length === 1) return parts[0]!;
     return {

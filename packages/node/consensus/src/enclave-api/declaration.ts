@@ -16,7 +16,7 @@ import {
   recipientKeysCodec,
   tokenIdCodec,
 } from "./init.ts";
-import { proposedByPeerCodec, txContextCodec, txsForPeerCodec } from "./tx-context.ts";
+import { messageViewCodec, proposedByPeerCodec, txContextCodec, txsForPeerCodec } from "./tx-context.ts";
 import {
   wellFormedBatchCodec,
   wellFormedOutcomesCodec,
@@ -27,11 +27,11 @@ import {
 const MIB = 1024 * 1024;
 
 /** The size limits for a peer request: up to 100 transactions in one gRPC message. */
-const FROM_PEER = { maxInput: 64 * MIB, maxOutput: 64 * MIB };
+const FROM_PEER = { maxInput: 64 * MIB, maxOutput: 64 * MIB, isTransient: true };
 /** The size limits for a batch: 100 transactions of the maximum accepted size, with their proofs. */
-const BATCH = { maxInput: 160 * MIB, maxOutput: 160 * MIB };
+const BATCH = { maxInput: 160 * MIB, maxOutput: 160 * MIB, isTransient: true };
 /** The size limits for a block: at most 5000 transactions of about 30 KiB each, whose proofs are mostly shared. */
-const WHOLE_BLOCK = { maxInput: 256 * MIB, maxOutput: 128 * MIB };
+const WHOLE_BLOCK = { maxInput: 256 * MIB, maxOutput: 128 * MIB, isTransient: true };
 
 /** The declaration of the consensus enclave, which lists every call that the host can make (04 section 2.14.2). */
 export const consensusEnclave = defineEnclave({
@@ -50,8 +50,8 @@ export const consensusEnclave = defineEnclave({
     mintingTrustRoot: call(nothingCodec, bytesCodec),
     minimumFee: call(tokenIdCodec, minimumFeeCodec),
 
-    clientTxPropose: call(attestedMessageCodec, txContextCodec, CLIENT_MESSAGE),
-    peerTxPropose: call(attestedMessageCodec, proposedByPeerCodec, FROM_PEER),
+    clientTxPropose: call(messageViewCodec, txContextCodec, { ...CLIENT_MESSAGE, isTransient: true }),
+    peerTxPropose: call(messageViewCodec, proposedByPeerCodec, FROM_PEER),
     txsForPeer: call(txsForPeerCodec, attestedMessageCodec, FROM_PEER),
 
     txIsWellFormed: call(wellFormedRequestCodec, wellFormedTxCodec, CLIENT_MESSAGE),

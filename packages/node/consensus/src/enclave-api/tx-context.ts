@@ -1,3 +1,4 @@
+import type { AttestedMessage } from "@mobilecoin-ts/attestation";
 import { type Codec, f, message } from "@mobilecoin-ts/wire";
 
 /** The information about a proposed transaction that the enclave reveals to the host (04 section 2.14.2). */
@@ -24,6 +25,13 @@ export interface WellFormedTxContext extends Omit<TxContext, "locallyEncryptedTx
   /** The index of the first block that can no longer include the transaction. */
   readonly tombstoneBlock: bigint;
 }
+
+/** The codec for a message with proposed transactions, whose ciphertext is not copied when it is decoded. */
+export const messageViewCodec: Codec<AttestedMessage> = message<AttestedMessage>("Message", {
+  aad: f.bytes(1),
+  channelId: f.bytes(2),
+  data: f.bytesView(3),
+});
 
 export const txContextCodec: Codec<TxContext> = message<TxContext>("TxContext", {
   locallyEncryptedTx: f.bytes(1),

@@ -49,7 +49,7 @@ let program: ConsensusProgram;
 let client: TestClient;
 beforeAll(async () => {
   // This node's tasks cross the worker boundary. The other nodes in this file run theirs in one thread.
-  node = await TestProgram.start({}, { pool: testPool(1) });
+  node = await TestProgram.start({}, { pool: testPool(2) });
   program = node.program;
   client = node.client();
 });
@@ -518,10 +518,10 @@ describe("forming a block", () => {
 });
 
 test.each([
-  ["an idle worker", true, ["intake", "validate", "fees"]],
-  ["the main thread if all workers are busy", false, ["validate"]],
-])("intake and the fee hash run on %s", async (_, hasIdleWorker, jobs) => {
-  const pool = testPool(2, hasIdleWorker);
+  ["the workers if there are several", 2, ["intake", "validate", "fees"]],
+  ["the main thread if there is one worker", 1, ["validate"]],
+])("intake and the fee hash run on %s", async (_, size, jobs) => {
+  const pool = testPool(size);
   const other = await TestProgram.start({}, { pool });
   await other.program.formBlock(blockOf(await wellFormed(other, [payment])));
   expect(pool.jobs).toEqual(jobs);

@@ -1,5 +1,5 @@
 import { AttestedEndpoint, type AttestedMessage, type QuotingPlatform } from "@mobilecoin-ts/attestation";
-import { ed25519PublicKey, equalBytes } from "@mobilecoin-ts/crypto";
+import { ed25519PublicKey, equalBytes, releaseBytes } from "@mobilecoin-ts/crypto";
 import { type RandomBytes, systemRandom } from "@mobilecoin-ts/curve";
 import {
   clientSessionHandlers,
@@ -35,7 +35,7 @@ import { commonRoot, draftBlock, tokenNotYetConfigured } from "../form-block.ts"
 import { feeTask } from "./fee-task.ts";
 import { intakeTask, type ProposedFields } from "./intake.ts";
 import { EnclaveRefusal, refusalOf } from "./refusal-of.ts";
-import { runWhereIdle } from "./task.ts";
+import { runBesideValidation } from "./task.ts";
 import { type TrustedConfig, trustConfig } from "./trusted-config.ts";
 import { splitTxList, txListCodec } from "./tx-decoding.ts";
 import { type ProposedTx, type ProvenTxBytes, proposedTxCodec, provenTxCodec, TxPark } from "./tx-park.ts";
@@ -174,9 +174,12 @@ export class ConsensusProgram {
    */
   async clientTxPropose(message: AttestedMessage): Promise<TxContext> {
     const { endpoint, config } = this.#required;
-    const [proposed] = await this.#takeIn([endpoint.clientDecrypt(message)]);
+    const plaintext = endpoint.clientDecrypt(message);
+    const [proposed] = await this.#takeIn([plaintext]);
     requireFeeMap(proposed!.fields, config);
-    return this.#propose(proposed!);
+    const context = this.#propose(proposed!);
+    releaseBytes(plaintext);
+    return context;
   }
 
   /**
@@ -185,8 +188,10 @@ export class ConsensusProgram {
    * @throws ConsensusError `Serialization`; AttestationError
    */
   async peerTxPropose(message: AttestedMessage): Promise<ProposedByPeer> {
-    const proposed = await this.#takeIn(splitTxList(this.#required.endpoint.peerDecrypt(message)));
-    return { aad: message.aad, contexts: proposed.map((tx) => this.#propose(tx)) };
+    const plaintext = this.#required.endpoint.peerDecrypt(message);
+    const contexts = (await this.#takeIn(splitTxList(plaintext))).map((tx) => this.#propose(tx));
+    releaseBytes(plaintext);
+    return { aad: message.aad, contexts };
   }
 
   /**
@@ -196,11 +201,14 @@ export class ConsensusProgram {
    */
   txsForPeer({ encryptedTxs, aad, channelId }: TxsForPeer): AttestedMessage {
     const txs = encryptedTxs.map((blob) => this.#wellFormed.open(blob).bytes);
-    return this.#required.endpoint.peerEncrypt(channelId, aad, txListCodec.encode(txs));
+    const plaintext = txListCodec.encode(txs);
+    const message = this.#required.endpoint.peerEncrypt(channelId, aad, plaintext);
+    for (const bytes of [plaintext, ...txs]) releaseBytes(bytes);
+    return message;
   }
 
   async #takeIn(txs: readonly Uint8Array[]): Promise<ProposedTx[]> {
-    const intakes = await runWhereIdle(this.#options.pool, intakeTask, txs);
+    const intakes = await runBesideValidation(this.#options.pool, intakeTask, txs);
     return intakes.map(({ fields, replacement }, i) => ({ bytes: replacement ?? txs[i]!, fields }));
   }
 
@@ -240,6 +248,7 @@ export class ConsensusProgram {
       const { summary, refusal } = verdictByCandidate.get(candidate) ?? {};
       if (summary === undefined) return { kind: "refused", refusal: refusal ?? refusalOf(undefined) };
       const wellFormedEncryptedTx = this.#wellFormed.park({ bytes: candidate.bytes, summary });
+      releaseBytes(candidate.bytes);
       return { kind: "wellFormed", wellFormedEncryptedTx, context: candidate.context };
     });
   }
@@ -280,7 +289,8 @@ export class ConsensusProgram {
       for (const { prefix, context, provenRoots } of candidates) validateProven(prefix, context, provenRoots);
     });
     const job = { ...draft.fees, transactions: proven.map(({ bytes }) => bytes) };
-    const { block, contents } = draft.finish(await runWhereIdle(this.#options.pool, feeTask, job));
+    const { block, contents } = draft.finish(await runBesideValidation(this.#options.pool, feeTask, job));
+    for (const bytes of job.transactions) releaseBytes(bytes);
     return { block, contents, signature: signBlock(block, blockSigningSeed, 0n) };
   }
 }

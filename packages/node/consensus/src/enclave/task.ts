@@ -1,3 +1,4 @@
+import { releaseBytes } from "@mobilecoin-ts/crypto";
 import type { EnclaveTask, TaskPool } from "@mobilecoin-ts/enclave/trusted";
 import { type Codec, f, message } from "@mobilecoin-ts/wire";
 import { type Refusal, refusalCodec } from "../enclave-api/refusal.ts";
@@ -30,6 +31,8 @@ export function serveTask<Input, Output>(task: Task<Input, Output>): Record<stri
         return replyCodec.encode({ output, refusal: undefined });
       } catch (error) {
         return replyCodec.encode({ output: new Uint8Array(0), refusal: refusalOf(error) });
+      } finally {
+        releaseBytes(bytes);
       }
     },
   };
@@ -42,19 +45,23 @@ export async function runOnWorker<Input, Output>(
   input: Input,
 ): Promise<Output> {
   if (pool === undefined || pool.size === 0) return task.run(input);
-  const { output, refusal } = replyCodec.decode(await pool.run(task.name, task.input.encode(input)));
+  const bytes = task.input.encode(input);
+  // The pool copies the input before it returns.
+  const reply = pool.run(task.name, bytes);
+  releaseBytes(bytes);
+  const { output, refusal } = replyCodec.decode(await reply);
   if (refusal !== undefined) throw new EnclaveRefusal(refusal);
   return task.output.decode(output);
 }
 
 /**
- * Runs a task on an idle worker, or in this thread if all workers are busy. With many cores, this keeps the main thread
- * free. With few, the main thread takes a share of the work instead of waiting behind a validation batch.
+ * Runs a task that is short compared with validation. If there is only one worker, the task runs in this thread
+ * instead, so that both threads share the load.
  */
-export function runWhereIdle<Input, Output>(
+export function runBesideValidation<Input, Output>(
   pool: TaskPool | undefined,
   task: Task<Input, Output>,
   input: Input,
 ): Promise<Output> {
-  return runOnWorker(pool?.hasIdleWorker ? pool : undefined, task, input);
+  return runOnWorker(pool?.size === 1 ? undefined : pool, task, input);
 }

@@ -1,4 +1,4 @@
-import { CryptoError, MessageCipher } from "@mobilecoin-ts/crypto";
+import { CryptoError, MessageCipher, releaseBytes } from "@mobilecoin-ts/crypto";
 import type { RandomBytes } from "@mobilecoin-ts/curve";
 import { type Codec, f, message } from "@mobilecoin-ts/wire";
 import { ConsensusError } from "../error.ts";
@@ -21,11 +21,14 @@ export class TxPark<Parked> {
 
   /** Encrypts a transaction for the host to store. */
   park(parked: Parked): Uint8Array {
-    return this.#cipher.encrypt(this.#codec.encode(parked));
+    const plaintext = this.#codec.encode(parked);
+    const blob = this.#cipher.encrypt(plaintext);
+    releaseBytes(plaintext);
+    return blob;
   }
 
   /**
-   * Decrypts a transaction that `park` encrypted.
+   * Decrypts a transaction that `park` encrypted. The caller owns the buffer of its bytes.
    *
    * @throws ConsensusError `CacheCipher`
    */

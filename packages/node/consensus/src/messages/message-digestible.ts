@@ -39,7 +39,11 @@ const valueDigestible: Digestible<ConsensusValue> = d.variant<ConsensusValue>(
   [
     [
       "TxHash",
-      when<ConsensusValue, "txHash", Uint8Array>("txHash", ({ hash }) => hash, d.newtype("TxHash", d.bytes)),
+      when<ConsensusValue, "txHash", Uint8Array>(
+        "txHash",
+        ({ hash }) => hash,
+        d.newtype("TxHash", d.bytesOf(32)),
+      ),
     ],
     ["MintConfigTx", when("mintConfigTx", ({ tx }) => tx, mintConfigTxDigestible)],
     ["MintTx", when("mintTx", ({ tx }) => tx, mintTxDigestible)],

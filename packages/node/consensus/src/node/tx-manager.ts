@@ -65,7 +65,7 @@ export class TxManager {
     this.#batcher = new AdaptiveBatcher((contexts) => this.#checkWellFormed(contexts), {
       ...WELL_FORMED_BATCH,
       // Without a validation thread, a queued batch would block all other enclave calls.
-      concurrency: validationThreads > 0 ? 2 : 1,
+      concurrency: validationThreads > 0 ? Math.max(2, Math.ceil(validationThreads / 3)) : 1,
     });
   }
 

@@ -3,11 +3,11 @@ import { usefulValidationThreads } from "./validation-threads.ts";
 
 test.each([
   [1, 1, 0],
-  [1, 2, 1],
+  [1, 2, 2],
   [3, 2, 0],
-  [1, 4, 3],
-  [5, 16, 2],
-  [1, 64, 8],
+  [1, 4, 4],
+  [5, 16, 3],
+  [1, 64, 14],
 ])("%i nodes on %i cores use %i threads each", (nodes, processors, threads) => {
   expect(usefulValidationThreads(nodes, processors)).toBe(threads);
 });

@@ -4,14 +4,15 @@ import { availableParallelism } from "node:os";
  * The maximum useful number of validation threads. Beyond it, the main threads of the node and enclave become the
  * bottleneck.
  */
-const MAX_THREADS = 8;
+const MAX_THREADS = 14;
 
 /**
  * Returns the number of validation threads that a node can use in addition to the enclave's main thread. This is one
- * per core, minus one core for the main threads of the node and enclave.
+ * per core, because the main threads do little of the work. A node with a single core gets none.
  *
  * @param nodes The number of nodes that share the machine.
  */
 export function usefulValidationThreads(nodes = 1, processors = availableParallelism()): number {
-  return Math.min(MAX_THREADS, Math.max(0, Math.floor(processors / nodes) - 1));
+  const cores = Math.floor(processors / nodes);
+  return cores < 2 ? 0 : Math.min(MAX_THREADS, cores);
 }

@@ -39,11 +39,10 @@ function testSealing({ mrEnclave }: QuotingPlatform): Sealing {
 }
 
 /** Returns a pool that serves encoded tasks in this thread, and records their names. */
-export function testPool(size: number, hasIdleWorker = true): TaskPool & { readonly jobs: string[] } {
+export function testPool(size: number): TaskPool & { readonly jobs: string[] } {
   const jobs: string[] = [];
   return {
     size,
-    hasIdleWorker,
     jobs,
     async run(task, input) {
       jobs.push(task);

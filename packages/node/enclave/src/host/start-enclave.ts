@@ -1,5 +1,6 @@
 import { dirname } from "node:path";
 import { type AttestationRoot, type Measurement, simulatedMeasurement } from "@mobilecoin-ts/attestation";
+import { releaseBytes } from "@mobilecoin-ts/crypto";
 import type { AnyCalls, EnclaveCalls, EnclaveDeclaration } from "../declaration.ts";
 import { EnclaveError } from "../error.ts";
 import { decodeFrame, encodeFrame, type Frame } from "../frame.ts";
@@ -196,7 +197,7 @@ class EnclaveHost<Calls extends AnyCalls> {
   /** Returns an object with one method for each declared call. */
   calls(): EnclaveCalls<EnclaveDeclaration<Calls>> {
     const entries = Object.entries(this.#declaration.calls).map(
-      ([name, { input, output, maxInput, maxOutput }]) => [
+      ([name, { input, output, maxInput, maxOutput, isTransient }]) => [
         name,
         async (value: unknown): Promise<unknown> => {
           const payload = input.encode(value);
@@ -206,14 +207,19 @@ class EnclaveHost<Calls extends AnyCalls> {
               `the input of ${name} is too large: ${payload.length} bytes, limit ${maxInput}`,
             );
           }
-          const response = await this.#call(name, payload);
+          // The call copies the payload into a frame before it returns.
+          const pending = this.#call(name, payload);
+          if (isTransient) releaseBytes(payload);
+          const response = await pending;
           if (response.length > maxOutput) {
             throw new EnclaveError(
               "TooLarge",
               `the output of ${name} is too large: ${response.length} bytes, limit ${maxOutput}`,
             );
           }
-          return output.decode(response);
+          const result: unknown = output.decode(response);
+          if (isTransient) releaseBytes(response);
+          return result;
         },
       ],
     );
@@ -244,7 +250,7 @@ class EnclaveHost<Calls extends AnyCalls> {
   }
 
   #send(frame: Frame): void {
-    this.#options.observe?.("in", frame.name, frame.payload);
+    this.#options.observe?.("in", frame.name, frame.payload.slice());
     this.#channel?.send(encodeFrame(frame));
   }
 
@@ -258,7 +264,7 @@ class EnclaveHost<Calls extends AnyCalls> {
       return;
     }
     const waiting = this.#waiting.get(frame.id);
-    this.#options.observe?.("out", waiting?.name ?? frame.name, frame.payload);
+    this.#options.observe?.("out", waiting?.name ?? frame.name, frame.payload.slice());
     switch (frame.kind) {
       case "ready":
         this.#ready?.resolve();

@@ -14,8 +14,6 @@ export interface EnclavePlatform extends QuotingPlatform, SealKeys {
 export interface TaskPool {
   /** The number of worker threads, or 0 if tasks run in the caller's thread. */
   readonly size: number;
-  /** Whether a task would start immediately in a worker thread. */
-  readonly hasIdleWorker?: boolean;
   /**
    * Runs a task and returns its output. If the task throws in a worker, rejects with `EnclaveError` `CallFailed`.
    *

@@ -1,4 +1,5 @@
 import { AttestationError } from "@mobilecoin-ts/attestation";
+import { releaseBytes } from "@mobilecoin-ts/crypto";
 import type { AnyCalls, EnclaveDeclaration, EnclaveHandlers } from "../declaration.ts";
 import { EnclaveError, type RemoteFailure } from "../error.ts";
 import { decodeFrame, encodeFrame, type Frame } from "../frame.ts";
@@ -61,7 +62,9 @@ export async function handleCall<Calls extends AnyCalls>(
     if (bytes.length > declared.maxOutput) {
       throw new EnclaveError("TooLarge", `the output of ${name} is longer than ${declared.maxOutput} bytes`);
     }
-    return encodeFrame({ kind: "result", id, name: "", payload: bytes });
+    const frame = encodeFrame({ kind: "result", id, name: "", payload: bytes });
+    if (declared.isTransient) for (const used of [payload, bytes]) releaseBytes(used);
+    return frame;
   } catch (error) {
     return encodeFrame({ kind: "failure", id, name: "", payload: encodeFailure(failureOf(error)) });
   }

@@ -18,6 +18,8 @@ export type TaskReply =
   | { readonly id: number; readonly error: string };
 
 interface PendingTask {
+  /** The size of the input, which stands for the amount of work. */
+  readonly size: number;
   readonly resolve: (output: Uint8Array) => void;
   readonly reject: (error: EnclaveError) => void;
 }
@@ -48,7 +50,7 @@ interface PoolWorker {
 }
 
 /**
- * A pool of threads that run the same bundle inside the enclave. By default, a task goes to the least busy worker. A
+ * A pool of threads that run the same bundle inside the enclave. By default, a task goes to the worker with the least pending input. A
  * worker that exits is replaced.
  */
 export class WorkerPool implements TaskPool {
@@ -65,23 +67,21 @@ export class WorkerPool implements TaskPool {
     for (let slot = 0; slot < size; slot++) this.#start(slot);
   }
 
-  get hasIdleWorker(): boolean {
-    return this.#workers.some((worker) => (worker?.waiting.size ?? 0) === 0);
-  }
-
   run(task: string, input: Uint8Array, slot: number = this.#leastBusy()): Promise<Uint8Array> {
     // Replace a worker only when there is a task for it. Otherwise, workers that exit immediately would be restarted
     // forever.
     const { worker, waiting } = this.#workers[slot] ?? this.#start(slot);
     const request: TaskRequest = { id: this.#next++, task, input };
     return new Promise((resolve, reject) => {
-      waiting.set(request.id, { resolve, reject });
+      waiting.set(request.id, { size: input.length + 1, resolve, reject });
       worker.postMessage(request);
     });
   }
 
   #leastBusy(): number {
-    const busy = this.#workers.map((worker) => worker?.waiting.size ?? 0);
+    const busy = this.#workers.map((worker) =>
+      [...(worker?.waiting.values() ?? [])].reduce((sum, { size }) => sum + size, 0),
+    );
     return busy.indexOf(Math.min(...busy));
   }
 
