@@ -182,7 +182,7 @@ export function addConsensusNodeCommand(program: Command, { terminal }: CommandC
     .addOption(
       new Option(
         "--enclave-workers <n>",
-        "extra enclave threads for validation (default: the number of cores minus one, at most 8; none with gramine)",
+        "extra enclave threads for validation (default: one per core, at most 14; none with one core or gramine)",
       )
         .env("MC_ENCLAVE_WORKERS")
         .argParser(parseWholeNumber(0, MAX_WORKERS)),
