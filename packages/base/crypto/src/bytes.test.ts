@@ -7,6 +7,7 @@ import {
   hexToBytes,
   readU64be,
   readU64le,
+  releaseBytes,
   u32le,
   u64be,
   u64le,
@@ -102,4 +103,26 @@ test("UTF-8 and hex encoding match the platform for short and long input", () =>
       expect(bytesToHex(bytes)).toBe(Buffer.from(bytes).toString("hex"));
     }),
   );
+});
+
+describe("releaseBytes", () => {
+  test("empties every view of a large array's buffer, and can be repeated", () => {
+    const whole = new Uint8Array(10_000);
+    const part = whole.subarray(100);
+    releaseBytes(part);
+    releaseBytes(whole);
+    expect([whole.length, part.length]).toEqual([0, 0]);
+  });
+
+  test.each<[string, Uint8Array]>([
+    ["a short view", new Uint8Array(10_000).subarray(0, 8191)],
+    ["shared memory", new Uint8Array(new SharedArrayBuffer(10_000))],
+    [
+      "an array in an engine without ArrayBuffer.transfer",
+      new Uint8Array(Object.assign(new ArrayBuffer(10_000), { transfer: undefined })),
+    ],
+  ])("does not free %s", (_, bytes) => {
+    releaseBytes(bytes);
+    expect(bytes.buffer.byteLength).toBe(10_000);
+  });
 });

@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { bytesToHex, u64le, utf8 } from "./bytes.ts";
+import { bytesToHex, concat, u64le, utf8 } from "./bytes.ts";
 import { d, digest32 } from "./digestible.ts";
 import type { Digestible } from "./schema-types.ts";
 import { Transcript } from "./transcript.ts";
@@ -287,4 +287,38 @@ test("a struct written in halves hashes the same as the whole struct", () => {
       value,
     ),
   );
+});
+
+describe("a packed list", () => {
+  interface Entry {
+    readonly id: bigint;
+    readonly hash: Uint8Array;
+  }
+  const entry = d.struct<Entry>("Entry", [
+    ["id", d.u64],
+    ["hash", d.bytesOf(32)],
+  ]);
+  const inStruct = <T>(list: Digestible<T>) => d.struct<{ readonly list: T }>("Outer", [["list", list]]);
+
+  test.each([0, 1, 2, 1000])("of %i records hashes like a list, alone and as a field", (length) => {
+    const list = Array.from({ length }, (_, i) => ({
+      id: 2n ** 64n - 1n - BigInt(i),
+      hash: Uint8Array.from({ length: 32 }, (__, j) => i + j),
+    }));
+    // The records start at an unaligned offset.
+    const records = concat(new Uint8Array(1), ...list.flatMap(({ id, hash }) => [u64le(id), hash])).subarray(
+      1,
+    );
+    expect(hex("test", d.packedList(entry), records)).toBe(hex("test", d.list(entry), list));
+    expect(hex("test", inStruct(d.packedList(entry)), { list: records })).toBe(
+      hex("test", inStruct(d.list(entry)), { list }),
+    );
+  });
+
+  test("rejects a partial record, and fields that are not a fixed number of words", () => {
+    expect(() => hex("test", d.packedList(entry), new Uint8Array(41))).toThrow(RangeError);
+    for (const element of [d.bytes, d.bytesOf(3)]) {
+      expect(() => hex("test", d.packedList(element), new Uint8Array(12))).toThrow(TypeError);
+    }
+  });
 });

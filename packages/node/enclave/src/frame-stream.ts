@@ -37,8 +37,9 @@ export class FrameStream {
   }
 
   /**
-   * Sends a frame, which the caller must not use afterwards. The first one in a turn of the event loop is written immediately. Small frames that follow it share
-   * one write at the end of the turn, because waking the other process costs more than a short call.
+   * Sends a frame, which the caller must not use afterwards. The first one in a turn of the event loop is written
+   * immediately. Small frames that follow it share one write at the end of the turn, because waking the other process
+   * costs more than a short call.
    */
   send(frame: Uint8Array): void {
     const length = new Uint8Array(LENGTH_BYTES);

@@ -33,7 +33,7 @@ import type { RecipientKeys } from "../enclave-outputs.ts";
 import { ConsensusError } from "../error.ts";
 import { commonRoot, draftBlock, tokenNotYetConfigured } from "../form-block.ts";
 import { feeTask } from "./fee-task.ts";
-import { intakeTask, type ProposedFields } from "./intake.ts";
+import { type Intake, intakeTask } from "./intake.ts";
 import { EnclaveRefusal, refusalOf } from "./refusal-of.ts";
 import { runBesideValidation } from "./task.ts";
 import { type TrustedConfig, trustConfig } from "./trusted-config.ts";
@@ -176,7 +176,7 @@ export class ConsensusProgram {
     const { endpoint, config } = this.#required;
     const plaintext = endpoint.clientDecrypt(message);
     const [proposed] = await this.#takeIn([plaintext]);
-    requireFeeMap(proposed!.fields, config);
+    requireFeeMap(proposed!.feeMapDigest, config);
     const context = this.#propose(proposed!);
     releaseBytes(plaintext);
     return context;
@@ -207,9 +207,9 @@ export class ConsensusProgram {
     return message;
   }
 
-  async #takeIn(txs: readonly Uint8Array[]): Promise<ProposedTx[]> {
+  async #takeIn(txs: readonly Uint8Array[]): Promise<(ProposedTx & Intake)[]> {
     const intakes = await runBesideValidation(this.#options.pool, intakeTask, txs);
-    return intakes.map(({ fields, replacement }, i) => ({ bytes: replacement ?? txs[i]!, fields }));
+    return intakes.map((intake, i) => ({ ...intake, bytes: intake.replacement ?? txs[i]! }));
   }
 
   #propose(proposed: ProposedTx): TxContext {
@@ -310,7 +310,7 @@ function candidateOrRejection(attempt: () => Candidate): Candidate | Refusal {
   }
 }
 
-function requireFeeMap({ feeMapDigest }: ProposedFields, config: TrustedConfig): void {
+function requireFeeMap(feeMapDigest: Uint8Array, config: TrustedConfig): void {
   if (feeMapDigest.length === 0 || equalBytes(feeMapDigest, config.feeMapDigest)) return;
   throw new ConsensusError(
     "FeeMapDigestMismatch",

@@ -10,7 +10,6 @@ export interface ProposedFields extends Omit<TxContext, "locallyEncryptedTx"> {
   readonly feeTokenId: bigint;
   readonly tombstoneBlock: bigint;
   readonly outputTokenIds: readonly bigint[];
-  readonly feeMapDigest: Uint8Array;
 }
 
 export const proposedFieldsCodec: Codec<ProposedFields> = message<ProposedFields>("ProposedFields", {
@@ -18,15 +17,16 @@ export const proposedFieldsCodec: Codec<ProposedFields> = message<ProposedFields
   highestIndices: f.packedUint64(2),
   keyImages: f.repeatedBytes(3),
   outputPublicKeys: f.repeatedBytes(4),
-  fee: f.uint64(5),
-  feeTokenId: f.uint64(6),
-  tombstoneBlock: f.uint64(7),
-  outputTokenIds: f.packedUint64(8),
-  feeMapDigest: f.bytes(9),
+  // The host sees the length of the encrypted fields, so confidential numbers have a fixed width, even if they are zero.
+  fee: f.fixed64(5, { required: true }),
+  feeTokenId: f.fixed64(6, { required: true }),
+  tombstoneBlock: f.fixed64(7, { required: true }),
+  outputTokenIds: f.packedFixed64(8),
 });
 
 export interface Intake {
   readonly fields: ProposedFields;
+  readonly feeMapDigest: Uint8Array;
   /** The encoding to store in place of the received one, if that has extra data. */
   readonly replacement: Uint8Array | undefined;
 }
@@ -34,6 +34,7 @@ export interface Intake {
 const intakeCodec = message<Intake>("Intake", {
   fields: f.message(1, proposedFieldsCodec),
   replacement: f.bytesView(2, { optional: true }),
+  feeMapDigest: f.bytes(3),
 });
 
 /** Decodes and hashes untrusted transactions, one at a time. It throws ConsensusError `Serialization`. */
@@ -60,7 +61,6 @@ function takeIn(bytes: Uint8Array): Intake {
     feeTokenId: prefix.feeTokenId,
     tombstoneBlock: prefix.tombstoneBlock,
     outputTokenIds: signature.outputTokenIds,
-    feeMapDigest,
   };
-  return { fields, replacement: shrinkEncoding(tx, bytes) };
+  return { fields, feeMapDigest, replacement: shrinkEncoding(tx, bytes) };
 }

@@ -21,9 +21,10 @@ export const provenSummaryCodec: Codec<ProvenSummary> = mapped(
       1,
       message<TxEffects["prefix"]>("Prefix", {
         outputs: f.repeated(1, txOutCodec),
-        fee: f.uint64(2),
-        feeTokenId: f.uint64(3),
-        tombstoneBlock: f.uint64(4),
+        // The host sees the length of the encrypted summary, so these have a fixed width, even if they are zero.
+        fee: f.fixed64(2, { required: true }),
+        feeTokenId: f.fixed64(3, { required: true }),
+        tombstoneBlock: f.fixed64(4, { required: true }),
       }),
     ),
     keyImages: f.repeatedBytes(2),

@@ -35,9 +35,17 @@ export function decodeTx(bytes: Uint8Array): Tx {
 /**
  * Returns a new encoding if `bytes` is longer than the decoded content requires, so that the extra data is not stored or
  * relayed. Returns undefined if the original bytes can be retained.
+ *
+ * @throws ConsensusError `Serialization` if the new encoding exceeds the decoding limits.
  */
 export function shrinkEncoding(tx: Tx, bytes: Uint8Array): Uint8Array | undefined {
-  return bytes.length <= sizeBound(tx) ? undefined : txCodec.encode(tx);
+  if (bytes.length <= sizeBound(tx)) return undefined;
+  // Encoding writes the required fields that the sender omitted, so the result can be longer and have more messages.
+  const encoded = txCodec.encode(tx);
+  if (encoded.length > bytes.length) return undefined;
+  // Reject the transaction here, because a decoding error during validation would fail its whole batch.
+  decodeTx(encoded);
+  return encoded;
 }
 
 function sizeBound({ prefix, signature }: Tx): number {

@@ -3,7 +3,8 @@ import { memberRoots, txCodec } from "@mobilecoin-ts/transaction";
 import { describe, expect, test } from "vitest";
 import { TestLedger } from "../testing/test-ledger.ts";
 import { listEffects } from "../tx-effects.ts";
-import { type ProvenTxBytes, provenTxCodec, TxPark } from "./tx-park.ts";
+import { intakeTask } from "./intake.ts";
+import { type ProvenTxBytes, proposedTxCodec, provenTxCodec, TxPark } from "./tx-park.ts";
 
 const ledger = new TestLedger(2);
 const provenOf = (i: number): ProvenTxBytes => {
@@ -34,6 +35,20 @@ describe("a parked transaction", () => {
     expect(parking.open(blobs[1]!)).toEqual(second);
     expect(parking.open(blobs[2]!)).toEqual(rootless);
     expect(parking.open(blobs[0]!)).toEqual(first);
+  });
+
+  test("has a length that does not depend on its fee, tokens or tombstone block", () => {
+    const { bytes, summary } = first;
+    const { fields } = intakeTask.run([bytes])[0]!;
+    const measure = (value: bigint): number[] => {
+      const secrets = { fee: value, feeTokenId: value, tombstoneBlock: value };
+      return [
+        proposedTxCodec.encode({ bytes, fields: { ...fields, ...secrets, outputTokenIds: [value] } }).length,
+        provenTxCodec.encode({ bytes, summary: { ...summary, prefix: { ...summary.prefix, ...secrets } } })
+          .length,
+      ];
+    };
+    for (const value of [1n, 8192n, 2n ** 64n - 1n]) expect(measure(value)).toEqual(measure(0n));
   });
 
   test("is rejected if any bit is flipped", () => {

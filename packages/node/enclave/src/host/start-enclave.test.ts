@@ -80,6 +80,17 @@ describe.each<[string, EnclaveMode]>([
     expect(echoes.map(({ word }) => word)).toEqual(words);
   });
 
+  test("frees a transient call's buffers, but not the caller's input, result or observations", async () => {
+    const observed: Uint8Array[] = [];
+    const { calls } = await start({ mode, observe: (_direction, _name, payload) => observed.push(payload) });
+    observed.length = 0;
+    const sent = input(9000);
+    const results = [await calls.transient(sent), await calls.transient(sent)];
+    expect(results).toEqual([input(9000, "0"), input(9000, "0")]);
+    expect(sent).toEqual(input(9000));
+    expect(observed.map(({ length }) => length > 9000)).toEqual([true, true, true, true]);
+  });
+
   test("reports the details of coded errors and hides those of other errors", async () => {
     const { calls } = await start({ mode });
     await expect(calls.refuse(input(0))).rejects.toMatchObject({

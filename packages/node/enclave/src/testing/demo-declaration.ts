@@ -8,6 +8,7 @@ export interface DemoMessage {
 }
 
 const demoCodec = message<DemoMessage>("DemoMessage", { bytes: f.bytes(1), word: f.string(2) });
+const viewCodec = message<DemoMessage>("DemoMessage", { bytes: f.bytesView(1), word: f.string(2) });
 const demoCall = call(demoCodec, demoCodec, { maxInput: 4096, maxOutput: 4096 });
 
 /** An enclave for testing the boundary between host and enclave. */
@@ -18,6 +19,8 @@ export const demoEnclave = defineEnclave({
   calls: {
     /** Returns its input. */
     echo: demoCall,
+    /** Returns its input, and the length that the previous call's input has now as the word. */
+    transient: call(viewCodec, demoCodec, { isTransient: true }),
     /** Returns after `release` is called with the same word. */
     hold: demoCall,
     release: demoCall,

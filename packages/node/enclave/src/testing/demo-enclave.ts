@@ -25,8 +25,14 @@ enclaveMain({
   setup: ({ platform, pool, log }) => {
     if (platform.mrEnclave.length !== MEASUREMENT_LENGTH) throw new Error("no measurement");
     const held = new Map<string, () => void>();
+    let previous: Uint8Array = NO_BYTES;
     const handlers: Omit<EnclaveHandlers<typeof demoEnclave>, "nobody"> = {
       echo: (input) => input,
+      transient: ({ bytes }) => {
+        const word = `${previous.length}`;
+        previous = bytes;
+        return { bytes, word };
+      },
       hold: (input) => new Promise((resolve) => held.set(input.word, () => resolve(input))),
       release: (input) => {
         held.get(input.word)?.();

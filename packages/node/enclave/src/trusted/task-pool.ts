@@ -50,8 +50,8 @@ interface PoolWorker {
 }
 
 /**
- * A pool of threads that run the same bundle inside the enclave. By default, a task goes to the worker with the least pending input. A
- * worker that exits is replaced.
+ * A pool of threads that run the same bundle inside the enclave. By default, a task goes to the worker with the least
+ * pending input. A worker that exits is replaced.
  */
 export class WorkerPool implements TaskPool {
   readonly size: number;

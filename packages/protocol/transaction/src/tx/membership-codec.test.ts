@@ -93,7 +93,10 @@ test("packed proofs decode like plain ones, including altered encodings and limi
     range: fc.record({ from: small, to: small }),
     hash: fc.uint8Array({ minLength: 32, maxLength: 32 }),
   });
-  const list = fc.oneof(fc.array(common, { maxLength: 70, size: "max" }), fc.array(element, { maxLength: 3 }));
+  const list = fc.oneof(
+    fc.array(common, { maxLength: 70, size: "max" }),
+    fc.array(element, { maxLength: 3 }),
+  );
   const proof = fc.record({ index, highestIndex: index, elements: list });
   const limits = fc.record(
     { maxDepth: fc.nat(4), maxMessages: fc.nat(200), maxElements: fc.nat(40) },
@@ -119,4 +122,12 @@ test("packed proofs decode like plain ones, including altered encodings and limi
     }),
     { numRuns: 300 },
   );
+});
+
+test("a repeated element that omits the start of its range keeps the earlier start", () => {
+  const encode = (from: bigint) =>
+    declared.encode({ list: [], single: { range: { from, to: 7n }, hash: new Uint8Array(32).fill(1) } });
+  const bytes = Uint8Array.of(...encode(4n), ...encode(0n));
+  expect(ours.decode(bytes).single.range).toEqual({ from: 4n, to: 7n });
+  expectSameOutcome(bytes, { form: "wire" });
 });

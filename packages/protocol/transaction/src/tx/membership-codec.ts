@@ -63,7 +63,12 @@ export const membershipElementCodec: Codec<TxOutMembershipElement> = {
   },
   merge(reader, end, current, state) {
     const { pos } = reader;
-    if (readCommonElement(reader, end, 0) && countNested(state, 1, INNER_MESSAGES)) {
+    // The fast path reads a missing `from` as zero, which would overwrite the value from an earlier occurrence.
+    if (
+      current.range.from === 0n &&
+      readCommonElement(reader, end, 0) &&
+      countNested(state, 1, INNER_MESSAGES)
+    ) {
       return readRecord(scratch, scratchView, 0);
     }
     reader.pos = pos;

@@ -271,3 +271,16 @@ test("a derived proof retains a range that ends exactly at its index", () => {
   const elements = [element(3n, 3n), element(2n, 3n, root.hash)];
   expect(deriveProofAtIndex(withElements(elements)).elements).toEqual(elements);
 });
+
+test.each([MAX_U64 + 1n, -MAX_U64 - 1n])(
+  "the range end %d is rejected instead of wrapping to zero",
+  (end) => {
+    for (const range of [
+      { from: end, to: 0n },
+      { from: 0n, to: end },
+    ]) {
+      const proof = { index: 0n, highestIndex: 0n, elements: [{ range, hash: new Uint8Array(32) }] };
+      expect(rejectionsOf(() => impliedMerkleRoot(proof))).toEqual(["membership: RangeError"]);
+    }
+  },
+);

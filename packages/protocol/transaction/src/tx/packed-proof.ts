@@ -32,7 +32,8 @@ export class PackedProof implements TxOutMembershipProof {
 /**
  * Returns a proof in packed form.
  *
- * @throws TransactionError `UnexpectedMembershipElement` (area `membership`) if a hash does not have 32 bytes.
+ * @throws TransactionError in area `membership`: `UnexpectedMembershipElement` if a hash does not have 32 bytes, or
+ * `RangeError` if an index is not an unsigned 64-bit integer.
  */
 export function packProof(proof: TxOutMembershipProof): PackedProof {
   if (proof instanceof PackedProof) return proof;
@@ -42,6 +43,10 @@ export function packProof(proof: TxOutMembershipProof): PackedProof {
     if (hash.length !== RECORD.length - RECORD.hash) {
       const text = `expected a 32-byte hash in element ${position}, got ${hash.length} bytes`;
       throw new TransactionError("membership", "UnexpectedMembershipElement", text, { data: { position } });
+    }
+    if (BigInt.asUintN(64, range.from) !== range.from || BigInt.asUintN(64, range.to) !== range.to) {
+      const text = `expected unsigned 64-bit indices in element ${position}`;
+      throw new TransactionError("membership", "RangeError", text, { data: { position } });
     }
     const at = position * RECORD.length;
     view.setBigUint64(at + RECORD.from, range.from, true);
