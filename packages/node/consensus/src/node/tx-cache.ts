@@ -56,6 +56,11 @@ export class TxCache {
     return this.#waiting.size;
   }
 
+  /** The total size of the transactions that can still be included in a block. */
+  get waitingBytes(): number {
+    return this.#waitingBytes;
+  }
+
   held(key: string): HeldTx | undefined {
     return this.#waiting.get(key) ?? this.#settled.get(key);
   }

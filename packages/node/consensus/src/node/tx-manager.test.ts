@@ -79,10 +79,11 @@ test.each<[string, Partial<WellFormedProperties>, string | undefined]>([
 test("rejects transactions while the pending ones exceed the size limit, and evicts settled ones to make room", async () => {
   const locallyEncryptedTx = new Uint8Array(2 ** 28);
   const large = (number: number): TxContext => ({ ...txContext(number), locallyEncryptedTx });
-  for (let number = 0; number < 4; number++) await manager.insert(large(number));
-  await expect(manager.insert(txContext(4))).rejects.toMatchObject({ code: "OverCapacity" });
+  const mentioned = { isMentioned: true };
+  for (let number = 0; number < 4; number++) await manager.insert(large(number), mentioned);
+  await expect(manager.insert(txContext(4), mentioned)).rejects.toMatchObject({ code: "OverCapacity" });
   manager.settle({ keyImages: txContext(0).keyImages, outputs: [] });
-  await manager.insert(txContext(4));
+  await manager.insert(txContext(4), mentioned);
   expect(manager.has(txContext(4).txHash)).toBe(true);
   expect(manager.has(txContext(0).txHash)).toBe(false);
 });

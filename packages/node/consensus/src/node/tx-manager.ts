@@ -34,6 +34,17 @@ const MAX_WAITING_TXS = 20_000;
  */
 const MAX_BYTES = 2 ** 30;
 
+/**
+ * The share of both limits that is available to transactions from clients and broadcasts. The rest is reserved for the
+ * transactions that consensus messages mention. Without them, a node with a full cache could never complete the block
+ * that frees it.
+ */
+const UNMENTIONED_SHARE = 0.5;
+
+/** Upper bounds on the encoded size of a proof's element, and of a reference to a shared proof, in bytes. */
+const PROOF_ELEMENT_BYTES = 64;
+const PROOF_REFERENCE_BYTES = 4;
+
 /** Membership proofs from a single ledger state, keyed by output index. */
 type KnownProofs = Map<bigint, TxOutMembershipProof>;
 
@@ -112,15 +123,16 @@ export class TxManager {
    * Checks that a transaction is well-formed, and caches it if a block can still include it. A known transaction is not
    * checked again, even if its bytes have been evicted.
    *
+   * @param options.isMentioned Whether a consensus message is waiting for the transaction.
    * @throws NodeError `TransactionRefused` (with `result`), `Ledger`, `Enclave`, `OverCapacity`. Other enclave errors
    * propagate.
    */
-  async insert(context: TxContext): Promise<void> {
+  async insert(context: TxContext, { isMentioned = false } = {}): Promise<void> {
     const key = bytesToHex(context.txHash);
     if (this.#cache.contextOf(key) !== undefined) return;
     const running = this.#inserting.get(key);
     if (running !== undefined) return running;
-    const inserting = this.#insertNew(key, context);
+    const inserting = this.#insertNew(key, context, isMentioned ? 1 : UNMENTIONED_SHARE);
     this.#inserting.set(key, inserting);
     try {
       await inserting;
@@ -129,10 +141,16 @@ export class TxManager {
     }
   }
 
-  async #insertNew(key: string, context: TxContext): Promise<void> {
+  /** Returns whether a transaction fits in a share of the limits, after evicting settled transactions as needed. */
+  #makeRoom(length: number, share: number): boolean {
+    if (this.#cache.waiting + this.#inserting.size >= share * MAX_WAITING_TXS) return false;
+    if (this.#cache.waitingBytes + this.#insertingBytes + length > share * MAX_BYTES) return false;
+    return this.#cache.makeRoom(length, MAX_BYTES - this.#insertingBytes);
+  }
+
+  async #insertNew(key: string, context: TxContext, share: number): Promise<void> {
     const { length } = context.locallyEncryptedTx;
-    const waiting = this.#cache.waiting + this.#inserting.size;
-    if (waiting >= MAX_WAITING_TXS || !this.#cache.makeRoom(length, MAX_BYTES - this.#insertingBytes)) {
+    if (!this.#makeRoom(length, share)) {
       throw new NodeError("OverCapacity", "the node's transaction cache is full; retry later");
     }
     this.#insertingBytes += length;
@@ -284,6 +302,23 @@ export class TxManager {
       if (proofs instanceof NodeError) throw proofs;
       return { wellFormedEncryptedTx, proofs };
     });
+  }
+
+  /**
+   * Returns a function that computes an upper bound on the encoded size of an entry of `provenTxs` at the current ledger
+   * size, in bytes. The size of a transaction that is not cached is 0.
+   */
+  measureProvenTxs(): (txHash: Uint8Array) => number {
+    // A proof has one element per tree level and one for the leaf. One more element covers its other fields.
+    const proofBytes = (this.#store.txOutCount().toString(2).length + 2) * PROOF_ELEMENT_BYTES;
+    return (txHash) => {
+      const held = this.#cache.held(bytesToHex(txHash));
+      if (held === undefined) return 0;
+      const { highestIndices } = held.context;
+      const proofs =
+        new Set(highestIndices).size * proofBytes + highestIndices.length * PROOF_REFERENCE_BYTES;
+      return held.wellFormedEncryptedTx.length + proofs;
+    };
   }
 
   /** Encrypts transactions for a peer's session. @throws NodeError `NotInCache` */

@@ -1,8 +1,11 @@
 import { expect, test } from "vitest";
+import { consensusEnclave } from "../enclave-api/index.ts";
 import type { ConsensusValue } from "../messages/index.ts";
 import { mintConfigTx, mintTx } from "./testing/test-mints.ts";
-import { wellFormedContext } from "./testing/tx-context.ts";
-import { combineNodeValues } from "./value-rules.ts";
+import { sampleChain, TestStore } from "./testing/test-store.ts";
+import { findAllWellFormed, txContext, wellFormedContext } from "./testing/tx-context.ts";
+import { TxManager } from "./tx-manager.ts";
+import { combineNodeValues, nodeValueRules } from "./value-rules.ts";
 
 const cheap = wellFormedContext(1);
 const expensive = wellFormedContext(2, { priority: 500n });
@@ -36,4 +39,49 @@ test("omits a mint that has no configuration", () => {
     combineNodeValues([mint, tx(cheap)], txManager, mintManager);
   expect(combined({ configured: (mintTx) => ({ ...configured, mintTx }) })).toEqual([tx(cheap), mint]);
   expect(combined({ configured: () => undefined })).toEqual([tx(cheap)]);
+});
+
+test("limits the union of many proposals to a block that the enclave accepts", async () => {
+  await using ledger = new TestStore(sampleChain(1));
+  const { store } = ledger;
+  // All transactions share one buffer. Seven full proposals have 700 transactions of this size.
+  const wellFormedEncryptedTx = new Uint8Array(400 * 1024);
+  const manager = new TxManager(
+    {
+      txsAreWellFormed: async (batch) =>
+        (await findAllWellFormed(batch)).map((outcome) => ({ ...outcome, wellFormedEncryptedTx })),
+      txsForPeer: () => Promise.reject(new Error("no peer should request transactions")),
+    },
+    store,
+  );
+  const contexts = Array.from({ length: 700 }, (_, number) => txContext(number));
+  await Promise.all(contexts.map((context) => manager.insert(context)));
+  const hashes = contexts.map(({ txHash }) => txHash);
+  const configValue: ConsensusValue = { kind: "mintConfigTx", tx: config };
+  const nominated = [configValue, ...hashes.map((hash): ConsensusValue => ({ kind: "txHash", hash }))];
+
+  const mintManager = {
+    configured: () => undefined,
+    refusalOfMintConfigTx: () => undefined,
+    refusalOfMintTx: () => undefined,
+  };
+  const combined = nodeValueRules(manager, mintManager).combine(nominated) ?? [];
+
+  const included = combined.flatMap((value) => (value.kind === "txHash" ? [value.hash] : []));
+  const { input, maxInput } = consensusEnclave.calls.formBlock;
+  // Encoding the transactions themselves would be slow, so add their sizes and length prefixes instead.
+  const withoutTxs = input.encode({
+    parent: store.latestBlock(),
+    transactions: manager
+      .provenTxs(included)
+      .map((tx) => ({ ...tx, wellFormedEncryptedTx: new Uint8Array(0) })),
+    mintConfigTxs: [config],
+    mintTxs: [],
+    rootElement: store.rootElement(),
+  });
+  const length = withoutTxs.length + included.length * (wellFormedEncryptedTx.length + 8);
+  expect(length).toBeLessThanOrEqual(maxInput);
+  expect(length).toBeGreaterThan(0.9 * maxInput);
+  expect(included).toEqual(hashes.slice(0, included.length));
+  expect(combined.at(-1)).toEqual(configValue);
 });

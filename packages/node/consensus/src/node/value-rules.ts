@@ -1,10 +1,17 @@
 import type { ValueRules } from "@mobilecoin-ts/scp";
+import { consensusEnclave } from "../enclave-api/index.ts";
 import { type ConsensusValue, combineValues, compareConsensusValues } from "../messages/index.ts";
 import type { MintManager } from "./mint-manager.ts";
 import type { TxManager } from "./tx-manager.ts";
 
+/** The maximum total size of a ballot's transactions and their proofs. The rest of the request is left for mints. */
+const MAX_BLOCK_TX_BYTES = consensusEnclave.calls.formBlock.maxInput - 16 * 1024 * 1024;
+
 /** Returns the SCP value rules for a node, based on its ledger and cached transactions (04 section 2.6). */
-export function nodeValueRules(txManager: TxManager, mintManager: MintManager): ValueRules<ConsensusValue> {
+export function nodeValueRules(
+  txManager: TxManager,
+  mintManager: Pick<MintManager, "configured" | "refusalOfMintConfigTx" | "refusalOfMintTx">,
+): ValueRules<ConsensusValue> {
   return {
     compare: compareConsensusValues,
     isValid: (value) => {
@@ -17,8 +24,25 @@ export function nodeValueRules(txManager: TxManager, mintManager: MintManager): 
           return mintManager.refusalOfMintTx(value.tx) === undefined;
       }
     },
-    combine: (values) => combineNodeValues(values, txManager, mintManager),
+    combine: (values) => {
+      const combined = combineNodeValues(values, txManager, mintManager);
+      return combined && limitToBlock(combined, txManager);
+    },
   };
+}
+
+/**
+ * Returns the values without the last transactions if they exceed what the enclave accepts for one block. Any number of
+ * leaders can contribute to a ballot, and every node would stop after externalizing an oversized one.
+ */
+function limitToBlock(values: readonly ConsensusValue[], txManager: TxManager): readonly ConsensusValue[] {
+  const lengthOf = txManager.measureProvenTxs();
+  let bytes = 0;
+  return values.filter((value) => {
+    if (value.kind !== "txHash") return true;
+    bytes += lengthOf(value.hash);
+    return bytes <= MAX_BLOCK_TX_BYTES;
+  });
 }
 
 /** Combines nominated values into a ballot's values. Returns undefined if a transaction is missing (04 section 2.6). */

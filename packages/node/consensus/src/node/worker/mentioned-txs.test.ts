@@ -46,6 +46,21 @@ describe("transactions that a message mentions", () => {
     expect(queriedPeers()).toBe("");
   });
 
+  test("are cached even if the node has no room for more transactions from clients", async () => {
+    const locallyEncryptedTx = new Uint8Array(2 ** 28);
+    const fill = async (): Promise<void> => {
+      for (let number = 10; ; number++) {
+        new DataView(locallyEncryptedTx.buffer).setUint32(0, number);
+        await node.txManager.insert({ ...txContext(number), locallyEncryptedTx });
+      }
+    };
+    await expect(fill()).rejects.toMatchObject({ code: "OverCapacity" });
+    node.fetchTxs.mockImplementation(giving(txContext(1), txContext(2)));
+    node.receive(message);
+    await inTime(taken(message));
+    expect([1, 2].map((number) => node.txManager.has(txContext(number).txHash))).toEqual([true, true]);
+  });
+
   test("are not requested while the enclave is decrypting them, however long that takes", async () => {
     const reading = Promise.withResolvers<void>();
     void node.txManager.arriving(

@@ -225,7 +225,7 @@ export class MentionedTxs {
     const inserting: Promise<void>[] = [];
     const insert = (context: TxContext): Promise<void> =>
       // The message is still processed, and SCP will treat this value as invalid.
-      txManager.insert(context).catch((error: unknown) => {
+      txManager.insert(context, { isMentioned: true }).catch((error: unknown) => {
         log.info({ err: error, from }, "rejected a fetched transaction");
       });
     await peers.fetchTxs(from, wanted, signal, (contexts) => inserting.push(...contexts.map(insert)));

@@ -15,8 +15,8 @@ const MAX_PROPOSED_VALUES = 1_000;
 const MAX_PROPOSED_BYTES = 256 * 1024;
 
 /**
- * The maximum total size of the proposed transactions. The enclave forms a block from at most 256 MiB, which leaves
- * room for six disjoint proposals.
+ * The maximum total size of the proposed transactions. A block has room for about six disjoint proposals, and
+ * `nodeValueRules` leaves any excess for the next slot.
  */
 const MAX_PROPOSED_TX_BYTES = 40 * 1024 * 1024;
 
