@@ -1,11 +1,13 @@
 /**
  * `npm run fuzz [-- --seed N] [--runs N] [--seconds N] [--index N]`: feeds mutated inputs to every decoder. Each input
- * is derived from the seed and its index, so `--index` replays a single input.
+ * is derived from the seed and its index, so `--index` replays a single input. With `--against REVISION`, it
+ * compares the consensus enclave with that of another commit instead.
  */
 import { availableParallelism } from "node:os";
 import { parseArgs } from "node:util";
 import { Worker } from "node:worker_threads";
 import { allTargets } from "./all-targets.ts";
+import { compareWithCommit } from "./compare-commit.ts";
 import { addTallies, emptyTallies, type Failure, INPUT_BUDGET_MS, inputAt, runOne } from "./run.ts";
 import { show } from "./target.ts";
 import type { WorkerMessage, WorkerTask } from "./worker.ts";
@@ -22,19 +24,21 @@ const HANG_MS = 10 * INPUT_BUDGET_MS;
 const MAX_WORKERS = 4;
 
 const options = readOptions();
+if (options.against !== undefined) process.exit((await compareWithCommit(options.against, options)) ? 0 : 1);
 const start = Date.now();
 const targets = allTargets();
 
 if (options.index !== undefined) runAgain(options.seed, options.index);
 else await runAll();
 
-function readOptions(): { seed: number; runs: number; seconds: number; index: number | undefined } {
+function readOptions() {
   const { values } = parseArgs({
     options: {
       seed: { type: "string", default: "1" },
-      runs: { type: "string", default: "1000000" },
+      runs: { type: "string" },
       seconds: { type: "string", default: "900" },
       index: { type: "string" },
+      against: { type: "string" },
     },
   });
   const number = (name: string, text: string): number => {
@@ -47,7 +51,8 @@ function readOptions(): { seed: number; runs: number; seconds: number; index: nu
   };
   return {
     seed: number("seed", values.seed),
-    runs: number("runs", values.runs),
+    runs: number("runs", values.runs ?? (values.against === undefined ? "1000000" : "2000")),
+    against: values.against,
     seconds: number("seconds", values.seconds),
     index: values.index === undefined ? undefined : number("index", values.index),
   };

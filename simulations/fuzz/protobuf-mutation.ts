@@ -3,15 +3,15 @@ import { mutateBytes } from "./byte-mutation.ts";
 import type { FuzzRandom } from "./random.ts";
 
 /** A parsed protobuf field. `content` holds the bytes after the tag, excluding any length prefix. */
-interface FoundField {
+export interface FoundField {
   readonly tag: number;
   readonly wireType: number;
   readonly content: Uint8Array;
 }
 
-const VARINT = 0;
+export const VARINT = 0;
 const FIXED64 = 1;
-const DELIMITED = 2;
+export const DELIMITED = 2;
 const FIXED32 = 5;
 const MAX_DEPTH = 12;
 
@@ -108,7 +108,7 @@ export function repeatedField(tag: number, wireType: 0 | 2, count: number): Uint
 }
 
 /** Parses `bytes` into fields, or returns undefined if they are not a complete message. */
-function parseFields(bytes: Uint8Array): FoundField[] | undefined {
+export function parseFields(bytes: Uint8Array): FoundField[] | undefined {
   const fields: FoundField[] = [];
   let position = 0;
   const readVarint = (): number | undefined => {
@@ -155,7 +155,8 @@ function writeFields(random: FuzzRandom, fields: readonly FoundField[]): Uint8Ar
   return concat(...parts);
 }
 
-function varint(value: bigint, padding = 0): Uint8Array {
+/** Encodes a varint, followed by `padding` redundant bytes. */
+export function varint(value: bigint, padding = 0): Uint8Array {
   const bytes: number[] = [];
   let rest = value;
   while (rest >= 0x80n) {
