@@ -1,11 +1,12 @@
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { Writable } from "node:stream";
-import { AccountKey, encodePrintable, generateMnemonic } from "@mobilecoin-ts/account";
+import { Readable, Writable } from "node:stream";
+import { AccountKey, encodePrintable, generateMnemonic, type PublicAddress } from "@mobilecoin-ts/account";
 import { simulatedSigStruct } from "@mobilecoin-ts/attestation";
 import {
   DEFAULT_MINTING_TRUST_ROOT,
+  formatMintTransaction,
   type MintProposal,
   type MintTransaction,
   mintTransactionHash,
@@ -71,18 +72,39 @@ const open: OpenNode = (uri, chainId) => ({
   },
 });
 
+/** The standard error of the last command. */
+let errors: string;
+/** The answer to a prompt. If it is undefined, the command runs without a terminal. */
+let answer: string | undefined;
+
+/** Runs a subcommand and returns its standard output. */
 async function run(...args: string[]): Promise<string> {
   let text = "";
-  const out = new Writable({
-    write(chunk, _, done) {
+  errors = "";
+  const collect = (add: (chunk: string) => void) =>
+    new Writable({
+      write(chunk, _, done) {
+        add(`${chunk}`);
+        done();
+      },
+    });
+  const isTTY = answer !== undefined;
+  const terminal = {
+    out: collect((chunk) => {
       text += chunk;
-      done();
-    },
-  });
+    }),
+    err: Object.assign(
+      collect((chunk) => {
+        errors += chunk;
+      }),
+      { isTTY },
+    ),
+    input: Object.assign(Readable.from([`${answer}\n`]), { isTTY }),
+  };
   const program = new Command("mobilecoin")
     .exitOverride()
     .configureOutput({ writeErr: () => {}, writeOut: () => {} });
-  addMintClientCommands(program, { terminal: { out, err: out } }, open);
+  addMintClientCommands(program, { terminal }, open);
   await program.parseAsync(["mint-client", ...args], { from: "user" });
   return text;
 }
@@ -115,6 +137,7 @@ beforeEach(() => {
   proposed = [];
   proposal = { kind: "accepted", blockCount: 101n };
   closed = 0;
+  answer = undefined;
 });
 
 describe("mobilecoin mint-client", () => {
@@ -516,5 +539,100 @@ describe("mobilecoin mint-client", () => {
     ]) {
       await expect(run(...args, ...option)).rejects.toMatchObject({ code: "commander.invalidArgument" });
     }
+  });
+});
+
+describe("a mint signer", () => {
+  const encode = (address: PublicAddress) => encodePrintable({ kind: "publicAddress", address });
+  const fogAddress = {
+    ...address,
+    fogReportUrl: "fog://fog.example.com",
+    fogAuthoritySig: new Uint8Array(64),
+  };
+
+  function writeMint(eFogHint?: Uint8Array): string {
+    const { viewPublicKey, spendPublicKey } = address;
+    const terms = { tokenId: 1n, amount: 5_000_000n, tombstoneBlock: 900n, nonce: new Uint8Array(64) };
+    const prefix = { ...terms, viewPublicKey, spendPublicKey, eFogHint };
+    return write("review.json", formatMintTransaction({ kind: "mintTx", tx: { prefix, signature: [] } }));
+  }
+
+  const countSignatures = (file: string) =>
+    parseMintTransaction(readFileSync(file, "utf8")).tx.signature.length;
+
+  it("sees the recipient, token, amount and expiry, while standard output stays as scripts expect", async () => {
+    const file = writeMint();
+    const summary = new RegExp(
+      `^Token +1\\nMint +5 eUSD \\(5000000 in the smallest unit\\)\\nTo +${recipient}\\nExpires +at block 900\\n`,
+    );
+    expect(JSON.parse(await run("dump", "--tx-file", file))).toMatchObject({ recipient });
+    expect(errors).toMatch(summary);
+    vi.stubEnv("MC_MINTING_RECIPIENT", encode(account.subaddress(7n)));
+    expect(await run("sign", "--tx-file", file, "--signing-key", signingKey(1))).toBe(
+      `${file} has 1 signature(s).\n`,
+    );
+    expect(errors).toMatch(summary);
+  });
+
+  it.each([
+    ["n", [], 0],
+    ["y", [], 1],
+    ["n", ["--yes"], 1],
+  ])(
+    "who answers %s in a terminal, with the options %j, adds %i signatures",
+    async (given, options, count) => {
+      const file = writeMint();
+      answer = given;
+      const signing = run("sign", "--tx-file", file, "--signing-key", signingKey(1), ...options);
+      if (count === 0) await expect(signing).rejects.toThrow("signing was declined");
+      else await signing;
+      expect(countSignatures(file)).toBe(count);
+    },
+  );
+
+  it("is shown a Fog address only after it has been compared with the transaction", async () => {
+    const file = writeMint(new Uint8Array(84).fill(1));
+    expect(JSON.parse(await run("dump", "--tx-file", file))).not.toHaveProperty("recipient");
+    expect(errors).toContain("UNCHECKED Fog address");
+    await run("dump", "--tx-file", file, "--recipient", encode(fogAddress));
+    expect(errors).toContain(encode(fogAddress));
+  });
+
+  it.each([
+    ["view key", { ...address, viewPublicKey: address.spendPublicKey }, "different address"],
+    ["spend key", { ...address, spendPublicKey: address.viewPublicKey }, "different address"],
+    ["use of Fog", fogAddress, "no Fog hint"],
+  ])("signs nothing if the recipient's %s differs", async (_, expected, problem) => {
+    const file = writeMint();
+    const signing = run(
+      "sign",
+      "--tx-file",
+      file,
+      "--signing-key",
+      signingKey(1),
+      "--recipient",
+      encode(expected),
+    );
+    await expect(signing).rejects.toThrow(problem);
+    expect(countSignatures(file)).toBe(0);
+  });
+
+  it("sees the minters and limits of a configuration", async () => {
+    const file = path("review-config.json");
+    await run(
+      "generate-mint-config-tx",
+      "--mint-config-tx-file",
+      configFile(),
+      "--tombstone",
+      "9",
+      "--out",
+      file,
+    );
+    await run("sign", "--tx-file", file, "--signing-key", signingKey(2));
+    const minter = bytesToHex(ed25519PublicKey(seed(1)));
+    expect(errors).toContain(`(100 in the smallest unit) with signatures from 1 of (${minter})`);
+    await expect(run("dump", "--tx-file", file, "--recipient", recipient)).rejects.toThrow(
+      "has no recipient",
+    );
   });
 });

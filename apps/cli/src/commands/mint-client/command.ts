@@ -13,6 +13,7 @@ import type {
   GovernorsOptions,
   MintOptions,
   NodeOptions,
+  ReviewOptions,
   SigningOptions,
   SignOptions,
   SubmitOptions,
@@ -46,13 +47,14 @@ const SUBCOMMAND_VARIABLES: Readonly<Record<string, object>> = {
   "sign-governors": { "--signing-key": "MC_MINTING_SIGNING_KEY" },
   "check-sig": { "--signature": "MC_MINTING_SIGNATURE", "--hash": "MC_MINTING_HASH" },
   // By default, `sign` updates its input file. It ignores the environment variable that sets the output path for
-  // generated files.
-  sign: { "--out": undefined },
+  // generated files. The recipient's variable also applies only to generated files.
+  sign: { "--out": undefined, "--recipient": undefined },
+  dump: { "--recipient": undefined },
 };
 
 /** Adds `mobilecoin mint-client`, which configures minters and mints tokens (04 section 2.16). */
-export function addMintClientCommands(program: Command, { terminal }: CommandContext, open?: OpenNode): void {
-  const load = async () => new (await import("./mint-tool.ts")).MintTool(terminal, open);
+export function addMintClientCommands(program: Command, context: CommandContext, open?: OpenNode): void {
+  const load = async () => new (await import("./mint-tool.ts")).MintTool(context, open);
   const mint = program
     .command("mint-client")
     .description("create, sign and submit mint transactions and mint configurations, and sign governor lists")
@@ -132,13 +134,14 @@ export function addMintClientCommands(program: Command, { terminal }: CommandCon
       ),
   ).action(async (options: GovernorsOptions) => (await load()).signGovernors(options));
 
-  withTxFile(add("dump"))
-    .description("show the contents, hash and signatures of a transaction file, with bytes in hex")
-    .action(async ({ txFile }: TxFileOptions) => (await load()).dump(txFile));
+  withReview(add("dump"))
+    .description("print a transaction file as JSON, and summarize its recipient, token, amount and expiry")
+    .action(async (options: ReviewOptions) => (await load()).dump(options));
 
   addOverwriteOption(
-    withSigning(withTxFile(add("sign")))
-      .description("add signatures to a transaction file")
+    withSigning(withReview(add("sign")))
+      .description("show a transaction file's summary, and add signatures to it")
+      .option("-y, --yes", "sign without asking for confirmation (the default if no terminal is attached)")
       .option("--out <file>", "file to write (default: the transaction file itself)"),
   ).action(async (options: SignOptions) => (await load()).sign(options));
 
@@ -244,6 +247,13 @@ function withGenerating(command: Command): Command {
 
 function withTxFile(command: Command): Command {
   return command.requiredOption("--tx-file <file>", "transaction file, JSON");
+}
+
+function withReview(command: Command): Command {
+  return withTxFile(command).option(
+    "--recipient <code>",
+    "fail unless the transaction mints to this address",
+  );
 }
 
 function withTxFiles(command: Command): Command {

@@ -45,6 +45,11 @@ export interface TxFileOptions {
   readonly txFile: string;
 }
 
+export interface ReviewOptions extends TxFileOptions {
+  /** The address code that the transaction must mint to. */
+  readonly recipient?: string;
+}
+
 /** The options of `check-sig`: either a transaction file, or a hash and one signature. */
 export interface CheckOptions {
   readonly txFile?: string;
@@ -54,7 +59,8 @@ export interface CheckOptions {
   readonly publicKey: readonly string[];
 }
 
-export interface SignOptions extends TxFileOptions, SigningOptions {
+export interface SignOptions extends ReviewOptions, SigningOptions {
+  readonly yes?: boolean;
   readonly out?: string;
   readonly overwrite?: boolean;
 }

@@ -15,10 +15,12 @@ import {
 import { bytesToHex, ed25519VerifyStrict, hexToBytes } from "@mobilecoin-ts/crypto";
 import { readTextFile } from "@mobilecoin-ts/documents/files";
 import { CliError } from "../../core/cli-error.ts";
+import type { CommandContext } from "../../core/command-context.ts";
 import { interruptible } from "../../core/interruptible.ts";
 import { readPublicKey, readSigningKey } from "../../files/key-files.ts";
 import { type OutputRule, requireFreeOutput, writeOutput } from "../../files/output-file.ts";
 import { type OpenNode, openNode } from "../../network/node-connection.ts";
+import { confirmSigning } from "../../terminal/confirm-signing.ts";
 import { printJson, printLine, type Terminal } from "../../terminal/terminal.ts";
 import { fogHintFor } from "./fog-hint.ts";
 import {
@@ -38,10 +40,12 @@ import type {
   GovernorsOptions,
   MintOptions,
   NodeOptions,
+  ReviewOptions,
   SigningOptions,
   SignOptions,
   SubmitOptions,
 } from "./mint-options.ts";
+import { reviewMint } from "./review-mint.ts";
 
 const MAYBE_ACCEPTED =
   "the node may still have accepted the transaction: check the ledger for its nonce before you retry";
@@ -56,11 +60,13 @@ interface Request {
 
 /** Implements the `mobilecoin mint-client` subcommands. */
 export class MintTool {
+  readonly #context: CommandContext;
   readonly #terminal: Terminal;
   readonly #open: OpenNode;
 
-  constructor(terminal: Terminal, open: OpenNode = openNode) {
-    this.#terminal = terminal;
+  constructor(context: CommandContext, open: OpenNode = openNode) {
+    this.#context = context;
+    this.#terminal = context.terminal;
     this.#open = open;
   }
 
@@ -173,16 +179,26 @@ export class MintTool {
     printLine(this.#terminal, `Signature: ${bytesToHex(signature)}`);
   }
 
-  dump(txFile: string): void {
+  dump({ txFile, recipient: expected }: ReviewOptions): void {
     const transaction = readMintTransaction(txFile);
-    const { prefix, signature: signatures } = transaction.tx;
+    const { kind, tx } = transaction;
+    const { recipient, summary } = review(transaction, expected);
     const hash = mintTransactionHash(transaction);
-    printJson(this.#terminal, readable({ kind: transaction.kind, hash, prefix, signatures }));
+    printJson(
+      this.#terminal,
+      readable({ kind, hash, recipient, prefix: tx.prefix, signatures: tx.signature }),
+    );
+    this.#terminal.err.write(`${summary.join("\n")}\n`);
   }
 
-  sign(options: SignOptions): void {
+  async sign(options: SignOptions): Promise<void> {
     const { txFile, out = txFile, overwrite } = options;
-    const signed = signedBy(readMintTransaction(txFile), options);
+    // Read the file only once, so that the signed transaction is the same one that the user reviewed.
+    const transaction = readMintTransaction(txFile);
+    // Adding signatures that already exist needs no approval.
+    const isApproved = options.yes === true || options.signingKey.length === 0;
+    await confirmSigning(this.#context, review(transaction, options.recipient).summary, isApproved);
+    const signed = signedBy(transaction, options);
     const { signature: signatures } = signed.tx;
     const signingKeys = options.signingKey.map(readSigningKey);
     const maker = { kind: signed.kind, signatures, signingKeys, unsigned: false };
@@ -270,6 +286,10 @@ export class MintTool {
       advice: adviceFor(proposal.reason),
     });
   }
+}
+
+function review(transaction: MintTransaction, recipient: string | undefined): ReturnType<typeof reviewMint> {
+  return reviewMint(transaction, recipient === undefined ? undefined : readMintRecipient(recipient));
 }
 
 /** Returns whether a tombstone block is set. Zero counts as unset (04 section 2.16). */

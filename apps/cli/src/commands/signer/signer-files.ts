@@ -23,7 +23,7 @@ import type { CommandContext } from "../../core/command-context.ts";
 import { requireFreeOutput, writeOutput } from "../../files/output-file.ts";
 import type { DeviceOptions } from "../../ledger-device/device-options.ts";
 import { accountInfoOf } from "../../ledger-device/open-device.ts";
-import { confirm, isInteractive } from "../../terminal/confirm.ts";
+import { confirmSigning } from "../../terminal/confirm-signing.ts";
 import type { Terminal } from "../../terminal/terminal.ts";
 import { describeSignRequest } from "./describe-sign-request.ts";
 import { deviceKeyHolder, type KeyHolder, localKeyHolder } from "./key-holder.ts";
@@ -164,10 +164,7 @@ function rejectIfSibling(accountId: Uint8Array, options: SignerOptions): void {
  *
  * @throws CliError if the request cannot be verified or the user declines
  */
-export async function writeSignedTransaction(
-  { terminal, running }: CommandContext,
-  options: SignTxOptions,
-): Promise<void> {
+export async function writeSignedTransaction(context: CommandContext, options: SignTxOptions): Promise<void> {
   const write = resultWriter(
     options,
     (json) =>
@@ -175,22 +172,12 @@ export async function writeSignedTransaction(
   );
   // Read the file only once, so that the signed transaction is the same one that the user reviewed.
   const json = readJsonFile(options.input);
-  await using keys = await keyHolderOf(terminal, options);
+  await using keys = await keyHolderOf(context.terminal, options);
   const { request, formatResponse } = await readSignRequest(json, options.input, keys);
   const outputs = verified(options.input, () =>
     reviewSignRequest(keys.viewKeys, request, options.subaddress),
   );
-  terminal.err.write(`${describeSignRequest(outputs, request.txPrefix).join("\n")}\n`);
-  if (options.yes !== true && isInteractive(terminal)) {
-    if (running !== undefined) {
-      throw new CliError("the devnet prompt cannot ask for confirmation", {
-        advice: "check the summary above, then run the command again with --yes",
-      });
-    }
-    if (!(await confirm(terminal, "Sign this transaction?"))) {
-      throw new CliError("signing was declined", { advice: "nothing was signed" });
-    }
-  }
+  await confirmSigning(context, describeSignRequest(outputs, request.txPrefix), options.yes);
   write(formatResponse(await keys.sign(request)));
 }
 

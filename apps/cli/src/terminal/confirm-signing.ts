@@ -1,0 +1,26 @@
+import { CliError } from "../core/cli-error.ts";
+import type { CommandContext } from "../core/command-context.ts";
+import { confirm, isInteractive } from "./confirm.ts";
+
+/**
+ * Prints the summary of a transaction to standard error. In an interactive terminal, it then asks whether to sign,
+ * unless `yes` is true.
+ *
+ * @throws CliError if the user declines or cannot be asked
+ */
+export async function confirmSigning(
+  { terminal, running }: CommandContext,
+  summary: readonly string[],
+  yes: boolean | undefined,
+): Promise<void> {
+  terminal.err.write(`${summary.join("\n")}\n`);
+  if (yes === true || !isInteractive(terminal)) return;
+  if (running !== undefined) {
+    throw new CliError("the devnet prompt cannot ask for confirmation", {
+      advice: "check the summary above, then run the command again with --yes",
+    });
+  }
+  if (!(await confirm(terminal, "Sign this transaction?"))) {
+    throw new CliError("signing was declined", { advice: "nothing was signed" });
+  }
+}
