@@ -12,7 +12,7 @@ const EXEMPT = /\.test\.ts$|\/testing\/|\/commands\/doctor\//;
 const WALL_CLOCK =
   /\bDate\.now\b|\bnew Date\(\)|\bwallClock\b|\.timestamp\(\)|\btimeOrigin\b|\bTemporal\.Now\b/g;
 /** The modules whose injected `clock` is a wall clock. */
-const INJECTED = /service\/src\/(guard\/|feed\/webhooks\/webhooks)/;
+const INJECTED = /service\/src\/(guard\/|invoices\/|feed\/webhooks\/webhooks)/;
 const COMMENTS_AND_IMPORTS = /^\s*(\/\*|\*|\/\/).*|^(import|export) \{[^}]*\} from.*/gm;
 
 /** The number of permitted uses in each file. */
@@ -43,6 +43,7 @@ const PERMITTED: Readonly<Record<string, number>> = {
   "packages/wallet/service/src/feed/webhooks/delivery.ts": 3,
   "packages/wallet/service/src/feed/webhooks/webhooks.ts": 2,
   "packages/wallet/service/src/guard/api-keys.ts": 2,
+  "packages/wallet/service/src/invoices/invoices.ts": 1,
 
   // Validity dates of certificates, collateral and tokens, and dates from other machines.
   "apps/cli/src/commands/attest/attest-tool.ts": 1,

@@ -9,6 +9,9 @@ import { webhookRoutes } from "./feed/webhooks/webhook-routes.ts";
 import { Webhooks } from "./feed/webhooks/webhooks.ts";
 import { Guard } from "./guard/guard.ts";
 import { guardRoutes } from "./guard/guard-routes.ts";
+import { invoiceRoutes } from "./invoices/invoice-routes.ts";
+import { invoiceSource } from "./invoices/invoice-source.ts";
+import { Invoices } from "./invoices/invoices.ts";
 import { guardedPages, type Pages } from "./pages/guarded-routes.ts";
 
 export interface GuardedOptions {
@@ -30,6 +33,7 @@ export interface GuardedOptions {
 /** An engine's guard, with its feeds and management routes. It can be passed directly to `startJsonRpc`. */
 export interface Guarded extends AsyncDisposable {
   readonly guard: Guard;
+  readonly invoices: Invoices;
   readonly pages: Pages;
   readonly upgrades: Feeds["upgrades"];
   /** Stops streams and webhook deliveries. Call it before closing the server, which would otherwise wait for them. */
@@ -45,16 +49,23 @@ export async function openGuarded(options: GuardedOptions): Promise<Guarded> {
   const guard = await Guard.open({ engine, clock, logger, ...(apiKey === undefined ? {} : { apiKey }) });
   const deposits = depositSource(engine);
   const approvals = approvalSource(guard.log);
-  const feeds = new Feeds({ guard, sources: { "/deposits": deposits, "/approvals": approvals }, logger });
+  const invoices = new Invoices(engine, clock);
+  const invoiceEvents = invoiceSource(invoices);
+  const feeds = new Feeds({
+    guard,
+    sources: { "/deposits": deposits, "/invoices/events": invoiceEvents, "/approvals": approvals },
+    logger,
+  });
   const webhooks = await Webhooks.open({
     records: engine.records,
-    sources: { deposits, approvals, accounts: accountSource(engine) },
+    sources: { deposits, invoices: invoiceEvents, approvals, accounts: accountSource(engine) },
     ...(depositsWebhookUrl === undefined ? {} : { accountsUrl: depositsWebhookUrl }),
     ...{ clock, logger },
   });
   const routes = {
     ...feeds.routes,
     ...uncertainDepositRoutes(engine),
+    ...invoiceRoutes(invoices),
     ...guardRoutes(guard),
     ...webhookRoutes(guard, webhooks),
   };
@@ -65,6 +76,7 @@ export async function openGuarded(options: GuardedOptions): Promise<Guarded> {
   };
   return {
     guard,
+    invoices,
     pages: guardedPages(guard, routes, logger),
     upgrades: feeds.upgrades,
     close,

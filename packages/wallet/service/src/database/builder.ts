@@ -1,7 +1,15 @@
 import { DummyDriver, Kysely, SqliteAdapter, SqliteIntrospector, SqliteQueryCompiler } from "kysely";
 
 /** The tables whose content cannot be recomputed. */
-const FACT_TABLES = ["accounts", "addresses", "payments", "deposits", "audit", "migrated"] as const;
+const FACT_TABLES = [
+  "accounts",
+  "addresses",
+  "payments",
+  "deposits",
+  "audit",
+  "migrated",
+  "invoices",
+] as const;
 
 /** The tables that the service rebuilds from the wallets' journals and histories if any of them is missing. */
 export const DERIVED_TABLES = ["totals", "outputs", "unclassified", "logs", "log_names"] as const;

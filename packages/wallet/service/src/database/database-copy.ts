@@ -38,6 +38,8 @@ export function* exportRows(dialect: Dialect, position: number): Listing<StoredR
   const existing = yield* listTables(dialect);
   const isIndexed = DERIVED_TABLES.every((table) => existing.has(qualify(table)));
   for (const table of TABLES.slice(0, isIndexed ? undefined : -DERIVED_TABLES.length)) {
+    // A database that has not been upgraded yet lacks the newer tables.
+    if (!existing.has(qualify(table))) continue;
     for (let last = { key: "", account: "" }; ; ) {
       const { key, account } = last;
       const rows = yield builder

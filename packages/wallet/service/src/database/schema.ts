@@ -20,6 +20,14 @@ const MIGRATIONS: readonly (() => Write<void>)[] = [
     yield* createTable("audit", ["seq"]);
     yield* createTable("migrated", ["account", "state"]);
   },
+  function* () {
+    yield* createTable("invoices", ["seq", "account seq", "id"]);
+    yield builder.schema.alterTable(qualify("deposits")).addColumn("invoice", "text");
+    yield builder.schema
+      .createIndex(nameIndex("deposits", "invoice seq"))
+      .on(qualify("deposits"))
+      .columns(["invoice", "seq"]);
+  },
 ];
 
 /** The indexes of the derived tables. A migration that changes them drops those tables. */

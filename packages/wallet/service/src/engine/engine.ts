@@ -12,6 +12,7 @@ import type { SyncedTxo, UnsyncedTxo } from "@mobilecoin-ts/transaction/offline"
 import type { AccountLists, EngineLists } from "../compat/sync-list-types.ts";
 import type { LedgerReads } from "./ledger-reads.ts";
 import type { Deposit, DepositCursor } from "./types/deposits.ts";
+import type { InvoiceBook } from "./types/invoices.ts";
 import type {
   BuiltTransaction,
   ClaimOptions,
@@ -26,6 +27,7 @@ import type { RecoveryProgress, SyncStatus } from "./types/sync.ts";
 import type { TokenBalance, Txo } from "./types/txos.ts";
 
 export type * from "./types/deposits.ts";
+export type * from "./types/invoices.ts";
 export type * from "./types/page.ts";
 export type * from "./types/payments.ts";
 export type * from "./types/reads.ts";
@@ -86,6 +88,7 @@ export interface WalletEngine extends EngineLists, AsyncDisposable {
 
   /** The addresses, outputs, transaction logs and deposits of all accounts. */
   readonly reads: WalletReads;
+  readonly invoices: InvoiceBook;
   /**
    * Returns a log's transaction, or undefined if it is not signed yet.
    *
@@ -293,7 +296,7 @@ export interface ServiceAccount extends AccountLists {
    * @throws WalletServiceError `InvalidArgument` if the range is invalid, or the service cannot search it.
    */
   lookAt(subaddresses: Subaddresses, firstBlockIndex?: BlockIndex): Promise<void>;
-  /** Returns whether a subaddress is assigned, was passed to `lookAt`, or is the change subaddress. */
+  /** Returns whether a subaddress is assigned, belongs to an invoice, was passed to `lookAt`, or is the change subaddress. */
   isTracked(subaddressIndex: bigint): boolean;
   /** Returns whether a subaddress was passed to `lookAt`, as those of a monitor are. */
   isWatched(subaddressIndex: bigint): boolean;

@@ -64,6 +64,9 @@ export type WalletServiceErrorCode =
   | "ApprovalNeeded"
   | "ApprovalRefused"
   | "ApprovalNotFound"
+  | "InvoiceNotFound"
+  /** An invoice with this idempotency key exists, and has other terms. */
+  | "InvoiceConflict"
   | "ApiKeyNotFound"
   | "WebhookNotFound";
 

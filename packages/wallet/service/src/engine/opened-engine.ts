@@ -37,6 +37,7 @@ import type {
   EngineHeights,
   HardwareImportOptions,
   ImportedKeys,
+  InvoiceBook,
   PaymentHold,
   SyncStatus,
   TakenAccount,
@@ -45,6 +46,7 @@ import type {
 } from "./engine.ts";
 import { WalletServiceError } from "./error.ts";
 import type { HardwareWallet } from "./hardware-wallet.ts";
+import { StoredInvoices } from "./invoices/stored-invoices.ts";
 import type { LedgerReads } from "./ledger-reads.ts";
 import { FailureFinality } from "./payments/failure-finality.ts";
 import { storeOutcomes } from "./payments/removed-payments.ts";
@@ -92,6 +94,7 @@ export interface OpenedEngineOptions
 /** The engine implementation that `openEngine` returns. */
 export class OpenedEngine extends EngineListMethods implements WalletEngine {
   readonly reads: WalletReads;
+  readonly invoices: InvoiceBook;
   readonly audit: AuditEntries;
   readonly #options: OpenedEngineOptions;
   readonly #context: ManagedAccountContext;
@@ -167,6 +170,12 @@ export class OpenedEngine extends EngineListMethods implements WalletEngine {
     };
     this.audit = audit;
     this.reads = createReads(this.#context, queries);
+    this.invoices = new StoredInvoices({
+      connection,
+      tables,
+      findAccount: (id) => this.account(id),
+      isOnOtherChain: () => this.#follower.chainProblem !== undefined,
+    });
     this.#feed = feed;
     this.#balanceChecks = new BalanceChecks(options);
     const merging = new AutoMerging(options.merging, async function* (id) {

@@ -31,6 +31,7 @@ export function engineForKey(engine: WalletEngine, guard: PayoutGuard, payer: Pa
   return {
     ...forwardEngineLists(engine),
     reads: engine.reads,
+    invoices: engine.invoices,
     audit: engine.audit,
     shutdown: engine.shutdown,
     get syncStatus() {

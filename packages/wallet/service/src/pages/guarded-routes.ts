@@ -70,7 +70,9 @@ function rejectIdempotencyKey(request: IncomingMessage, route: string): void {
   if (!hasIdempotencyKeyOutsideBody(request)) return;
   throw new WalletServiceError(
     "InvalidArgument",
-    `${route} does not support an idempotency key: omit it, and read the current state before you retry a request`,
+    route === "POST /invoices"
+      ? `${route} reads the idempotency key only from the body: pass it as idempotency_key`
+      : `${route} does not support an idempotency key: omit it, and read the current state before you retry a request`,
   );
 }
 

@@ -5,6 +5,8 @@ import type { Coverage, Subaddresses } from "@mobilecoin-ts/sdk";
 import type { BlockIndex } from "@mobilecoin-ts/transaction";
 import { decryptMemo, validateSenderMemo } from "@mobilecoin-ts/transaction/memos";
 import { type SyncedTxo, txoSyncResponseFile, type UnsyncedTxo } from "@mobilecoin-ts/transaction/offline";
+import { collect, read } from "../../database/program.ts";
+import { mapEntries } from "../../database/table.ts";
 import { MigratedRows } from "../../takeover/migrated-rows.ts";
 import type {
   AccountSecrets,
@@ -82,7 +84,14 @@ export class ManagedAccount extends AccountPayments implements ServiceAccount {
     const owner = { id: record.migratedId ?? accountIdOf(mainAddress), keys: keysOf(record), mainAddress };
     const assigned = await AssignedAddresses.open(context.connection, context.tables, owner);
     await assigned.assignBefore(nextSubaddressIndex);
-    const tracked = new TrackedSubaddresses(owner, context.ledger, assigned.next, record.lookedAt);
+    const { connection, tables } = context;
+    const invoices = tables.invoices.list(
+      { account: tables.hash("account", owner.id) },
+      mapEntries(({ value }) => value.subaddressIndex),
+    );
+    // If an account has too many invoices to track over Fog, those that expire last take precedence.
+    const indices = (await read(connection, collect(invoices))).reverse();
+    const tracked = new TrackedSubaddresses(owner, context.ledger, assigned.next, record.lookedAt, indices);
     const opened = await AccountWallet.open(walletOwner(record, owner, tracked), context, rescans);
     const account = new ManagedAccount(record, context, assigned, tracked, opened);
     account.#resumeRecovery();
@@ -226,6 +235,28 @@ export class ManagedAccount extends AccountPayments implements ServiceAccount {
     return assigned;
   }
 
+  /**
+   * Stores an invoice with `store`, and tracks past and future payments to its subaddress. Does nothing if the subaddress
+   * is already tracked for that invoice.
+   *
+   * @throws WalletServiceError `InvalidArgument` if those payments could not be found or spent.
+   */
+  async trackInvoice(index: bigint, store: () => Promise<void>): Promise<void> {
+    await this.#queue.run(async () => {
+      if (this.#tracked.hasInvoice(index)) return;
+      requirePayable(this, index);
+      if (this.requiresSpendSubaddress) {
+        throw new WalletServiceError(
+          "InvalidArgument",
+          "this account requires a spend subaddress, which must be an assigned address, so it could not spend an invoice's funds: use another account",
+        );
+      }
+      await this.#tracked.addInvoice(index, store);
+      this.#opened.lookAt(index);
+    });
+    await this.#context.writer.flush();
+  }
+
   async lookAt(subaddresses: Subaddresses, firstBlockIndex = this.firstBlockIndex): Promise<void> {
     const range = rangeOf(subaddresses);
     await this.#queue.run(async () => {
@@ -239,6 +270,7 @@ export class ManagedAccount extends AccountPayments implements ServiceAccount {
   }
 
   isTracked(index: bigint): boolean {
+    if (this.#tracked.hasInvoice(index)) return true;
     return index < this.assigned.next || index === CHANGE_SUBADDRESS || this.isWatched(index);
   }
 

@@ -32,6 +32,8 @@ export class TrackedSubaddresses {
   readonly #isOverFog: boolean;
   readonly #limits: Limits;
   #ranges: readonly Range[] = [];
+  /** The subaddresses of invoices. They are scattered and can be numerous, so they are not merged into the ranges. */
+  readonly #invoices = new Set<bigint>();
   /** Whether a stored range was left out because it exceeds the limit. */
   #hasOmissions = false;
 
@@ -41,6 +43,7 @@ export class TrackedSubaddresses {
     { isOverFog = false }: LedgerReads,
     assigned: bigint,
     stored: readonly Range[],
+    invoices: readonly bigint[] = [],
   ) {
     this.#owner = owner;
     this.#isOverFog = isOverFog;
@@ -53,6 +56,9 @@ export class TrackedSubaddresses {
       if (countIndices(ranges) <= total) this.#ranges = ranges;
       else this.#hasOmissions = true;
     }
+    const room = Number(total - countIndices(this.#ranges));
+    for (const index of invoices.slice(0, room)) this.#invoices.add(index);
+    if (invoices.length > room) this.#hasOmissions = true;
   }
 
   /** Whether the service finds the payments to all of the account's stored subaddresses. */
@@ -61,7 +67,12 @@ export class TrackedSubaddresses {
   }
 
   /** Returns ranges in the SDK's form, each within its size limit. Defaults to all tracked ranges. */
-  split(ranges = this.#ranges): { readonly from: bigint; readonly to: bigint }[] {
+  split(
+    ranges: readonly Range[] = [
+      ...this.#ranges,
+      ...Array.from(this.#invoices, (index) => ({ first: index, last: index })),
+    ],
+  ): { readonly from: bigint; readonly to: bigint }[] {
     const size = this.#limits.range;
     const parts = [];
     for (const { first, last } of ranges) {
@@ -73,9 +84,25 @@ export class TrackedSubaddresses {
 
   /** Adds a range. @throws WalletServiceError `InvalidArgument` if the service could not find payments to it. */
   add(range: Range): void {
-    if (this.#isOverFog) requireVisibleToFog(this.#owner);
     const ranges = withRange(this.#ranges, range);
-    const [count, { total }] = [countIndices(ranges), this.#limits];
+    this.#requireRoom(countIndices(ranges) + BigInt(this.#invoices.size));
+    this.#ranges = ranges;
+  }
+
+  hasInvoice(index: bigint): boolean {
+    return this.#invoices.has(index);
+  }
+
+  /** Adds an invoice's subaddress once `store` has stored it. Throws the same errors as `add`. */
+  async addInvoice(index: bigint, store: () => Promise<void>): Promise<void> {
+    this.#requireRoom(countIndices(this.#ranges) + BigInt(this.#invoices.size + 1));
+    await store();
+    this.#invoices.add(index);
+  }
+
+  #requireRoom(count: bigint): void {
+    if (this.#isOverFog) requireVisibleToFog(this.#owner);
+    const { total } = this.#limits;
     if (count > total) {
       const [where, fix] =
         this.#limits === FOG_VIEW_LIMITS
@@ -86,7 +113,6 @@ export class TrackedSubaddresses {
         `an account can track at most ${total} subaddresses${where}, but this request needs ${count}: use fewer subaddresses, or ${fix}`,
       );
     }
-    this.#ranges = ranges;
   }
 }
 

@@ -3,6 +3,7 @@ import { collect, type Read, type Write } from "../../database/program.ts";
 import { BATCH_SIZE, mapEntries } from "../../database/table.ts";
 import type { DepositCursor } from "../engine.ts";
 import { WalletServiceError } from "../error.ts";
+import { hashInvoice } from "../invoices/invoice-record.ts";
 import type { StoredDeposit, Tables } from "../store/tables.ts";
 import { hashDeposit } from "../views/output-index.ts";
 import {
@@ -60,7 +61,8 @@ export class FeedOrder {
     let position = readPosition(last?.value);
     const entries = Array.from(added, ([key, record]) => {
       position = advance(position, record);
-      return { key, seq: position.count - 1, value: { record, cursor: formatCursor(position) } };
+      const hashes = { invoice: hashInvoice(this.#tables, record) };
+      return { key, seq: position.count - 1, hashes, value: { record, cursor: formatCursor(position) } };
     });
     yield* deposits.put(entries);
     return entries.map(({ value }) => value);

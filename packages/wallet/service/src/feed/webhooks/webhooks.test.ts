@@ -71,7 +71,12 @@ let other: Receiver;
 
 const open = async (accountsUrl?: string) => {
   const deposits = depositSource(scripted.engine);
-  const sources = { deposits, approvals: deposits, accounts: accountSource(scripted.engine) };
+  const sources = {
+    deposits,
+    invoices: deposits,
+    approvals: deposits,
+    accounts: accountSource(scripted.engine),
+  };
   webhooks = await Webhooks.open({
     ...{ records: scripted.records, sources, clock },
     ...(accountsUrl === undefined ? {} : { accountsUrl }),
@@ -130,7 +135,7 @@ test.each([-10, 10])("a clock step of %i days neither delays nor stops the retri
   const deposits = depositSource(scripted.engine);
   webhooks = await Webhooks.open({
     records: scripted.records,
-    sources: { deposits, approvals: deposits, accounts: deposits },
+    sources: { deposits, invoices: deposits, approvals: deposits, accounts: deposits },
     clock: { now: wallClock.now, sleep: clock.sleep },
   });
   await webhooks.add(settings());

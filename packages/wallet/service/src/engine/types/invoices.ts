@@ -1,0 +1,54 @@
+import type { PublicAddress } from "@mobilecoin-ts/account";
+import type { Amount } from "@mobilecoin-ts/transaction";
+import type { Deposit } from "./deposits.ts";
+
+export interface InvoiceTerms {
+  readonly accountId: string;
+  /** Identifies the invoice within its account, and determines its id and subaddress. */
+  readonly idempotencyKey: string;
+  readonly amount: Amount;
+  /** The time from which a payment is late, in Unix seconds. */
+  readonly expiresAt: number;
+  /** The text that the payer sees, such as an order number. */
+  readonly reference: string;
+}
+
+/** The stored facts about an invoice. They never change. */
+export interface InvoiceRecord extends InvoiceTerms {
+  /** 32 hex digits that cannot be guessed without the account's view key. */
+  readonly id: string;
+  readonly subaddressIndex: bigint;
+  readonly address: PublicAddress;
+}
+
+export interface Invoice extends InvoiceRecord {
+  /** The deposits to the invoice's subaddress in any token, in feed order. */
+  readonly deposits: readonly Pick<Deposit, "publicKey" | "amount" | "blockIndex" | "receivedAt">[];
+}
+
+/** The invoices of all accounts. Like deposits, they remain when their account is removed. */
+export interface InvoiceBook {
+  /**
+   * Creates an invoice, or returns the one that has this idempotency key.
+   *
+   * @param now The current time, in Unix seconds.
+   * @throws WalletServiceError `InvoiceConflict` if that invoice has other terms; `AccountNotFound`; `InvalidArgument`
+   * if payments to the invoice could not be found or spent.
+   */
+  create(terms: InvoiceTerms, now: number): Promise<Invoice>;
+  find(id: string): Promise<Invoice | undefined>;
+  /** Returns the invoice whose subaddress received a deposit, if there is one. */
+  findByDeposit(deposit: Pick<Deposit, "accountId" | "subaddressIndex">): Promise<Invoice | undefined>;
+  /**
+   * Returns the next invoices in order of expiry, whether or not they are paid. An invoice that was created after its
+   * expiry is ordered by its creation, so a reader that has passed the expiry still receives it.
+   *
+   * @param after The position of the last invoice that was read.
+   * @param until The latest expiry to include, in Unix seconds.
+   */
+  listByExpiry(
+    after: number,
+    until: number,
+    limit: number,
+  ): Promise<readonly { readonly position: number; readonly invoice: Invoice }[]>;
+}

@@ -1,0 +1,95 @@
+/** The JSON forms of invoices. The OpenAPI document is derived from these schemas. */
+import { bytesToHex } from "@mobilecoin-ts/crypto";
+import { u64String } from "@mobilecoin-ts/service/http";
+import { formatMobUri } from "@mobilecoin-ts/wire";
+import { z } from "zod";
+import { printableAddress } from "../records/shapes.ts";
+import { encodeRequest, INVOICE_STATES, type InvoiceStatus, isLate } from "./invoice-state.ts";
+
+/** The latest expiry, in the year 2106. The limit also rejects a time in milliseconds. */
+const MAX_EXPIRY = 2n ** 32n - 1n;
+
+/** Returns the schema of a string that UTF-8 can store unchanged. */
+const text = (maxLength: number) =>
+  z
+    .string()
+    .max(maxLength)
+    .refine((value) => value.isWellFormed(), "must be valid Unicode");
+
+export const invoiceRequest = z.strictObject({
+  account_id: z.string(),
+  idempotency_key: text(200)
+    .refine((key) => key.trim() !== "", "must not be blank")
+    .describe("A value that is unique to this invoice within its account."),
+  amount: z.strictObject({
+    value: u64String.refine((value) => value > 0n, "must be above 0"),
+    token_id: u64String,
+  }),
+  expires_at: u64String
+    .refine((time) => time <= MAX_EXPIRY, "must be a time in Unix seconds, not milliseconds")
+    .describe("The time from which a payment is late, in Unix seconds."),
+  reference: text(200).default("").describe("The text that the payer sees."),
+});
+
+const digits = z.string().regex(/^[0-9]+$/);
+const amount = z.object({ value: digits, token_id: digits });
+
+export const invoiceJson = z.object({
+  id: z.string().describe("The invoice's id, which is also the path of its checkout page."),
+  state: z.enum(INVOICE_STATES),
+  account_id: z.string(),
+  idempotency_key: z.string(),
+  reference: z.string(),
+  amount,
+  received: amount.describe("The sum of the counted deposits, including late ones."),
+  expires_at: digits,
+  subaddress_index: digits,
+  address: z.string(),
+  payment_request: z.string(),
+  link: z.string().describe("The payment request as a mob: URI."),
+  deposits: z.array(
+    z.object({
+      public_key: z.string(),
+      amount,
+      block_index: digits,
+      received_at: digits.nullable(),
+      is_counted: z.boolean().describe("False for a deposit in another token."),
+      is_late: z.boolean(),
+    }),
+  ),
+});
+
+export const invoiceEventJson = z.object({
+  id: z.string().describe("The id by which receivers detect duplicates."),
+  cursor: z.string(),
+  cause: z.enum(["deposit", "expiry"]),
+  invoice: invoiceJson.describe("The invoice at the time of delivery."),
+});
+
+/** Returns the JSON form of an invoice. As in deposits, 64-bit integers are strings. */
+export function formatInvoice(invoice: InvoiceStatus): z.output<typeof invoiceJson> {
+  const { value, tokenId } = invoice.amount;
+  const code = encodeRequest(invoice);
+  return {
+    id: invoice.id,
+    state: invoice.state,
+    account_id: invoice.accountId,
+    idempotency_key: invoice.idempotencyKey,
+    reference: invoice.reference,
+    amount: { value: String(value), token_id: String(tokenId) },
+    received: { value: String(invoice.received), token_id: String(tokenId) },
+    expires_at: String(invoice.expiresAt),
+    subaddress_index: String(invoice.subaddressIndex),
+    address: printableAddress(invoice.address),
+    payment_request: code,
+    link: formatMobUri(code),
+    deposits: invoice.deposits.map((deposit) => ({
+      public_key: bytesToHex(deposit.publicKey),
+      amount: { value: String(deposit.amount.value), token_id: String(deposit.amount.tokenId) },
+      block_index: String(deposit.blockIndex),
+      received_at: deposit.receivedAt === undefined ? null : String(deposit.receivedAt),
+      is_counted: deposit.amount.tokenId === tokenId,
+      is_late: isLate(deposit, invoice),
+    })),
+  };
+}

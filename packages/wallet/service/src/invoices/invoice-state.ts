@@ -1,0 +1,50 @@
+/** An invoice has no stored state. Its state is a function of its terms, its deposits and the time. */
+import { encodePrintable } from "@mobilecoin-ts/account";
+import type { Invoice } from "../engine/engine.ts";
+
+export const INVOICE_STATES = ["open", "partly_paid", "paid", "overpaid", "expired", "paid_late"] as const;
+
+export type InvoiceState = (typeof INVOICE_STATES)[number];
+
+export interface InvoiceStatus extends Invoice {
+  readonly state: InvoiceState;
+  /** The sum of the deposits in the invoice's token, including late ones. */
+  readonly received: bigint;
+}
+
+/**
+ * Returns an invoice with its state.
+ *
+ * @param syncedAt The time up to which the deposits are known, in Unix seconds.
+ */
+export function deriveStatus(invoice: Invoice, syncedAt: number): InvoiceStatus {
+  const { amount, expiresAt } = invoice;
+  let [received, onTime] = [0n, 0n];
+  for (const deposit of invoice.deposits) {
+    if (deposit.amount.tokenId !== amount.tokenId) continue;
+    received += deposit.amount.value;
+    if (!isLate(deposit, invoice)) onTime += deposit.amount.value;
+  }
+  const decide = (): InvoiceState => {
+    if (onTime >= amount.value) return received > amount.value ? "overpaid" : "paid";
+    if (received >= amount.value) return "paid_late";
+    if (syncedAt >= expiresAt) return "expired";
+    return received > 0n ? "partly_paid" : "open";
+  };
+  return { ...invoice, state: decide(), received };
+}
+
+/** Returns whether a deposit's block was signed at or after the expiry. A block without a timestamp is not late. */
+export function isLate({ receivedAt }: Invoice["deposits"][number], { expiresAt }: Invoice): boolean {
+  return receivedAt !== undefined && receivedAt >= expiresAt;
+}
+
+/**
+ * Returns the payment request code for an invoice, or for part of its amount. Payments are matched by subaddress, so the
+ * payer's wallet need not write the request id. If it does, the ledger records the subaddress index for the recipient.
+ */
+export function encodeRequest(invoice: Invoice, value = invoice.amount.value): string {
+  const { address, amount, reference, subaddressIndex } = invoice;
+  const request = { address, value, tokenId: amount.tokenId, memo: reference, paymentId: subaddressIndex };
+  return encodePrintable({ kind: "paymentRequest", request });
+}

@@ -1,0 +1,54 @@
+import type { Clock } from "@mobilecoin-ts/runtime";
+import type { Invoice, InvoiceTerms, WalletEngine } from "../engine/engine.ts";
+import { WalletServiceError } from "../engine/error.ts";
+import { deriveStatus, type InvoiceStatus } from "./invoice-state.ts";
+
+/** An engine's invoices with their current states. */
+export class Invoices {
+  readonly engine: WalletEngine;
+  /** The clock, in milliseconds since the Unix epoch. */
+  readonly clock: Clock;
+  #syncedAt = 0;
+
+  constructor(engine: WalletEngine, clock: Clock) {
+    this.engine = engine;
+    this.clock = clock;
+  }
+
+  /** The current time, in Unix seconds. */
+  get now(): number {
+    return Math.floor(this.clock.now() / 1000);
+  }
+
+  /**
+   * Returns the latest time at which the service is known to have had all deposits, in Unix seconds. Invoices expire by
+   * this time, so that a service that is behind does not report a paid invoice as expired. Call it before reading an invoice.
+   */
+  readSyncedAt(): number {
+    const { isReady, lagSeconds } = this.engine.syncStatus;
+    if (isReady) this.#syncedAt = this.now - Math.ceil(lagSeconds);
+    return this.#syncedAt;
+  }
+
+  /** Creates an invoice. Throws the same errors as `InvoiceBook.create`. */
+  create(terms: InvoiceTerms): Promise<InvoiceStatus> {
+    return this.#read(() => this.engine.invoices.create(terms, this.now));
+  }
+
+  /** Returns an invoice. @throws WalletServiceError `InvoiceNotFound` */
+  get(id: string): Promise<InvoiceStatus> {
+    return this.#read(async () => {
+      const invoice = await this.engine.invoices.find(id);
+      if (invoice !== undefined) return invoice;
+      throw new WalletServiceError(
+        "InvoiceNotFound",
+        "no invoice has this id: if the service was restored from a backup, repeat the request that created the invoice",
+      );
+    });
+  }
+
+  async #read(find: () => Promise<Invoice>): Promise<InvoiceStatus> {
+    const syncedAt = this.readSyncedAt();
+    return deriveStatus(await find(), syncedAt);
+  }
+}

@@ -1,0 +1,102 @@
+import { mkdtempDisposableSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { AccountKey } from "@mobilecoin-ts/account";
+import { wallClock } from "@mobilecoin-ts/runtime";
+import { MemoryLedger } from "@mobilecoin-ts/sdk/testing";
+import { backUpWalletService, restoreWalletService } from "../backup/maintenance.ts";
+import type { WalletEngine } from "../engine/engine.ts";
+import { invoiceJson } from "../invoices/invoice-json.ts";
+import { openDirectory } from "../run/open-directory.ts";
+import { type ServedEngine, serveEngine } from "../run/serve-engine.ts";
+import { synced } from "./test-engine.ts";
+
+export const SHOP = AccountKey.fromRootEntropy(new Uint8Array(32).fill(9));
+
+/** The expiry of test invoices, in Unix seconds. */
+export const EXPIRY = 1_800_000_000;
+
+const API_KEY = "the shop's key";
+
+/** A wallet service on SQLite and an in-memory ledger, with one account and a clock that the test sets. */
+export class TestShop implements AsyncDisposable {
+  readonly ledger = new MemoryLedger();
+  /** The time of the service and of new blocks, in Unix seconds. */
+  now = EXPIRY - 900;
+  accountId = "";
+  engine!: WalletEngine;
+  served!: ServedEngine;
+  readonly #directory = mkdtempDisposableSync(join(tmpdir(), "shop-"));
+  #parts = new AsyncDisposableStack();
+
+  static async open(): Promise<TestShop> {
+    const shop = new TestShop();
+    shop.ledger.readTime = () => BigInt(shop.now);
+    shop.ledger.fund(AccountKey.random().defaultSubaddress, [1n]);
+    await shop.#start("first");
+    shop.accountId = (await shop.engine.importAccount({ accountKey: SHOP })).id;
+    return shop;
+  }
+
+  /** Calls a route. Uses POST if there is a body. */
+  async call(path: string, body?: object, apiKey = API_KEY) {
+    const response = await fetch(this.served.url + path, {
+      headers: { "x-api-key": apiKey, "content-type": "application/json" },
+      ...(body && { method: "POST", body: JSON.stringify(body) }),
+    });
+    return { status: response.status, body: await response.json() };
+  }
+
+  terms(key: string) {
+    return {
+      account_id: this.accountId,
+      idempotency_key: key,
+      amount: { value: "100", token_id: "0" },
+      expires_at: String(EXPIRY),
+      reference: "Order 7",
+    };
+  }
+
+  async create(key: string, changes: object = {}) {
+    return invoiceJson.parse((await this.call("/invoices", { ...this.terms(key), ...changes })).body.invoice);
+  }
+
+  async get(id: string) {
+    return invoiceJson.parse((await this.call(`/invoices?id=${id}`)).body.invoice);
+  }
+
+  /** Pays an invoice without a request id, and resolves when the service has listed the deposits. */
+  async pay(invoice: { subaddress_index: string }, values: readonly bigint[], tokenId = 0n): Promise<void> {
+    if (values.length === 0) return;
+    this.ledger.fund(SHOP.subaddress(BigInt(invoice.subaddress_index)), values, tokenId);
+    await synced(this.engine, this.ledger);
+  }
+
+  async backUp(): Promise<string> {
+    const file = join(this.#directory.path, "backup");
+    await backUpWalletService(join(this.#directory.path, "first"), file);
+    return file;
+  }
+
+  async restore(file: string): Promise<void> {
+    await this.#parts.disposeAsync();
+    await restoreWalletService(file, join(this.#directory.path, "restored"));
+    await this.#start("restored");
+  }
+
+  async [Symbol.asyncDispose](): Promise<void> {
+    await this.#parts.disposeAsync();
+    this.#directory.remove();
+  }
+
+  async #start(name: string): Promise<void> {
+    this.#parts = new AsyncDisposableStack();
+    const options = { passphrase: "correct horse", network: this.ledger, pollInterval: 5, scryptCostLog2: 4 };
+    this.engine = await openDirectory(join(this.#directory.path, name), options, this.#parts);
+    const clock = {
+      now: () => this.now * 1000,
+      sleep: (ms: number, signal?: AbortSignal) => wallClock.sleep(Math.min(ms, 20), signal),
+    };
+    this.served = this.#parts.use(await serveEngine(this.engine, { port: 0, apiKey: API_KEY, clock }));
+  }
+}
