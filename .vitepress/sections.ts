@@ -15,7 +15,12 @@ export const SECTIONS: readonly Section[] = [
   },
   {
     title: "Use a wallet",
-    entries: ["docs/web-wallet.md", ["apps/cli/README.md", "Command line"], "docs/fog-privacy.md"],
+    entries: [
+      "docs/web-wallet.md",
+      ["apps/cli/README.md", "Command line"],
+      "docs/payouts.md",
+      "docs/fog-privacy.md",
+    ],
   },
   {
     title: "Build an app",
@@ -26,6 +31,7 @@ export const SECTIONS: readonly Section[] = [
       "docs/sdk/round-trips.md",
       "docs/sdk/*.md",
       ["packages/devnet/README.md", "Devnet and test kit"],
+      "docs/devnet-controls.md",
       "examples/**",
       {
         title: "API reference",

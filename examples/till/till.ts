@@ -1,6 +1,6 @@
 /** A command-line till for a shop. It requests payments and waits for them, lists transactions, and pays wages. */
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
-import { AccountError, generateMnemonic } from "mobilecoin-ts/account";
+import { generateMnemonic, readPrintable } from "mobilecoin-ts/account";
 import {
   type Amount,
   formatAmount,
@@ -19,7 +19,7 @@ const USAGE = `usage: node till.ts COMMAND
 
   charge AMOUNT NOTE   print a payment request and wait until it is paid
   takings              list the transactions and the balance
-  pay-wages FILE.csv   pay each "month/name,address,amount" line exactly once (safe to rerun)
+  pay-wages FILE.csv   pay each "month/name,address,amount" line once per month/name; for spreadsheets, use mobilecoin payout
 
 Set TILL_NETWORK to mainnet, testnet, or the URL of a devnet (default: http://localhost:3100/network.json).
 `;
@@ -73,18 +73,43 @@ async function showTakings(till: OpenWallet): Promise<void> {
   console.log(`Balance: ${formatAmount(snapshot.amounts().total)}`);
 }
 
-async function payWages(till: OpenWallet, csv: string): Promise<void> {
-  for (const line of csv.split("\n").filter((line) => line.trim() !== "")) {
-    const [id = "", to = "", amount = ""] = line.split(",").map((field) => field.trim());
+/** Reads a whole wage list before anything is paid. Throws if a line is not exactly `id,address,amount`. */
+function readWages(list: string) {
+  const keys = new Set<string>();
+  return list.split(/\r\n?|\n/).flatMap((line, index) => {
+    if (line.trim() === "") return [];
     try {
-      const payment = await till.pay(
-        { to, amount: parseAmount(amount, 0n) },
-        { idempotencyKey: `wages ${id}` },
-      );
+      const [id, to, amount, ...rest] = line.split(",").map((field) => field.trim());
+      if (!id || !to || !amount || rest.length > 0 || line.includes('"')) {
+        throw new Error("expected month/name,address,amount, without quotes or a thousands separator");
+      }
+      if (readPrintable(to).kind !== "publicAddress") throw new Error("expected an address code");
+      // Saving the file in another encoding changes non-ASCII characters, so they must not affect the key.
+      const key = `wages ${id
+        .normalize("NFC")
+        .replace(/[^ -~]/gu, "?")
+        .replace(/\?+/g, "?")}`;
+      if (keys.has(key))
+        throw new Error("an earlier line has the same ASCII characters in its id; add a number");
+      keys.add(key);
+      return [{ id, key, to, amount: parseAmount(amount, 0n) }];
+    } catch (cause) {
+      throw new Error(`nothing was paid, because line ${index + 1} is invalid`, { cause });
+    }
+  });
+}
+
+async function payWages(till: OpenWallet, list: string): Promise<void> {
+  for (const { id, key, to, amount } of readWages(list)) {
+    try {
+      // The store may have this wage under its full id, and a payment must keep its key.
+      const idempotencyKey = (await till.payment(`wages ${id}`))?.id ?? key;
+      const payment = await till.pay({ to, amount }, { idempotencyKey });
       console.log(`${id}: ${formatAmount(payment)} in block ${await payment.confirmed()}`);
     } catch (error) {
-      if (!(error instanceof SdkError || error instanceof AccountError)) throw error;
-      console.log(`${id}: NOT PAID, ${error.message}`);
+      if (!(error instanceof SdkError)) throw error;
+      // The wage may still be paid, for example after `OutcomeUnknown`, so never pay it under another id.
+      console.log(`${id}: NOT CONFIRMED, ${error.message}`);
       process.exitCode = 1;
     }
   }

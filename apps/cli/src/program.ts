@@ -53,6 +53,11 @@ const COMMAND_GROUPS: readonly CommandGroup[] = [
         add: async (...to) => (await import("./commands/send/command.ts")).addSendCommand(...to),
       },
       {
+        name: "payout",
+        summary: "pay each row of a CSV file at most once",
+        add: async (...to) => (await import("./commands/payout/command.ts")).addPayoutCommand(...to),
+      },
+      {
         name: "activity",
         summary: "show the payments that an account has sent and received",
         add: async (...to) => (await import("./commands/activity/command.ts")).addActivityCommand(...to),

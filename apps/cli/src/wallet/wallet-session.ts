@@ -22,6 +22,7 @@ import { Progress } from "../terminal/progress.ts";
 import type { Terminal } from "../terminal/terminal.ts";
 import type { AccountStore, NamedAccount } from "./account-store.ts";
 import { findFirstBlock, reportSkippedBlocks, reportStaleLedger } from "./coverage.ts";
+import { isPayoutKey } from "./payout-keys.ts";
 import { describeScan, resolveScan } from "./scan-start.ts";
 import { idempotencyKeyFlag } from "./suggested-flags.ts";
 import { openAccess } from "./wallet-access.ts";
@@ -49,10 +50,10 @@ export interface WalletSession {
 interface WalletSessionOptions extends WalletOptions {
   readonly account: string;
   /**
-   * The details of the payment being sent, which the `send` command provides. If undefined, the session never submits a
-   * transaction.
+   * The details of a command that pays. It has an `idempotencyKey` if it makes a single payment. If undefined, the
+   * session never submits a transaction.
    */
-  readonly sending?: { readonly idempotencyKey: string; readonly interruptAdvice: string };
+  readonly sending?: { readonly idempotencyKey?: string; readonly interruptAdvice: string };
 }
 
 /**
@@ -90,7 +91,7 @@ export async function withWallet<T>(
       });
     // A payment is stored before it is sent, so nothing was sent if it is missing or was interrupted while waiting.
     const explainStop = async (wallet: OpenWallet, error: unknown) => {
-      if (sending === undefined || !signal.aborted || error !== signal.reason) return error;
+      if (sending?.idempotencyKey === undefined || !signal.aborted || error !== signal.reason) return error;
       const isStored = await wallet.payment(sending.idempotencyKey).then(
         (payment) =>
           payment !== undefined &&
@@ -140,6 +141,9 @@ export async function withWallet<T>(
       return { wallet: cleanup.adopt(wallet, close), account, access: network, signal };
     };
     const session = await open(access).catch((error: unknown) => {
+      if (error instanceof SdkError && error.is("StoredState") && error.data.reverted === true) {
+        throw new CliError(error.message, { advice: `delete ${storeDirectory}, and run the command again` });
+      }
       if (fallback === undefined || !isNotRunning(error)) throw error;
       terminal.err.write("Fog is not running: scanning the whole ledger instead\n");
       return open(fallback);
@@ -182,9 +186,10 @@ function reportPending({ id, status, amount, tokenId }: Payment, terminal: Termi
     status.state === "waiting"
       ? "is waiting for change, and is sent only while its command is running"
       : "is pending and may still complete";
+  const command = isPayoutKey(id) ? "payout command" : `send command with ${idempotencyKeyFlag(id)}`;
   terminal.err.write(
     `note: an earlier payment of ${formatTokenAmount(amount, tokenId)} ${progress}; ` +
-      `to finish it, rerun the original send command with ${idempotencyKeyFlag(id)}\n`,
+      `to finish it, rerun the original ${command}\n`,
   );
 }
 

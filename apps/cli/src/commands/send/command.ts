@@ -1,6 +1,7 @@
 import { type Command, InvalidArgumentError, Option } from "commander";
 import type { CommandContext } from "../../core/command-context.ts";
 import { rejectRepeatedOptions } from "../../options/option-guards.ts";
+import { maxFeeOption, parseTokenId, yesOption } from "../../options/payment-options.ts";
 import { examples } from "../../options/shared-options.ts";
 import { addWalletOptions } from "../../options/wallet-options.ts";
 import type { SendOptions } from "./send-payment.ts";
@@ -26,11 +27,8 @@ export function addSendCommand(program: Command, context: CommandContext): void 
       parseIdempotencyKey,
     )
     .option("--no-wait", "return once the node accepts the payment, without waiting for confirmation")
-    .option(
-      "--max-fee <decimal>",
-      "fail if the fee of a transaction is higher than this, in the token's unit",
-    )
-    .option("-y, --yes", "do not ask for confirmation, which is otherwise required outside a devnet")
+    .addOption(maxFeeOption())
+    .addOption(yesOption())
     .addHelpText(
       "after",
       examples(
@@ -49,11 +47,4 @@ export function addSendCommand(program: Command, context: CommandContext): void 
 function parseIdempotencyKey(text: string): string {
   if (text.trim() === "") throw new InvalidArgumentError("The key must not be empty.");
   return text;
-}
-
-function parseTokenId(text: string): bigint {
-  if (!/^\d{1,20}$/.test(text) || BigInt(text) >= 1n << 64n) {
-    throw new InvalidArgumentError("Expected a whole number. MOB is token 0.");
-  }
-  return BigInt(text);
 }

@@ -1,6 +1,5 @@
 import { PROPOSE_TX_RESULTS, type ProposeTxResult } from "@mobilecoin-ts/consensus";
 import { bytesToHex } from "@mobilecoin-ts/crypto";
-import { reasonOf } from "@mobilecoin-ts/runtime";
 import {
   createIdempotencyKey,
   formatTokenAmount,
@@ -12,9 +11,10 @@ import {
 import { CliError } from "../../core/cli-error.ts";
 import type { CommandContext } from "../../core/command-context.ts";
 import type { WalletOptions } from "../../options/wallet-options.ts";
-import { isInteractive } from "../../terminal/confirm.ts";
 import { printJson, printLine, type Terminal } from "../../terminal/terminal.ts";
+import { checkConfirmation } from "../../wallet/confirmation.ts";
 import { findFirstBlock } from "../../wallet/coverage.ts";
+import { formatFees, retryReporter } from "../../wallet/payment-messages.ts";
 import { formatWalletFlags, idempotencyKeyFlag } from "../../wallet/suggested-flags.ts";
 import { resolveScope } from "../../wallet/wallet-scope.ts";
 import { withWallet } from "../../wallet/wallet-session.ts";
@@ -63,13 +63,7 @@ export async function sendPayment(context: CommandContext, options: SendOptions)
   const { address: to, paymentRequestId } = recipient;
   const { amount, tokenId } = amountToPay(options, recipient);
   const maxFee = options.maxFee === undefined ? undefined : parseTokenAmount(options.maxFee, tokenId);
-  const isConfirmed = options.yes === true || scope.isDevnet;
-  if (!isConfirmed && (context.running !== undefined || !isInteractive(terminal))) {
-    throw new CliError("a payment outside a devnet needs confirmation", {
-      advice: "run the command in its own terminal, or add --yes; this command sent nothing",
-      exitCode: 2,
-    });
-  }
+  const isConfirmed = checkConfirmation(scope, options);
   const order = {
     to,
     amount,
@@ -167,16 +161,6 @@ async function mergeOutputs(
   }
 }
 
-/** Returns a callback that prints the reason for a retry. Each distinct reason is printed only once. */
-function retryReporter(terminal: Terminal, tokenId: bigint): (reason: unknown) => void {
-  const reported = new Set<string>();
-  return (reason) => {
-    const text = reasonOf(formatFees(reason, tokenId));
-    if (!reported.has(text)) terminal.err.write(`retrying the same payment: ${text}\n`);
-    reported.add(text);
-  };
-}
-
 /**
  * Returns the result for JSON output. Transaction details are omitted if the payment was found in the ledger but is not
  * in this wallet's store.
@@ -253,25 +237,6 @@ function amountToPay(options: SendOptions, request: Recipient): Pick<PaymentOrde
 
 function isUnaffordable(error: unknown): boolean {
   return error instanceof SdkError && (error.code === "FeeTooHigh" || error.code === "InsufficientFunds");
-}
-
-/** Returns an error in which any `FeeTooHigh` message uses the token's unit and omits the SDK's option name. */
-function formatFees(error: unknown, tokenId: bigint): unknown {
-  if (!(error instanceof SdkError)) return error;
-  const { code, data, retryable } = error;
-  if (code === "FeeTooHigh") {
-    const [fee, limit] = [data.fee, data.maxFee].map((value) =>
-      formatTokenAmount(BigInt(value ?? 0), tokenId),
-    );
-    return new SdkError("FeeTooHigh", `the fee is ${fee}, but at most ${limit} was approved`, { data });
-  }
-  const cause = formatFees(error.cause, tokenId);
-  if (cause === error.cause) return error;
-  return new SdkError(code, error.message.replace(reasonOf(error.cause), reasonOf(cause)), {
-    data,
-    retryable,
-    cause,
-  });
 }
 
 /** Returns the error to show for a failed payment. The error explains whether anything was paid and what to do next. */

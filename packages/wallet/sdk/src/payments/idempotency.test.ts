@@ -35,6 +35,18 @@ async function payFromNewDevice(payees: (typeof toAnn)[], options: PayOptions = 
   return payment;
 }
 
+test("checkPayment finds another device's payment without sending anything", async () => {
+  await using wallet = await walletOf(shop, ledger);
+  await wallet.sync();
+  expect(await wallet.checkPayment(toAnn, key)).toBeUndefined();
+  expect(await wallet.payment(key.idempotencyKey)).toBeUndefined();
+  await payFromNewDevice([toAnn]);
+  await wallet.sync();
+  await expect(wallet.checkPayment(toBen, key)).rejects.toMatchObject(reused);
+  expect((await wallet.checkPayment(toAnn, key))?.status.state).toBe("paid");
+  expect(ledger.proposed).toHaveLength(1);
+});
+
 async function prepareOnNewDevice(payees: (typeof toAnn)[], options: PayOptions = {}) {
   await using wallet = await walletOf(shop, ledger);
   await wallet.prepare(payees, { ...key, ...options });

@@ -91,6 +91,7 @@ export function restartableMethods(supervisor: Supervisor): Methods {
     adopt: copying((id, ...rest) => sending(id, (methods) => methods.adopt(id, ...rest))),
     answerSignerRequest: repeated((methods) => methods.fulfillSignerRequest),
     catchUp: repeated((methods) => methods.catchUp),
+    checkPayment: repeated((methods) => methods.checkPayment),
     close: async () => {
       // A closing wallet never switches engines.
       supervisor.hold();

@@ -58,6 +58,31 @@ export class OpenWallet extends OfflineMethods implements AsyncDisposable {
   }
 
   /**
+   * Returns the payment that has an idempotency key, or undefined if neither the store nor the synced blocks contain
+   * one. Unlike `payment`, it also finds a payment that another device made. It does not sync, and sends nothing.
+   * Another device may still have a pending payment with the key, so pay only with the same key.
+   *
+   * @throws SdkError `IdempotencyKeyReused` if the key was used for other payees or amounts, `IdempotencyKeyContested`,
+   * `InvalidPayment`, `FogUnavailable`.
+   * @example
+   * ```ts
+   * await wallet.sync();
+   * const payment = await wallet.checkPayment(
+   *   { to: recipient, amount: parseAmount("12.5 MOB") },
+   *   { idempotencyKey: "order-42" },
+   * );
+   * console.log(payment?.status.state ?? "not found");
+   * ```
+   */
+  async checkPayment(
+    to: Payee | readonly Payee[],
+    options: PayOptions & { readonly idempotencyKey: string },
+  ): Promise<Payment | undefined> {
+    const record = await this.#core.pipeline.drafter.check(this.#core.createIntent(to, options));
+    return record.state.kind === "new" ? undefined : this.#core.toPayment(record);
+  }
+
+  /**
    * Returns the current cost of a payment without sending it. Throws the same errors as `pay`.
    *
    * @example

@@ -162,6 +162,15 @@ export class Drafter {
       : undefined;
   }
 
+  /**
+   * Returns a payment's record after checking its idempotency key against the synced ledger. Builds nothing.
+   *
+   * @throws SdkError `IdempotencyKeyReused`, `IdempotencyKeyContested`.
+   */
+  check(intent: Intent): Promise<PaymentRecord> {
+    return this.#queue.run(async () => (await this.#checkKey(intent)).record);
+  }
+
   async #draft(job: Job, reads: PaymentReads): Promise<Draft> {
     const { planner, sync } = this.#options;
     const { intent, request, signal } = job;

@@ -1,0 +1,59 @@
+import { type Command, InvalidArgumentError, Option } from "commander";
+import type { CommandContext } from "../../core/command-context.ts";
+import { addOverwriteOption } from "../../files/output-file.ts";
+import { rejectRepeatedOptions } from "../../options/option-guards.ts";
+import { maxFeeOption, parseTokenId, yesOption } from "../../options/payment-options.ts";
+import { examples } from "../../options/shared-options.ts";
+import { addWalletOptions } from "../../options/wallet-options.ts";
+import type { PayoutOptions } from "./run-payout.ts";
+
+/** Adds `mobilecoin payout`. */
+export function addPayoutCommand(program: Command, context: CommandContext): void {
+  const payout = addWalletOptions(program.command("payout"))
+    .description("pay each row of a CSV file at most once")
+    .argument("<file>", "CSV file with the columns address and amount, and optionally id, token and name")
+    .requiredOption("--from <account>", "account to pay from")
+    .requiredOption(
+      "--run <name>",
+      "name of this payout; a rerun with the same name pays only unpaid rows",
+      parseRun,
+    )
+    .option(
+      "--token <id>",
+      "token id for rows that do not specify a token (default: 0, which is MOB)",
+      parseTokenId,
+    )
+    .addOption(
+      new Option(
+        "--decimal-separator <separator>",
+        "decimal separator of the amounts (default: accept both, and reject ambiguous amounts such as 1,250)",
+      ).choices(["point", "comma"]),
+    )
+    .option("--dry-run", "check the file and show the totals without sending anything")
+    .option(
+      "--output <file>",
+      "write the status and receipt of each row here (default: wages.result.csv for wages.csv)",
+    )
+    .addOption(maxFeeOption())
+    .addOption(yesOption());
+  addOverwriteOption(payout)
+    .addHelpText(
+      "after",
+      examples(
+        "mobilecoin payout wages.csv --from devnet-0 --run wages-2027-03 --dry-run",
+        "mobilecoin payout wages.csv --network testnet --from alice --run wages-2027-03",
+      ),
+    )
+    .action(async (file: string, options: PayoutOptions) =>
+      (await import("./run-payout.ts")).runPayout(context, file, options),
+    );
+  rejectRepeatedOptions(payout);
+}
+
+/** Accepts only names that every terminal and keyboard produces in the same way. */
+function parseRun(text: string): string {
+  if (/^[a-z0-9][\w.-]{0,63}$/i.test(text)) return text;
+  throw new InvalidArgumentError(
+    "Expected up to 64 ASCII letters, digits, periods, hyphens and underscores, such as wages-2027-03.",
+  );
+}

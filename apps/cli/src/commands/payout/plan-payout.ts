@@ -1,0 +1,106 @@
+/**
+ * Compares a payout list with the wallet's payments. A payout stores nothing itself: every status comes from the SDK,
+ * and the ledger's memos show which payments belong to a run.
+ */
+import { setImmediate } from "node:timers/promises";
+import { shortAddressHash } from "@mobilecoin-ts/account";
+import { bytesToHex } from "@mobilecoin-ts/crypto";
+import { formatAmount, type OpenWallet, type Payment, SdkError } from "@mobilecoin-ts/sdk";
+import { Progress } from "../../terminal/progress.ts";
+import { type PayoutKey, PayoutKeys, readIntentId } from "../../wallet/payout-keys.ts";
+import type { WalletSession } from "../../wallet/wallet-session.ts";
+import type { PayoutRow } from "./read-list.ts";
+import { rejectProblems } from "./row-problems.ts";
+
+export interface PlannedRow extends PayoutRow, PayoutKey {
+  /** The row's payment before this command sent anything, if it had one. */
+  readonly earlier: Payment | undefined;
+}
+
+export interface PayoutPlan {
+  readonly rows: readonly PlannedRow[];
+  /** The number of this run's paid or pending payments that match no row, because rows were deleted or edited. */
+  readonly unlistedPayments: number;
+}
+
+/** Returns `unpaid` only if the payment has no transaction that can still be confirmed. */
+export function summarizeStatus(payment: Payment | undefined): "paid" | "unpaid" | "unknown" {
+  if (payment === undefined || payment.status.state === "void") return "unpaid";
+  return payment.status.state === "paid" ? "paid" : "unknown";
+}
+
+/**
+ * Finds the earlier payment of each row, without sending anything.
+ *
+ * @throws CliError if a row has changed since it was paid, or may have been paid under another identity.
+ */
+export async function planPayout(
+  { wallet, account, signal }: WalletSession,
+  run: string,
+  list: readonly PayoutRow[],
+): Promise<PayoutPlan> {
+  const keys = new PayoutKeys(account.key, run);
+  const keyed = list.map((row) => ({ ...row, ...keys.deriveRowKey(row.identity) }));
+  const rows: PlannedRow[] = [];
+  const problems: string[] = [];
+  using progress = new Progress();
+  for (const [index, row] of keyed.entries()) {
+    // Checks can finish without any I/O, so yield to the event loop, which delivers Ctrl-C.
+    await setImmediate();
+    signal.throwIfAborted();
+    progress.show(`checking row ${index + 1} of ${keyed.length}`);
+    const { to, amount, idempotencyKey } = row;
+    try {
+      rows.push({ ...row, earlier: await wallet.checkPayment({ to, amount }, { idempotencyKey }) });
+    } catch (error) {
+      problems.push(`row ${row.number}: ${await explainConflict(wallet, row, error)}`);
+    }
+  }
+  const unlisted = listRunPayments(wallet, keys);
+  for (const { paymentIntentId } of keyed) unlisted.delete(paymentIntentId);
+  const recipients = new Set(unlisted.values());
+  for (const { number, to, earlier } of rows) {
+    if (summarizeStatus(earlier) === "paid" || !recipients.has(bytesToHex(shortAddressHash(to)))) continue;
+    problems.push(
+      `row ${number}: this run has a payment to the same address that matches no row, so the row's id or token may have changed`,
+    );
+  }
+  rejectProblems(
+    problems,
+    "restore the original rows, including their ids or lack of ids, and pay any correction as an additional row or in another run; this command sent no new payment",
+  );
+  return { rows, unlistedPayments: unlisted.size };
+}
+
+/** Describes a conflict over a row's idempotency key. Rethrows any other error. */
+async function explainConflict(
+  wallet: OpenWallet,
+  row: PayoutRow & PayoutKey,
+  error: unknown,
+): Promise<string> {
+  if (error instanceof SdkError && error.code === "IdempotencyKeyContested") {
+    return "the scanned blocks do not show whether this row was paid; retry with --ledger-db and --since all";
+  }
+  if (!(error instanceof SdkError && error.code === "IdempotencyKeyReused")) throw error;
+  const stored = await wallet.payment(row.idempotencyKey);
+  const verb = stored === undefined || stored.status.state === "paid" ? "paid" : "started to pay";
+  const [before, now] = [stored && formatAmount(stored), formatAmount(row.amount)];
+  return before === undefined || before === now
+    ? `this run has already ${verb} the row with a different address or amount`
+    : `this run has already ${verb} ${before} for the row, but its amount is now ${now}`;
+}
+
+/** Returns the recipient's address hash for each of a run's paid and open payments, by payment intent id. */
+function listRunPayments({ snapshot, openPayments }: OpenWallet, keys: PayoutKeys): Map<bigint, string> {
+  const payments = new Map<bigint, string>();
+  for (const { memo } of [...snapshot.outputs, ...snapshot.unverified]) {
+    if (memo?.kind !== "destinationWithPaymentIntentId" || !keys.includes(memo.paymentIntentId)) continue;
+    payments.set(memo.paymentIntentId, bytesToHex(memo.recipientHash));
+  }
+  for (const { id, recipients } of openPayments) {
+    const intentId = readIntentId(id);
+    if (intentId === undefined || !keys.includes(intentId)) continue;
+    for (const recipient of recipients) payments.set(intentId, bytesToHex(shortAddressHash(recipient)));
+  }
+  return payments;
+}

@@ -1,0 +1,87 @@
+import { AccountKey, encodePrintable } from "@mobilecoin-ts/account";
+import { describe, expect, test } from "vitest";
+import { type ListOptions, parseList } from "./read-list.ts";
+
+const MOB = 10n ** 12n;
+const createAddress = () =>
+  encodePrintable({ kind: "publicAddress", address: AccountKey.random().defaultSubaddress });
+const [ann, ben] = [createAddress(), createAddress()];
+const CLEAN = `id,name,address,amount\n7,Renée,${ann},1250.5\nb-2,Ben,${ben},0.125\n`;
+
+const read = (content: string | Uint8Array, options?: ListOptions) =>
+  parseList(Buffer.from(content), options);
+const readPayments = (content: string | Uint8Array) =>
+  new Map(read(content).map(({ identity, to, amount }) => [identity, { to, amount }]));
+const readOne = (amount: string, options?: ListOptions) =>
+  read(`address;amount\n${ann};${amount}`, options)[0]?.amount;
+
+describe("a saved list has the same payments", () => {
+  test.each<[string, string | Uint8Array]>([
+    ["UTF-8 with a BOM and CRLF", `\uFEFF${CLEAN.replaceAll("\n", "\r\n")}`],
+    ["CR line endings", CLEAN.replaceAll("\n", "\r")],
+    ["Windows-1252", Buffer.from(CLEAN, "latin1")],
+    ["UTF-16 with tabs", Buffer.from(`\uFEFF${CLEAN.replaceAll(",", "\t")}`, "utf16le")],
+    ["semicolons and decimal commas", `sep=;\n${CLEAN.replaceAll(",", ";").replaceAll(".", ",")}`],
+    ["quoted cells", CLEAN.replace(/[^,\n]+/g, '"$&"')],
+    ["a name with a line break", CLEAN.replace(",Ben,", ',"Lee,\n""Ben""",')],
+    ["a title and empty rows", `Wages "March", 2027\n\n${CLEAN.replaceAll("\n", "\n,,,\n\n")}`],
+    ["padding and empty columns", CLEAN.replaceAll(",", " , ").replaceAll("\n", ",,\n")],
+    ["a thousands separator", CLEAN.replace("1250.5", '"1,250.50"')],
+    ["reformatted ids", CLEAN.replace("\n7,", "\n007,").replace("b-2", "B-2")],
+    ["sorted rows and columns", `Amount (MOB),ADDRESS,Id\n0.125,${ben},b-2\n1250.5,${ann},7`],
+  ])("with %s", (_, content) => expect(readPayments(content)).toEqual(readPayments(CLEAN)));
+});
+
+test("identifies a row without an id by its decoded address and token", () => {
+  expect(readPayments(`address,amount\nmob:///b58/${ann},1`)).toEqual(
+    readPayments(`address,amount\n${ann},1 MOB`),
+  );
+  expect(read(`address,amount,token\n${ann},1,MOB\n${ann},1,1`)).toHaveLength(2);
+});
+
+test.each(["1250.5", "1250,50", "1,250.50", "1.250,50", "1\u202f250,5", "1’250.50", "MOB 1250.5"])(
+  "reads %s",
+  (text) => expect(readOne(text)).toEqual({ value: 1250n * MOB + MOB / 2n, tokenId: 0n }),
+);
+
+test("reads an ambiguous amount only with a decimal separator", () => {
+  expect(() => readOne("1,250")).toThrow(/^row 2: .* 1250 with .* point, and 1\.25 with .* comma/);
+  expect(() => readOne("1.250")).toThrow(/^row 2: .* 1\.25 with .* point, and 1250 with .* comma/);
+  expect(readOne("1,250", { decimalSeparator: "point" })?.value).toBe(1250n * MOB);
+  expect(readOne("1,250", { decimalSeparator: "comma" })?.value).toBe((5n * MOB) / 4n);
+  expect(() => readOne("12,5", { decimalSeparator: "point" })).toThrow("is not an amount");
+});
+
+test.each([
+  "",
+  "0",
+  "-1",
+  "(5)",
+  "1E-05",
+  "$5",
+  "5 USD",
+  "5%",
+  "1,2,3",
+  "12 50",
+  "0.0000000000001",
+  "99999999",
+])("rejects the amount '%s'", (text) => expect(() => readOne(text)).toThrow(/^row 2: /));
+
+test.each<[string, string | Uint8Array, RegExp]>([
+  ["an unquoted comma", `address,amount\n${ann},1,250.50`, /row 2: .*"1" or "1,250.50"/],
+  ["a comma that fills another column", `address,amount,note\n${ann},12,50`, /row 2: .*"12" or "12,50"/],
+  ["a truncated row", `address,amount,name\n${ann},12`, /row 2: expected 3 cells/],
+  ["an open quote", `Title\naddress,amount\n\n"${ann},1\n${ben},2`, /row 4: a quotation mark/],
+  ["a repeated recipient", `address,amount\n${ann},1\n${ann},2`, /row 3: row 2 has the same address/],
+  ["a repeated id", `id,address,amount\n01,${ann},1\n1,${ben},2`, /row 3: .* already used in row 2/],
+  ["bad ids", `id,address,amount\né,${ann},1\n,${ben},2`, /row 2: .*ASCII.*\nrow 3: the id is missing/],
+  ["a total", `address,amount\n${ann},1\n,1`, /row 3: the address is missing/],
+  ["a damaged address", `address,amount\n${ann.slice(1)},1`, /row 2: the address is not/],
+  ["conflicting tokens", `address,amount,currency\n${ann},1 MOB,eUSD`, /row 2: expected one token/],
+  ["a missing token", `address,amount,token\n${ann},1,`, /row 2: the token is missing/],
+  ["another currency", `address,amount (USD)\n${ann},1`, /unknown token "usd"/],
+  ["two amount columns", `address,amount,Amount\n${ann},1,2`, /row 1: expected one amount column/],
+  ["no header", `${ann},1`, /no header/],
+  ["a workbook", Buffer.from("504b0304140000000800ff", "hex"), /not a text file/],
+  ["too many rows", `address,amount\n${"a,1\n".repeat(5001)}`, /more than 5000 rows/],
+])("rejects %s", (_, content, message) => expect(() => read(content)).toThrow(message));

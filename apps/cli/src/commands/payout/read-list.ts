@@ -1,0 +1,160 @@
+/** Reads and validates a payout list. A row's identity never depends on its position or on how the file was saved. */
+import { createReadStream } from "node:fs";
+import { buffer } from "node:stream/consumers";
+import { AccountError, type Printable, type PublicAddress, readPrintable } from "@mobilecoin-ts/account";
+import { bytesToHex } from "@mobilecoin-ts/crypto";
+import { type Amount, SdkError } from "@mobilecoin-ts/sdk";
+import { CliError } from "../../core/cli-error.ts";
+import { type DecimalSeparator, readAmount, readToken, splitUnit } from "./read-amount.ts";
+import { type Column, readTable, type Table } from "./read-table.ts";
+import { quoteCell, RowError, rejectProblems } from "./row-problems.ts";
+
+const MAX_BYTES = 8 * 2 ** 20;
+/** Longer cells are not decoded, because Base58 takes quadratic time. */
+const MAX_ADDRESS_LENGTH = 4_000;
+const MAX_AMOUNT_LENGTH = 64;
+
+export interface ListOptions {
+  readonly token?: bigint;
+  readonly decimalSeparator?: DecimalSeparator;
+}
+
+export interface PayoutRow {
+  /** The row number that a spreadsheet shows. */
+  readonly number: number;
+  readonly id: string | undefined;
+  readonly name: string;
+  readonly to: PublicAddress;
+  readonly amount: Amount;
+  /** The string from which the row's idempotency key is derived. Its format must never change. */
+  readonly identity: string;
+}
+
+/** Reads a list from a file. Throws the same errors as `parseList`, or a CliError if the file is too large or unreadable. */
+export async function readList(path: string, options: ListOptions): Promise<readonly PayoutRow[]> {
+  const bytes = await buffer(createReadStream(path, { end: MAX_BYTES })).catch((cause: unknown) => {
+    throw new CliError(`cannot read ${path}`, { cause, advice: "pass the path of a CSV file" });
+  });
+  if (bytes.length > MAX_BYTES) {
+    throw new CliError(`${path} is larger than ${MAX_BYTES / 2 ** 20} MiB`, {
+      advice: "split it into several files, and pay each with its own run name",
+    });
+  }
+  return parseList(bytes, options);
+}
+
+/** Returns the rows of a list. @throws CliError that names the invalid rows. */
+export function parseList(bytes: Uint8Array, options: ListOptions = {}): readonly PayoutRow[] {
+  const table = readTable(bytes);
+  if (table.rows.length === 0) {
+    throw new CliError("the file has no rows below its header", { advice: "add one row for each payment" });
+  }
+  const rows = new Map<string, PayoutRow>();
+  const problems: string[] = [];
+  for (const { number, cells } of table.rows) {
+    try {
+      const row = readRow(table, number, cells, options);
+      const first = rows.get(row.identity);
+      if (first !== undefined) throw new RowError(describeRepeat(row, first));
+      rows.set(row.identity, row);
+    } catch (error) {
+      if (!(error instanceof RowError || error instanceof SdkError)) throw error;
+      problems.push(`row ${number}: ${error.message}`);
+    }
+  }
+  rejectProblems(problems, "correct the file and repeat the command; this command sent nothing");
+  return [...rows.values()];
+}
+
+function describeRepeat({ id }: PayoutRow, first: PayoutRow): string {
+  return id === undefined
+    ? `row ${first.number} has the same address and token; combine the rows, or add an id column`
+    : `the id ${quoteCell(id)} is already used in row ${first.number}; give each row its own id`;
+}
+
+function readRow(table: Table, number: number, cells: readonly string[], options: ListOptions): PayoutRow {
+  const cell = (column: Column) => {
+    const index = table.columns[column];
+    return index === undefined ? undefined : (cells[index] ?? "");
+  };
+  requireAlignedCells(table, cells);
+  const to = readAddress(cell("address") ?? "");
+  const amountCell = cell("amount") ?? "";
+  if (amountCell.length > MAX_AMOUNT_LENGTH) throw new RowError(`${quoteCell(amountCell)} is not an amount`);
+  const { number: digits, unit } = splitUnit(amountCell);
+  const tokenId = chooseToken(cell("token"), [unit, table.unit], options);
+  const amount = readAmount(digits, tokenId, options.decimalSeparator);
+  const id = cell("id");
+  const identity =
+    id === undefined
+      ? `address ${bytesToHex(to.viewPublicKey)} ${bytesToHex(to.spendPublicKey)} ${tokenId}`
+      : `id ${normalizeId(id)}`;
+  return { number, id, name: cell("name") ?? "", to, amount, identity };
+}
+
+/** Rejects a row whose cells may have shifted, as they do if an amount such as 1,250.50 has no quotation marks. */
+function requireAlignedCells({ separator, width, columns }: Table, cells: readonly string[]): void {
+  const { amount = 0, id, token } = columns;
+  const [whole = "", rest = ""] = cells.slice(amount);
+  const isNumberExpected = cells.length === width && (id === amount + 1 || token === amount + 1);
+  const mayBeSplit =
+    /^(?:\p{L}+ ?)?\d[\d. '’]*$/u.test(whole) && /^\d+(?:\.\d+)?(?: ?(?:mob|eusd))?$/i.test(rest);
+  const hasDecimals = /\.(?:\d{1,2}|\d{4,})$/.test(whole);
+  if (separator === "," && mayBeSplit && !hasDecimals && !isNumberExpected) {
+    throw new RowError(
+      `the amount is ambiguous: it is either ${quoteCell(whole)} or ${quoteCell(`${whole},${rest}`)}; ` +
+        "write it without commas and with its token, such as 1250.50 MOB",
+    );
+  }
+  if (cells.length < width || cells.slice(width).some((extra) => extra !== "")) {
+    throw new RowError(`expected ${width} cells as in the header, got ${cells.length}`);
+  }
+}
+
+function readAddress(text: string): PublicAddress {
+  if (text === "")
+    throw new RowError("the address is missing; delete rows that are not payments, such as totals");
+  const content = decodeAddress(text);
+  if (content?.kind === "publicAddress") return content.address;
+  // The cell is not shown, because it may be a gift code or another secret.
+  throw new RowError(
+    content?.kind === "paymentRequest"
+      ? "expected an address, got a payment request; pay it with mobilecoin send"
+      : "the address is not a valid address code; check that it was copied completely",
+  );
+}
+
+function decodeAddress(text: string): Printable | undefined {
+  try {
+    return text.length > MAX_ADDRESS_LENGTH ? undefined : readPrintable(text);
+  } catch (error) {
+    if (error instanceof AccountError) return undefined;
+    throw error;
+  }
+}
+
+function chooseToken(
+  cell: string | undefined,
+  units: readonly (string | undefined)[],
+  { token }: ListOptions,
+): bigint {
+  const names = [cell ?? "", ...units.map((unit) => unit ?? "")].filter((name) => name !== "");
+  const [first, second] = new Set(names.map(readToken));
+  if (second !== undefined)
+    throw new RowError(`expected one token, got ${names.map(quoteCell).join(" and ")}`);
+  const tokenId = first ?? token;
+  if (tokenId === undefined && cell !== undefined)
+    throw new RowError("the token is missing; enter it, or add --token");
+  return tokenId ?? 0n;
+}
+
+/** Removes the differences that spreadsheets introduce most often: letter case, and the leading zeros of a number. */
+function normalizeId(id: string): string {
+  if (id === "") throw new RowError("the id is missing; give each row its own id");
+  if (!/^[ -~]{1,100}$/.test(id) || id.includes("?")) {
+    throw new RowError(
+      `the id ${quoteCell(id)} can change when the file is saved; use up to 100 ASCII characters other than "?"`,
+    );
+  }
+  return id.toLowerCase().replace(/^0+(?=\d+$)/, "");
+}

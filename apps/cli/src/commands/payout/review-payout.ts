@@ -1,0 +1,113 @@
+import { formatTokenAmount, parseTokenAmount } from "@mobilecoin-ts/sdk";
+import { CliError } from "../../core/cli-error.ts";
+import { tableLines } from "../../terminal/terminal.ts";
+import type { WalletSession } from "../../wallet/wallet-session.ts";
+import { type PayoutPlan, type PlannedRow, summarizeStatus } from "./plan-payout.ts";
+
+export const NOT_SENT = "this command sent no new payment";
+
+/** The cost of one token's rows that are not paid yet, in smallest units. */
+export interface TokenTotal {
+  readonly tokenId: bigint;
+  readonly rows: number;
+  readonly amount: bigint;
+  /** The highest fee that the command pays for one row. */
+  readonly feePerRow: bigint;
+  readonly fees: bigint;
+  readonly balance: bigint;
+}
+
+/** Returns the cost of the remaining rows for each token. @throws SdkError `UnknownToken`, `NodeUnavailable`. */
+export async function sumTotals(
+  { wallet }: WalletSession,
+  { rows }: PayoutPlan,
+): Promise<readonly TokenTotal[]> {
+  const remaining = rows.filter(({ earlier }) => summarizeStatus(earlier) !== "paid");
+  const totals: TokenTotal[] = [];
+  for (const [tokenId, group] of Map.groupBy(remaining, ({ amount }) => amount.tokenId)) {
+    const feePerRow = await wallet.minimumFee(tokenId);
+    // A transaction from an earlier command can still be confirmed, with the fee that it was built with.
+    const findFee = ({ earlier }: PlannedRow) =>
+      (earlier?.attempts ?? []).reduce(
+        (highest, { state, fee }) => (state === "open" && fee.value > highest ? fee.value : highest),
+        feePerRow,
+      );
+    const { total, unverified } = wallet.snapshot.balance(tokenId);
+    totals.push({
+      tokenId,
+      rows: group.length,
+      amount: group.reduce((sum, { amount }) => sum + amount.value, 0n),
+      feePerRow,
+      fees: group.reduce((sum, row) => sum + findFee(row), 0n),
+      balance: total + unverified,
+    });
+  }
+  return totals;
+}
+
+/** Checks the totals against the balances and `--max-fee`. @throws CliError if the payout cannot be completed. */
+export function requireAffordable(totals: readonly TokenTotal[], maxFee: string | undefined): void {
+  for (const { tokenId, amount, feePerRow, fees, balance } of totals) {
+    const format = (value: bigint) => formatTokenAmount(value, tokenId);
+    const limit = maxFee === undefined ? feePerRow : parseTokenAmount(maxFee, tokenId);
+    if (feePerRow > limit) {
+      throw new CliError(`the fee is ${format(feePerRow)} per row, but --max-fee is ${format(limit)}`, {
+        advice: `raise --max-fee or retry later, with the same run name; ${NOT_SENT}`,
+      });
+    }
+    if (amount + fees > balance) {
+      throw new CliError(
+        `insufficient funds: the remaining rows need ${format(amount + fees)} including fees, but the balance is ${format(balance)}`,
+        { advice: `add funds, and repeat the command with the same run name; ${NOT_SENT}` },
+      );
+    }
+  }
+}
+
+/** Returns the summary that the user confirms, below the rows in `heading`. */
+export function describePlan(
+  heading: readonly (readonly string[])[],
+  { rows, unlistedPayments }: PayoutPlan,
+  totals: readonly TokenTotal[],
+): string {
+  const {
+    paid = [],
+    unknown = [],
+    unpaid = [],
+  } = Object.groupBy(rows, ({ earlier }) => summarizeStatus(earlier));
+  const lines = tableLines([
+    ...heading,
+    ["Already paid", describeRows(paid)],
+    ...(unknown.length > 0 ? [["Outcome unknown", describeRows(unknown)]] : []),
+    ["New", describeRows(unpaid)],
+    ...totals.map(({ tokenId, amount, fees, balance }) => {
+      const format = (value: bigint) => formatTokenAmount(value, tokenId);
+      return [
+        "To pay",
+        `${format(amount)} + ${format(fees)} in fees = ${format(amount + fees)} (balance: ${format(balance)})`,
+      ];
+    }),
+  ]);
+  if (unpaid.length === rows.length && unlistedPayments === 0)
+    lines.push("note: this run has no earlier payments; to resume a payout, use its original run name");
+  if (unlistedPayments > 0)
+    lines.push(
+      `warning: ${unlistedPayments} of this run's payments match no row, so rows were deleted or edited`,
+    );
+  if (unpaid.some(({ id }) => id === undefined))
+    lines.push("note: the file has no id column, so a row with an edited address is a new payment");
+  return `${lines.join("\n")}\n`;
+}
+
+/** Returns a count with row ranges, such as `4 (rows 2-4, 7)`. */
+function describeRows(rows: readonly PlannedRow[]): string {
+  if (rows.length === 0) return "0";
+  const ranges: { first: number; last: number }[] = [];
+  for (const { number } of rows) {
+    const range = ranges.at(-1);
+    if (range?.last === number - 1) range.last = number;
+    else ranges.push({ first: number, last: number });
+  }
+  const text = ranges.map(({ first, last }) => (first === last ? `${first}` : `${first}-${last}`)).join(", ");
+  return `${rows.length} (${rows.length === 1 ? "row" : "rows"} ${text})`;
+}

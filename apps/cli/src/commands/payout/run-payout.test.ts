@@ -1,0 +1,91 @@
+import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { PassThrough } from "node:stream";
+import { AccountKey, encodePrintable } from "@mobilecoin-ts/account";
+import { devnetAccount } from "@mobilecoin-ts/devnet/access";
+import { MemoryLedger } from "@mobilecoin-ts/sdk/test-ledger";
+import { afterEach, beforeEach, expect, test, vi } from "vitest";
+import { runWords } from "../../program.ts";
+import { PayoutKeys } from "../../wallet/payout-keys.ts";
+import { removeWalletStores } from "../../wallet/wallet-stores.ts";
+
+const MOB = 10n ** 12n;
+const createAddress = () =>
+  encodePrintable({ kind: "publicAddress", address: AccountKey.random().defaultSubaddress });
+const [ann, ben] = [createAddress(), createAddress()];
+
+let dataDir: string;
+let ledger: MemoryLedger;
+
+beforeEach(() => {
+  dataDir = mkdtempSync(join(tmpdir(), "payout-"));
+  ledger = new MemoryLedger();
+  ledger.fund(AccountKey.random().defaultSubaddress, Array<bigint>(12).fill(1n));
+  ledger.fund(devnetAccount(0).defaultSubaddress, [10n * MOB]);
+});
+afterEach(() => rmSync(dataDir, { recursive: true }));
+
+async function payout(list: string, ...flags: readonly string[]) {
+  const file = join(dataDir, "list.csv");
+  writeFileSync(file, list);
+  const terminal = { out: new PassThrough({ encoding: "utf8" }), err: new PassThrough({ encoding: "utf8" }) };
+  await runWords(["payout", file, "--from", "devnet-0", "--run", "march", ...flags], {
+    terminal,
+    running: { dataDir, ledger },
+  });
+  return `${terminal.err.read()}${terminal.out.read()}`;
+}
+
+const readResult = () => readFileSync(join(dataDir, "list.result.csv"), "utf8");
+
+test("derives keys that never change", () => {
+  expect(new PayoutKeys(devnetAccount(0), "March").deriveRowKey("id 7").idempotencyKey).toBe(
+    "payout-0c7900904d1bcfb8c67b0cc7189b7218427f8eb8",
+  );
+});
+
+test("sends nothing in a dry run, or unless the whole list can be paid", async () => {
+  const list = `address,amount\n${ann},1\n${ben},2`;
+  expect(await payout(list, "--dry-run")).toMatch(/2 \(rows 2-3\)\nTo pay +3 MOB \+ 0.0008 MOB in fees/);
+  await expect(payout(`${list}0`)).rejects.toThrow("insufficient funds");
+  await expect(payout(list, "--max-fee", "0.0001")).rejects.toThrow("--max-fee is 0.0001 MOB");
+  await expect(payout(list, "--output", join(dataDir, "list.csv"))).rejects.toThrow("is an input");
+  await expect(payout(list, "--output", join(dataDir, "missing/result.csv"))).rejects.toThrow("cannot write");
+  expect(ledger.proposed).toEqual([]);
+  expect(existsSync(join(dataDir, "list.result.csv"))).toBe(false);
+});
+
+test("rejects changes to a paid row, with or without the store", async () => {
+  const list = `id,name,address,amount\n2027-03,=1+1,${ann},1`;
+  await payout(list);
+  const paid = /\n2,'2027-03,'=1\+1,\w+,1 MOB,paid,2,[0-9a-f]{200,}\r\n$/;
+  expect(readResult()).toMatch(paid);
+  await expect(payout(`${list}.5`)).rejects.toThrow("row 2: this run has already paid 1 MOB for the row");
+  removeWalletStores(dataDir);
+  await expect(payout(`${list}.5`)).rejects.toThrow("row 2: this run has already paid the row");
+  await expect(payout(list.replace(ann, ben))).rejects.toThrow("different address or amount");
+  await expect(payout(list.replace("2027-03", "Mar-27"))).rejects.toThrow("id or token may have changed");
+  await expect(payout(`address,amount\n${ann},1`)).rejects.toThrow("id or token may have changed");
+  expect(await payout(list)).toContain("Paid 1 of 1 rows (1 already paid");
+  expect(readResult()).toMatch(paid);
+  expect(await payout(`address,amount\n${ben},1`, "--dry-run")).toMatch(
+    /warning: 1 of .*\n.*edited address is a new/,
+  );
+  expect(ledger.proposed).toHaveLength(1);
+});
+
+test("reports an interrupted payment as unknown, and keeps it from being renamed", async () => {
+  const list = `id,address,amount\na,${ann},1\nb,${ben},2`;
+  ledger.fate = "forgotten";
+  const interrupted = payout(list).catch((error: unknown) => error);
+  await vi.waitUntil(() => ledger.proposed.length > 0, { timeout: 60_000 });
+  expect(readResult()).toMatch(/,unknown,,\r\n.*,unknown,,/);
+  process.emit("SIGINT");
+  expect(await interrupted).toMatchObject({ exitCode: 130 });
+  expect(readResult()).toMatch(/,unknown,,\r\n.*,unpaid,,/);
+  expect(await payout(list, "--dry-run")).toMatch(/Outcome unknown +1 \(row 2\)/);
+  await expect(payout(list.replace("\na,", "\nc,"), "--dry-run")).rejects.toThrow(
+    "id or token may have changed",
+  );
+});

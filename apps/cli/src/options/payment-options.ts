@@ -1,0 +1,22 @@
+import { InvalidArgumentError, Option } from "commander";
+
+/** Returns `--max-fee`, which limits the fee of each transaction. */
+export function maxFeeOption(): Option {
+  return new Option(
+    "--max-fee <decimal>",
+    "fail if the fee of a transaction is higher than this, in the token's unit",
+  );
+}
+
+/** Returns `--yes`, which waives the confirmation of a payment. */
+export function yesOption(): Option {
+  return new Option("-y, --yes", "do not ask for confirmation, which is otherwise required outside a devnet");
+}
+
+/** Parses the value of `--token`. */
+export function parseTokenId(text: string): bigint {
+  if (!/^\d{1,20}$/.test(text) || BigInt(text) >= 1n << 64n) {
+    throw new InvalidArgumentError("Expected a whole number. MOB is token 0.");
+  }
+  return BigInt(text);
+}
