@@ -10,11 +10,12 @@ declare module "vitest" {
 
 /** Tests that run whole networks, install the package or drive a browser. `npm run test:e2e` runs them. */
 const END_TO_END = [
-  "integration/{attest,browser,cli,consensus-node,consensus-results,fog-balance,fog-failover,fog-wallet,installed-package}.test.ts",
+  "integration/{attest,browser,cli,consensus-node,consensus-results,devnet-controls,fog-balance,fog-failover,fog-wallet,installed-package}.test.ts",
   "integration/{ledger-readers,ledger-sync-kill,minting,readme-examples,released-data,released-migration,released-wallets}.test.ts",
   "integration/wallet-service-fog-privacy.test.ts",
   "integration/{apps,failures,operators,postgres,rehearsal}/*.test.ts",
   "apps/cli/src/commands/demo/*.test.ts",
+  "apps/cli/src/commands/payout/run-payout.test.ts",
   "packages/devnet/src/{devnet*,fog/*,kit/*}.test.ts",
   "simulations/{fog-payments,kill/kill-test}.test.ts",
   "simulations/wallet-ui/short-walk.test.ts",

@@ -35,6 +35,11 @@ export function splitUnit(cell: string): { readonly number: string; readonly uni
  */
 export function readAmount(number: string, tokenId: bigint, separator: DecimalSeparator | undefined): Amount {
   if (number === "") throw new RowError("the amount is missing");
+  if (/\de[+-]?\d/i.test(number)) {
+    throw new RowError(
+      `the amount ${quoteCell(number)} is in scientific notation, which spreadsheets round; format the column as a number`,
+    );
+  }
   const formats = separator === undefined ? Object.values(FORMATS) : [FORMATS[separator]];
   const [first, second] = new Set(formats.flatMap((format) => readDecimal(number, format) ?? []));
   if (first === undefined) {
