@@ -137,6 +137,12 @@ export function addWalletServiceCommand(program: Command, { terminal }: CommandC
       parseWholeNumber(0, 65_535),
       9090,
     )
+    .option(
+      "--checkout-port <port>",
+      "serve the checkout pages of invoices on this port, without an API key (default: not served)",
+      parseWholeNumber(0, 65_535),
+    )
+    .option("--checkout-host <host>", "address on which --checkout-port listens", "127.0.0.1")
     .addOption(allowedHostOption())
     .addOption(allowedOriginOption())
     .option("--deposits-webhook-url <url>", "URL to notify when accounts receive funds")

@@ -42,6 +42,8 @@ export interface WalletServiceOptions
   readonly takeOver?: string;
   readonly listenHost: string;
   readonly listenPort: number;
+  readonly checkoutHost: string;
+  readonly checkoutPort?: number;
   readonly allowedHost: readonly string[];
   readonly allowedOrigin: readonly string[];
   readonly depositsWebhookUrl?: string;
@@ -146,6 +148,9 @@ async function serve(
           ...(options.merge && { merging: options.merge }),
           ...(options.outputPool && { pool: options.outputPool }),
           ...(depositsWebhookUrl && { depositsWebhookUrl }),
+          ...(options.checkoutPort !== undefined && {
+            checkout: { host: options.checkoutHost, port: options.checkoutPort },
+          }),
           ...(options.mobilecoind && {
             mobilecoind: options.mobilecoindListenUri,
             mobilecoindJson: { host, port: options.mobilecoindJsonPort },
@@ -176,6 +181,8 @@ async function serve(
       }
       const name = network?.name ?? "offline use";
       printLine(terminal, `Wallet service for ${name} at ${service.url}/wallet/v2 (Ctrl-C to stop)`);
+      if (service.checkoutUrl !== undefined)
+        printLine(terminal, `Checkout pages at ${service.checkoutUrl}/INVOICE_ID`);
       return undefined;
     },
   });

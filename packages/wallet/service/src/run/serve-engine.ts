@@ -2,6 +2,7 @@ import { type ListenAddress, MetricsRegistry, silentLogger } from "@mobilecoin-t
 import type { HttpServer } from "@mobilecoin-ts/service/http";
 import { ServiceUri } from "@mobilecoin-ts/wire";
 import type { WalletEngine } from "../engine/engine.ts";
+import { type CheckoutAddress, startCheckout } from "../invoices/checkout/start-checkout.ts";
 import type { ServiceServerOptions } from "../json-rpc/server/service-server.ts";
 import type { NetworkFacts } from "../json-rpc/service-facts.ts";
 import { startJsonRpc } from "../json-rpc/start-json-rpc.ts";
@@ -23,6 +24,8 @@ export interface ServeOptions
   readonly mobilecoind?: ServiceUri | ListenAddress;
   /** The address at which to serve mobilecoind's JSON gateway. Default: not served. */
   readonly mobilecoindJson?: Pick<ServiceServerOptions, "host" | "port">;
+  /** The address at which to serve the checkout pages of invoices, without an API key. Default: not served. */
+  readonly checkout?: CheckoutAddress;
   readonly metrics?: MetricsRegistry;
   /** Returns the reason why the ledger cannot be synced, if there is one. `/health` then responds with 503. */
   readonly syncStall?: (() => HealthProblem | undefined) | undefined;
@@ -33,6 +36,7 @@ export interface ServedEngine extends AsyncDisposable {
   readonly url: string;
   readonly mobilecoindUri: ServiceUri | undefined;
   readonly mobilecoindJsonUrl: string | undefined;
+  readonly checkoutUrl: string | undefined;
   /** Stops accepting calls and waits for in-flight calls to finish. The engine stays open. */
   close(): Promise<void>;
   /** Closes all ports and connections immediately, so that in-flight calls get no response. */
@@ -83,10 +87,23 @@ export async function serveEngine(
       mobilecoindJsonUrl = keep(server).url;
     }
   }
+  const checkout =
+    options.checkout &&
+    keep(
+      await startCheckout(guarded.invoices, { ...options.checkout, chainId: facts.chainId ?? "", logger }),
+    );
   // Streams are ended first, because the servers would wait for them.
   parts.defer(() => guarded.close());
   const running = parts.move();
   const close = () => running.disposeAsync();
   const disconnect = async () => void (await Promise.all(servers.map((one) => one.close({ graceMs: 0 }))));
-  return { url, mobilecoindUri, mobilecoindJsonUrl, close, disconnect, [Symbol.asyncDispose]: close };
+  return {
+    url,
+    mobilecoindUri,
+    mobilecoindJsonUrl,
+    checkoutUrl: checkout?.url,
+    close,
+    disconnect,
+    [Symbol.asyncDispose]: close,
+  };
 }

@@ -35,6 +35,8 @@ export interface WalletService extends AsyncDisposable {
   readonly engine: WalletEngine;
   /** The URL of the JSON-RPC API, the feeds, `/ready` and `/metrics`. */
   readonly url: string;
+  /** The base URL of the checkout pages, if `checkout` is set. */
+  readonly checkoutUrl: string | undefined;
   /**
    * Aborts with WalletServiceError `LeaseLost` if the service loses the lease on its database. The service then drops
    * all connections and closes itself. Start it again as a standby.
@@ -98,5 +100,12 @@ export async function startWalletService(options: WalletServiceOptions): Promise
     return closing;
   };
   leaseLost.addEventListener("abort", () => void Promise.all([disconnect(), close()]));
-  return { engine, url: served.url, leaseLost, close, [Symbol.asyncDispose]: close };
+  return {
+    engine,
+    url: served.url,
+    checkoutUrl: served.checkoutUrl,
+    leaseLost,
+    close,
+    [Symbol.asyncDispose]: close,
+  };
 }

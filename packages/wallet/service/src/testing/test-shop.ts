@@ -97,6 +97,8 @@ export class TestShop implements AsyncDisposable {
       now: () => this.now * 1000,
       sleep: (ms: number, signal?: AbortSignal) => wallClock.sleep(Math.min(ms, 20), signal),
     };
-    this.served = this.#parts.use(await serveEngine(this.engine, { port: 0, apiKey: API_KEY, clock }));
+    this.served = this.#parts.use(
+      await serveEngine(this.engine, { port: 0, checkout: { port: 0 }, apiKey: API_KEY, clock }),
+    );
   }
 }

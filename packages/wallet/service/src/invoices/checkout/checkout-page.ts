@@ -1,0 +1,106 @@
+import { formatAmount } from "@mobilecoin-ts/sdk";
+import { formatMobUri } from "@mobilecoin-ts/wire";
+import { html, raw } from "hono/html";
+import { encodeQR } from "qr";
+import { encodeRequest, type InvoiceState, type InvoiceStatus } from "../invoice-state.ts";
+import { SCRIPT, STYLE } from "./checkout-assets.ts";
+
+type Html = ReturnType<typeof html>;
+
+/** An invoice's state for the payer. `checking` follows the expiry until the service has scanned all earlier blocks. */
+export type CheckoutState = InvoiceState | "checking";
+
+const MESSAGES: Record<
+  CheckoutState,
+  readonly [tone: "" | "success" | "warning", title: string, detail: string]
+> = {
+  open: ["", "Waiting for payment", "Scan the code or open it in a MobileCoin wallet."],
+  partly_paid: ["warning", "Partly paid", "The code now requests the remaining amount."],
+  checking: ["warning", "Checking for payments", "The time to pay has ended. Do not send a payment now."],
+  paid: ["success", "Paid", "Your payment is confirmed. You can close this page."],
+  overpaid: [
+    "success",
+    "Overpaid",
+    "The invoice is paid. Contact the seller about a refund of the extra amount.",
+  ],
+  expired: [
+    "warning",
+    "Expired",
+    "Do not pay this invoice. If you have already sent funds, contact the seller.",
+  ],
+  paid_late: ["warning", "Paid late", "Your payment arrived after the invoice expired. Contact the seller."],
+};
+
+/** The number of characters above which an amount is set in smaller type, so that it fits on a phone. */
+const LONG_AMOUNT = 12;
+
+/** Returns a string that changes whenever the page does. */
+export function describeRevision(invoice: InvoiceStatus, state: CheckoutState): string {
+  return `${state} ${invoice.deposits.length}`;
+}
+
+/** Returns an invoice's page. The `html` tag escapes every value. It shows nothing about the invoice's account. */
+export function renderCheckout(invoice: InvoiceStatus, state: CheckoutState, chainId: string): Html {
+  const { amount, received, reference, deposits } = invoice;
+  const [tone, title, detail] = MESSAGES[state];
+  const format = (value: bigint) => formatAmount({ value, tokenId: amount.tokenId });
+  const [, figure = "", unit] = /^([\d .]+) (.+)$/.exec(format(amount.value)) ?? [];
+  const isPayable = state === "open" || state === "partly_paid";
+  const remaining = amount.value - received;
+  const expiry = new Date(invoice.expiresAt * 1000);
+  const content = html`
+    <header>
+      ${chainId !== "main" && chainId !== "" && html`<p class="network">Network: <bdi>${chainId}</bdi></p>`}
+      <p>Invoice</p>
+      <h1 class="${figure.length > LONG_AMOUNT ? "long" : ""}">${figure} <small>${unit}</small></h1>
+      <bdi>${reference}</bdi>
+    </header>
+    <div id="status" role="status"><h2 class="${tone}">${title}</h2><p>${detail}</p></div>
+    <p id="offline" role="alert" hidden>This status may be out of date. Check your connection. The page will keep retrying.</p>
+    <div id="details">
+      ${
+        deposits.some((deposit) => deposit.amount.tokenId !== amount.tokenId) &&
+        html`<p class="warning">A payment in another token was received, and does not count toward this invoice. Contact the seller.</p>`
+      }
+      <dl>
+        ${received > 0n && html`<dt>Received</dt><dd>${format(received)}</dd>`}
+        ${state === "partly_paid" && html`<dt>Remaining</dt><dd>${format(remaining)}</dd>`}
+        ${
+          tone !== "success" &&
+          html`<dt>${isPayable ? "Pay before" : "Expired on"}</dt><dd><time datetime="${expiry.toISOString()}">${expiry.toUTCString()}</time></dd>`
+        }
+      </dl>
+      ${isPayable && renderRequest(encodeRequest(invoice, remaining))}
+    </div>`;
+  return renderDocument(`Invoice for ${format(amount.value)}`, describeRevision(invoice, state), content);
+}
+
+export function renderNotFound(): Html {
+  const content = html`<h2>Invoice not found</h2><p class="note">Check the link, or ask the seller for a new one.</p>`;
+  return renderDocument("Invoice not found", "", content);
+}
+
+function renderRequest(code: string): Html {
+  const link = formatMobUri(code);
+  // The data is effectively random, so a fixed mask works as well as the best one and is much faster.
+  const qr = encodeQR(link, "svg", { ecc: "low", border: 4, mask: 0 });
+  return html`<div class="request">
+    <div class="qr" role="img" aria-label="QR code of the payment request">${raw(qr)}</div>
+    <a class="open" href="${link}">Open in wallet</a>
+    <details><summary>Show the code to paste into a wallet</summary><code>${code}</code></details>
+  </div>`;
+}
+
+function renderDocument(title: string, revision: string, content: Html): Html {
+  return html`<!doctype html>
+<html lang="en">
+  <head>
+    <meta charset="utf-8">
+    <meta name="viewport" content="width=device-width, initial-scale=1">
+    <meta name="robots" content="noindex">
+    <title>${title}</title>
+    <style>${raw(STYLE)}</style>
+  </head>
+  <body data-revision="${revision}"><main>${content}</main><script>${raw(SCRIPT)}</script></body>
+</html>`;
+}

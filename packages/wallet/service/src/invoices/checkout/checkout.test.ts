@@ -1,0 +1,38 @@
+import { decodePrintable } from "@mobilecoin-ts/account";
+import { expect, test } from "vitest";
+import { EXPIRY, TestShop } from "../../testing/test-shop.ts";
+
+test("the page shows one invoice as text, and requests the remaining amount until it is paid or expired", async () => {
+  await using shop = await TestShop.open();
+  const load = async (path: string) => (await fetch(`${shop.served.checkoutUrl}/${path}`)).text();
+  const readRequest = async (id: string) => {
+    const code = /href="mob:\/\/\/b58\/(\w+)"/.exec(await load(id))?.[1];
+    return code && decodePrintable(code);
+  };
+  const invoice = await shop.create("a private key name", { reference: `<b id="x">Tom & Jerry's</b>` });
+  const page = await load(invoice.id);
+  expect(page).toContain("&lt;b id=&quot;x&quot;&gt;Tom &amp; Jerry&#39;s&lt;/b&gt;");
+  for (const hidden of ["<b ", "a private key name", shop.accountId]) expect(page).not.toContain(hidden);
+  expect(await readRequest(invoice.id)).toEqual(decodePrintable(invoice.payment_request));
+  await shop.pay(invoice, [30n]);
+  expect(await readRequest(invoice.id)).toMatchObject({ request: { value: 70n } });
+  await shop.pay(invoice, [70n]);
+  expect(await load(`${invoice.id}/revision`)).toBe("paid 2");
+  expect(await readRequest(invoice.id)).toBeUndefined();
+
+  const unpaid = await shop.create("unpaid");
+  shop.now = EXPIRY;
+  expect(await readRequest(unpaid.id)).toBeUndefined();
+});
+
+test("the checkout port serves no API, and no invoice of a removed account", async () => {
+  await using shop = await TestShop.open();
+  const { id } = await shop.create("a");
+  const status = async (path: string, method = "GET") =>
+    (await fetch(`${shop.served.checkoutUrl}/${path}`, { method })).status;
+  expect(await status(id)).toBe(200);
+  for (const path of ["", "0".repeat(32), `invoices?id=${id}`, "deposits", "wallet/v2", "metrics"])
+    expect([await status(path), await status(path, "POST")]).toEqual([404, 404]);
+  await shop.engine.removeAccount(shop.accountId);
+  expect(await status(id)).toBe(404);
+});

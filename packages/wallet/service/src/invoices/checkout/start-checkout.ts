@@ -1,0 +1,71 @@
+import { createHash } from "node:crypto";
+import type { Logger } from "@mobilecoin-ts/service";
+import {
+  type HttpContext,
+  type HttpServer,
+  httpApp,
+  send,
+  sendText,
+  startHttpServer,
+} from "@mobilecoin-ts/service/http";
+import { WalletServiceError } from "../../engine/error.ts";
+import type { Invoices } from "../invoices.ts";
+import { SCRIPT, STYLE } from "./checkout-assets.ts";
+import { type CheckoutState, describeRevision, renderCheckout, renderNotFound } from "./checkout-page.ts";
+
+export interface CheckoutAddress {
+  /** The address to listen on. Defaults to `127.0.0.1`. */
+  readonly host?: string;
+  /** The port to listen on. Pass 0 to select a free port. */
+  readonly port: number;
+}
+
+interface CheckoutOptions extends CheckoutAddress {
+  readonly chainId: string;
+  readonly logger: Logger;
+}
+
+const allow = (source: string) => `'sha256-${createHash("sha256").update(source).digest("base64")}'`;
+
+/**
+ * Serves each invoice's checkout page at `/ID`. The server needs no API key, and has no route that lists or changes anything.
+ *
+ * @throws ServiceError `Listen`
+ */
+export function startCheckout(invoices: Invoices, options: CheckoutOptions): Promise<HttpServer> {
+  const { host = "127.0.0.1", port, chainId, logger } = options;
+  const policy = `default-src 'none'; style-src ${allow(STYLE)}; script-src ${allow(SCRIPT)}; connect-src 'self'; base-uri 'none'; frame-ancestors 'none'`;
+  const sendPage = async (c: HttpContext, status: number, page: ReturnType<typeof renderNotFound>) => {
+    c.env.outgoing.setHeader("content-security-policy", policy);
+    // The URL is the only secret that protects the invoice.
+    c.env.outgoing.setHeader("referrer-policy", "no-referrer");
+    return send(c, status, "text/html; charset=utf-8", String(await page));
+  };
+  const app = httpApp();
+  app.get("/:id{[0-9a-f]{32}}/revision", async (c) => {
+    const found = await findCheckout(invoices, c.req.param("id"));
+    return found ? sendText(c, 200, describeRevision(found.invoice, found.state)) : sendText(c, 404, "");
+  });
+  app.get("/:id{[0-9a-f]{32}}", async (c) => {
+    const found = await findCheckout(invoices, c.req.param("id"));
+    if (found === undefined) return sendPage(c, 404, renderNotFound());
+    return sendPage(c, 200, renderCheckout(found.invoice, found.state, chainId));
+  });
+  app.get("*", (c) => sendPage(c, 404, renderNotFound()));
+  return startHttpServer({ host, port, app, logger, acceptsAnyHost: () => true });
+}
+
+async function findCheckout(invoices: Invoices, id: string) {
+  try {
+    const invoice = await invoices.get(id);
+    // The service would not see a payment to a removed account or an untracked subaddress, so the page must not ask for one.
+    if (!invoices.engine.account(invoice.accountId).isTracked(invoice.subaddressIndex)) return undefined;
+    const isUnpaid = invoice.state === "open" || invoice.state === "partly_paid";
+    const state: CheckoutState = isUnpaid && invoices.now >= invoice.expiresAt ? "checking" : invoice.state;
+    return { invoice, state };
+  } catch (error) {
+    const code = error instanceof WalletServiceError ? error.code : undefined;
+    if (code === "InvoiceNotFound" || code === "AccountNotFound") return undefined;
+    throw error;
+  }
+}
