@@ -193,7 +193,7 @@ describe("accounts with Fog", () => {
     await using wallet = await openWallet({
       account,
       network,
-      connect: { transport: (uri) => counter.wrap(httpTransport(uri)) },
+      connect: { transport: (uri) => counter.wrap(httpTransport(uri)), detectReverts: false },
     });
     expect((await counter.count(() => wallet.sync())).trips).toHaveLength(4);
     // This command returns once Fog has the new block.

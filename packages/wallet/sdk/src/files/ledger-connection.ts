@@ -79,6 +79,8 @@ export class LedgerConnection extends StoreAccess implements AsyncDisposable {
   readonly networkId: string;
   /** @internal The block count in the last result of `networkState`. */
   reportedBlockCount: bigint | undefined;
+  /** @internal */
+  readonly revertibleBlockCount: NetworkConnection["revertibleBlockCount"];
   readonly #nodes: NetworkConnection;
   readonly #headers: NetworkServices;
   readonly #chain: ChainCheck;
@@ -97,6 +99,7 @@ export class LedgerConnection extends StoreAccess implements AsyncDisposable {
     super(scanThreads);
     this.store = store;
     this.#nodes = nodes;
+    this.revertibleBlockCount = nodes.revertibleBlockCount;
     this.#ownsStore = ownsStore;
     this.#quorumBlockCount = quorumBlockCount;
     this.#headers = headers;

@@ -44,7 +44,7 @@ const PREFETCH_LIFETIME_MS = 10_000;
 /** How many blocks can arrive during a sync before the prefetched Fog keys are requested again. */
 const PREFETCH_BLOCKS = 3n;
 
-export interface FogNetworkOptions extends FogServices {
+export interface FogNetworkOptions extends FogServices, Pick<FogAccess, "revertibleBlockCount"> {
   /** The consensus connection used to propose transactions. */
   readonly consensus: Pick<ConsensusConnection, "propose" | "lastBlockInfo">;
   /** The source of Fog keys for payments, including the key of the account's own Fog service. */
@@ -62,6 +62,8 @@ export interface FogNetworkOptions extends FogServices {
  * transactions.
  */
 export class FogNetwork implements FogAccess {
+  /** @internal */
+  readonly revertibleBlockCount: FogAccess["revertibleBlockCount"];
   readonly #options: FogNetworkOptions;
   /**
    * The most recent key image response that a sync received. It includes the ledger's size. A block download clears it,
@@ -82,6 +84,7 @@ export class FogNetwork implements FogAccess {
 
   constructor(options: FogNetworkOptions) {
     this.#options = options;
+    this.revertibleBlockCount = options.revertibleBlockCount;
   }
 
   /**

@@ -74,6 +74,11 @@ export interface PaymentAccess {
    */
   networkState(options?: NetworkStateOptions): Promise<NetworkState>;
   /**
+   * Returns the highest block count of all nodes, or undefined if a node does not respond. Only a devnet defines this
+   * function, because only a devnet can be reverted. Wallets then check on every sync that their blocks still exist.
+   */
+  readonly revertibleBlockCount?: ((options?: CallOptions) => Promise<BlockCount | undefined>) | undefined;
+  /**
    * Starts the reads of one payment, so that they overlap the sync that precedes it. The wallet calls the returned
    * methods after that sync, and they report any errors.
    *

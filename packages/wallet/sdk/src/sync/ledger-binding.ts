@@ -3,6 +3,7 @@ import { abortable } from "@mobilecoin-ts/runtime";
 import { SdkError } from "../error.ts";
 import type { PaymentAccess } from "../network/ledger-access.ts";
 import type { WalletRecords } from "../store/wallet-records.ts";
+import type { RevertCheck } from "./revert-check.ts";
 
 /**
  * The record kind for the ledger binding. The binding identifies the store's ledger by the public key of its first
@@ -19,6 +20,8 @@ export interface Landmark {
 interface LedgerBindingOptions {
   readonly records: WalletRecords;
   readonly network: PaymentAccess;
+  /** The check for a network that can be reverted. */
+  readonly reverts: RevertCheck | undefined;
   /** Whether to replace the stored binding instead of checking it. */
   readonly rebinds: boolean;
   /**
@@ -46,11 +49,18 @@ export class LedgerBinding {
   }
 
   /**
-   * Checks the stored binding, if there is one. Once the check has passed, later calls make no requests.
+   * Checks the stored binding, if there is one. Once the check has passed, later calls make no requests, unless the
+   * network can be reverted.
    *
-   * @throws SdkError `StoredState` if the network has a different ledger. Also throws any network or store error.
+   * @throws SdkError `StoredState` if the network has a different ledger or was reverted. Also throws any network or
+   * store error.
    */
   async check(signal: AbortSignal | undefined): Promise<void> {
+    await this.#checkOrigin(signal);
+    await this.#options.reverts?.check(signal);
+  }
+
+  async #checkOrigin(signal: AbortSignal | undefined): Promise<void> {
     const { records, rebinds, landmark } = this.#options;
     if (this.#isBound || rebinds) return;
     const stored = await records.get(LEDGER, "");
@@ -71,6 +81,7 @@ export class LedgerBinding {
       .catch(() => undefined);
     // If both fail, the check's error takes priority.
     await sync(check).finally(() => check);
+    await this.#options.reverts?.record(signal);
     const publicKey = await requested;
     if (publicKey === undefined) return;
     const { records, rebinds } = this.#options;

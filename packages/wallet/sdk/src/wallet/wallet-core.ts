@@ -18,6 +18,7 @@ import { GiftsAndOffers } from "../swaps/earmarks.ts";
 import type { AccountSource } from "../sync/account-source.ts";
 import { AccountSync } from "../sync/account-sync.ts";
 import { LedgerBinding } from "../sync/ledger-binding.ts";
+import { RevertCheck } from "../sync/revert-check.ts";
 import { type Snapshot, takeSnapshot } from "../sync/snapshot.ts";
 import type { Subaddresses } from "../sync/subaddress-book.ts";
 import { PaymentFeed } from "./payment-feed.ts";
@@ -59,10 +60,13 @@ export class WalletCore {
   constructor(options: OpenedWalletOptions) {
     const { account, signer, access, source, records, events, random, clock } = options;
     this.options = options;
+    const rebinds = options.rescan === true;
+    const readBlockCount = access.revertibleBlockCount;
     const binding = new LedgerBinding({
       records,
       network: access,
-      rebinds: options.rescan === true,
+      rebinds,
+      reverts: readBlockCount && new RevertCheck({ records, source, rebinds, readBlockCount }),
       landmark: () =>
         findRingMember(
           [...this.pipeline.journal.open.values()].filter(({ terms }) => terms.purpose !== "adopted"),

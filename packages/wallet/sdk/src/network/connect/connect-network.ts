@@ -45,6 +45,11 @@ export interface ConnectOptions extends ServicesOptions, Pick<FogNetworkOptions,
    * report. Defaults to true for `connectLedger`, and otherwise to false.
    */
   readonly compareNodes?: boolean;
+  /**
+   * Whether wallets check on every sync that a devnet has not been reverted, which costs up to two round trips. Defaults
+   * to true. It has no effect on other networks.
+   */
+  readonly detectReverts?: boolean;
 }
 
 /**
@@ -77,6 +82,8 @@ export function connectNetwork(network: Network, options: ConnectOptions = {}): 
 export class NetworkConnection implements FogAccess, AsyncDisposable {
   readonly network: Network;
   readonly #services: NetworkServices;
+  /** @internal */
+  readonly revertibleBlockCount: FogAccess["revertibleBlockCount"];
   readonly #nodes: Service<ConsensusConnection>;
   readonly #comparison: NodeComparison | undefined;
   readonly #reports: ReportSource;
@@ -84,11 +91,16 @@ export class NetworkConnection implements FogAccess, AsyncDisposable {
   /** The nodes whose last proposal failed. With `compareNodes`, proposals go to them only as a last resort. */
   readonly #failedNodes = new Set<Endpoint<ConsensusConnection>>();
 
-  constructor(network: Network, { onProblem, compareNodes, ...options }: ConnectOptions) {
+  constructor(
+    network: Network,
+    { onProblem, compareNodes, detectReverts = true, ...options }: ConnectOptions,
+  ) {
     this.network = network;
     this.#services = new NetworkServices(network, options);
     this.#nodes = this.#services.open("consensus", (session) => new ConsensusConnection(session()));
     this.#comparison = compareNodes ? new NodeComparison(this.#nodes, systemClock) : undefined;
+    this.revertibleBlockCount =
+      detectReverts && isDevnet(network) ? (call) => this.#readHighestBlockCount(call) : undefined;
     this.#reports = this.#services.openReports();
     const view = this.#services.open("fogView", (session) => viewQuery(session()));
     const ledger = this.#services.open("fogLedger", (session) => ({
@@ -115,6 +127,13 @@ export class NetworkConnection implements FogAccess, AsyncDisposable {
       },
       ...(onProblem === undefined ? {} : { onProblem }),
     });
+  }
+
+  async #readHighestBlockCount(options?: CallOptions): Promise<bigint | undefined> {
+    const queries = this.#nodes.endpoints.map(({ client }) => client.lastBlockInfo(options));
+    // A node that does not respond may have more blocks, so the count is unknown.
+    const infos = await Promise.all(queries).catch(() => []);
+    return infos.map(({ blockIndex }) => blockIndex + 1n).sort((a, b) => Number(b - a))[0];
   }
 
   openAccount(options: AccountSourceOptions): AccountSource {
@@ -268,4 +287,11 @@ function readsOf<Client>(service: Service<Client>, transportOf: (client: Client)
     stream: (method, signal, ...rest) =>
       service.read((client) => transportOf(client).stream(method, signal, ...rest), { signal }),
   };
+}
+
+/** Returns whether a description is a devnet's own, which lists all of its nodes at their local addresses. */
+function isDevnet({ developmentRoot, consensus }: Network): boolean {
+  return (
+    developmentRoot !== undefined && consensus.every((uri) => uri.startsWith("insecure-mc://localhost:"))
+  );
 }
