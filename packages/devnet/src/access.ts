@@ -23,3 +23,4 @@ export {
 } from "./fog/fog-accounts.ts";
 export { readFogInfo } from "./fog/fog-info.ts";
 export { DEVNET_CHAIN_ID, hasNetworkPlan, readNetworkPlan } from "./network-file.ts";
+export { readRevertId } from "./revert-record.ts";

@@ -1,20 +1,49 @@
+import { randomUUID } from "node:crypto";
+import { type IncomingMessage, request } from "node:http";
+import { json } from "node:stream/consumers";
+import { pause, systemClock } from "@mobilecoin-ts/runtime";
 import type { DevnetNodeStatus } from "./devnet-node-status.ts";
 import { DevnetError } from "./error.ts";
-import type { NetworkCommand } from "./network-command.ts";
+import type { MineOptions, NetworkCommand } from "./network-command.ts";
 import { findNode, type NodeFile } from "./node-file.ts";
+
+const PROGRESS_INTERVAL_MS = 200;
 
 /**
  * Sends a command to a running network. Returns the index of the resulting block, if there is one.
  *
  * @throws DevnetError `NotRunning` or `NodeRefused`.
  */
-export async function commandDevnet(dataDir: string, command: NetworkCommand): Promise<bigint | undefined> {
+export async function commandDevnet(
+  dataDir: string,
+  command: NetworkCommand,
+  { signal, onProgress }: MineOptions = {},
+): Promise<bigint | undefined> {
   const body = JSON.stringify(command, (_, value) => (typeof value === "bigint" ? `${value}` : value));
-  const { blockIndex } = await callControlServer(await runningNetwork(dataDir), "/command", {
-    method: "POST",
-    body,
-  });
-  return typeof blockIndex === "string" ? BigInt(blockIndex) : undefined;
+  const network = await runningNetwork(dataDir);
+  const id = randomUUID();
+  const finished = new AbortController();
+  // Progress is optional, and the command's own request reports any connection failure.
+  if (onProgress !== undefined) pollProgress(network, id, onProgress, finished.signal).catch(() => {});
+  try {
+    const { blockIndex } = await callControlServer(network, `/command?id=${id}`, { body, signal });
+    return typeof blockIndex === "string" ? BigInt(blockIndex) : undefined;
+  } finally {
+    finished.abort();
+  }
+}
+
+async function pollProgress(
+  network: NodeFile,
+  id: string,
+  onProgress: NonNullable<MineOptions["onProgress"]>,
+  signal: AbortSignal,
+): Promise<void> {
+  while (!signal.aborted) {
+    const { stage, done } = await callControlServer(network, `/progress?id=${id}`, { signal });
+    if (!signal.aborted && (stage === "mining" || stage === "fog")) onProgress({ stage, done: Number(done) });
+    await pause(systemClock, PROGRESS_INTERVAL_MS, signal);
+  }
 }
 
 /**
@@ -46,27 +75,33 @@ async function runningNetwork(dataDir: string): Promise<NodeFile> {
 async function callControlServer(
   { port, token }: NodeFile,
   path: string,
-  init: RequestInit,
+  { body: sent, signal }: { readonly body?: string; readonly signal?: AbortSignal | undefined },
 ): Promise<Record<string, unknown>> {
-  let response: Response;
+  let response: IncomingMessage;
+  let body: unknown;
   try {
-    response = await fetch(`http://127.0.0.1:${port}${path}`, {
-      ...init,
-      headers: { authorization: `Bearer ${token}`, "content-type": "application/json" },
+    // `fetch` times out after five minutes, and a command can take longer.
+    response = await new Promise<IncomingMessage>((resolve, reject) => {
+      const method = sent === undefined ? "GET" : "POST";
+      const headers = { authorization: `Bearer ${token}`, "content-type": "application/json" };
+      request({ host: "127.0.0.1", port, path, method, headers, signal, agent: false }, resolve)
+        .on("error", reject)
+        .end(sent);
     });
+    body = await json(response);
   } catch (cause) {
+    signal?.throwIfAborted();
     throw new DevnetError(
       "NodeUnreachable",
       "the network is not responding; restart it with: mobilecoin devnet",
       cause,
     );
   }
-  const body: unknown = await response.json();
   const fields = typeof body === "object" && body !== null ? Object.fromEntries(Object.entries(body)) : {};
-  if (!response.ok)
+  if (response.statusCode !== 200)
     throw new DevnetError(
       "NodeRefused",
-      String(fields.error ?? `the network returned HTTP ${response.status}`),
+      String(fields.error ?? `the network returned HTTP ${response.statusCode}`),
     );
   return fields;
 }

@@ -2,6 +2,7 @@ import { simulatedMeasurement } from "@mobilecoin-ts/attestation";
 import { loadOrCreateDevelopmentAuthority, saveDevelopmentAuthority } from "@mobilecoin-ts/attestation/files";
 import { consensusEnclave, consensusEnclaveBundle } from "@mobilecoin-ts/consensus/enclave";
 import type { LedgerStore } from "@mobilecoin-ts/ledger-store";
+import { TaskQueue } from "@mobilecoin-ts/runtime";
 import type { FogAccess } from "@mobilecoin-ts/sdk";
 import { blockVersion } from "@mobilecoin-ts/transaction";
 import { choosePlan } from "./choose-plan.ts";
@@ -14,12 +15,18 @@ import { DevnetError } from "./error.ts";
 import type { DevnetFog } from "./fog/devnet-fog.ts";
 import { fogAccessOf, fogUrisOf, openFog, readFogTrust } from "./fog/fog-access.ts";
 import { settledUrls } from "./fog/service-urls.ts";
-import { openDatabase, startFog } from "./fog/start-fog.ts";
+import { openDatabase } from "./fog/start-fog.ts";
 import type { Faucet } from "./gateway/faucet.ts";
-import { startGateway } from "./gateway/start-gateway.ts";
+import { prepareMining } from "./mine-blocks.ts";
 import { NetworkAccess } from "./network-access.ts";
-import type { NetworkCommand, NetworkRules } from "./network-command.ts";
-import { DEVNET_CHAIN_ID, hasNetworkPlan } from "./network-file.ts";
+import {
+  DEFAULT_SNAPSHOT_NAME,
+  MAX_MINED_BLOCKS,
+  type MineOptions,
+  type NetworkCommand,
+  type NetworkRules,
+} from "./network-command.ts";
+import { DEVNET_CHAIN_ID, hasNetworkPlan, readNetworkPlan } from "./network-file.ts";
 import { peerResponderId, settleNetworkPlan, withServices } from "./network-plan.ts";
 import type { NodeFaults } from "./node-faults.ts";
 import { removeNodeFile, requireFree, takeNodeFile } from "./node-file.ts";
@@ -27,12 +34,21 @@ import { type NodeStatus, stoppedStatus } from "./node-host.ts";
 import type { NetworkPlan, NodePlan } from "./plan-types.ts";
 import { isPortTaken } from "./ports.ts";
 import { noFog, runCommand } from "./run-command.ts";
+import { runMiner } from "./run-miner.ts";
 import { RunningNodes } from "./running-nodes.ts";
+import {
+  beginRevert,
+  findSnapshot,
+  finishRevert,
+  parseSnapshotName,
+  restoreSnapshot,
+  saveSnapshot,
+} from "./snapshots.ts";
 import { type Standing, standingsOf } from "./standing.ts";
 import { startNodes } from "./start-nodes.ts";
+import { type Services, startServices } from "./start-services.ts";
 import { readTokens, writeMinimumFee } from "./tokens-file.ts";
 import { writeTrustedEnclave } from "./trusted-enclave.ts";
-import { openWalletService } from "./wallet-service.ts";
 
 const START_ATTEMPTS = 3;
 
@@ -42,10 +58,13 @@ const START_ATTEMPTS = 3;
  */
 export class Devnet implements AsyncDisposable {
   readonly ledger: NetworkAccess;
-  /** The Fog services, or undefined if the network has no Fog. */
-  readonly fog: DevnetFog | undefined;
-  /** The faucet for test funds, or undefined if the network has no Fog. */
-  readonly faucet: Faucet | undefined;
+  /** The running services. They are replaced by every snapshot and revert. */
+  #services: Services | undefined;
+  readonly #options: DevnetOptions;
+  readonly #hasFog: boolean;
+  /** Runs the operations that stop nodes, one at a time. */
+  readonly #maintenance = new TaskQueue();
+  readonly #closing = new AbortController();
   readonly #nodes: RunningNodes;
   /**
    * The resources to dispose of: the nodes, the directory lock and the control server. The server closes last, because
@@ -58,16 +77,23 @@ export class Devnet implements AsyncDisposable {
   #cutOff: ReadonlySet<string> = new Set();
 
   private constructor(
-    { plan, ledger, fog, faucet }: Pick<Devnet, "plan" | "ledger" | "fog" | "faucet">,
+    { plan, ledger }: Pick<Devnet, "plan" | "ledger">,
+    services: Services | undefined,
+    options: DevnetOptions,
     nodes: RunningNodes,
     parts: AsyncDisposableStack,
   ) {
     this.#plan = plan;
     this.ledger = ledger;
-    this.fog = fog;
-    this.faucet = faucet;
+    this.#services = services;
+    this.#hasFog = services !== undefined;
+    this.#options = options;
     this.#nodes = nodes;
     this.#parts = parts;
+    parts.defer(() => {
+      this.#closing.abort(new DevnetError("NotRunning", "the network is stopping"));
+      return this.#maintenance.run(() => this.#stopServices());
+    });
   }
 
   /**
@@ -100,7 +126,10 @@ export class Devnet implements AsyncDisposable {
     await using parts = new AsyncDisposableStack();
     const control = await ControlServer.listen({
       status: async () => opening.devnet?.status() ?? [],
-      run: async (command) => opening.devnet?.run(command),
+      run: async (command, runOptions) => {
+        if (opening.devnet !== undefined) return opening.devnet.run(command, runOptions);
+        throw new DevnetError("NotRunning", "the network is still starting; retry in a few seconds");
+      },
     });
     parts.defer(() => control.close());
     if (!takeNodeFile(dataDir, { pid: process.pid, port: control.port, token: control.token })) {
@@ -113,6 +142,7 @@ export class Devnet implements AsyncDisposable {
       onFailure: (node, error) => options.onNodeFailure?.(node, error),
     });
     parts.defer(() => nodes.stopAll());
+    await restoreSnapshot(dataDir);
     const { anyPorts = false } = options;
     const isNew = !hasNetworkPlan(dataDir);
     const settled = await settleNetworkPlan(choosePlan(dataDir, options), anyPorts && isNew);
@@ -129,30 +159,44 @@ export class Devnet implements AsyncDisposable {
     const withFog = options.fog ?? settled.services !== undefined;
     // Opening the database takes as long as starting the nodes, so do both concurrently.
     const database = withFog ? openDatabase(dataDir, options.databaseUrl) : undefined;
-    parts.defer(async () => (await database?.catch(() => undefined))?.[Symbol.asyncDispose]());
+    let ownsDatabase = true;
+    // `startServices` reports a failure to open the database.
+    const opened = database?.catch(() => undefined);
+    parts.defer(async () => {
+      if (ownsDatabase) await (await opened)?.[Symbol.asyncDispose]();
+    });
     let plan = await startNodes(nodes, settled);
+    finishRevert(dataDir);
     const ledger = parts.use(await NetworkAccess.open(plan));
-    let fog: DevnetFog | undefined;
-    let faucet: Faucet | undefined;
+    let services: Services | undefined;
     if (database !== undefined) {
-      const { walletService: enableWalletService, webApps } = options;
-      const services = { anyPorts, walletService: enableWalletService, webApps: webApps !== undefined };
-      plan = withServices(plan, await settledUrls(plan.services, services));
-      const walletService = openWalletService(plan, ledger);
-      const opened = walletService.catch(() => undefined);
-      parts.defer(async () => (await opened)?.close());
-      fog = parts.use(await startFog(plan, ledger, await database, options));
-      await walletService;
-      faucet = parts.use(
-        await startGateway(plan, fog, {
-          webApps,
-          status: async () => opening.devnet?.status() ?? [],
-          onWarning: options.onWarning,
-        }),
-      ).faucet;
+      const wanted = {
+        anyPorts,
+        walletService: options.walletService,
+        webApps: options.webApps !== undefined,
+      };
+      plan = withServices(plan, await settledUrls(plan.services, wanted));
+      ownsDatabase = false;
+      services = await startServices(
+        plan,
+        ledger,
+        database,
+        options,
+        async () => opening.devnet?.status() ?? [],
+      );
     }
-    opening.devnet = new Devnet({ plan, ledger, fog, faucet }, nodes, parts.move());
+    opening.devnet = new Devnet({ plan, ledger }, services, options, nodes, parts.move());
     return opening.devnet;
+  }
+
+  /** The Fog services, or undefined if the network has no Fog. */
+  get fog(): DevnetFog | undefined {
+    return this.#services?.fog;
+  }
+
+  /** The faucet for test funds, or undefined if the network has no Fog. */
+  get faucet(): Faucet | undefined {
+    return this.#services?.gateway.faucet;
   }
 
   get plan(): NetworkPlan {
@@ -199,8 +243,118 @@ export class Devnet implements AsyncDisposable {
    *
    * @throws DevnetError `NoNode`, `NodeFailed` or `NoFog`, or any error from `Faucet.pay`.
    */
-  run(command: NetworkCommand): Promise<bigint | undefined> {
-    return runCommand(this, command);
+  async run(command: NetworkCommand, options: MineOptions = {}): Promise<bigint | undefined> {
+    // A command that arrives while the network is paused waits until it has resumed.
+    await this.#maintenance.run(async () => {});
+    return runCommand(this, command, options);
+  }
+
+  /**
+   * Appends blocks that contain no payments, and returns the index of the last one once wallets can see it. The nodes
+   * restart, so they forget any transactions that are not in a block yet.
+   *
+   * @throws DevnetError `InvalidBlockCount` or `NodeFailed`, or the signal's abort reason.
+   */
+  async mine(count: number, options: MineOptions = {}): Promise<bigint> {
+    if (!Number.isInteger(count) || count < 1 || count > MAX_MINED_BLOCKS) {
+      const message = `cannot mine ${count} blocks: expected a whole number from 1 to ${MAX_MINED_BLOCKS}`;
+      throw new DevnetError("InvalidBlockCount", message);
+    }
+    const { onProgress } = options;
+    const signal = AbortSignal.any([this.#closing.signal, ...(options.signal ? [options.signal] : [])]);
+    return this.#maintenance.run(async () => {
+      signal.throwIfAborted();
+      const prepared = await prepareMining(this.plan, this.ledger, signal);
+      const running = this.plan.nodes.filter(({ name }) => this.#nodes.get(name) !== undefined);
+      await this.#nodes.stopAll();
+      try {
+        await runMiner(this.dataDir, count - prepared, {
+          signal,
+          onProgress: ({ stage, done }) => onProgress?.({ stage, done: done + prepared }),
+        });
+      } finally {
+        if (!this.#closing.signal.aborted) await Promise.all(running.map(({ name }) => this.startNode(name)));
+      }
+      const total = this.store.blockCount();
+      await this.#services?.gateway.seen.until(total - 1n, {
+        signal,
+        onSeen: (seen) =>
+          onProgress?.({ stage: "fog", done: Math.max(0, count - Math.max(0, Number(total - seen))) }),
+      });
+      return total - 1n;
+    });
+  }
+
+  /**
+   * Saves the state of the ledgers, Fog, the explorer and the wallet service, replacing any snapshot with that name.
+   * Returns the index of the latest block. The whole network restarts, which clears all faults.
+   *
+   * @throws DevnetError `InvalidSnapshotName`, `SnapshotUnsupported`, `FolderUnusable` or `NodeFailed`.
+   */
+  async snapshot(name = DEFAULT_SNAPSHOT_NAME): Promise<bigint> {
+    const parsed = parseSnapshotName(name);
+    return this.#maintenance.run(() => this.#whileStopped(() => saveSnapshot(this.plan, parsed)));
+  }
+
+  /**
+   * Restores a snapshot, which remains available. Returns the index of the latest block. The whole network restarts,
+   * which clears all faults.
+   *
+   * @throws DevnetError `NoSnapshot`, or the same errors as `snapshot`.
+   */
+  revert(name = DEFAULT_SNAPSHOT_NAME): Promise<bigint> {
+    return this.#maintenance.run(async () => {
+      const snapshot = findSnapshot(this.dataDir, name);
+      return this.#whileStopped(async () => beginRevert(this.dataDir, snapshot));
+    });
+  }
+
+  /** Stops the nodes and services, runs `change`, and restarts them on the same ports even if `change` fails. */
+  #whileStopped(change: () => Promise<void>): Promise<bigint> {
+    this.#closing.signal.throwIfAborted();
+    if (this.#hasFog && this.#options.databaseUrl !== undefined) {
+      throw new DevnetError(
+        "SnapshotUnsupported",
+        "snapshots cannot include a Fog database on a PostgreSQL server; run a network without --database",
+      );
+    }
+    return usingFolder(this.dataDir, async () => {
+      try {
+        await this.#stopServices();
+        await this.#nodes.stopAll();
+        // Nodes cannot restart if only one of them has the latest block. See `syncLedgers`.
+        const blockCount = this.store.blockCount();
+        if (this.ledger.stores.some((store) => store.blockCount() < blockCount))
+          await runMiner(this.dataDir, 0);
+        await change();
+      } finally {
+        await this.#restart();
+      }
+      return this.store.blockCount() - 1n;
+    });
+  }
+
+  async #restart(): Promise<void> {
+    const { dataDir } = this;
+    await restoreSnapshot(dataDir);
+    this.#plan = readNetworkPlan(dataDir);
+    this.#nodeFaults = {};
+    this.#cutOff = new Set();
+    await this.#nodes.startAll(this.plan);
+    finishRevert(dataDir);
+    await this.ledger.followRevert();
+    if (!this.#hasFog || this.#closing.signal.aborted) return;
+    const database = openDatabase(dataDir, undefined);
+    this.#services = await startServices(this.plan, this.ledger, database, this.#options, () =>
+      this.status(),
+    );
+    await this.#services.gateway.seen.until(this.store.blockCount() - 1n, { signal: this.#closing.signal });
+  }
+
+  async #stopServices(): Promise<void> {
+    const services = this.#services;
+    this.#services = undefined;
+    await services?.[Symbol.asyncDispose]();
   }
 
   /** Stops a node gracefully. */

@@ -5,6 +5,8 @@ export type DevnetErrorCode =
   | "FolderUnusable"
   /** The data directory contains unrelated files that the network could overwrite or delete. */
   | "ForeignFolder"
+  | "InvalidBlockCount"
+  | "InvalidSnapshotName"
   | "LaterFormat"
   | "LedgerInUse"
   /** A test network was closed but could not be fully cleaned up. */
@@ -15,10 +17,13 @@ export type DevnetErrorCode =
   | "NoAddress"
   | "NoFog"
   | "NoNode"
+  | "NoSnapshot"
   | "NoToken"
   | "NodeFailed"
   | "NotRunning"
   | "PortTaken"
+  /** Fog's database is on a PostgreSQL server, where a snapshot cannot include it. */
+  | "SnapshotUnsupported"
   | "TokensDiffer"
   | "TopologyDiffers"
   | "UnknownTopology";

@@ -11,7 +11,14 @@ export { DevnetFog } from "./fog/devnet-fog.ts";
 export { FOG_FAULTS, type FogFault } from "./fog/fog-fault.ts";
 export type { ServiceUrls } from "./fog/service-urls.ts";
 export { NetworkAccess } from "./network-access.ts";
-export type { NetworkCommand, NetworkRules } from "./network-command.ts";
+export {
+  DEFAULT_SNAPSHOT_NAME,
+  MAX_MINED_BLOCKS,
+  type MineOptions,
+  type MineProgress,
+  type NetworkCommand,
+  type NetworkRules,
+} from "./network-command.ts";
 export { clientResponderId, nodeArchiveFolder, nodeLedgerFolder, peerResponderId } from "./network-plan.ts";
 export type { NodeFaults, ProposalRefusal } from "./node-faults.ts";
 export type { NodeHost, NodeStatus } from "./node-host.ts";

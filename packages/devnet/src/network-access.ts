@@ -9,9 +9,11 @@ import { sleep } from "@mobilecoin-ts/runtime";
 import {
   ConsensusConnection,
   ConsensusNodes,
+  type LedgerHeights,
   type NetworkState,
   type ProposeOptions,
   type ProposeOutcome,
+  type ScannedBlock,
   SdkError,
 } from "@mobilecoin-ts/sdk";
 import { StoreAccess } from "@mobilecoin-ts/sdk/files";
@@ -19,9 +21,10 @@ import { type GrpcTransport, grpcTransport } from "@mobilecoin-ts/service/client
 import type { FogResolver, Tx } from "@mobilecoin-ts/transaction";
 import { ServiceUri } from "@mobilecoin-ts/wire";
 import { authorityFolder } from "./data-directory.ts";
-import { DEVNET_CHAIN_ID } from "./network-file.ts";
+import { DEVNET_CHAIN_ID, readNetworkPlan } from "./network-file.ts";
 import { clientResponderId, nodeLedgerFolder } from "./network-plan.ts";
 import type { NetworkPlan } from "./plan-types.ts";
+import { isReverting, readRevertId } from "./revert-record.ts";
 import { devnetConfig } from "./tokens-file.ts";
 import { readTrustedEnclave } from "./trusted-enclave.ts";
 
@@ -29,7 +32,7 @@ import { readTrustedEnclave } from "./trusted-enclave.ts";
 const POLL_INTERVAL_MS = 10;
 
 interface Node {
-  readonly store: LedgerStore;
+  store: LedgerStore;
   readonly connection: ConsensusConnection;
   readonly transport: GrpcTransport;
 }
@@ -48,12 +51,15 @@ export class NetworkAccess extends StoreAccess implements AsyncDisposable {
   /** The rules that the network last reported. */
   #rules: Pick<NetworkState, "blockVersion" | "minimumFees">;
   #isClosed = false;
+  /** The revert after which the ledgers were opened. */
+  #revertId: string | undefined;
 
   private constructor(plan: NetworkPlan, root: AttestationRoot, nodes: readonly Node[], preferred: number) {
     const { blockVersion, fees } = devnetConfig(plan);
     super();
     this.#rules = { blockVersion, minimumFees: fees };
     this.#dataDir = plan.dataDir;
+    this.#revertId = readRevertId(plan.dataDir);
     this.#root = root;
     this.#nodes = nodes;
     const connections = nodes.map(({ connection }) => connection);
@@ -107,9 +113,36 @@ export class NetworkAccess extends StoreAccess implements AsyncDisposable {
     return this.#nodes.map(({ store }) => store);
   }
 
+  /** Reopens the ledgers if a revert has replaced their files. */
+  async followRevert(): Promise<void> {
+    const revertId = readRevertId(this.#dataDir);
+    if (revertId === this.#revertId || this.#isClosed || isReverting(this.#dataDir)) return;
+    const plan = readNetworkPlan(this.#dataDir);
+    const replaced = this.stores;
+    for (const node of this.#nodes) node.store = LedgerStore.open(node.store.folder, { readOnly: true });
+    const { blockVersion, fees } = devnetConfig(plan);
+    this.#rules = { blockVersion, minimumFees: fees };
+    this.#revertId = revertId;
+    await Promise.all(replaced.map((store) => store.close()));
+  }
+
+  override async heights(): Promise<LedgerHeights> {
+    await this.followRevert();
+    return super.heights();
+  }
+
+  override async *blocks(from: bigint, to: bigint): AsyncGenerator<ScannedBlock> {
+    await this.followRevert();
+    yield* super.blocks(from, to);
+  }
+
+  /** Returns the length of the longest ledger. See `PaymentAccess.revertibleBlockCount`. */
+  readonly revertibleBlockCount = async (): Promise<bigint> => (await this.heights()).blockCount;
+
   async networkState(): Promise<NetworkState> {
+    const heights = await this.heights();
     const { blockVersion, minimumFees } = this.#rules;
-    return { ...(await this.heights()), blockVersion, minimumFees };
+    return { ...heights, blockVersion, minimumFees };
   }
 
   /**

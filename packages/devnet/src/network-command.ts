@@ -9,6 +9,24 @@ export interface NetworkRules {
   readonly minimumFee?: bigint;
 }
 
+/** The maximum number of blocks per `mine` command. */
+export const MAX_MINED_BLOCKS = 10_000;
+
+/** The name that `snapshot` and `revert` use by default. */
+export const DEFAULT_SNAPSHOT_NAME = "default";
+
+/** The progress of `mine`. `done` counts the new blocks that the ledgers contain (`mining`) or that Fog serves (`fog`). */
+export interface MineProgress {
+  readonly stage: "mining" | "fog";
+  readonly done: number;
+}
+
+export interface MineOptions {
+  /** Stops mining. The blocks mined so far remain in the ledger. */
+  readonly signal?: AbortSignal | undefined;
+  readonly onProgress?: ((progress: MineProgress) => void) | undefined;
+}
+
 /** A command for a running network. */
 export type NetworkCommand =
   | { readonly command: "stop-node" | "kill-node" | "start-node"; readonly node: string }
@@ -26,5 +44,9 @@ export type NetworkCommand =
   | { readonly command: "pay"; readonly to: string; readonly amount: bigint; readonly tokenId: bigint }
   /** Creates a block without affecting any account other than the faucet's. */
   | { readonly command: "make-block" }
+  /** Appends blocks that contain no payments. */
+  | { readonly command: "mine"; readonly count: number }
+  /** Saves the network's state under a name, or restores that state. */
+  | { readonly command: "snapshot" | "revert"; readonly name: string }
   /** Reconnects all nodes and clears every node and Fog fault. */
   | { readonly command: "heal" };

@@ -17,6 +17,7 @@ import { DevnetError } from "./error.ts";
 import { NetworkAccess } from "./network-access.ts";
 import { readNetworkPlan } from "./network-file.ts";
 import { findNode } from "./node-file.ts";
+import { isReverting } from "./revert-record.ts";
 
 /**
  * The polling interval and the timeout when waiting for another process to start or stop the network, in milliseconds.
@@ -56,6 +57,7 @@ export class OnDemandNetwork implements LedgerAccess {
    * @throws DevnetError `NotADevnet` if the directory does not contain a network.
    */
   static async open(dataDir: string): Promise<OnDemandNetwork> {
+    await waitForRevert(dataDir);
     const running = await findNode(dataDir);
     return new OnDemandNetwork(dataDir, await NetworkAccess.open(readNetworkPlan(dataDir)), running?.token);
   }
@@ -63,6 +65,8 @@ export class OnDemandNetwork implements LedgerAccess {
   async networkState(): Promise<NetworkState> {
     return (await this.#ledger).networkState();
   }
+
+  readonly revertibleBlockCount = async (): Promise<bigint> => (await this.#ledger).revertibleBlockCount();
 
   async *blocks(from: bigint, to: bigint): AsyncGenerator<ScannedBlock> {
     for (let next = from; next < to; ) {
@@ -184,5 +188,21 @@ export class OnDemandNetwork implements LedgerAccess {
 
   async close(): Promise<void> {
     await (this.#hostedNetwork ?? (await this.#ledger)).close();
+  }
+}
+
+/** Waits for a running revert. If a revert was interrupted, completes it by starting the network once. */
+async function waitForRevert(dataDir: string): Promise<void> {
+  const end = performance.now() + TIMEOUT_MS;
+  while (isReverting(dataDir)) {
+    if ((await findNode(dataDir)) === undefined) {
+      const { Devnet } = await import("./devnet.ts");
+      await (await Devnet.start(dataDir)).close();
+    } else if (performance.now() > end) {
+      throw new DevnetError(
+        "NodeUnreachable",
+        "a revert has not finished; restart the network to complete it",
+      );
+    } else await sleep(PAUSE_MS);
   }
 }

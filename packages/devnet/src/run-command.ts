@@ -2,7 +2,7 @@ import { addressOfPrintable, type PublicAddress } from "@mobilecoin-ts/account";
 import { DevnetError } from "./error.ts";
 import type { DevnetFog } from "./fog/devnet-fog.ts";
 import type { Faucet } from "./gateway/faucet.ts";
-import type { NetworkCommand, NetworkRules } from "./network-command.ts";
+import type { MineOptions, NetworkCommand, NetworkRules } from "./network-command.ts";
 import type { NodeFaults } from "./node-faults.ts";
 
 /** The subset of the devnet API that is needed to run a command. */
@@ -16,12 +16,16 @@ interface CommandTarget {
   failNodes(faults: NodeFaults): Promise<void>;
   changeRules(rules: NetworkRules): Promise<void>;
   heal(): Promise<void>;
+  mine(count: number, options: MineOptions): Promise<bigint>;
+  snapshot(name: string): Promise<bigint>;
+  revert(name: string): Promise<bigint>;
 }
 
 /** Runs a command on a network. See `Devnet.run`. */
 export async function runCommand(
   devnet: CommandTarget,
   command: NetworkCommand,
+  options: MineOptions,
 ): Promise<bigint | undefined> {
   switch (command.command) {
     case "pay": {
@@ -30,6 +34,12 @@ export async function runCommand(
     }
     case "make-block":
       return withFog(devnet.faucet).makeBlock();
+    case "mine":
+      return devnet.mine(command.count, options);
+    case "snapshot":
+      return devnet.snapshot(command.name);
+    case "revert":
+      return devnet.revert(command.name);
     default:
       await change(devnet, command);
       return undefined;
@@ -38,7 +48,10 @@ export async function runCommand(
 
 function change(
   devnet: CommandTarget,
-  command: Exclude<NetworkCommand, { readonly command: "pay" | "make-block" }>,
+  command: Exclude<
+    NetworkCommand,
+    { readonly command: "pay" | "make-block" | "mine" | "snapshot" | "revert" }
+  >,
 ): Promise<void> {
   switch (command.command) {
     case "stop-node":

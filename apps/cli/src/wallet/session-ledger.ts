@@ -19,6 +19,7 @@ export function sessionLedger(ledger: LedgerAccess, canSubmit: boolean): LedgerA
   const fogResolver = ledger.fogResolver?.bind(ledger);
   return {
     scanThreads: ledger.scanThreads,
+    revertibleBlockCount: ledger.revertibleBlockCount,
     networkState: (options) => ledger.networkState(options),
     blocks: (from, to) => ledger.blocks(from, to),
     provenTxOuts: (indices, options) => ledger.provenTxOuts(indices, options),

@@ -10,21 +10,24 @@ import {
 } from "node:fs";
 import { join } from "node:path";
 import { type AccountKey, shortAddressHash, type ViewAccountKey } from "@mobilecoin-ts/account";
-import { bytesToHex } from "@mobilecoin-ts/crypto";
+import { bytesToHex, hexToBytes } from "@mobilecoin-ts/crypto";
+import { readRevertId } from "@mobilecoin-ts/devnet/access";
 
 const WALLETS = "wallets";
 const DEVNET_STORE_NAME = /^[0-9a-f]{32}-[0-9a-f]{32}$/;
 
 /**
- * Returns the directory of an account's wallet store on a devnet. The name is derived from the ledger's first output, so
- * that a wallet never reuses old outputs and payments after a devnet is reset.
+ * Returns the directory of an account's wallet store on a devnet. The name is derived from the ledger's first output and
+ * the last revert, so that a wallet never reuses old outputs and payments after a devnet is reset or reverted.
  */
 export function devnetStoreDirectory(
   dataDir: string,
   firstOutput: { readonly publicKey: Uint8Array },
   account: AccountKey | ViewAccountKey,
 ): string {
-  return storeDirectory(dataDir, bytesToHex(firstOutput.publicKey.subarray(0, 16)), account);
+  const revertId = hexToBytes(readRevertId(dataDir) ?? "");
+  const ledgerId = firstOutput.publicKey.subarray(0, 16).map((byte, i) => byte ^ (revertId[i] ?? 0));
+  return storeDirectory(dataDir, bytesToHex(ledgerId), account);
 }
 
 /**

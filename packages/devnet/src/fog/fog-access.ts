@@ -78,6 +78,7 @@ export function fogAccessOf(
   return new FogNetwork({
     ...services,
     onProblem,
+    revertibleBlockCount: network.revertibleBlockCount,
     consensus: {
       propose: (tx, options) => network.propose(tx, options),
       async lastBlockInfo() {

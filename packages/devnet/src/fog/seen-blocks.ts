@@ -13,6 +13,12 @@ const POLL_INTERVAL_MS = 20;
 
 type FogState = Pick<DevnetFog, "info" | "holdsBlocksBack">;
 
+interface UntilOptions {
+  readonly signal?: AbortSignal;
+  /** Called with the number of blocks that wallets can see so far. */
+  readonly onSeen?: (blockCount: bigint) => void;
+}
+
 /** Determines which blocks are visible to Fog wallets by querying Fog the same way a wallet does. */
 export class SeenBlocks implements AsyncDisposable {
   readonly #fog: FogState;
@@ -43,12 +49,13 @@ export class SeenBlocks implements AsyncDisposable {
    *
    * @throws Any error from a wallet's `sync`, or the signal's abort reason.
    */
-  async until(blockIndex: bigint, options: { readonly signal?: AbortSignal } = {}): Promise<void> {
+  async until(blockIndex: bigint, { onSeen, ...options }: UntilOptions = {}): Promise<void> {
     while (!this.#fog.holdsBlocksBack) {
       await this.#syncs.run(() => this.#source.sync(options));
       // Check both services. This account has no outputs, so its block count reflects only Fog view, but accounts with
       // outputs also depend on Fog ledger.
       const { outputs, heights } = this.#source;
+      onSeen?.(outputs.blockCount);
       if (outputs.blockCount > blockIndex && heights.ledger > blockIndex) return;
       await sleep(POLL_INTERVAL_MS, options.signal);
     }

@@ -14,6 +14,7 @@ import { waitForFog } from "./wait-for-fog.ts";
 /** A running gateway, which gives apps access to a Fog-enabled network. */
 export interface Gateway extends AsyncDisposable {
   readonly faucet: Faucet;
+  readonly seen: Pick<SeenBlocks, "until">;
 }
 
 export interface GatewayOptions {
@@ -57,5 +58,5 @@ export async function startGateway(
     }),
   );
   const open = parts.move();
-  return { faucet, [Symbol.asyncDispose]: () => open.disposeAsync() };
+  return { faucet, seen, [Symbol.asyncDispose]: () => open.disposeAsync() };
 }

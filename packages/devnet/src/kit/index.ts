@@ -1,4 +1,4 @@
-export type { NetworkRules } from "../network-command.ts";
+export type { MineOptions, MineProgress, NetworkRules } from "../network-command.ts";
 export type { ProposalRefusal } from "../node-faults.ts";
 export { createDevnet, type TestNetworkOptions } from "./create-devnet.ts";
 export { type TestFault, TestNetwork } from "./test-network.ts";

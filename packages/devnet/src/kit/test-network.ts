@@ -4,7 +4,7 @@ import { commandDevnet, devnetStatus } from "../command-devnet.ts";
 import { DevnetError } from "../error.ts";
 import { DEVNET_FOG_ACCOUNT_COUNT, devnetFogAccount } from "../fog/fog-accounts.ts";
 import { FOG_FAULTS, type FogFault } from "../fog/fog-fault.ts";
-import type { NetworkRules } from "../network-command.ts";
+import { DEFAULT_SNAPSHOT_NAME, type MineOptions, type NetworkRules } from "../network-command.ts";
 import { readNetworkPlan } from "../network-file.ts";
 import type { ProposalRefusal } from "../node-faults.ts";
 
@@ -88,6 +88,35 @@ export class TestNetwork implements AsyncDisposable {
   /** Creates a block without affecting any test account. Returns its index once wallets can see it. */
   async nextBlock(): Promise<bigint> {
     return this.#block(await commandDevnet(this.#dataDir, { command: "make-block" }));
+  }
+
+  /**
+   * Appends 1 to 10,000 blocks that contain no payments. Returns the index of the last one once wallets can see it.
+   *
+   * @throws DevnetError `NodeRefused` with the reason, or the signal's abort reason.
+   */
+  async mine(count: number, options?: MineOptions): Promise<bigint> {
+    return this.#block(await commandDevnet(this.#dataDir, { command: "mine", count }, options));
+  }
+
+  /**
+   * Saves the network's state, replacing any snapshot with that name, and clears all faults. Returns the index of the
+   * latest block.
+   *
+   * @throws DevnetError `NodeRefused` with the reason.
+   */
+  async snapshot(name = DEFAULT_SNAPSHOT_NAME): Promise<bigint> {
+    return this.#block(await commandDevnet(this.#dataDir, { command: "snapshot", name }));
+  }
+
+  /**
+   * Restores a snapshot and clears all faults. Returns the index of the latest block. Wallets that have synced later
+   * blocks throw SdkError `StoredState`, so open new ones.
+   *
+   * @throws DevnetError `NodeRefused` with the reason.
+   */
+  async revert(name = DEFAULT_SNAPSHOT_NAME): Promise<bigint> {
+    return this.#block(await commandDevnet(this.#dataDir, { command: "revert", name }));
   }
 
   #block(index: bigint | undefined): bigint {

@@ -1,9 +1,11 @@
 import {
   commandDevnet,
+  DEFAULT_SNAPSHOT_NAME,
   DevnetError,
   devnetStatus,
   FOG_FAULTS,
   type FogFault,
+  MAX_MINED_BLOCKS,
   type NetworkCommand,
 } from "@mobilecoin-ts/devnet";
 import { type Command, Option } from "commander";
@@ -14,8 +16,10 @@ import {
   addDataDirOption,
   addJsonOption,
   examples,
+  parseWholeNumber,
   type SharedOptions,
 } from "../../options/shared-options.ts";
+import { Progress } from "../../terminal/progress.ts";
 import { printJson, printLine } from "../../terminal/terminal.ts";
 import { STATUS_COLUMNS, showStatus, statusLines } from "./status.ts";
 
@@ -67,6 +71,57 @@ export function addDevnetControlCommands(devnet: Command, context: CommandContex
       );
       if (stopped.signal.aborted) printLine(terminal, "The network has stopped.");
     });
+
+  addJsonOption(addDataDirOption(devnet.command("mine")))
+    .description("append blocks that contain no payments, for example to let a payment expire")
+    .argument("<count>", `number of blocks, 1 to ${MAX_MINED_BLOCKS}`, parseWholeNumber(1, MAX_MINED_BLOCKS))
+    .addHelpText("after", examples("mobilecoin devnet mine 1000"))
+    .action(async (count: number, _options: SharedOptions, command: Command) => {
+      const { dataDir, json } = optionsOf(command);
+      const blockIndex = await interruptible(
+        "the blocks mined so far remain in the ledger",
+        async (signal) => {
+          using progress = new Progress();
+          return await commandDevnet(
+            dataDir,
+            { command: "mine", count },
+            {
+              signal,
+              onProgress: ({ stage, done }) =>
+                progress.show(`${stage === "fog" ? "Fog has read" : "Mined"} ${done} of ${count} blocks`),
+            },
+          );
+        },
+      );
+      if (json === true) return printJson(terminal, { blockIndex });
+      printLine(
+        terminal,
+        `Mined ${count} ${count === 1 ? "block" : "blocks"}. The latest block is ${blockIndex}.`,
+      );
+    });
+
+  const addSnapshotCommand = (verb: "snapshot" | "revert", description: string, done: string): void => {
+    addJsonOption(addDataDirOption(devnet.command(verb)))
+      .description(description)
+      .argument("[name]", "name of the snapshot", DEFAULT_SNAPSHOT_NAME)
+      .addHelpText("after", examples(`mobilecoin devnet ${verb} "before checkout"`))
+      .action(async (name: string, _options: SharedOptions, command: Command) => {
+        const { dataDir, json } = optionsOf(command);
+        if (json !== true) terminal.err.write("Restarting the network…\n");
+        const blockIndex = await interruptible(
+          `the network finishes the ${verb} if it has started it`,
+          (signal) => commandDevnet(dataDir, { command: verb, name }, { signal }),
+        );
+        if (json === true) return printJson(terminal, { name, blockIndex });
+        printLine(terminal, `${done} ${JSON.stringify(name)}. The latest block is ${blockIndex}.`);
+      });
+  };
+  addSnapshotCommand(
+    "snapshot",
+    "save the network's state, replacing any snapshot with the same name",
+    "Saved the snapshot",
+  );
+  addSnapshotCommand("revert", "restore a snapshot, discarding all later blocks", "Reverted to the snapshot");
 
   const add = (
     name: string,
