@@ -113,7 +113,7 @@ test("node processes mine valid blocks, stop mining on request, and revert", asy
     writeFileSync(join(dataDir, "reverting"), '"default"');
     rmSync(nodeLedgerFolder(devnet.plan.nodes[0]!), { recursive: true });
   }
-  expect(await run(dataDir, "account balance devnet-1")).toContain("62500000 MOB");
+  expect(await run(dataDir, "account balance devnet-1")).toBe("62 500 000 MOB\n");
 });
 
 test("the guide's test kit example prints what it says", async () => {
