@@ -20,8 +20,8 @@ const MOB = 10n ** 12n;
 const devnet = await useDevnet();
 const connection = connectNetwork(devnet.network);
 const directory = mkdtempSync(join(tmpdir(), "payout-"));
-afterAll(() => {
-  connection[Symbol.dispose]();
+afterAll(async () => {
+  await connection[Symbol.asyncDispose]();
   rmSync(directory, { recursive: true });
 });
 

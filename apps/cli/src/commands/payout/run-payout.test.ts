@@ -72,7 +72,8 @@ test("rejects changes to a paid row, with or without the store", async () => {
   expect(await payout(`address,amount\n${ben},1`, "--dry-run")).toMatch(
     /warning: 1 of .*\n.*edited address is a new/,
   );
-  expect(ledger.proposed).toHaveLength(1);
+  // The ledger has the two funding blocks and one payment.
+  expect((await ledger.networkState()).blockCount).toBe(3n);
 });
 
 test("reports an interrupted payment as unknown, and keeps it from being renamed", async () => {

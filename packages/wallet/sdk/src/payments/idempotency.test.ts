@@ -40,11 +40,13 @@ test("checkPayment finds another device's payment without sending anything", asy
   await wallet.sync();
   expect(await wallet.checkPayment(toAnn, key)).toBeUndefined();
   expect(await wallet.payment(key.idempotencyKey)).toBeUndefined();
+  expect(ledger.proposed).toEqual([]);
   await payFromNewDevice([toAnn]);
+  const proposals = ledger.proposed.length;
   await wallet.sync();
   await expect(wallet.checkPayment(toBen, key)).rejects.toMatchObject(reused);
   expect((await wallet.checkPayment(toAnn, key))?.status.state).toBe("paid");
-  expect(ledger.proposed).toHaveLength(1);
+  expect(ledger.proposed).toHaveLength(proposals);
 });
 
 async function prepareOnNewDevice(payees: (typeof toAnn)[], options: PayOptions = {}) {
