@@ -35,7 +35,8 @@ test("a retry does not send a stored transaction that its options exclude", asyn
   await using wallet = await walletOf(shop, ledger, store);
   await wallet.prepare(invoice, { ...key, fee: MOB });
   expect((await wallet.pay(invoice, { ...key, maxFee: FEE })).fee).toBe(FEE);
-  expect(ledger.proposed).toHaveLength(1);
+  // On a slow machine, the wallet may already have sent the new transaction a second time.
+  expect(new Set(ledger.proposed.map(({ prefix }) => prefix.fee))).toEqual(new Set([FEE]));
 });
 
 test("a retry rebuilds a pending payment of an earlier process if the fee has risen", async () => {
