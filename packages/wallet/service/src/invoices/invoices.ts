@@ -26,7 +26,9 @@ export class Invoices {
    */
   readSyncedAt(): number {
     const { isReady, lagSeconds } = this.engine.syncStatus;
-    if (isReady) this.#syncedAt = this.now - Math.ceil(lagSeconds);
+    const { now } = this;
+    // A new block's lag must not reopen an expired invoice, but a corrected clock does.
+    if (isReady) this.#syncedAt = Math.min(now, Math.max(this.#syncedAt, now - Math.ceil(lagSeconds)));
     return this.#syncedAt;
   }
 

@@ -40,7 +40,7 @@ export class TrackedSubaddresses {
   /** @param assigned The number of assigned addresses. They take precedence over the other stored ranges. */
   constructor(
     owner: AddressOwner,
-    { isOverFog = false }: LedgerReads,
+    { isOverFog = false }: Pick<LedgerReads, "isOverFog">,
     assigned: bigint,
     stored: readonly Range[],
     invoices: readonly bigint[] = [],
