@@ -9,7 +9,7 @@ const WORKLOAD = { customers: 6, deposits: 30, withdrawals: 10, kills: 3 };
 const REQUIRED_EVENTS = [
   ...["v1Requests", "v2Requests", "grpcRequests", "gatewayRequests", "batchPayments", "transferPayments"],
   ...["giftsClaimed", "merges", "restores", "failovers", "reimports", "rebuilds", "conflicts", "drills"],
-  ...["restrictedAccepted", "restrictedRejected", "answerLost", "apiResponseLost", "lostRetries"],
+  ...["restrictedAccepted", "restrictedRejected", "answerLost", "apiResponseLost", "lostRetries", "invoices"],
 ];
 
 async function expectCorrectBooks(seed: number, setup: Setup, ...events: readonly string[]): Promise<void> {

@@ -1,5 +1,6 @@
 /** The phases of a run: opening, a trading day with faults, drills, and closing on a healthy network. */
 import type { FuzzRandom } from "../fuzz/random.ts";
+import { Biller, STORIES } from "./actors/biller.ts";
 import { deposit, depositGift, outputTo } from "./actors/depositors.ts";
 import { Drills } from "./actors/drills.ts";
 import { FeedReader } from "./actors/feed-reader.ts";
@@ -52,6 +53,7 @@ export class Schedule {
   readonly #random: FuzzRandom;
   readonly #teller: Teller;
   readonly #feed: FeedReader;
+  readonly #biller: Biller;
   readonly #durationMs: number;
   #startedAt = 0;
 
@@ -62,6 +64,7 @@ export class Schedule {
     this.operator = new Operator(world, workload.customers);
     this.#teller = new Teller(world, this.operator);
     this.#feed = new FeedReader(world);
+    this.#biller = new Biller(world);
     this.#durationMs = Math.max(40_000, 12_000 * workload.kills, 250 * workload.withdrawals);
   }
 
@@ -72,6 +75,7 @@ export class Schedule {
     const random = this.#world.newRandom();
     const routines = Promise.all([
       this.#every(1_000, closed.signal, () => this.#feed.read()),
+      this.#every(5_000, closed.signal, () => this.#biller.readEvents()),
       this.#every(6_000, closed.signal, () => this.operator.syncKeyImages()),
       this.#every(2_000, traded.signal, () => this.operator.decideApprovals(random)),
     ]);
@@ -132,6 +136,9 @@ export class Schedule {
       ),
       this.#spread(SWEEPS, 1, (_, i) => prepareSweep(world, i + 1)),
       ...overspenders.map((overspender) => this.#spread(requests, 3, (_, turn) => overspender.act(turn))),
+      this.#spread(Math.max(STORIES.length, Math.ceil(deposits / 50)), 2, (random, i) =>
+        this.#biller.bill(random, i),
+      ),
       this.#incidents(),
     ]);
   }
@@ -201,6 +208,7 @@ export class Schedule {
     await world.until("the end of the feed", async () => (await this.#feed.read()) || undefined);
     await this.#feed.checkComplete();
     await this.#feed.readUncertain();
+    await this.#biller.close();
   }
 
   /** Starts tasks at evenly spaced times of the day. Each task has its own random number generator. */

@@ -6,6 +6,7 @@ import { keyImagesFor } from "../../wallet/bare-signer.ts";
 import { ApiClient, ApiError, anything, attempt, u64 } from "../world/api-client.ts";
 import { COLD, EXCHANGE_ACCOUNTS, FIRST_CUSTOMER, HOT, type Party } from "../world/parties.ts";
 import type { World } from "../world/world.ts";
+import { createInvoice } from "./biller.ts";
 
 const MAX_INITIAL_COLD_CUSTOMERS = 6;
 
@@ -57,7 +58,7 @@ export class Operator {
     return FIRST_CUSTOMER + random.below(random.once(2) ? Math.min(count, 4) : count);
   }
 
-  /** Imports any missing accounts, and assigns any missing addresses and monitors. */
+  /** Imports any missing accounts, and recreates any missing addresses, monitors and invoices. */
   async repair(coldFirstBlock = 0n): Promise<void> {
     for (const party of EXCHANGE_ACCOUNTS) {
       await this.#world.until(`the ${party.name} account`, async () => {
@@ -71,6 +72,7 @@ export class Operator {
       });
       if (party !== COLD) await this.#addMonitor(party);
     }
+    for (const bill of this.#world.records.bills) await createInvoice(this.#world, bill);
   }
 
   /** Assigns a new customer an address in the view-only account. Earlier backups do not contain this address. */

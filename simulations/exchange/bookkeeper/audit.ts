@@ -1,8 +1,9 @@
 import type { LedgerEntry } from "../world/ledger.ts";
-import { EXCHANGE_ACCOUNTS, OUTSIDE, type Party, RESTRICTED_KEYS, THIEF } from "../world/parties.ts";
+import { EXCHANGE_ACCOUNTS, HOT, OUTSIDE, type Party, RESTRICTED_KEYS, THIEF } from "../world/parties.ts";
 import type { Records } from "../world/records.ts";
 import type { Violation } from "../world/world.ts";
 import { checkBooks } from "./check-books.ts";
+import { checkInvoices } from "./check-invoices.ts";
 import { checkLimits } from "./check-limits.ts";
 import { readLedger } from "./read-ledger.ts";
 
@@ -16,8 +17,13 @@ export function audit(
   addressCount: (account: Party) => number,
   isFinal: boolean,
 ): Violation[] {
+  const invoices = records.bills.flatMap(({ issued }) => issued?.subaddress ?? []);
   const transactions = readLedger(blocks, [
-    ...EXCHANGE_ACCOUNTS.map((account) => ({ key: account.key, subaddresses: addressCount(account) })),
+    ...EXCHANGE_ACCOUNTS.map((account) => ({
+      key: account.key,
+      subaddresses: addressCount(account),
+      invoices: account === HOT ? invoices : [],
+    })),
     { key: OUTSIDE.key, subaddresses: Math.max(...EXCHANGE_ACCOUNTS.map(addressCount)) },
     ...[THIEF, ...records.gifts].map(({ key }) => ({ key, subaddresses: 1 })),
   ]);
@@ -26,6 +32,10 @@ export function audit(
   ]);
   return [
     ...brokenRules.map((message) => ({ property: "limitExceeded", message }) as const),
+    ...Array.from(
+      checkInvoices(transactions, records),
+      (message) => ({ property: "wrongInvoice", message }) as const,
+    ),
     ...checkBooks(transactions, records, isFinal),
   ];
 }

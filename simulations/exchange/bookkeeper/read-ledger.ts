@@ -17,6 +17,8 @@ import type { LedgerEntry } from "../world/ledger.ts";
 export interface Holder {
   readonly key: AccountKey;
   readonly subaddresses: number;
+  /** The subaddresses of its invoices. */
+  readonly invoices?: readonly bigint[];
 }
 
 /** An output that a known account can spend. */
@@ -66,8 +68,12 @@ export function readLedger(
   );
 }
 
-function scannerFor({ key, subaddresses }: Holder) {
-  const indices = [CHANGE_SUBADDRESS, ...Array.from({ length: subaddresses }, (_, index) => BigInt(index))];
+function scannerFor({ key, subaddresses, invoices = [] }: Holder) {
+  const indices = [
+    CHANGE_SUBADDRESS,
+    ...invoices,
+    ...Array.from({ length: subaddresses }, (_, index) => BigInt(index)),
+  ];
   const bySpendKey = new Map(
     indices.map((index) => [bytesToHex(key.subaddress(index).spendPublicKey), index]),
   );

@@ -41,6 +41,18 @@ export interface ApprovedPayment {
   readonly amount: Amount;
 }
 
+/** An invoice of the hot account. The exchange records it before it sends the request. */
+export interface Bill {
+  readonly key: string;
+  readonly amount: Amount;
+  /** Whether the invoice expires before the run, instead of after it. */
+  readonly isOverdue: boolean;
+  /** The service's first response. */
+  issued?: { readonly id: string; readonly subaddress: bigint };
+  /** The service's report at the end of the run. */
+  reported?: { readonly state: string; readonly received: bigint };
+}
+
 /** Balances by customer and token. */
 export class Balances {
   readonly values = new Map<string, bigint>();
@@ -66,6 +78,9 @@ export class Records {
   /** The outputs that the service still lists as uncertain at the end of the run. They are not credited. */
   readonly uncertain = new Set<string>();
   readonly orders: Order[] = [];
+  readonly bills: Bill[] = [];
+  /** The ids of the invoice events that have arrived. */
+  readonly invoiceEvents = new Set<string>();
   readonly gifts: Gift[] = [];
   readonly approvals: ApprovedPayment[] = [];
 }

@@ -15,6 +15,8 @@ export type Property =
   /** A withdrawal was paid twice, or its final status contradicts the ledger. */
   | "wrongPayout"
   | "wrongBalance"
+  /** An invoice reuses a subaddress, lacks an event, or has a state that contradicts the ledger. */
+  | "wrongInvoice"
   /** An API key did something that its scopes or payout rules forbid, or paid after it was revoked. */
   | "limitExceeded"
   /** A valid request was rejected permanently, or never completed. */

@@ -96,7 +96,7 @@ export class MemoryView {
     this.#blockCount = this.#knownBlockCount;
   }
 
-  append(outputs: readonly TxOut[]): void {
+  append(outputs: readonly TxOut[], timestamp: bigint = NO_TIMESTAMP): void {
     const blockIndex = this.#knownBlockCount;
     this.#knownBlockCount += 1n;
     const firstTxOutIndex = this.#txOutCount;
@@ -104,7 +104,7 @@ export class MemoryView {
     if (this.#invocation === undefined) return;
     for (const [i, txOut] of outputs.entries()) {
       const user = this.#userOf(txOut);
-      const position = { globalIndex: firstTxOutIndex + BigInt(i), blockIndex, timestamp: NO_TIMESTAMP };
+      const position = { globalIndex: firstTxOutIndex + BigInt(i), blockIndex, timestamp };
       const record = txOutRecordCodec.encode(recordOfTxOut(txOut, position));
       this.#payloads.set(bytesToHex(this.#nextSearchKey(user)), cryptoBoxEncrypt(user, record));
     }

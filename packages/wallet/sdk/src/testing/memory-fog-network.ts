@@ -57,7 +57,7 @@ export class MemoryFogNetwork extends MemoryLedger {
   override append(outputs: readonly TxOut[], keyImages: readonly Uint8Array[] = []): bigint {
     const index = super.append(outputs, keyImages);
     const timestamp = this.readTime();
-    this.#held.view.push(() => this.view.append(outputs));
+    this.#held.view.push(() => this.view.append(outputs, timestamp));
     this.#held.ledger.push(() => this.ledgerService.append(outputs, keyImages, timestamp));
     if (!this.isHeldBack) {
       this.feed("view");

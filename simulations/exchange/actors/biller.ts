@@ -1,0 +1,110 @@
+import { decodePrintable } from "@mobilecoin-ts/account";
+import { z } from "zod";
+import type { FuzzRandom } from "../../fuzz/random.ts";
+import { u64 } from "../world/api-client.ts";
+import { HOT, TOKENS, UNIT } from "../world/parties.ts";
+import type { Bill } from "../world/records.ts";
+import type { World } from "../world/world.ts";
+import { outputTo } from "./depositors.ts";
+
+/** How customers pay invoices, in percent of the amount. Together, the stories reach every state. */
+export const STORIES = [
+  { isOverdue: false, shares: [60n, 40n] },
+  { isOverdue: false, shares: [] },
+  { isOverdue: true, shares: [100n] },
+  { isOverdue: false, shares: [99n], paysOtherToken: true },
+  { isOverdue: true, shares: [50n] },
+  { isOverdue: false, shares: [100n, 1n] },
+];
+
+/** Expiries before and after every run, in Unix seconds. Blocks carry real time, and the service has simulated time. */
+const [PAST, FUTURE] = [1_000_000_000n, 4_000_000_000n];
+
+const invoice = z
+  .object({
+    invoice: z.object({
+      id: z.string(),
+      state: z.string(),
+      subaddress_index: u64,
+      payment_request: z.string(),
+      received: z.object({ value: u64 }),
+    }),
+  })
+  .transform((response) => response.invoice);
+const eventPage = z.object({
+  invoice_events: z.array(z.object({ id: z.string() })),
+  cursor: z.string().nullable(),
+});
+
+/** An actor that bills customers through invoices of the hot account, and follows the invoice events. */
+export class Biller {
+  readonly #world: World;
+  #cursor: string | null = null;
+
+  constructor(world: World) {
+    this.#world = world;
+  }
+
+  /** Creates an invoice, which a customer then pays from its request code without writing a request id. */
+  async bill(random: FuzzRandom, number: number): Promise<void> {
+    const world = this.#world;
+    const { network } = world;
+    const { isOverdue, shares, paysOtherToken } = STORIES[number % STORIES.length]!;
+    const amount = { value: BigInt(20 + random.below(20)) * UNIT, tokenId: random.pick(TOKENS) };
+    const bill: Bill = { key: `invoice ${number}`, amount, isOverdue };
+    world.records.bills.push(bill);
+    const code = decodePrintable((await createInvoice(world, bill)).payment_request);
+    if (code.kind !== "paymentRequest") throw new Error(`${bill.key} has no payment request`);
+    const { address, value, tokenId } = code.request;
+    const payments = shares.map((share) => ({ value: (value * share) / 100n, tokenId }));
+    if (paysOtherToken) payments.push({ value, tokenId: 1n - tokenId });
+    for (const payment of payments) {
+      const style = random.pick(["sender", "sender", "none"] as const);
+      network.receive([outputTo(address, payment, style, network.hintFor(address))]);
+      await world.clock.sleep(random.below(3_000));
+    }
+    world.count("invoices");
+  }
+
+  /** Records the ids of new events. */
+  async readEvents(): Promise<true> {
+    const { api, records } = this.#world;
+    for (;;) {
+      const query = new URLSearchParams({ redeliver: "true", ...(this.#cursor && { after: this.#cursor }) });
+      const { invoice_events: events, cursor } = await api.http(
+        `/invoices/events?${query}`,
+        undefined,
+        eventPage,
+      );
+      for (const { id } of events) records.invoiceEvents.add(id);
+      this.#cursor = cursor;
+      if (events.length === 0) return true;
+    }
+  }
+
+  /** Records the last events, and the final state of each invoice. */
+  async close(): Promise<void> {
+    const world = this.#world;
+    await world.until("the end of the invoice events", () => this.readEvents());
+    for (const bill of world.records.bills) {
+      const path = `/invoices?id=${bill.issued?.id}`;
+      const { state, received } = await world.until(bill.key, () => world.api.http(path, undefined, invoice));
+      bill.reported = { state, received: received.value };
+    }
+  }
+}
+
+/** Sends or repeats an invoice's request, and reports a response that differs from an earlier one. */
+export async function createInvoice(world: World, bill: Bill) {
+  const request = {
+    account_id: world.accountIds.get(HOT),
+    idempotency_key: bill.key,
+    amount: { value: bill.amount.value, token_id: bill.amount.tokenId },
+    expires_at: bill.isOverdue ? PAST : FUTURE,
+  };
+  const created = await world.until(bill.key, () => world.api.http("/invoices", request, invoice));
+  bill.issued ??= { id: created.id, subaddress: created.subaddress_index };
+  if (bill.issued.id !== created.id || bill.issued.subaddress !== created.subaddress_index)
+    world.report("wrongInvoice", `repeating the request of ${bill.key} returned another invoice`);
+  return created;
+}

@@ -1,0 +1,37 @@
+/** Derives the state of each invoice from the ledger, and compares it with what the service reported. */
+import { HOT } from "../world/parties.ts";
+import type { Bill, Records } from "../world/records.ts";
+import type { Transaction } from "./read-ledger.ts";
+
+/** Yields a description of every discrepancy. States are checked once the exchange has read them, at the end of a run. */
+export function* checkInvoices(transactions: readonly Transaction[], records: Records): Generator<string> {
+  const payments = transactions
+    .flatMap(({ inputs, outputs }) => (inputs.length === 0 ? outputs : []))
+    .filter(({ owner, publicKey }) => owner === HOT.key && !records.uncertain.has(publicKey));
+  const bySubaddress = Map.groupBy(payments, ({ subaddress }) => subaddress);
+  const used = new Set<bigint>();
+  for (const bill of records.bills) {
+    const { key, amount, issued, reported } = bill;
+    if (issued === undefined) continue;
+    if (used.has(issued.subaddress)) yield `${key} reuses subaddress ${issued.subaddress}`;
+    used.add(issued.subaddress);
+    if (reported === undefined) continue;
+    const coins = bySubaddress.get(issued.subaddress) ?? [];
+    const received = coins
+      .filter((coin) => coin.amount.tokenId === amount.tokenId)
+      .reduce((sum, coin) => sum + coin.amount.value, 0n);
+    const state = expectState(bill, received);
+    if (reported.state !== state || reported.received !== received)
+      yield `${key} is ${reported.state} with ${reported.received}, but the ledger shows ${state} with ${received}`;
+    const events = coins.map(({ publicKey }) => `invoice_deposit_${publicKey}`);
+    if (state === "expired") events.push(`invoice_expiry_${issued.id}`);
+    for (const id of events) if (!records.invoiceEvents.has(id)) yield `${key} lacks the event ${id}`;
+  }
+}
+
+function expectState({ amount, isOverdue }: Bill, received: bigint): string {
+  if (isOverdue) return received < amount.value ? "expired" : "paid_late";
+  if (received === 0n) return "open";
+  if (received === amount.value) return "paid";
+  return received < amount.value ? "partly_paid" : "overpaid";
+}
