@@ -1,6 +1,11 @@
 import { afterAll, beforeAll, expect, test } from "vitest";
+import { findChromium } from "../browser/pages.ts";
+import { chromiumDriver, launchChromium } from "./drivers/chromium.ts";
 import { startShop } from "./invoice-guide.ts";
 import { type ServedApps, serveApps } from "./running-apps.ts";
+import { WalletPage } from "./wallet-page.ts";
+
+const chromiumPath = findChromium();
 
 let apps: ServedApps;
 
@@ -21,3 +26,32 @@ test("the commands of the invoice guide work", async () => {
     expect.stringMatching(/^whsec_/),
   ]);
 });
+
+test.skipIf(chromiumPath === undefined)(
+  "the web wallet pays an invoice, and its checkout page updates",
+  async () => {
+    await using shop = await startShop(apps.dataDir, "browser");
+    await using browser = await launchChromium(chromiumPath ?? "");
+    const [checkout, page] = [await browser.newPage(), await browser.newPage()];
+    for (const one of [checkout, page]) one.setDefaultTimeout(200_000);
+    await checkout.goto(`${shop.checkoutUrl}/${shop.invoice.id}`);
+    await checkout.getByRole("heading", { name: "Waiting for payment" }).waitFor();
+    const open = checkout.getByRole("link", { name: "Open in wallet" });
+
+    const wallet = await WalletPage.open(chromiumDriver(page), apps.wallet);
+    await wallet.create();
+    await wallet.getTestFunds();
+    await wallet.reviewRequest((await open.getAttribute("href")) ?? "");
+    await page.getByRole("button", { name: "Hold to send 2.5 MOB" }).waitFor();
+    await wallet.confirm();
+    await wallet.waitForStatus("confirmed");
+
+    await checkout.getByRole("heading", { name: "Paid", exact: true }).waitFor();
+    expect(await open.count()).toBe(0);
+    const [, readInvoice = ""] = shop.remaining;
+    expect(JSON.parse(await shop.run(readInvoice)).invoice).toMatchObject({
+      state: "paid",
+      received: { value: "2500000000000", token_id: "0" },
+    });
+  },
+);

@@ -190,6 +190,13 @@ export class WalletPage {
     return this.submitForReview();
   }
 
+  /** Enters a payment request that has an amount, and waits for its review. */
+  async reviewRequest(request: string): Promise<Confirm> {
+    await this.go("/pay");
+    await this.screen.fill(field(pay.to), request);
+    return this.submitForReview();
+  }
+
   /** Submits the current form and waits until its review can be confirmed. */
   async submitForReview(): Promise<Confirm> {
     await this.screen.click(SUBMIT);
