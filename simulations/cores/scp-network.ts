@@ -30,7 +30,7 @@ type Scp = ScpNode<ConsensusValue>;
 type Statement = Message<ConsensusValue>;
 
 /** One slot as the first node sees it, if computation takes no time. */
-export interface SlotTiming {
+interface SlotTiming {
   /** The wait before each of the node's statements, in milliseconds. The last statement externalizes the slot. */
   readonly waitsMs: readonly number[];
   /** The number of statements after which the ballot is accepted as prepared, so that block formation can start. */

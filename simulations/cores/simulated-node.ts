@@ -50,7 +50,7 @@ export interface SimulatedNodeOptions {
 }
 
 /** The size of a block, and the duration of each part of its slot in milliseconds. */
-export interface SlotCycle {
+interface SlotCycle {
   readonly payments: number;
   /** The wait for pending payments, and for the peers to have validated the proposed ones. */
   readonly waitMs: number;

@@ -85,7 +85,7 @@ export class SparseLedger {
 
   #hash(from: bigint, width: bigint): Uint8Array {
     if (from > this.#highestIndex) return MEMBERSHIP_NIL_HASH;
-    const isFiller = !this.#leaves.keys().some((index) => index >= from && index < from + width);
+    const isFiller = ![...this.#leaves.keys()].some((index) => index >= from && index < from + width);
     if (isFiller) return blake2b256("filler", u64le(from));
     if (width === 1n) return this.#leaves.get(from)!;
     const half = width / 2n;

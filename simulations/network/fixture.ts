@@ -29,7 +29,7 @@ import { temporaryDirectory } from "./cleanup.ts";
 
 export const BLOCK_VERSION = blockVersion(4);
 /** The number of inputs and of outputs in each payment. */
-export const INPUTS = 2;
+const INPUTS = 2;
 export const OUTPUTS = 2;
 export const DEFAULT_LEDGER_OUTPUTS = 10_000_000;
 

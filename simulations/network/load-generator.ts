@@ -7,7 +7,7 @@ import type { RunningNode } from "./start-network.ts";
 /** The number of client connections, which are spread evenly over the nodes. Each submits payments sequentially. */
 export const CONNECTIONS = 32;
 /** The maximum number of unconfirmed payments. The reference turns clients away at 500. */
-export const WINDOW = 450;
+const WINDOW = 450;
 
 const SINGLE_POLL_MS = 1;
 const LOAD_POLL_MS = 20;

@@ -3,7 +3,7 @@ import { fileURLToPath } from "node:url";
 import { otherCommit } from "../../scripts/other-commit.ts";
 
 /** The files of one node that are not part of the reference's flags. */
-export interface NodeFiles {
+interface NodeFiles {
   /** The SIGSTRUCT that identifies the simulated enclave of every node in the network. */
   readonly enclaveCss: string;
   readonly sealDirectory: string;

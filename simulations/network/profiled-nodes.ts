@@ -44,7 +44,7 @@ const NOT_COUNTED = /^\(idle\)|node:inspector/;
 const TIMEOUT_MS = 120_000;
 
 /** A node's threads: its main thread, the enclave's main thread and the enclave's workers. */
-export const THREAD_KINDS = ["main", "enclave", "workers"] as const;
+const THREAD_KINDS = ["main", "enclave", "workers"] as const;
 export type ThreadKind = (typeof THREAD_KINDS)[number];
 
 export interface ThreadProfile {

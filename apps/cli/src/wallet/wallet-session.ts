@@ -141,7 +141,7 @@ export async function withWallet<T>(
       return { wallet: cleanup.adopt(wallet, close), account, access: network, signal };
     };
     const session = await open(access).catch((error: unknown) => {
-      if (error instanceof SdkError && error.is("StoredState") && error.data.reverted === true) {
+      if (error instanceof SdkError && error.is("StoredState") && error.data.reason === "reverted") {
         throw new CliError(error.message, { advice: `delete ${storeDirectory}, and run the command again` });
       }
       if (fallback === undefined || !isNotRunning(error)) throw error;

@@ -239,11 +239,11 @@ export interface SdkErrorData {
   readonly StoreDamaged: ErrorData;
   /**
    * The stored account state is corrupt, belongs to a different account or ledger, or was written by a newer version.
-   * `data.reverted` is true if the store has synced blocks that a devnet has since reverted.
+   * `data.reason` is `reverted` if the store has synced blocks that a devnet has since reverted.
    * @remedy Open the wallet without the stored state.
    * @retryable no
    */
-  readonly StoredState: ErrorData & { readonly reverted?: boolean };
+  readonly StoredState: ErrorData & { readonly reason?: "reverted" };
   /**
    * The local ledger belongs to a different chain than the network, or has blocks that no node has.
    * @remedy Check the network setting, or sync the network's ledger into a new directory.

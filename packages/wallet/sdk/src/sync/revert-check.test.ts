@@ -47,7 +47,7 @@ describe.each(["Fog", "a ledger"])("a store that has synced block 2 of a devnet 
     grow(shorter, count);
     await expect(sync(shorter, undefined)).rejects.toMatchObject({
       code: "StoredState",
-      data: { reverted: true },
+      data: { reason: "reverted" },
     });
     await sync(shorter, undefined, true);
     await sync(shorter, undefined);

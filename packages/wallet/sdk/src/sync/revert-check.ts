@@ -87,6 +87,6 @@ function reverted(detail: string): SdkError {
   return new SdkError(
     "StoredState",
     `the network was reverted after this wallet synced: ${detail}; delete the wallet's store, or open the wallet with a new one`,
-    { data: { reverted: true } },
+    { data: { reason: "reverted" } },
   );
 }
