@@ -174,7 +174,9 @@ export class OpenedEngine extends EngineListMethods implements WalletEngine {
       connection,
       tables,
       findAccount: (id) => this.account(id),
-      isOnOtherChain: () => this.#follower.chainProblem !== undefined,
+      accounts,
+      hasLateDeposits: () => feed.lateCount > 0,
+      findChainProblem: () => this.#follower.chainProblem,
     });
     this.#feed = feed;
     this.#balanceChecks = new BalanceChecks(options);

@@ -316,6 +316,17 @@ describe("a restricted key", () => {
     await expect(account.pay(order(MOB, { changeSubaddress: 1n }))).resolves.toBeDefined();
   });
 
+  test("cannot send change to an invoice's subaddress, which only its idempotency key recovers", async () => {
+    const service = await openService();
+    const account = await service.restricted({ dailyLimits: limit(5n * MOB) });
+    const amount = { value: MOB, tokenId: 0n };
+    const terms = { accountId: account.id, idempotencyKey: "secret", amount, expiresAt: 1, reference: "" };
+    const { subaddressIndex } = await service.engine.invoices.create(terms, 0);
+    await expect(account.pay(order(MOB, { changeSubaddress: subaddressIndex }))).rejects.toMatchObject({
+      code: "Forbidden",
+    });
+  });
+
   test("cannot discard a view-only account's key images by a rescan", async () => {
     const service = await openService();
     const { id } = await service.engine.importAccount({

@@ -6,6 +6,7 @@ import type { PaymentAccess } from "@mobilecoin-ts/sdk";
 import { forwardAccountLists, forwardEngineLists } from "../compat/sync-lists.ts";
 import type { ServiceAccount, ServiceOrder, TransactionLog, WalletEngine } from "../engine/engine.ts";
 import { WalletServiceError } from "../engine/error.ts";
+import { isInvoiceIndex } from "../engine/invoices/invoice-record.ts";
 import { generatedKey, keyOfTransaction } from "../engine/payments/payment-ids.ts";
 import { hasPayoutRules, requireUnrestricted } from "./api-key.ts";
 import type { Payer, PayoutGuard } from "./payout-guard.ts";
@@ -201,8 +202,11 @@ async function runOrder<T>(
   step: (checked: ServiceOrder) => Promise<T>,
 ): Promise<T> {
   const { idempotencyKey = generatedKey(), changeSubaddress } = order;
-  // If the change went to an untracked subaddress, only the caller would know where to find it after a restore.
-  if (changeSubaddress !== undefined && !account.isTracked(changeSubaddress))
+  // If the change went to an untracked subaddress, or to that of an invoice whose idempotency key the caller chose, only
+  // the caller would know where to find it after a restore.
+  const isKnown = (index: bigint) =>
+    isInvoiceIndex(index) ? account.isWatched(index) : account.isTracked(index);
+  if (changeSubaddress !== undefined && !isKnown(changeSubaddress))
     requireUnrestricted(
       payer.currentKey(),
       "send change to a subaddress that is neither assigned nor monitored",

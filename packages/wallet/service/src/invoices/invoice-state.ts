@@ -28,7 +28,7 @@ export function deriveStatus(invoice: Invoice, syncedAt: number): InvoiceStatus 
   const decide = (): InvoiceState => {
     if (onTime >= amount.value) return received > amount.value ? "overpaid" : "paid";
     if (received >= amount.value) return "paid_late";
-    if (syncedAt >= expiresAt) return "expired";
+    if (invoice.isSearched && syncedAt >= expiresAt) return "expired";
     return received > 0n ? "partly_paid" : "open";
   };
   return { ...invoice, state: decide(), received };

@@ -17,6 +17,7 @@ import type {
   Txo,
 } from "../engine.ts";
 import { WalletServiceError } from "../error.ts";
+import { hashInvoiceOwner } from "../invoices/invoice-record.ts";
 import { AccountPayments, type PaymentsContext } from "../payments/account-payments.ts";
 import { type AccountKeys, type AccountRecord, keysOf } from "../store/account-record.ts";
 import { AccountWallet } from "./account-wallet.ts";
@@ -41,6 +42,8 @@ export class ManagedAccount extends AccountPayments implements ServiceAccount {
   readonly keys: AccountKeys;
   readonly mainAddress: PublicAddress;
   readonly assigned: AssignedAddresses;
+  /** The `hashInvoiceOwner` value of the account's keys. */
+  readonly invoiceOwner: string;
   readonly #tracked: TrackedSubaddresses;
   readonly #context: ManagedAccountContext;
   readonly #queue = new TaskQueue();
@@ -56,11 +59,13 @@ export class ManagedAccount extends AccountPayments implements ServiceAccount {
     assigned: AssignedAddresses,
     tracked: TrackedSubaddresses,
     opened: AccountWallet,
+    invoiceOwner: string,
   ) {
     super(context);
     this.#record = record;
     this.#context = context;
     this.assigned = assigned;
+    this.invoiceOwner = invoiceOwner;
     this.#tracked = tracked;
     this.#opened = opened;
     this.id = opened.owner.id;
@@ -85,15 +90,16 @@ export class ManagedAccount extends AccountPayments implements ServiceAccount {
     const assigned = await AssignedAddresses.open(context.connection, context.tables, owner);
     await assigned.assignBefore(nextSubaddressIndex);
     const { connection, tables } = context;
+    const invoiceOwner = hashInvoiceOwner(tables, owner.keys);
     const invoices = tables.invoices.list(
-      { account: tables.hash("account", owner.id) },
+      { account: invoiceOwner },
       mapEntries(({ value }) => value.subaddressIndex),
     );
     // If an account has too many invoices to track over Fog, those that expire last take precedence.
     const indices = (await read(connection, collect(invoices))).reverse();
     const tracked = new TrackedSubaddresses(owner, context.ledger, assigned.next, record.lookedAt, indices);
     const opened = await AccountWallet.open(walletOwner(record, owner, tracked), context, rescans);
-    const account = new ManagedAccount(record, context, assigned, tracked, opened);
+    const account = new ManagedAccount(record, context, assigned, tracked, opened, invoiceOwner);
     account.#resumeRecovery();
     return account;
   }

@@ -5,6 +5,7 @@ import { type Read, read, type Write } from "../../database/program.ts";
 import type { AccountWallet, OpenedAccount } from "../accounts/account-wallet.ts";
 import type { DepositCursor } from "../engine.ts";
 import { WalletServiceError } from "../error.ts";
+import { hashInvoice, hashInvoiceOwner, isInvoiceIndex } from "../invoices/invoice-record.ts";
 import type { StoredDeposit } from "../store/tables.ts";
 import type { IndexContext } from "../views/account-index.ts";
 import { hashDeposit } from "../views/output-index.ts";
@@ -149,6 +150,7 @@ export class DepositFeed {
     const classifiers = new Map<string, BlockClassifier>();
     const verdicts = new Map<Arrival, Verdict>();
     const records: DepositRecord[] = [];
+    const invoices = new Map<DepositRecord, string>();
     const decided: Arrival[] = [];
     for (const arrival of arrivals) {
       const { opened, txo } = arrival;
@@ -160,13 +162,18 @@ export class DepositFeed {
       classifiers.set(name, classifier);
       const verdict = published.has(hash(arrival)) ? "deposit" : classifier.classify(txo);
       verdicts.set(arrival, verdict);
-      if (verdict === "deposit")
-        records.push(depositRecordOf(opened.owner.id, txo, classifier.isOwnTransfer(txo)));
+      if (verdict === "deposit") {
+        const record = depositRecordOf(opened.owner.id, txo, classifier.isOwnTransfer(txo));
+        records.push(record);
+        const index = txo.subaddressIndex;
+        if (isInvoiceIndex(index))
+          invoices.set(record, hashInvoice(tables, hashInvoiceOwner(tables, opened.owner.keys), index));
+      }
       if (verdict === "deposit" || verdict === "internal") decided.push(arrival);
     }
     for (const [account, own] of Map.groupBy(decided, ({ opened }) => opened.index.key))
       yield* tables.unclassified.remove(account, own.map(hash));
-    return { verdicts, added: yield* this.#order.append(records) };
+    return { verdicts, added: yield* this.#order.append(records, invoices) };
   }
 
   #wake(): void {

@@ -3,7 +3,6 @@ import { collect, type Read, type Write } from "../../database/program.ts";
 import { BATCH_SIZE, mapEntries } from "../../database/table.ts";
 import type { DepositCursor } from "../engine.ts";
 import { WalletServiceError } from "../error.ts";
-import { hashInvoice } from "../invoices/invoice-record.ts";
 import type { StoredDeposit, Tables } from "../store/tables.ts";
 import { hashDeposit } from "../views/output-index.ts";
 import {
@@ -51,8 +50,15 @@ export class FeedOrder {
     this.#isSynced = isSynced;
   }
 
-  /** Appends the deposits that are not in the feed yet, and returns their entries. */
-  *append(records: readonly DepositRecord[]): Write<readonly StoredDeposit[]> {
+  /**
+   * Appends the deposits that are not in the feed yet, and returns their entries.
+   *
+   * @param invoices The `hashInvoice` value of each deposit that is on an invoice's subaddress.
+   */
+  *append(
+    records: readonly DepositRecord[],
+    invoices?: ReadonlyMap<DepositRecord, string>,
+  ): Write<readonly StoredDeposit[]> {
     const { deposits } = this.#tables;
     const added = new Map(records.map((record) => [hashDeposit(this.#tables, record.publicKey), record]));
     for (const { key } of yield* deposits.find({ key: [...added.keys()] })) added.delete(key);
@@ -61,7 +67,7 @@ export class FeedOrder {
     let position = readPosition(last?.value);
     const entries = Array.from(added, ([key, record]) => {
       position = advance(position, record);
-      const hashes = { invoice: hashInvoice(this.#tables, record) };
+      const hashes = { invoice: invoices?.get(record) ?? null };
       return { key, seq: position.count - 1, hashes, value: { record, cursor: formatCursor(position) } };
     });
     yield* deposits.put(entries);

@@ -3,9 +3,9 @@
  * cannot give a lost invoice's subaddress to another invoice, and repeating the request recreates the lost one.
  */
 import { createHmac } from "node:crypto";
-import { publicAddressCodec } from "@mobilecoin-ts/account";
+import { AccountKey, publicAddressCodec } from "@mobilecoin-ts/account";
 import { type Codec, f, mapped, message } from "@mobilecoin-ts/wire";
-import type { Deposit, InvoiceRecord } from "../engine.ts";
+import type { InvoiceRecord } from "../engine.ts";
 import type { AccountKeys } from "../store/account-record.ts";
 
 /** Invoices use the indices from 2^62 to 2^63-1, which fit a signed 64-bit column and are never assigned or reserved. */
@@ -25,12 +25,24 @@ export function deriveInvoice(
   };
 }
 
-/** Returns the key of the invoice that a subaddress would belong to, or null if invoices never use its index. */
-export function hashInvoice(
-  tables: { hash(kind: string, ...values: readonly (string | bigint)[]): string },
-  { accountId, subaddressIndex }: Pick<Deposit, "accountId" | "subaddressIndex">,
-): string | null {
-  return subaddressIndex >> INDEX_BITS === 1n ? tables.hash("invoice", accountId, subaddressIndex) : null;
+interface Hasher {
+  hash(kind: string, ...values: readonly (string | bigint | Uint8Array)[]): string;
+}
+
+/** Returns whether an index is in the range that invoices use. */
+export function isInvoiceIndex(index: bigint): boolean {
+  return index >> INDEX_BITS === 1n;
+}
+
+/** Identifies the keys that own invoices. Unlike an account's id, it does not depend on Fog settings or a migration. */
+export function hashInvoiceOwner(tables: Hasher, keys: AccountKeys): string {
+  const { viewPrivateKey, spendPublicKey } = keys instanceof AccountKey ? keys.viewAccountKey() : keys;
+  return tables.hash("invoice owner", viewPrivateKey.toBytes(), spendPublicKey.encode());
+}
+
+/** Returns the value that links deposits to the invoice of a subaddress. `owner` is from `hashInvoiceOwner`. */
+export function hashInvoice(tables: Hasher, owner: string, subaddressIndex: bigint): string {
+  return tables.hash("invoice", owner, subaddressIndex);
 }
 
 type StoredInvoice = Omit<InvoiceRecord, "amount" | "expiresAt"> &

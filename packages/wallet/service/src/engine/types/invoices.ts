@@ -22,11 +22,16 @@ export interface InvoiceRecord extends InvoiceTerms {
 }
 
 export interface Invoice extends InvoiceRecord {
+  /** False until the service has searched a new invoice's subaddress for earlier payments, which a restore may have lost. */
+  readonly isSearched: boolean;
   /** The deposits to the invoice's subaddress in any token, in feed order. */
   readonly deposits: readonly Pick<Deposit, "publicKey" | "amount" | "blockIndex" | "receivedAt">[];
 }
 
-/** The invoices of all accounts. Like deposits, they remain when their account is removed. */
+/**
+ * The invoices of all accounts. Like deposits, they remain when their account is removed. If its keys are imported again
+ * under another id, they belong to that account.
+ */
 export interface InvoiceBook {
   /**
    * Creates an invoice, or returns the one that has this idempotency key.
@@ -38,10 +43,11 @@ export interface InvoiceBook {
   create(terms: InvoiceTerms, now: number): Promise<Invoice>;
   find(id: string): Promise<Invoice | undefined>;
   /** Returns the invoice whose subaddress received a deposit, if there is one. */
-  findByDeposit(deposit: Pick<Deposit, "accountId" | "subaddressIndex">): Promise<Invoice | undefined>;
+  findByDeposit(deposit: Pick<Deposit, "publicKey" | "subaddressIndex">): Promise<Invoice | undefined>;
   /**
    * Returns the next invoices in order of expiry, whether or not they are paid. An invoice that was created after its
-   * expiry is ordered by its creation, so a reader that has passed the expiry still receives it.
+   * expiry is ordered by its creation, so a reader that has passed the expiry still receives it. The list ends before
+   * the first invoice that has not been searched yet.
    *
    * @param after The position of the last invoice that was read.
    * @param until The latest expiry to include, in Unix seconds.
