@@ -17,7 +17,7 @@ describe("token amounts", () => {
     expect(parseTokenAmount(text, tokenId)).toBe(value);
   });
 
-  test.each(["", "-1", "1e3", "1.", ".5", "0x10", "0.0000000000001", "MOB", "5 MOB 6"])(
+  test.each(["", "-1", "1e3", "10²", "1.", ".5", "0x10", "0.0000000000001", "MOB", "5 MOB 6"])(
     "refuses %j",
     (text) => {
       expect(() => parseTokenAmount(text)).toThrow(expect.objectContaining({ code: "AmountFormat" }));

@@ -46,10 +46,13 @@ function findToken(text: string): bigint {
   );
 }
 
-/** Converts typographic spaces and full-width digits to ASCII, and removes invisible characters. */
+/**
+ * Converts typographic spaces and full-width digits to ASCII, and removes invisible characters. Superscripts and similar
+ * signs stay as they are, so that `10²` is not read as 102.
+ */
 function normalize(text: string): string {
   return text
-    .normalize("NFKC")
+    .replace(/\P{No}+/gu, (part) => part.normalize("NFKC"))
     .replace(/\p{Cf}/gu, "")
     .trim();
 }

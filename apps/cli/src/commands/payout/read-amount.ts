@@ -21,7 +21,8 @@ export function readToken(text: string): bigint {
 
 /** Separates the number in an amount cell from a token symbol before or after it. */
 export function splitUnit(cell: string): { readonly number: string; readonly unit: string } {
-  const text = cell.normalize("NFKC");
+  // NFKC would turn a footnote mark into a digit, so that 1250¹ became 12501.
+  const text = cell.replace(/\P{No}+/gu, (part) => part.normalize("NFKC"));
   const parts =
     /^(?<unit>\p{L}{2,}) ?(?<number>\P{L}+)$/u.exec(text) ??
     /^(?<number>\P{L}+?) ?(?<unit>\p{L}{2,})$/u.exec(text);
