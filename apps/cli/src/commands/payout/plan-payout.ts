@@ -53,7 +53,7 @@ export async function planPayout(
     try {
       rows.push({ ...row, earlier: await wallet.checkPayment({ to, amount }, { idempotencyKey }) });
     } catch (error) {
-      problems.push(`row ${row.number}: ${await explainConflict(wallet, row, error)}`);
+      problems.push(`row ${row.number}: ${await explainConflict(wallet, keys, row, error)}`);
     }
   }
   const unlisted = listRunPayments(wallet, keys);
@@ -67,7 +67,7 @@ export async function planPayout(
   }
   rejectProblems(
     problems,
-    "restore the original rows, including their ids or lack of ids, and pay any correction as an additional row or in another run; this command sent no new payment",
+    "restore the rows that are paid or pending, including their ids or lack of ids, and pay any correction as an additional row or in another run; this command sent no new payment",
   );
   return { rows, unlistedPayments: unlisted.size };
 }
@@ -75,6 +75,7 @@ export async function planPayout(
 /** Describes a conflict over a row's idempotency key. Rethrows any other error. */
 async function explainConflict(
   wallet: OpenWallet,
+  keys: PayoutKeys,
   row: PayoutRow & PayoutKey,
   error: unknown,
 ): Promise<string> {
@@ -83,6 +84,15 @@ async function explainConflict(
   }
   if (!(error instanceof SdkError && error.code === "IdempotencyKeyReused")) throw error;
   const stored = await wallet.payment(row.idempotencyKey);
+  if (stored?.status.state === "void") {
+    // The stored payment has failed, but another machine may have paid the row since.
+    return listRunPayments(wallet, keys).has(row.paymentIntentId)
+      ? "this run has already paid the row from another machine; repeat the command there"
+      : `the row's earlier payment of ${formatAmount(stored)} failed, and cannot be changed; ` +
+          (row.id === undefined
+            ? "move the corrected row to another run"
+            : "give the corrected row a new id");
+  }
   const verb = stored === undefined || stored.status.state === "paid" ? "paid" : "started to pay";
   const [before, now] = [stored && formatAmount(stored), formatAmount(row.amount)];
   return before === undefined || before === now

@@ -82,7 +82,8 @@ function readRow(table: Table, number: number, cells: readonly string[], options
   const amountCell = cell("amount") ?? "";
   if (amountCell.length > MAX_AMOUNT_LENGTH) throw new RowError(`${quoteCell(amountCell)} is not an amount`);
   const { number: digits, unit } = splitUnit(amountCell);
-  const tokenId = chooseToken(cell("token"), [unit, table.unit], options);
+  const tokenId =
+    readRowToken([cell("token"), unit, table.unit]) ?? chooseDefaultToken(table, cells, options);
   const amount = readAmount(digits, tokenId, options.decimalSeparator);
   const id = cell("id");
   const identity =
@@ -133,19 +134,29 @@ function decodeAddress(text: string): Printable | undefined {
   }
 }
 
-function chooseToken(
-  cell: string | undefined,
-  units: readonly (string | undefined)[],
-  { token }: ListOptions,
-): bigint {
-  const names = [cell ?? "", ...units.map((unit) => unit ?? "")].filter((name) => name !== "");
+/** Returns the token that a row's cells and the amount's heading specify, if any. */
+function readRowToken(texts: readonly (string | undefined)[]): bigint | undefined {
+  const names = texts.map((text) => text ?? "").filter((name) => name !== "");
   const [first, second] = new Set(names.map(readToken));
   if (second !== undefined)
     throw new RowError(`expected one token, got ${names.map(quoteCell).join(" and ")}`);
-  const tokenId = first ?? token;
-  if (tokenId === undefined && cell !== undefined)
+  return first;
+}
+
+/** Returns the token for a row that specifies none. @throws RowError if an ignored column contradicts it. */
+function chooseDefaultToken({ columns }: Table, cells: readonly string[], { token }: ListOptions): bigint {
+  if (token === undefined && columns.token !== undefined)
     throw new RowError("the token is missing; enter it, or add --token");
-  return tokenId ?? 0n;
+  const tokenId = token ?? 0n;
+  const used = Object.values(columns);
+  for (const [index, text] of cells.entries()) {
+    if (used.includes(index) || !/^(?:mob|eusd)$/i.test(text) || readToken(text) === tokenId) continue;
+    throw new RowError(
+      `column ${index + 1} is ignored, but contains ${quoteCell(text)}, which is not the default token; ` +
+        'rename that column to "token", or write the token after the amount',
+    );
+  }
+  return tokenId;
 }
 
 /** Removes the differences that spreadsheets introduce most often: letter case, and the leading zeros of a number. */

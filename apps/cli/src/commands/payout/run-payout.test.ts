@@ -89,4 +89,12 @@ test("reports an interrupted payment as unknown, and keeps it from being renamed
   await expect(payout(list.replace("\na,", "\nc,"), "--dry-run")).rejects.toThrow(
     "id or token may have changed",
   );
+
+  // Once the payment has expired, the error must not advise paying its wrong amount.
+  const stranger = AccountKey.random().defaultSubaddress;
+  const { tombstoneBlock } = ledger.proposed[0]!.prefix;
+  while ((await ledger.networkState()).blockCount <= tombstoneBlock) ledger.fund(stranger, [1n]);
+  const corrected = list.replace(`${ann},1`, `${ann},0.1`);
+  await expect(payout(corrected, "--dry-run")).rejects.toThrow(/of 1 MOB failed.* a new id/);
+  expect(await payout(corrected.replace("\na,", "\nc,"), "--dry-run")).toMatch(/New +2 .*\nTo pay +2\.1 MOB/);
 });
