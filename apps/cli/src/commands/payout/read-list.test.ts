@@ -82,8 +82,13 @@ test.each<[string, string | Uint8Array, RegExp]>([
   ["a missing token", `address,amount,token\n${ann},1,`, /row 2: the token is missing/],
   ["a token in an unknown column", `address,amount,Currency code\n${ann},1,eUSD`, /row 2: column 3 .*"eUSD"/],
   ["another currency", `address,amount (USD)\n${ann},1`, /unknown token "usd"/],
+  ["a numbered amount column", `address,Amount 1\n${ann},1`, /no header/],
   ["two amount columns", `address,amount,Amount\n${ann},1,2`, /row 1: expected one amount column/],
   ["no header", `${ann},1`, /no header/],
   ["a workbook", Buffer.from("504b0304140000000800ff", "hex"), /not a text file/],
   ["too many rows", `address,amount\n${"a,1\n".repeat(5001)}`, /more than 5000 rows/],
 ])("rejects %s", (_, content, message) => expect(() => read(content)).toThrow(message));
+
+test("a number in a unit column does not select a token", () => {
+  expect(read(`address;amount;unit\n${ann};5;1`)[0]?.amount).toEqual({ value: 5n * MOB, tokenId: 0n });
+});

@@ -14,8 +14,8 @@ const LINE_ENDS = ["\r\n", "\n", "\r"];
 const HEADINGS = {
   id: /^id$/,
   address: /^(?:(?:recipient|wallet)[ _])?address$/,
-  amount: /^amount(?:(?: in |[ _]| ?[([])(?<unit>[^()[\]]+)[)\]]?)?$/,
-  token: /^(?:token(?:[ _]?id)?|currency|asset|coin|unit)$/,
+  amount: /^amount(?:(?: in |[ _]| ?[([])(?<unit>[a-z][^()[\]]*)[)\]]?)?$/,
+  token: /^(?:token(?:[ _]?id)?|currency|asset|coin)$/,
   name: /^name$/,
 } as const;
 
