@@ -27,9 +27,9 @@ describe.concurrent.each(["a ledger", "Fog"])("a gift claim over %s", (backEnd) 
     network.fund(AccountKey.random().defaultSubaddress, Array<bigint>(30).fill(1n));
     const txOutPublicKey = (await network.provenTxOuts([0n]))[0]!.txOut.publicKey;
     const code = encodePrintable({ kind: "transferPayload", payload: { entropy, txOutPublicKey, memo: "" } });
-    const propose = vi.spyOn(network, "propose");
-    const proposed = async () => {
-      await vi.waitUntil(() => propose.mock.settledResults[0]?.type === "fulfilled", 240_000);
+    // A spy would lose its calls, because Vitest clears all mocks whenever a concurrent test starts.
+    const proposed = async (count = 1) => {
+      await vi.waitUntil(() => network.proposed.length >= count, 240_000);
     };
 
     async function openService(store = memoryStore()) {
@@ -49,7 +49,7 @@ describe.concurrent.each(["a ledger", "Fog"])("a gift claim over %s", (backEnd) 
       const claim = (waitMs = NO_DEADLINE) => claimGift(engine, account, code, undefined, waitMs);
       return { engine, account, claim, shutdown, [Symbol.asyncDispose]: () => engine.close() };
     }
-    return { network, code, propose, proposed, openService };
+    return { network, code, proposed, openService };
   }
 
   test("returns the output that was paid after a fee increase", async () => {
@@ -140,19 +140,19 @@ describe.concurrent.each(["a ledger", "Fog"])("a gift claim over %s", (backEnd) 
   });
 
   test.each(["its own", "an external"])("to %s address fails if a competing claim wins", async (kind) => {
-    const { network, code, propose, proposed, openService } = await fundGift();
+    const { network, code, proposed, openService } = await fundGift();
     await using loser = await openService();
     await using winner = await openService();
     const address = kind === "its own" ? undefined : AccountKey.random().defaultSubaddress;
     network.fate = "forgotten";
     const winning = claimGift(winner.engine, winner.account, code, address, NO_DEADLINE);
     await proposed();
-    const [tx] = propose.mock.calls[0]!;
-    propose.mockClear();
+    const tx = network.proposed[0]!;
+    const before = network.proposed.length;
     const losing = claimGift(loser.engine, loser.account, code, address, NO_DEADLINE).catch(
       (error: unknown) => error,
     );
-    await proposed();
+    await proposed(before + 1);
     network.fate = "appended";
     await network.propose(tx);
     expect(await winning).toMatch(/^[0-9a-f]{64}$/);
