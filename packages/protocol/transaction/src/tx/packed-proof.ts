@@ -4,7 +4,7 @@
  * its elements in one array, from which they are hashed and verified directly.
  */
 import { TransactionError } from "../error.ts";
-import type { TxOutMembershipElement, TxOutMembershipProof } from "./membership-proof.ts";
+import type { TxOutMembershipElement, TxOutMembershipProof } from "./membership-types.ts";
 
 /** The layout of a packed element, in bytes. The two ends of the range are little-endian, and in hashing order. */
 export const RECORD = { from: 0, to: 8, hash: 16, length: 48 } as const;
