@@ -123,7 +123,7 @@ export class StoredInvoices implements InvoiceBook {
   #findAccountId(owner: string, storedId: string): string {
     const { accounts } = this.#context;
     if (accounts.has(storedId)) return storedId;
-    return accounts.values().find(({ invoiceOwner }) => invoiceOwner === owner)?.id ?? storedId;
+    return [...accounts.values()].find(({ invoiceOwner }) => invoiceOwner === owner)?.id ?? storedId;
   }
 
   *#join({ account: owner, value }: Pick<FoundEntry<InvoiceRecord>, "account" | "value">): Read<Invoice> {
