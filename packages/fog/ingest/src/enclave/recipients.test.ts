@@ -5,7 +5,7 @@ import { encryptFogHint, fakeFogHint } from "@mobilecoin-ts/transaction";
 import { expect, test } from "vitest";
 import { recipientsOf } from "./recipients.ts";
 
-// An operator who could predict a substitute key could decrypt its record, and so tell which outputs pay Fog users.
+// An operator who could predict a substitute key could decrypt its record, and so learn which outputs pay Fog users.
 test("every hint that is not for a user gets a fresh random recipient (T10, T11)", () => {
   const ingressKey = Scalar.random();
   const address = AccountKey.random().defaultSubaddress;
