@@ -166,8 +166,8 @@ export const MUTATIONS: readonly Mutation<Property>[] = [
   ]),
   mutation("transfer-is-not-deposit", "wrongFeed", [
     DEPOSIT_FEED,
-    'if (verdict === "deposit")\n',
-    'if (verdict === "deposit" && !(classifier.isOwnTransfer(txo) && txo.memo?.kind === "authenticatedSender"))\n',
+    'if (verdict === "deposit") {',
+    'if (verdict === "deposit" && !(classifier.isOwnTransfer(txo) && txo.memo?.kind === "authenticatedSender")) {',
   ]),
   mutation("gift-claim-ignores-address", "wrongFeed", [
     "json-rpc/v1/gift-codes.ts",
