@@ -139,26 +139,6 @@ test("outputs are looked up over Fog, and whole blocks are rejected", async () =
   await expect(client.getMembershipProofs({ indices })).rejects.toThrow(/at most 2000/);
 });
 
-test("the ledger's size is reported without requesting the block of a payment that Fog ledger lacks", async () => {
-  const { network, accountKey, open, connect } = await setUp();
-  network.isHeldBack = true;
-  network.fund(accountKey.defaultSubaddress, [MOB]);
-  network.fund(AccountKey.random().defaultSubaddress, [1n]);
-  network.feed("view");
-  await using engine = await open();
-  const { client, monitor } = connect(engine);
-  await monitor(0n, 1n);
-  await expect.poll(() => engine.heights.local, PATIENTLY).toBe(2n);
-  const blocks = vi.spyOn(network.ledgerService.client, "blocks");
-  network.onWait = () => network.feed("ledger");
-  const results = await Promise.allSettled([
-    client.getTxOutResultsByPubKey({ txOutPublicKeys: [] }),
-    client.getLedgerInfo({}),
-  ]);
-  expect(blocks).not.toHaveBeenCalled();
-  expect(results).toMatchObject([{ status: "fulfilled" }, { value: { blockCount: 3n, txoCount: 32n } }]);
-});
-
 test("a recovery scan survives a restart and a rescan, and its funds reach balances, lists and the feed", async () => {
   const { network, accountKey, open } = await setUp();
   const withoutFog = accountKey.viewAccountKey().subaddress(3n);

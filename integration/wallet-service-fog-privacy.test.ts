@@ -5,7 +5,6 @@ import { fakeFogHint, RING_SIZE } from "@mobilecoin-ts/transaction";
 import { Mobilecoind, openEngine, type WalletEngine } from "@mobilecoin-ts/wallet-service";
 import { expect, test, vi } from "vitest";
 import { MemoryFogNetwork } from "../packages/wallet/sdk/src/testing/memory-fog-network.ts";
-import { createMark } from "../packages/wallet/service/src/backup/restore-mark.ts";
 import { METHODS_V1 } from "../packages/wallet/service/src/json-rpc/v1/methods-v1.ts";
 import { accountKeyToApi } from "../packages/wallet/service/src/mobilecoind/api-messages.ts";
 import { ApiClient } from "../packages/wallet/service/src/testing/api-client.ts";
@@ -20,10 +19,9 @@ async function setUp() {
   network.hintFor = (address) => (address.fogReportUrl === "" ? fakeFogHint() : hintFor(address));
   network.fund(stranger, Array<bigint>(30).fill(1n));
   const accountKey = AccountKey.random(undefined, network.reports.fogAt("insecure-fog://localhost"));
-  const store = memoryStore();
   const open = () =>
     openEngine({
-      store,
+      store: memoryStore(),
       passphrase: "correct horse",
       scryptCostLog2: 4,
       pollInterval: 10,
@@ -55,58 +53,8 @@ async function setUp() {
     await using wallet = await openWallet({ account: accountKey, network: network.fog, subaddresses: [2n] });
     return [...phones.map(({ balance }) => balance), (await wallet.sync()).balance().total];
   };
-  return { network, accountKey, store, open, synced, connect, readBalances };
+  return { network, accountKey, open, synced, connect, readBalances };
 }
-
-/** Sets up a restored store, and five old blocks. Block 1 pays the account, and key image responses stop before it. */
-async function setUpLaggingRestore() {
-  const { network, accountKey, store, open, synced } = await setUp();
-  await (await open()).close();
-  const { name, bytes } = createMark({ transactionLifetime: 3n });
-  await store.update(name, () => bytes);
-  network.readTime = () => 1n;
-  const { client } = network.ledgerService;
-  const checkKeyImages = client.checkKeyImages.bind(client);
-  const lag = vi.spyOn(client, "checkKeyImages").mockImplementation(async (...call) => ({
-    ...(await checkKeyImages(...call)),
-    blockCount: 1n,
-  }));
-  const blocks = vi.spyOn(client, "blocks");
-  const addBlocks = () => {
-    network.fund(accountKey.defaultSubaddress, [MOB]);
-    for (let i = 0; i < 4; i++) network.fund(stranger, [1n]);
-  };
-  const listRequested = () =>
-    blocks.mock.calls.flatMap(([ranges]) => ranges.map(({ startBlock }) => startBlock));
-  return { network, accountKey, open, synced, lag, addBlocks, listRequested };
-}
-
-test("a restored service reads timestamps beyond a payment that Fog ledger claims to lack", async () => {
-  const { accountKey, open, addBlocks, listRequested } = await setUpLaggingRestore();
-  await using engine = await open();
-  await engine.importAccount({ accountKey });
-  await expect.poll(() => engine.syncStatus.isSynced, PATIENTLY).toBe(true);
-  addBlocks();
-  await expect.poll(listRequested, PATIENTLY).toEqual([1n, 2n, 3n, 4n, 5n]);
-  // The horizon is block count 9, and the account has synced two blocks.
-  await expect.poll(() => engine.syncStatus.restoreBlocksRemaining, PATIENTLY).toBe(7n);
-});
-
-test("a restored service does not start reading timestamps at a payment if the node also lags", async () => {
-  const { network, accountKey, open, synced, lag, addBlocks, listRequested } = await setUpLaggingRestore();
-  const staleState = await network.networkState();
-  const node = vi.spyOn(network, "networkState").mockResolvedValue(staleState);
-  addBlocks();
-  await using engine = await open();
-  await engine.importAccount({ accountKey });
-  await expect.poll(() => engine.syncStatus.isSynced, PATIENTLY).toBe(true);
-  node.mockRestore();
-  network.fund(stranger, [1n]);
-  lag.mockRestore();
-  await synced(engine);
-  expect(await engine.mayBeReplaced([], 1n)).toBe(true);
-  expect(listRequested()).toEqual([6n]);
-});
 
 test("mobilecoind requests an input only as a member of its ring", async () => {
   const { network, accountKey, open, connect } = await setUp();

@@ -28,6 +28,9 @@ import { decodeStoredAccount, encodeStoredAccount } from "./stored-account.ts";
 const account = AccountKey.fromRootEntropy(new Uint8Array(32).fill(5));
 const stranger = AccountKey.fromRootEntropy(new Uint8Array(32).fill(6));
 
+/** The length of a small state's last two fields, which release 0.2 lacks: the provider hash and the block count. */
+const ADDED_FIELDS_LENGTH = 34 + 2;
+
 let view: MemoryView;
 let ledger: MemoryLedgerService;
 
@@ -159,6 +162,44 @@ describe("a Fog account", () => {
       }),
       { numRuns: 15 },
     );
+  });
+
+  // Callers base tombstone blocks, block requests and polling on the block count.
+  test.each([
+    ["never paid", []],
+    ["paid before the lag", [0]],
+    ["paid during the lag", [3]],
+    ["paid before and during the lag", [0, 4]],
+  ])("stops at Fog ledger's block count if it was %s, also after reopening", async (_, paidBlocks) => {
+    const lagging: TxOut[][] = [];
+    for (let block = 0; block < 6; block++) {
+      const outputs = paidBlocks.some((paid) => paid === block) ? [pay(1n).txOut] : [];
+      view.append(outputs);
+      if (block < 2) ledger.append(outputs);
+      else lagging.push(outputs);
+    }
+    const wallet = open();
+    const counts = [(await wallet.sync()).blockCount];
+    const reopened = open({ stored: wallet.store() });
+    counts.push(reopened.snapshot.blockCount, (await reopened.sync()).blockCount);
+    for (const outputs of lagging) ledger.append(outputs);
+    counts.push((await reopened.sync()).blockCount);
+    expect(counts).toEqual([2n, 2n, 2n, 6n]);
+  });
+
+  test("does not count an adopted output before checking it, also after reopening", async () => {
+    const output = pay(2n, 1n);
+    append([output]);
+    append([pay(1n)], [output.keyImage]);
+    const wallet = open();
+    await wallet.sync();
+    const record = recordOfTxOut(output.txOut, { globalIndex: 0n, blockIndex: 0n, timestamp: 0n });
+    wallet.adopt({ records: [record], subaddresses: [], blockCount: 2n });
+    const reopened = open({ stored: wallet.store() });
+    expect([reopened.snapshot, await reopened.sync()].map(summarize)).toEqual([
+      [0n, 0n],
+      [2n, 1n],
+    ]);
   });
 
   // 06 section 2.18: an observer learns the number of records only to within a factor of two.
@@ -462,8 +503,7 @@ describe("a Fog account", () => {
 
   describe.each([
     ["that records its provider", (stored: Uint8Array) => stored],
-    // The provider hash is the last field: a tag, a length and 32 bytes.
-    ["from release 0.2", (stored: Uint8Array) => stored.subarray(0, -34)],
+    ["from release 0.2", (stored: Uint8Array) => stored.subarray(0, -ADDED_FIELDS_LENGTH)],
   ])("with state %s", (_, convert) => {
     const fog = { reportUrl: "fog://first.example", reportId: "", authoritySpki: Uint8Array.of(1) };
 
@@ -518,8 +558,8 @@ describe("a Fog account", () => {
     expect(summarize(open({ stored }).snapshot)).toEqual([1n, 1n]);
     expect(summarize(open({ stored, account: account.withFog(undefined) }).snapshot)).toEqual([1n, 1n]);
     // Corrupt the cache of opened outputs, which state from earlier versions does not have at all.
-    // The cache ends before the 34-byte provider field.
-    const damaged = stored.with(-35, stored.at(-35)! ^ 1);
+    const last = -ADDED_FIELDS_LENGTH - 1;
+    const damaged = stored.with(last, stored.at(last)! ^ 1);
     expect(open({ stored: damaged }).snapshot).toEqual(open({ stored }).snapshot);
     const rejection = expect.objectContaining({ code: "StoredState" });
     expect(() => open({ stored, account: stranger })).toThrow(rejection);

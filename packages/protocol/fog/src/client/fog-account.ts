@@ -165,7 +165,8 @@ export class FogAccount {
       known?.txOuts,
       options.isMarker,
     );
-    this.#settle();
+    // Releases before 0.4 did not store the block count.
+    this.#settle(known?.blockCount ?? this.#txOuts.completeBlockCount ?? this.#search.blockCount);
     // Restart after settling, so that the stored outputs stay in the snapshot until the new search catches up.
     if (known?.isSameProvider === false) this.#search.restart();
     // Gifts and redirected change have their records here. Every wallet queries it, so the query does not reveal them.
@@ -266,7 +267,7 @@ export class FogAccount {
     } while (this.#txOuts.claim());
     const searched = this.#search.blockCount;
     await this.#checkKeyImages(searched > searchedBefore ? searched : 0n, options);
-    this.#settle();
+    this.#settle(this.#keyImages.checkedBlockCount);
     return this.#snapshot;
   }
 
@@ -294,6 +295,7 @@ export class FogAccount {
       paid: [...this.#listPaid()],
       recoveredBlockCount: this.#recoveredBlockCount,
       sizeClass: this.#keyImages.sizeClass,
+      blockCount: this.#snapshot.blockCount,
     };
     return encodeStoredAccount(this.#options.account, stored);
   }
@@ -341,24 +343,24 @@ export class FogAccount {
 
   /**
    * Updates the snapshot to the highest block count at which both outputs and spends are known (07 section 2.14.4).
-   * Unlike in the reference, a block that is still missing is not counted.
+   * Callers base requests on that count, so it derives only from counts that servers reported. The reference lets it
+   * pass Fog ledger's count up to the oldest unspent output, which reveals that output's block. Unlike in the reference,
+   * a block that is still missing is not counted.
+   *
+   * @param checkedBlockCount The block count below which key images have been checked.
    */
-  #settle(): void {
-    const bounds = [this.#search.missedBlocks.first, this.#txOuts.completeBlockCount];
-    const blockCount = bounds.reduce<bigint>(
-      (least, bound) => (bound === undefined ? least : lesser(least, bound)),
-      this.#search.blockCount,
-    );
+  #settle(checkedBlockCount: BlockCount): void {
+    const view = lesser(this.#search.missedBlocks.first ?? this.#search.blockCount, this.#search.blockCount);
+    const blockCount = lesser(view, checkedBlockCount);
+    // An output that was adopted or claimed after the check may already be spent.
+    const hasUncheckedOutput = (this.#txOuts.completeBlockCount ?? blockCount) < blockCount;
     const ledgerState = {
       recordGaps: this.#search.recordGaps.list,
       knownBlockCount: greater(this.#knownBlockCount, this.#search.knownBlockCount),
-      heights: {
-        view: lesser(this.#search.missedBlocks.first ?? this.#search.blockCount, this.#search.blockCount),
-        ledger: this.#ledgerBlockCount,
-      },
+      heights: { view, ledger: this.#ledgerBlockCount },
     };
     this.#snapshot =
-      blockCount < this.#snapshot.blockCount
+      hasUncheckedOutput || blockCount < this.#snapshot.blockCount
         ? { ...this.#snapshot, ...ledgerState }
         : {
             blockCount,

@@ -28,7 +28,6 @@ interface PollOptions extends CallOptions {
 export class KeyImagePoller {
   readonly #ledger: Pick<LedgerClient, "checkKeyImages">;
   #sizeClass: number;
-  /** The block count below which all spends have been reported to the caller. */
   #checkedBlockCount = 0n;
   #invalidations = 0;
 
@@ -41,6 +40,11 @@ export class KeyImagePoller {
   /** The size class of the last query, starting at 0. */
   get sizeClass(): number {
     return this.#sizeClass;
+  }
+
+  /** The block count below which all spends have been reported to the caller. It does not depend on the key images. */
+  get checkedBlockCount(): BlockCount {
+    return this.#checkedBlockCount;
   }
 
   /**

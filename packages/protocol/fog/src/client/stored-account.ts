@@ -18,6 +18,8 @@ export interface StoredAccount {
   readonly recoveredBlockCount: bigint;
   /** The size class of the last key image query. */
   readonly sizeClass: number;
+  /** The snapshot's block count. It is undefined in state from releases before 0.4. */
+  readonly blockCount: bigint | undefined;
 }
 
 interface DecodedAccount extends StoredAccount {
@@ -89,6 +91,7 @@ const envelopeCodec: Codec<Envelope> = message("StoredAccount", {
   recoveredBlockCount: f.uint64(7),
   providerHash: f.bytes(8),
   sizeClass: f.uint32(9),
+  blockCount: f.uint64(10, { optional: true }),
 });
 
 const providerCodec: Codec<FogInfo> = message("Provider", {

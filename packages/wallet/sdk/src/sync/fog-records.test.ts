@@ -106,6 +106,17 @@ test("a restored wallet follows redirected change as far as a ledger wallet does
   }
 });
 
+test("a restored wallet finds change beyond the searched subaddresses once it tracks the index", async () => {
+  network.fund(account.defaultSubaddress, [5n * MOB]);
+  await using wallet = await open();
+  const changeTo = 1n << 40n;
+  await wallet.pay({ to: bob.defaultSubaddress, amount: 1n }, { ...QUICKLY, changeTo });
+  await using restored = await open();
+  await restored.sync();
+  restored.trackSubaddresses(changeTo);
+  expect((await restored.sync()).balance()).toEqual((await wallet.sync()).balance());
+});
+
 test("Fog delivers payments to the account's own change address and non-Fog addresses", async () => {
   network.fund(account.defaultSubaddress, [5n * MOB]);
   await using wallet = await open();
@@ -118,23 +129,4 @@ test("Fog delivers payments to the account's own change address and non-Fog addr
   const phone = await new StrictPhone(account, "android").sync(services);
   await using restored = await open();
   expect([phone.balance, (await restored.sync()).balance().total]).toEqual([3n * MOB, 4n * MOB]);
-});
-
-test("a tombstone block does not reveal an incoming payment's block if Fog ledger and the node lag", async () => {
-  vi.spyOn(network, "networkState").mockResolvedValue(await network.networkState());
-  network.isHeldBack = true;
-  network.fund(account.defaultSubaddress, [5n * MOB]);
-  for (let i = 0; i < 4; i++) network.fund(bob.defaultSubaddress, [1n]);
-  network.feed("view");
-  const { client } = network.ledgerService;
-  const stale = { ...(await client.checkKeyImages([])), txOutCount: 30n };
-  network.feed("ledger");
-  const checkKeyImages = client.checkKeyImages.bind(client);
-  vi.spyOn(client, "checkKeyImages").mockImplementation(async (...call) => ({
-    ...stale,
-    spendings: (await checkKeyImages(...call)).spendings,
-  }));
-  await using wallet = await open();
-  const prepared = await wallet.prepare({ to: bob.defaultSubaddress, amount: 1n });
-  expect([wallet.blockCount, prepared.tombstoneBlock]).toEqual([2n, 56n]);
 });

@@ -165,9 +165,7 @@ export class FogSource implements AccountSource {
     try {
       const required = await this.#currentBlockCount({ signal });
       let end = required;
-      // Use only the counts that Fog reported. If Fog ledger lags, the synced count can stop at an incoming payment.
-      const { known, view = 0n } = this.heights;
-      for (const seen of [known, view]) if (seen > end) end = seen;
+      for (const seen of [this.heights.known, this.outputs.blockCount]) if (seen > end) end = seen;
       await scanFogBlocks(this.#ledger, scan, end, options);
       if (scan.blockCount < required || scan.blockCount + MAX_RECOVERY_LAG < end) throw recoveryIsBehind();
     } catch (error) {

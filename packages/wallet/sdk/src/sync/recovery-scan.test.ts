@@ -188,25 +188,6 @@ test("recovery respects the server's size limit, and fails if the server is behi
   expect((await wallet.recover()).balance().total).toBe(1n);
 });
 
-test("the requested blocks do not end at a payment if Fog ledger and the node lag", async () => {
-  const staleState = await network.networkState();
-  network.isHeldBack = true;
-  network.fund(account.defaultSubaddress, [1n]);
-  appendEmptyBlocks(5);
-  network.feed("view");
-  vi.spyOn(network, "networkState").mockResolvedValue(staleState);
-  {
-    await using wallet = await open();
-    expect((await wallet.sync()).blockCount).toBe(2n);
-  }
-  const blocks = vi.spyOn(network.ledgerService.client, "blocks");
-  await using reopened = await open();
-  await reopened.recover();
-  expect(new Set(blocks.mock.calls.flatMap(([ranges]) => ranges.map(({ endBlock }) => endBlock)))).toEqual(
-    new Set([7n]),
-  );
-});
-
 test("an unfinished recovery can skip ahead, and a finished one can only start earlier", async () => {
   payWithoutHint(0n, 1n);
   appendEmptyBlocks(250);

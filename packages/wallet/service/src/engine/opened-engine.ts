@@ -320,11 +320,8 @@ export class OpenedEngine extends EngineListMethods implements WalletEngine {
     return this.#context.finality.hold(payment);
   }
 
-  async mayBeReplaced(publicKeys: readonly Uint8Array[], tombstone: bigint): Promise<boolean> {
-    const { finality } = this.#context;
-    const { local, network } = this.heights;
-    await finality.correctHorizon(this.ledger.isOverFog ? network : local);
-    return finality.mayBeReplaced(tombstone, local, async () => {
+  mayBeReplaced(publicKeys: readonly Uint8Array[], tombstone: bigint): Promise<boolean> {
+    return this.#context.finality.mayBeReplaced(tombstone, this.heights.local, async () => {
       for (const key of publicKeys) if ((await this.ledger.blockOfTxOut(key)) !== undefined) return true;
       return false;
     });

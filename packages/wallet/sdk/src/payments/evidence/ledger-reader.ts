@@ -1,6 +1,6 @@
 import { bytesToHex } from "@mobilecoin-ts/crypto";
 import { LruMap } from "@mobilecoin-ts/runtime";
-import type { BlockCount, BlockIndex, TxOut } from "@mobilecoin-ts/transaction";
+import type { BlockIndex, TxOut } from "@mobilecoin-ts/transaction";
 import type { SdkError } from "../../error.ts";
 import { missingBlock } from "../../network/call-failure.ts";
 import type { FogAccess, PaymentAccess } from "../../network/ledger-access.ts";
@@ -35,14 +35,6 @@ export class LedgerReader {
 
   get owned(): OwnedOutputs {
     return this.#source.outputs;
-  }
-
-  /**
-   * A block count that a server reported and that covers all synced blocks. Use it for values that a server can see,
-   * because the synced count can stop at an incoming payment if Fog ledger lags.
-   */
-  get reportedBlockCount(): BlockCount {
-    return this.#source.heights.view ?? this.owned.blockCount;
   }
 
   /** Whether blocks come from Fog instead of from a trusted ledger. A Fog operator could alter them. */

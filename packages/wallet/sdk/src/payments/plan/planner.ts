@@ -271,7 +271,7 @@ export class Planner {
       throw insufficientFunds("the selected outputs do not cover the amount and the fee", cost, values);
     }
     requireFitsOutput(terms.amount);
-    const nodeLag = this.#options.ledger.reportedBlockCount - network.blockCount;
+    const nodeLag = this.#options.ledger.owned.blockCount - network.blockCount;
     const height = network.blockCount + (nodeLag > 0n ? nodeLag : 0n);
     const { expiry = 0n } = options;
     const keepsExpiry = height < expiry && expiry < height + tombstoneDistance;

@@ -252,7 +252,6 @@ export class AccountWallet {
   sync(target: BlockCount): Promise<void> {
     return this.#syncs.run(async () => {
       if (this.isClosed) return;
-      const { finality } = this.#context;
       const lookups = this.#lookups;
       const blockCount = await this.wallet.catchUp({ signal: this.#closing.signal });
       await this.#applyMigratedKeyImages();
@@ -261,21 +260,13 @@ export class AccountWallet {
       if (this.index.totals.hasExternalSpend) await this.#reconcileFailures();
       if (this.#settledCount === undefined) {
         if (blockCount < target) return;
-        const overtaken = await Array.fromAsync(this.#listOvertaken());
-        await finality.setHorizons(blockCount, this.#reportedBlockCount, overtaken);
+        await this.#context.finality.setHorizons(blockCount, await Array.fromAsync(this.#listOvertaken()));
         this.#inherited = [];
       }
-      if (finality.isProvisional) await finality.correctHorizon(this.#reportedBlockCount);
+      await this.#context.finality.correctHorizon(blockCount);
       this.#settledCount = blockCount;
       this.#needsSync = this.#lookups !== lookups;
     });
-  }
-
-  /** A block count that covers all synced blocks. Unlike the synced count over Fog, it never depends on a payment. */
-  get #reportedBlockCount(): BlockCount {
-    const { blockCount } = this.wallet;
-    const view = this.#context.ledger.isOverFog ? this.wallet.snapshot.freshness.view : undefined;
-    return view !== undefined && view > blockCount ? view : blockCount;
   }
 
   /** The position of the recovery scan, once it has read a block in this process. */

@@ -23,7 +23,7 @@ const KEY_LENGTH = 32;
 const MAX_FOG_PROOFS = 2000;
 
 /** An output count that no ledger reaches. Requesting it requires Fog ledger to have all of the node's blocks. */
-export const ALL_OUTPUTS = 1n << 64n;
+const ALL_OUTPUTS = 1n << 64n;
 
 interface OutputRange {
   readonly first: bigint;

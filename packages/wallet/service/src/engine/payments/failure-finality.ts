@@ -90,7 +90,6 @@ export class FailureFinality {
 
   /**
    * Returns whether a receipt without a log may belong to a lost payment that a replacement has paid or can still pay.
-   * Call `correctHorizon` first.
    *
    * @param hasOutput Looks up the receipt's public keys, which a replacement shares, in at least `blockCount` blocks.
    */
@@ -99,6 +98,7 @@ export class FailureFinality {
     blockCount: BlockCount,
     hasOutput: () => Promise<boolean>,
   ): Promise<boolean> {
+    await this.correctHorizon(blockCount);
     if (this.countRemaining(blockCount) !== undefined) return true;
     return tombstone <= (this.#horizons.get(ALL) ?? 0n) && hasOutput();
   }
@@ -106,24 +106,21 @@ export class FailureFinality {
   /**
    * Postpones the horizon by the blocks that may have existed when it was set, but that the node did not have. A block
    * without a timestamp is one of them, until the wait is as long as the default wait.
-   *
-   * @param reportedCount A block count that a server reported and that covers all synced blocks. Fog ledger sees the
-   * blocks that are read, and an account's synced count can stop at an incoming payment.
    */
-  async correctHorizon(reportedCount: BlockCount): Promise<void> {
+  async correctHorizon(blockCount: BlockCount): Promise<void> {
     if (!this.isProvisional) return;
     await this.#updates.run(async () => {
       const { time, height = 0n, lifetime } = Object.fromEntries(this.#start);
       const horizon = this.#horizons.get(ALL);
       if (time === undefined || lifetime === undefined || horizon === undefined) return;
       let next = horizon > lifetime ? horizon - lifetime : 0n;
-      for (; next < reportedCount; next++) {
+      for (; next < blockCount; next++) {
         const signedAt = await this.#chain.readTimestamp(next);
         if (signedAt ? signedAt >= time : next + lifetime >= height + MAX_TOMBSTONE_BLOCKS) break;
       }
       if (next + lifetime > horizon)
         await this.#saveHorizons(new Map(this.#horizons).set(ALL, next + lifetime));
-      if (next < reportedCount) await this.#saveStart({});
+      if (next < blockCount) await this.#saveStart({});
     });
   }
 
@@ -180,23 +177,18 @@ export class FailureFinality {
   /**
    * Stores the horizons. Each account calls this when it first catches up with the network.
    *
-   * @param reportedCount See `correctHorizon`.
    * @param overtaken The pending payments that lost an input while the store was closed. Another wallet was active
    * then, which may be the original of this store even if no command has marked the store as restored.
    */
-  setHorizons(
-    blockCount: BlockCount,
-    reportedCount: BlockCount,
-    overtaken: readonly LogRecord[],
-  ): Promise<void> {
+  setHorizons(blockCount: BlockCount, overtaken: readonly LogRecord[]): Promise<void> {
     return this.#updates.run(async () => {
       const lifetime = this.#markedLifetime;
       const isMarked = lifetime !== undefined;
       const horizons = new Map(this.#horizons);
       if (isMarked) {
         // An account can catch up with an outdated local ledger before the node has responded.
-        const latest = lifetime > 0n ? await this.#chain.readBlockCount() : 0n;
-        const height = latest > reportedCount ? latest : reportedCount;
+        const reported = lifetime > 0n ? await this.#chain.readBlockCount() : 0n;
+        const height = reported > blockCount ? reported : blockCount;
         horizons.set(ALL, height + lifetime);
         await this.#saveStart(lifetime > 0n ? { height, lifetime, time: BigInt(Date.now()) / 1000n } : {});
       }

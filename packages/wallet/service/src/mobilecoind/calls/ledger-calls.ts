@@ -8,7 +8,6 @@ import { TxOutResultCode } from "@mobilecoin-ts/wire/gen/fog_ledger_pb";
 import { TimestampResultCode } from "@mobilecoin-ts/wire/gen/watcher_pb";
 import type { WalletEngine } from "../../engine/engine.ts";
 import { outputsNeeded } from "../../engine/ledger/choose-outputs.ts";
-import { ALL_OUTPUTS } from "../../engine/ledger/ledger-lookups.ts";
 import type { BlockOutputs, LedgerBlock, LedgerReads } from "../../engine/ledger-reads.ts";
 import { blockToApi, provenTxOutToApi, txOutToApi } from "../api-messages.ts";
 import type { Daemon } from "../daemon.ts";
@@ -24,13 +23,7 @@ export function ledgerCalls(daemon: Daemon) {
 
   return {
     async getLedgerInfo() {
-      const from = await engine();
-      // Never request the newest synced block from Fog. If Fog ledger lags, that block can be an incoming payment's.
-      if (from.ledger.isOverFog) {
-        const { blockCount, txOutCount } = await from.network.networkState({ minTxOutCount: ALL_OUTPUTS });
-        return { blockCount, txoCount: txOutCount };
-      }
-      const block = await readLatest(from);
+      const block = await readLatest(await engine());
       return { blockCount: block.index + 1n, txoCount: block.firstTxOutIndex + BigInt(block.outputs.length) };
     },
 
@@ -41,11 +34,14 @@ export function ledgerCalls(daemon: Daemon) {
 
     getBlock: async ({ block }) => blockResponse(await (await engine()).ledger.block(block)),
 
-    getLatestBlock: async () => blockResponse(await readLatest(await engine())),
+    async getLatestBlock() {
+      const from = await engine();
+      return blockResponse(await from.ledger.block(findLatestIndex(from)));
+    },
 
     async getBlocksData({ blocks }) {
       const from = await engine();
-      const latest = await readLatest(from);
+      const latest = await from.ledger.block(findLatestIndex(from));
       const results = [];
       for (const blockIndex of blocks) {
         if (blockIndex > latest.index) results.push({ blockIndex, found: false });
@@ -84,7 +80,7 @@ export function ledgerCalls(daemon: Daemon) {
           ...timestampOf(block),
         });
       }
-      const header = ledger.isOverFog ? undefined : (await readLatest(from)).header;
+      const { header } = await readLatest(from);
       return { results, latestBlock: header && blockToApi(header) };
     },
 
@@ -114,9 +110,13 @@ export function ledgerCalls(daemon: Daemon) {
   } satisfies Calls;
 }
 
-function readLatest({ heights, ledger }: WalletEngine): Promise<LedgerBlock> {
+function findLatestIndex({ heights }: WalletEngine): bigint {
   if (heights.local === 0n) throw failed("NotFound", "the ledger has no blocks yet");
-  return ledger.block(heights.local - 1n);
+  return heights.local - 1n;
+}
+
+function readLatest(engine: WalletEngine): Promise<BlockOutputs> {
+  return engine.ledger.blockOutputs(findLatestIndex(engine));
 }
 
 function headerOf({ header }: LedgerBlock) {
