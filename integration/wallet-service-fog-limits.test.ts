@@ -98,6 +98,32 @@ test("a monitor that Fog cannot serve fails its own calls, and works again over 
   expect(await connect(engine).client.getBalance(request)).toMatchObject({ balance: 7n });
 });
 
+test("over Fog, the service tracks only the invoices whose addresses name its Fog service", async () => {
+  const { network, accountKey, open } = await setUp();
+  const create = async (engine: WalletEngine, accountId: string, idempotencyKey: string) => {
+    const terms = {
+      accountId,
+      idempotencyKey,
+      amount: { value: 1n, tokenId: 0n },
+      expiresAt: 9,
+      reference: "",
+    };
+    return (await engine.invoices.create(terms, 0)).id;
+  };
+  const first = await open(network);
+  const plain = await first.importAccount({ accountKey: accountKey.withFog(undefined) });
+  const ids = [await create(first, plain.id, "without Fog")];
+  await first.close();
+
+  await using engine = await open();
+  const readCoverage = () => Promise.all(ids.map(async (id) => (await engine.invoices.find(id))?.coverage));
+  await synced(engine);
+  expect(await readCoverage()).toEqual(["untracked"]);
+  await engine.removeAccount(plain.id);
+  ids.push(await create(engine, (await engine.importAccount({ accountKey })).id, "with Fog"));
+  await expect.poll(readCoverage, PATIENTLY).toEqual(["untracked", "complete"]);
+});
+
 test("a view-only Fog account hands out only its main address", async () => {
   const { network, accountKey, open } = await setUp();
   await using engine = await open(network);

@@ -9,6 +9,7 @@ const FACT_TABLES = [
   "audit",
   "migrated",
   "invoices",
+  "invoice_clock",
 ] as const;
 
 /** The tables that the service rebuilds from the wallets' journals and histories if any of them is missing. */

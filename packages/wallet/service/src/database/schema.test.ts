@@ -29,6 +29,7 @@ test("a store with schema 1 can be backed up and upgraded, and keeps its deposit
   await connection.transact(function* () {
     yield* migrate("sqlite");
     yield sql`DROP TABLE wallet_service_invoices`;
+    yield sql`DROP TABLE wallet_service_invoice_clock`;
     yield sql`DROP INDEX wallet_service_deposits_by_invoice_seq`;
     yield sql`ALTER TABLE wallet_service_deposits DROP COLUMN invoice`;
     yield sql`DELETE FROM wallet_service_migrations WHERE version > 1`;

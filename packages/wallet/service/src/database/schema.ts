@@ -22,6 +22,7 @@ const MIGRATIONS: readonly (() => Write<void>)[] = [
   },
   function* () {
     yield* createTable("invoices", ["seq", "account seq", "id"]);
+    yield* createTable("invoice_clock", []);
     yield builder.schema.alterTable(qualify("deposits")).addColumn("invoice", "text");
     yield builder.schema
       .createIndex(nameIndex("deposits", "invoice seq"))

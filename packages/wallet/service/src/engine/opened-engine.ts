@@ -37,7 +37,6 @@ import type {
   EngineHeights,
   HardwareImportOptions,
   ImportedKeys,
-  InvoiceBook,
   PaymentHold,
   SyncStatus,
   TakenAccount,
@@ -94,7 +93,7 @@ export interface OpenedEngineOptions
 /** The engine implementation that `openEngine` returns. */
 export class OpenedEngine extends EngineListMethods implements WalletEngine {
   readonly reads: WalletReads;
-  readonly invoices: InvoiceBook;
+  readonly invoices: StoredInvoices;
   readonly audit: AuditEntries;
   readonly #options: OpenedEngineOptions;
   readonly #context: ManagedAccountContext;
@@ -175,7 +174,7 @@ export class OpenedEngine extends EngineListMethods implements WalletEngine {
       tables,
       findAccount: (id) => this.account(id),
       accounts,
-      hasLateDeposits: () => feed.lateCount > 0,
+      hasBacklog: (account) => feed.hasBacklog([account]),
       findChainProblem: () => this.#follower.chainProblem,
     });
     this.#feed = feed;
@@ -213,6 +212,7 @@ export class OpenedEngine extends EngineListMethods implements WalletEngine {
     try {
       await engine.#context.finality.load();
       await engine.#balanceChecks.load();
+      await engine.invoices.load();
       for await (const record of stream(
         connection,
         tables.accounts.list(

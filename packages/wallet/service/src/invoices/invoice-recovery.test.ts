@@ -1,9 +1,12 @@
 import { AccountKey } from "@mobilecoin-ts/account";
 import { expect, test, vi } from "vitest";
+import { AccountWallet } from "../engine/accounts/account-wallet.ts";
 import { BlockFollower } from "../engine/block-follower.ts";
 import { otherStore } from "../engine/ledger/chain-guard.ts";
 import { synced } from "../testing/test-engine.ts";
-import { EXPIRY, TestShop } from "../testing/test-shop.ts";
+import { EXPIRY, SHOP, TestShop } from "../testing/test-shop.ts";
+
+const DAY = 86_400;
 
 test("invoices follow their keys to an account with other Fog settings", async () => {
   await using shop = await TestShop.open();
@@ -45,16 +48,78 @@ test("a paid invoice that is recreated after its expiry is never reported as exp
   await expect.poll(async () => (await shop.get(lost.id)).state).toBe("paid");
 });
 
-test("a clock that was ahead does not delay the expiry events of later invoices", async () => {
+test("an invoice is unknown while its account is removed, and never expires if it was paid meanwhile", async () => {
   await using shop = await TestShop.open();
-  const readEvents = async () => (await shop.call("/invoices/events")).body.invoice_events;
-  await synced(shop.engine, shop.ledger);
-  shop.now += 864_000;
-  await readEvents();
-  shop.now -= 864_000;
+  const [paid, unpaid] = [await shop.create("paid"), await shop.create("unpaid")];
+  await shop.engine.removeAccount(shop.accountId);
+  await shop.pay(paid, [100n]);
+  shop.now = EXPIRY + 60;
+  const readStates = async () => [(await shop.get(paid.id)).state, (await shop.get(unpaid.id)).state];
+  expect(await readStates()).toEqual(["unknown", "unknown"]);
+  const event = { cause: "expiry", invoice: { state: "unknown" } };
+  expect((await shop.call("/invoices/events")).body.invoice_events).toMatchObject([event, event]);
+
+  const scan = Promise.withResolvers<void>();
+  const { sync } = AccountWallet.prototype;
+  using _ = vi.spyOn(AccountWallet.prototype, "sync").mockImplementation(async function (
+    this: AccountWallet,
+    to,
+  ) {
+    await scan.promise;
+    return sync.call(this, to);
+  });
+  await shop.engine.importAccount({ accountKey: SHOP });
+  const whileScanning = await readStates();
+  scan.resolve();
+  expect(whileScanning).toEqual(["open", "open"]);
+  await expect.poll(readStates).toEqual(["paid", "expired"]);
+});
+
+/** Returns a function that reads the new expiry events, and returns the keys of all that it has read. */
+function followExpiries(shop: TestShop) {
+  const keys: string[] = [];
+  let query = "";
+  return async () => {
+    const { invoice_events, cursor } = (await shop.call(`/invoices/events${query}`)).body;
+    if (cursor !== null) query = `?after=${cursor}`;
+    for (const { invoice } of invoice_events) keys.push(invoice.idempotency_key);
+    return keys;
+  };
+}
+
+test.for([false, true])(
+  "a clock that was ahead loses and delays no expiry (restart: %s)",
+  async (restarts) => {
+    await using shop = await TestShop.open();
+    const [readExpiries, start] = [followExpiries(shop), shop.now];
+    await shop.create("tomorrow", { expires_at: String(start + DAY) });
+    shop.now = start + 10 * DAY;
+    await expect.poll(readExpiries).toEqual(["tomorrow"]);
+    await shop.create("during the step");
+    shop.now = start;
+    if (restarts) await shop.restart();
+    await shop.create("after the step", { expires_at: String(EXPIRY + 1) });
+    shop.now = EXPIRY + 1;
+    await expect.poll(readExpiries).toEqual(["tomorrow", "during the step", "after the step"]);
+    shop.now = start + DAY;
+    await expect.poll(readExpiries).toEqual(["tomorrow", "during the step", "after the step", "tomorrow"]);
+  },
+);
+
+test("a restored service rejects a cursor from a clock that was ahead, and redelivers on request", async () => {
+  await using shop = await TestShop.open();
   await shop.create("a");
+  const backup = await shop.backUp();
+  await shop.create("lost", { expires_at: String(EXPIRY + DAY) });
+  shop.now = EXPIRY + DAY;
+  await expect.poll(followExpiries(shop)).toHaveLength(2);
+  const path = `/invoices/events?after=${(await shop.call("/invoices/events")).body.cursor}`;
   shop.now = EXPIRY;
-  await expect.poll(readEvents).toMatchObject([{ cause: "expiry" }]);
+  await shop.restore(backup);
+  expect((await shop.call(path)).body.error).toMatchObject({ code: "UnknownCursor" });
+  await expect
+    .poll(async () => (await shop.call(`${path}&redeliver=true`)).body.invoice_events)
+    .toMatchObject([{ invoice: { idempotency_key: "a" } }]);
 });
 
 test("a paid invoice does not appear unpaid while the ledger does not match the store", async () => {

@@ -6,7 +6,6 @@ import { bytesToHex } from "@mobilecoin-ts/crypto";
 import { LruMap, pause } from "@mobilecoin-ts/runtime";
 import type { z } from "zod";
 import { WalletServiceError } from "../engine/error.ts";
-import { toExpiryPosition } from "../engine/invoices/stored-invoices.ts";
 import type { FeedItem, FeedSource } from "../feed/feed-source.ts";
 import { formatInvoice, type invoiceEventJson } from "./invoice-json.ts";
 import { deriveStatus, type InvoiceStatus } from "./invoice-state.ts";
@@ -62,13 +61,19 @@ export function invoiceSource(invoices: Invoices): FeedSource {
     }
     for (let isAtEnd = false; !isAtEnd && items.length < limit; ) {
       const wanted = Math.min(PAGE, limit - items.length);
-      const page = await engine.invoices.listByExpiry(expiry, syncedAt, wanted);
-      for (const { position, invoice } of page) {
-        expiry = position;
-        const status = deriveStatus(invoice, syncedAt);
-        if (status.state === "expired") add(`invoice_expiry_${invoice.id}`, "expiry", status);
-      }
+      const page = await engine.invoices.listByExpiry(expiry, invoices.now, wanted);
       isAtEnd = page.length < wanted;
+      for (const { position, invoice } of page) {
+        const status = deriveStatus(invoice, syncedAt);
+        // The service has not yet found all payments that precede this expiry.
+        if (status.state === "open" || status.state === "partly_paid") {
+          isAtEnd = true;
+          break;
+        }
+        expiry = position;
+        if (status.state === "expired" || status.state === "unknown")
+          add(`invoice_expiry_${invoice.id}`, "expiry", status);
+      }
     }
     skipped.set(items.at(-1)?.cursor ?? after, { expiry, deposit });
     return items;
@@ -77,7 +82,11 @@ export function invoiceSource(invoices: Invoices): FeedSource {
   return {
     name: "invoice_event",
     read,
-    last: () => formatCursor({ expiry: toExpiryPosition(invoices.now), deposit: engine.lastDepositCursor }),
+    last: () =>
+      formatCursor({
+        expiry: engine.invoices.findExpiryEnd(invoices.now),
+        deposit: engine.lastDepositCursor,
+      }),
     async next(after, signal) {
       do {
         await pause(clock, POLL_MS, signal);

@@ -2,7 +2,15 @@
 import { encodePrintable } from "@mobilecoin-ts/account";
 import type { Invoice } from "../engine/engine.ts";
 
-export const INVOICE_STATES = ["open", "partly_paid", "paid", "overpaid", "expired", "paid_late"] as const;
+export const INVOICE_STATES = [
+  "open",
+  "partly_paid",
+  "paid",
+  "overpaid",
+  "expired",
+  "paid_late",
+  "unknown",
+] as const;
 
 export type InvoiceState = (typeof INVOICE_STATES)[number];
 
@@ -28,7 +36,8 @@ export function deriveStatus(invoice: Invoice, syncedAt: number): InvoiceStatus 
   const decide = (): InvoiceState => {
     if (onTime >= amount.value) return received > amount.value ? "overpaid" : "paid";
     if (received >= amount.value) return "paid_late";
-    if (invoice.isSearched && syncedAt >= expiresAt) return "expired";
+    if (invoice.coverage === "untracked") return "unknown";
+    if (invoice.coverage === "complete" && syncedAt >= expiresAt) return "expired";
     return received > 0n ? "partly_paid" : "open";
   };
   return { ...invoice, state: decide(), received };

@@ -28,7 +28,7 @@ export class Invoices {
     const { isReady, lagSeconds } = this.engine.syncStatus;
     const { now } = this;
     // A new block's lag must not reopen an expired invoice, but a corrected clock does.
-    if (isReady) this.#syncedAt = Math.min(now, Math.max(this.#syncedAt, now - Math.ceil(lagSeconds)));
+    this.#syncedAt = Math.min(now, Math.max(this.#syncedAt, isReady ? now - Math.ceil(lagSeconds) : 0));
     return this.#syncedAt;
   }
 

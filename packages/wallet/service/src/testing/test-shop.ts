@@ -78,6 +78,11 @@ export class TestShop implements AsyncDisposable {
     return file;
   }
 
+  async restart(): Promise<void> {
+    await this.#parts.disposeAsync();
+    await this.#start("first");
+  }
+
   async restore(file: string): Promise<void> {
     await this.#parts.disposeAsync();
     await restoreWalletService(file, join(this.#directory.path, "restored"));

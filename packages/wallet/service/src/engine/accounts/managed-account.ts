@@ -11,6 +11,7 @@ import { MigratedRows } from "../../takeover/migrated-rows.ts";
 import type {
   AccountSecrets,
   AssignedAddress,
+  InvoiceRecord,
   RecoveryProgress,
   ServiceAccount,
   TokenBalance,
@@ -261,6 +262,11 @@ export class ManagedAccount extends AccountPayments implements ServiceAccount {
       this.#opened.lookAt(index);
     });
     await this.#context.writer.flush();
+  }
+
+  /** Returns whether the service finds the payments to one of this account's invoices. */
+  findsPaymentsTo({ subaddressIndex, address }: InvoiceRecord): boolean {
+    return this.#tracked.hasInvoice(subaddressIndex) && this.#tracked.isVisible(address);
   }
 
   async lookAt(subaddresses: Subaddresses, firstBlockIndex = this.firstBlockIndex): Promise<void> {

@@ -3,7 +3,7 @@
  * an earlier release. Such an account always opens, and reports that it is incomplete. A request that would exceed the
  * limit is rejected before anything is stored.
  */
-import { AccountKey } from "@mobilecoin-ts/account";
+import { AccountKey, type PublicAddress } from "@mobilecoin-ts/account";
 import { WalletServiceError } from "../error.ts";
 import type { LedgerReads } from "../ledger-reads.ts";
 import type { AccountRecord } from "../store/account-record.ts";
@@ -87,6 +87,13 @@ export class TrackedSubaddresses {
     const ranges = withRange(this.#ranges, range);
     this.#requireRoom(countIndices(ranges) + BigInt(this.#invoices.size));
     this.#ranges = ranges;
+  }
+
+  /** Returns false if the service relies on Fog view, and an address does not name the account's Fog service. */
+  isVisible({ fogReportUrl, fogReportId }: PublicAddress): boolean {
+    if (this.#limits !== FOG_VIEW_LIMITS) return true;
+    const own = this.#owner.mainAddress;
+    return fogReportUrl !== "" && fogReportUrl === own.fogReportUrl && fogReportId === own.fogReportId;
   }
 
   hasInvoice(index: bigint): boolean {

@@ -67,3 +67,16 @@ export const invoiceRecordCodec: Codec<InvoiceRecord> = mapped(
   }),
   ({ amount, expiresAt, ...rest }) => ({ ...rest, ...amount, expiresAt: BigInt(expiresAt) }),
 );
+
+/** The state of the clock by which `ExpiryOrder` orders invoices, in seconds. */
+export interface LogicalClock {
+  readonly offset: number;
+  /** The latest logical time that a position depends on. The logical clock never goes back past it. */
+  readonly horizon: number;
+}
+
+export const logicalClockCodec: Codec<LogicalClock> = mapped(
+  message<Record<keyof LogicalClock, bigint>>("LogicalClock", { offset: f.uint64(1), horizon: f.uint64(2) }),
+  ({ offset, horizon }) => ({ offset: Number(offset), horizon: Number(horizon) }),
+  ({ offset, horizon }) => ({ offset: BigInt(offset), horizon: BigInt(horizon) }),
+);

@@ -7,23 +7,16 @@ import type { Deposit, Invoice, InvoiceBook, InvoiceRecord, InvoiceTerms } from 
 import { WalletServiceError } from "../error.ts";
 import type { ChainProblem } from "../ledger/chain-guard.ts";
 import type { Tables } from "../store/tables.ts";
+import { ExpiryOrder } from "./expiry-order.ts";
 import { deriveInvoice, hashInvoice, isInvoiceIndex } from "./invoice-record.ts";
-
-/** A row's sequence number is its expiry times this number, plus its position among invoices with that expiry. */
-const POSITIONS_PER_SECOND = 1_000_000;
-
-/** Returns the last position of `InvoiceBook.listByExpiry` that belongs to a time in Unix seconds. */
-export function toExpiryPosition(time: number): number {
-  return (time + 1) * POSITIONS_PER_SECOND - 1;
-}
 
 interface InvoiceContext {
   readonly connection: Connection;
   readonly tables: Tables;
   readonly findAccount: (id: string) => ManagedAccount;
   readonly accounts: ReadonlyMap<string, ManagedAccount>;
-  /** Returns whether outputs from earlier blocks are waiting to be appended to the deposit feed. */
-  readonly hasLateDeposits: () => boolean;
+  /** Returns whether any of an account's outputs may be waiting to be appended to the deposit feed. */
+  readonly hasBacklog: (account: ManagedAccount) => boolean;
   /** Returns the reason why the store may belong to another chain. The deposit feed then lists nothing. */
   readonly findChainProblem: () => ChainProblem | undefined;
 }
@@ -31,15 +24,24 @@ interface InvoiceContext {
 /** Stores the terms of invoices, and joins them with the deposit feed. */
 export class StoredInvoices implements InvoiceBook {
   readonly #context: InvoiceContext;
-  /** Orders creations and reads by expiry, so that no invoice is inserted behind a reader. */
+  readonly #order: ExpiryOrder;
+  /** Serializes the calls to `#order`. */
   readonly #queue = new TaskQueue();
-  /** The ids of the new invoices whose earlier payments may not be in the feed yet, keyed by account id. */
-  readonly #unsearched = new Map<string, Set<string>>();
-  /** The time of the latest position that a reader has received. */
-  #listedUntil = 0;
+  /**
+   * The ids of each account's new invoices, whose earlier payments may not be in the feed yet. An account has no entry
+   * until it has first caught up.
+   */
+  readonly #unsearched = new WeakMap<ManagedAccount, Set<string>>();
+  /** The id of the invoice that is being stored, and is not tracked yet. */
+  #creating: string | undefined;
 
   constructor(context: InvoiceContext) {
     this.#context = context;
+    this.#order = new ExpiryOrder(context.connection, context.tables);
+  }
+
+  load(): Promise<void> {
+    return this.#order.load();
   }
 
   create(terms: InvoiceTerms, now: number): Promise<Invoice> {
@@ -49,26 +51,27 @@ export class StoredInvoices implements InvoiceBook {
       const { id, subaddressIndex } = deriveInvoice(account.keys, terms.idempotencyKey);
       const existing = await this.find(id);
       if (existing !== undefined) requireSameTerms(existing, terms);
-      const value = { ...terms, id, subaddressIndex, address: account.addressAt(subaddressIndex) };
-      const key = tables.hash("invoice index", subaddressIndex);
-      const due = Math.max(terms.expiresAt, now + 1, this.#listedUntil + 1);
-      const [after, before] = [toExpiryPosition(due - 1), toExpiryPosition(due) + 1];
+      if (existing !== undefined && existing.coverage !== "untracked") return existing;
+      const value = existing ?? {
+        ...terms,
+        id,
+        subaddressIndex,
+        address: account.addressAt(subaddressIndex),
+      };
       const row = {
-        key,
+        key: tables.hash("invoice index", subaddressIndex),
         account: account.invoiceOwner,
-        hashes: { id: tables.hash("invoice id", id) },
         value,
       };
-      const unsearched = this.#findUnsearched(account.id) ?? new Set<string>();
-      await account.trackInvoice(subaddressIndex, () =>
-        connection.transact(function* () {
-          if ((yield* tables.invoices.find({ key, account: row.account })).length > 0) return;
-          const seq = Math.max(after + 1, yield* tables.invoices.findEnd({ after, before }));
-          yield* tables.invoices.put([{ ...row, seq }]);
-        }),
-      );
-      if (existing !== undefined) return existing;
-      this.#unsearched.set(account.id, unsearched.add(id));
+      // Tracking starts a search, during which the earlier searches could not be seen to have finished.
+      this.#findUnsearched(account);
+      this.#creating = id;
+      try {
+        await account.trackInvoice(subaddressIndex, () => this.#order.insert(row, now));
+        this.#unsearched.get(account)?.add(id);
+      } finally {
+        this.#creating = undefined;
+      }
       return read(connection, this.#join(row));
     });
   }
@@ -91,46 +94,39 @@ export class StoredInvoices implements InvoiceBook {
     return undefined;
   }
 
-  async listByExpiry(after: number, until: number, limit: number) {
-    const { connection, tables, findChainProblem } = this.#context;
+  async listByExpiry(after: number, now: number, limit: number) {
+    const { connection, findChainProblem } = this.#context;
     if (findChainProblem() !== undefined) return [];
-    const range = { after, before: toExpiryPosition(until) + 1 };
-    const rows = await this.#queue.run(async () => {
-      const page = await read(connection, tables.invoices.take(range, limit));
-      const last = Math.floor((page.at(-1)?.seq ?? 0) / POSITIONS_PER_SECOND);
-      this.#listedUntil = Math.max(this.#listedUntil, last);
-      return page;
-    });
     const found = [];
-    for (const row of rows) {
-      const invoice = await read(connection, this.#join(row));
-      if (!invoice.isSearched) break;
-      found.push({ position: row.seq, invoice });
-    }
+    for (const row of await this.#queue.run(() => this.#order.take(after, now, limit)))
+      found.push({ position: row.seq, invoice: await read(connection, this.#join(row)) });
     return found;
   }
 
-  /** Returns the ids of an account's new invoices, or undefined if the feed has all of their earlier payments. */
-  #findUnsearched(accountId: string): Set<string> | undefined {
-    const { accounts, hasLateDeposits } = this.#context;
-    const opened = accounts.get(accountId)?.opened;
-    const isSearching = opened?.needsSync || opened?.deposits.hasArrivals || hasLateDeposits();
-    if (!isSearching) this.#unsearched.delete(accountId);
-    return this.#unsearched.get(accountId);
+  findExpiryEnd(now: number): number {
+    return this.#order.findEnd(now);
   }
 
-  /** Returns the id of the account that has an invoice's keys, or the stored id if there is none. */
-  #findAccountId(owner: string, storedId: string): string {
-    const { accounts } = this.#context;
-    if (accounts.has(storedId)) return storedId;
-    return [...accounts.values()].find(({ invoiceOwner }) => invoiceOwner === owner)?.id ?? storedId;
+  /** Returns the ids of the invoices that an account is still searching for, or undefined if that applies to all. */
+  #findUnsearched(account: ManagedAccount): ReadonlySet<string> | undefined {
+    const isSearching = account.opened.needsSync || this.#context.hasBacklog(account);
+    if (!isSearching) this.#unsearched.set(account, new Set());
+    return this.#unsearched.get(account);
+  }
+
+  #findCoverage(account: ManagedAccount | undefined, invoice: InvoiceRecord): Invoice["coverage"] {
+    if (this.#creating === invoice.id) return "searching";
+    if (account === undefined || !account.findsPaymentsTo(invoice)) return "untracked";
+    return (this.#findUnsearched(account)?.has(invoice.id) ?? true) ? "searching" : "complete";
   }
 
   *#join({ account: owner, value }: Pick<FoundEntry<InvoiceRecord>, "account" | "value">): Read<Invoice> {
-    const { tables, findChainProblem } = this.#context;
-    const accountId = this.#findAccountId(owner, value.accountId);
+    const { tables, accounts, findChainProblem } = this.#context;
+    const account =
+      accounts.get(value.accountId) ??
+      [...accounts.values()].find(({ invoiceOwner }) => invoiceOwner === owner);
     // This is checked first, so that a search that finishes during the read does not vouch for it.
-    const isSearched = this.#findUnsearched(accountId)?.has(value.id) !== true;
+    const coverage = this.#findCoverage(account, value);
     // Without its deposits, a paid invoice would appear unpaid, and its checkout page would request a second payment.
     const problem = findChainProblem();
     if (problem !== undefined) throw problem;
@@ -143,7 +139,7 @@ export class StoredInvoices implements InvoiceBook {
         }),
       ),
     );
-    return { ...value, accountId, isSearched, deposits };
+    return { ...value, accountId: account?.id ?? value.accountId, coverage, deposits };
   }
 }
 

@@ -4,7 +4,7 @@ import { RowCipher } from "../../database/row-cipher.ts";
 import { Table } from "../../database/table.ts";
 import { type DepositRecord, depositRecordCodec } from "../deposits/deposit-record.ts";
 import type { InvoiceRecord } from "../engine.ts";
-import { invoiceRecordCodec } from "../invoices/invoice-record.ts";
+import { invoiceRecordCodec, type LogicalClock, logicalClockCodec } from "../invoices/invoice-record.ts";
 import { type LogRecord, logRecordCodec } from "../views/log-record.ts";
 import { type OwnTxo, ownTxoCodec } from "../views/own-txo.ts";
 import { type AccountRecord, accountRecordCodec } from "./account-record.ts";
@@ -120,6 +120,8 @@ export class Tables {
   readonly payments: Table<PaymentFacts>;
   readonly deposits: Table<StoredDeposit>;
   readonly invoices: Table<InvoiceRecord>;
+  /** At most one row. */
+  readonly invoiceClock: Table<LogicalClock>;
   /** The entries of the audit log, as JSON. */
   readonly audit: Table<string>;
   /** The transactions, key images and balance checks of migrated accounts. */
@@ -141,6 +143,7 @@ export class Tables {
     this.payments = new Table("payments", paymentFactsCodec, cipher);
     this.deposits = new Table("deposits", storedDepositCodec, cipher);
     this.invoices = new Table("invoices", invoiceRecordCodec, cipher);
+    this.invoiceClock = new Table("invoice_clock", logicalClockCodec, cipher);
     this.audit = new Table("audit", textCodec, cipher);
     this.migrated = new Table("migrated", bytesCodec, cipher);
     this.totals = new Table("totals", totalsCodec, cipher);

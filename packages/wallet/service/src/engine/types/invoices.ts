@@ -22,8 +22,11 @@ export interface InvoiceRecord extends InvoiceTerms {
 }
 
 export interface Invoice extends InvoiceRecord {
-  /** False until the service has searched a new invoice's subaddress for earlier payments, which a restore may have lost. */
-  readonly isSearched: boolean;
+  /**
+   * Whether `deposits` is complete up to the synced block. It is `searching` while the service looks for earlier payments,
+   * and `untracked` if the service does not receive the invoice's payments, for example because its account was removed.
+   */
+  readonly coverage: "complete" | "searching" | "untracked";
   /** The deposits to the invoice's subaddress in any token, in feed order. */
   readonly deposits: readonly Pick<Deposit, "publicKey" | "amount" | "blockIndex" | "receivedAt">[];
 }
@@ -46,15 +49,18 @@ export interface InvoiceBook {
   findByDeposit(deposit: Pick<Deposit, "publicKey" | "subaddressIndex">): Promise<Invoice | undefined>;
   /**
    * Returns the next invoices in order of expiry, whether or not they are paid. An invoice that was created after its
-   * expiry is ordered by its creation, so a reader that has passed the expiry still receives it. The list ends before
-   * the first invoice that has not been searched yet.
+   * expiry is ordered by its creation, so a reader that has passed the expiry still receives it. If the clock goes back,
+   * the invoices that have reopened are listed again.
    *
    * @param after The position of the last invoice that was read.
-   * @param until The latest expiry to include, in Unix seconds.
+   * @param now The current time, in Unix seconds.
+   * @throws WalletServiceError `UnknownCursor`
    */
   listByExpiry(
     after: number,
-    until: number,
+    now: number,
     limit: number,
   ): Promise<readonly { readonly position: number; readonly invoice: Invoice }[]>;
+  /** Returns the position of `listByExpiry` that follows all invoices that have expired by `now`. */
+  findExpiryEnd(now: number): number;
 }

@@ -8,7 +8,7 @@ import { SCRIPT, STYLE } from "./checkout-assets.ts";
 type Html = ReturnType<typeof html>;
 
 /** An invoice's state for the payer. `checking` follows the expiry until the service has scanned all earlier blocks. */
-export type CheckoutState = InvoiceState | "checking";
+export type CheckoutState = Exclude<InvoiceState, "unknown"> | "checking";
 
 const MESSAGES: Record<
   CheckoutState,

@@ -58,14 +58,13 @@ export function startCheckout(invoices: Invoices, options: CheckoutOptions): Pro
 async function findCheckout(invoices: Invoices, id: string) {
   try {
     const invoice = await invoices.get(id);
-    // The service would not see a payment to a removed account or an untracked subaddress, so the page must not ask for one.
-    if (!invoices.engine.account(invoice.accountId).isTracked(invoice.subaddressIndex)) return undefined;
+    // The service would not see a payment, so the page must not ask for one.
+    if (invoice.state === "unknown") return undefined;
     const isUnpaid = invoice.state === "open" || invoice.state === "partly_paid";
     const state: CheckoutState = isUnpaid && invoices.now >= invoice.expiresAt ? "checking" : invoice.state;
     return { invoice, state };
   } catch (error) {
-    const code = error instanceof WalletServiceError ? error.code : undefined;
-    if (code === "InvoiceNotFound" || code === "AccountNotFound") return undefined;
+    if (error instanceof WalletServiceError && error.code === "InvoiceNotFound") return undefined;
     throw error;
   }
 }

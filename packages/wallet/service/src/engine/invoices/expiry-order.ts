@@ -1,0 +1,114 @@
+/**
+ * Orders invoices by expiry, so that no invoice is ever placed behind a reader's position.
+ *
+ * Positions are times on a logical clock: the service's clock plus a stored offset. If the service's clock goes back
+ * past a position that is in use, the offset grows by the difference, and the invoices that have not expired move ahead.
+ */
+import { type Connection, collect, read, type Write } from "../../database/program.ts";
+import { type FoundEntry, mapEntries } from "../../database/table.ts";
+import type { InvoiceRecord } from "../engine.ts";
+import { WalletServiceError } from "../error.ts";
+import type { Tables } from "../store/tables.ts";
+import type { LogicalClock } from "./invoice-record.ts";
+
+/** A row's sequence number is its logical time times this number, plus its position among the rows with that time. */
+const POSITIONS_PER_SECOND = 1_000_000;
+
+type InvoiceRow = Pick<FoundEntry<InvoiceRecord>, "key" | "account" | "value">;
+
+/** The order of the stored invoices. Calls must not overlap. Each `now` is the service's clock, in Unix seconds. */
+export class ExpiryOrder {
+  readonly #connection: Connection;
+  readonly #tables: Tables;
+  #clock: LogicalClock = { offset: 0, horizon: 0 };
+
+  constructor(connection: Connection, tables: Tables) {
+    this.#connection = connection;
+    this.#tables = tables;
+  }
+
+  async load(): Promise<void> {
+    const [row] = await read(this.#connection, this.#tables.invoiceClock.find({}));
+    this.#clock = row?.value ?? this.#clock;
+  }
+
+  /** Returns the position that follows all invoices that have expired. */
+  findEnd(now: number): number {
+    return toLastPosition(Math.max(now + this.#clock.offset, this.#clock.horizon));
+  }
+
+  /** Stores an invoice, unless it is already stored. If it has expired, it is ordered by the current time. */
+  async insert(row: InvoiceRow, now: number): Promise<void> {
+    await this.#correctClock(now);
+    const { offset } = this.#clock;
+    if (row.value.expiresAt <= now) await this.#raiseHorizon(now + offset);
+    const tables = this.#tables;
+    await this.#connection.transact(function* () {
+      if ((yield* tables.invoices.find({ key: row.key, account: row.account })).length > 0) return;
+      yield* place(tables, row, now, offset);
+    });
+  }
+
+  /**
+   * Returns the next rows that are due.
+   *
+   * @throws WalletServiceError `UnknownCursor` if the position is ahead of the logical clock.
+   */
+  async take(after: number, now: number, limit: number): Promise<readonly FoundEntry<InvoiceRecord>[]> {
+    await this.#correctClock(now);
+    const end = this.findEnd(now);
+    if (after > end) {
+      throw new WalletServiceError(
+        "UnknownCursor",
+        "cannot resume from this cursor without skipping expiries, because it is ahead of the service's clock: correct the clock, " +
+          "or pass `redeliver=true` to receive all events again under the same ids",
+        { retryable: true, data: { recovery: "redeliver" } },
+      );
+    }
+    const rows = await read(this.#connection, this.#tables.invoices.take({ after, before: end + 1 }, limit));
+    await this.#raiseHorizon(Math.floor((rows.at(-1)?.seq ?? after) / POSITIONS_PER_SECOND));
+    return rows;
+  }
+
+  async #raiseHorizon(horizon: number): Promise<void> {
+    if (horizon > this.#clock.horizon) await this.#save({ ...this.#clock, horizon });
+  }
+
+  async #correctClock(now: number): Promise<void> {
+    const { offset, horizon } = this.#clock;
+    if (now + offset >= horizon) return;
+    const ahead = this.#tables.invoices.list(
+      { after: toLastPosition(now + offset) },
+      mapEntries((row) => row),
+    );
+    await this.#save({ offset: horizon - now, horizon }, await read(this.#connection, collect(ahead)), now);
+  }
+
+  /** Stores the clock, and places the rows in `moved` according to it. */
+  async #save(clock: LogicalClock, moved: readonly InvoiceRow[] = [], now = 0): Promise<void> {
+    const tables = this.#tables;
+    await this.#connection.transact(function* () {
+      for (const row of moved) yield* place(tables, row, now, clock.offset);
+      yield* tables.invoiceClock.put([{ key: "", value: clock }]);
+    });
+    this.#clock = clock;
+  }
+}
+
+function toLastPosition(time: number): number {
+  return (time + 1) * POSITIONS_PER_SECOND - 1;
+}
+
+function* place(
+  tables: Tables,
+  { key, account, value }: InvoiceRow,
+  now: number,
+  offset: number,
+): Write<void> {
+  const due = Math.max(value.expiresAt, now + 1) + offset;
+  const [after, before] = [toLastPosition(due - 1), toLastPosition(due) + 1];
+  const seq = Math.max(after + 1, yield* tables.invoices.findEnd({ after, before }));
+  yield* tables.invoices.put([
+    { key, account, seq, hashes: { id: tables.hash("invoice id", value.id) }, value },
+  ]);
+}
