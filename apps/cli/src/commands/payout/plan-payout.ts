@@ -6,6 +6,8 @@ import { setImmediate } from "node:timers/promises";
 import { shortAddressHash } from "@mobilecoin-ts/account";
 import { bytesToHex } from "@mobilecoin-ts/crypto";
 import { formatAmount, type OpenWallet, type Payment, SdkError } from "@mobilecoin-ts/sdk";
+import { blockVersion, supports } from "@mobilecoin-ts/transaction";
+import { CliError } from "../../core/cli-error.ts";
 import { Progress } from "../../terminal/progress.ts";
 import { type PayoutKey, PayoutKeys, readIntentId } from "../../wallet/payout-keys.ts";
 import type { WalletSession } from "../../wallet/wallet-session.ts";
@@ -35,10 +37,20 @@ export function summarizeStatus(payment: Payment | undefined): "paid" | "unpaid"
  * @throws CliError if a row has changed since it was paid, or may have been paid under another identity.
  */
 export async function planPayout(
-  { wallet, account, signal }: WalletSession,
+  { wallet, account, access, signal }: WalletSession,
   run: string,
   list: readonly PayoutRow[],
 ): Promise<PayoutPlan> {
+  const network = await access.networkState({ signal });
+  if (
+    !supports(blockVersion(network.blockVersion), "encryptedMemos") &&
+    list.some(({ id }) => id !== undefined)
+  ) {
+    throw new CliError(
+      `block version ${network.blockVersion} has no memos, so a paid row whose id has changed would be paid again`,
+      { advice: "remove the id column, so that rows are identified by address and token" },
+    );
+  }
   const keys = new PayoutKeys(account.key, run);
   const keyed = list.map((row) => ({ ...row, ...keys.deriveRowKey(row.identity) }));
   const rows: PlannedRow[] = [];

@@ -76,6 +76,12 @@ test("rejects changes to a paid row, with or without the store", async () => {
   expect((await ledger.networkState()).blockCount).toBe(3n);
 });
 
+test("rejects ids on a network whose ledger cannot show that they have changed", async () => {
+  ledger.blockVersion = 0;
+  await expect(payout(`id,address,amount\na,${ann},1`)).rejects.toThrow("block version 0 has no memos");
+  expect(await payout(`address,amount\n${ann},1`, "--dry-run")).toMatch(/New +1 /);
+});
+
 test("reports an interrupted payment as unknown, and keeps it from being renamed", async () => {
   const list = `id,address,amount\na,${ann},1\nb,${ben},2`;
   ledger.fate = "forgotten";
