@@ -107,7 +107,7 @@ export function addDevnetControlCommands(devnet: Command, context: CommandContex
       .addHelpText("after", examples(`mobilecoin devnet ${verb} "before checkout"`))
       .action(async (name: string, _options: SharedOptions, command: Command) => {
         const { dataDir, json } = optionsOf(command);
-        if (json !== true) terminal.err.write("Restarting the network…\n");
+        if (json !== true) terminal.err.write(`A ${verb} restarts the network. Please wait.\n`);
         const blockIndex = await interruptible(
           `the network finishes the ${verb} if it has started it`,
           (signal) => commandDevnet(dataDir, { command: verb, name }, { signal }),
