@@ -5,6 +5,7 @@ import { fakeFogHint, RING_SIZE } from "@mobilecoin-ts/transaction";
 import { Mobilecoind, openEngine, type WalletEngine } from "@mobilecoin-ts/wallet-service";
 import { expect, test, vi } from "vitest";
 import { MemoryFogNetwork } from "../packages/wallet/sdk/src/testing/memory-fog-network.ts";
+import { submitTransaction } from "../packages/wallet/service/src/engine/payments/submit-transaction.ts";
 import { METHODS_V1 } from "../packages/wallet/service/src/json-rpc/v1/methods-v1.ts";
 import { accountKeyToApi } from "../packages/wallet/service/src/mobilecoind/api-messages.ts";
 import { ApiClient } from "../packages/wallet/service/src/testing/api-client.ts";
@@ -72,6 +73,46 @@ test("mobilecoind requests an input only as a member of its ring", async () => {
     lookups: keys.mock.calls.length + blocks.mock.calls.length,
     proofs: proofs.mock.calls.map(([indices]) => indices.length),
   }).toEqual({ lookups: 0, proofs: [RING_SIZE] });
+});
+
+test("a view-only account checks a failed transaction whether or not it was paid", async () => {
+  const { network, accountKey, open, synced } = await setUp();
+  network.fund(accountKey.defaultSubaddress, [5n * MOB]);
+  await using engine = await open();
+  const { id: accountId } = await engine.importAccount({ viewAccountKey: accountKey.viewAccountKey() });
+  await using signer = await openWallet({ account: accountKey, network, tombstoneDistance: 1n });
+  network.fate = "forgotten";
+  await signer.pay({ to: stranger, amount: MOB });
+  const { id } = await submitTransaction(engine, { tx: network.proposed[0]!, payees: [], accountId });
+  for (let i = 0; i < 2; i++) network.fund(stranger, [1n]);
+  await expect.poll(async () => (await engine.reads.transactionLog(id)).status, PATIENTLY).toBe("failed");
+  await synced(engine);
+  const lookups = vi.spyOn(network.ledgerService.client, "findTxOuts");
+  const counts = [];
+  for (const payee of [stranger, accountKey.defaultSubaddress]) {
+    lookups.mockClear();
+    network.fund(payee, [MOB]);
+    await synced(engine);
+    counts.push(lookups.mock.calls.length);
+  }
+  expect(counts).toEqual([1, 1]);
+});
+
+test("change from funds that Fog has no record of is never a deposit", async () => {
+  const { network, accountKey, open, synced } = await setUp();
+  network.fund(accountKey.viewAccountKey().subaddress(0n), [100n * MOB]);
+  await using other = await openWallet({ account: accountKey, network });
+  await (await other.pay({ to: stranger, amount: MOB }, { from: 0n })).confirmed();
+  await using engine = await open();
+  const account = await engine.importAccount({ accountKey });
+  await synced(engine);
+  const readLists = async () => [
+    (await engine.reads.deposits(undefined, 10)).map(({ amount }) => amount.value),
+    (await engine.reads.uncertainDeposits(undefined, 10)).length,
+  ];
+  expect(await readLists()).toEqual([[], 1]);
+  await account.recover();
+  await expect.poll(readLists, PATIENTLY).toEqual([[100n * MOB], 0]);
 });
 
 test.each(["generateTx", "sendPayment"])("%s with change_subaddress does not break phones", async (call) => {

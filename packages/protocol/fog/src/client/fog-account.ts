@@ -91,6 +91,11 @@ export interface FogSnapshot {
   readonly knownBlockCount: BlockCount;
   /** The block count of each service, as of its last response. */
   readonly heights: FogHeights;
+  /**
+   * Whether a subaddress or a scan's outputs were added, but are not included because a service has fallen behind
+   * `blockCount`. It does not depend on whether they contribute any funds.
+   */
+  readonly isIncomplete: boolean;
 }
 
 /** The block counts of the Fog services. */
@@ -130,7 +135,9 @@ export class FogAccount {
   readonly #paid: Set<bigint>;
   #recoveredBlockCount: BlockCount;
   /** The size of the subaddress table when outputs were last claimed. */
-  #claimedTableSize = 0;
+  #claimedTableSize: number;
+  /** Whether outputs may have been added to the blocks that the snapshot covers. */
+  #isWidened = false;
   #knownBlockCount = 0n;
   #ledgerBlockCount = 0n;
   #snapshot: FogSnapshot = {
@@ -142,6 +149,7 @@ export class FogAccount {
     recordGaps: [],
     knownBlockCount: 0n,
     heights: { view: 0n, ledger: 0n },
+    isIncomplete: false,
   };
 
   /** @throws FogError `StoredState` */
@@ -165,6 +173,7 @@ export class FogAccount {
       known?.txOuts,
       options.isMarker,
     );
+    this.#claimedTableSize = this.#subaddresses.size;
     // Releases before 0.4 did not store the block count.
     this.#settle(known?.blockCount ?? this.#txOuts.completeBlockCount ?? this.#search.blockCount);
     // Restart after settling, so that the stored outputs stay in the snapshot until the new search catches up.
@@ -202,7 +211,7 @@ export class FogAccount {
       this.#recognise(index);
     }
     this.#claim();
-    this.#keyImages.invalidateFrom(0n);
+    this.#widen();
     for (const record of records) this.#add(record);
     this.#recoveredBlockCount = blockCount;
   }
@@ -234,8 +243,13 @@ export class FogAccount {
   #claim(): void {
     if (this.#subaddresses.size === this.#claimedTableSize) return;
     this.#claimedTableSize = this.#subaddresses.size;
-    this.#keyImages.invalidateFrom(0n);
+    this.#widen();
     this.#txOuts.claim();
+  }
+
+  #widen(): void {
+    this.#isWidened = true;
+    this.#keyImages.invalidateFrom(0n);
   }
 
   #recognise(subaddressIndex: bigint): void {
@@ -277,9 +291,10 @@ export class FogAccount {
 
   async #fetchRecords(options: CallOptions): Promise<void> {
     this.#claim();
+    if (this.#search.blockCount < this.#snapshot.blockCount) this.#widen();
     for await (const records of this.#search.poll(options)) {
-      // New outputs are in blocks that had not been searched, and cannot be spent in the block that creates them.
-      this.#keyImages.invalidateFrom(this.#search.blockCount + 1n);
+      // This always causes a key image query, because a new output can also reveal the subaddress of an older one.
+      this.#keyImages.invalidateFrom(this.#search.blockCount);
       for (const record of records) this.#add(record);
     }
   }
@@ -295,7 +310,7 @@ export class FogAccount {
       paid: [...this.#listPaid()],
       recoveredBlockCount: this.#recoveredBlockCount,
       sizeClass: this.#keyImages.sizeClass,
-      blockCount: this.#snapshot.blockCount,
+      blockCount: this.#isWidened ? 0n : this.#snapshot.blockCount,
     };
     return encodeStoredAccount(this.#options.account, stored);
   }
@@ -325,7 +340,7 @@ export class FogAccount {
   }
 
   #scan({ index: blockIndex, firstTxOutIndex, outputs, timestamp }: BlockOutputs): void {
-    this.#keyImages.invalidateFrom(blockIndex + 1n);
+    this.#keyImages.invalidateFrom(blockIndex);
     for (const { position } of scanTxOuts(this.#view, outputs, this.#subaddresses, { orphans: true })) {
       const globalIndex = firstTxOutIndex + BigInt(position);
       this.#add(recordOfTxOut(outputs[position]!, { globalIndex, blockIndex, timestamp }));
@@ -352,22 +367,24 @@ export class FogAccount {
   #settle(checkedBlockCount: BlockCount): void {
     const view = lesser(this.#search.missedBlocks.first ?? this.#search.blockCount, this.#search.blockCount);
     const blockCount = lesser(view, checkedBlockCount);
-    // An output that was adopted or claimed after the check may already be spent.
+    // A stored output may never have been checked, if its subaddress was unknown.
     const hasUncheckedOutput = (this.#txOuts.completeBlockCount ?? blockCount) < blockCount;
+    const isCurrent = !hasUncheckedOutput && blockCount >= this.#snapshot.blockCount;
+    if (isCurrent) this.#isWidened = false;
     const ledgerState = {
       recordGaps: this.#search.recordGaps.list,
       knownBlockCount: greater(this.#knownBlockCount, this.#search.knownBlockCount),
       heights: { view, ledger: this.#ledgerBlockCount },
+      isIncomplete: this.#isWidened,
     };
-    this.#snapshot =
-      hasUncheckedOutput || blockCount < this.#snapshot.blockCount
-        ? { ...this.#snapshot, ...ledgerState }
-        : {
-            blockCount,
-            recoveredBlockCount: this.#recoveredBlockCount,
-            txOuts: this.#txOuts.before(blockCount),
-            ...this.#txOuts.othersBefore(blockCount),
-            ...ledgerState,
-          };
+    this.#snapshot = isCurrent
+      ? {
+          blockCount,
+          recoveredBlockCount: this.#recoveredBlockCount,
+          txOuts: this.#txOuts.before(blockCount),
+          ...this.#txOuts.othersBefore(blockCount),
+          ...ledgerState,
+        }
+      : { ...this.#snapshot, ...ledgerState };
   }
 }

@@ -18,7 +18,7 @@ export interface StoredAccount {
   readonly recoveredBlockCount: bigint;
   /** The size class of the last key image query. */
   readonly sizeClass: number;
-  /** The snapshot's block count. It is undefined in state from releases before 0.4. */
+  /** The snapshot's block count, or 0 if the snapshot is incomplete. It is undefined in state from releases before 0.4. */
   readonly blockCount: bigint | undefined;
 }
 

@@ -113,8 +113,8 @@ export class FogNetwork implements FogAccess {
    *
    * @throws SdkError `FogUnavailable`, or any error from `ConsensusConnection.lastBlockInfo`.
    */
-  networkState({ minTxOutCount, ...options }: NetworkStateOptions = {}): Promise<NetworkState> {
-    return this.#state(options, acceptLagWith(minTxOutCount));
+  networkState(options: NetworkStateOptions = {}): Promise<NetworkState> {
+    return this.#state({ signal: options.signal }, acceptLagWith(options));
   }
 
   /**
@@ -135,7 +135,7 @@ export class FogNetwork implements FogAccess {
         if (clock.now() > expiresAt || this.#synced === earlier) return this.networkState(options);
         // Wait for the node before reading `#synced`, because another sync may find more outputs in the meantime.
         await node;
-        return this.#state(options, acceptLagWith(options.minTxOutCount), node, this.#synced);
+        return this.#state(options, acceptLagWith(options), node, this.#synced);
       },
       fogResolver: async (needed, tombstoneBlock, options) => {
         const isCovered =
@@ -149,17 +149,17 @@ export class FogNetwork implements FogAccess {
     };
   }
 
-  /** Returns the network state once `isRecent` accepts Fog ledger's lag, in blocks, and its output count. */
+  /** Returns the network state once `isRecent` accepts Fog ledger's lag, in blocks, and its size. */
   async #state(
     options: CallOptions,
-    isRecent: (lag: bigint, txOutCount: bigint) => boolean,
+    isRecent: (lag: bigint, size: KeyImageReply) => boolean,
     node = this.#options.consensus.lastBlockInfo(options),
     known?: KeyImageReply,
   ): Promise<NetworkState> {
     const query = () => withFogErrors(() => this.#options.fogLedger.checkKeyImages([], options));
     let [standing, { blockIndex, blockVersion, minimumFees }] = await Promise.all([known ?? query(), node]);
     const nodeBlockCount = blockIndex + 1n;
-    for (let tried = 0; !isRecent(nodeBlockCount - standing.blockCount, standing.txOutCount); tried++) {
+    for (let tried = 0; !isRecent(nodeBlockCount - standing.blockCount, standing); tried++) {
       await this.#backOff(tried, ledgerIsBehind(standing.blockCount, nodeBlockCount), options);
       standing = await query();
     }
@@ -279,10 +279,12 @@ export class FogNetwork implements FogAccess {
   }
 }
 
-/** Returns the test of Fog ledger's lag and output count that `NetworkStateOptions.minTxOutCount` describes. */
-function acceptLagWith(minTxOutCount: bigint | undefined) {
-  return (lag: bigint, txOutCount: bigint) =>
-    minTxOutCount === undefined || lag <= 0n || (lag <= MAX_LEDGER_LAG && txOutCount >= minTxOutCount);
+/** Returns the test of Fog ledger's lag and size that the options describe. */
+function acceptLagWith({ minTxOutCount, minBlockCount = 0n }: NetworkStateOptions) {
+  return (lag: bigint, { blockCount, txOutCount }: KeyImageReply) => {
+    if (blockCount < minBlockCount) return false;
+    return minTxOutCount === undefined || lag <= 0n || (lag <= MAX_LEDGER_LAG && txOutCount >= minTxOutCount);
+  };
 }
 
 function ledgerIsBehind(covered: BlockCount, required: BlockCount): SdkError {

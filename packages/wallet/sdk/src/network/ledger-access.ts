@@ -30,6 +30,12 @@ export interface NetworkStateOptions extends CallOptions {
    * consensus node, or until it has all of the node's blocks. Otherwise, it throws a retryable `FogUnavailable`.
    */
   readonly minTxOutCount?: bigint;
+  /**
+   * The number of blocks that `txOutCount` must cover. Over Fog, the call waits briefly for them, and otherwise throws a
+   * retryable `FogUnavailable`. Before selecting mixins, pass the wallet's synced block count: waiting only for the real
+   * inputs would show Fog ledger whether they are among the outputs that it claims to lack.
+   */
+  readonly minBlockCount?: BlockCount;
 }
 
 /** A node's response to a proposed transaction. */

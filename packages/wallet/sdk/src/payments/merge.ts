@@ -93,7 +93,7 @@ function planMerge(core: PaymentContext, goal: MergeGoal, feeLimit: AmountInput 
     const { blockCount } = core.source.outputs;
     const free = planner.available(tokenId);
     const unused = new Set(planner.listUnused(tokenId));
-    const network = await stateForRings(core.network);
+    const network = await stateForRings(core.network, blockCount);
     planner.consensusHeight = network.blockCount;
     const fee = minimumFeeOf(network, tokenId);
     const limit = mostInputs(network.txOutCount);

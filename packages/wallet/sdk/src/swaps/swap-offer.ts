@@ -34,12 +34,12 @@ export interface OfferTerms {
  * is returned to the account as change.
  */
 export async function signOffer(
-  { account: keys, network, random, pipeline }: PaymentContext,
+  { account: keys, network, random, pipeline, source }: PaymentContext,
   free: readonly WalletTxOut[],
   { give, want, payTo, minFill, tombstoneDistance }: OfferTerms,
 ): Promise<SignedContingentInput> {
   const account = requireSpendKey(keys);
-  const state = await stateForRings(network);
+  const state = await stateForRings(network, source.outputs.blockCount);
   pipeline.planner.consensusHeight = state.blockCount;
   const output = free
     .filter(({ amount }) => amount.value >= give.value)

@@ -8,6 +8,7 @@ import { signerCall, type TransactionSigner } from "../signing/transaction-signe
 import type { WalletRecords } from "../store/wallet-records.ts";
 import { ACCOUNT_STATE, loadIssued, recordIdOf, saveIssued } from "./account-records.ts";
 import type { AccountSource, RecoverOptions, SourceSyncOptions, SyncOptions } from "./account-source.ts";
+import { limitCoverage } from "./coverage.ts";
 import type { LedgerBinding } from "./ledger-binding.ts";
 import { recoveryIsBehind } from "./recovery-scan.ts";
 import { askKeyImages } from "./signer-key-images.ts";
@@ -24,6 +25,11 @@ const SIGNER_WAIT_MS = 1_000;
 
 /** The number of subaddresses to add per `lookAt` call. Every source supports at least this many per call. */
 const TRACKING_STEP = 1000n;
+
+/** The delays in milliseconds after which a recovery syncs again, if Fog view lacks blocks that the scan has read. */
+const RECOVERY_DELAYS_MS = [100, 200, 400, 800, 1600];
+
+const HEIGHTS = ["known", "view", "ledger"] as const;
 
 export interface AccountSyncOptions extends Pick<SourceSyncOptions, "throttle"> {
   readonly account: AccountKeys;
@@ -100,8 +106,8 @@ export class AccountSync {
   syncLedger(options: SyncOptions = {}): Promise<{ readonly slowRequest: Promise<void> | undefined }> {
     const sync = this.#syncs.run(async () => {
       options.signal?.throwIfAborted();
-      const { source, binding, clock, throttle } = this.#options;
-      const { known } = source.heights;
+      const { source, binding, clock, throttle, signer } = this.#options;
+      const { heights } = source;
       const { blockCount, revision } = source.outputs;
       const onProgress = this.#savingProgress(options);
       try {
@@ -110,12 +116,16 @@ export class AccountSync {
           await source.sync({ ...options, onProgress, throttle }, ledgerCheck);
         };
         await (binding?.guard(fetch, options.signal) ?? fetch());
+        // New outputs cause a query for their key images, so new blocks must cause one even if they have none.
+        const isCovered = source.outputs.blockCount === blockCount || source.outputs.unverified.length > 0;
+        if (signer?.keyImages !== undefined && !isCovered) await source.verify?.([], options.signal);
         await this.#fetchKeyImages(options.signal);
       } finally {
         // An interrupted sync keeps the blocks that it has already read.
         if (source.outputs.blockCount !== blockCount || source.outputs.revision !== revision)
           this.markChanged();
-        else if (source.heights.known !== known) this.#emit({ type: "changed" });
+        else if (HEIGHTS.some((name) => source.heights[name] !== heights[name]))
+          this.#emit({ type: "changed" });
       }
       if (!this.#isSaved && clock.now() - this.#savedAt >= SAVE_INTERVAL_MS) this.#saveInBackground();
       return { slowRequest: this.#slowRequest };
@@ -151,9 +161,14 @@ export class AccountSync {
       const scanned = await scan;
       if (scanned === undefined) return this.sync(options);
       await this.sync({ ...options, onProgress: () => {} });
+      for (const delay of RECOVERY_DELAYS_MS) {
+        if (source.outputs.blockCount >= scanned) break;
+        await this.#options.clock.sleep(delay, options.signal);
+        await this.sync({ ...options, onProgress: () => {} });
+      }
       this.markUnsaved();
       await this.save();
-      const { coverage } = source.outputs;
+      const coverage = limitCoverage(source.outputs.coverage, source.outputs.blockCount);
       if ((coverage.kind === "recovered" ? coverage.blockCount : 0n) < scanned) throw recoveryIsBehind();
     });
   }

@@ -1,6 +1,7 @@
 import { DEFAULT_SUBADDRESS, FIRST_RESERVED_SUBADDRESS, type ViewAccountKey } from "@mobilecoin-ts/account";
 import { type CallOptions, FogAccount, type FogAccountOptions } from "@mobilecoin-ts/fog/client";
 import { type BlockCount, decryptMemo } from "@mobilecoin-ts/transaction";
+import { SdkError } from "../error.ts";
 import { fogUnavailable } from "../network/call-failure.ts";
 import type { ContentPiece } from "../store/content-pieces.ts";
 import type {
@@ -149,7 +150,13 @@ export class FogSource implements AccountSource {
     }
     await this.outputs.load(this.outputs.listUnknownKeys(this.#fog.snapshot));
     this.outputs.takeRecordGaps(this.#fog.snapshot);
-    this.#takeSnapshot();
+    if (!this.#takeSnapshot() || this.#fog.snapshot.isIncomplete) {
+      throw new SdkError(
+        "FogUnavailable",
+        `Fog is behind the ${this.outputs.blockCount} blocks that the wallet has synced, so it cannot search them for new subaddresses or recovered funds; retry later`,
+        { retryable: true },
+      );
+    }
     onProgress?.({ blocks: this.outputs.blockCount, of: this.heights.known });
   }
 
@@ -221,10 +228,12 @@ export class FogSource implements AccountSource {
 
   /**
    * Moves spent outputs and lock outputs (idempotency markers) from the Fog client to `this.outputs`, so that later
-   * syncs skip them.
+   * syncs skip them. Returns false if the client's snapshot is older than `this.outputs`.
    */
-  #takeSnapshot(): void {
-    if (this.outputs.take(this.#fog.snapshot)) this.#fog.prune();
+  #takeSnapshot(): boolean {
+    const isTaken = this.outputs.take(this.#fog.snapshot);
+    if (isTaken) this.#fog.prune();
+    return isTaken;
   }
 
   #searchForAll(): void {

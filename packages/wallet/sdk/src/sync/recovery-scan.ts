@@ -32,7 +32,7 @@ export async function scanFogBlocks(
 }
 
 export function recoveryIsBehind(): SdkError {
-  const message = "recovery is incomplete because Fog ledger is behind; call recover again to continue";
+  const message = "recovery is incomplete because Fog is behind; call recover again to continue";
   return new SdkError("FogUnavailable", message, { retryable: true });
 }
 

@@ -89,7 +89,6 @@ export class WatchSource implements AccountSource {
     });
     if (blockCount < this.outputs.blockCount) throw missingBlock("FogUnavailable", blockCount);
     await this.outputs.load(keyImages);
-    this.#keyImages.invalidateFrom(0n);
     this.outputs.verify(txos);
     this.#noteEarlier(spent);
   }

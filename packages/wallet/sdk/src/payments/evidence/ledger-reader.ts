@@ -90,7 +90,6 @@ export class LedgerReader {
   async locate(publicKey: Uint8Array): Promise<BlockIndex | undefined> {
     const known = await this.findOwn(publicKey);
     if (known !== undefined) return known;
-    // The search below would reveal the synced block count, which can stop at an incoming payment if Fog ledger lags.
     if (this.#network.findTxOutBlock !== undefined) {
       const blockIndex = await this.#network.findTxOutBlock(publicKey, this.owned.blockCount);
       if (blockIndex === undefined || blockIndex >= this.owned.blockCount) return undefined;

@@ -243,7 +243,8 @@ export class Planner {
     await this.#options.ledger.owned.load(intent.inputKeys ?? []);
     const named = intent.inputs?.();
     await this.#requireUnspent(named ?? [], intent);
-    const network = await stateForRings(options.reads ?? this.#options.network);
+    const { blockCount: syncedCount } = this.#options.ledger.owned;
+    const network = await stateForRings(options.reads ?? this.#options.network, syncedCount);
     this.consensusHeight = network.blockCount;
     const fee = intent.fee ?? minimumFeeOf(network, taken?.tokenId ?? tokenId);
     requireAcceptableFee(fee, intent);

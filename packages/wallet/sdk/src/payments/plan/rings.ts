@@ -1,5 +1,5 @@
 import type { RandomBytes } from "@mobilecoin-ts/curve";
-import { RING_SIZE, type TxOut, txOutEquals } from "@mobilecoin-ts/transaction";
+import { type BlockCount, RING_SIZE, type TxOut, txOutEquals } from "@mobilecoin-ts/transaction";
 import { SdkError } from "../../error.ts";
 import type { NetworkState, PaymentAccess, PaymentReads } from "../../network/ledger-access.ts";
 import { OutputLookup } from "../../network/output-lookup.ts";
@@ -17,8 +17,8 @@ const MAX_WITNESSES = (RING_SIZE - 1) / 2;
  *
  * @throws SdkError `FogUnavailable` if Fog ledger is far behind, or any error from `PaymentAccess.networkState`.
  */
-export function stateForRings(network: PaymentReads): Promise<NetworkState> {
-  return network.networkState({ minTxOutCount: BigInt(RING_SIZE) });
+export function stateForRings(network: PaymentReads, syncedCount: BlockCount): Promise<NetworkState> {
+  return network.networkState({ minTxOutCount: BigInt(RING_SIZE), minBlockCount: syncedCount });
 }
 
 /**

@@ -113,7 +113,7 @@ export class AccountWallet {
     this.owner = owner;
     this.wallet = wallet;
     this.#context = context;
-    this.deposits = new AccountDeposits(owner);
+    this.deposits = new AccountDeposits(owner, ["fogOnly", "recovered"].includes(wallet.coverage.kind));
     this.index = new AccountIndex(
       owner,
       context,
@@ -256,8 +256,11 @@ export class AccountWallet {
       const blockCount = await this.wallet.catchUp({ signal: this.#closing.signal });
       await this.#applyMigratedKeyImages();
       await this.payments.retryAll(this.#context.onFailure);
-      await this.#context.writer.flush();
-      if (this.index.totals.hasExternalSpend) await this.#reconcileFailures();
+      await this.#flush();
+      // Fog ledger sees the requests, and any incoming payment can look like the change of a view-only account.
+      const hidesArrivals = this.#context.ledger.isOverFog && !(this.owner.keys instanceof AccountKey);
+      if (this.index.totals.hasExternalSpend || (hidesArrivals && blockCount !== this.#settledCount))
+        await this.#reconcileFailures();
       if (this.#settledCount === undefined) {
         if (blockCount < target) return;
         await this.#context.finality.setHorizons(blockCount, await Array.fromAsync(this.#listOvertaken()));
@@ -280,7 +283,7 @@ export class AccountWallet {
    * @param onFinished Called once the outputs that the scan found are in the tables.
    */
   recover(onFinished: () => Promise<void>): void {
-    const { clock, writer, onFailure } = this.#context;
+    const { clock, onFailure } = this.#context;
     const { signal } = this.#closing;
     const scan = async () => {
       await this.wallet.recover({
@@ -289,7 +292,7 @@ export class AccountWallet {
           this.#recoveryProgress = { scannedBlockCount: blocks, targetBlockCount: of };
         },
       });
-      await writer.flush();
+      await this.#flush();
       this.#recoveryProgress = undefined;
       await onFinished();
     };
@@ -312,6 +315,15 @@ export class AccountWallet {
     await this.#recoveries.run(async () => {});
     await this.wallet.close();
     await this.payments.flush();
+  }
+
+  /** Stores the wallet's changes. Only then may deposits be classified by what a recovery scan has ruled out. */
+  async #flush(): Promise<void> {
+    const { coverage } = this.wallet;
+    await this.#context.writer.flush();
+    if (coverage.kind !== "recovered" || coverage.firstBlock > this.owner.firstBlock) return;
+    this.deposits.noteScan(coverage.blockCount);
+    if (this.deposits.hasArrivals) this.#context.onActivity(this.owner.id);
   }
 
   #add(update: Update): void {

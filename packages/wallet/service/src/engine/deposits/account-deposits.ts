@@ -1,6 +1,6 @@
 import { AccountKey, shortAddressHash } from "@mobilecoin-ts/account";
 import { bytesToHex } from "@mobilecoin-ts/crypto";
-import { type BlockIndex, validateSenderMemo } from "@mobilecoin-ts/transaction";
+import { type BlockCount, type BlockIndex, validateSenderMemo } from "@mobilecoin-ts/transaction";
 import { collect, type Read } from "../../database/program.ts";
 import { type AddressOwner, addressOf } from "../accounts/assigned-addresses.ts";
 import type { TxoFilter, UncertaintyReason } from "../engine.ts";
@@ -26,9 +26,13 @@ export class AccountDeposits {
   /** The outputs whose classification is uncertain, excluding those that are already queued for reclassification. */
   readonly #parked = new Set<PlacedTxo>();
   #hasNewFacts = false;
+  /** The block count up to which outputs without a Fog record are known, or undefined if the wallet scans all blocks. */
+  #scannedBlockCount: BlockCount | undefined;
 
-  constructor(owner: DepositOwner) {
+  /** @param usesFogView Whether the wallet finds only the outputs that Fog has records of. */
+  constructor(owner: DepositOwner, usesFogView: boolean) {
     this.#owner = owner;
+    this.#scannedBlockCount = usesFogView ? 0n : undefined;
   }
 
   /** The outputs that may be either deposits or change. */
@@ -54,6 +58,12 @@ export class AccountDeposits {
         before !== undefined || (txo.spentIn !== undefined && this.#isUncertainIn(txo.spentIn));
     }
     for (const txo of arrivals) this.#arrivals.push(txo);
+  }
+
+  /** Records that the table of outputs has everything that a recovery scan of `blockCount` blocks found. */
+  noteScan(blockCount: BlockCount): void {
+    this.#hasNewFacts ||= blockCount !== this.#scannedBlockCount;
+    this.#scannedBlockCount = blockCount;
   }
 
   /** Returns the outputs that have arrived since the last call, and the uncertain ones if new facts may resolve them. */
@@ -93,7 +103,7 @@ export class AccountDeposits {
       outputs,
       unverified: (subaddressIndex) => before(subaddressIndex ?? "unverified"),
       orphaned: before("orphaned"),
-      hasUnscannedPast: this.#owner.hasUnscannedPast,
+      hasUnscannedPast: this.#owner.hasUnscannedPast || blockIndex > (this.#scannedBlockCount ?? blockIndex),
       addressHash: (subaddressIndex) => shortAddressHash(addressOf(this.#owner, subaddressIndex)),
       isSelfAuthenticated: (output) => this.#isSelfAuthenticated(output),
     });
