@@ -71,7 +71,7 @@ test("the guide's commands revert Fog, the explorer and the wallet service", asy
     expect(await run(dataDir, "account balance fog-0")).not.toBe(before);
     expect(await mobilecoinHere(elsewhere)).toMatchObject({ status: 0 });
     expect(await callService("create_account", { name: "later" })).toContain("later");
-    await expect.poll(() => explorerStatus(blockCount + 100n), { timeout: 20_000 }).toBe(200);
+    await expect.poll(() => explorerStatus(blockCount + 100n)).toBe(200);
   }
   expect(output).toBe(before);
   expect(await explorerStatus(blockCount)).toBe(404);

@@ -10,7 +10,7 @@ import { METHODS_V1 } from "../packages/wallet/service/src/json-rpc/v1/methods-v
 import { accountKeyToApi } from "../packages/wallet/service/src/mobilecoind/api-messages.ts";
 import { ApiClient } from "../packages/wallet/service/src/testing/api-client.ts";
 
-const PATIENTLY = { timeout: 10_000, interval: 10 };
+const OFTEN = { interval: 10 };
 const MOB = 10n ** 12n;
 const stranger = AccountKey.random().defaultSubaddress;
 
@@ -31,7 +31,7 @@ async function setUp() {
   const synced = async (engine: WalletEngine) => {
     const { blockCount } = await network.networkState();
     await expect
-      .poll(() => engine.heights.local === blockCount && engine.syncStatus.isSynced, PATIENTLY)
+      .poll(() => engine.heights.local === blockCount && engine.syncStatus.isSynced, OFTEN)
       .toBe(true);
   };
   const connect = async (engine: WalletEngine) => {
@@ -85,7 +85,7 @@ test("a view-only account checks a failed transaction whether or not it was paid
   await signer.pay({ to: stranger, amount: MOB });
   const { id } = await submitTransaction(engine, { tx: network.proposed[0]!, payees: [], accountId });
   for (let i = 0; i < 2; i++) network.fund(stranger, [1n]);
-  await expect.poll(async () => (await engine.reads.transactionLog(id)).status, PATIENTLY).toBe("failed");
+  await expect.poll(async () => (await engine.reads.transactionLog(id)).status, OFTEN).toBe("failed");
   await synced(engine);
   const lookups = vi.spyOn(network.ledgerService.client, "findTxOuts");
   const counts = [];
@@ -112,7 +112,7 @@ test("change from funds that Fog has no record of is never a deposit", async () 
   ];
   expect(await readLists()).toEqual([[], 1]);
   await account.recover();
-  await expect.poll(readLists, PATIENTLY).toEqual([[100n * MOB], 0]);
+  await expect.poll(readLists, OFTEN).toEqual([[100n * MOB], 0]);
 });
 
 test.each(["generateTx", "sendPayment"])("%s with change_subaddress does not break phones", async (call) => {

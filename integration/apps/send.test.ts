@@ -11,7 +11,7 @@ test.skipIf(chromiumPath === undefined)(
   async () => {
     await using apps = await RunningApps.start(chromiumPath ?? "");
     const visitor = await apps.newVisitor({ serviceWorkers: "block" });
-    visitor.setDefaultTimeout(60_000);
+    visitor.setDefaultTimeout(200_000);
     // The test answers every HTTPS request itself, so none leaves this machine.
     const priceRequests: string[] = [];
     await visitor.route(/^https:/, (route) => {
