@@ -52,11 +52,9 @@ export class SeenBlocks implements AsyncDisposable {
   async until(blockIndex: bigint, { onSeen, ...options }: UntilOptions = {}): Promise<void> {
     while (!this.#fog.holdsBlocksBack) {
       await this.#syncs.run(() => this.#source.sync(options));
-      // Check both services. This account has no outputs, so its block count reflects only Fog view, but accounts with
-      // outputs also depend on Fog ledger.
-      const { outputs, heights } = this.#source;
-      onSeen?.(outputs.blockCount);
-      if (outputs.blockCount > blockIndex && heights.ledger > blockIndex) return;
+      const { blockCount } = this.#source.outputs;
+      onSeen?.(blockCount);
+      if (blockCount > blockIndex) return;
       await sleep(POLL_INTERVAL_MS, options.signal);
     }
   }
