@@ -6,14 +6,7 @@ import { ServiceUri } from "@mobilecoin-ts/wire";
 import { type BalanceCheckResponse, RemoteWalletApi } from "@mobilecoin-ts/wire/gen/remote_wallet_pb";
 import { expect, test } from "vitest";
 import { RemoteWalletService } from "../apps/cli/src/commands/remote-wallet/remote-wallet-service.ts";
-import {
-  ACCOUNT_COUNT,
-  BALANCES,
-  BLOCKS,
-  countsOf,
-  type ScenarioStep,
-  STEPS,
-} from "./fog/balance-scenario.ts";
+import { ACCOUNT_COUNT, BALANCES, BLOCKS, type ScenarioStep, STEPS } from "./fog/balance-scenario.ts";
 import { TestFog } from "./fog/test-fog.ts";
 
 const mnemonic = generateMnemonic();
@@ -42,9 +35,9 @@ test("wallets report the correct balance for their block count despite Fog disru
     ) {
       const blockCount = Number(response.blockCount);
       const place = `${step.name}, account ${account}, at ${blockCount} blocks`;
-      expect(countsOf(step.accept, account), place).toContain(blockCount);
+      expect(step.accept, place).toContain(blockCount);
       expect(response.balance, place).toBe(BALANCES[blockCount]![account]);
-      if (countsOf(step.final, account).includes(blockCount)) return;
+      if (step.final.includes(blockCount)) return;
     }
   };
 
@@ -55,8 +48,7 @@ test("wallets report the correct balance for their block count despite Fog disru
     );
   const phones = openPhones();
   const settlePhone = async (step: ScenarioStep, { account, phone }: (typeof phones)[number]) => {
-    // Unlike our wallet, a phone never reports a block that Fog ledger lacks.
-    const final = Math.min(...countsOf(step.final, account));
+    const final = Math.min(...step.final);
     for (let blockCount = -1; blockCount < final; ) {
       const synced = await phone.sync(connection);
       blockCount = Number(synced.blockCount);

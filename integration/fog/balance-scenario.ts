@@ -118,54 +118,28 @@ export interface ScenarioActions {
   recoverIngest(): Promise<void>;
 }
 
-/** Block counts, either for all accounts or per account. */
-type Counts = readonly number[] | ((account: number) => readonly number[]);
-
 export interface ScenarioStep {
   readonly name: string;
   readonly before?: (actions: ScenarioActions) => void | Promise<void>;
   /** The block counts at which a wallet may report its balance. */
-  readonly accept: Counts;
+  readonly accept: readonly number[];
   /** The block counts that complete the step. */
-  readonly final: Counts;
+  readonly final: readonly number[];
   /** Whether each ingest server is active after the step. */
   readonly scanning?: readonly boolean[];
 }
 
-/** Selects block counts by account. An account with no unspent outputs may report a block that Fog ledger lacks. */
-const among =
-  (accounts: readonly number[], theirs: readonly number[], others: readonly number[]): Counts =>
-  (account) =>
-    accounts.includes(account) ? theirs : others;
-
-const WITHOUT_FUNDS_AT_3 = among([1, 2], [3, 4], [3]);
-const WITHOUT_FUNDS_AT_5 = among([2, 3, 4], [5, 6], [5]);
-
+/** The reference also accepts a block that Fog ledger lacks, if the account has no unspent outputs. These steps do not. */
 export const STEPS: readonly ScenarioStep[] = [
   { name: "from1", accept: [0, 1], final: [0, 1] },
   { name: "from2", before: (fog) => fog.add(1, "view", "ledger"), accept: [0, 1, 2], final: [2] },
   { name: "from3", before: (fog) => fog.add(2, "view", "ledger"), accept: [2, 3], final: [3] },
-  {
-    name: "from3a",
-    before: (fog) => fog.add(3, "view"),
-    accept: WITHOUT_FUNDS_AT_3,
-    final: WITHOUT_FUNDS_AT_3,
-  },
+  { name: "from3a", before: (fog) => fog.add(3, "view"), accept: [3], final: [3] },
   { name: "from4", before: (fog) => fog.add(3, "ledger"), accept: [3, 4], final: [4] },
   { name: "from4a", before: (fog) => fog.add(4, "ledger"), accept: [4], final: [4] },
   { name: "from5", before: (fog) => fog.add(4, "view"), accept: [4, 5], final: [5] },
-  {
-    name: "from5a",
-    before: (fog) => fog.add(5, "view"),
-    accept: WITHOUT_FUNDS_AT_5,
-    final: WITHOUT_FUNDS_AT_5,
-  },
-  {
-    name: "from6a",
-    before: (fog) => fog.add(6, "view"),
-    accept: WITHOUT_FUNDS_AT_5,
-    final: WITHOUT_FUNDS_AT_5,
-  },
+  { name: "from5a", before: (fog) => fog.add(5, "view"), accept: [5], final: [5] },
+  { name: "from6a", before: (fog) => fog.add(6, "view"), accept: [5], final: [5] },
   { name: "from6b", before: (fog) => fog.add(5, "ledger"), accept: [5, 6], final: [6] },
   { name: "from7a", before: (fog) => fog.add(7, "view"), accept: [6], final: [6] },
   { name: "from7b", before: (fog) => fog.add(6, "ledger"), accept: [6, 7], final: [7] },
@@ -208,7 +182,3 @@ export const STEPS: readonly ScenarioStep[] = [
     final: [12],
   },
 ];
-
-export function countsOf(counts: Counts, account: number): readonly number[] {
-  return typeof counts === "function" ? counts(account) : counts;
-}
