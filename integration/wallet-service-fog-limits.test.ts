@@ -1,3 +1,4 @@
+import { setTimeout } from "node:timers/promises";
 import { AccountKey } from "@mobilecoin-ts/account";
 import { bytesToHex } from "@mobilecoin-ts/crypto";
 import { memoryStore, openWallet } from "@mobilecoin-ts/sdk";
@@ -122,6 +123,23 @@ test("over Fog, the service tracks only the invoices whose addresses name its Fo
   await engine.removeAccount(plain.id);
   ids.push(await create(engine, (await engine.importAccount({ accountKey })).id, "with Fog"));
   await expect.poll(readCoverage, PATIENTLY).toEqual(["untracked", "complete"]);
+});
+
+test("a service notices that its devnet was reverted before the chain grows again", async () => {
+  const { network, accountKey, open } = await setUp();
+  const { client } = network.ledgerService;
+  const [state, reply] = [await network.networkState(), await client.checkKeyImages([])];
+  network.fund(accountKey.defaultSubaddress, [MOB]);
+  const revertibleBlockCount = async () => (await network.networkState()).blockCount;
+  await using engine = await open(Object.assign(network.fog, { revertibleBlockCount }));
+  await engine.importAccount({ accountKey });
+  await synced(engine);
+  // Let the account become idle.
+  await setTimeout(100);
+  vi.spyOn(network, "networkState").mockResolvedValue(state);
+  vi.spyOn(client, "checkKeyImages").mockResolvedValue(reply);
+  vi.spyOn(client, "blocks").mockResolvedValue([]);
+  await expect.poll(() => engine.syncStatus.state, PATIENTLY).toBe("ledgerMismatch");
 });
 
 test("a view-only Fog account hands out only its main address", async () => {

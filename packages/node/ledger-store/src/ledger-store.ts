@@ -91,6 +91,7 @@ function storeError(
 export class LedgerStore {
   /** The directory, exactly as passed to `open`. */
   readonly folder: string;
+  readonly #inode: bigint | undefined;
   readonly #tables: LedgerTables;
   readonly #txOuts: TxOutStore;
   readonly #mints: MintStore;
@@ -107,6 +108,7 @@ export class LedgerStore {
     this.#readOnly = readOnly;
     const tables = new LedgerTables(directory, readOnly, options);
     this.#tables = tables;
+    this.#inode = this.#readInode();
     this.#txOuts = new TxOutStore(tables);
     this.#mints = new MintStore(tables);
   }
@@ -401,6 +403,15 @@ export class LedgerStore {
   /** Returns the size of the ledger's data file, in bytes. */
   fileSize(): number {
     return statSync(join(this.folder, DATA_FILE)).size;
+  }
+
+  /** @internal Returns whether the data file was deleted or replaced. The store then never sees another block. */
+  isReplaced(): boolean {
+    return this.#readInode() !== this.#inode;
+  }
+
+  #readInode(): bigint | undefined {
+    return statSync(join(this.folder, DATA_FILE), { bigint: true, throwIfNoEntry: false })?.ino;
   }
 
   #requireAppendable({ block, contents, metadata }: BlockData): void {

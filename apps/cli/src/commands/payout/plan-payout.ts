@@ -5,6 +5,7 @@
 import { setImmediate } from "node:timers/promises";
 import { shortAddressHash } from "@mobilecoin-ts/account";
 import { bytesToHex } from "@mobilecoin-ts/crypto";
+import { sleep } from "@mobilecoin-ts/runtime";
 import { formatAmount, type OpenWallet, type Payment, SdkError } from "@mobilecoin-ts/sdk";
 import { blockVersion, supports } from "@mobilecoin-ts/transaction";
 import { CliError } from "../../core/cli-error.ts";
@@ -13,6 +14,9 @@ import { type PayoutKey, PayoutKeys, readIntentId } from "../../wallet/payout-ke
 import type { WalletSession } from "../../wallet/wallet-session.ts";
 import type { PayoutRow } from "./read-list.ts";
 import { rejectProblems } from "./row-problems.ts";
+
+/** The delays in milliseconds between the syncs of a wallet that is behind the network. */
+const SYNC_DELAYS_MS = [0, 100, 200, 400, 800, 1600, 3200];
 
 export interface PlannedRow extends PayoutRow, PayoutKey {
   /** The row's payment before this command sent anything, if it had one. */
@@ -34,7 +38,8 @@ export function summarizeStatus(payment: Payment | undefined): "paid" | "unpaid"
 /**
  * Finds the earlier payment of each row, without sending anything.
  *
- * @throws CliError if a row has changed since it was paid, or may have been paid under another identity.
+ * @throws CliError if a row has changed since it was paid, or may have been paid under another identity or in a block
+ * that the wallet lacks.
  */
 export async function planPayout(
   { wallet, account, access, signal }: WalletSession,
@@ -51,6 +56,7 @@ export async function planPayout(
       { advice: "remove the id column, so that rows are identified by address and token" },
     );
   }
+  await requireSynced(wallet, network.blockCount, signal);
   const keys = new PayoutKeys(account.key, run);
   const keyed = list.map((row) => ({ ...row, ...keys.deriveRowKey(row.identity) }));
   const rows: PlannedRow[] = [];
@@ -82,6 +88,23 @@ export async function planPayout(
     "restore the rows that are paid or pending, including their ids or lack of ids, and pay any correction as an additional row or in another run; this command sent no new payment",
   );
   return { rows, unlistedPayments: unlisted.size };
+}
+
+/** Waits briefly until the wallet has a number of blocks. A payment in a missing block could be repeated under another id. */
+async function requireSynced(wallet: OpenWallet, blockCount: bigint, signal: AbortSignal): Promise<void> {
+  for (const delay of SYNC_DELAYS_MS) {
+    if (wallet.blockCount >= blockCount) return;
+    await sleep(delay, signal);
+    await wallet.sync({ signal });
+  }
+  if (wallet.blockCount >= blockCount) return;
+  throw new CliError(
+    `the wallet has only ${wallet.blockCount} of the network's ${blockCount} blocks, so it cannot determine which rows are paid`,
+    {
+      advice:
+        "repeat the command when Fog or the local ledger has caught up; this command sent no new payment",
+    },
+  );
 }
 
 /** Describes a conflict over a row's idempotency key. Rethrows any other error. */

@@ -82,6 +82,13 @@ test("rejects ids on a network whose ledger cannot show that they have changed",
   expect(await payout(`address,amount\n${ann},1`, "--dry-run")).toMatch(/New +1 /);
 });
 
+test("pays nothing while the wallet is behind the network", async () => {
+  const state = await ledger.networkState();
+  vi.spyOn(ledger, "networkState").mockResolvedValue({ ...state, blockCount: state.blockCount + 1n });
+  await expect(payout(`id,address,amount\na,${ann},1`)).rejects.toThrow("only 2 of the network's 3 blocks");
+  expect(ledger.proposed).toEqual([]);
+});
+
 test("reports an interrupted payment as unknown, and keeps it from being renamed", async () => {
   const list = `id,address,amount\na,${ann},1\nb,${ben},2`;
   ledger.fate = "forgotten";

@@ -1,4 +1,4 @@
-import { mkdtempSync, rmSync } from "node:fs";
+import { copyFileSync, mkdtempSync, renameSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { Code, ConnectError, createRouterTransport, type Interceptor } from "@connectrpc/connect";
@@ -72,6 +72,14 @@ async function soon<T>(call: Promise<T>): Promise<T | undefined> {
     vi.advanceTimersByTimeAsync(0),
   );
 }
+
+test("reports a ledger that was replaced while it was open", async () => {
+  const { connection } = connect([1n]);
+  const file = join(connection.store.folder, "data.mdb");
+  copyFileSync(file, `${file}.new`);
+  renameSync(`${file}.new`, file);
+  await expect(soon(connection.heights())).rejects.toThrow(/was deleted or replaced.*restart this process/);
+});
 
 test.each<[string, Behavior[]]>([
   ["lags", [5n, 9n, 9n]],

@@ -117,13 +117,20 @@ export class LedgerConnection extends StoreAccess implements AsyncDisposable {
    * Returns true if the nodes have confirmed that the ledger is their chain, and false if the ledger is empty or no node
    * has responded yet.
    *
-   * @throws SdkError `LedgerMismatch` if the ledger belongs to a different chain.
+   * @throws SdkError `LedgerMismatch` if the ledger belongs to a different chain, or if its files were replaced.
    */
   verifyChain(): Promise<boolean> {
     return this.#verifyChain(false);
   }
 
   async #verifyChain(isOnline: boolean): Promise<boolean> {
+    if (this.store.isReplaced()) {
+      throw new SdkError(
+        "LedgerMismatch",
+        `the ledger in ${this.store.folder} was deleted or replaced while it was open, for example by a restore or a devnet revert; restart this process`,
+        { data: { taken: "no" } },
+      );
+    }
     const verdict = await this.#chain.check(isOnline);
     if (verdict.kind !== "mismatch") return verdict.kind === "same";
     throw new SdkError("LedgerMismatch", verdict.reason, {

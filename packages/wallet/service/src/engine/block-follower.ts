@@ -196,6 +196,7 @@ export class BlockFollower {
   async #poll(): Promise<boolean> {
     const heights = await this.readHeights();
     this.#local = heights.blockCount;
+    if (this.#mayBeReverted(this.#idleBlockCount)) this.#activateAll(this.#local);
     this.#reviewActive();
     if (this.#idleBlockCount < this.#local) {
       await this.#advanceIdle(heights);
@@ -211,22 +212,31 @@ export class BlockFollower {
       if (this.#syncs.has(account)) continue;
       const { opened, isInStep } = account;
       const { blockCount, needsSync, isIdle, index } = opened;
-      if (isInStep && isIdle && blockCount >= this.#idleBlockCount && !this.#mismatched.has(opened))
+      if (this.#mayBeReverted(blockCount)) this.#syncs.add(account);
+      else if (isInStep && isIdle && blockCount >= this.#idleBlockCount && !this.#mismatched.has(opened))
         this.#active.delete(account.id);
       else if (blockCount < this.#local || needsSync || !isInStep || index.totals.hasExternalSpend)
         this.#syncs.add(account);
     }
   }
 
+  /** Returns whether a devnet reports fewer blocks than were scanned. Only a sync can tell a revert from a lag. */
+  #mayBeReverted(scanned: bigint): boolean {
+    return scanned > this.#local && this.#options.network.revertibleBlockCount !== undefined;
+  }
+
+  /** Activates all accounts. Each becomes idle again once it has scanned `blockCount` blocks. */
+  #activateAll(blockCount: bigint): void {
+    for (const id of this.#options.accounts.keys()) this.activate(id);
+    this.#idleBlockCount = blockCount;
+  }
+
   /** Applies the next block to the idle accounts, and activates those that need a sync instead. */
   async #advanceIdle(heights: LedgerHeights): Promise<void> {
     const { network, accounts, context, onSynced } = this.#options;
     const isFarBehind = heights.blockCount - this.#idleBlockCount > MAX_SHARED_BLOCKS;
-    if ("openAccount" in network || isFarBehind || !this.#hasIdle) {
-      for (const id of accounts.keys()) this.activate(id);
-      this.#idleBlockCount = heights.blockCount;
-      return;
-    }
+    if ("openAccount" in network || isFarBehind || !this.#hasIdle)
+      return this.#activateAll(heights.blockCount);
     // Each wallet would decode the encoded outputs again.
     const { encodedOutputs: _, ...block } = await readBlock(network, this.#idleBlockCount);
     const endTurn = createTurns(TURN_MS);

@@ -71,8 +71,42 @@ test("an invoice is unknown while its account is removed, and never expires if i
   await shop.engine.importAccount({ accountKey: SHOP });
   const whileScanning = await readStates();
   scan.resolve();
-  expect(whileScanning).toEqual(["open", "open"]);
+  expect(whileScanning).toEqual(["unknown", "unknown"]);
   await expect.poll(readStates).toEqual(["paid", "expired"]);
+});
+
+test("an invoice is unknown if its account is imported again after the blocks that may have paid it", async () => {
+  await using shop = await TestShop.open();
+  const invoice = await shop.create("a");
+  await shop.engine.removeAccount(shop.accountId);
+  await shop.pay(invoice, [100n]);
+  await shop.engine.importAccount({ accountKey: SHOP }, { firstBlockIndex: 2n });
+  await synced(shop.engine, shop.ledger);
+  shop.now = EXPIRY + 60;
+  expect((await shop.get(invoice.id)).state).toBe("unknown");
+});
+
+test("a view-only account counts several payments without memos", async () => {
+  await using shop = await TestShop.open();
+  await shop.engine.removeAccount(shop.accountId);
+  shop.accountId = (await shop.engine.importAccount({ viewAccountKey: SHOP.viewAccountKey() })).id;
+  const invoice = await shop.create("a");
+  await shop.pay(invoice, [60n]);
+  await shop.pay(invoice, [40n]);
+  expect((await shop.get(invoice.id)).state).toBe("paid");
+});
+
+test("an invoice expires while the account is still searching for newer ones", async () => {
+  await using shop = await TestShop.open();
+  const invoice = await shop.create("old");
+  await synced(shop.engine, shop.ledger);
+  const scan = Promise.withResolvers<void>();
+  using _ = vi.spyOn(AccountWallet.prototype, "sync").mockReturnValue(scan.promise);
+  using __ = vi.spyOn(AccountWallet.prototype, "needsSync", "get").mockReturnValue(true);
+  const newer = await shop.create("new");
+  const coverages = [await shop.engine.invoices.find(invoice.id), await shop.engine.invoices.find(newer.id)];
+  scan.resolve();
+  expect(coverages).toMatchObject([{ coverage: "complete" }, { coverage: "searching" }]);
 });
 
 /** Returns a function that reads the new expiry events, and returns the keys of all that it has read. */
@@ -105,6 +139,21 @@ test.for([false, true])(
     await expect.poll(readExpiries).toEqual(["tomorrow", "during the step", "after the step", "tomorrow"]);
   },
 );
+
+test("a cursor survives the restore of a backup from before a clock step", async () => {
+  await using shop = await TestShop.open();
+  const [readExpiries, start] = [followExpiries(shop), shop.now];
+  await shop.create("first");
+  await shop.create("second", { expires_at: String(EXPIRY + 60) });
+  const backup = await shop.backUp();
+  shop.now = start + DAY;
+  await shop.create("lost");
+  shop.now = EXPIRY;
+  await expect.poll(readExpiries).toContain("first");
+  await shop.restore(backup);
+  shop.now = start + 2 * DAY;
+  await expect.poll(readExpiries).toContain("second");
+});
 
 test("a restored service rejects a cursor from a clock that was ahead, and redelivers on request", async () => {
   await using shop = await TestShop.open();

@@ -5,10 +5,11 @@
 import { bytesToHex } from "@mobilecoin-ts/crypto";
 import { LruMap, pause } from "@mobilecoin-ts/runtime";
 import type { z } from "zod";
+import type { ExpiryPosition } from "../engine/engine.ts";
 import { WalletServiceError } from "../engine/error.ts";
 import type { FeedItem, FeedSource } from "../feed/feed-source.ts";
 import { formatInvoice, type invoiceEventJson } from "./invoice-json.ts";
-import { deriveStatus, type InvoiceStatus } from "./invoice-state.ts";
+import { deriveStatus, type InvoiceState, type InvoiceStatus } from "./invoice-state.ts";
 import type { Invoices } from "./invoices.ts";
 
 /** The number of deposits or invoices that are examined together. */
@@ -21,12 +22,14 @@ const POLL_MS = 500;
 const MAX_CACHED_POSITIONS = 256;
 
 /** The cursor that precedes all events. */
-const START = "0_";
+const START = "0.0_";
+
+const UNDECIDED: ReadonlySet<InvoiceState> = new Set(["open", "partly_paid", "unknown"]);
 
 type Cause = z.output<typeof invoiceEventJson>["cause"];
 
 interface Position {
-  readonly expiry: number;
+  readonly expiry: ExpiryPosition;
   readonly deposit: string | undefined;
 }
 
@@ -38,7 +41,7 @@ export function invoiceSource(invoices: Invoices): FeedSource {
 
   async function read(after = START, limit: number): Promise<readonly FeedItem[]> {
     let { expiry, deposit } = skipped.get(after) ?? parseCursor(after);
-    const syncedAt = invoices.readSyncedAt();
+    const times = invoices.readTimes();
     const items: FeedItem[] = [];
     const add = (id: string, cause: Cause, invoice: InvoiceStatus) => {
       const cursor = formatCursor({ expiry, deposit });
@@ -55,7 +58,7 @@ export function invoiceSource(invoices: Invoices): FeedSource {
         deposit = one.cursor;
         const invoice = await engine.invoices.findByDeposit(one);
         if (invoice !== undefined)
-          add(`invoice_deposit_${bytesToHex(one.publicKey)}`, "deposit", deriveStatus(invoice, syncedAt));
+          add(`invoice_deposit_${bytesToHex(one.publicKey)}`, "deposit", deriveStatus(invoice, times));
       }
       isAtEnd = page.length < PAGE;
     }
@@ -64,9 +67,9 @@ export function invoiceSource(invoices: Invoices): FeedSource {
       const page = await engine.invoices.listByExpiry(expiry, invoices.now, wanted);
       isAtEnd = page.length < wanted;
       for (const { position, invoice } of page) {
-        const status = deriveStatus(invoice, syncedAt);
+        const status = deriveStatus(invoice, times);
         // The service has not yet found all payments that precede this expiry.
-        if (status.state === "open" || status.state === "partly_paid") {
+        if (UNDECIDED.has(status.state) && invoice.coverage !== "untracked") {
           isAtEnd = true;
           break;
         }
@@ -97,12 +100,12 @@ export function invoiceSource(invoices: Invoices): FeedSource {
 }
 
 function formatCursor({ expiry, deposit = "" }: Position): string {
-  return `${expiry}_${deposit}`;
+  return `${expiry.seq}.${expiry.offset}_${deposit}`;
 }
 
 function parseCursor(cursor: string): Position {
-  const [, expiry, deposit] = /^([0-9]{1,16})_(.+)?$/.exec(cursor) ?? [];
-  if (expiry !== undefined) return { expiry: Number(expiry), deposit };
+  const [, seq, offset, deposit] = /^([0-9]{1,16})\.([0-9]{1,10})_(.+)?$/.exec(cursor) ?? [];
+  if (seq !== undefined) return { expiry: { seq: Number(seq), offset: Number(offset) }, deposit };
   throw new WalletServiceError(
     "UnknownCursor",
     "invalid invoice cursor: pass the `cursor` of an invoice event unchanged, or omit it to start at the first event",

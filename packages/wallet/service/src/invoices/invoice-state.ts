@@ -20,12 +20,15 @@ export interface InvoiceStatus extends Invoice {
   readonly received: bigint;
 }
 
-/**
- * Returns an invoice with its state.
- *
- * @param syncedAt The time up to which the deposits are known, in Unix seconds.
- */
-export function deriveStatus(invoice: Invoice, syncedAt: number): InvoiceStatus {
+/** Times in Unix seconds. */
+export interface Times {
+  readonly now: number;
+  /** The time up to which the deposits are known. */
+  readonly syncedAt: number;
+}
+
+/** Returns an invoice with its state. */
+export function deriveStatus(invoice: Invoice, { now, syncedAt }: Times): InvoiceStatus {
   const { amount, expiresAt } = invoice;
   let [received, onTime] = [0n, 0n];
   for (const deposit of invoice.deposits) {
@@ -36,8 +39,8 @@ export function deriveStatus(invoice: Invoice, syncedAt: number): InvoiceStatus 
   const decide = (): InvoiceState => {
     if (onTime >= amount.value) return received > amount.value ? "overpaid" : "paid";
     if (received >= amount.value) return "paid_late";
-    if (invoice.coverage === "untracked") return "unknown";
     if (invoice.coverage === "complete" && syncedAt >= expiresAt) return "expired";
+    if (invoice.coverage === "untracked" || now >= expiresAt) return "unknown";
     return received > 0n ? "partly_paid" : "open";
   };
   return { ...invoice, state: decide(), received };

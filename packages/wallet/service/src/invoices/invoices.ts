@@ -1,7 +1,7 @@
 import type { Clock } from "@mobilecoin-ts/runtime";
 import type { Invoice, InvoiceTerms, WalletEngine } from "../engine/engine.ts";
 import { WalletServiceError } from "../engine/error.ts";
-import { deriveStatus, type InvoiceStatus } from "./invoice-state.ts";
+import { deriveStatus, type InvoiceStatus, type Times } from "./invoice-state.ts";
 
 /** An engine's invoices with their current states. */
 export class Invoices {
@@ -21,15 +21,15 @@ export class Invoices {
   }
 
   /**
-   * Returns the latest time at which the service is known to have had all deposits, in Unix seconds. Invoices expire by
-   * this time, so that a service that is behind does not report a paid invoice as expired. Call it before reading an invoice.
+   * Returns the current time, and the latest time at which the service is known to have had all deposits. Invoices expire
+   * by the latter, so that a service that is behind does not report a paid invoice as expired. Call it before reading an invoice.
    */
-  readSyncedAt(): number {
+  readTimes(): Times {
     const { isReady, lagSeconds } = this.engine.syncStatus;
     const { now } = this;
     // A new block's lag must not reopen an expired invoice, but a corrected clock does.
     this.#syncedAt = Math.min(now, Math.max(this.#syncedAt, isReady ? now - Math.ceil(lagSeconds) : 0));
-    return this.#syncedAt;
+    return { now, syncedAt: this.#syncedAt };
   }
 
   /** Creates an invoice. Throws the same errors as `InvoiceBook.create`. */
@@ -50,7 +50,7 @@ export class Invoices {
   }
 
   async #read(find: () => Promise<Invoice>): Promise<InvoiceStatus> {
-    const syncedAt = this.readSyncedAt();
-    return deriveStatus(await find(), syncedAt);
+    const times = this.readTimes();
+    return deriveStatus(await find(), times);
   }
 }

@@ -106,6 +106,7 @@ export class AccountWallet {
   #settledCount: BlockCount | undefined;
   /** The number of `lookAt` calls so far, by which a sync detects calls that were made while it was running. */
   #lookups = 0;
+  #finishedLookups: number | undefined;
   /** The hex public keys of the unverified outputs that have not been looked up among the migrated key images. */
   readonly #unverified = new Set<string>();
 
@@ -226,6 +227,11 @@ export class AccountWallet {
     return this.#settledCount;
   }
 
+  /** The number of `lookAt` calls so far, and how many of them a sync has covered, once one has reached the network. */
+  get lookups(): { readonly started: number; readonly finished: number | undefined } {
+    return { started: this.#lookups, finished: this.#finishedLookups };
+  }
+
   /** Starts tracking these subaddresses. Earlier payments to them are found no later than the next sync. */
   lookAt(subaddresses: Subaddresses): void {
     this.wallet.trackSubaddresses(subaddresses);
@@ -268,6 +274,7 @@ export class AccountWallet {
       }
       await this.#context.finality.correctHorizon(blockCount);
       this.#settledCount = blockCount;
+      this.#finishedLookups = lookups;
       this.#needsSync = this.#lookups !== lookups;
     });
   }

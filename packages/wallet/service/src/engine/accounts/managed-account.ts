@@ -265,7 +265,9 @@ export class ManagedAccount extends AccountPayments implements ServiceAccount {
   }
 
   /** Returns whether the service finds the payments to one of this account's invoices. */
-  findsPaymentsTo({ subaddressIndex, address }: InvoiceRecord): boolean {
+  findsPaymentsTo({ subaddressIndex, address, firstBlockIndex }: InvoiceRecord): boolean {
+    // The account was imported again, and skipped blocks in which the invoice could be paid.
+    if (this.firstBlockIndex > firstBlockIndex) return false;
     return this.#tracked.hasInvoice(subaddressIndex) && this.#tracked.isVisible(address);
   }
 

@@ -12,6 +12,7 @@ import { equalBytes } from "@mobilecoin-ts/crypto";
 import { MAX_INPUTS, type Memo } from "@mobilecoin-ts/transaction";
 import { sumValues } from "../amounts.ts";
 import type { UncertaintyReason } from "../engine.ts";
+import { isInvoiceIndex } from "../invoices/invoice-record.ts";
 import { readMemo, readOutlay } from "../memos.ts";
 import type { PlacedTxo } from "../views/own-txo.ts";
 
@@ -162,7 +163,12 @@ export class BlockClassifier {
     const spentHere = this.#spentFrom(subaddressIndex);
     const takesAnyChange = subaddressIndex <= LEGACY_CHANGE_SUBADDRESS;
     const unverified = this.#facts.unverified(takesAnyChange ? undefined : subaddressIndex);
-    if (unverified > 0n && value < unverified + (takesAnyChange ? this.#spent : spentHere))
+    // The service sends no change to an invoice's subaddress, and other software does not know its index.
+    if (
+      unverified > 0n &&
+      !isInvoiceIndex(subaddressIndex) &&
+      value < unverified + (takesAnyChange ? this.#spent : spentHere)
+    )
       return "unknownSpends";
     const claimed = sum(claims.map((claim) => claimedCost(claim) ?? 0n));
     const remaining = claimed > unexplained ? unexplained : unexplained - claimed;

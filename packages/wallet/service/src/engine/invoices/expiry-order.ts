@@ -6,7 +6,7 @@
  */
 import { type Connection, collect, read, type Write } from "../../database/program.ts";
 import { type FoundEntry, mapEntries } from "../../database/table.ts";
-import type { InvoiceRecord } from "../engine.ts";
+import type { ExpiryPosition, InvoiceRecord } from "../engine.ts";
 import { WalletServiceError } from "../error.ts";
 import type { Tables } from "../store/tables.ts";
 import type { LogicalClock } from "./invoice-record.ts";
@@ -33,8 +33,9 @@ export class ExpiryOrder {
   }
 
   /** Returns the position that follows all invoices that have expired. */
-  findEnd(now: number): number {
-    return toLastPosition(Math.max(now + this.#clock.offset, this.#clock.horizon));
+  findEnd(now: number): ExpiryPosition {
+    const { offset, horizon } = this.#clock;
+    return { seq: toLastPosition(Math.max(now + offset, horizon)), offset };
   }
 
   /** Stores an invoice, unless it is already stored. If it has expired, it is ordered by the current time. */
@@ -50,24 +51,26 @@ export class ExpiryOrder {
   }
 
   /**
-   * Returns the next rows that are due.
+   * Returns the next rows that are due, with their positions.
    *
    * @throws WalletServiceError `UnknownCursor` if the position is ahead of the logical clock.
    */
-  async take(after: number, now: number, limit: number): Promise<readonly FoundEntry<InvoiceRecord>[]> {
+  async take(position: ExpiryPosition, now: number, limit: number) {
     await this.#correctClock(now);
-    const end = this.findEnd(now);
+    const { seq: end, offset } = this.findEnd(now);
+    // A restore can lose a part of the offset. The rows then have positions that are earlier by that much.
+    const after = Math.max(0, position.seq - Math.max(0, position.offset - offset) * POSITIONS_PER_SECOND);
     if (after > end) {
       throw new WalletServiceError(
         "UnknownCursor",
-        "cannot resume from this cursor without skipping expiries, because it is ahead of the service's clock: correct the clock, " +
-          "or pass `redeliver=true` to receive all events again under the same ids",
-        { retryable: true, data: { recovery: "redeliver" } },
+        "cannot resume from this cursor without skipping expiries, because it is ahead of the service's clock: " +
+          "pass `redeliver=true` to receive all events again under the same ids",
+        { data: { recovery: "redeliver" } },
       );
     }
     const rows = await read(this.#connection, this.#tables.invoices.take({ after, before: end + 1 }, limit));
     await this.#raiseHorizon(Math.floor((rows.at(-1)?.seq ?? after) / POSITIONS_PER_SECOND));
-    return rows;
+    return rows.map((row) => ({ row, position: { seq: row.seq, offset } }));
   }
 
   async #raiseHorizon(horizon: number): Promise<void> {

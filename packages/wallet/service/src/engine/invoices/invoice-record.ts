@@ -59,6 +59,7 @@ export const invoiceRecordCodec: Codec<InvoiceRecord> = mapped(
     tokenId: f.uint64(7),
     expiresAt: f.uint64(8),
     reference: f.string(9),
+    firstBlockIndex: f.uint64(10),
   }),
   ({ value, tokenId, expiresAt, ...rest }) => ({
     ...rest,

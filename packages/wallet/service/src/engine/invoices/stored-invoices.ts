@@ -2,8 +2,16 @@ import { equalBytes } from "@mobilecoin-ts/crypto";
 import { TaskQueue } from "@mobilecoin-ts/runtime";
 import { type Connection, collect, type Read, read } from "../../database/program.ts";
 import { type FoundEntry, mapEntries } from "../../database/table.ts";
+import type { AccountWallet } from "../accounts/account-wallet.ts";
 import type { ManagedAccount } from "../accounts/managed-account.ts";
-import type { Deposit, Invoice, InvoiceBook, InvoiceRecord, InvoiceTerms } from "../engine.ts";
+import type {
+  Deposit,
+  ExpiryPosition,
+  Invoice,
+  InvoiceBook,
+  InvoiceRecord,
+  InvoiceTerms,
+} from "../engine.ts";
 import { WalletServiceError } from "../error.ts";
 import type { ChainProblem } from "../ledger/chain-guard.ts";
 import type { Tables } from "../store/tables.ts";
@@ -21,17 +29,21 @@ interface InvoiceContext {
   readonly findChainProblem: () => ChainProblem | undefined;
 }
 
+/** The searches of a wallet for the earlier payments to its invoices, in terms of `AccountWallet.lookups`. */
+interface Searches {
+  /** The number of lookups whose deposits are in the feed, or undefined until the wallet has first caught up. */
+  published?: number | undefined;
+  /** The number of lookups that each new invoice waits for, by id, in the order of creation. */
+  readonly pending: Map<string, number>;
+}
+
 /** Stores the terms of invoices, and joins them with the deposit feed. */
 export class StoredInvoices implements InvoiceBook {
   readonly #context: InvoiceContext;
   readonly #order: ExpiryOrder;
   /** Serializes the calls to `#order`. */
   readonly #queue = new TaskQueue();
-  /**
-   * The ids of each account's new invoices, whose earlier payments may not be in the feed yet. An account has no entry
-   * until it has first caught up.
-   */
-  readonly #unsearched = new WeakMap<ManagedAccount, Set<string>>();
+  readonly #searches = new WeakMap<AccountWallet, Searches>();
   /** The id of the invoice that is being stored, and is not tracked yet. */
   #creating: string | undefined;
 
@@ -52,23 +64,23 @@ export class StoredInvoices implements InvoiceBook {
       const existing = await this.find(id);
       if (existing !== undefined) requireSameTerms(existing, terms);
       if (existing !== undefined && existing.coverage !== "untracked") return existing;
+      const { firstBlockIndex, nextBlockIndex } = account;
       const value = existing ?? {
         ...terms,
         id,
         subaddressIndex,
         address: account.addressAt(subaddressIndex),
+        firstBlockIndex: nextBlockIndex > firstBlockIndex ? nextBlockIndex : firstBlockIndex,
       };
       const row = {
         key: tables.hash("invoice index", subaddressIndex),
         account: account.invoiceOwner,
         value,
       };
-      // Tracking starts a search, during which the earlier searches could not be seen to have finished.
-      this.#findUnsearched(account);
       this.#creating = id;
       try {
         await account.trackInvoice(subaddressIndex, () => this.#order.insert(row, now));
-        this.#unsearched.get(account)?.add(id);
+        this.#updateSearches(account).pending.set(id, account.opened.lookups.started);
       } finally {
         this.#creating = undefined;
       }
@@ -94,30 +106,36 @@ export class StoredInvoices implements InvoiceBook {
     return undefined;
   }
 
-  async listByExpiry(after: number, now: number, limit: number) {
+  async listByExpiry(after: ExpiryPosition, now: number, limit: number) {
     const { connection, findChainProblem } = this.#context;
     if (findChainProblem() !== undefined) return [];
     const found = [];
-    for (const row of await this.#queue.run(() => this.#order.take(after, now, limit)))
-      found.push({ position: row.seq, invoice: await read(connection, this.#join(row)) });
+    for (const { position, row } of await this.#queue.run(() => this.#order.take(after, now, limit)))
+      found.push({ position, invoice: await read(connection, this.#join(row)) });
     return found;
   }
 
-  findExpiryEnd(now: number): number {
+  findExpiryEnd(now: number): ExpiryPosition {
     return this.#order.findEnd(now);
   }
 
-  /** Returns the ids of the invoices that an account is still searching for, or undefined if that applies to all. */
-  #findUnsearched(account: ManagedAccount): ReadonlySet<string> | undefined {
-    const isSearching = account.opened.needsSync || this.#context.hasBacklog(account);
-    if (!isSearching) this.#unsearched.set(account, new Set());
-    return this.#unsearched.get(account);
+  #updateSearches(account: ManagedAccount): Searches {
+    const { opened } = account;
+    const searches: Searches = this.#searches.get(opened) ?? { pending: new Map() };
+    this.#searches.set(opened, searches);
+    if (!this.#context.hasBacklog(account)) searches.published = opened.lookups.finished;
+    for (const [id, lookups] of searches.pending) {
+      if (lookups > (searches.published ?? -1)) break;
+      searches.pending.delete(id);
+    }
+    return searches;
   }
 
   #findCoverage(account: ManagedAccount | undefined, invoice: InvoiceRecord): Invoice["coverage"] {
     if (this.#creating === invoice.id) return "searching";
     if (account === undefined || !account.findsPaymentsTo(invoice)) return "untracked";
-    return (this.#findUnsearched(account)?.has(invoice.id) ?? true) ? "searching" : "complete";
+    const { published, pending } = this.#updateSearches(account);
+    return published === undefined || pending.has(invoice.id) ? "searching" : "complete";
   }
 
   *#join({ account: owner, value }: Pick<FoundEntry<InvoiceRecord>, "account" | "value">): Read<Invoice> {

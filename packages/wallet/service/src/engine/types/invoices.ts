@@ -19,6 +19,8 @@ export interface InvoiceRecord extends InvoiceTerms {
   readonly id: string;
   readonly subaddressIndex: bigint;
   readonly address: PublicAddress;
+  /** The first block that the account had not scanned when the invoice was stored. */
+  readonly firstBlockIndex: bigint;
 }
 
 export interface Invoice extends InvoiceRecord {
@@ -29,6 +31,13 @@ export interface Invoice extends InvoiceRecord {
   readonly coverage: "complete" | "searching" | "untracked";
   /** The deposits to the invoice's subaddress in any token, in feed order. */
   readonly deposits: readonly Pick<Deposit, "publicKey" | "amount" | "blockIndex" | "receivedAt">[];
+}
+
+/** A position in the order of expiry. */
+export interface ExpiryPosition {
+  readonly seq: number;
+  /** The number of seconds by which the store's clock had been set back in total when the position was issued. */
+  readonly offset: number;
 }
 
 /**
@@ -57,10 +66,10 @@ export interface InvoiceBook {
    * @throws WalletServiceError `UnknownCursor`
    */
   listByExpiry(
-    after: number,
+    after: ExpiryPosition,
     now: number,
     limit: number,
-  ): Promise<readonly { readonly position: number; readonly invoice: Invoice }[]>;
+  ): Promise<readonly { readonly position: ExpiryPosition; readonly invoice: Invoice }[]>;
   /** Returns the position of `listByExpiry` that follows all invoices that have expired by `now`. */
-  findExpiryEnd(now: number): number;
+  findExpiryEnd(now: number): ExpiryPosition;
 }

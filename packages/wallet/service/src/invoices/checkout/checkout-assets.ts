@@ -55,6 +55,9 @@ async function refresh() {
     find("offline").hidden = true;
   } catch {
     find("offline").hidden = false;
+    // The invoice may be paid by now, so hide its code until the page is loaded again.
+    document.querySelector(".request")?.remove();
+    document.body.dataset.revision = "";
   }
   setTimeout(refresh, 2000);
 }

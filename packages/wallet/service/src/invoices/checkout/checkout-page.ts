@@ -7,8 +7,11 @@ import { SCRIPT, STYLE } from "./checkout-assets.ts";
 
 type Html = ReturnType<typeof html>;
 
-/** An invoice's state for the payer. `checking` follows the expiry until the service has scanned all earlier blocks. */
-export type CheckoutState = Exclude<InvoiceState, "unknown"> | "checking";
+/**
+ * An invoice's state for the payer. While the service may not have found all payments, it is `syncing` before the expiry,
+ * and `checking` afterwards.
+ */
+export type CheckoutState = Exclude<InvoiceState, "unknown"> | "syncing" | "checking";
 
 const MESSAGES: Record<
   CheckoutState,
@@ -16,6 +19,7 @@ const MESSAGES: Record<
 > = {
   open: ["", "Waiting for payment", "Scan the code or open it in a MobileCoin wallet."],
   partly_paid: ["warning", "Partly paid", "The code now requests the remaining amount."],
+  syncing: ["warning", "Checking for payments", "The code will appear here if a payment is still needed."],
   checking: ["warning", "Checking for payments", "The time to pay has ended. Do not send a payment now."],
   paid: ["success", "Paid", "Your payment is confirmed. You can close this page."],
   overpaid: [
@@ -67,7 +71,7 @@ export function renderCheckout(invoice: InvoiceStatus, state: CheckoutState, cha
         ${state === "partly_paid" && html`<dt>Remaining</dt><dd>${format(remaining)}</dd>`}
         ${
           tone !== "success" &&
-          html`<dt>${isPayable ? "Pay before" : "Expired on"}</dt><dd><time datetime="${expiry.toISOString()}">${expiry.toUTCString()}</time></dd>`
+          html`<dt>${isPayable || state === "syncing" ? "Pay before" : "Expired on"}</dt><dd><time datetime="${expiry.toISOString()}">${expiry.toUTCString()}</time></dd>`
         }
       </dl>
       ${isPayable && renderRequest(encodeRequest(invoice, remaining))}

@@ -1,5 +1,6 @@
 import { decodePrintable } from "@mobilecoin-ts/account";
-import { expect, test } from "vitest";
+import { expect, test, vi } from "vitest";
+import { synced } from "../../testing/test-engine.ts";
 import { EXPIRY, TestShop } from "../../testing/test-shop.ts";
 
 test("the page shows one invoice as text, and requests the remaining amount until it is paid or expired", async () => {
@@ -10,6 +11,7 @@ test("the page shows one invoice as text, and requests the remaining amount unti
     return code && decodePrintable(code);
   };
   const invoice = await shop.create("a private key name", { reference: `<b id="x">Tom & Jerry's</b>` });
+  await synced(shop.engine, shop.ledger);
   const page = await load(invoice.id);
   expect(page).toContain("&lt;b id=&quot;x&quot;&gt;Tom &amp; Jerry&#39;s&lt;/b&gt;");
   for (const hidden of ["<b ", "a private key name", shop.accountId]) expect(page).not.toContain(hidden);
@@ -23,6 +25,20 @@ test("the page shows one invoice as text, and requests the remaining amount unti
   const unpaid = await shop.create("unpaid");
   shop.now = EXPIRY;
   expect(await readRequest(unpaid.id)).toBeUndefined();
+});
+
+test.for([
+  ["unreachable", "syncing 0"],
+  ["scanning", "open 0"],
+] as const)("if the service is not ready but %s, the page is %s", async ([state, revision]) => {
+  await using shop = await TestShop.open();
+  const { id } = await shop.create("a");
+  await synced(shop.engine, shop.ledger);
+  const { syncStatus } = shop.engine;
+  vi.spyOn(shop.engine, "syncStatus", "get").mockReturnValue({ ...syncStatus, state, isReady: false });
+  const page = await (await fetch(`${shop.served.checkoutUrl}/${id}`)).text();
+  expect(page).toContain(`data-revision="${revision}"`);
+  expect(page.includes("mob://")).toBe(state === "scanning");
 });
 
 test("the checkout port serves no API, and no invoice of a removed account", async () => {

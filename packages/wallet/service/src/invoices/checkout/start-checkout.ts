@@ -9,6 +9,7 @@ import {
   startHttpServer,
 } from "@mobilecoin-ts/service/http";
 import { WalletServiceError } from "../../engine/error.ts";
+import type { InvoiceStatus } from "../invoice-state.ts";
 import type { Invoices } from "../invoices.ts";
 import { SCRIPT, STYLE } from "./checkout-assets.ts";
 import { type CheckoutState, describeRevision, renderCheckout, renderNotFound } from "./checkout-page.ts";
@@ -24,6 +25,9 @@ interface CheckoutOptions extends CheckoutAddress {
   readonly chainId: string;
   readonly logger: Logger;
 }
+
+/** The waits in milliseconds before a page is served without its code. A new invoice is usually searched by then. */
+const SYNC_DELAYS_MS = [50, 100, 200, 400, 800];
 
 const allow = (source: string) => `'sha256-${createHash("sha256").update(source).digest("base64")}'`;
 
@@ -47,7 +51,12 @@ export function startCheckout(invoices: Invoices, options: CheckoutOptions): Pro
     return found ? sendText(c, 200, describeRevision(found.invoice, found.state)) : sendText(c, 404, "");
   });
   app.get("/:id{[0-9a-f]{32}}", async (c) => {
-    const found = await findCheckout(invoices, c.req.param("id"));
+    let found = await findCheckout(invoices, c.req.param("id"));
+    for (const delay of SYNC_DELAYS_MS) {
+      if (found?.state !== "syncing") break;
+      await invoices.clock.sleep(delay);
+      found = await findCheckout(invoices, found.invoice.id);
+    }
     if (found === undefined) return sendPage(c, 404, renderNotFound());
     return sendPage(c, 200, renderCheckout(found.invoice, found.state, chainId));
   });
@@ -58,13 +67,26 @@ export function startCheckout(invoices: Invoices, options: CheckoutOptions): Pro
 async function findCheckout(invoices: Invoices, id: string) {
   try {
     const invoice = await invoices.get(id);
-    // The service would not see a payment, so the page must not ask for one.
-    if (invoice.state === "unknown") return undefined;
-    const isUnpaid = invoice.state === "open" || invoice.state === "partly_paid";
-    const state: CheckoutState = isUnpaid && invoices.now >= invoice.expiresAt ? "checking" : invoice.state;
-    return { invoice, state };
+    const state = findState(invoices, invoice);
+    return state && { invoice, state };
   } catch (error) {
     if (error instanceof WalletServiceError && error.code === "InvoiceNotFound") return undefined;
     throw error;
   }
+}
+
+/** Returns the state of an invoice's page, if it has one. The page requests a payment only if none may have been missed. */
+function findState({ engine }: Invoices, invoice: InvoiceStatus): CheckoutState | undefined {
+  const { state, coverage } = invoice;
+  if (state === "unknown") return coverage === "untracked" ? undefined : "checking";
+  if (state !== "open" && state !== "partly_paid") return state;
+  const { syncStatus, heights, accounts } = engine;
+  // Importing or rescanning another account does not delay this account's deposits.
+  const isCurrent =
+    syncStatus.isReady ||
+    (syncStatus.state === "scanning" &&
+      accounts.some(
+        ({ id, nextBlockIndex }) => id === invoice.accountId && nextBlockIndex >= heights.network,
+      ));
+  return isCurrent && coverage === "complete" ? state : "syncing";
 }
