@@ -64,13 +64,14 @@ export class StoredInvoices implements InvoiceBook {
       const existing = await this.find(id);
       if (existing !== undefined) requireSameTerms(existing, terms);
       if (existing !== undefined && existing.coverage !== "untracked") return existing;
-      const { firstBlockIndex, nextBlockIndex } = account;
+      let { firstBlockIndex } = account;
+      if (account.nextBlockIndex > firstBlockIndex) firstBlockIndex = account.nextBlockIndex;
       const value = existing ?? {
         ...terms,
         id,
         subaddressIndex,
         address: account.addressAt(subaddressIndex),
-        firstBlockIndex: nextBlockIndex > firstBlockIndex ? nextBlockIndex : firstBlockIndex,
+        firstBlockIndex,
       };
       const row = {
         key: tables.hash("invoice index", subaddressIndex),
