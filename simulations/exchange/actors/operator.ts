@@ -12,6 +12,7 @@ const MAX_INITIAL_COLD_CUSTOMERS = 6;
 
 const account = z.object({ id: z.string(), next_subaddress_index: u64 });
 const withAccount = z.object({ account }).transform((result) => result.account);
+const withCoverage = z.object({ coverage: z.object({ recovery: z.object({}).nullable() }) });
 const syncRequest = z.object({
   txo_sync_request: z.object({ txos: z.array(z.object({ subaddress: u64, tx_out_public_key: z.string() })) }),
 });
@@ -126,6 +127,19 @@ export class Operator {
       key_image: bytesToHex(keyImage),
     }));
     await api.rpc("v2", "sync_view_only_account", { ...params, synced_txos: synced }, anything);
+  }
+
+  /** Scans the ledger for the accounts that use Fog view. Until then, a deposit with a change memo is uncertain. */
+  async runRecoveryScans(): Promise<void> {
+    const world = this.#world;
+    for (const party of EXCHANGE_ACCOUNTS.filter((one) => world.findFogInfo(one) !== undefined)) {
+      const params = { account_id: world.accountIds.get(party) };
+      await world.until("a recovery scan", () => world.api.rpc("v2", "recover_account", params, anything));
+      await world.until("the end of a recovery scan", async () => {
+        const { coverage } = await world.api.rpc("v2", "get_account_status", params, withCoverage);
+        return coverage.recovery === null || undefined;
+      });
+    }
   }
 
   /** Approves two thirds of the payment requests that are awaiting approval, and rejects the rest. */

@@ -84,7 +84,7 @@ export interface OpenedAccount extends AddressOwner {
 
 /** An account's SDK wallet. It passes every change that the wallet reports on to the unspent outputs and the tables. */
 export class AccountWallet {
-  readonly owner: Pick<WalletOwner, "id" | "keys" | "mainAddress">;
+  readonly owner: Pick<WalletOwner, "id" | "keys" | "mainAddress" | "firstBlock">;
   readonly wallet: OpenWallet;
   readonly txos = new AccountTxos();
   readonly index: AccountIndex;
