@@ -95,12 +95,16 @@ export class TxCache {
    * block.
    */
   settle({ keyImages, outputs }: Pick<BlockContents, "keyImages" | "outputs">): void {
-    this.#blocks++;
     const taken = new Set([...keyImages, ...outputs.map(({ publicKey }) => publicKey)].map(bytesToHex));
     const isTaken = (bytes: Uint8Array): boolean => taken.has(bytesToHex(bytes));
+    this.settleIf((context) => context.keyImages.some(isTaken) || context.outputPublicKeys.some(isTaken));
+  }
+
+  /** Settles the transactions that one or more new blocks have ruled out. */
+  settleIf(isSettled: (context: RememberedTx) => boolean): void {
+    this.#blocks++;
     for (const [key, tx] of this.#waiting) {
-      const { keyImages: spent, outputPublicKeys } = tx.context;
-      if (!spent.some(isTaken) && !outputPublicKeys.some(isTaken)) continue;
+      if (!isSettled(tx.context)) continue;
       this.#forgetWaiting(key, tx);
       this.#settled.set(key, { ...tx, after: this.#blocks });
       this.#settledBytes += tx.wellFormedEncryptedTx.length;

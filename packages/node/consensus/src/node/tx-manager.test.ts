@@ -50,6 +50,16 @@ describe("inserting a transaction", () => {
     expect(manager.has(early.txHash)).toBe(true);
   });
 
+  test("reads no more ledger proofs than a valid transaction needs", async () => {
+    await manager.insert({ ...txContext(1), highestIndices: Array<bigint>(1000).fill(0n) });
+    expect(txsAreWellFormed.mock.calls[0]?.[0].txs[0]?.proofs).toHaveLength(176);
+  });
+
+  test("does not cache it if it has expired, and does not request it again", async () => {
+    const { txHash } = await insert(1, { tombstoneBlock: 2n });
+    expect([manager.size, manager.listUnknown([txHash])]).toEqual([0, []]);
+  });
+
   test("rejects it with the enclave's result if the enclave rejects it", async () => {
     const rejection = { code: "MalformedTx", message: "too little", result: "TxFeeError" as const };
     txsAreWellFormed.mockResolvedValueOnce([{ kind: "refused", refusal: rejection }]);
@@ -96,6 +106,15 @@ describe("cache eviction", () => {
     await insert(2, { tombstoneBlock: 8n });
     manager.removeExpired(7n);
     expect([1, 2].map((number) => manager.has(txContext(number).txHash))).toEqual([false, true]);
+  });
+
+  test("makes room for new transactions after fetched blocks have spent the cached ones", async () => {
+    const locallyEncryptedTx = new Uint8Array(2 ** 28);
+    for (const number of [1, 2]) await manager.insert({ ...txContext(number), locallyEncryptedTx });
+    await expect(manager.insert(txContext(3))).rejects.toMatchObject({ code: "OverCapacity" });
+    vi.spyOn(ledger.store, "keyImageBlockIndex").mockReturnValue(1n);
+    manager.settleByLedger();
+    await manager.insert(txContext(3));
   });
 
   test("drops the bytes of settled transactions once newer blocks have settled enough others", async () => {

@@ -3,7 +3,9 @@ import type { BlockContents } from "@mobilecoin-ts/ledger";
 import type { LedgerStore } from "@mobilecoin-ts/ledger-store";
 import {
   type BlockIndex,
+  MAX_INPUTS,
   nextBlockIndex,
+  RING_SIZE,
   type TxOutMembershipProof,
   tombstoneBreach,
 } from "@mobilecoin-ts/transaction";
@@ -44,6 +46,19 @@ const UNMENTIONED_SHARE = 0.5;
 /** Upper bounds on the encoded size of a proof's element, and of a reference to a shared proof, in bytes. */
 const PROOF_ELEMENT_BYTES = 64;
 const PROOF_REFERENCE_BYTES = 4;
+
+/**
+ * The maximum number of ledger proofs per transaction. Validation rejects a transaction with more proofs before it uses
+ * the ledger's, so omitting the rest does not change its result.
+ */
+const MAX_PROOFS = MAX_INPUTS * RING_SIZE;
+
+/** The rejections that no later block can lift. */
+const FINAL_REJECTIONS: ReadonlySet<ProposeTxResult | undefined> = new Set([
+  "ContainsSpentKeyImage",
+  "ContainsExistingOutputPublicKey",
+  "TombstoneBlockExceeded",
+] as const);
 
 /** Membership proofs from a single ledger state, keyed by output index. */
 type KnownProofs = Map<bigint, TxOutMembershipProof>;
@@ -161,11 +176,12 @@ export class TxManager {
     });
     if (result instanceof NodeError) throw result;
     this.#inserted++;
-    const rejection = this.#rejectionReason(result.context);
-    const isSettled =
-      rejection === "ContainsSpentKeyImage" || rejection === "ContainsExistingOutputPublicKey";
-    if (isSettled) this.#cache.remember(key, result.context);
+    if (this.#isSettled(result.context)) this.#cache.remember(key, result.context);
     else this.#cache.add(key, result);
+  }
+
+  #isSettled(context: RememberedTx): boolean {
+    return FINAL_REJECTIONS.has(this.#rejectionReason(context));
   }
 
   async #checkWellFormed(contexts: readonly TxContext[]): Promise<(HeldTx | NodeError)[]> {
@@ -206,11 +222,12 @@ export class TxManager {
         },
       );
     }
-    const unknown = [...new Set(highestIndices)].filter((index) => !known.has(index));
+    const indices = highestIndices.slice(0, MAX_PROOFS);
+    const unknown = [...new Set(indices)].filter((index) => !known.has(index));
     try {
       const proofs = unknown.length === 0 ? [] : this.#store.membershipProofs(unknown);
       for (const [i, index] of unknown.entries()) known.set(index, proofs[i] as TxOutMembershipProof);
-      return highestIndices.map((index) => known.get(index) as TxOutMembershipProof);
+      return indices.map((index) => known.get(index) as TxOutMembershipProof);
     } catch (cause) {
       return new NodeError("Ledger", "failed to read membership proofs from the ledger", {
         cause,
@@ -279,6 +296,11 @@ export class TxManager {
     return txHashes.filter((txHash) => !this.has(txHash));
   }
 
+  /** Returns the hashes whose transactions consensus still needs. It needs no bytes of one that is settled. */
+  listUnknown(txHashes: readonly Uint8Array[]): Uint8Array[] {
+    return txHashes.filter((txHash) => this.knownContext(txHash) === undefined);
+  }
+
   /**
    * Returns the cached transactions.
    *
@@ -335,6 +357,11 @@ export class TxManager {
   /** Marks the transactions that a new block includes or conflicts with as settled. */
   settle(contents: Pick<BlockContents, "keyImages" | "outputs">): void {
     this.#cache.settle(contents);
+  }
+
+  /** Marks the transactions that the ledger now rules out as settled. Call it after fetching blocks. */
+  settleByLedger(): void {
+    this.#cache.settleIf((context) => this.#isSettled(context));
   }
 }
 

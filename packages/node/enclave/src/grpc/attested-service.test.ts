@@ -1,7 +1,7 @@
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { type Client, Code, ConnectError, createClient } from "@connectrpc/connect";
+import { type Client, Code, ConnectError, createClient, createRouterTransport } from "@connectrpc/connect";
 import {
   AttestedClient,
   createDevelopmentRoot,
@@ -13,6 +13,7 @@ import { grpcTransport, requestChecks, silentLogger, startServer } from "@mobile
 import { ServiceUri } from "@mobilecoin-ts/wire";
 import { FogViewAPI } from "@mobilecoin-ts/wire/gen/fog_view_pb";
 import { afterAll, beforeAll, expect, test } from "vitest";
+import { EnclaveError } from "../error.ts";
 import {
   type EnclaveSite,
   enclaveProgram,
@@ -120,5 +121,19 @@ test("requires attesting again for an unknown session, and rejects an invalid ha
   expect(rejection).toMatchObject({
     code: Code.PermissionDenied,
     rawMessage: "client_auth: Permission denied",
+  });
+});
+
+test("a handshake that a busy enclave has not examined can be retried", async () => {
+  const auth = attestedAuth({
+    context: "client_auth",
+    checkChainId() {},
+    authenticate() {},
+    accept: () => Promise.reject(new EnclaveError("Busy", "the enclave is busy")),
+    log: silentLogger,
+  });
+  const transport = createRouterTransport((router) => router.service(FogViewAPI, { auth }));
+  await expect(createClient(FogViewAPI, transport).auth({})).rejects.toMatchObject({
+    code: Code.Unavailable,
   });
 });

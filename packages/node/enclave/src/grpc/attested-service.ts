@@ -1,5 +1,6 @@
 import { Code, ConnectError, type ConnectRouter, type HandlerContext } from "@connectrpc/connect";
 import { AttestedApi, type AuthMessage } from "@mobilecoin-ts/wire/gen/attest_pb";
+import { attestationRefusal } from "./attestation-status.ts";
 
 export interface AttestedServiceOptions {
   /** The prefix of status messages, such as `client_auth`. */
@@ -23,7 +24,8 @@ export function attestedAuth(options: AttestedServiceOptions) {
       return { data: (await options.accept(data)).response };
     } catch (error) {
       // A server that is starting or overloaded has not examined the handshake, so the caller should retry.
-      if (error instanceof ConnectError && error.code === Code.Unavailable) throw error;
+      const status = error instanceof ConnectError ? error : attestationRefusal(error);
+      if (status?.code === Code.Unavailable) throw status;
       options.log.info({ err: error }, "handshake failed");
       throw new ConnectError(`${options.context}: Permission denied`, Code.PermissionDenied);
     }

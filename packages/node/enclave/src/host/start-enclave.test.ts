@@ -221,12 +221,15 @@ test("a simulated enclave is measured by its bundle, and needs a development roo
   await expect(start({ root: intel })).rejects.toMatchObject({ code: "StartFailed" });
 });
 
-test("immediately rejects calls beyond the concurrency limit", async () => {
+test("immediately rejects calls beyond the concurrency limit, but not calls of other names", async () => {
   const { calls } = await start({});
-  const results = await Promise.allSettled(Array.from({ length: 4100 }, () => calls.echo(input(0))));
+  const flood = Promise.allSettled(Array.from({ length: 4100 }, () => calls.echo(input(0))));
+  await calls.release(input(0));
+  const results = await flood;
   const rejected = results.filter(({ status }) => status === "rejected");
   expect(rejected.length).toBe(4);
   expect(rejected[0]).toMatchObject({ reason: { code: "Busy" } });
+  await calls.echo(input(0));
 });
 
 test("stops a program that sends malformed frames", async () => {

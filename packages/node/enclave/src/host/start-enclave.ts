@@ -18,7 +18,10 @@ import { loadOrCreateSealRoot } from "./seal-root.ts";
 
 const LOG_LEVELS: readonly LogLevel[] = ["debug", "info", "warn", "error"];
 
-/** The maximum number of pending calls. Beyond it, the host must queue or reject requests. */
+/**
+ * The maximum number of pending calls of one name. Beyond it, the host must queue or reject requests. Each name has its
+ * own limit, so that a flood of handshakes cannot make a call such as `formBlock` fail.
+ */
 const MAX_CALLS = 4096;
 
 /**
@@ -127,6 +130,7 @@ class EnclaveHost<Calls extends AnyCalls> {
   readonly #declaration: EnclaveDeclaration<Calls>;
   readonly #options: StartEnclaveOptions;
   readonly #waiting = new Map<number, PendingCall>();
+  readonly #pendingByName = new Map<string, number>();
   #channel: EnclaveChannel | undefined;
   #ready: { readonly resolve: () => void; readonly reject: (error: EnclaveError) => void } | undefined;
   #ended: string | undefined;
@@ -236,17 +240,19 @@ class EnclaveHost<Calls extends AnyCalls> {
         new EnclaveError("Ended", `the enclave has exited: ${this.#ended ?? "it was closed"}`),
       );
     }
-    if (this.#waiting.size >= MAX_CALLS) {
+    const pending = this.#pendingByName.get(name) ?? 0;
+    if (pending >= MAX_CALLS) {
       return Promise.reject(
-        new EnclaveError("Busy", `the enclave is busy: ${MAX_CALLS} calls are already pending`),
+        new EnclaveError("Busy", `the enclave is busy: ${MAX_CALLS} calls of ${name} are already pending`),
       );
     }
     const id = this.#next;
     this.#next = this.#next === 0xffff_ffff ? 1 : this.#next + 1;
-    return new Promise((resolve, reject) => {
+    this.#pendingByName.set(name, pending + 1);
+    return new Promise<Uint8Array>((resolve, reject) => {
       this.#waiting.set(id, { name, resolve, reject });
       this.#send({ kind, id, name, payload });
-    });
+    }).finally(() => this.#pendingByName.set(name, (this.#pendingByName.get(name) ?? 1) - 1));
   }
 
   #send(frame: Frame): void {

@@ -44,6 +44,14 @@ test("forms the block again if the early attempt failed", async () => {
   expect((await maker.append(ballot(0))).index).toBe(1n);
 });
 
+test("forms a block again once if an enclave worker exits", async () => {
+  const exited = new Error("an enclave worker thread exited");
+  node.formBlock.mockRejectedValueOnce(exited);
+  expect((await maker.append(ballot(0))).index).toBe(1n);
+  node.formBlock.mockRejectedValue(exited);
+  await expect(maker.append(ballot(1))).rejects.toBe(exited);
+});
+
 test("forms one early block at a time, and at most two per slot", async () => {
   maker.formEarly(ballot(0));
   maker.formEarly(ballot(1));

@@ -77,7 +77,9 @@ export class BlockMaker {
     const { store, txManager, metadataOf, clock } = this.#options;
     const early = this.#findEarly(values);
     this.#early = undefined;
-    const { block, contents, signature } = (await early?.formed) ?? (await this.#form(values));
+    // A worker thread that exits is replaced, so a second attempt can succeed. It reports any lasting error.
+    const { block, contents, signature } =
+      (await early?.formed) ?? (await this.#form(values).catch(() => this.#form(values)));
     // The enclave has no clock, so the host adds the timestamp, which the signature does not cover.
     const signedAt = BigInt(Math.floor(clock.timestamp() / 1000));
     const metadata = await metadataOf(block);

@@ -292,6 +292,7 @@ export class ByzantineLedger {
     if (this.#store.blockCount() > this.#scp.currentSlotIndex) {
       this.#timers.cancelAll();
       this.#scp.resetSlotIndex(this.#store.blockCount());
+      this.#options.txManager.settleByLedger();
     }
     this.#startSlot();
   }

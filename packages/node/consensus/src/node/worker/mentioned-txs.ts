@@ -31,7 +31,7 @@ const MAX_BROADCAST_MS = 1000;
 const MAX_OTHER_FETCH_MS = 2000;
 
 export interface MentionedTxsOptions {
-  readonly txManager: Pick<TxManager, "has" | "missing" | "inserted" | "checked" | "insert">;
+  readonly txManager: Pick<TxManager, "knownContext" | "listUnknown" | "inserted" | "checked" | "insert">;
   readonly peers: Pick<PeerNetwork, "fetchTxs">;
   /** The per-issuer quotas, which are shared with the inbox. */
   readonly shares: MessageQuotas;
@@ -115,7 +115,7 @@ export class MentionedTxs {
     const { txManager } = this.#options;
     for (const { received, missing } of this.#awaited.values()) {
       const isOver = received.message.message.slotIndex < oldestSlot;
-      if (!isOver && !missing.every((hash) => txManager.has(hash))) continue;
+      if (!isOver && missing.some((hash) => txManager.knownContext(hash) === undefined)) continue;
       this.#endWaiting(received);
       this.#resolved.push(received);
     }
@@ -143,13 +143,13 @@ export class MentionedTxs {
     this.#complete = new WeakSet();
   }
 
-  /** Returns the hashes of a message's transactions that are not cached, without duplicates. */
+  /** Returns the hashes of a message's transactions that are unknown, without duplicates. */
   #findMissing({ message }: ConsensusMessage): readonly Uint8Array[] {
     const missing = new Map<string, Uint8Array>();
     for (const list of new Set(mentionedLists(message))) {
       if (this.#complete.has(list)) continue;
       const hashes = list.filter((value) => value.kind === "txHash").map(({ hash }) => hash);
-      const absent = this.#options.txManager.missing(hashes);
+      const absent = this.#options.txManager.listUnknown(hashes);
       if (absent.length === 0) this.#complete.add(list);
       for (const hash of absent) missing.set(bytesToHex(hash), hash);
     }
@@ -190,7 +190,7 @@ export class MentionedTxs {
       const before = txManager.inserted;
       await pause(clock, BROADCAST_MS, signal);
       await txManager.checked(missing);
-      const wanted = txManager.missing(missing);
+      const wanted = txManager.listUnknown(missing);
       if (wanted.length === 0 || txManager.inserted === before || clock.now() >= latest) return wanted;
     }
   }
@@ -207,7 +207,7 @@ export class MentionedTxs {
     while (!signal.aborted && clock.now() < latest && wanted.some((hash) => this.#isRequested(hash))) {
       await pause(clock, BROADCAST_MS, signal);
       await txManager.checked(wanted);
-      wanted = txManager.missing(wanted);
+      wanted = txManager.listUnknown(wanted);
     }
     if (wanted.length === 0) return;
     const keys = new Set(wanted.map(bytesToHex));
