@@ -76,6 +76,8 @@ const open: OpenNode = (uri, chainId) => ({
 let errors: string;
 /** The answer to a prompt. If it is undefined, the command runs without a terminal. */
 let answer: string | undefined;
+/** Called when the command waits for that answer. */
+let onPrompt: (() => void) | undefined;
 
 /** Runs a subcommand and returns its standard output. */
 async function run(...args: string[]): Promise<string> {
@@ -88,6 +90,10 @@ async function run(...args: string[]): Promise<string> {
         done();
       },
     });
+  function* type() {
+    onPrompt?.();
+    yield `${answer}\n`;
+  }
   const isTTY = answer !== undefined;
   const terminal = {
     out: collect((chunk) => {
@@ -99,7 +105,7 @@ async function run(...args: string[]): Promise<string> {
       }),
       { isTTY },
     ),
-    input: Object.assign(Readable.from([`${answer}\n`]), { isTTY }),
+    input: Object.assign(Readable.from(type()), { isTTY }),
   };
   const program = new Command("mobilecoin")
     .exitOverride()
@@ -138,6 +144,7 @@ beforeEach(() => {
   proposal = { kind: "accepted", blockCount: 101n };
   closed = 0;
   answer = undefined;
+  onPrompt = undefined;
 });
 
 describe("mobilecoin mint-client", () => {
@@ -589,6 +596,18 @@ describe("a mint signer", () => {
       expect(countSignatures(file)).toBe(count);
     },
   );
+
+  it("keeps a signature that another signer adds during the prompt", async () => {
+    const file = writeMint();
+    const unsigned = readFileSync(file);
+    await run("sign", "--tx-file", file, "--signing-key", signingKey(2));
+    const cosigned = readFileSync(file);
+    writeFileSync(file, unsigned);
+    answer = "y";
+    onPrompt = () => writeFileSync(file, cosigned);
+    await run("sign", "--tx-file", file, "--signing-key", signingKey(1));
+    expect(countSignatures(file)).toBe(2);
+  });
 
   it("is shown a Fog address only after it has been compared with the transaction", async () => {
     const file = writeMint(new Uint8Array(84).fill(1));

@@ -12,7 +12,7 @@ import {
   withGovernorsSignature,
   withSignatures,
 } from "@mobilecoin-ts/consensus";
-import { bytesToHex, ed25519VerifyStrict, hexToBytes } from "@mobilecoin-ts/crypto";
+import { bytesToHex, ed25519VerifyStrict, equalBytes, hexToBytes } from "@mobilecoin-ts/crypto";
 import { readTextFile } from "@mobilecoin-ts/documents/files";
 import { CliError } from "../../core/cli-error.ts";
 import type { CommandContext } from "../../core/command-context.ts";
@@ -193,11 +193,17 @@ export class MintTool {
 
   async sign(options: SignOptions): Promise<void> {
     const { txFile, out = txFile, overwrite } = options;
-    // Read the file only once, so that the signed transaction is the same one that the user reviewed.
-    const transaction = readMintTransaction(txFile);
+    const reviewed = readMintTransaction(txFile);
     // Adding signatures that already exist needs no approval.
     const isApproved = options.yes === true || options.signingKey.length === 0;
-    await confirmSigning(this.#context, review(transaction, options.recipient).summary, isApproved);
+    await confirmSigning(this.#context, review(reviewed, options.recipient).summary, isApproved);
+    // Another signer may have added a signature during the prompt.
+    const transaction = out === txFile ? readMintTransaction(txFile) : reviewed;
+    if (!equalBytes(mintTransactionHash(transaction), mintTransactionHash(reviewed))) {
+      throw new CliError(`${txFile} now contains a different transaction`, {
+        advice: "nothing was signed; run the command again to review it",
+      });
+    }
     const signed = signedBy(transaction, options);
     const { signature: signatures } = signed.tx;
     const signingKeys = options.signingKey.map(readSigningKey);
